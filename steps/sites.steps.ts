@@ -72,7 +72,9 @@ Given('the sites', beforeCluster, function (this: SwitchlabWorld, table: DataTab
   if (!rows.every((row) => row.length === 2 && siteName.test(row[0]!)))
     throw new ScenarioError('Each row needs a site and its hosts, such as | east | mq-1, mq-2 |.');
   const bySite = [...Map.groupBy(rows, ([site]) => site!)];
-  this.sites = Object.fromEntries(bySite.map(([site, own]) => [site, own.flatMap(([, hosts]) => splitHosts(hosts!))]));
+  this.sites = Object.fromEntries(
+    bySite.map(([site, siteEntries]) => [site, siteEntries.flatMap(([, hosts]) => splitHosts(hosts!))]),
+  );
 });
 
 Given(
@@ -130,16 +132,16 @@ When(
 When(
   'the link between the sites {string} and {string} is cut',
   traits(() => faultOn('network', 'cut between sites'), declares({ gives: [networkCut] })),
-  async function (this: SwitchlabWorld, one: string, other: string) {
-    await this.trial.with(Partition).separate(one, other, null);
+  async function (this: SwitchlabWorld, first: string, second: string) {
+    await this.trial.with(Partition).separate(first, second, null);
   },
 );
 
 When(
   'the link between the sites {string} and {string} is slowed by {int} ms',
   traits(() => faultOn('network', 'slow between sites'), declares({ gives: [networkCut] })),
-  async function (this: SwitchlabWorld, one: string, other: string, latencyMs: number) {
-    await this.trial.with(Partition).separate(one, other, latencyMs);
+  async function (this: SwitchlabWorld, first: string, second: string, latencyMs: number) {
+    await this.trial.with(Partition).separate(first, second, latencyMs);
   },
 );
 

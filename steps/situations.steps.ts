@@ -26,8 +26,8 @@ Given(
 Given(
   'provided that {who} has messages that {who} lacks',
   ofOneReplica,
-  async function (this: SwitchlabWorld, one: string, other: string) {
-    const [[longer], [shorter]] = [await serversOf(this.trial, one), await serversOf(this.trial, other)];
+  async function (this: SwitchlabWorld, first: string, second: string) {
+    const [[longer], [shorter]] = [await serversOf(this.trial, first), await serversOf(this.trial, second)];
     assumeLongerLog(this.trial, longer!, shorter!);
   },
 );

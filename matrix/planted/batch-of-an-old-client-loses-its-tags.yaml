@@ -2,10 +2,10 @@ harm: "Consumers that select by tag never get messages that a client of release 
 changes:
   - file: reference-impl/message/properties.ts
     from: |-
-      if (own === '' || batch === '') return own + batch;
-        return own.endsWith(entryEnd) ? own + batch : own + entryEnd + batch;
+      if (message === '' || batch === '') return message + batch;
+        return message.endsWith(entryEnd) ? message + batch : message + entryEnd + batch;
     to: |-
-      return own + batch;
+      return message + batch;
 noticedBy:
   - old-client-failover
   - features/client/filters.feature

@@ -2,10 +2,10 @@ harm: A former leader applies an entry that the other controllers have replaced,
 changes:
   - file: reference-impl/raft/follower.ts
     from: |-
-      const own = wanted && this.#log.entry(wanted.index);
+      const storedEntry = wanted && this.#log.entry(wanted.index);
     to: |-
-      const own = wanted && this.#log.entry(wanted.index);
-      if (own) this.#commitIndex.raiseTo(own.index);
+      const storedEntry = wanted && this.#log.entry(wanted.index);
+      if (storedEntry) this.#commitIndex.raiseTo(storedEntry.index);
 says: committed different entries
 noticedBy:
   - former-leader-log-conflicts

@@ -2,8 +2,8 @@ harm: A former leader keeps an entry that was never committed. As the next leade
 changes:
   - file: reference-impl/raft/follower.ts
     from: |-
-      return wanted && own && sameEntry(wanted, own) ?
+      return wanted && storedEntry && sameEntry(wanted, storedEntry) ?
     to: |-
-      return wanted && own && (sameEntry(wanted, own) || own.term < wanted.term) ?
+      return wanted && storedEntry && (sameEntry(wanted, storedEntry) || storedEntry.term < wanted.term) ?
 noticedBy:
   - former-leader-log-conflicts

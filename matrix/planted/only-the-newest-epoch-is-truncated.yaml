@@ -2,10 +2,10 @@ harm: A replica that was master in several epochs which nobody copied truncates 
 changes:
   - file: reference-impl/ha/epoch-list.ts
     from: |-
-      if (same !== undefined) return Math.min(own.endOffset, same.endOffset);
+      if (same !== undefined) return Math.min(slaveEntry.endOffset, same.endOffset);
     to: |-
       if (same !== undefined)
-            return own.epoch === slave.epochs.at(-1)!.epoch ? Math.min(own.endOffset, same.endOffset) : own.endOffset;
+            return slaveEntry.epoch === slave.epochs.at(-1)!.epoch ? Math.min(slaveEntry.endOffset, same.endOffset) : slaveEntry.endOffset;
 noticedBy:
   - truncate-into-common-epoch
 proves: [CTL-DSN-04]

@@ -34,7 +34,7 @@ namesrv-lists-slave-as-master:
     from: reduced.add(set);
     to: |-
       reduced.add(set);
-      if (($when) && one.brokerId === MASTER_ID) set.brokerAddrs.set(MASTER_ID, set.brokerAddrs.get(minBrokerId(set)));
+      if (($when) && broker.brokerId === MASTER_ID) set.brokerAddrs.set(MASTER_ID, set.brokerAddrs.get(minBrokerId(set)));
 
 namesrv-refuses-routes:
   - file: reference-impl/controller/assemble.ts
@@ -134,10 +134,10 @@ controller-does-not-notify:
 
 embedded-controller-ignores-store-path:
   - file: reference-impl/bin/mqnamesrv.ts
-    from: 'const { configStorePath: _, ...own } = given;'
+    from: 'const { configStorePath: _, ...commandLineSettings } = given;'
     to: |-
-      const { configStorePath: _, ...own } = given;
-      if ($when) delete own.controllerStorePath;
+      const { configStorePath: _, ...commandLineSettings } = given;
+      if ($when) delete commandLineSettings.controllerStorePath;
 
 # Brokers in controller mode
 broker-serves-without-role:

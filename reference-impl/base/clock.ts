@@ -41,11 +41,11 @@ function joinInterval(periodMs: number, callback: () => void): Timer {
     const interval = setInterval(() => callbacks.forEach((run) => run()), periodMs).unref();
     sharedIntervals.set(periodMs, { interval, callbacks });
   }
-  const own = () => callback();
-  callbacks.add(own);
+  const distinctCallback = () => callback();
+  callbacks.add(distinctCallback);
   return {
     cancel() {
-      if (!callbacks.delete(own) || callbacks.size > 0) return;
+      if (!callbacks.delete(distinctCallback) || callbacks.size > 0) return;
       clearInterval(sharedIntervals.get(periodMs)!.interval);
       sharedIntervals.delete(periodMs);
     },

@@ -1,5 +1,5 @@
 /** Levenshtein distance: an insertion or deletion costs 1, and a substitution costs `price`. */
-export function editDistance<T>(a: ArrayLike<T>, b: ArrayLike<T>, price: (one: T, other: T) => number): number {
+export function editDistance<T>(a: ArrayLike<T>, b: ArrayLike<T>, price: (first: T, second: T) => number): number {
   let row = Array.from({ length: b.length + 1 }, (_, j) => j);
   for (let i = 0; i < a.length; i++) {
     const next = [i + 1];
@@ -12,5 +12,5 @@ export function editDistance<T>(a: ArrayLike<T>, b: ArrayLike<T>, price: (one: T
 }
 
 export function stringEditDistance(a: string, b: string): number {
-  return editDistance(a, b, (one, other) => (one === other ? 0 : 1));
+  return editDistance(a, b, (first, second) => (first === second ? 0 : 1));
 }

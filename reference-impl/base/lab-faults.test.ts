@@ -36,7 +36,7 @@ test('a power loss undoes exactly the unflushed writes, also those of an earlier
   const folder = mkdtempSync(join(tmpdir(), 'lab-faults-'));
   t.after(() => rmSync(folder, { recursive: true }));
   const [earlier, disk] = [{ ...systemDisk }, { ...systemDisk }];
-  for (const one of [earlier, disk]) enableLabFaults(folder, one, { ...systemClock });
+  for (const candidateDisk of [earlier, disk]) enableLabFaults(folder, candidateDisk, { ...systemClock });
   const bootId = disk.bootId();
   const names = ['0'.repeat(20), 'checkpoint', 'table'].map((name) => join(folder, name));
   const [log, checkpoint] = [earlier.open(names[0]!, 'w+'), disk.open(names[1]!, 'w')];

@@ -35,12 +35,12 @@ export class ManualClock implements Clock {
   advance(ms: number): void {
     this.#nowMs += ms;
     const due = [...this.#due].filter(({ atMs }) => atMs <= this.#nowMs).sort((a, b) => a.atMs - b.atMs);
-    for (const one of due) {
+    for (const timer of due) {
       // An earlier callback may have cancelled this timer.
-      if (!this.#due.has(one)) continue;
-      if (one.periodMs === null) this.#due.delete(one);
-      else one.atMs = this.#nowMs + one.periodMs;
-      one.run();
+      if (!this.#due.has(timer)) continue;
+      if (timer.periodMs === null) this.#due.delete(timer);
+      else timer.atMs = this.#nowMs + timer.periodMs;
+      timer.run();
     }
   }
 

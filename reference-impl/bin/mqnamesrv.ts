@@ -19,8 +19,8 @@ void runRole<ProcessConfig, NamesrvConfig & ControllerConfig>({
   config(release, given) {
     const namesrv = namesrvConfig(release, given);
     // Do not let the embedded controller save to the NameServer's -c file: it would write its own port there.
-    const { configStorePath: _, ...own } = given;
-    return { namesrv, controller: namesrv.enableControllerInNamesrv ? controllerConfig(own) : null };
+    const { configStorePath: _, ...commandLineSettings } = given;
+    return { namesrv, controller: namesrv.enableControllerInNamesrv ? controllerConfig(commandLineSettings) : null };
   },
   printed: ({ namesrv, controller }) => [
     ...Object.values(namesrvTables).map((table) => [table, namesrv] as const),

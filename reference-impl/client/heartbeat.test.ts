@@ -12,7 +12,7 @@ for (const [version, release] of [
     const stock = Buffer.from(golden!.hex, 'hex').toString();
     const { clientID: clientId } = JSON.parse(stock);
     const beat = { clientId, consumerGroup: 'CG_A', topic: 'TopicA', subVersion: 1700000000000 };
-    const own = consumerHeartbeat(beat, release);
+    const request = consumerHeartbeat(beat, release);
     // Adjust for the recorded client's different consume type, subscription and producer group.
     const expected = stock
       .replace('CONSUME_PASSIVELY', 'CONSUME_ACTIVELY')
@@ -20,8 +20,8 @@ for (const [version, release] of [
       .replace('"subString":"TagA || TagB"', '"subString":"*"')
       .replace('"tagsSet":["TagA","TagB"]', '"tagsSet":[]')
       .replace('"producerDataSet":[{"groupName":"PG_A"}]', '"producerDataSet":[]');
-    assert.equal(Buffer.from(own.body!).toString(), expected);
-    assert.equal(own.extFields === null, release === 'old');
+    assert.equal(Buffer.from(request.body!).toString(), expected);
+    assert.equal(request.extFields === null, release === 'old');
   });
 }
 

@@ -18,7 +18,7 @@ const recordings = [
  * Properties that the producer sets itself. Delayed and transactional sends have more, which are passed as user
  * properties.
  */
-const own: ReadonlySet<string> = new Set([
+const generatedNames: ReadonlySet<string> = new Set([
   PropertyName.KEYS,
   PropertyName.TAGS,
   PropertyName.WAIT,
@@ -48,7 +48,7 @@ function messageOf(body: Uint8Array, flag: number, text: string): MessageInit {
     keys: properties.get(PropertyName.KEYS),
     tags: properties.get(PropertyName.TAGS),
     waitStoreMsgOK: properties.get(PropertyName.WAIT) !== 'false',
-    properties: Object.fromEntries([...properties].filter(([name]) => !own.has(name))),
+    properties: Object.fromEntries([...properties].filter(([name]) => !generatedNames.has(name))),
   };
 }
 

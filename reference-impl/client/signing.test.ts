@@ -39,14 +39,18 @@ test('every kind of client signs its requests and connects from the configured l
 
   const asks = [
     async () => await asked(createOperator(client), (operator) => operator.topicList().catch(() => undefined)),
-    async () => await asked(createProducer(producer), (one) => one.publishQueues('T')),
+    async () => await asked(createProducer(producer), (client) => client.publishQueues('T')),
     async () =>
-      await asked(await createConsumer({ ...client, ...waits, consumerGroup: 'CG', topic: 'T' }), (one) =>
-        one.queues(),
+      await asked(await createConsumer({ ...client, ...waits, consumerGroup: 'CG', topic: 'T' }), (consumer) =>
+        consumer.queues(),
       ),
     async () => {
-      const one = await createTransactionProducer({ ...producer, topic: 'T', checkLocalTransaction: () => 'UNKNOW' });
-      await one.close();
+      const transactional = await createTransactionProducer({
+        ...producer,
+        topic: 'T',
+        checkLocalTransaction: () => 'UNKNOW',
+      });
+      await transactional.close();
     },
   ];
   for (const ask of asks) {

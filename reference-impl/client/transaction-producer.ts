@@ -98,8 +98,8 @@ export async function createTransactionProducer(options: TransactionProducerOpti
   return {
     async sendHalf(queue, message) {
       const msgId = uniqKey();
-      const own = { [PropertyName.TRAN_MSG]: 'true', [PropertyName.PGROUP]: producerGroup };
-      const properties = { ...message.properties, ...own };
+      const halfProperties = { [PropertyName.TRAN_MSG]: 'true', [PropertyName.PGROUP]: producerGroup };
+      const properties = { ...message.properties, ...halfProperties };
       return { msgId, outcome: await producer.send(queue, { ...message, msgId, properties }) };
     },
     async end({ msgId, outcome }, state, address) {

@@ -110,10 +110,11 @@ export function defaultAt<T>(spec: KeySpec<T>, release: string): DefaultValue<T>
 /** Whether `value` is the key's default in any release, for any number of cores. */
 export function isDefault(spec: KeySpec<unknown>, value: string): boolean {
   const values = typeof spec.default === 'object' ? Object.values(spec.default as object) : [spec.default];
-  return values.some((own: DefaultValue<unknown>) => {
-    if (typeof own !== 'function') return spec.kind === 'double' ? own === Number(value) : String(own) === value;
+  return values.some((candidate: DefaultValue<unknown>) => {
+    if (typeof candidate !== 'function')
+      return spec.kind === 'double' ? candidate === Number(value) : String(candidate) === value;
     const on = (cores: number) =>
-      String((own as (machine: Machine) => unknown)({ cores, home: '', hostName: '', address: '', env: {} }));
+      String((candidate as (machine: Machine) => unknown)({ cores, home: '', hostName: '', address: '', env: {} }));
     // The home directory is unknown, so only the end of a path is compared.
     if (spec.kind === 'string') return on(1).startsWith('/') && value.endsWith(on(1));
     return Array.from({ length: coresMax }, (_, i) => on(i + 1)).includes(value);

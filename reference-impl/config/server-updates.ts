@@ -13,7 +13,7 @@ const names: Readonly<Record<ServerRole, string>> = { namesrv: 'NameServer', con
 /**
  * The `KeyUse` of each role-specific key. Each `live` key is covered by the `live-settings` test in the role's folder.
  */
-const own: Readonly<Record<ServerRole, Readonly<Record<'live' | 'start' | 'none', string>>>> = {
+const keysByRole: Readonly<Record<ServerRole, Readonly<Record<'live' | 'start' | 'none', string>>>> = {
   namesrv: {
     live: `orderMessageEnable returnOrderTopicConfigToBroker scanNotActiveBrokerInterval unRegisterBrokerQueueCapacity
       supportActingMaster enableAllTopicList enableTopicList notifyMinBrokerIdChanged needWaitForService
@@ -36,7 +36,7 @@ const own: Readonly<Record<ServerRole, Readonly<Record<'live' | 'start' | 'none'
 };
 
 const uses = new Map(
-  Object.entries(own).flatMap(([role, lists]) =>
+  Object.entries(keysByRole).flatMap(([role, lists]) =>
     Object.entries(lists).flatMap(([use, keys]) =>
       keys.split(/\s+/).map((key): [string, KeyUse] => [`${role} ${key}`, use as KeyUse]),
     ),

@@ -31,7 +31,7 @@ class Group {
     group.#peers = group.addresses.map((address, i) => `n${i}-${address}`).join(';');
     t.after(async () => {
       await group.client.close();
-      for (const one of group.running) await one?.stop();
+      for (const controller of group.running) await controller?.stop();
       rmSync(group.#folder, { recursive: true });
     });
     await Promise.all(group.addresses.map((_, i) => group.start(i)));
@@ -79,8 +79,8 @@ class Group {
 
   async leader(): Promise<number> {
     for (const deadline = Date.now() + 10_000; ; await pause(20)) {
-      for (const [i, one] of this.running.entries()) {
-        if (one === null) continue;
+      for (const [i, controller] of this.running.entries()) {
+        if (controller === null) continue;
         const answer = await this.ask(i, RequestCode.CONTROLLER_GET_NEXT_BROKER_ID, {
           clusterName: 'c',
           brokerName: 'none',
@@ -99,8 +99,8 @@ async function registerBroker(group: Group, leader: number, id: number): Promise
   const heartbeat = { ...set, brokerId: `${id}`, brokerAddr: address, heartbeatTimeoutMills: '600000' };
   const applied = { ...set, appliedBrokerId: `${id}`, registerCheckCode: `${address};1` };
   assert.equal((await group.ask(leader, RequestCode.CONTROLLER_APPLY_BROKER_ID, applied)).code, 0);
-  for (const [i, one] of group.running.entries())
-    if (one !== null) await group.ask(i, RequestCode.BROKER_HEARTBEAT, heartbeat);
+  for (const [i, controller] of group.running.entries())
+    if (controller !== null) await group.ask(i, RequestCode.BROKER_HEARTBEAT, heartbeat);
 }
 
 test('a single controller serves requests and keeps its state across a restart', async (t) => {

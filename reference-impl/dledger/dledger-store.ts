@@ -113,8 +113,8 @@ export class DLedgerStore implements DurableLog {
 
   #sameAtStart(entries: readonly Entry[]): number {
     const differs = entries.findIndex((entry) => {
-      const own = entry.index > this.endIndex ? undefined : this.entry(entry.index);
-      return own === undefined || !sameEntry(own, entry);
+      const storedEntry = entry.index > this.endIndex ? undefined : this.entry(entry.index);
+      return storedEntry === undefined || !sameEntry(storedEntry, entry);
     });
     return differs < 0 ? entries.length : differs;
   }

@@ -42,10 +42,10 @@ test('a batched append is encoded like the recorded one', () => {
   const entries = [entry(7, 1000), entry(8, 1052)];
   const batch = encodeRequest({ kind: 'push', type: 'APPEND', commitIndex: 6, ...ids, entries }).toString();
   const golden = textOf('PushEntryRequest batch APPEND');
-  const [, one] = /"batchEntry":\[(.*?)\]/.exec(golden)!;
-  const second = one!.replace('"index":7', '"index":8').replace('"pos":1000', '"pos":1052');
+  const [, firstEntry] = /"batchEntry":\[(.*?)\]/.exec(golden)!;
+  const second = firstEntry!.replace('"index":7', '"index":8').replace('"pos":1000', '"pos":1052');
   const wanted = golden
-    .replace(one!, `${one},${second}`)
+    .replace(firstEntry!, `${firstEntry},${second}`)
     .replace('"count":1', '"count":2')
     .replace('"lastEntryIndex":7', '"lastEntryIndex":8')
     .replace('"totalSize":52', '"totalSize":104');

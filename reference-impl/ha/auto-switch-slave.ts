@@ -167,11 +167,11 @@ export class AutoSwitchSlave {
     session.handshake = null;
     const epochs = decodeEpochs(Buffer.concat(pieces));
     const maxOffset = this.#store.maxPhyOffset;
-    const own = { epochs: maxOffset === 0 ? [] : this.#epochs.list, maxOffset };
-    const cut = commonPrefixEnd(own, { epochs, maxOffset: header.masterMaxOffset });
+    const slaveLog = { epochs: maxOffset === 0 ? [] : this.#epochs.list, maxOffset };
+    const cut = commonPrefixEnd(slaveLog, { epochs, maxOffset: header.masterMaxOffset });
     if (cut === null) {
       this.#options.log.error(
-        { own: own.epochs, master: epochs, epochFile: this.#options.storePathEpochFile },
+        { own: slaveLog.epochs, master: epochs, epochFile: this.#options.storePathEpochFile },
         'No epoch in common with the master: if that has all messages, see resync-replica in docs/reference/procedures.md',
       );
       return session.link.close('no epoch in common');
@@ -179,7 +179,7 @@ export class AutoSwitchSlave {
     const { minPhyOffset } = this.#store;
     // A slave that has lost its epochs copies all that it can again. The start of the master's oldest epoch may be deleted, though.
     if (
-      own.epochs.length === 0 &&
+      slaveLog.epochs.length === 0 &&
       cut < maxOffset &&
       Math.max(cut, minPhyOffset) > 0 &&
       (minPhyOffset > 0 || (epochs[0]?.epoch ?? 1) > 1)

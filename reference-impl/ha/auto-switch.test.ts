@@ -15,19 +15,19 @@ import { FaultyTcpRelay, Replica, ReplicaSandbox, until } from './replica.fixtur
 
 test('an empty slave replicates several segments, joins the SyncStateSet and serves every message', async (t) => {
   const { controller, brokers } = await startReplicaGroup(t, 2);
-  const [one, two] = brokers as [AutoSwitchReplica, AutoSwitchReplica];
-  await controller.elect(one, []);
-  for (let i = 0; i < 1000; i++) one.put(`body ${i} ${'x'.repeat(i % 90)}`);
-  assert.ok(one.store.maxPhyOffset > 3 * one.store.segmentSize);
-  await controller.follow(two, one, one.address);
-  await waitUntilInSync(one, 2);
-  assert.ok(two.bytes.equals(one.bytes));
-  assert.equal(one.consumable, 1000);
+  const [first, second] = brokers as [AutoSwitchReplica, AutoSwitchReplica];
+  await controller.elect(first, []);
+  for (let i = 0; i < 1000; i++) first.put(`body ${i} ${'x'.repeat(i % 90)}`);
+  assert.ok(first.store.maxPhyOffset > 3 * first.store.segmentSize);
+  await controller.follow(second, first, first.address);
+  await waitUntilInSync(first, 2);
+  assert.ok(second.bytes.equals(first.bytes));
+  assert.equal(first.consumable, 1000);
   await until(
-    () => two.consumable === 1000,
-    () => two.consumable,
+    () => second.consumable === 1000,
+    () => second.consumable,
   );
-  assert.equal(epochsOf(two), '1-0');
+  assert.equal(epochsOf(second), '1-0');
 });
 
 test('a slave with nothing to replicate joins the SyncStateSet without waiting for a heartbeat', async (t) => {
@@ -35,168 +35,168 @@ test('a slave with nothing to replicate joins the SyncStateSet without waiting f
     haSendHeartbeatInterval: 600_000,
     haHousekeepingInterval: 2_400_000,
   });
-  const [one, two] = brokers as [AutoSwitchReplica, AutoSwitchReplica];
-  await controller.elect(one, [two]);
-  await waitUntilInSync(one, 2);
+  const [first, second] = brokers as [AutoSwitchReplica, AutoSwitchReplica];
+  await controller.elect(first, [second]);
+  await waitUntilInSync(first, 2);
 });
 
 test('recorded scenario: after join, role swap and divergence, the unreplicated tail is truncated', async (t) => {
   const { controller, brokers } = await startReplicaGroup(t, 2);
-  const [one, two] = brokers as [AutoSwitchReplica, AutoSwitchReplica];
-  await controller.elect(one, [two]);
-  for (let i = 0; i < 5; i++) one.put(`ha-body-${i}`);
-  await waitUntilInSync(one, 2);
-  const swap = one.store.maxPhyOffset;
-  await controller.elect(two, [one]);
-  for (let i = 5; i < 7; i++) two.put(`ha-body-${i}`);
-  await waitUntilInSync(two, 2);
-  const cut = two.store.maxPhyOffset;
-  one.ha.setMasterHaAddress(null);
+  const [first, second] = brokers as [AutoSwitchReplica, AutoSwitchReplica];
+  await controller.elect(first, [second]);
+  for (let i = 0; i < 5; i++) first.put(`ha-body-${i}`);
+  await waitUntilInSync(first, 2);
+  const swap = first.store.maxPhyOffset;
+  await controller.elect(second, [first]);
+  for (let i = 5; i < 7; i++) second.put(`ha-body-${i}`);
+  await waitUntilInSync(second, 2);
+  const cut = second.store.maxPhyOffset;
+  first.ha.setMasterHaAddress(null);
   controller.agrees = false;
-  two.put('nobody copies this');
-  two.put('nor this');
-  two.store.writeNow();
-  assert.equal(two.ha.allAckOffset, cut);
+  second.put('nobody copies this');
+  second.put('nor this');
+  second.store.writeNow();
+  assert.equal(second.ha.allAckOffset, cut);
   controller.agrees = true;
-  await controller.elect(one, []);
-  one.put('ha-body-7');
-  await controller.follow(two, one, one.address);
-  await waitUntilInSync(one, 2);
-  assert.ok(two.bytes.equals(one.bytes));
-  assert.equal(epochsOf(one), `1-0 2-${swap} 3-${cut}`);
-  assert.equal(epochsOf(two), epochsOf(one));
+  await controller.elect(first, []);
+  first.put('ha-body-7');
+  await controller.follow(second, first, first.address);
+  await waitUntilInSync(first, 2);
+  assert.ok(second.bytes.equals(first.bytes));
+  assert.equal(epochsOf(first), `1-0 2-${swap} 3-${cut}`);
+  assert.equal(epochsOf(second), epochsOf(first));
   await until(
-    () => two.consumable === 8,
-    () => two.consumable,
+    () => second.consumable === 8,
+    () => second.consumable,
   );
 });
 
 test('an unreplicated tail is truncated even after two elections with no record in between', async (t) => {
   const { controller, brokers } = await startReplicaGroup(t, 2);
-  const [one, two] = brokers as [AutoSwitchReplica, AutoSwitchReplica];
-  await controller.elect(one, [two]);
-  one.put('common');
-  await waitUntilInSync(one, 2);
-  const common = one.store.maxPhyOffset;
-  await controller.elect(two, [one]);
-  await waitUntilInSync(two, 2);
+  const [first, second] = brokers as [AutoSwitchReplica, AutoSwitchReplica];
+  await controller.elect(first, [second]);
+  first.put('common');
+  await waitUntilInSync(first, 2);
+  const common = first.store.maxPhyOffset;
+  await controller.elect(second, [first]);
+  await waitUntilInSync(second, 2);
   // The new epoch has no data, so the slave learns of it from a heartbeat.
   await until(
-    () => epochsOf(one) === `1-0 2-${common}`,
-    () => epochsOf(one),
+    () => epochsOf(first) === `1-0 2-${common}`,
+    () => epochsOf(first),
   );
-  one.ha.setMasterHaAddress(null);
-  two.put('unagreed tail, longer than what follows');
-  two.store.writeNow();
-  await controller.elect(one, []);
-  one.put('agreed');
-  await controller.follow(two, one, one.address);
-  await waitUntilInSync(one, 2);
-  assert.equal(epochsOf(one), `1-0 3-${common}`);
-  assert.equal(epochsOf(two), epochsOf(one));
-  assert.ok(two.bytes.equals(one.bytes));
+  first.ha.setMasterHaAddress(null);
+  second.put('unagreed tail, longer than what follows');
+  second.store.writeNow();
+  await controller.elect(first, []);
+  first.put('agreed');
+  await controller.follow(second, first, first.address);
+  await waitUntilInSync(first, 2);
+  assert.equal(epochsOf(first), `1-0 3-${common}`);
+  assert.equal(epochsOf(second), epochsOf(first));
+  assert.ok(second.bytes.equals(first.bytes));
 });
 
 test('a frozen slave blocks acknowledgements until it leaves the SyncStateSet, and rejoins when it resumes', async (t) => {
   const { stage, controller, brokers } = await startReplicaGroup(t, 2);
-  const [one, two] = brokers as [AutoSwitchReplica, AutoSwitchReplica];
-  await controller.elect(one, []);
-  const relay = await FaultyTcpRelay.to(stage, () => one.address);
-  await controller.follow(two, one, relay.address);
-  one.put('before');
-  await waitUntilInSync(one, 2);
+  const [first, second] = brokers as [AutoSwitchReplica, AutoSwitchReplica];
+  await controller.elect(first, []);
+  const relay = await FaultyTcpRelay.to(stage, () => first.address);
+  await controller.follow(second, first, relay.address);
+  first.put('before');
+  await waitUntilInSync(first, 2);
   relay.frozen = true;
-  const before = one.ha.allAckOffset;
-  one.put('while frozen');
-  one.store.writeNow();
-  const check = setInterval(() => one.ha.checkSyncStateSet(), 100);
+  const before = first.ha.allAckOffset;
+  first.put('while frozen');
+  first.store.writeNow();
+  const check = setInterval(() => first.ha.checkSyncStateSet(), 100);
   t.after(() => clearInterval(check));
   await until(
-    () => one.ha.syncStateSet.members.size === 1,
-    () => one.ha.replicas,
+    () => first.ha.syncStateSet.members.size === 1,
+    () => first.ha.replicas,
   );
   await until(
-    () => one.store.flushedOffset === one.store.maxPhyOffset,
-    () => one.store.flushedOffset,
+    () => first.store.flushedOffset === first.store.maxPhyOffset,
+    () => first.store.flushedOffset,
   );
-  assert.ok(one.ha.allAckOffset > before);
-  assert.equal(one.ha.allAckOffset, one.store.maxPhyOffset);
+  assert.ok(first.ha.allAckOffset > before);
+  assert.equal(first.ha.allAckOffset, first.store.maxPhyOffset);
   relay.frozen = false;
-  await waitUntilInSync(one, 2);
+  await waitUntilInSync(first, 2);
 });
 
 test('auto-switch replication recovers from a disconnect after any byte', onlyInFullRun, async (t) => {
   const { stage, controller, brokers } = await startReplicaGroup(t, 2);
-  const [one, two] = brokers as [AutoSwitchReplica, AutoSwitchReplica];
-  await controller.elect(one, []);
+  const [first, second] = brokers as [AutoSwitchReplica, AutoSwitchReplica];
+  await controller.elect(first, []);
   let cut = 0;
-  const relay = await FaultyTcpRelay.to(stage, () => one.address);
-  await controller.follow(two, one, relay.address);
+  const relay = await FaultyTcpRelay.to(stage, () => first.address);
+  await controller.follow(second, first, relay.address);
   const cuts = 250;
   for (let i = 0; i < cuts; i++) {
     relay.bytesToClient = ++cut;
-    one.put(`message ${i} ${'x'.repeat(150)}`);
+    first.put(`message ${i} ${'x'.repeat(150)}`);
     await until(
       () => relay.bytesToClient <= 0,
       () => [cut, relay.bytesToClient],
     );
     relay.bytesToClient = Infinity;
     await until(
-      () => two.store.writtenOffset === one.store.writtenOffset,
-      () => [cut, two.store.writtenOffset],
+      () => second.store.writtenOffset === first.store.writtenOffset,
+      () => [cut, second.store.writtenOffset],
     );
   }
-  assert.ok(two.bytes.equals(one.bytes));
+  assert.ok(second.bytes.equals(first.bytes));
   await until(
-    () => two.consumable === cuts,
-    () => two.consumable,
+    () => second.consumable === cuts,
+    () => second.consumable,
   );
 });
 
 test('an async learner replicates the log but stays out of the SyncStateSet', async (t) => {
   const stage = new ReplicaSandbox(t);
   const controller = new FakeGroupController();
-  const one = await Replica.autoSwitch(stage, 1);
+  const first = await Replica.autoSwitch(stage, 1);
   const two = await Replica.autoSwitch(stage, 2, { asyncLearner: true });
-  controller.serve(one);
-  await controller.elect(one, [two]);
-  one.put('for the learner');
+  controller.serve(first);
+  await controller.elect(first, [two]);
+  first.put('for the learner');
   await until(
-    () => two.store.writtenOffset === one.store.maxPhyOffset,
+    () => two.store.writtenOffset === first.store.maxPhyOffset,
     () => two.store.writtenOffset,
   );
-  assert.equal(one.ha.allAckOffset, one.store.maxPhyOffset);
-  assert.deepEqual([...one.ha.syncStateSet.members], [1]);
+  assert.equal(first.ha.allAckOffset, first.store.maxPhyOffset);
+  assert.deepEqual([...first.ha.syncStateSet.members], [1]);
 });
 
 test('with syncFromLastFile, an empty slave starts at the last segment', async (t) => {
   const stage = new ReplicaSandbox(t);
   const controller = new FakeGroupController();
-  const one = await Replica.autoSwitch(stage, 1);
+  const first = await Replica.autoSwitch(stage, 1);
   const two = await Replica.autoSwitch(stage, 2, { syncFromLastFile: true });
-  controller.serve(one);
-  await controller.elect(one, []);
-  for (let i = 0; i < 1000; i++) one.put(`body ${i}`);
-  await controller.follow(two, one, one.address);
-  await waitUntilInSync(one, 2);
-  assert.equal(two.store.minPhyOffset, one.store.maxPhyOffset - (one.store.maxPhyOffset % one.store.segmentSize));
+  controller.serve(first);
+  await controller.elect(first, []);
+  for (let i = 0; i < 1000; i++) first.put(`body ${i}`);
+  await controller.follow(two, first, first.address);
+  await waitUntilInSync(first, 2);
+  assert.equal(two.store.minPhyOffset, first.store.maxPhyOffset - (first.store.maxPhyOffset % first.store.segmentSize));
 });
 
 test('a master that restarts in the same epoch keeps its epoch entry, and its slave resumes', async (t) => {
   const { stage, controller, brokers } = await startReplicaGroup(t, 2);
-  const [one, two] = brokers as [AutoSwitchReplica, AutoSwitchReplica];
-  await controller.elect(one, [two]);
-  one.put('first life');
-  await waitUntilInSync(one, 2);
-  await one.close();
+  const [first, second] = brokers as [AutoSwitchReplica, AutoSwitchReplica];
+  await controller.elect(first, [second]);
+  first.put('first life');
+  await waitUntilInSync(first, 2);
+  await first.close();
   const again = await Replica.autoSwitch(stage, 1);
   controller.serve(again);
   assert.ok(await again.ha.changeToMaster(1, controller.masterEpoch, controller.set));
-  await controller.follow(two, again, again.address);
+  await controller.follow(second, again, again.address);
   again.put('second life');
   await waitUntilInSync(again, 2);
   assert.equal(epochsOf(again), '1-0');
-  assert.ok(two.bytes.equals(again.bytes));
+  assert.ok(second.bytes.equals(again.bytes));
 });
 
 test('a broker that is not master closes replication connections', async (t) => {
@@ -239,16 +239,16 @@ function capture(
 
 test('every frame stays within the epoch in its header and within haTransferBatchSize', async (t) => {
   const { controller, brokers } = await startReplicaGroup(t, 1);
-  const [one] = brokers as [AutoSwitchReplica];
+  const [first] = brokers as [AutoSwitchReplica];
   const starts: number[] = [];
   for (let epoch = 1; epoch <= 4; epoch++) {
-    starts.push(one.store.maxPhyOffset);
-    await controller.elect(one, []);
-    for (let i = 0; i < 20; i++) one.put(`epoch ${epoch}`);
-    one.store.writeNow();
+    starts.push(first.store.maxPhyOffset);
+    await controller.elect(first, []);
+    for (let i = 0; i < 20; i++) first.put(`epoch ${epoch}`);
+    first.store.writeNow();
   }
-  const end = one.store.maxPhyOffset;
-  const frames = await capture(t, one, 0, end);
+  const end = first.store.maxPhyOffset;
+  const frames = await capture(t, first, 0, end);
   let expected = 0;
   for (const frame of frames) {
     if (frame.kind !== 'transfer') continue;

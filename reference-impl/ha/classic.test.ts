@@ -94,7 +94,7 @@ test("a slave whose log is ahead of its master's is rejected and keeps its log",
   const slave = await Replica.classic(stage, 1);
   slave.put('a log of its own');
   slave.store.writeNow();
-  const own = slave.store.writtenOffset;
+  const slaveEnd = slave.store.writtenOffset;
   slave.ha.setMasterHaAddress(master.address);
   let refusals = 0;
   master.ha.onProgress(() => refusals++);
@@ -102,7 +102,7 @@ test("a slave whose log is ahead of its master's is rejected and keeps its log",
     () => refusals > 0,
     () => master.ha.replicas,
   );
-  assert.equal(slave.store.writtenOffset, own);
+  assert.equal(slave.store.writtenOffset, slaveEnd);
   assert.equal(master.ha.push2SlaveMaxOffset, 0, 'what the master stores next is not there');
 });
 

@@ -72,8 +72,8 @@ test('the handshake list is padded with empty epochs before the first real one',
 
 test('padding the handshake list does not change where the reference slave truncates', () => {
   fc.assert(
-    fc.property(ascending, ascending, fc.nat(9000), fc.nat(9000), (own, epochs, maxOffset, masterEnd) => {
-      const slave = { epochs: own, maxOffset };
+    fc.property(ascending, ascending, fc.nat(9000), fc.nat(9000), (slaveEpochs, epochs, maxOffset, masterEnd) => {
+      const slave = { epochs: slaveEpochs, maxOffset };
       const told = commonPrefixEnd(slave, { epochs: handshakeEpochs(epochs), maxOffset: masterEnd });
       assert.equal(told, commonPrefixEnd(slave, { epochs, maxOffset: masterEnd }));
     }),
@@ -116,9 +116,9 @@ const handshakes: [string, string, number, string, number, number | null][] = [
   ["the same, and what it noted last is not the master's", '1-0 2-565 3-791', 600, '1-0 2-565 4-700', 904, 700],
   ['nothing in common', '1-0 2-10', 20, '5-100 6-200', 300, null],
 ];
-for (const [name, own, ownEnd, masters, masterEnd, expected] of handshakes) {
+for (const [name, slaveEpochs, ownEnd, masters, masterEnd, expected] of handshakes) {
   test(`truncation offset after the handshake: ${name}`, () => {
-    const slave = { epochs: list(own), maxOffset: ownEnd };
+    const slave = { epochs: list(slaveEpochs), maxOffset: ownEnd };
     assert.equal(commonPrefixEnd(slave, { epochs: list(masters), maxOffset: masterEnd }), expected);
   });
 }

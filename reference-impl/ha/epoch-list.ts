@@ -94,9 +94,11 @@ export function commonPrefixEnd(slave: LogHistory, master: LogHistory): number |
   const masterStart = master.epochs[0]?.startOffset ?? master.maxOffset;
   if (slave.epochs.length === 0) return Math.min(slave.maxOffset, masterStart);
   const masterEntries = withEnds(master.epochs, master.maxOffset);
-  for (const own of withEnds(slave.epochs, slave.maxOffset).toReversed()) {
-    const same = masterEntries.find((entry) => entry.epoch === own.epoch && entry.startOffset === own.startOffset);
-    if (same !== undefined) return Math.min(own.endOffset, same.endOffset);
+  for (const slaveEntry of withEnds(slave.epochs, slave.maxOffset).toReversed()) {
+    const same = masterEntries.find(
+      (entry) => entry.epoch === slaveEntry.epoch && entry.startOffset === slaveEntry.startOffset,
+    );
+    if (same !== undefined) return Math.min(slaveEntry.endOffset, same.endOffset);
   }
   return slave.epochs[0]!.startOffset === masterStart ? Math.min(masterStart, slave.maxOffset) : null;
 }

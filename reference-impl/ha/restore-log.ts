@@ -17,30 +17,30 @@ const batchRecords = 16;
  * Makes this log equal to the most advanced one: that with the newest epoch, and then the longest. It has every
  * acknowledged message that any of the logs has, because a master has all those of earlier epochs.
  */
-export async function restoreLog(own: OwnLog, sources: readonly LogSource[]): Promise<void> {
-  own.store.truncateIncompleteTail();
-  await copyLogs(own, sources);
+export async function restoreLog(log: OwnLog, sources: readonly LogSource[]): Promise<void> {
+  log.store.truncateIncompleteTail();
+  await copyLogs(log, sources);
 }
 
-async function copyLogs(own: OwnLog, sources: readonly LogSource[]): Promise<void> {
+async function copyLogs(log: OwnLog, sources: readonly LogSource[]): Promise<void> {
   const source = sources.toSorted(compareLogs).at(-1);
   if (source === undefined) return;
-  const others = sources.filter((one) => one !== source);
+  const others = sources.filter((candidate) => candidate !== source);
   if (others.length > 0) {
     // A replica with syncFromLastFile lacks the older segments, so those come from a log that reaches its first one.
-    const start = await startOf(source, own.store.segmentSize);
+    const start = await startOf(source, log.store.segmentSize);
     const older = others.filter(({ maxOffset }) => maxOffset >= start);
-    if (start > own.store.maxPhyOffset) await copyLogs(own, older);
+    if (start > log.store.maxPhyOffset) await copyLogs(log, older);
   }
-  await copyLog(own, source);
+  await copyLog(log, source);
 }
 
-async function copyLog(own: OwnLog, source: LogSource): Promise<void> {
-  const { store, epochs, isCancelled } = own;
+async function copyLog(log: OwnLog, source: LogSource): Promise<void> {
+  const { store, epochs, isCancelled } = log;
   if (isCancelled()) throw new Error('the role of this broker has changed');
   const history = { epochs: epochs.list, maxOffset: store.truncateIncompleteTail() };
   if (compareLogs(source, history) <= 0) return;
-  keepCommonPrefix(own, history, source);
+  keepCommonPrefix(log, history, source);
   const isEmpty = store.maxPhyOffset === store.minPhyOffset;
   let offset = isEmpty ? await startOf(source, store.segmentSize) : store.maxPhyOffset;
   for (;;) {

@@ -59,9 +59,9 @@ export function encodeProperties(properties: Iterable<readonly [string, string]>
 }
 
 /** Appends a batch's properties to those of one of its messages, for unpacking the batch. */
-export function joinProperties(own: string, batch: string): string {
-  if (own === '' || batch === '') return own + batch;
-  return own.endsWith(entryEnd) ? own + batch : own + entryEnd + batch;
+export function joinProperties(message: string, batch: string): string {
+  if (message === '' || batch === '') return message + batch;
+  return message.endsWith(entryEnd) ? message + batch : message + entryEnd + batch;
 }
 
 /** Precomputed search strings for one property name, for use with `propertyOf`. */

@@ -30,9 +30,9 @@ export function prometheusText(families: readonly MetricFamily[], common: Labels
     if (series.length === 0) continue;
     lines.push(`# HELP ${name} ${help}`, `# TYPE ${name} ${type}`);
     for (const { labels, value } of series) {
-      const own = [prefix, labelText(labels)].filter((text) => text !== '').join(',');
-      if (typeof value === 'number') lines.push(`${name}{${own}} ${value}`);
-      else pushHistogram(lines, name, own, value);
+      const allLabels = [prefix, labelText(labels)].filter((text) => text !== '').join(',');
+      if (typeof value === 'number') lines.push(`${name}{${allLabels}} ${value}`);
+      else pushHistogram(lines, name, allLabels, value);
     }
   }
   return `${lines.join('\n')}\n`;

@@ -37,14 +37,14 @@ const fields = ({ set, id, port }: Broker) => ({
   brokerId: id,
 });
 
-function registering([one, topics, version, enableActingMaster]: [Broker, string[], number, boolean | null]): Step {
+function registering([broker, topics, version, enableActingMaster]: [Broker, string[], number, boolean | null]): Step {
   const registration = {
-    ...fields(one),
-    haServerAddr: `${one.set}:ha`,
+    ...fields(broker),
+    haServerAddr: `${broker.set}:ha`,
     zoneName: null,
     enableActingMaster,
     heartbeatTimeoutMillis: 500,
-    connectionId: one.port,
+    connectionId: broker.port,
     body: {
       dataVersion: { counter: version, stateVersion: version, timestamp: 0 },
       topicConfigTable: new Map(topics.map((topic) => [topic, testTopicConfig(topic)])),
@@ -55,13 +55,13 @@ function registering([one, topics, version, enableActingMaster]: [Broker, string
   return { kind: 'register', registration };
 }
 
-function leaving(one: Broker): Step {
-  return { kind: 'leave', leaving: fields(one) };
+function leaving(broker: Broker): Step {
+  return { kind: 'leave', leaving: fields(broker) };
 }
 
-function apply(table: RouteTable, one: Step, nowMs: number): void {
-  if (one.kind === 'register') registerBroker(table, one.registration, nowMs, false);
-  else if (one.kind === 'leave') unregisterBrokers(table, [one.leaving]);
+function apply(table: RouteTable, step: Step, nowMs: number): void {
+  if (step.kind === 'register') registerBroker(table, step.registration, nowMs, false);
+  else if (step.kind === 'leave') unregisterBrokers(table, [step.leaving]);
   else
     unregisterBrokers(
       table,
@@ -97,8 +97,8 @@ for (const release of ['old', 'new'] as const) {
     fc.assert(
       fc.property(fc.array(step, { maxLength: 40 }), (steps) => {
         const table = createRouteTable(release);
-        steps.forEach((one, i) => {
-          apply(table, one, i * 100);
+        steps.forEach((step, i) => {
+          apply(table, step, i * 100);
           checkInvariants(table);
         });
       }),
@@ -112,7 +112,7 @@ for (const release of ['old', 'new'] as const) {
         const table = createRouteTable(release);
         // Release 4.9 trusts the id in UNREGISTER_BROKER, so a wrong id leaves an address that never expires.
         const honest = steps.filter(({ kind }) => release === 'new' || kind !== 'leave');
-        honest.forEach((one, i) => apply(table, one, i * 100));
+        honest.forEach((registration, i) => apply(table, registration, i * 100));
         apply(table, { kind: 'scan' }, 10_000_000);
         assert.equal(table.brokerLiveTable.size, 0);
         for (const { brokerAddrs } of table.brokerAddrTable.values()) assert.equal(brokerAddrs.size, 0);

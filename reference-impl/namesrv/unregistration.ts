@@ -30,19 +30,19 @@ export function unregisterBrokers(table: RouteTable, leaving: readonly BrokerUnr
   const changes = new Map<string, MinBrokerIdChange>();
   const removed = new Set<string>();
   const reduced = new Set<RoutedBrokerGroup>();
-  for (const one of leaving) {
-    const key = liveKey(table, one.clusterName, one.brokerAddr);
+  for (const broker of leaving) {
+    const key = liveKey(table, broker.clusterName, broker.brokerAddr);
     table.brokerLiveTable.delete(key);
     table.filterServerTable.delete(key);
-    const set = table.brokerAddrTable.get(one.brokerName);
+    const set = table.brokerAddrTable.get(broker.brokerName);
     if (set === undefined) continue;
-    const wasMin = minBrokerId(set) === one.brokerId;
-    removeAddress(table, set, one);
+    const wasMin = minBrokerId(set) === broker.brokerId;
+    removeAddress(table, set, broker);
     if (set.brokerAddrs.size > 0) {
       reduced.add(set);
-      if (wasMin && set.enableActingMaster) changes.set(set.brokerName, lost(set, one.brokerAddr));
+      if (wasMin && set.enableActingMaster) changes.set(set.brokerName, lost(set, broker.brokerAddr));
     } else {
-      removeSet(table, set, one.clusterName);
+      removeSet(table, set, broker.clusterName);
       removed.add(set.brokerName);
       reduced.delete(set);
       changes.delete(set.brokerName);

@@ -80,15 +80,15 @@ export class Follower {
 
   #compare(request: PushRequest): number {
     const wanted = request.entries[0];
-    const own = wanted && this.#log.entry(wanted.index);
-    return wanted && own && sameEntry(wanted, own) ? RaftCode.SUCCESS : RaftCode.INCONSISTENT_STATE;
+    const storedEntry = wanted && this.#log.entry(wanted.index);
+    return wanted && storedEntry && sameEntry(wanted, storedEntry) ? RaftCode.SUCCESS : RaftCode.INCONSISTENT_STATE;
   }
 
   #truncate(request: PushRequest): number {
     const entry = request.entries[0];
     if (entry === undefined) return RaftCode.INCONSISTENT_STATE;
-    const own = this.#log.entry(entry.index);
-    const same = own !== undefined && sameEntry(own, entry);
+    const storedEntry = this.#log.entry(entry.index);
+    const same = storedEntry !== undefined && sameEntry(storedEntry, entry);
     // Stricter than DLedger: entries of the current term came from this leader, so a delayed TRUNCATE must not remove
     // them.
     const isLate = this.#log.endTerm === this.#member.currTerm && entry.index <= this.#log.endIndex;
@@ -121,8 +121,8 @@ export class Follower {
     if (first === undefined) return [this.#answer(token, request, RaftCode.INCONSISTENT_STATE)];
     if (first.index <= this.#log.endIndex) {
       const same = request.entries.every((entry) => {
-        const own = this.#log.entry(entry.index);
-        return own !== undefined && sameEntry(own, entry);
+        const storedEntry = this.#log.entry(entry.index);
+        return storedEntry !== undefined && sameEntry(storedEntry, entry);
       });
       return [this.#answer(token, request, same ? RaftCode.SUCCESS : RaftCode.INCONSISTENT_STATE)];
     }

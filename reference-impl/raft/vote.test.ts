@@ -73,11 +73,11 @@ const outcomes: [VoteResult | null, VoteResult | null, VoteResult, VoteOutcome][
   ['ACCEPT', 'REJECT_ALREADY_VOTED', 'REJECT_ALREADY_VOTED', 'WAIT_TO_VOTE_NEXT'],
 ];
 
-for (const [own, n1, n2, outcome] of outcomes) {
-  test(`the votes ${own}, ${n1} and ${n2} result in ${outcome}`, () => {
+for (const [selfVote, n1, n2, outcome] of outcomes) {
+  test(`the votes ${selfVote}, ${n1} and ${n2} result in ${outcome}`, () => {
     const round = new VoteRound(5, 1, 1000, 3, 2);
     for (const [peer, voteResult] of [
-      ['n0', own],
+      ['n0', selfVote],
       ['n1', n1],
       ['n2', n2],
       ['n2', 'ACCEPT'],

@@ -32,21 +32,21 @@ function decideVote(
   request: VoteRequest,
   fromSelf: boolean,
 ): { voteResult: VoteResult; term: number } {
-  const own = member.currTerm;
-  if (!peerIds.includes(request.leaderId)) return { voteResult: 'REJECT_UNKNOWN_LEADER', term: own };
-  if (!fromSelf && request.leaderId === selfId) return { voteResult: 'REJECT_UNEXPECTED_LEADER', term: own };
-  if (request.ledgerEndTerm < log.endTerm) return { voteResult: 'REJECT_EXPIRED_LEDGER_TERM', term: own };
+  const localTerm = member.currTerm;
+  if (!peerIds.includes(request.leaderId)) return { voteResult: 'REJECT_UNKNOWN_LEADER', term: localTerm };
+  if (!fromSelf && request.leaderId === selfId) return { voteResult: 'REJECT_UNEXPECTED_LEADER', term: localTerm };
+  if (request.ledgerEndTerm < log.endTerm) return { voteResult: 'REJECT_EXPIRED_LEDGER_TERM', term: localTerm };
   if (request.ledgerEndTerm === log.endTerm && request.ledgerEndIndex < log.endIndex) {
-    return { voteResult: 'REJECT_SMALL_LEDGER_END_INDEX', term: own };
+    return { voteResult: 'REJECT_SMALL_LEDGER_END_INDEX', term: localTerm };
   }
-  if (request.term < own) return { voteResult: 'REJECT_EXPIRED_VOTE_TERM', term: own };
-  if (request.term > own) return { voteResult: 'REJECT_TERM_NOT_READY', term: own };
+  if (request.term < localTerm) return { voteResult: 'REJECT_EXPIRED_VOTE_TERM', term: localTerm };
+  if (request.term > localTerm) return { voteResult: 'REJECT_TERM_NOT_READY', term: localTerm };
   if (member.currVoteFor !== null && member.currVoteFor !== request.leaderId) {
     const voteResult = member.leaderId === null ? 'REJECT_ALREADY_VOTED' : 'REJECT_ALREADY_HAS_LEADER';
-    return { voteResult, term: own };
+    return { voteResult, term: localTerm };
   }
   if (request.term < log.endTerm) return { voteResult: 'REJECT_TERM_SMALL_THAN_LEDGER', term: log.endTerm };
-  return { voteResult: 'ACCEPT', term: own };
+  return { voteResult: 'ACCEPT', term: localTerm };
 }
 
 export type VoteOutcome =

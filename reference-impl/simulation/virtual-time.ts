@@ -67,12 +67,12 @@ export class VirtualTime {
 
   async #run(due: readonly Due[]): Promise<void> {
     const busy = new Set<SimulatedProcess | null>();
-    for (const one of due) {
-      if (one.run === null) continue;
-      const owner = typeof one.owner === 'function' ? one.owner() : one.owner;
+    for (const timer of due) {
+      if (timer.run === null) continue;
+      const owner = typeof timer.owner === 'function' ? timer.owner() : timer.owner;
       if (owner !== null && !owner.alive) continue;
       if (owner !== null && owner.frozenUntilMs > this.nowMs) {
-        this.#add(owner.frozenUntilMs, one);
+        this.#add(owner.frozenUntilMs, timer);
         continue;
       }
       if (busy.has(owner)) {
@@ -82,7 +82,7 @@ export class VirtualTime {
       busy.add(owner);
       try {
         // Check for cancellation again, because other code may have run during the await.
-        one.run?.();
+        timer.run?.();
       } catch (thrown) {
         // Ignore errors from a process that crashed during the callback.
         if (owner === null || owner.alive) throw thrown;

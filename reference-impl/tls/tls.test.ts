@@ -19,13 +19,13 @@ const folder = certificateFolder();
 const at = (name: string) => join(folder, name);
 const read = (name: string) => readFileSync(at(name));
 
-const own = {
+const serverProperties = {
   'tls.test.mode.enable': 'false',
   'tls.server.keyPath': at('server.key'),
   'tls.server.certPath': at('server.pem'),
   'tls.server.trustCertPath': at('authority.pem'),
 };
-const required = { ...own, 'tls.server.need.client.auth': 'require' };
+const required = { ...serverProperties, 'tls.server.need.client.auth': 'require' };
 
 /** The server settings, keyed by their names in the recordings. */
 const settings: Readonly<Record<string, Readonly<Record<string, string>>>> = {
@@ -33,10 +33,10 @@ const settings: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   disabled: { 'tls.server.mode': 'disabled' },
   enforcing: { 'tls.server.mode': 'enforcing' },
   'unknown mode "strict"': { 'tls.server.mode': 'strict' },
-  'own certificate, test mode left on': { ...own, 'tls.test.mode.enable': 'true' },
-  'own certificate': own,
+  'own certificate, test mode left on': { ...serverProperties, 'tls.test.mode.enable': 'true' },
+  'own certificate': serverProperties,
   'own certificate, optional client certificate': {
-    ...own,
+    ...serverProperties,
     'tls.server.need.client.auth': 'optional',
     'tls.server.authClient': 'true',
   },
@@ -46,7 +46,7 @@ const settings: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     'tls.server.authClient': 'true',
     'tls.server.mode': 'enforcing',
   },
-  'key file missing': { ...own, 'tls.server.keyPath': at('none.key') },
+  'key file missing': { ...serverProperties, 'tls.server.keyPath': at('none.key') },
 };
 
 /** By default the client does not verify the server. */
@@ -94,7 +94,7 @@ for (const [version, release] of [
 
 test('settings with which no client could connect are rejected at startup', () => {
   const start = (properties: Record<string, string>, release?: 'old') =>
-    serverTls(tlsSettings({ ...own, ...properties }, release), silentLog);
+    serverTls(tlsSettings({ ...serverProperties, ...properties }, release), silentLog);
   assert.throws(() => start({ 'tls.server.keyPath': '' }), /tls\.server\.keyPath is missing/);
   const enforcing = { 'tls.server.mode': 'enforcing' };
   assert.throws(() => start({ ...enforcing, 'tls.server.keyPath': at('none.key') }), /none\.key/);
@@ -112,7 +112,7 @@ test('a renewed certificate is used for new connections, and a corrupt one is ig
     clock.advance(500);
   };
   copy('server');
-  const certificate = certificateFiles(tlsSettings({ ...own, ...files }), silentLog, clock);
+  const certificate = certificateFiles(tlsSettings({ ...serverProperties, ...files }), silentLog, clock);
   const shown = () => String(certificate().cert);
   assert.equal(shown(), String(read('server.pem')));
   copy('client');

@@ -10,13 +10,13 @@ import { serversNamed } from './server-names.ts';
 export function assertSettingsApplied({ servers, processes }: ClusterPlan, { config, configOf }: StartRequest): void {
   const configured = (name: string) => processes.find((process) => process.name === name)!.config;
   for (const [role, settings] of Object.entries(config) as [Role, Settings][]) {
-    const own = servers.filter((server) => server.role === role);
-    if (own.length === 0) throw new SetupError(`config.${role}: this cluster has no ${role}.`);
+    const ofRole = servers.filter((server) => server.role === role);
+    if (ofRole.length === 0) throw new SetupError(`config.${role}: this cluster has no ${role}.`);
     assertKeys(
       `config.${role}`,
       role,
       settings,
-      own.map(({ process }) => configured(process)),
+      ofRole.map(({ process }) => configured(process)),
     );
   }
   for (const [name, settings] of Object.entries(configOf)) {

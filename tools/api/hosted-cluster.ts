@@ -136,7 +136,7 @@ export class HostedCluster implements Omit<Operations, 'start'> {
       deadlineMs: profile.deadlines.switch,
     });
     const addresses = inSync.map(({ brokerAddress }) => brokerAddress);
-    return replicas.filter((one) => addresses.includes(cluster.addressOf(one))).map(({ name }) => name);
+    return replicas.filter((replica) => addresses.includes(cluster.addressOf(replica))).map(({ name }) => name);
   }
 
   async hit(place: string, fault: string, brokerName: string | null): Promise<string> {
@@ -170,18 +170,19 @@ export class HostedCluster implements Omit<Operations, 'start'> {
     for (const { name } of servers) if (cluster.process(name).state === 'paused') cluster.process(name).resume();
   }
 
-  async cut(one: string, other: string): Promise<void> {
+  async cut(first: string, second: string): Promise<void> {
     const { uncut } = this.#parts;
     if (uncut !== null) throw new SetupError(`Links cannot be cut: ${uncut}`);
-    const [here, there] = [await this.#serversAt(one), await this.#serversAt(other)];
+    const [here, there] = [await this.#serversAt(first), await this.#serversAt(second)];
     const links = this.#links.filter(({ from, to }) => {
       const joins = (a: readonly PlannedServer[], b: readonly PlannedServer[]) =>
         a.some(({ name }) => name === from) && b.some(({ name }) => name === to);
       return joins(here, there) || joins(there, here);
     });
-    if (links.length === 0) throw new SetupError(`Nothing to cut: ${one} and ${other} do not connect to each other.`);
+    if (links.length === 0)
+      throw new SetupError(`Nothing to cut: ${first} and ${second} do not connect to each other.`);
     await Promise.all(links.map((link) => this.#blackhole(link)));
-    this.#say(`${one} and ${other}: cut`);
+    this.#say(`${first} and ${second}: cut`);
   }
 
   async heal(): Promise<void> {

@@ -38,7 +38,7 @@ export interface Operations {
   /** @param server null for all servers */
   mend(server: string | null): Promise<void>;
   resume(server: string): Promise<void>;
-  cut(one: string, other: string): Promise<void>;
+  cut(first: string, second: string): Promise<void>;
   heal(): Promise<void>;
   stop(): Promise<void>;
 }

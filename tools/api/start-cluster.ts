@@ -121,9 +121,9 @@ function clusterOf(running: ClusterProcess, { servers, logFolder, dials, account
     start: (server) => mend('start', server),
     freeze: (server, brokerName) => hit('freeze', server, 'paused', brokerName),
     resume: async (server) => await running.request('resume', place('resume', server)),
-    async cut(one, other) {
-      if (other === undefined) throw new TypeError("cut takes two servers: cut('master', 'controller').");
-      await running.request('cut', place('cut', one), place('cut', other));
+    async cut(first, second) {
+      if (second === undefined) throw new TypeError("cut takes two servers: cut('master', 'controller').");
+      await running.request('cut', place('cut', first), place('cut', second));
     },
     heal: () => running.request('heal'),
     survives: async (fault, options, work) => await survive(client, quietMs, fault, options, work),

@@ -17,6 +17,6 @@ export function forbidsRetry({ scenarios }: RetriedReport): boolean {
   const wasMissing = ({ loss, failureDetails }: ReportedRun) =>
     (loss?.parts.length ?? 0) > 0 || failureDetails?.id === deliveryWait;
   return scenarios
-    .flatMap((one) => one.runs ?? [one])
+    .flatMap((scenario) => scenario.runs ?? [scenario])
     .some((run) => run.verdict === 'fail' || (run.verdict === 'inconclusive' && wasMissing(run)));
 }

@@ -50,9 +50,9 @@ export function resolveSites(patterns: Sites, needed: NamedHosts, optional: Name
     throw new SetupError(`Site ${site}: no host or file matches ${oneLine(pattern)}. The hosts are ${namesOf(all)}.`);
   };
   const sites = Object.entries(patterns).map(
-    ([site, own]) => [site, [...new Set(own.flatMap((pattern) => matching(site, pattern)))]] as const,
+    ([site, sitePatterns]) => [site, [...new Set(sitePatterns.flatMap((pattern) => matching(site, pattern)))]] as const,
   );
-  const sitesOf = (host: string) => sites.filter(([, own]) => own.includes(host)).map(([site]) => site);
+  const sitesOf = (host: string) => sites.filter(([, siteHosts]) => siteHosts.includes(host)).map(([site]) => site);
   const twice = all.find((host) => sitesOf(host).length > 1);
   if (twice !== undefined)
     throw new SetupError(`${oneLine(twice)} is in the sites ${sitesOf(twice).join(' and ')}: keep it in one.`);

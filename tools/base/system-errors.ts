@@ -56,7 +56,7 @@ function sentence(code: string, where: string): string {
   // A folder is created with its parents, and the error may name one of those.
   const isAbove = ({ folder }: Place) => folder.startsWith(`${where}${path.sep}`) && !existsSync(where);
   const [place] = places()
-    .filter((one) => isIn(one) || isAbove(one))
+    .filter((place) => isIn(place) || isAbove(place))
     .sort((a, b) => b.folder.length - a.folder.length);
   return `${problem}: ${remedy}${place === undefined ? '' : `, or ${place.move}`}.`;
 }
@@ -102,5 +102,5 @@ function systemErrorIn(thrown: unknown, depth = 0): SystemError | null {
   const { code, suppressed, error, cause, errors } = thrown as Record<string, unknown>;
   if (typeof code === 'string' && Object.hasOwn(problems, code)) return thrown as SystemError;
   const wrapped: unknown[] = [suppressed, error, cause, ...(Array.isArray(errors) ? errors : [])];
-  return wrapped.map((one) => systemErrorIn(one, depth + 1)).find((found) => found !== null) ?? null;
+  return wrapped.map((cause) => systemErrorIn(cause, depth + 1)).find((found) => found !== null) ?? null;
 }

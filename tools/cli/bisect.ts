@@ -115,11 +115,11 @@ async function bisect(typed: string, options: Options): Promise<number> {
   const tested: TestedRelease[] = [];
   const answers = new Map<string, ReleaseAnswer>();
   for (let next = nextRelease(releases, answers); next !== null; next = nextRelease(releases, answers)) {
-    const one = await runRelease(next, request, surroundings);
-    if (one === null) break;
-    tested.push(one);
-    answers.set(next, decidingRun(one).answer);
-    screen.say(releaseLine(one));
+    const outcome = await runRelease(next, request, surroundings);
+    if (outcome === null) break;
+    tested.push(outcome);
+    answers.set(next, decidingRun(outcome).answer);
+    screen.say(releaseLine(outcome));
   }
   screen.end();
   cache.prune();

@@ -58,7 +58,7 @@ async function run(typed: readonly string[], { failover, messages, ...options }:
       .flatMap(({ servers }) => servers)
       .flatMap(({ role, address }) => (role === wanted ? [address] : []));
   const [proxyAddr = ''] = addresses('proxy');
-  const features = typed.length > 0 ? typed.map(known) : names.filter((one) => proxyAddr !== '' || !needsProxy(one));
+  const features = typed.length > 0 ? typed.map(known) : names.filter((name) => proxyAddr !== '' || !needsProxy(name));
   const lacking = proxyAddr === '' ? features.filter(needsProxy) : [];
   if (lacking.length > 0) throw new SetupError(`${lacking.join(', ')}: this needs a cluster started with --proxy.`);
   if (!/^[1-9]\d{0,5}$/.test(messages))
@@ -73,7 +73,7 @@ async function run(typed: readonly string[], { failover, messages, ...options }:
     loseServer: failover ? () => loseMaster(name, cluster) : null,
     say: console.log,
   });
-  const others = names.filter((one) => !features.includes(one));
+  const others = names.filter((name) => !features.includes(name));
   const result: CommandResult = {
     verdict: allWork
       ? `Every tested feature works on ${cluster.target}.`

@@ -42,7 +42,7 @@ program.action((typed: string[], { version = null, json, verbose }: Options) =>
       throw new SetupError(`--version takes a release such as 5.3.3, not "${version}".`);
     if (typed.length === 0 && !isRedirected())
       throw new SetupError('Specify logs or folders, or - to paste lines (finish with Ctrl-D).');
-    const paths = typed.map((one) => (one === standardInput ? one : resolveUserPath(one)));
+    const paths = typed.map((argument) => (argument === standardInput ? argument : resolveUserPath(argument)));
     const incident = await explain(paths.length === 0 ? [standardInput] : paths, version);
     console.log(
       json ? JSON.stringify(incidentJson(incident), null, 2) : incidentText(incident, verbose, process.stdout),

@@ -85,8 +85,8 @@ function commandOf(args) {
 }
 
 function nodeOf(root, isLight) {
-  const own = Number.parseInt(process.versions.node, 10) >= firstOwnMajor ? [process.execPath] : [];
-  const others = isLight ? [...own, path.join(root, '.cache/node', nodeProgram)] : [];
+  const runningNode = Number.parseInt(process.versions.node, 10) >= firstOwnMajor ? [process.execPath] : [];
+  const others = isLight ? [...runningNode, path.join(root, '.cache/node', nodeProgram)] : [];
   return [path.join(root, nodeProgram), ...others].find(existsSync);
 }
 
@@ -123,8 +123,8 @@ function moveIn(root, apart, { isNeeded }) {
   const packages = { ...Object.fromEntries(ofOthers), ...installedIn(apart) };
   const names = Object.keys({ ...installed, ...packages });
   const stays = (folder) => {
-    const own = names.filter((name) => `${name}/`.startsWith(`${folder}/`));
-    return own.length > 0 && own.every((name) => isWhole(root, name, installed[name], packages[name]));
+    const inFolder = names.filter((name) => `${name}/`.startsWith(`${folder}/`));
+    return inFolder.length > 0 && inFolder.every((name) => isWhole(root, name, installed[name], packages[name]));
   };
   // Remove the hidden lock file first, so that an interrupted move is not mistaken for a complete installation.
   rmSync(path.join(root, installedLock), { force: true });

@@ -30,9 +30,9 @@ async function project(t: TestContext): Promise<string> {
   const words = await packed(root, 'words', 'index.js', 'module.exports = "hello"');
   const node = await packed(root, 'node', 'bin/node', `#!/bin/sh\nexec '${process.execPath}' "$@"`);
   const linter = await packed(root, 'linter', 'index.js', '');
-  const own = { name: 'small', version: '1.0.0' };
+  const project = { name: 'small', version: '1.0.0' };
   const manifest = {
-    ...own,
+    ...project,
     dependencies: { words: words.resolved },
     devDependencies: { node: node.resolved, linter: linter.resolved },
   };
@@ -43,7 +43,7 @@ async function project(t: TestContext): Promise<string> {
     'node_modules/words': words,
   };
   writeFileSync(path.join(root, 'package.json'), JSON.stringify(manifest));
-  const lock = { ...own, lockfileVersion: 3, requires: true, packages };
+  const lock = { ...project, lockfileVersion: 3, requires: true, packages };
   writeFileSync(path.join(root, 'package-lock.json'), JSON.stringify(lock));
   return root;
 }

@@ -88,7 +88,11 @@ function releases(
       .join('\n')
       .trimStart();
   const isGeneral = standIn !== undefined && named === undefined;
-  const input = [...given, ...host.flatMap((one) => ['--host', one]), ...(hostsByFolder ? ['--hosts-by-folder'] : [])];
+  const input = [
+    ...given,
+    ...host.flatMap((hostName) => ['--host', hostName]),
+    ...(hostsByFolder ? ['--hosts-by-folder'] : []),
+  ];
   const answer = agree ? verdictOf(whole.advice) : 'These clusters have different hazards, which are above.';
   const result = {
     details: [...answers.map(screenOf), notCheckedLines(leftOut).join('\n')],
@@ -179,8 +183,8 @@ function jsonOf(advice: Answer) {
 
 /** The lab's own failovers. If the user's layout has not had every kind of event, another stands in. */
 function failoversOf(version: string, layout: Layout | null) {
-  const own = measuredChoices().filter(({ release }) => release === version);
-  return own.find((one) => one.layout === layout && one.isLongLived) ?? own[0];
+  const ofRelease = measuredChoices().filter(({ release }) => release === version);
+  return ofRelease.find((choice) => choice.layout === layout && choice.isLongLived) ?? ofRelease[0];
 }
 
 await createProgram('releases')

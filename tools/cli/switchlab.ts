@@ -44,16 +44,16 @@ async function dispatch(command: SwitchlabCommand, args: readonly string[]): Pro
  * processes inherit them.
  */
 function withoutCommonOptions(args: readonly string[]): string[] {
-  const own: string[] = [];
+  const commandArguments: string[] = [];
   const left = args.values();
   for (const arg of left) {
     if (arg === '--offline') process.env.SWITCHLAB_OFFLINE = '1';
     else if (arg === '--output') process.env.SWITCHLAB_OUTPUT = left.next().value ?? missingFolder();
     else if (arg.startsWith('--output='))
       process.env.SWITCHLAB_OUTPUT = arg.slice('--output='.length) || missingFolder();
-    else own.push(arg);
+    else commandArguments.push(arg);
   }
-  return own;
+  return commandArguments;
 }
 
 function missingFolder(): never {
@@ -77,9 +77,9 @@ function explain(typed: string | undefined): void {
     )
     .helpCommand(false)
     .exitOverride((error) => process.exit(error.exitCode === 0 ? 0 : 3));
-  for (const { title, commands: own } of commandGroups) {
+  for (const { title, commands: groupCommands } of commandGroups) {
     program.commandsGroup(`${title}:`);
-    for (const { name, about } of own) program.command(name).description(about);
+    for (const { name, about } of groupCommands) program.command(name).description(about);
   }
   if (typed === undefined) program.outputHelp();
   else program.parse([typed], { from: 'user' });

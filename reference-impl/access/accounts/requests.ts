@@ -57,11 +57,11 @@ export function accountRequests(accounts: Accounts, { release, clock, config, br
     [RequestCode.GET_BROKER_CLUSTER_ACL_INFO]: () => {
       const versions = new Map([...accounts.contents].map(([file, { dataVersion }]) => [file, version(dataVersion)]));
       const { brokerName, brokerClusterName: clusterName } = config();
-      const own = { version: writeFastjson(versions.get(accounts.plainFile) ?? version(null)) };
+      const fileVersion = { version: writeFastjson(versions.get(accounts.plainFile) ?? version(null)) };
       const all: ExtFields = release === 'old' ? { allAclFileVersion: writeFastjson(versions) } : {};
       return {
         code: ResponseCode.SUCCESS,
-        extFields: { ...own, ...all, brokerName, brokerAddr: brokerAddress, clusterName },
+        extFields: { ...fileVersion, ...all, brokerName, brokerAddr: brokerAddress, clusterName },
       };
     },
   };

@@ -42,10 +42,10 @@ function rangeOfHosts(pattern: string): HostMatcher | null {
   const isLegal = ranges.every(({ from, to }) => from >= 0 && from <= to && to <= max);
   if (!isLegal || ranges[first]!.to === 0) return null;
   return (host) => {
-    const own = partsOf(host);
-    if (own.length !== parts.length) return false;
+    const hostParts = partsOf(host);
+    if (hostParts.length !== parts.length) return false;
     return ranges.slice(0, first + 1).every(({ from, to }, i) => {
-      const number = numberOf(own[i]!, radix);
+      const number = numberOf(hostParts[i]!, radix);
       return number >= from && number <= to;
     });
   };

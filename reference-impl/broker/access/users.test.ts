@@ -42,7 +42,7 @@ async function addUser(
 ): Promise<void> {
   assert.equal((await ask(RequestCode.AUTH_CREATE_USER, { username }, { password: `secret of ${username}` })).code, 0);
   if (resource === undefined) return;
-  const entries = resource.split(',').map((one) => ({ resource: one, actions, decision: 'Allow' }));
+  const entries = resource.split(',').map((name) => ({ resource: name, actions, decision: 'Allow' }));
   const policies = [{ entries }];
   assert.equal((await ask(RequestCode.AUTH_CREATE_ACL, { subject: `User:${username}` }, { policies })).code, 0);
 }

@@ -38,12 +38,13 @@ export class StrictLocks {
   /** Locks or renews on every reachable replica, and returns the queues that a majority granted. */
   async lock(request: LockRequest): Promise<readonly MessageQueue[]> {
     const { config, locks } = this.#options;
-    const own = locks.lock(request);
+    const lockedHere = locks.lock(request);
     const majority = Math.floor(config().totalReplicas / 2) + 1;
-    if (request.onlyThisBroker || !config().lockInStrictMode || majority <= 1 || own.length === 0) return own;
-    const body = bodyOf({ ...request, mqSet: own });
+    if (request.onlyThisBroker || !config().lockInStrictMode || majority <= 1 || lockedHere.length === 0)
+      return lockedHere;
+    const body = bodyOf({ ...request, mqSet: lockedHere });
     const granted = await Promise.all((await this.#members()).map((address) => this.#lockAt(address, body)));
-    return own.filter((queue) => {
+    return lockedHere.filter((queue) => {
       const key = queueLockKey(queue);
       return 1 + granted.filter((keys) => keys.has(key)).length >= majority;
     });

@@ -86,8 +86,8 @@ test('metrics count revived POP messages, timer messages by due time, and unknow
   };
   await until(again, () => 'the message does not come back', 20_000);
   await lab.ask(4711);
-  const own = ['cluster', 'node_id', 'node_type', 'otel_scope_name', 'storage_medium', 'storage_type'];
-  const samples = samplesOf(await pageOf(lab.metricsAddress), own);
+  const commonLabels = ['cluster', 'node_id', 'node_type', 'otel_scope_name', 'storage_medium', 'storage_type'];
+  const samples = samplesOf(await pageOf(lab.metricsAddress), commonLabels);
   const ofGroup = 'consumer_group=G';
   const latency = 'rocketmq_rpc_latency_milliseconds_count is_long_polling=false protocol_type=remoting';
   const expected = {

@@ -16,7 +16,7 @@ function gauge(name: string, series: readonly Series<number>[]): MetricFamily {
   return { name, type: 'gauge', help: 'default view for gauge.', series };
 }
 
-const one = (name: string, value: number, labels: Labels = {}) => gauge(name, [{ labels, value }]);
+const singleGauge = (name: string, value: number, labels: Labels = {}) => gauge(name, [{ labels, value }]);
 
 /** @param waitingSends the number of sends that await their response */
 export function brokerGauges(broker: Broker, waitingSends: number): MetricFamily[] {
@@ -24,12 +24,12 @@ export function brokerGauges(broker: Broker, waitingSends: number): MetricFamily
   const idle = processors.map((processor) => ({ labels: { processor }, value: 0 }));
   return [
     gauge('rocketmq_processor_watermark', [{ labels: { processor: 'send' }, value: waitingSends }, ...idle]),
-    one('rocketmq_broker_permission', config.brokerPermission),
-    one('rocketmq_topic_number', topics.size),
-    one('rocketmq_consumer_group_number', [...groups.all()].length),
+    singleGauge('rocketmq_broker_permission', config.brokerPermission),
+    singleGauge('rocketmq_topic_number', topics.size),
+    singleGauge('rocketmq_consumer_group_number', [...groups.all()].length),
     // Checkpoints are written straight to the log, so these buffers are always empty.
-    one('rocketmq_pop_offset_buffer_size', 0),
-    one('rocketmq_pop_checkpoint_buffer_size', 0),
+    singleGauge('rocketmq_pop_offset_buffer_size', 0),
+    singleGauge('rocketmq_pop_checkpoint_buffer_size', 0),
     gauge('rocketmq_half_messages', halfMessages(broker)),
     ...ofStore(broker),
     ...ofTimer(broker),
@@ -50,9 +50,13 @@ function ofStore({ store, config, clock }: Broker): MetricFamily[] {
   const { labels } = storageLabels;
   const age = earliestMs > 0 ? [{ labels, value: Math.max(0, clock.nowMs() - earliestMs) }] : [];
   return [
-    one('rocketmq_storage_size_bytes', (blocks - bfree) * bsize, labels),
-    one('rocketmq_storage_flush_behind_bytes', Math.max(0, store.maxPhyOffset - store.flushedOffset), labels),
-    one('rocketmq_storage_dispatch_behind_bytes', Math.max(0, store.maxPhyOffset - store.confirmOffset), labels),
+    singleGauge('rocketmq_storage_size_bytes', (blocks - bfree) * bsize, labels),
+    singleGauge('rocketmq_storage_flush_behind_bytes', Math.max(0, store.maxPhyOffset - store.flushedOffset), labels),
+    singleGauge(
+      'rocketmq_storage_dispatch_behind_bytes',
+      Math.max(0, store.maxPhyOffset - store.confirmOffset),
+      labels,
+    ),
     gauge('rocketmq_storage_message_reserve_time_milliseconds', age),
   ];
 }
@@ -71,10 +75,10 @@ function ofTimer({ store, timer, config, clock }: Broker): MetricFamily[] {
     value: numberField(fieldsOf(count, topic), 'count', 0),
   }));
   return [
-    one('rocketmq_timer_enqueue_lag', notTaken, labels),
-    one('rocketmq_timer_enqueue_latency_milliseconds', Math.max(0, nowMs - untakenMs), labels),
-    one('rocketmq_timer_dequeue_lag', waiting, labels),
-    one('rocketmq_timer_dequeue_latency_milliseconds', lateMs, labels),
+    singleGauge('rocketmq_timer_enqueue_lag', notTaken, labels),
+    singleGauge('rocketmq_timer_enqueue_latency_milliseconds', Math.max(0, nowMs - untakenMs), labels),
+    singleGauge('rocketmq_timer_dequeue_lag', waiting, labels),
+    singleGauge('rocketmq_timer_dequeue_latency_milliseconds', lateMs, labels),
     gauge('rocketmq_timing_messages', topics),
     gauge(
       'rocketmq_timer_message_snapshot',

@@ -115,8 +115,8 @@ export class PeekRequests {
     const { broker } = this.#parts;
     const queuesOf = (name: string) =>
       Array.from({ length: broker.topics.get(name)?.readQueueNums ?? 0 }, (_, id) => [name, id] as const);
-    const own = queueId >= 0 ? [[topic, queueId] as const] : queuesOf(topic);
-    return [...own, ...retryTopicsToRead(broker.config, topic, consumerGroup).flatMap(queuesOf)];
+    const topicQueues = queueId >= 0 ? [[topic, queueId] as const] : queuesOf(topic);
+    return [...topicQueues, ...retryTopicsToRead(broker.config, topic, consumerGroup).flatMap(queuesOf)];
   }
 
   /** The next offset to deliver. For a group without an offset, this is the queue's first message. */

@@ -39,8 +39,8 @@ async function sendRecorded(replay: PopReplay, entries: readonly GoldenEntry[], 
     const { body } = decodeSingleFrame(Buffer.from(responseHex!, 'hex'));
     return body === null || body[0] === 0x7b ? [] : decodeRecords(body);
   });
-  const own = messages.filter((message) => message.topic === topic && message.reconsumeTimes === 0);
-  const places = new Map(own.map((message) => [`${message.queueId} ${message.queueOffset}`, message]));
+  const firstDeliveries = messages.filter((message) => message.topic === topic && message.reconsumeTimes === 0);
+  const places = new Map(firstDeliveries.map((message) => [`${message.queueId} ${message.queueOffset}`, message]));
   for (const place of [...places.keys()].toSorted()) {
     const { queueId, properties, body } = places.get(place)!;
     const fields = Object.fromEntries(decodeProperties(properties));

@@ -67,8 +67,10 @@ export class PopReplay implements AsyncDisposable {
   }
 
   async send({ topic, queueId, properties, body }: RecordedMessage): Promise<void> {
-    const own = Object.entries(properties).filter(([name]) => !['MSG_REGION', 'CLUSTER', 'TRACE_ON'].includes(name));
-    const answer = await this.lab.send(topic, encodeProperties(own, 'new'), { queueId, body });
+    const comparedProperties = Object.entries(properties).filter(
+      ([name]) => !['MSG_REGION', 'CLUSTER', 'TRACE_ON'].includes(name),
+    );
+    const answer = await this.lab.send(topic, encodeProperties(comparedProperties, 'new'), { queueId, body });
     assert.equal(answer.code, 0, answer.remark ?? '');
   }
 
@@ -100,9 +102,9 @@ export class PopReplay implements AsyncDisposable {
 
   #ownHandle(extFields: ExtFields | null): ExtFields | null {
     const words = extFields?.extraInfo?.split(' ') ?? [];
-    const own = this.#reviveQids.get(words[1] ?? '');
-    if (extFields === null || own === undefined) return extFields;
-    return { ...extFields, extraInfo: words.with(3, own).join(' ') };
+    const replayedQid = this.#reviveQids.get(words[1] ?? '');
+    if (extFields === null || replayedQid === undefined) return extFields;
+    return { ...extFields, extraInfo: words.with(3, replayedQid).join(' ') };
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

@@ -294,9 +294,9 @@ for (const name of ['5.3.3-clean', '5.5.0-killed']) {
     const [, master] = await brokers.master();
     assert.equal((await master.ask(RequestCode.GET_BROKER_HA_STATUS)).code, 1, 'there is no HA service to tell of');
     const { entries } = JSON.parse(readFileSync(new URL(`${name}.expected.json`, golden), 'utf8')) as Expected;
-    const own = entries.filter(([, , , , topic]) => /^(Topic[AB]|Early)$/.test(topic));
-    assert.ok(own.length > 30);
-    for (const [, , , , topic, queue, offset, key] of own) {
+    const testEntries = entries.filter(([, , , , topic]) => /^(Topic[AB]|Early)$/.test(topic));
+    assert.ok(testEntries.length > 30);
+    for (const [, , , , topic, queue, offset, key] of testEntries) {
       const { code, body } = await master.pull(topic, queue, offset);
       assert.equal(code, 0, `${topic}/${queue}/${offset}`);
       const [record] = decodeRecords(body!);

@@ -16,7 +16,7 @@ test("recovery waits while a replica's address has another broker, or one that d
   await cluster.inSync(1);
   await cluster.stopBroker('one');
   cluster.markPowerLoss('one');
-  const one = await cluster.startBroker('one');
+  const first = await cluster.startBroker('one');
   const occupants: [Partial<BrokerConfig>, RegExp][] = [
     [{ brokerName: 'broker-b' }, /belongs to DefaultCluster\/broker-b,/],
     [{ brokerClusterName: 'Other', controllerAddr: `127.0.0.1:${await freePort()}` }, /belongs to Other\/broker-a,/],
@@ -36,7 +36,7 @@ test("recovery waits while a replica's address has another broker, or one that d
   // The last two have registered as replicas, so recovery asks them too.
   for (const name of ['other-3', 'other-4', 'two']) await cluster.startBroker(name);
   await until(
-    async () => (await cluster.route())[0] === one,
+    async () => (await cluster.route())[0] === first,
     () => `${cluster.warnings.at(-1)}`,
   );
 });

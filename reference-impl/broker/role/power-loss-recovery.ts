@@ -40,7 +40,7 @@ export class PowerLossRecovery {
     let group = await calls.replicas();
     // The controllers know of no earlier master, so they also know no replica to ask.
     if (group.masterEpoch === 0) return true;
-    const otherMaster = group.replicas.find((one) => one.isMaster && one.brokerId !== brokerId);
+    const otherMaster = group.replicas.find((replica) => replica.isMaster && replica.brokerId !== brokerId);
     if (otherMaster?.isAlive) return false;
     const isUnclean = await calls.electsUncleanMaster();
     if (!isUnclean && (otherMaster !== undefined || !isMember(group, brokerId))) return false;
@@ -61,12 +61,13 @@ export class PowerLossRecovery {
   /** Opens the logs of the replicas that respond. Rejects if one is missing that may have the only copy of a message. */
   async #openLogs({ replicas }: GroupReplicas, brokerId: number, isUnclean: boolean): Promise<LogSource[]> {
     const { client, config } = this.#dependencies;
-    const peers = replicas.filter((one) => one.brokerId !== brokerId);
+    const peers = replicas.filter((replica) => replica.brokerId !== brokerId);
     // An election leaves only the winner in the set, so any replica may have been a member until then.
     const needsAll = config().allAckInSyncStateSet && !peers.some(({ isInSync }) => isInSync);
     const { brokerClusterName: clusterName, brokerName } = config();
     const open = (peer: RegisteredReplica) => {
-      const holdsAddress = peer.isAlive && replicas.every((one) => one === peer || one.address !== peer.address);
+      const holdsAddress =
+        peer.isAlive && replicas.every((replica) => replica === peer || replica.address !== peer.address);
       return openPeerLog(client, { ...peer, clusterName, brokerName, holdsAddress }).catch((thrown: unknown) => {
         if (!isUnclean && (peer.isInSync || needsAll)) throw thrown;
         return null;
@@ -81,5 +82,5 @@ function hasMaster({ replicas }: GroupReplicas): boolean {
 }
 
 function isMember({ replicas }: GroupReplicas, brokerId: number): boolean {
-  return replicas.some((one) => one.brokerId === brokerId && one.isInSync);
+  return replicas.some((replica) => replica.brokerId === brokerId && replica.isInSync);
 }

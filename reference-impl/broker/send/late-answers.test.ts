@@ -27,7 +27,8 @@ async function slowlyAnnouncing(t: TestContext) {
   const announced = Promise.withResolvers<void>();
   const changed: Record<string, unknown> = {};
   const role = new Proxy(broker.role, {
-    get: (own, key) => (key in changed ? Reflect.get(changed, key) : bound(own, Reflect.get(own, key, own))),
+    get: (original, key) =>
+      key in changed ? Reflect.get(changed, key) : bound(original, Reflect.get(original, key, original)),
   });
   const registration = { announce: () => announced.promise } as unknown as Broker['registration'];
   const slow: Broker = Object.create(broker, { role: { value: role }, registration: { value: registration } });

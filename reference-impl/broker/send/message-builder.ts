@@ -57,8 +57,8 @@ export class MessageBuilder {
   /** Splits a batch body into messages with the shared fields from `build`. Throws BODY_MALFORMED. */
   unroll(shared: MessageToStore, body: Buffer | null): MessageToStore[] {
     const messages: MessageToStore[] = [];
-    for (const { flag, body: own, properties } of decodeBatch(body ?? noBody)) {
-      messages.push({ ...shared, flag, body: own, properties: joinProperties(properties, shared.properties) });
+    for (const { flag, body: messageBody, properties } of decodeBatch(body ?? noBody)) {
+      messages.push({ ...shared, flag, body: messageBody, properties: joinProperties(properties, shared.properties) });
     }
     return messages;
   }

@@ -46,6 +46,6 @@ export function systemTopicNames(config: BrokerConfig, release: Release): string
 }
 
 export function userTopicPredicate(config: BrokerConfig, release: Release): (topic: string) => boolean {
-  const own = new Set(systemTopicNames(config, release));
-  return (topic) => !own.has(topic) && !topic.startsWith(systemPrefix);
+  const systemNames = new Set(systemTopicNames(config, release));
+  return (topic) => !systemNames.has(topic) && !topic.startsWith(systemPrefix);
 }

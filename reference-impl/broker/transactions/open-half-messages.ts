@@ -67,9 +67,9 @@ export class OpenHalfMessages {
 
   /** Inserts a previous master's half messages before all others. */
   addFormer(former: Iterable<OpenHalfMessage>): void {
-    const own = [...this.#open.values()];
+    const halves = [...this.#open.values()];
     this.#open.clear();
-    for (const half of [...former, ...own]) this.add(half);
+    for (const half of [...former, ...halves]) this.add(half);
   }
 }
 

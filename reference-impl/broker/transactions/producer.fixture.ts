@@ -71,8 +71,8 @@ export class TransactionProducer {
 
   async send(topic: string, key: string, more = '', queueId = 0): Promise<SentHalf> {
     const uniqKey = `id-of-${key}`;
-    const own = { TRAN_MSG: 'true', PGROUP: this.#group, KEYS: key, UNIQ_KEY: uniqKey };
-    const text = Object.entries(own).map(([name, value]) => `${name}\u0001${value}\u0002`);
+    const halfProperties = { TRAN_MSG: 'true', PGROUP: this.#group, KEYS: key, UNIQ_KEY: uniqKey };
+    const text = Object.entries(halfProperties).map(([name, value]) => `${name}\u0001${value}\u0002`);
     const options = { queueId, more: { f: '4', h: '7' }, body: `body of ${key}` };
     const { code, remark, extFields } = await this.#lab.send(topic, text.join('') + more, options);
     if (code !== 0) throw new Error(`${code} ${remark}`);

@@ -50,7 +50,7 @@ export class PrometheusMetrics implements ControllerMetrics {
   }
 
   text(): string {
-    const one = (value: number): Series<number>[] => [{ labels: {}, value }];
+    const singleSeries = (value: number): Series<number>[] => [{ labels: {}, value }];
     const living = this.#sources.activeBrokers().map(({ clusterName, brokerName, count }) => {
       return { labels: { cluster: clusterName, broker_set: brokerName }, value: count };
     });
@@ -80,13 +80,13 @@ export class PrometheusMetrics implements ControllerMetrics {
           name: 'role',
           type: 'gauge',
           help: '1 candidate, 2 follower, 3 leader',
-          series: one(roleValues[this.#sources.role()]),
+          series: singleSeries(roleValues[this.#sources.role()]),
         },
         {
           name: 'dledger_disk_usage_bytes',
           type: 'gauge',
           help: 'size of the Raft log',
-          series: one(sizeOf(this.#storePath)),
+          series: singleSeries(sizeOf(this.#storePath)),
         },
         { name: 'active_broker_num', type: 'gauge', help: 'living brokers', series: living },
       ],

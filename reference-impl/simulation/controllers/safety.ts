@@ -110,8 +110,8 @@ export class ControllerInvariantChecker {
     this.#leaders.set(term, memberId);
     for (const [index, { entry, inTerm }] of this.#committed.entries()) {
       if (inTerm >= term) continue;
-      const own = entryAt(index);
-      const there = own !== undefined && sameEntry(own, entry);
+      const localEntry = entryAt(index);
+      const there = localEntry !== undefined && sameEntry(localEntry, entry);
       this.require(there, `leader completeness: ${memberId} leads term ${term} without committed entry ${index}`);
     }
   }
@@ -177,8 +177,11 @@ export class ControllerInvariantChecker {
     const { masterBrokerId, masterEpoch } = after;
     const key = `${name}/${masterEpoch}`;
     const known = this.#masters.get(key);
-    const one = known === undefined || known === masterBrokerId;
-    this.require(one, `one master per epoch: ${name} has ${known} and ${masterBrokerId} in epoch ${masterEpoch}`);
+    const isOnlyMaster = known === undefined || known === masterBrokerId;
+    this.require(
+      isOnlyMaster,
+      `one master per epoch: ${name} has ${known} and ${masterBrokerId} in epoch ${masterEpoch}`,
+    );
     this.#masters.set(key, masterBrokerId);
     const first = before.masterEpoch === 0;
     const inside = masterBrokerId === null || first || before.syncStateSet.includes(masterBrokerId);

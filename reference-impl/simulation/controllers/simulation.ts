@@ -143,7 +143,8 @@ class Schedule {
   }
 
   #bootAll(): void {
-    for (const one of [...this.#controllers, ...this.#brokers]) if (one.process === null) one.boot();
+    for (const controller of [...this.#controllers, ...this.#brokers])
+      if (controller.process === null) controller.boot();
   }
 
   #brokersOf(name: string): SimulatedBroker[] {

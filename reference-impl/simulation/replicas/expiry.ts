@@ -27,7 +27,7 @@ export class SimulatedExpiry {
     if (store === null || segment === null || store.confirmOffset < segment.endOffset + marginBytes) return false;
     const [from, to] = [segment.endOffset - segmentBytes, segment.endOffset + marginBytes];
     const bytes = replica.logBytes(from, to, false);
-    if (bytes === null || !replicas.every((one) => one.logBytes(from, to, true)?.equals(bytes))) return false;
+    if (bytes === null || !replicas.every((replica) => replica.logBytes(from, to, true)?.equals(bytes))) return false;
     this.#segments[from / segmentBytes] = Buffer.from(bytes.subarray(0, segmentBytes));
     store.oldFiles.deleteFirstSegment();
     for (const queues = store.oldFiles.deleteStaleQueueFiles(); !queues.next().done; );

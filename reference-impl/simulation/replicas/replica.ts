@@ -169,14 +169,14 @@ export class SimulatedReplica {
     const log = this.#log(process);
     const config = this.#config;
     const folder = new ConfigFolder(config.storePathRootDir, log, disk, clock);
-    const own = defect.clock?.(clock) ?? clock;
+    const replicaClock = defect.clock?.(clock) ?? clock;
     // The simulated network has no connections, and no server changes its address there.
     const connection = { closed: false };
     return assembleBroker({
       release: 'new',
       log,
-      clock: own,
-      steady: own,
+      clock: replicaClock,
+      steady: replicaClock,
       disk,
       folder,
       topics: new TopicTable(folder, 'new'),

@@ -97,7 +97,7 @@ export class ReplicaInvariantChecker {
   /** Whether the group cannot have a master without `absent`, because it may have the only copy of a message. */
   dependsOn(absent: WatchedReplica): boolean {
     const members = this.#members();
-    const hasCandidate = members.some((one) => one !== absent && !one.isRecovering);
+    const hasCandidate = members.some((member) => member !== absent && !member.isRecovering);
     return !hasCandidate && (members.includes(absent) || members.length === 1);
   }
 
@@ -126,8 +126,11 @@ export class ReplicaInvariantChecker {
     const { masterEpoch } = role;
     const startOffset = role.ha.epochs.findLast(({ epoch }) => epoch === masterEpoch)?.startOffset ?? -1;
     const known = this.#masters.get(masterEpoch);
-    const one = known === undefined || known.number === replica.number;
-    this.require(one, `masters: replica-${known?.number} and ${replica.address} are masters of epoch ${masterEpoch}`);
+    const isOnlyMaster = known === undefined || known.number === replica.number;
+    this.require(
+      isOnlyMaster,
+      `masters: replica-${known?.number} and ${replica.address} are masters of epoch ${masterEpoch}`,
+    );
     const same = startOffset !== -1 && startOffset === (known?.startOffset ?? startOffset);
     this.require(
       same,
@@ -200,8 +203,8 @@ export class ReplicaInvariantChecker {
     this.acknowledgedSends.push(sent);
     const { endOffset } = sent.results.at(-1)!;
     const master = this.#masters.get(sent.masterEpoch);
-    const one = master === undefined || master.number === replica.number;
-    this.require(one, `masters: ${replica.address} acknowledges ${sent.key} of epoch ${sent.masterEpoch}`);
+    const isOnlyMaster = master === undefined || master.number === replica.number;
+    this.require(isOnlyMaster, `masters: ${replica.address} acknowledges ${sent.key} of epoch ${sent.masterEpoch}`);
     if (this.mayLose) return;
     const from = sent.results[0]!.physicalOffset;
     const common = this.#history.subarray(from, endOffset);
@@ -294,12 +297,14 @@ export class ReplicaInvariantChecker {
       if (store.maxPhyOffset !== end) return `${replica.address} has ${store.maxPhyOffset} of ${end} bytes`;
       if (!replica.logBytes(0, end, false)?.equals(log!)) return `${replica.address} has other bytes`;
       if (store.confirmOffset !== end) return `${replica.address} shows ${store.confirmOffset} of ${end} bytes`;
-      const own = epochsOf(role);
-      if (own !== epochs) return `${replica.address} has the epochs ${own}, its master ${epochs}`;
+      const replicaEpochs = epochsOf(role);
+      if (replicaEpochs !== epochs) return `${replica.address} has the epochs ${replicaEpochs}, its master ${epochs}`;
       if (expiredOffset === 0 && replica.epochFile !== master.epochFile)
         return `${replica.address} has another epoch file`;
       for (const { topic, queueId, maxOffset } of [...master.store.queues(), ...store.queues()]) {
-        const isSame = [store, master.store].every((one) => one.maxOffsetInQueue(topic, queueId) === maxOffset);
+        const isSame = [store, master.store].every(
+          (replicaStore) => replicaStore.maxOffsetInQueue(topic, queueId) === maxOffset,
+        );
         if (!isSame) return `${replica.address} has another end of queue ${queueId} of ${topic}`;
       }
     }

@@ -268,9 +268,9 @@ class Schedule {
   #fault(): void {
     const random = this.#random;
     const { losesPower } = this.#world.settings;
-    const one = this.#pick(this.#replicas);
-    const master = this.#replicas.find(({ isMaster }) => isMaster) ?? one;
-    const target = random.int(2) === 0 ? master : one;
+    const picked = this.#pick(this.#replicas);
+    const master = this.#replicas.find(({ isMaster }) => isMaster) ?? picked;
+    const target = random.int(2) === 0 ? master : picked;
     const power = losesPower && random.int(2) === 0 ? 'LOST' : 'KEPT';
     for (const controller of this.#controllers) {
       if (controller.process === null && random.int(controllerDownTurns) === 0) controller.boot();

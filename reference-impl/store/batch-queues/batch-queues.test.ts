@@ -44,8 +44,8 @@ const mixed = [3, 0, 2, 1, 0, 4, 5, 1, 0, 0, 7, 2, 2, 1];
 
 function fill(store: MessageStore, counts: readonly number[], topic = 'BT'): void {
   for (const count of counts) {
-    const one = testMessage({ topic, properties: 'UNIQ_KEY\u0001U\u0002' });
-    assertAppended(store.append(count === 0 ? one : innerBatch(one, count)));
+    const single = testMessage({ topic, properties: 'UNIQ_KEY\u0001U\u0002' });
+    assertAppended(store.append(count === 0 ? single : innerBatch(single, count)));
   }
   store.writeNow();
 }

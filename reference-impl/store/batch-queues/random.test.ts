@@ -48,9 +48,9 @@ for (const seed of testVariants([...Array.from({ length: 10 }).keys()])) {
       if (choice < 7) {
         for (let i = random.int(60); i >= 0; i--) {
           const count = random.int(6);
-          const one = testMessage({ topic: 'BT', properties: 'UNIQ_KEY\u0001U\u0002' });
+          const single = testMessage({ topic: 'BT', properties: 'UNIQ_KEY\u0001U\u0002' });
           const { physicalOffset, queueOffset } = assertAppended(
-            store.append(count === 0 ? one : innerBatch(one, count)),
+            store.append(count === 0 ? single : innerBatch(single, count)),
           );
           expected.push({ physicalOffset, base: queueOffset, count: count || 1 });
         }

@@ -12,14 +12,14 @@ export interface LogFolders {
  * `readOnlyCommitLogStorePaths`, which get no new ones (`MultiPathMappedFileQueue`). Throws STORE_READ_ONLY.
  */
 export function logFolders(paths: string, readOnlyPaths: string): LogFolders {
-  const own = split(paths);
-  if (!paths.includes(',')) return { all: own, writable: own };
+  const configured = split(paths);
+  if (!paths.includes(',')) return { all: configured, writable: configured };
   const readOnly = split(readOnlyPaths);
-  const writable = own.filter((folder) => !readOnly.includes(folder)).sort();
+  const writable = configured.filter((folder) => !readOnly.includes(folder)).sort();
   if (writable.length === 0) {
     throw new SwitchlabError('STORE_READ_ONLY', `No folder of ${paths} takes new messages.`);
   }
-  return { all: [...new Set([...own, ...readOnly])], writable };
+  return { all: [...new Set([...configured, ...readOnly])], writable };
 }
 
 function split(paths: string): string[] {

@@ -122,17 +122,17 @@ export class DLedgerLog implements DurableLog {
     if (hardState !== null) writeCurrTerm(this.#disk, hardState);
     if (entries.length === 0) return;
     if (beginsAnew) this.#beginAnew(entries[0]!);
-    let own = 0;
+    let alreadyPlaced = 0;
     for (const entry of entries) {
-      if (this.#placed[own] === entry) own++;
+      if (this.#placed[alreadyPlaced] === entry) alreadyPlaced++;
       else {
-        this.#placed.splice(0, own);
-        own = 0;
+        this.#placed.splice(0, alreadyPlaced);
+        alreadyPlaced = 0;
         this.#place(entry);
       }
       this.#note({ index: entry.index, term: entry.term, pos: entry.pos, size: entrySize(entry.body) });
     }
-    this.#placed.splice(0, own);
+    this.#placed.splice(0, alreadyPlaced);
     this.#index.write();
     return this.#owner!.write();
   }

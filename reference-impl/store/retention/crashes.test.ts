@@ -107,15 +107,15 @@ class Mortal {
     await this.open();
     const store = this.#store;
     const kept = this.#stored.filter(({ physicalOffset }) => physicalOffset >= store.minPhyOffset);
-    for (const one of kept) {
-      const { topic, queueId, queueOffset, physicalOffset, key } = one;
+    for (const entry of kept) {
+      const { topic, queueId, queueOffset, physicalOffset, key } = entry;
       const record = store.recordAt(topic, queueId, queueOffset);
-      assert.ok(record !== null, `lost: ${JSON.stringify(one)} of [${store.minPhyOffset}, ${store.maxPhyOffset}]`);
+      assert.ok(record !== null, `lost: ${JSON.stringify(entry)} of [${store.minPhyOffset}, ${store.maxPhyOffset}]`);
       assert.equal(decodeRecord(record).physicalOffset, physicalOffset);
       const found = store.queryByKey(topic, key, 100, 0, Infinity);
       assert.ok(
         found.some((bytes) => bytes.equals(record)),
-        `no key: ${JSON.stringify(one)}`,
+        `no key: ${JSON.stringify(entry)}`,
       );
       assert.ok(store.minOffsetInQueue(topic, queueId) <= queueOffset);
     }

@@ -23,7 +23,7 @@ test('failovers follow each other on one cluster, and a resumed campaign runs on
   }
   assert.deepEqual(
     measuredClusters(folder).map(({ events }) =>
-      events.map((one) => [one.failure, one.lost, one.longLived!.lostTopics]),
+      events.map((event) => [event.failure, event.lost, event.longLived!.lostTopics]),
     ),
     [rows.map((name) => [name, 0, 0]), [['master loses power', 0, 0]]],
   );

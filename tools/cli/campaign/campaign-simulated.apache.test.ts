@@ -57,10 +57,10 @@ describe('campaign --simulated', { skip: await skipWithoutSimulator() }, () => {
 
   test("a search with a user's files keeps its results when it is interrupted, and a seed of it replays", async () => {
     await using folder = await temporaryFolder();
-    const own = ['--conf', samplePath('production'), '--profile', 'tuned', '--name', 'own'];
+    const confArguments = ['--conf', samplePath('production'), '--profile', 'tuned', '--name', 'own'];
     const search = campaign(
       folder.path,
-      ...own,
+      ...confArguments,
       '--shard',
       '2/2',
       '--parallel',
@@ -76,20 +76,20 @@ describe('campaign --simulated', { skip: await skipWithoutSimulator() }, () => {
     assert.equal((await search).exitCode, 130);
     const [{ schedule, simulated } = assert.fail()] = new CampaignJournal(`${folder.path}/own`).entries;
     assert.match(schedule.group, /under three controllers/);
-    await campaign(folder.path, ...own, '--replay', String(schedule.seed));
+    await campaign(folder.path, ...confArguments, '--replay', String(schedule.seed));
     assert.match(readFileSync(`${folder.path}/own/replay-${simulated!.digest}/story.txt`, 'utf8'), /profile tuned/);
     assert.equal((await campaign(folder.path, '--name', 'own', '--fixes', 'patches')).exitCode, 3);
   });
 
   test('with single faults, a master with a fixed role stops writes for as long as it is down', async () => {
     await using folder = await temporaryFolder();
-    const own = ['--conf', modeFolders['fixed roles'], '--name', 'own', '--parallel', '1', '--for', '1s'];
-    const { stdout } = await campaign(folder.path, ...own, '--faults', 'single');
+    const confArguments = ['--conf', modeFolders['fixed roles'], '--name', 'own', '--parallel', '1', '--for', '1s'];
+    const { stdout } = await campaign(folder.path, ...confArguments, '--faults', 'single');
     assert.match(stdout, /Writes stopped[^]*--faults single/);
     const { stops = [] } = new CampaignJournal(`${folder.path}/own`).entries[0]!.simulated!;
     const outages = stops.filter(([round]) => /^master (killed|terminated|power-loss|paused)$/.test(round));
     assert.ok(outages.length > 0 && outages.every(([, ms]) => ms! > lastingFaultMs - 1_000), String(stops));
-    assert.equal((await campaign(folder.path, ...own, '--faults', 'ordinary')).exitCode, 3);
+    assert.equal((await campaign(folder.path, ...confArguments, '--faults', 'ordinary')).exitCode, 3);
   });
 
   test('a known loss is new unless the baseline has it too', async (t) => {

@@ -140,7 +140,7 @@ export async function runSimulated(
       `The campaign ${options.name} ran on real processes, or with another build, configuration, --faults or list of known issues. Choose another --name.`,
     );
   const stop = withTimeLimit(interrupted, options.for * 1000);
-  const own = {
+  const campaign = {
     setup,
     requested: requestedBuild(options.target, changes),
   };
@@ -152,7 +152,7 @@ export async function runSimulated(
   const gate =
     baseline && runsGate(options)
       ? await runGate({
-          builds: { build: own, baseline },
+          builds: { build: campaign, baseline },
           folder,
           fillsCache: options.baseline !== undefined && baseline.target.name === target.name,
           shard,
@@ -288,8 +288,8 @@ function commandsFor({ target, fixes, faults, conf, profile, knownFailing }: Cam
           replay,
         }),
       ),
-    confirm: (feature, own) =>
-      switchlabCommand('conformance', `${shellQuoted(feature)} ${commandLine({ target, fixes, profile: own })}`),
+    confirm: (feature, settings) =>
+      switchlabCommand('conformance', `${shellQuoted(feature)} ${commandLine({ target, fixes, profile: settings })}`),
   };
 }
 

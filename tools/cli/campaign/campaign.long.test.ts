@@ -57,12 +57,12 @@ test('a shard runs only its own cases, and its summary gives their share and the
   t.after(() => rmSync(folder, { recursive: true, force: true }));
   const cases = enumerateCases(parseTargets('reference').new, null);
   const id = 'operations: planned switch, busy';
-  const shard = `${cases.findIndex((one) => one.id === id) + 1}/${cases.length}`;
+  const shard = `${cases.findIndex((faultCase) => faultCase.id === id) + 1}/${cases.length}`;
   const { entries } = await campaignUntil(folder, ['--shard', shard, '--parallel', '1'], () =>
     existsSync(path.join(folder, 'played.ndjson')),
   );
   assert.deepEqual(
-    entries[0]?.cases?.map((one) => one.id),
+    entries[0]?.cases?.map((faultCase) => faultCase.id),
     [id],
   );
   assert.match(

@@ -93,8 +93,10 @@ test(
       [3],
     );
     assert.match(refused[0]!.stderr, /named one is already running: .*down --name one/);
-    const [one, two] = ups.flatMap(({ exitCode, stdout }) => (exitCode === 0 ? [JSON.parse(stdout) as Document] : []));
-    assert.notEqual(one!.namesrvAddr, two!.namesrvAddr);
+    const [first, second] = ups.flatMap(({ exitCode, stdout }) =>
+      exitCode === 0 ? [JSON.parse(stdout) as Document] : [],
+    );
+    assert.notEqual(first!.namesrvAddr, second!.namesrvAddr);
 
     // Builds the output of `status --json` in-process, to avoid spawning a command for each poll.
     const poll = () => clusterDocument('one', readLocalCluster('one'));
@@ -116,7 +118,7 @@ test(
     writeFileSync(path.join(state, 'clusters', 'two', 'cluster.json'), '{"processes":');
     assert.throws(() => readLocalCluster('two'), /cluster\.json is damaged: .*down --name two/);
     assert.equal((await cluster('down', '--all')).exitCode, 0);
-    assert.deepEqual([...processes, ...two!.cluster.processes].filter(isAlive), []);
+    assert.deepEqual([...processes, ...second!.cluster.processes].filter(isAlive), []);
     assert.deepEqual(readdirSync(path.join(state, 'clusters')), []);
   },
 );

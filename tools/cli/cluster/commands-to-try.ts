@@ -16,7 +16,7 @@ export function commandsToTry(name: ClusterName, { processes }: LocalCluster): s
   // With access control, the commands find their account in the cluster's folder.
   const home = existsSync(toolsFile(clusterFolder(name))) ? `ROCKETMQ_HOME=${shellQuoted(clusterFolder(name))} ` : '';
   const admin = (args: string) => home + switchlabCommand('mqadmin', args);
-  const own = (verb: string) => switchlabCommand('cluster', `${verb}${nameOption(name)}`);
+  const clusterCommand = (verb: string) => switchlabCommand('cluster', `${verb}${nameOption(name)}`);
   const lines: string[] = [];
   if (namesrv !== undefined && broker !== undefined) {
     lines.push(
@@ -31,9 +31,9 @@ export function commandsToTry(name: ClusterName, { processes }: LocalCluster): s
   if (controller !== undefined && broker?.group?.elected) {
     lines.push(
       admin(`getSyncStateSet -a ${controller.address} -b ${broker.group.name}`),
-      `${own(`kill ${broker.name}`)}    # kill the first master; another broker takes over`,
-      own(`start ${broker.name}`),
+      `${clusterCommand(`kill ${broker.name}`)}    # kill the first master; another broker takes over`,
+      clusterCommand(`start ${broker.name}`),
     );
   }
-  return [...lines, own('status'), own('down')];
+  return [...lines, clusterCommand('status'), clusterCommand('down')];
 }

@@ -55,7 +55,7 @@ export async function trackRecord(ids: string | true, options: Options, stop: Ab
 async function runsOfReleases(ids: string | true, { shard }: Options): Promise<PlannedRun[]> {
   const asked = ids === true ? unrecordedIssues(shard ?? null).map(({ id }) => id) : ids.split(',');
   const runs: PlannedRun[] = [];
-  for (const one of asked) runs.push(...(await plannedRuns(one, isAvailable)));
+  for (const bug of asked) runs.push(...(await plannedRuns(bug, isAvailable)));
   return runs;
 }
 

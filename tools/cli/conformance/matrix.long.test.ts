@@ -60,7 +60,7 @@ for (const [old, guest] of [
     assert.equal(exitCode, 0, all);
     const found = readMatrix(folder)!;
     assert.deepEqual(
-      found.lineUps.map((one) => one.guest),
+      found.lineUps.map((lineUp) => lineUp.guest),
       [guest],
     );
     assert.deepEqual(

@@ -71,7 +71,7 @@ for (const [hosts, effect, isOpen] of [
     const { decisions } = JSON.parse(String(written.get('steps.json'))) as { decisions: string[] };
     assert.match(String(written.get('runbook.md')), effect);
     assert.equal(
-      decisions.some((one) => one.includes(' is lost, ')),
+      decisions.some((decision) => decision.includes(' is lost, ')),
       isOpen,
     );
     assert.equal(
@@ -82,7 +82,7 @@ for (const [hosts, effect, isOpen] of [
 
 test('the manual and the samples have the recommended configuration', () => {
   const page = readFileSync(path.join(projectRoot, 'docs/concepts.md'), 'utf8');
-  const section = page.split('\n## ').find((one) => one.startsWith('Recommended configuration'))!;
+  const section = page.split('\n## ').find((section) => section.startsWith('Recommended configuration'))!;
   const settings = Array.from(section.matchAll(/^\| `(\w+)=(\w+)`/gm), ([, key, value]) => [key!, value!] as const);
   assert.deepEqual(Object.fromEntries(settings), {
     allAckInSyncStateSet: 'true',
@@ -96,7 +96,7 @@ test('the manual and the samples have the recommended configuration', () => {
     assert.ok(
       groups.length > 0 &&
         groups.every(({ replicas }) =>
-          replicas.every((one) => settings.every(([key, value]) => one.text(key).trim() === value)),
+          replicas.every((replica) => settings.every(([key, value]) => replica.text(key).trim() === value)),
         ),
       paths[0],
     );

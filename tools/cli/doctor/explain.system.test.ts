@@ -11,7 +11,12 @@ const logs = path.join('golden/logs/5.5.0');
 
 test('explain prints causes and the timeline as text or JSON, with the known issues of the given release', async () => {
   const of = (version: string) => run(logs, '--version', version);
-  const [text, json, own, other] = [await run(logs), await run(logs, '--json'), await of('5.5.0'), await of('5.3.3')];
+  const [text, json, ofSameRelease, other] = [
+    await run(logs),
+    await run(logs, '--json'),
+    await of('5.5.0'),
+    await of('5.3.3'),
+  ];
   assert.match(text.stdout, /^broker-a had 2 failovers, /m);
   assert.match(text.stdout, /^Likely cause: Slaves never copy consumer offsets/);
   assert.doesNotMatch(other.stdout, /Slaves never copy consumer offsets/);
@@ -19,7 +24,7 @@ test('explain prints causes and the timeline as text or JSON, with the known iss
   assert.match((await run(logs, '--verbose')).stdout, /joined the SyncStateSet/);
   // Unaffected releases log the same line, so this issue is reported only if `--version` names an affected release.
   const lone = /: A master that loses its last slave keeps acknowledging messages/;
-  assert.match(own.stdout, lone);
+  assert.match(ofSameRelease.stdout, lone);
   for (const { stdout } of [text, other]) assert.doesNotMatch(stdout, lone);
   const { groups, knownIssues } = JSON.parse(json.stdout) as {
     groups: { group: string; masters: { at: string; epoch: number; cause: string }[] }[];

@@ -31,7 +31,7 @@ export function parseDurationSeconds(text: string): number {
 
 export function parseGateConditions(text: string, earlier: readonly GateCondition[] = []): GateCondition[] {
   const given = [...earlier, ...text.split(',').map((word) => word.trim())];
-  const conditions = gateConditions.filter((one) => given.includes(one));
+  const conditions = gateConditions.filter((condition) => given.includes(condition));
   if (conditions.length < new Set(given).size) throw new InvalidArgumentError('Use new, loss or new,loss.');
   return conditions;
 }

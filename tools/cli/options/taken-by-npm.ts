@@ -44,7 +44,7 @@ export function restoreNpmConsumedOptions(program: Command): void {
   const obeyed = shared.filter((key) => typed.get(key) === 'true');
   process.argv.push(...obeyed.map((key) => `--${key.replace('_', '-')}`));
   const args = process.argv.slice(2);
-  const command = program.commands.find((own) => own.name() === args[0]) ?? program;
+  const command = program.commands.find((command) => command.name() === args[0]) ?? program;
   const options = [...command.options, new Option('--output <folder>')];
   const taken = options
     .filter(({ long }) => !args.some((arg) => arg === long || arg.startsWith(`${long}=`)))
@@ -101,8 +101,8 @@ function keyOf(name: string): string {
 }
 
 function takenOf(option: Option, typed: ReadonlyMap<string, string>): Taken[] {
-  const own = keyOf(option.name().replace(/^no-/, ''));
-  const key = typed.has(own) ? own : (takenAs[own] ?? own);
+  const optionKey = keyOf(option.name().replace(/^no-/, ''));
+  const key = typed.has(optionKey) ? optionKey : (takenAs[optionKey] ?? optionKey);
   const value = typed.get(key);
   // npm passes `--no-confirm` as an empty `confirm`.
   if (value === undefined || option.negate !== (value === '')) return [];

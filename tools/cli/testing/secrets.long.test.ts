@@ -23,14 +23,14 @@ function filesWithSecret(folder: string): string[] {
 async function commandLinesBelow(pid: number): Promise<string[]> {
   const { stdout } = await execa('ps', ['-A', '-ww', '-o', 'pid=', '-o', 'ppid=', '-o', 'args=']);
   const all = stdout.split('\n').flatMap((line) => {
-    const [, own, parent, args] = /^\s*(\d+)\s+(\d+)\s+(.*)$/.exec(line) ?? [];
-    return args === undefined ? [] : [{ own: Number(own), parent: Number(parent), args }];
+    const [, processId, parent, args] = /^\s*(\d+)\s+(\d+)\s+(.*)$/.exec(line) ?? [];
+    return args === undefined ? [] : [{ processId: Number(processId), parent: Number(parent), args }];
   });
   const pids = new Set([pid]);
   // Repeat until no pid is added: pids wrap around, so `ps` may list a child before its parent.
   for (let known = 0; known < pids.size; ) {
     known = pids.size;
-    for (const { own, parent } of all) if (pids.has(parent)) pids.add(own);
+    for (const { processId, parent } of all) if (pids.has(parent)) pids.add(processId);
   }
   return all.filter(({ parent }) => pids.has(parent)).map(({ args }) => args);
 }

@@ -72,9 +72,9 @@ test('workflows and actions pass only options that the commands support', async 
   const known = [await help('report', 'merge')];
   for (const script of ['conformance', 'matrix', 'campaign', 'drill']) known.push(await help(script));
   known.push((await startCommand(['reference-impl/simulation/replicas/run.ts', '--help'])).stdout);
-  const own = steps.filter(({ run }) => !run?.startsWith('gh '));
+  const localSteps = steps.filter(({ run }) => !run?.startsWith('gh '));
   const jobs = [...workflows.values()].flatMap((workflow) => Object.values(workflow.jobs));
-  const lines = [...own.map(({ run }) => run), ...jobs.flatMap(({ strategy }) => strategy?.matrix.command)];
+  const lines = [...localSteps.map(({ run }) => run), ...jobs.flatMap(({ strategy }) => strategy?.matrix.command)];
   const used = lines.flatMap((line) => line?.match(/--[a-z][\w-]*/g) ?? []);
   assert.ok(used.includes('--shard') && used.includes('--name'));
   for (const option of used)

@@ -14,7 +14,7 @@ test('doctor --version checks the upgrade from an older release that the files n
   const severityWith = async (...options: string[]) => {
     const { stdout } = await runInProcess('doctor.ts', ['.', '--format', 'json', ...options], folder.base);
     const { findings } = JSON.parse(stdout) as { findings: { case: string; severity: string }[] };
-    return findings.find((one) => one.case === 'queues-deleted')?.severity;
+    return findings.find((finding) => finding.case === 'queues-deleted')?.severity;
   };
   assert.equal(await severityWith('--version', '5.5.1'), 'warning');
   assert.equal(await severityWith('--version', '5.5.1', '--from', '4.9.2'), 'error');

@@ -28,7 +28,7 @@ const unit: TestPart = {
   jobs: (files) =>
     Array.from(
       Map.groupBy(files, (file) => unitFolders.find((folder) => file.startsWith(`${folder}/`))),
-      ([folder, own]) => testJob(`unit tests of ${folder}`, own, { sharesProcess: true }),
+      ([folder, folderFiles]) => testJob(`unit tests of ${folder}`, folderFiles, { sharesProcess: true }),
     ),
 };
 

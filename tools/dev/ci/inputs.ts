@@ -14,7 +14,7 @@ export type InputKind = keyof typeof kinds;
 const belowMeasurements = /^(?:reference-impl|tools\/(?:base|lab|api|operate\/(?:convert|watch)))\//;
 
 export function isInput(file: string, items: readonly string[], reads: readonly InputKind[] = []): boolean {
-  const kind = (Object.keys(kinds) as InputKind[]).find((one) => kinds[one].test(file));
+  const kind = (Object.keys(kinds) as InputKind[]).find((key) => kinds[key].test(file));
   return kind === undefined || reads.includes(kind) || items.includes(file);
 }
 

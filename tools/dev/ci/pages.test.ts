@@ -103,18 +103,18 @@ for (const page of pages) {
 // Anyone can register an unclaimed package or repository name, and a documented command that fetches it would run their
 // code.
 test('no file has a command that fetches a package or repository name that the project does not own', () => {
-  const own = String.raw`(?<![\w/.-])(?:rocketmq-)?switchlab(?![\w/.-])`;
+  const commandPattern = String.raw`(?<![\w/.-])(?:rocketmq-)?switchlab(?![\w/.-])`;
   const refused = [
     /\bOWNER\b/,
     /github\.com[/:][\w-]+\/(?:rocketmq-)?switchlab/,
-    new RegExp(String.raw`\b(?:npx|npm (?:exec|x))\b(?!\W+no-install\b)(?:\W+-[\w-]+)*\W+${own}`),
-    new RegExp(String.raw`\b(?:npm|pnpm|yarn|bun) (?:i|install|add)\b.*\s${own}`),
-    new RegExp(String.raw`"${own}": "[\^~>=*\d]`),
+    new RegExp(String.raw`\b(?:npx|npm (?:exec|x))\b(?!\W+no-install\b)(?:\W+-[\w-]+)*\W+${commandPattern}`),
+    new RegExp(String.raw`\b(?:npm|pnpm|yarn|bun) (?:i|install|add)\b.*\s${commandPattern}`),
+    new RegExp(String.raw`"${commandPattern}": "[\^~>=*\d]`),
   ];
   const args = ['grep', '-inIE', 'owner|switchlab', '--', ':!golden'];
   const lines = execFileSync('git', args, { cwd: projectRoot, encoding: 'utf8', maxBuffer: 2 ** 26 }).split('\n');
   assert.deepEqual(
-    lines.filter((line) => refused.some((one) => one.test(line))),
+    lines.filter((line) => refused.some((pattern) => pattern.test(line))),
     [],
   );
 });

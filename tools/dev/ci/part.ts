@@ -62,5 +62,5 @@ const worstFirst: readonly JobVerdict[] = [
 ];
 
 export function worstVerdict(results: readonly JobResult[]): JobVerdict | undefined {
-  return worstFirst.find((one) => results.some(({ verdict }) => verdict === one));
+  return worstFirst.find((candidate) => results.some(({ verdict }) => verdict === candidate));
 }

@@ -97,7 +97,7 @@ export function labDefectJob(defect: string, { scenario, step }: LabDefectProof)
       const report = reportSince(run, startedMs);
       if (report === null) return { verdict: 'failed' };
       if (exitCode === 2) return { verdict: 'inconclusive' };
-      const steps = exitCode === 1 ? report.scenarios.flatMap((one) => one.steps) : [];
+      const steps = exitCode === 1 ? report.scenarios.flatMap((scenario) => scenario.steps) : [];
       const isDetected = steps.some(({ text, verdict }) => text === step && verdict === 'fail');
       return { verdict: isDetected ? 'passed' : 'failed' };
     },

@@ -64,9 +64,9 @@ export async function runParts(parts: readonly TestPart[], options: SchedulerOpt
   for (const queued of queue) if (!interrupted.aborted && !queued.attempts.some(isDecided)) await run(queued);
 
   return parts.map((part, i) => {
-    const own = queue.filter((queued) => queued.part === part).map(({ attempts }) => attempts);
-    const jobs = own.map(decidingAttempt);
-    const replaced = own.flat().filter((attempt) => !isDecided(attempt) && !jobs.includes(attempt));
+    const attemptCounts = queue.filter((queued) => queued.part === part).map(({ attempts }) => attempts);
+    const jobs = attemptCounts.map(decidingAttempt);
+    const replaced = attemptCounts.flat().filter((attempt) => !isDecided(attempt) && !jobs.includes(attempt));
     return { name: part.name, skipped: missing[i] ?? null, jobs, replaced };
   });
 }

@@ -16,7 +16,7 @@ const packages = { store: 'store/ha', broker: 'broker/controller', controller: '
 const shown =
   /^(AutoSwitchHA\w+|EpochFileCache|GroupTransferService|ReplicasManager|ReplicasInfoManager|DefaultElectPolicy|DefaultBrokerHeartbeatManager|DLedgerController|ControllerManager)\b/;
 
-const [agent, cli, report] = process.argv.slice(2, 5).map((one) => path.resolve(one));
+const [agent, cli, report] = process.argv.slice(2, 5).map((argument) => path.resolve(argument));
 if (report === undefined) throw new Error('Usage: coverage.ts AGENT_JAR CLI_JAR REPORT_FOLDER [PART_OF_CELL_NAMES]');
 preferMemoryForScratch();
 await using folder = await temporaryFolder();

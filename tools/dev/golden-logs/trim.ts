@@ -17,8 +17,8 @@ const header = /^(\d\d:\d\d:\d\d\.\d{3}) ([A-Z]+ \S+) /;
  */
 export function publishable(log: string, folder: string, startedMs: number): string {
   // The lab writes the command line of each start into the log.
-  const own = log.replaceAll(/^--- .*\n/gm, '');
-  const entries = anonymous(own, folder)
+  const withoutHeaders = log.replaceAll(/^--- .*\n/gm, '');
+  const entries = anonymous(withoutHeaders, folder)
     .split(/^(?=\d\d:\d\d:\d\d\.\d{3} )/m)
     .map((text) => {
       const [start = '', time, origin] = header.exec(text) ?? [];
@@ -42,7 +42,9 @@ export function publishable(log: string, folder: string, startedMs: number): str
 }
 
 const ownAddresses = new Set(
-  Object.values(networkInterfaces()).flatMap((all = []) => all.flatMap((one) => (one.internal ? [] : one.address))),
+  Object.values(networkInterfaces()).flatMap((all = []) =>
+    all.flatMap((networkAddress) => (networkAddress.internal ? [] : networkAddress.address)),
+  ),
 );
 
 function anonymous(text: string, folder: string): string {
@@ -52,8 +54,8 @@ function anonymous(text: string, folder: string): string {
     .replaceAll(new RegExp(String.raw`${tmpdir()}(?:/switchlab-[\w-]+)*(?![\w-])`, 'g'), '/srv/lab')
     .replaceAll(`${homedir()}/.cache/rocketmq-switchlab`, '/opt/rocketmq')
     .replaceAll(new RegExp(String.raw`\b${hostname()}\b`, 'g'), 'lab-host');
-  const left = [`${homedir()}/`, `/${folder.split('/')[1]}/${folder.split('/')[2]}/`].find((one) =>
-    replaced.includes(one),
+  const left = [`${homedir()}/`, `/${folder.split('/')[1]}/${folder.split('/')[2]}/`].find((prefix) =>
+    replaced.includes(prefix),
   );
   if (left !== undefined) throw new SetupError(`A log in ${folder} has a path below ${left}. Replace it in trim.ts.`);
   return replaced;

@@ -71,7 +71,7 @@ async function writeScenarioLogs(runs: readonly string[]): Promise<void> {
   const scenarios: GoldenScenario[] = [];
   const archives = new Map<string, Buffer>();
   const unfinished: string[] = [];
-  for (const id of shuffled([...all.keys()]).filter((one) => planned.has(one))) {
+  for (const id of shuffled([...all.keys()]).filter((scenarioId) => planned.has(scenarioId))) {
     if (scenarios.length + unfinished.length === drawn) break;
     const attempt = attempts.get(id);
     // Keep an unfinished scenario in the sample, so that the selection does not depend on how far the runs got.

@@ -104,9 +104,13 @@ function gives(value: DefaultValue<unknown>, { defaults }: ConfigKeyInfo): boole
     // `ProxyConfig` is read before its home folder is initialized, so its default paths contain "null".
     const env = { RMQ_PROXY_HOME: 'null' };
     const machine: Machine = { cores, home: simulatedHome, hostName: unknown, address: unknown, env };
-    const own = typeof value === 'function' ? (value as (machine: Machine) => unknown)(machine) : value;
+    const defaultValue = typeof value === 'function' ? (value as (machine: Machine) => unknown)(machine) : value;
     const read = defaults.get(cores)!;
-    return own === unknown || String(own) === read || (typeof own === 'number' && own === Number(read));
+    return (
+      defaultValue === unknown ||
+      String(defaultValue) === read ||
+      (typeof defaultValue === 'number' && defaultValue === Number(read))
+    );
   });
 }
 

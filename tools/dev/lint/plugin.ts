@@ -17,19 +17,19 @@ interface Context {
 
 function create(context: Context): Record<string, (node: ImportNode) => void> {
   const file = path.relative(context.cwd, context.filename);
-  const own = componentOf(file);
+  const importer = componentOf(file);
   const check = (node: ImportNode): void => {
     const source = node.source?.value;
     if (typeof source !== 'string') return;
     const imported = source.startsWith('.') ? componentOf(path.join(path.dirname(file), source)) : null;
-    if (imported === own) return;
-    if (own === 'tools/lab/judge' && !isPure(node))
+    if (imported === importer) return;
+    if (importer === 'tools/lab/judge' && !isPure(node))
       return context.report({
         node,
         message: 'The judge may import only types and pureImports: see tools/dev/lint/layers.ts.',
       });
-    if (imported === null || mayImport[own]?.includes(imported)) return;
-    context.report({ node, message: `${own} may not import ${imported}: see tools/dev/lint/layers.ts.` });
+    if (imported === null || mayImport[importer]?.includes(imported)) return;
+    context.report({ node, message: `${importer} may not import ${imported}: see tools/dev/lint/layers.ts.` });
   };
   return {
     ImportDeclaration: check,
@@ -40,7 +40,9 @@ function create(context: Context): Record<string, (node: ImportNode) => void> {
 }
 
 function isPure({ importKind, specifiers = [] }: ImportNode): boolean {
-  const isListed = specifiers.every((one) => one.importKind === 'type' || pureImports.has(one.imported?.name ?? ''));
+  const isListed = specifiers.every(
+    (specifier) => specifier.importKind === 'type' || pureImports.has(specifier.imported?.name ?? ''),
+  );
   return importKind === 'type' || (specifiers.length > 0 && isListed);
 }
 

@@ -28,7 +28,9 @@ export function allExamples(): Example[] {
 /** Throws `SetupError` if a marker lacks its blocks. */
 export function examplesIn(page: string, text: string): Example[] {
   const found = [...text.matchAll(pattern)];
-  const stray = [...text.matchAll(/^<!-- recorded.*/gm)].find(({ index }) => found.every((one) => one.index !== index));
+  const stray = [...text.matchAll(/^<!-- recorded.*/gm)].find(({ index }) =>
+    found.every((example) => example.index !== index),
+  );
   if (stray) throw new SetupError(`${page}: ${stray[0]} must be followed by an sh block and a text block.`);
   return found.map(([, , name, last = Infinity, command, shown]) => ({
     page,
@@ -45,7 +47,7 @@ export function excerptOf(output: string, linesMax: number): string {
 
 export function showOutput({ page, name, linesMax }: Example, output: string): void {
   const file = path.join(projectRoot, page);
-  const filled = (whole: string, opening: string, own: string) =>
-    own === name ? `${opening}${excerptOf(output, linesMax)}\n\`\`\`` : whole;
+  const filled = (whole: string, opening: string, blockName: string) =>
+    blockName === name ? `${opening}${excerptOf(output, linesMax)}\n\`\`\`` : whole;
   writeFileSync(file, readFileSync(file, 'utf8').replaceAll(pattern, filled));
 }

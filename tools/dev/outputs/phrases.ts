@@ -25,5 +25,5 @@ export function phrasesOfSource(source: string): string[] {
 export function phrasesIn(output: string, phrases: Iterable<string>): string[] {
   const text = output.replaceAll(/\s+/g, ' ');
   const found = [...phrases].filter((phrase) => text.includes(phrase));
-  return found.filter((one) => !found.some((other) => other !== one && other.includes(one))).sort();
+  return found.filter((phrase) => !found.some((other) => other !== phrase && other.includes(phrase))).sort();
 }

@@ -92,7 +92,7 @@ export async function reprint(
     : lines.join('\n');
   const gone = phrases.filter((phrase) => !product.has(phrase));
   const outdated =
-    gone.length === 0 ? [] : phrasesIn(output, [...product, ...gone]).filter((one) => gone.includes(one));
+    gone.length === 0 ? [] : phrasesIn(output, [...product, ...gone]).filter((phrase) => gone.includes(phrase));
   return { output, outdated };
 }
 

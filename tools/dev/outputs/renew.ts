@@ -13,14 +13,14 @@ const product = productPhrases();
 
 for (const name of named.length > 0 ? named : examples.keys()) {
   try {
-    const own = examples.get(name);
-    if (own === undefined)
+    const shown = examples.get(name);
+    if (shown === undefined)
       throw new SetupError(`No page has the example ${name}. Examples: ${[...examples.keys()].join(', ')}.`);
-    const { output, ...run } = await renewed(own[0]!);
+    const { output, ...run } = await renewed(shown[0]!);
     // A change in lines that no page shows must not require a new run.
-    const kept = excerptOf(output, Math.max(...own.map(({ linesMax }) => linesMax)));
+    const kept = excerptOf(output, Math.max(...shown.map(({ linesMax }) => linesMax)));
     writeRecording(name, { ...run, lines: kept.split('\n'), phrases: phrasesIn(kept, product) });
-    for (const example of own) showOutput(example, kept);
+    for (const example of shown) showOutput(example, kept);
   } catch (thrown) {
     if (!(thrown instanceof SetupError)) throw thrown;
     console.error(thrown.message);

@@ -26,9 +26,9 @@ export async function buildArchive(outputFolder: string): Promise<string> {
   if (process.platform !== 'linux' || process.arch !== 'x64')
     throw new SetupError('The archive contains the Node of this checkout: build it on Linux x64.');
   const lock = readFileSync(path.join(projectRoot, 'package-lock.json'), 'utf8');
-  const { '': own, ...locked } = (JSON.parse(lock) as { packages: Record<string, LockedPackage> }).packages;
+  const { '': rootPackage, ...locked } = (JSON.parse(lock) as { packages: Record<string, LockedPackage> }).packages;
   const dependencies = Object.entries(locked).filter(([, { dev }]) => !dev);
-  const name = `rocketmq-switchlab-${own!.version}-linux-x64`;
+  const name = `rocketmq-switchlab-${rootPackage!.version}-linux-x64`;
 
   await using scratch = await temporaryFolder();
   const root = path.join(scratch.path, name);

@@ -9,6 +9,6 @@ export function copyManual(root: string): void {
     bin: Record<string, string>;
   };
   const program = new Set(['dist', ...Object.values(bin)]);
-  for (const file of files.filter((one) => !program.has(one)))
+  for (const file of files.filter((file) => !program.has(file)))
     cpSync(path.join(projectRoot, file), path.join(root, file), { recursive: true });
 }

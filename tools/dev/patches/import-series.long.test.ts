@@ -44,16 +44,16 @@ test('a patch keeps its number when an earlier one is dropped, and has no line o
   );
 });
 
-const one = { ...junit('FixOne'), [source]: `${release}one\n` };
+const firstFiles = { ...junit('FixOne'), [source]: `${release}one\n` };
 const two = { ...junit('FixTwo'), [source]: `${release}two\n` };
 for (const [reason, commits] of Object.entries<Record<string, string>[]>({
   'no commit after release': [],
-  'adds the JUnit class of no patch': [one, { [source]: release }],
-  'edits the lines of an earlier patch': [one, two],
-  'Keep the order': [two, one],
-  'changes pom.xml': [{ ...one, 'pom.xml': '' }],
+  'adds the JUnit class of no patch': [firstFiles, { [source]: release }],
+  'edits the lines of an earlier patch': [firstFiles, two],
+  'Keep the order': [two, firstFiles],
+  'changes pom.xml': [{ ...firstFiles, 'pom.xml': '' }],
   'changes no class': [junit('FixOne')],
-  'moves or indents line 2': [{ ...one, [source]: release.replace('a long', '  a long') }],
+  'moves or indents line 2': [{ ...firstFiles, [source]: release.replace('a long', '  a long') }],
 }))
   test(`a refused import writes nothing: ${reason}`, async () => {
     await using folder = await temporaryFolder();

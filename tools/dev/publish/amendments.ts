@@ -36,7 +36,7 @@ export function amend(place: string, reason: string, json?: string, root = proje
   const [name = '', number] = path.normalize(place).split(':');
   const file = path.join(root, name);
   const lines = globSync(recordFiles, { cwd: root }).includes(name) ? recordLines(file) : [];
-  const line = lines.find((one) => one.number === Number(number) && !('run' in one.value));
+  const line = lines.find((line) => line.number === Number(number) && !('run' in line.value));
   if (line === undefined)
     throw new SetupError(`"${place}" is not the line of a result. Specify one such as matrix/failovers.ndjson:12.`);
   if (isRetracted(line)) throw new SetupError(`${place} is retracted already.`);
@@ -58,9 +58,9 @@ export function amendmentsTable(root = projectRoot): string[] {
     .flatMap((name) => {
       const all = recordLines(path.join(root, name)).flatMap(({ amendments }) => amendments);
       const byReason = Map.groupBy(all, ({ reason, set }) => `${set ? 'Corrected' : 'Retracted'}: ${reason}`);
-      return Array.from(byReason, ([why, own]) => [
+      return Array.from(byReason, ([why, amendments]) => [
         `\`${name}\``,
-        own.map(({ amends }) => amends).join(', '),
+        amendments.map(({ amends }) => amends).join(', '),
         markdownText(why),
       ]);
     });

@@ -31,7 +31,7 @@ const runOf = (fields: object, ...results: readonly object[]): RecordedRun => ({
   release: '5.5.1',
   purpose: 'suite',
   started: '2026-01-01',
-  results: results.map((one) => Object.assign({ scenario, hash: 'now', verdict: 'pass' as const }, one)),
+  results: results.map((result) => Object.assign({ scenario, hash: 'now', verdict: 'pass' as const }, result)),
   ...fields,
 });
 const searchOf = (fields: Partial<Search>): Search => ({
@@ -72,7 +72,7 @@ test('a patched distribution and the same patches on the jars from Maven are one
   ];
   const name = `5.5.1 with patches ${seriesDigest()}`;
   assert.deepEqual(
-    publishedBuilds(hashes, runs).map((one) => [buildName(one.runs[0]!), one.runs.length]),
+    publishedBuilds(hashes, runs).map((build) => [buildName(build.runs[0]!), build.runs.length]),
     [
       ['5.5.1', 1],
       [name, 2],

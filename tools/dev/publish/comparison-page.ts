@@ -66,20 +66,22 @@ ${shownConfigurations.map(sectionOf).join('\n\n')}
 type Sample = CostRecord['samples'][number];
 
 /** Each ratio compares two samples of one round. */
-export function costsTable(record = recordedCosts().findLast((one) => one.conditions === conditions)): string {
+export function costsTable(record = recordedCosts().findLast((cost) => cost.conditions === conditions)): string {
   if (record === undefined) return t`Costs not measured.`;
   const bySetting = Map.groupBy(
     record.samples,
-    (one) => `\`${one.flushDiskType}\`, \`allAckInSyncStateSet=${one.allAck}\``,
+    (sample) => `\`${sample.flushDiskType}\`, \`allAckInSyncStateSet=${sample.allAck}\``,
   );
   const [defaults] = bySetting.values();
-  const ratioOf = (own: readonly Sample[], key: 'perSecond' | 'latencyMicros') =>
-    own === defaults ? '1' : spread(own.map((one, round) => one[key] / defaults![round]![key]));
-  const rows = Array.from(bySetting, ([name, own]) => [
+  const ratioOf = (settingSamples: readonly Sample[], key: 'perSecond' | 'latencyMicros') =>
+    settingSamples === defaults
+      ? '1'
+      : spread(settingSamples.map((sample, round) => sample[key] / defaults![round]![key]));
+  const rows = Array.from(bySetting, ([name, settingSamples]) => [
     name,
-    ratioOf(own, 'perSecond'),
-    ratioOf(own, 'latencyMicros'),
-    spread(own.map(({ flushMicros }) => flushMicros / 1000)),
+    ratioOf(settingSamples, 'perSecond'),
+    ratioOf(settingSamples, 'latencyMicros'),
+    spread(settingSamples.map(({ flushMicros }) => flushMicros / 1000)),
   ]);
   return table([
     [
@@ -122,9 +124,9 @@ function sectionOf(name: ConfigurationName): string {
   const tables = methodNames.flatMap((method) => {
     const all = currentEvents(name, method);
     const rows = events.map((event) => {
-      const own = all.filter((one) => one.event === event);
+      const ofEvent = all.filter((measured) => measured.event === event);
       return [event as string].concat(
-        own.length === 0 ? headings.map((_, i) => (i === 0 ? 'not measured' : '')) : cellsOf(own),
+        ofEvent.length === 0 ? headings.map((_, i) => (i === 0 ? 'not measured' : '')) : cellsOf(ofEvent),
       );
     });
     return all.length === 0 ? [] : table([[method, ...headings], ...rows]);

@@ -93,23 +93,23 @@ distribution, such as 5.3.4, with \`--target dist:<folder>\`. The exit code is 1
 /** In each layout, long-lived clusters come first. */
 function byLayout(ofBuild: readonly Failover[]): Failover[][] {
   const sorted = ofBuild.toSorted((a, b) => Number(!a.longLived) - Number(!b.longLived));
-  return Object.keys(layouts).map((layout) => sorted.filter((one) => one.layout === layout));
+  return Object.keys(layouts).map((layout) => sorted.filter((failover) => failover.layout === layout));
 }
 
-function configurationName(one: Failover): string {
-  const { layout, longLived } = one;
+function configurationName(failover: Failover): string {
+  const { layout, longLived } = failover;
   const kind = longLived === undefined ? 'new clusters' : `${longLived.hasTypedTopics ? '' : 'no '}typed topics`;
-  return `${buildName(one)}, ${layout}, ${kind}`;
+  return `${buildName(failover)}, ${layout}, ${kind}`;
 }
 
 function notesOn(events: readonly Failover[]): string[] {
   const noted = Map.groupBy(
     events.filter(({ note }) => note),
-    (one) => `${buildName(one)}: ${one.note}`,
+    (event) => `${buildName(event)}: ${event.note}`,
   );
   const causes = Array.from(new Set(events.flatMap(({ issues = [] }) => issues)), (id) => issueLink(id));
-  const hardware = [...new Set(events.map((one) => one.hardware))].join(' or ');
-  const isMeasured = events.some((one) => isSameBuild(one, patchedBuild()));
+  const hardware = [...new Set(events.map((event) => event.hardware))].join(' or ');
+  const isMeasured = events.some((event) => isSameBuild(event, patchedBuild()));
   return [
     ...(isMeasured ? [] : [`**The present series, ${buildName(patchedBuild())}, has no measured failover.**`]),
     ...Array.from(noted, ([text, { length }]) => `${counted(length, 'event')} on ${text}`),

@@ -96,10 +96,10 @@ test('the summary counts a stop of writes, although its messages were not checke
 
 test('replicas that differ rank like a loss, and the summary and the table name them', () => {
   const diverged = events('1', 2, { lost: 'unknown', longLived: { ...longLived, diverged: true } }).slice(0, 2);
-  const own = [...events('1', 1), ...diverged];
-  assert.partialDeepStrictEqual(measuredChoices(own)[0], { total: 9, diverging: 2 });
-  assert.partialDeepStrictEqual(firstRow(own), { Failovers: '3', 'With loss': '0', Diverged: '2' });
-  assert.equal(measuredChoices([...own, ...events('2', 1), events('2', 1, { lost: 1 })[0]!])[0]!.release, '2');
+  const allEvents = [...events('1', 1), ...diverged];
+  assert.partialDeepStrictEqual(measuredChoices(allEvents)[0], { total: 9, diverging: 2 });
+  assert.partialDeepStrictEqual(firstRow(allEvents), { Failovers: '3', 'With loss': '0', Diverged: '2' });
+  assert.equal(measuredChoices([...allEvents, ...events('2', 1), events('2', 1, { lost: 1 })[0]!])[0]!.release, '2');
 });
 
 test('events with an unknown stop do not displace a run in which writes did not resume', () => {

@@ -17,10 +17,10 @@ export function featuresPage(): string {
   const sections = statementSections()
     .filter(isOfGuide)
     .map(({ title, original, statements }) => {
-      const rows = statements.map((one) => [
-        markdownText(one.text),
-        `\`@${one.id}\``,
-        scenarioLinks(one, featuresPageFile),
+      const rows = statements.map((statement) => [
+        markdownText(statement.text),
+        `\`@${statement.id}\``,
+        scenarioLinks(statement, featuresPageFile),
       ]);
       return `## ${title} (${original})\n\n${markdownTable(['Statement', 'Tag', 'Scenarios'], rows).join('\n')}`;
     });
@@ -45,7 +45,7 @@ export function checkingScenarios({ id, checks, counterexample }: Statement): De
   const hasCheck = ({ steps }: DefinedScenario) =>
     steps.some(({ type, text }) => performs({ text, isOutcome: String(type) === 'Outcome' }, checks.flat()));
   return builtInScenarios().filter(
-    (one) => one.tags.includes(`@${id}`) && (hasCheck(one) || one.id === counterexample?.scenario),
+    (scenario) => scenario.tags.includes(`@${id}`) && (hasCheck(scenario) || scenario.id === counterexample?.scenario),
   );
 }
 

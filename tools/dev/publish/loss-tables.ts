@@ -39,7 +39,8 @@ const table = (headings: readonly string[], rows: readonly (readonly (number | s
     headings,
     rows.map((row) => row.map(String)),
   ).join('\n');
-const isOfPair = (one: Failover) => one.layout === 'pair' && one.longLived !== undefined && hasCurrentFault(one);
+const isOfPair = (failover: Failover) =>
+  failover.layout === 'pair' && failover.longLived !== undefined && hasCurrentFault(failover);
 const losesTopics = ({ release, longLived }: Failover) => longLived!.hasTypedTopics && dropsTypedTopics(release);
 
 /** One row for the long-lived pairs of each build. Today's patch series has a row even if it is not measured. */
@@ -81,6 +82,6 @@ export function dledgerTable(results: readonly RecordedResult[], language: PageL
 /** Typed topics get a name of their own where they trigger a known issue. */
 function byName(events: readonly Failover[], language: PageLanguage): Map<string, Failover[]> {
   const { patched, typed } = words[language];
-  const changesOf = (one: Failover) => (isStock(one) ? '' : patched(one.series));
-  return Map.groupBy(events, (one) => one.release + changesOf(one) + (losesTopics(one) ? typed : ''));
+  const changesOf = (failover: Failover) => (isStock(failover) ? '' : patched(failover.series));
+  return Map.groupBy(events, (event) => event.release + changesOf(event) + (losesTopics(event) ? typed : ''));
 }

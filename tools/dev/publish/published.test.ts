@@ -37,7 +37,7 @@ const runOn = (release: string, ...results: readonly object[]): RecordedRun => (
   results: results.map(row),
 });
 const standingOf = (...results: readonly object[]) =>
-  [...publishedReleases(results.map((one) => runOn('5.5.0', one)))[0]!.standings.values()][0]!;
+  [...publishedReleases(results.map((result) => runOn('5.5.0', result)))[0]!.standings.values()][0]!;
 
 const passed = {
   id: 'x',
@@ -118,7 +118,7 @@ test('a build is compared with the nearest published release, and the summary be
   const onTarget = (target: string, result = passed) =>
     compared([result], publishedBaseline(parseTargets(target), published))[0]!;
   const nearest = ['5.1.4', '5.3.4', '5.4.0', '5.5.0', '5.6.0', 'reference'].map(
-    (one) => onTarget(one).published?.release,
+    (release) => onTarget(release).published?.release,
   );
   assert.deepEqual(nearest, ['5.3.3', '5.3.3', '5.3.3', '5.5.1', '5.5.1', undefined]);
   assert.equal(onTarget('5.6.0', { ...passed, uri: '../mine.feature' }).published, undefined);

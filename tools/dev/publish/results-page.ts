@@ -48,7 +48,7 @@ export function resultsPage(
   const patched = published.filter(({ runs }) => !isStock(runs[0]!));
   const untested =
     patched.length > 0 ? '' : `\n\n**The present series, ${buildName(patchedBuild())}, has no published run.**`;
-  const comparison = stock ? patched.map((one) => `${stockComparison(stock, one)}\n\n`).join('') : '';
+  const comparison = stock ? patched.map((build) => `${stockComparison(stock, build)}\n\n`).join('') : '';
   const observed = observedCauses();
   const causes = knownIssues()
     .map((issue) => causeOf(issue, published))
@@ -59,8 +59,8 @@ export function resultsPage(
   const rowOf = (cause: Cause) => [linkTo(cause.issue), ...countsOf(cause, published), `\`${scenarioOf(cause)}\``];
   const table = (some: readonly Cause[]) =>
     markdownTable(['Cause', ...releases, 'Scenario'], some.map(rowOf)).join('\n');
-  const { seen = [], read = [] } = Object.groupBy(unpatchedCauses(), (one) =>
-    evidenceOf(one).level === 'read' ? 'read' : 'seen',
+  const { seen = [], read = [] } = Object.groupBy(unpatchedCauses(), (cause) =>
+    evidenceOf(cause).level === 'read' ? 'read' : 'seen',
   );
   return `# Results of Apache RocketMQ releases
 
@@ -121,8 +121,8 @@ ${amendmentsTable().join('\n')}
 }
 
 function causeOf(issue: KnownIssue, published: readonly PublishedBuild[]): Cause {
-  const showsOn = (release: string) => (one: RecordedResult) =>
-    isResultOf(release, one) && hasFailed(one) && one.issues?.includes(issue.id);
+  const showsOn = (release: string) => (result: RecordedResult) =>
+    isResultOf(release, result) && hasFailed(result) && result.issues?.includes(issue.id);
   return {
     issue,
     failures: published.map(({ release, standings }) =>
@@ -142,7 +142,7 @@ function countsOf(cause: Cause, published: readonly PublishedBuild[]): string[] 
     const { length } = failures[index]!;
     if (length > 0) return String(length);
     const current = [...standings.values()].flatMap(({ results }) => results);
-    if (current.some((one) => isResultOf(release, one) && one.noted?.includes(issue.id))) return 'noted';
+    if (current.some((result) => isResultOf(release, result) && result.noted?.includes(issue.id))) return 'noted';
     if (earlier[index]!.length > 0) return 'earlier';
     if (!releaseMayHaveIssue(release, issue)) return 'unaffected';
     if (!standings.get(scenarioOf(cause))?.results.some(isDecided)) return 'not run';
@@ -153,17 +153,19 @@ function countsOf(cause: Cause, published: readonly PublishedBuild[]): string[] 
 /** The scenario to cite for an issue: its proof scenario if that failed, and otherwise the one with the worst result. */
 function scenarioOf({ issue: { proof }, failures, earlier }: Cause): string {
   const all = [failures, earlier].flatMap((some) => some.flat().sort((a, b) => rankOf(a) - rankOf(b)));
-  const own = proof && all.find(({ scenario }) => refersTo(proof.scenario, scenario));
-  return (own ?? all[0]!).scenario;
+  const proofResult = proof && all.find(({ scenario }) => refersTo(proof.scenario, scenario));
+  return (proofResult ?? all[0]!).scenario;
 }
 
 function unexplainedOf(published: readonly PublishedBuild[]): string {
   const lines = published.flatMap(({ release, standings }) =>
     [...standings.values()].flatMap(({ scenario, run, results }) => {
-      const own = results.filter((one) => isResultOf(release, one) && (one.verdict === 'fail' || missedMessages(one)));
-      const doubt = own.some(missedMessages) ? ', in which **messages were missing**' : '';
-      const harm = own.some(({ loss }) => loss === 'yes') ? ', which **lost messages**' : doubt;
-      return own.length === 0 ? [] : `- \`${scenario}\` on ${buildName(run)}${harm}\n`;
+      const failedResults = results.filter(
+        (result) => isResultOf(release, result) && (result.verdict === 'fail' || missedMessages(result)),
+      );
+      const doubt = failedResults.some(missedMessages) ? ', in which **messages were missing**' : '';
+      const harm = failedResults.some(({ loss }) => loss === 'yes') ? ', which **lost messages**' : doubt;
+      return failedResults.length === 0 ? [] : `- \`${scenario}\` on ${buildName(run)}${harm}\n`;
     }),
   );
   return lines.length === 0 ? '' : `\nThese failures match no known issue of their build:\n\n${lines.join('')}`;

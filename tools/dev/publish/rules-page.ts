@@ -17,10 +17,10 @@ const issueOf = (name: string) => knownIssues().find((issue) => caseOf(issue) ==
 /** `docs/reference/doctor-rules.md`: the cases of `doctor --rules`, with an anchor for each rule id. */
 export function rulesPage(): string {
   const paragraphs = rules.flatMap(({ id, title, cases }) => {
-    const { own = [], ofIssues = [] } = Object.groupBy(Object.entries(cases), ([name]) =>
-      id === 'D19' && issueOf(name) ? 'ofIssues' : 'own',
+    const { ruleCases = [], ofIssues = [] } = Object.groupBy(Object.entries(cases), ([name]) =>
+      id === 'D19' && issueOf(name) ? 'ofIssues' : 'ruleCases',
     );
-    return [`## ${id}`, `${title}.`, casesTable(own)].concat(issueLists(ofIssues));
+    return [`## ${id}`, `${title}.`, casesTable(ruleCases)].concat(issueLists(ofIssues));
   });
   return `# Doctor rules
 

@@ -13,7 +13,7 @@ export function runsPage(columns: readonly Column[]): string {
   const table = (heading: readonly string[], rowsOf: (column: Column) => string[][]) =>
     markdownTable(
       ['Build', ...heading],
-      columns.flatMap((one) => rowsOf(one).map((row) => [one.name].concat(row))),
+      columns.flatMap((column) => rowsOf(column).map((row) => [column.name].concat(row))),
     ).join('\n');
   return `# Published runs
 
@@ -38,19 +38,21 @@ ${runTables(columns).join('\n\n')}
 }
 
 function worstFirst({ build: { release, standings } }: Column): Standing[] {
-  return [...standings.values()].filter((one) => isResultOf(release, one)).sort((a, b) => rankOf(a) - rankOf(b));
+  return [...standings.values()]
+    .filter((standing) => isResultOf(release, standing))
+    .sort((a, b) => rankOf(a) - rankOf(b));
 }
 
 function openRows(column: Column): string[][] {
   return worstFirst(column)
     .filter(({ verdict }) => verdict === 'fail' || verdict === 'inconclusive')
-    .map((one) => [`\`${one.scenario}\``, resultText(one), markdownText(one.reason ?? '')]);
+    .map((result) => [`\`${result.scenario}\``, resultText(result), markdownText(result.reason ?? '')]);
 }
 
 function auditRows(column: Column): string[][] {
   const isOfAudit = ({ steps, loss, losses = [] }: Standing) =>
     steps === 'pass' || (loss === 'yes' && losses.every(({ step }) => step === undefined));
-  const failed = worstFirst(column).filter((one) => hasFailed(one) && isOfAudit(one));
+  const failed = worstFirst(column).filter((result) => hasFailed(result) && isOfAudit(result));
   return Array.from(Map.groupBy(failed, resultText), ([text, same]) => [
     text,
     String(same.length),
@@ -82,8 +84,8 @@ function runTables(columns: readonly Column[]): string[] {
   ];
   return Array.from(
     Map.groupBy(all, ({ run }) => run.hardware),
-    ([hardware, own]) => {
-      const rows = Array.from(Map.groupBy(own, ({ options }) => options.join()).values(), (same) => {
+    ([hardware, ofHardware]) => {
+      const rows = Array.from(Map.groupBy(ofHardware, ({ options }) => options.join()).values(), (same) => {
         const results = same.flatMap(({ run }) => run.results);
         const minutes = same.reduce((sum, { run }) => sum + (run.minutes ?? 0), 0);
         const commits = new Set(results.flatMap(({ commit }) => commit ?? []));

@@ -7,17 +7,17 @@ import { issueLink } from './known-issues-page.ts';
 import { presentBuilds } from './shown-builds.ts';
 
 export function searchesSection(searches: readonly Search[]): string {
-  const builds = presentBuilds(searches).map((own) => ({
-    own,
-    name: buildName(own[0]!),
-    totals: totalsOf(own),
+  const builds = presentBuilds(searches).map((build) => ({
+    buildSearches: build,
+    name: buildName(build[0]!),
+    totals: totalsOf(build),
   }));
   if (builds.length === 0) return 'No [search](../campaigns.md) is recorded.';
   const figures = builds.map(
-    ({ own, name, totals: { checked, losses, failed, diverged, allowed, unchecked, longestRun } }) =>
+    ({ buildSearches, name, totals: { checked, losses, failed, diverged, allowed, unchecked, longestRun } }) =>
       [
         name,
-        own.reduce((sum, one) => sum + one.minutes, 0),
+        buildSearches.reduce((sum, search) => sum + search.minutes, 0),
         checked,
         losses.length,
         failed,
@@ -27,7 +27,7 @@ export function searchesSection(searches: readonly Search[]): string {
         longestRun,
       ].map(String),
   );
-  const details = builds.map(({ own, name, totals: { kinds, losses, settings } }) => {
+  const details = builds.map(({ buildSearches, name, totals: { kinds, losses, settings } }) => {
     const causes = Map.groupBy(losses, ({ issues, unexplained }) =>
       issues
         .map((id) => issueLink(id))
@@ -36,14 +36,15 @@ export function searchesSection(searches: readonly Search[]): string {
         )
         .join(' and '),
     );
-    const all = (field: (one: Search) => readonly (number | string)[]) => [...new Set(own.flatMap(field))].join(', ');
+    const all = (field: (search: Search) => readonly (number | string)[]) =>
+      [...new Set(buildSearches.flatMap(field))].join(', ');
     const failures = Array.from(causes, ([cause, { length }]) => `${length} × ${cause}`).concat(
-      own.flatMap(otherFailures),
+      buildSearches.flatMap(otherFailures),
     );
     const items = [
       `Faults: ${kinds.map(([kind, count]) => `${count} ${kind}`).join(', ')}`,
       ...(failures.length === 0 ? [] : [`Losses and failures: ${failures.join('; ')}`]),
-      `Run with: ${settings.map((one) => `\`${one}\``).join(', ') || 'varying settings'}; seed ${all((one) => one.seeds)}; commit ${all((one) => one.commits)}; ${all((one) => [one.hardware])}`,
+      `Run with: ${settings.map((setting) => `\`${setting}\``).join(', ') || 'varying settings'}; seed ${all((search) => search.seeds)}; commit ${all((search) => search.commits)}; ${all((search) => [search.hardware])}`,
     ];
     return `### ${name}\n\n- ${items.join('\n- ')}`;
   });

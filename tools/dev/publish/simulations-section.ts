@@ -15,18 +15,18 @@ const outcomes = {
 export function simulationsSection(all: readonly RecordedSimulation[]): string {
   const rows = presentBuilds(all)
     .flat()
-    .map((one) =>
+    .map((build) =>
       [
-        buildName(one),
-        `${one.mode === undefined ? 'ordinary' : `single, ${one.mode}`}${one.hasTypedTopics ? ', typed topics' : ''}`,
-        one.seeds.join(),
-        one.checks,
-        one.longestRun,
-        one.clusters,
+        buildName(build),
+        `${build.mode === undefined ? 'ordinary' : `single, ${build.mode}`}${build.hasTypedTopics ? ', typed topics' : ''}`,
+        build.seeds.join(),
+        build.checks,
+        build.longestRun,
+        build.clusters,
         ...(Object.keys(outcomes) as (keyof typeof outcomes)[]).map((key) =>
-          countClusters(one, (failure) => failure.outcomes.includes(key)),
+          countClusters(build, (failure) => failure.outcomes.includes(key)),
         ),
-        countClusters(one, ({ unexplained }) => unexplained),
+        countClusters(build, ({ unexplained }) => unexplained),
       ].map(String),
     );
   const headings = [

@@ -37,11 +37,13 @@ export function statementColumns(published: readonly PublishedRelease[], recorde
 function columnOf(build: PublishedRelease, recorded: readonly RecordedRun[]): Column {
   const { release, standings } = build;
   const first = build.runs[0]!;
-  const current = [...standings.values()].flatMap(({ results }) => results.map((one) => outcomeOf(one, one.run)));
+  const current = [...standings.values()].flatMap(({ results }) =>
+    results.map((result) => outcomeOf(result, result.run)),
+  );
   const shown = new Set(current.flatMap(({ issues }) => issues));
   const proofs = recorded
     .filter((run) => run.purpose === 'proof' && run.role === undefined && isSameBuild(run, first))
-    .flatMap((run) => run.results.map((one) => Object.assign(outcomeOf(one, run), { steps: [], statements: [] })))
+    .flatMap((run) => run.results.map((result) => Object.assign(outcomeOf(result, run), { steps: [], statements: [] })))
     .filter(({ issues }) => issues.some((issue) => !shown.has(issue)));
   const suspected = issuesDespite([], first.patches).filter(
     (issue) => release !== referenceRelease && releaseMayHaveIssue(release, issue),
@@ -50,7 +52,7 @@ function columnOf(build: PublishedRelease, recorded: readonly RecordedRun[]): Co
   return {
     name: isStock(first) ? release : `patched ${first.series}`,
     build,
-    verdicts: new Map(judged.map((one) => [one.statement.id, one])),
+    verdicts: new Map(judged.map((judgement) => [judgement.statement.id, judgement])),
   };
 }
 

@@ -42,7 +42,7 @@ export function statementsPage(columns: Columns): string {
     ? `The guide's scenarios were not run on ${patches}, which have [failures of their own](apache-results.md).`
     : `Build ${seriesDigest()} has ${patches}.`;
   const guide = statementSections().filter(isOfGuide);
-  const others = statementSections().filter((one) => !isOfGuide(one));
+  const others = statementSections().filter((section) => !isOfGuide(section));
   const totals = columns.map(
     (column) =>
       `- ${column.name}: ${countsText(statementsIn(guide).map(({ id }) => column.verdicts.get(id)!))}${olderText(column)}`,
@@ -79,14 +79,14 @@ ${contradicted(guide, columns)}
 
 ## The guide
 
-${guide.map((one) => sectionText(one, columns)).join('\n\n')}
+${guide.map((section) => sectionText(section, columns)).join('\n\n')}
 
 ## Other sources
 
 These statements come from the documents in Apache's repository, other pages of its website, and its bug reports. An id links to its source.
 No violations are planted for them, so none is proven.
 
-${others.map((one) => sectionText(one, columns)).join('\n\n')}
+${others.map((other) => sectionText(other, columns)).join('\n\n')}
 
 ### What does not hold of these
 
@@ -119,7 +119,7 @@ function verdictText({ verdicts }: Column, id: string): string {
 
 /** The verdicts of all builds in one cell, which names builds only if they differ. */
 function jointVerdict(columns: Columns, id: string): string {
-  const byVerdict = Map.groupBy(columns, (one) => verdictText(one, id));
+  const byVerdict = Map.groupBy(columns, (column) => verdictText(column, id));
   if (byVerdict.size === 1) return verdictText(columns[0]!, id);
   const holdsOnSome = byVerdict.delete('holds');
   const exceptions = Array.from(byVerdict, ([verdict, same]) => `${verdict} on ${namesOf(same).join(', ')}`);
@@ -131,7 +131,7 @@ function jointVerdict(columns: Columns, id: string): string {
 function compatibility(columns: Columns): string {
   const { brokers, nameservers, cells } = readCompatibilityTable();
   const cellText = (broker: string, setup: string) => {
-    const cell = cells.find((one) => one.broker === broker && one.nameservers === setup)!;
+    const cell = cells.find((cell) => cell.broker === broker && cell.nameservers === setup)!;
     return `**${documentedWords(cell)}**<br>${jointVerdict(columns, cell.requirement)}`;
   };
   const rows = Object.entries(brokers).map(([broker, name]) =>
@@ -142,11 +142,11 @@ function compatibility(columns: Columns): string {
 
 function sectionText(section: Section, columns: Columns): string {
   const { title, original, statements } = section;
-  const cellsOf = (one: Section['statements'][number]) => [
-    `${markdownText(one.text)} (${isOfGuide(section) ? one.id : withSource(one)})`,
-    jointVerdict(columns, one.id),
-    ...(isOfGuide(section) ? [detectedText(columns, one.id)] : []),
-    scenarioLinks(one, statementsPageFile),
+  const cellsOf = (statement: Section['statements'][number]) => [
+    `${markdownText(statement.text)} (${isOfGuide(section) ? statement.id : withSource(statement)})`,
+    jointVerdict(columns, statement.id),
+    ...(isOfGuide(section) ? [detectedText(columns, statement.id)] : []),
+    scenarioLinks(statement, statementsPageFile),
   ];
   const heading = ['Statement', 'Verdict', ...(isOfGuide(section) ? ['Violations detected'] : []), 'Scenarios'];
   return `### ${title}${original === undefined ? '' : ` (${original})`}\n\n${table(heading, statements.map(cellsOf))}`;

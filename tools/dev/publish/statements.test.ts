@@ -35,10 +35,10 @@ function resultOf(id: string, phrase?: string, failure = timeout): ScenarioResul
   const end = phrase === undefined ? Infinity : steps.findLastIndex(({ text }) => text.includes(phrase));
   assert.notEqual(end, -1);
   const results = steps.map(({ type, text }, i): StepResult => {
-    const own = { kind: String(type), text, keyword: '', endedMs: 0, durationMs: 0, message: null };
+    const step = { kind: String(type), text, keyword: '', endedMs: 0, durationMs: 0, message: null };
     return i === end
-      ? Object.assign({}, failure, own)
-      : Object.assign(own, { status: i < end ? ('PASSED' as const) : ('SKIPPED' as const) });
+      ? Object.assign({}, failure, step)
+      : Object.assign(step, { status: i < end ? ('PASSED' as const) : ('SKIPPED' as const) });
   });
   return { ...scenarioWith(id, ...results), requirements: tags.map((tag) => tag.slice(1)), commit: 'abc' };
 }
@@ -73,7 +73,7 @@ test('@guide decides every statement of the guide, and only the one with a count
   const untested = new Set(idsThat('not tested', ...guide));
   const statements = statementSections()
     .filter(isOfGuide)
-    .flatMap((one) => one.statements);
+    .flatMap((section) => section.statements);
   assert.deepEqual(
     statements.filter(({ id }) => untested.has(id)),
     [],
@@ -82,13 +82,13 @@ test('@guide decides every statement of the guide, and only the one with a count
 });
 
 test('every statement has checks or a reason, every step id occurs in its scenarios, and known issues name statements', () => {
-  const statements = statementSections().flatMap((one) => one.statements);
+  const statements = statementSections().flatMap((section) => section.statements);
   for (const { id, checks, none } of statements) {
     assert.equal(checks.length === 0, none !== undefined, `${id} in matrix/statement-checks.yaml`);
-    const steps = builtInScenarios().flatMap((one) => (one.tags.includes(`@${id}`) ? one.steps : []));
+    const steps = builtInScenarios().flatMap((scenario) => (scenario.tags.includes(`@${id}`) ? scenario.steps : []));
     const ofJudge = Object.values(stepsAssertingIt);
     const alternatives = checks.flatMap((check) =>
-      ofJudge.some((one) => one.join() === check.join()) ? [check] : check.map((stepId) => [stepId]),
+      ofJudge.some((judgeCheck) => judgeCheck.join() === check.join()) ? [check] : check.map((stepId) => [stepId]),
     );
     for (const ids of alternatives)
       assert.ok(
@@ -116,7 +116,9 @@ test('no step has two ids, and a statement names every id', () => {
 
 test('a statement is not proven if no scenario that passed detects a violation of it', () => {
   const judged = (id: string, ...scenarios: ScenarioResult[]) => {
-    const { verdict, violations } = withStatements(reportOf(scenarios)).statements!.find((one) => one.id === id)!;
+    const { verdict, violations } = withStatements(reportOf(scenarios)).statements!.find(
+      (statement) => statement.id === id,
+    )!;
     return [verdict, violations.detected, violations.planted];
   };
   assert.deepEqual(judged('CTL-CMP-01', resultOf('table-old-brokers/old-namesrv')), ['holds', 2, 2]);
@@ -153,7 +155,7 @@ test('a violation in the final audit counts against the statements that name its
 
 test('a statement is not tested if its steps passed, but its check had no evidence', () => {
   const verdictWith = (...checks: string[]) =>
-    judgedIn(reportOf(guide.map((one) => Object.assign({ checks }, one)))).find(
+    judgedIn(reportOf(guide.map((scenario) => Object.assign({ checks }, scenario)))).find(
       ({ statement }) => statement.id === 'CTL-BRK-14',
     )!.verdict;
   assert.deepEqual([verdictWith('contents'), verdictWith('no-acknowledged-loss')], ['not tested', 'holds']);
@@ -165,7 +167,8 @@ test('a failed setup, a flaky failure and an unrelated known issue decide nothin
     { ...resultOf(failover, 'controllers elect'), verdict: 'inconclusive' },
     explained(failover, 'controllers elect', 'election-overtakes-heartbeat'),
   ];
-  for (const one of results) assert.deepEqual([...idsThat('holds', one), ...idsThat('does not hold', one)], []);
+  for (const result of results)
+    assert.deepEqual([...idsThat('holds', result), ...idsThat('does not hold', result)], []);
 });
 
 test('a known issue counts against the statements that it breaks, whatever the tags of the scenario', () => {

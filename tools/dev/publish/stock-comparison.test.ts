@@ -8,7 +8,7 @@ type Results = readonly Partial<RecordedResult>[];
 
 const scenario = 'master-replaced/killed';
 const buildWith = (some: Results) => {
-  const results = some.map((one) => Object.assign({ scenario, hash: 'now', verdict: 'pass' as const }, one));
+  const results = some.map((result) => Object.assign({ scenario, hash: 'now', verdict: 'pass' as const }, result));
   return publishedBuild(new Map([[scenario, 'now']]), [
     { release: '5.5.1', purpose: 'suite', started: '2026-01-01', results },
   ]);

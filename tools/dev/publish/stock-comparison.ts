@@ -52,7 +52,7 @@ export function stockComparison(stock: PublishedRelease, patched: PublishedRelea
       before: stock.standings.get(id!)?.results ?? [],
       after: patched.standings.get(id!)?.results ?? [],
     }))
-    .filter(({ after }) => after.every((one) => isResultOf(patched.release, one)));
+    .filter(({ after }) => after.every((result) => isResultOf(patched.release, result)));
   const decided = pairs.filter(({ before, after }) => before.some(isDecided) && after.some(isDecided));
   const rows = pairs.flatMap(({ id, before, after }) => {
     const known = worstHarms(before);

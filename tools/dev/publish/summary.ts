@@ -43,13 +43,13 @@ const headings = [
 /** The number of scenarios with each result, by build. */
 export function summaryTable(published: readonly PublishedRelease[]): string[] {
   const rows = published.map((build) => {
-    const own = ownResults(build);
-    const results = own.filter((result) => result !== undefined);
+    const buildResults = ownResults(build);
+    const results = buildResults.filter((result) => result !== undefined);
     const verdicts = ['pass', 'deviates', 'fail', 'inconclusive', 'unsupported'];
     const counts = verdicts.map((verdict) => results.filter((result) => result.verdict === verdict).length);
     const losing = results.filter(({ loss }) => loss === 'yes').length;
-    const missing = results.filter((one) => one.results.some(missedMessages)).length;
-    return [buildName(build.runs[0]!), own.length, results.length, ...counts, losing, missing].map(String);
+    const missing = results.filter((result) => result.results.some(missedMessages)).length;
+    return [buildName(build.runs[0]!), buildResults.length, results.length, ...counts, losing, missing].map(String);
   });
   return markdownTable(headings, rows);
 }

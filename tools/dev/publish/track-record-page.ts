@@ -94,8 +94,8 @@ function reproducedTable(issues: readonly KnownIssue[]): string {
 
 /** The releases of these runs, with a count where some lacked the wanted outcome: `5.3.3, 5.5.1 (2 of 3)`. */
 function tally(runs: readonly Proof[], wanted: ProofOutcome): string {
-  const parts = [...Map.groupBy(runs, ({ release }) => release)].map(([release, own]) => {
-    const decided = own.filter(isDecided);
+  const parts = [...Map.groupBy(runs, ({ release }) => release)].map(([release, releaseRuns]) => {
+    const decided = releaseRuns.filter(isDecided);
     const count = decided.filter(({ outcome }) => outcome === wanted).length;
     if (decided.length === 0) return `${release} (no result)`;
     return count === decided.length ? release : `${release} (${count} of ${decided.length})`;

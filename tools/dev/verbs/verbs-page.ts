@@ -30,9 +30,9 @@ export function verbsPage(): string {
   ]);
   const ofVerbs = Object.entries(verbs).flatMap(([name, { rules = [] }]) => rules.map((rule) => ({ name, rule })));
   const rules = [
-    ...[...Map.groupBy(ofVerbs, ({ rule }) => rule.id).values()].map((own) => ({
-      rule: own[0]!.rule,
-      at: own.map(({ name }) => code(name)).join(', '),
+    ...[...Map.groupBy(ofVerbs, ({ rule }) => rule.id).values()].map((ruleUses) => ({
+      rule: ruleUses[0]!.rule,
+      at: ruleUses.map(({ name }) => code(name)).join(', '),
     })),
     ...[endlessWait([]), uncheckedStart, ...invariants].map((rule) => ({ rule, at: 'every step' })),
     ...endRules.map((rule) => ({ rule, at: 'the end' })),

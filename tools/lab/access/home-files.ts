@@ -47,10 +47,10 @@ function linkAll(from: string, to: string): void {
     if (entry.isSymbolicLink()) rmSync(path.join(to, entry.name));
   if (!existsSync(from)) return;
   for (const name of readdirSync(from)) {
-    const [original, own] = [path.join(from, name), path.join(to, name)];
-    if (accounts.includes(name) || (existsSync(own) && !isLogging(name))) continue;
-    if (isLogging(name)) writeFileSync(own, withoutSecrets(readFileSync(original, 'utf8')));
-    else symlinkSync(original, own);
+    const [original, copy] = [path.join(from, name), path.join(to, name)];
+    if (accounts.includes(name) || (existsSync(copy) && !isLogging(name))) continue;
+    if (isLogging(name)) writeFileSync(copy, withoutSecrets(readFileSync(original, 'utf8')));
+    else symlinkSync(original, copy);
   }
 }
 

@@ -28,15 +28,17 @@ export function prepareTls<P>(given: ReadonlyMap<P, JavaProperties>, folder: str
   const settings = new Map([...given].map(([process, options]) => [process, readTlsSettings(options, 'new')]));
   mkdirSync(folder, { recursive: true, mode: 0o700 });
   const [unusable = null] = [...settings.values()].flatMap(faultsOf);
-  const own = unusable === null ? null : ownCertificates(folder);
+  const labCertificates = unusable === null ? null : ownCertificates(folder);
   const options = new Map<P, string[]>();
-  for (const [process, one] of settings) {
+  for (const [process, tlsSettings] of settings) {
     const file = path.join(folder, `${options.size}.properties`);
-    writeFileSync(file, propertiesText(propertiesOf(one, own)), secretFile);
-    const enable = one.enable === null ? [] : [`-Dtls.enable=${one.enable}`];
-    options.set(process, [`-Dtls.server.mode=${one.mode}`, ...enable, `-Dtls.config.file=${file}`]);
+    writeFileSync(file, propertiesText(propertiesOf(tlsSettings, labCertificates)), secretFile);
+    const enable = tlsSettings.enable === null ? [] : [`-Dtls.enable=${tlsSettings.enable}`];
+    options.set(process, [`-Dtls.server.mode=${tlsSettings.mode}`, ...enable, `-Dtls.config.file=${file}`]);
   }
-  const asks = [...settings.values()].some((one) => one.mode === 'enforcing' || usesTlsAsClient(one, true));
+  const asks = [...settings.values()].some(
+    (tlsSettings) => tlsSettings.mode === 'enforcing' || usesTlsAsClient(tlsSettings, true),
+  );
   const ofClients = readTlsSettings(new Map([['tls.config.file', path.join(folder, '0.properties')]]), 'new');
   return { client: asks ? clientTls(ofClients) : null, optionsOf: (process) => options.get(process) ?? [], unusable };
 }
@@ -71,11 +73,13 @@ function ownCertificates(folder: string): Certificates {
 }
 
 /** Converts TLS settings to properties. Generated files replace only the paths that the user's settings have. */
-function propertiesOf({ testMode, server, client }: TlsSettings, own: Certificates | null): Settings {
+function propertiesOf({ testMode, server, client }: TlsSettings, labCertificates: Certificates | null): Settings {
   const side = (name: Side, { keyPath, keyPassword, certPath, trustCertPath }: TlsSettings[Side]) => {
-    const given = { keyPath, certPath, trustCertPath, ...(own === null ? { keyPassword } : {}) };
+    const given = { keyPath, certPath, trustCertPath, ...(labCertificates === null ? { keyPassword } : {}) };
     const named = Object.entries(given).filter(([, value]) => value !== '');
-    return Object.fromEntries(named.map(([key, value]) => [`tls.${name}.${key}`, own?.[name][key] ?? value]));
+    return Object.fromEntries(
+      named.map(([key, value]) => [`tls.${name}.${key}`, labCertificates?.[name][key] ?? value]),
+    );
   };
   return {
     'tls.test.mode.enable': testMode,

@@ -72,13 +72,13 @@ async function isNearlyInSync(trial: Trial): Promise<boolean> {
   const { masterAddress, inSyncReplicas } = await trial.record();
   const { observer } = trial.cluster;
   const endOf = async ({ name }: PlannedServer) => (await observer.epochs(name)).maxOffset;
-  const master = trial.running.find((one) => trial.cluster.addressOf(one) === masterAddress);
-  const others = trial.running.filter((one) =>
-    inSyncReplicas.every(({ brokerAddress }) => brokerAddress !== trial.cluster.addressOf(one)),
+  const master = trial.running.find((replica) => trial.cluster.addressOf(replica) === masterAddress);
+  const others = trial.running.filter((replica) =>
+    inSyncReplicas.every(({ brokerAddress }) => brokerAddress !== trial.cluster.addressOf(replica)),
   );
   if (master === undefined) return false;
   const [end, ends] = await Promise.all([endOf(master), Promise.all(others.map(endOf))]);
-  return ends.some((own) => own > 0 && end - own <= nearBytes);
+  return ends.some((slaveEnd) => slaveEnd > 0 && end - slaveEnd <= nearBytes);
 }
 
 export async function awaitAcknowledgements(trial: Trial, count: number): Promise<void> {

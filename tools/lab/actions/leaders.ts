@@ -15,7 +15,7 @@ export async function moveMasterInto(trial: Trial, phrase: string): Promise<void
   const { name, servers } = areaOf(trial, phrase);
   const master = await trial.master();
   if (servers.includes(master)) return;
-  const next = trial.electable.find((one) => servers.includes(one));
+  const next = trial.electable.find((replica) => servers.includes(replica));
   const { roles } = trial.options.topology.brokers[0]!;
   if (next === undefined || roles === 'fixed')
     throw new ScenarioError(`${name} has no replica of ${trial.group} that can be elected.`);

@@ -108,7 +108,7 @@ export class Audit {
       ...this.#inHistory(true),
       ...this.#checks.stolenQueues(),
     ];
-    this.#assertNone(all.filter((one) => isGrave(one) && !this.#reported.has(one.text)));
+    this.#assertNone(all.filter((violation) => isGrave(violation) && !this.#reported.has(violation.text)));
   }
 
   get sifted(): KnownFindings['sifted'] {

@@ -35,7 +35,7 @@ test('a violation is a known issue only with the release, the fields and the log
 test('message types are postponed only on releases whose slaves lose topics because of them', () => {
   const targets = [apacheTarget('5.3.3'), apacheTarget('5.5.0'), referenceTarget('new')];
   const postponed = targets.map(
-    (one) => new KnownFindings({ brokers: [one], evidenceFolder: '' }).postponesMessageTypes,
+    (target) => new KnownFindings({ brokers: [target], evidenceFolder: '' }).postponesMessageTypes,
   );
   assert.deepEqual(postponed, [true, false, false]);
 });

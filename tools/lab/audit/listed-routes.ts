@@ -23,7 +23,7 @@ async function deletedTopics(group: WatchedGroup): Promise<string[]> {
   const running = replicasOf(group).filter(isRunning);
   const states = running.map(({ address }) => metadataEntries.deletedTopic.read(operator, address));
   const isDeleted = (await Promise.allSettled(states)).every(
-    (one) => one.status === 'fulfilled' && one.value === 'none',
+    (settled) => settled.status === 'fulfilled' && settled.value === 'none',
   );
   return isDeleted ? [deletedTopic] : [];
 }

@@ -20,7 +20,7 @@ const tries = 3;
 /** Checks that the master wakes a long-polling consumer as soon as a new message is readable. */
 export async function checkLongPollWakeup(operator: Operator, group: string, address: string): Promise<Probe> {
   const stats = await operator.topicStats(address, changedTopic).catch(() => []);
-  const queue = stats.find((one) => one.queue.queueId === queueId);
+  const queue = stats.find((stat) => stat.queue.queueId === queueId);
   if (queue === undefined) return probeOf('long-poll', false);
   const late: object[] = [];
   for (let queueOffset = queue.maxOffset; late.length < tries; queueOffset++) {

@@ -46,8 +46,8 @@ export async function restartAll(trial: Trial, fault: FaultName, avoids: AvoidsT
   await Promise.all(servers.map((server) => cluster.hit(server, fault)));
   writes.isPaused = false;
   for (const wave of startWaves(cluster.plan.processes)) {
-    const own = servers.filter(({ process }) => wave.some(({ name }) => name === process));
-    await Promise.all(own.map((server) => cluster.mend(server)));
+    const waveServers = servers.filter(({ process }) => wave.some(({ name }) => name === process));
+    await Promise.all(waveServers.map((server) => cluster.mend(server)));
   }
   await awaitGroupOnline(trial);
   const lost = await writes.lost();

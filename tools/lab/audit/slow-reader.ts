@@ -35,7 +35,7 @@ export async function checkSlowReader(group: WatchedGroup, address: string): Pro
   if (sent?.outcome.kind !== 'SEND_OK') return [];
   const place = { consumerGroup: readerGroups.slowReader, topic: changedTopic, queueId, queueOffset, maxMsgNums: 1 };
   const read = async () => (await operator.pull(address, { ...place, suspendTimeoutMillis: 0 })).messages[0];
-  const message = await until('a large message can be read', read, (one) => one !== undefined, deadline);
+  const message = await until('a large message can be read', read, (message) => message !== undefined, deadline);
   const seen = { answers: 0 };
   const { host, port } = addressBook.dial(address);
   const socket = connect(port, host).pause();

@@ -57,11 +57,11 @@ export class FaultList {
   }
 
   has(server: PlannedServer, name: FaultName): boolean {
-    return this.#faults.some((one) => one.server === server && one.name === name && !one.isCleared);
+    return this.#faults.some((fault) => fault.server === server && fault.name === name && !fault.isCleared);
   }
 
   of(server: PlannedServer): InjectedFault {
-    const fault = this.#faults.findLast((one) => one.server === server);
+    const fault = this.#faults.findLast((fault) => fault.server === server);
     if (fault === undefined)
       throw new ScenarioError(`This step refers to a fault of ${server.name}, but no earlier step kills or pauses it.`);
     return fault;

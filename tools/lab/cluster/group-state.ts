@@ -45,7 +45,7 @@ export function stateIn(snapshot: Snapshot, name: string): GroupState {
   const inSync = (...servers: string[]) => evaluate('in the SyncStateSet', snapshot, { servers });
   const outOfSync = electableReplicas(group)
     .map((replica) => replica.name)
-    .filter((one) => inSync(one).value !== 'yes');
+    .filter((replicaName) => inSync(replicaName).value !== 'yes');
   // A broker that is not listed yet cannot be in sync, so only the cause is reported.
   const missing = online.value === 'yes' ? inSync(...outOfSync).reasons : online.reasons;
   const lacks = online.value !== 'yes' ? 'route' : snapshot.records === null ? 'controller' : 'sync-state-set';

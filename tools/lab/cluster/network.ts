@@ -30,8 +30,8 @@ export class Network {
 
   /** The addresses that the clients of a site connect to: their link proxies, or the servers themselves if the run has no link server. */
   addressBookOf(site: string): AddressBook {
-    const own = this.#plan.clientLinks.filter(({ from }) => from.site === site);
-    const entries = own.map(
+    const siteLinks = this.#plan.clientLinks.filter(({ from }) => from.site === site);
+    const entries = siteLinks.map(
       ({ to: { ports }, proxies }) => [ports[0].announced, proxies[0]?.proxy ?? ports[0].listens] as const,
     );
     return addressBook(Object.fromEntries(entries));
@@ -49,9 +49,9 @@ export class Network {
     return [...crossing(true), ...crossing(false)];
   }
 
-  between(one: Members, other: Members): Link[] {
-    const far = namesIn(other);
-    return this.borderOf(one)
+  between(first: Members, second: Members): Link[] {
+    const far = namesIn(second);
+    return this.borderOf(first)
       .map(({ link }) => link)
       .filter(({ from, to }) => far.has(from) || far.has(to));
   }

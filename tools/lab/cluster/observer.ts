@@ -146,7 +146,7 @@ export class Observer implements AsyncDisposable {
   }
 
   async epochs(name: string): Promise<BrokerEpochs> {
-    const server = this.#observed.servers().find((one) => one.name === name)!;
+    const server = this.#observed.servers().find((server) => server.name === name)!;
     return await this.#poller.epochs(server);
   }
 

@@ -42,7 +42,7 @@ export async function prepareRules(targets: readonly Target[], changes: CodeChan
 
 async function preparePatches(targets: readonly Target[], { fixes = [] }: CodeChanges): Promise<void> {
   usePatchedRelease(null);
-  const target = targets.find((one) => patchesFor(one, fixes).length > 0);
+  const target = targets.find((target) => patchesFor(target, fixes).length > 0);
   if (target === undefined) return;
   await target.prepare();
   usePatchedRelease(await buildPatchedRelease(target, fixes));

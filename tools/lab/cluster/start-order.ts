@@ -12,7 +12,8 @@ import type { PlannedProcess } from './plan.ts';
 export function startWaves(processes: readonly PlannedProcess[]): PlannedProcess[][] {
   const groupOf = ({ servers }: PlannedProcess) => servers[0]!.member?.group.group;
   const isFirst = (process: PlannedProcess) =>
-    process === processes.find((one) => groupOf(one) === groupOf(process) && !isOn(one.config.asyncLearner));
+    process ===
+    processes.find((planned) => groupOf(planned) === groupOf(process) && !isOn(planned.config.asyncLearner));
   const waves = Object.groupBy(processes, (process) =>
     groupOf(process) === undefined ? 0 : isOn(process.config.enableDLegerCommitLog) || isFirst(process) ? 1 : 2,
   );
@@ -39,5 +40,7 @@ export async function awaitFirstMasters(
       (record) => Boolean(record?.masterAddress),
       { deadlineMs },
     ).catch(ignoreUnlessLabBug);
-  await Promise.all(groups.filter((group) => candidates.some((one) => one.group === group)).map(awaitMaster));
+  await Promise.all(
+    groups.filter((group) => candidates.some((candidate) => candidate.group === group)).map(awaitMaster),
+  );
 }

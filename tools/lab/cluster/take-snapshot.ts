@@ -40,15 +40,16 @@ export async function takeSnapshot(
   };
   const { namesrv = [], controller = [], broker = [] } = Object.groupBy(observed.servers(), ({ role }) => role);
   const [infos, routes, records, leaders] = await Promise.all([
-    Promise.all(namesrv.map((one) => request(one, 'listings', () => poller.clusterInfo(one)))),
-    Promise.all(namesrv.map((one) => request(one, 'routes', () => routesOf(one)))),
-    Promise.all(controller.map((one) => request(one, 'records', () => poller.records(one)))),
-    Promise.all(controller.map((one) => request(one, 'leaders', () => poller.metadata(one)))),
+    Promise.all(namesrv.map((server) => request(server, 'listings', () => poller.clusterInfo(server)))),
+    Promise.all(namesrv.map((server) => request(server, 'routes', () => routesOf(server)))),
+    Promise.all(controller.map((server) => request(server, 'records', () => poller.records(server)))),
+    Promise.all(controller.map((server) => request(server, 'leaders', () => poller.metadata(server)))),
   ]);
   const brokers = broker.map((server): BrokerSnapshot => {
     const { elected, learner = false, group, address } = server;
     const listed = infos.find((info) => info !== null)?.brokerAddrTable.get(group!);
-    const brokerId = [...(listed?.brokerAddrs ?? [])].find(([, one]) => one === address)?.[0] ?? null;
+    const brokerId =
+      [...(listed?.brokerAddrs ?? [])].find(([, listedAddress]) => listedAddress === address)?.[0] ?? null;
     const settings = new Map([
       ['enableControllerMode', String(elected)],
       ['asyncLearner', String(learner)],
@@ -62,16 +63,16 @@ export async function takeSnapshot(
   });
   return {
     atMs,
-    namesrvs: namesrv.map((one, i) =>
+    namesrvs: namesrv.map((server, i) =>
       Object.assign(
-        common(one),
+        common(server),
         { groups: infos[i]?.brokerAddrTable ?? null },
         sources.includes('routes') ? { routes: routes[i] } : {},
       ),
     ),
-    controllers: controller.map((one, i) => Object.assign(common(one), { metadata: leaders[i] ?? null })),
+    controllers: controller.map((server, i) => Object.assign(common(server), { metadata: leaders[i] ?? null })),
     brokers,
-    records: newestRecords(records.filter((one) => one !== null)),
+    records: newestRecords(records.filter((record) => record !== null)),
     unchecked,
   };
 }

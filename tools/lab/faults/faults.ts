@@ -187,7 +187,7 @@ export async function clearAllFaults(server: FaultyServer): Promise<void> {
 
 /** @param offered the faults that an error lists */
 export function faultNamed(name: string, offered: readonly FaultName[] = faultNames): FaultName {
-  const found = allFaultNames.find((one) => one === name);
+  const found = allFaultNames.find((faultName) => faultName === name);
   if (found !== undefined) return found;
   throw new SetupError(
     `There is no fault "${name}".${didYouMean(name, allFaultNames) || ` Use one of ${offered.join(', ')}, or a fault at a failpoint.`}`,

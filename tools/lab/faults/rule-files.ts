@@ -36,7 +36,9 @@ const packagesOf: Readonly<Record<Role, RegExp>> = {
 
 /** The roles whose servers must load a rule file. Other roles run without it, because Byteman slows down startup. */
 export function rolesOfRules(file: string): Role[] {
-  const owners = clausesOf(file, '(?:CLASS|INTERFACE)').map((name) => roles.find((one) => packagesOf[one].test(name)));
+  const owners = clausesOf(file, '(?:CLASS|INTERFACE)').map((name) =>
+    roles.find((role) => packagesOf[role].test(name)),
+  );
   return roles.filter((role) => owners.some((owner) => owner === undefined || owner === role));
 }
 

@@ -72,7 +72,9 @@ export class Allowances {
       ];
     }
     return ofSettings.flatMap(({ event, broker, atMs, afterMs, untilMs }) => {
-      const fault = tolerance.faults.find((one) => one.broker === broker && one.atMs >= afterMs && one.atMs <= untilMs);
+      const fault = tolerance.faults.find(
+        (fault) => fault.broker === broker && fault.atMs >= afterMs && fault.atMs <= untilMs,
+      );
       if (fault === undefined) return [];
       return [
         {
@@ -90,7 +92,7 @@ export class Allowances {
     if (event === 'failover')
       return this.#terms.find(({ seenMs }, i) => this.#terms[i - 1]?.broker === broker && seenMs > afterMs)?.seenMs;
     return this.#group.history.find(
-      (one) => one.kind === 'process' && one.process === broker && one.isExit === true && one.atMs > afterMs,
+      (event) => event.kind === 'process' && event.process === broker && event.isExit === true && event.atMs > afterMs,
     )?.atMs;
   }
 

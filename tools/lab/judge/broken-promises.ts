@@ -28,7 +28,7 @@ export function brokenPromises(
 ): Record<string, number> {
   const records = recordsOf(history, name);
   const isOfMember = ({ atMs, lacking }: MissingCopies) =>
-    lacking.some((one) => wasInSync(records, one, atMs - pollMs, atMs + pollMs));
+    lacking.some((replica) => wasInSync(records, replica, atMs - pollMs, atMs + pollMs));
   const { acknowledged = [], delivered = [] } = Object.groupBy(missing, ({ when }) => when);
   return {
     'acknowledgements that an electable replica lacked': isOn(settings.allAckInSyncStateSet)

@@ -60,7 +60,7 @@ export function classify(
   const isLost = ({ key }: Sighting) => fates.get(key)!.class === 'lost';
   const groups = Map.groupBy(
     absent.sort((a, b) => Number(isLost(b)) - Number(isLost(a))),
-    (one) => [one.kind, one.id, isLost(one)].join(),
+    (sighting) => [sighting.kind, sighting.id, isLost(sighting)].join(),
   );
   const violations = Array.from(groups.values(), (same) => {
     const violation = lossViolation(same, isLost(same[0]!), fields);

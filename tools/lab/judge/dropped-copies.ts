@@ -41,7 +41,7 @@ function truncated({ term, later, history }: Failover, duties: ReplicaDuties, la
   const causes = duties.causesOf(failover);
   const exitMs = Math.min(...causes.map((fault) => fault.exitMs ?? Infinity).filter((ms) => ms >= term.seenMs));
   const learnedMs = Math.max(atMs, ...causes.map(({ untilMs }) => untilMs)) + lagMs;
-  const electedAgainMs = later.find((one) => one.broker === broker)?.seenMs ?? Infinity;
+  const electedAgainMs = later.find((laterCopy) => laterCopy.broker === broker)?.seenMs ?? Infinity;
   const hasEnded = exitMs !== Infinity && !startedBetween(history, broker, exitMs, atMs);
   return [{ ...failover, afterMs, untilMs: Math.min(hasEnded ? exitMs : learnedMs, electedAgainMs) }];
 }
@@ -65,8 +65,11 @@ function unflushed(
   if (fault !== 'power-loss' && !isPooled) return [];
   const writtenAfterMs = Math.max(...lazy.map(fault === 'power-loss' ? flushedAfterMs : committedAfterMs));
   const stalls = outages.filter(
-    (one) =>
-      fault === 'power-loss' && one.fault === 'stalled-disk' && one.servers[0] === broker && one.untilMs >= fromMs,
+    (outage) =>
+      fault === 'power-loss' &&
+      outage.fault === 'stalled-disk' &&
+      outage.servers[0] === broker &&
+      outage.untilMs >= fromMs,
   );
   return [
     {

@@ -100,7 +100,8 @@ export class Holders {
 
   /** The other replicas whose disks kept what they had of this message. */
   #intactBeside(send: SendReceipt, { broker }: LossEvent): string[] {
-    const wasErased = (name: string) => this.#erased.some((one) => one.broker === name && covers(one, send));
+    const wasErased = (name: string) =>
+      this.#erased.some((erasure) => erasure.broker === name && covers(erasure, send));
     return [...new Set(this.#group.brokers.values())].filter((name) => name !== broker && !wasErased(name));
   }
 

@@ -82,7 +82,7 @@ export class Judge {
     this.#hasLoss ||= judgement.violations.some(isLoss);
     if (reading.type === 'required')
       for (const check of reading.checks) (reading.isAbandoned ? this.#abandoned : this.#required).add(check);
-    for (const check of [...judgement.checked, ...judgement.violations.map((one) => one.check)])
+    for (const check of [...judgement.checked, ...judgement.violations.map((violation) => violation.check)])
       this.#checked.add(check);
     const confirmedMs = confirmedMsOf(reading);
     for (const [key, fate] of confirmedMs === undefined ? [] : judgement.fates) {

@@ -19,12 +19,15 @@ export function lossTraits(
 ): Map<string, LossTrait[]> {
   const ofGroups = Map.groupBy(lost, ({ send }) => send!.brokerName);
   return new Map(
-    [...ofGroups].flatMap(([name, own]) => {
+    [...ofGroups].flatMap(([name, ofGroup]) => {
       const traitsOf = traitsAmong(
         survivors.filter(({ brokerName }) => brokerName === name),
         { ...group, name },
       );
-      return own.map((one) => [one.key, traitsOf(one.send!, keptUntilMs(one)).concat(one.traits ?? [])]);
+      return ofGroup.map((message) => [
+        message.key,
+        traitsOf(message.send!, keptUntilMs(message)).concat(message.traits ?? []),
+      ]);
     }),
   );
 }

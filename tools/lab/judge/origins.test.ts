@@ -55,8 +55,8 @@ test('lost messages have one origin for each broker and term', () => {
 test("the successor of a broker comes from its own group's terms", () => {
   const ofB = (atMs: number, master: string) => ({ ...record(atMs, master), group: 'broker-b', ids: { 'b-1': 7 } });
   const history = [record(1, 'broker-a-0'), ofB(2, 'b-0'), ofB(10, 'b-1')];
-  const attempts = [attempt(5), { ...attempt(6), brokerName: 'broker-b' }].map((one) =>
-    Object.assign(one, { sentMs: one.answeredMs }),
+  const attempts = [attempt(5), { ...attempt(6), brokerName: 'broker-b' }].map((send) =>
+    Object.assign(send, { sentMs: send.answeredMs }),
   );
   const loss: Violation = { check: 'no-acknowledged-loss', text: '', rows: [], keys: ['k5', 'k6'] };
   assert.deepEqual(

@@ -17,10 +17,10 @@ export function withOrigins(
 ): Violation {
   const keys = new Set(violation.keys);
   const counts = ({ outcome }: SendReceipt) => (isLoss(violation) ? outcome === 'SEND_OK' : outcome !== 'refused');
-  const own = sends.filter((send) => keys.has(send.key) && counts(send));
-  if (own.length === 0) return violation;
+  const matchingSends = sends.filter((send) => keys.has(send.key) && counts(send));
+  if (matchingSends.length === 0) return violation;
   const hasKeys = isLoss(violation) && violation.check !== 'no-acknowledged-loss';
-  const byGroup = Map.groupBy(own, ({ brokerName }) => brokerName);
+  const byGroup = Map.groupBy(matchingSends, ({ brokerName }) => brokerName);
   const origins = [...byGroup.values()].flatMap((ofGroup) => originsOf(ofGroup, group, hasKeys, traits));
   // Only losses are matched to known issues message by message, so other violations omit the long list of sends.
   return { ...violation, origins: isLoss(violation) ? origins : origins.map(({ sends: _sends, ...rest }) => rest) };

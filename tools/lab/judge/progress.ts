@@ -72,7 +72,8 @@ function owedIn(period: SteadyPeriod, records: Records, reading: Judged): Obliga
   const hasMajority = (role: TimelineServer['role']) =>
     2 * reliable(period, role).length > servers.filter((server) => server.role === role).length;
   if (roles !== 'elected') {
-    const hasMaster = roles === 'dledger' ? hasMajority('broker') : period.healthy.some((one) => one.isFixedMaster);
+    const hasMaster =
+      roles === 'dledger' ? hasMajority('broker') : period.healthy.some((server) => server.isFixedMaster);
     // Without epochs, a NameServer may list a silent master until its registration expires.
     return hasMaster && period.silent.length === 0 ? ofClients(period, fromMs, progress) : [];
   }
@@ -96,7 +97,7 @@ function ofSlaves(period: SteadyPeriod, records: Records, { rejoinMs, stretch }:
   const seen = recordsDuring(records, fromMs, untilMs);
   return reliable(period, 'broker').flatMap((subject): Obligation | [] => {
     const isMember = ({ inSync }: RecordEvent) => inSync.includes(subject);
-    if (seen.every(isMember) || !records.some((one) => one.atMs < untilMs && isMember(one))) return [];
+    if (seen.every(isMember) || !records.some((record) => record.atMs < untilMs && isMember(record))) return [];
     const leftMs = seen[seen.findLastIndex(isMember) + 1]?.atMs;
     const state = leftMs === undefined ? 'met' : untilMs > Math.max(fromMs, leftMs) + allowedMs ? 'missed' : 'open';
     return { check: 'rejoin', subject, period, state };
@@ -139,7 +140,7 @@ function hasRoutes({ healthy, silent }: SteadyPeriod): boolean {
 }
 
 function reliable({ healthy }: SteadyPeriod, role: TimelineServer['role']): string[] {
-  return healthy.filter((one) => one.role === role && !one.isUnreliable).map(({ name }) => name);
+  return healthy.filter((server) => server.role === role && !server.isUnreliable).map(({ name }) => name);
 }
 
 /** The record that held at the start of a time span, and those that followed within it. */

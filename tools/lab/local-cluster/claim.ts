@@ -50,7 +50,7 @@ export async function claimClusterFolder(name: ClusterName, say: (line: string) 
 /** Null when `up` has finished. */
 export async function unfinishedStart(name: ClusterName, cluster: LocalCluster): Promise<UnfinishedStart | null> {
   if (cluster.starting === undefined) return null;
-  const missing = cluster.starting.filter((planned) => !cluster.processes.some((one) => one.name === planned));
+  const missing = cluster.starting.filter((planned) => !cluster.processes.some((member) => member.name === planned));
   return { inProgress: (await folderLockHolder(clusterFolder(name))) !== null, missing };
 }
 

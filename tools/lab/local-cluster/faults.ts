@@ -77,7 +77,10 @@ async function startServer(name: ClusterName, server: string, deadlineMs: number
       );
     }
     const again = { ...process, ...launchDetached({ ...process, launch }, name) };
-    writeLocalCluster(name, { ...cluster, processes: cluster.processes.map((one) => (one === process ? again : one)) });
+    writeLocalCluster(name, {
+      ...cluster,
+      processes: cluster.processes.map((member) => (member === process ? again : member)),
+    });
     return again;
   });
   const poll = async () => {
@@ -96,10 +99,10 @@ async function startServer(name: ClusterName, server: string, deadlineMs: number
 export async function serverNamed(cluster: LocalCluster, server: string, group?: string): Promise<LocalProcess> {
   if (server !== 'master') return processOf(cluster, server);
   const groups = await groupsOf(cluster);
-  const names = groups.map((one) => one.group).join(', ');
+  const names = groups.map((group) => group.group).join(', ');
   if (group === undefined && groups.length > 1)
     throw new SetupError(`Each of the groups ${names} has a master: choose one with \`--group\`.`);
-  const found = groups.find((one) => group === undefined || one.group === group);
+  const found = groups.find((brokerGroup) => group === undefined || brokerGroup.group === group);
   if (found === undefined) throw new SetupError(`This cluster has no group ${group}: it has ${names || 'no broker'}.`);
   if (found.master === null) throw new SetupError(`${found.group} has no master now.`);
   return processOf(cluster, found.master);

@@ -22,8 +22,8 @@ export async function launchProxy(
 ): Promise<LocalProcess> {
   const home = path.join(folder, proxyName);
   // The unnamed cluster uses the default ports: 8080 for remoting and 8081 for gRPC.
-  const own = name === null ? wellKnownPorts(8_080) : source;
-  const ports = { remotingListenPort: await own.reserve(), grpcServerPort: await own.reserve() };
+  const portSource = name === null ? wellKnownPorts(8_080) : source;
+  const ports = { remotingListenPort: await portSource.reserve(), grpcServerPort: await portSource.reserve() };
   const { configFile, ...commandLine } = prepareProxy({ installed, plan, ports, home, hosts: hostsText({}) });
   const launch: StoredLaunch = { ...commandLine, workingFolder: home };
   const logFile = path.join(folder, 'logs', `${proxyName}.log`);

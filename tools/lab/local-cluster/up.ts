@@ -127,7 +127,7 @@ function keepLogs(name: UpOptions['name'], processes: readonly LocalProcess[], q
   mkdirSync(kept, { recursive: true, mode: 0o700 });
   const logged = processes.filter(({ logFile }) => existsSync(logFile));
   for (const { logFile } of logged) copyFileSync(logFile, path.join(kept, path.basename(logFile)));
-  const ends = logged.map((one) => `\n${one.name}: ${lastLines(one.logFile).split('\n').at(-1)}`);
+  const ends = logged.map((server) => `\n${server.name}: ${lastLines(server.logFile).split('\n').at(-1)}`);
   return `${quotes ? `\nThe last line of each log:${ends.join('')}` : ''}\nThe logs are in ${kept}.`;
 }
 

@@ -36,7 +36,8 @@ export function whyNotOwned(target: string, proof: OwnershipProof): string | nul
   if ('conversion' in proof) return isWithin(path.dirname(real), realPath(proof.conversion)) ? null : outside;
   const folder = realPath(proof.results);
   if (!isWithin(real, folder)) return outside;
-  const isInside = (input: string) => [realPath(input), realPathOfEntry(input)].some((one) => isWithin(one, folder));
+  const isInside = (input: string) =>
+    [realPath(input), realPathOfEntry(input)].some((resolved) => isWithin(resolved, folder));
   const input = proof.inputs?.find(isInside);
   const shown = displayPath(proof.results);
   if (input !== undefined) return `${shown} holds an input of this command, ${displayPath(input)}`;

@@ -10,14 +10,14 @@ import { everyPsStat, psPidsWithVariable, psStat } from './ps.ts';
 const sources = [['ps', psStat, everyPsStat, psPidsWithVariable] as const];
 if (existsSync('/proc/self/stat')) sources.push(['/proc', processStat, everyProcessStat, pidsWithVariable] as never);
 
-for (const [source, one, every, marked] of sources) {
+for (const [source, statOf, every, marked] of sources) {
   test(`${source} reports a process's start time, group, state and environment`, async () => {
     const value = `of ${process.pid}`.replace(' ', '-');
     const env = { ...process.env, SWITCHLAB_STAT: value };
     const child = spawn('sleep', ['60'], { detached: true, stdio: 'ignore', env });
     try {
       await once(child, 'spawn');
-      const stat = one(child.pid!)!;
+      const stat = statOf(child.pid!)!;
       assert.equal(stat.group, child.pid);
       assert.match(stat.start, /^\d+$/);
       assert.equal(stat.cpuSeconds, 0);
@@ -26,13 +26,13 @@ for (const [source, one, every, marked] of sources) {
       assert.ok(Math.abs(Number(listed.start) - Number(stat.start)) <= 1);
       assert.deepEqual(marked('SWITCHLAB_STAT', value), [child.pid]);
       child.kill('SIGSTOP');
-      const state = () => one(child.pid!)?.state;
+      const state = () => statOf(child.pid!)?.state;
       await until('it is stopped', state, (seen) => seen === 'T', { deadlineMs: 10_000 });
     } finally {
       child.kill('SIGKILL');
     }
     await once(child, 'exit');
-    assert.equal(one(child.pid!), null);
+    assert.equal(statOf(child.pid!), null);
   });
 }
 

@@ -38,8 +38,8 @@ export function everyProcessStat(): ProcessStat[] {
 
 /** The CPU time of a running server. A start script leads a process group, and leaves the work to a JVM in it. */
 export function serverCpuSeconds(pid: number): number {
-  const own = processStat(pid)!;
-  const processes = own.group === pid ? everyProcessStat().filter(({ group }) => group === pid) : [own];
+  const rootStat = processStat(pid)!;
+  const processes = rootStat.group === pid ? everyProcessStat().filter(({ group }) => group === pid) : [rootStat];
   return processes.reduce((sum, { cpuSeconds }) => sum + cpuSeconds, 0);
 }
 

@@ -80,7 +80,9 @@ const beginningBytes = 16 * 1024;
 /** Whether a run could have written a file with this name, relative to the run's folder. */
 export function isResultName(name: string): boolean {
   const original = name.replace(backupSuffix, '');
-  return [original, original.replace(nestedRun, '')].some((own) => fixedNames.test(own) || variableNames.test(own));
+  return [original, original.replace(nestedRun, '')].some(
+    (spelling) => fixedNames.test(spelling) || variableNames.test(spelling),
+  );
 }
 
 export function isMetadata(name: string): boolean {
@@ -93,13 +95,13 @@ export function isMetadata(name: string): boolean {
 export function looksLikeResult(folder: string, name: string): boolean {
   if (backupSuffix.test(name)) return looksLikeResult(folder, name.replace(backupSuffix, ''));
   const file = path.join(folder, name);
-  const own = isResultName(name.replace(nestedRun, '')) ? name.replace(nestedRun, '') : name;
-  if (typicalNames.test(own)) return true;
+  const resultName = isResultName(name.replace(nestedRun, '')) ? name.replace(nestedRun, '') : name;
+  if (typicalNames.test(resultName)) return true;
   // A full disk leaves empty files.
-  if (fixedNames.test(own)) return beginnings[own]?.test(beginningOf(file)) !== false || isEmpty(file);
+  if (fixedNames.test(resultName)) return beginnings[resultName]?.test(beginningOf(file)) !== false || isEmpty(file);
   const [stem, extension] = [file.replace(/\.\w+$/, ''), path.extname(file)];
-  if (/^hosts\/[^/]+\.(?:md|html)$/.test(own)) return page.test(beginningOf(`${stem}.html`));
-  if (own.includes('/') || !['.conf', '.log'].includes(extension)) return false;
+  if (/^hosts\/[^/]+\.(?:md|html)$/.test(resultName)) return page.test(beginningOf(`${stem}.html`));
+  if (resultName.includes('/') || !['.conf', '.log'].includes(extension)) return false;
   // A server's configuration or log is recognized by the temporary home folder that the lab gives every server.
 
   return temporaryHome.test(beginningOf(`${stem}.conf`)) || isEmpty(file);

@@ -4,7 +4,7 @@ import { evidenceFolder } from './evidence-folder.ts';
 
 test('features with the same name in different folders get different evidence folders', () => {
   const uris = ['orders/failover.feature', 'billing/failover.feature'];
-  const [one, other] = uris.map((uri) => evidenceFolder({ uri, line: 3, name: 'the master is killed' }));
-  assert.match(one!, /^scenarios\/failover-3-the-master-is-killed-/);
-  assert.notEqual(one, other);
+  const [first, second] = uris.map((uri) => evidenceFolder({ uri, line: 3, name: 'the master is killed' }));
+  assert.match(first!, /^scenarios\/failover-3-the-master-is-killed-/);
+  assert.notEqual(first, second);
 });

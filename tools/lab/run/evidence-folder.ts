@@ -16,8 +16,8 @@ export function evidenceFolder({ uri, line, name }: ScenarioLocation, isRerun = 
   const feature = path.basename(uri, '.feature');
   const title = name.replaceAll(/[^\w]+/g, '-').slice(0, 80);
   // Users may have features with the same name in several folders.
-  const own = uri.startsWith('features/') ? '' : `-${createHash('sha256').update(uri).digest('hex').slice(0, 6)}`;
-  return path.posix.join('scenarios', `${feature}-${line}-${title}${own}`, isRerun ? 'again' : '');
+  const suffix = uri.startsWith('features/') ? '' : `-${createHash('sha256').update(uri).digest('hex').slice(0, 6)}`;
+  return path.posix.join('scenarios', `${feature}-${line}-${title}${suffix}`, isRerun ? 'again' : '');
 }
 
 /** The evidence file that lists the keys that an operator changed in a running process. */

@@ -109,7 +109,7 @@ function isPlain(value: unknown): boolean {
 }
 
 function isRows(value: unknown): value is object[] {
-  return Array.isArray(value) && value.length > 0 && value.every((one: object | null) => one?.constructor === Object);
+  return Array.isArray(value) && value.length > 0 && value.every((item: object | null) => item?.constructor === Object);
 }
 
 function encoded(value: unknown): unknown {

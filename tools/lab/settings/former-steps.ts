@@ -49,8 +49,8 @@ export function translateFormerStep(former: string, sentence: string): string[] 
 }
 
 /** Whether two sentences are the same step, allowing for the wording of an earlier version. */
-export function isSameStep(one: string, other: string): boolean {
-  return one === other || currentStepsOf(one).includes(other) || currentStepsOf(other).includes(one);
+export function isSameStep(first: string, second: string): boolean {
+  return first === second || currentStepsOf(first).includes(second) || currentStepsOf(second).includes(first);
 }
 
 const parameter = /\{[^}]*\}/g;

@@ -67,9 +67,9 @@ export class Placement {
   }
 
   /** Swaps the hosts and sites of two processes of the same kind. Placement is only simulated, so the servers are unaffected. */
-  swap(one: string, other: string): void {
-    const [first, second] = [this.of(one), this.of(other)];
-    this.#processes.set(one, { ...second, name: one });
-    this.#processes.set(other, { ...first, name: other });
+  swap(oneServer: string, otherServer: string): void {
+    const [first, second] = [this.of(oneServer), this.of(otherServer)];
+    this.#processes.set(oneServer, { ...second, name: oneServer });
+    this.#processes.set(otherServer, { ...first, name: otherServer });
   }
 }

@@ -37,7 +37,7 @@ export function isKeyOfRole(role: Role, key: string): boolean {
 export function checkKey(role: Role, key: string): string | null {
   if (key.startsWith(ownKeyPrefix) || isKeyOfRole(role, key)) return null;
   const known = Object.keys(fileKeys[role]);
-  const other = roles.findLast((one) => isKeyOfRole(one, key));
+  const other = roles.findLast((role) => isKeyOfRole(role, key));
   const typo = nearest(key, known, Math.min(typoEditsMax, Math.floor(key.length / 4)));
   if (other !== undefined || typo !== undefined) {
     const hint = other === undefined ? `Did you mean ${typo}?` : `It is a ${other} key.`;

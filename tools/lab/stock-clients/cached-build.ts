@@ -22,8 +22,9 @@ export async function cachedBuild(
   beside: readonly string[] = [],
 ): Promise<string> {
   const hash = createHash('sha256');
-  const own = readdirSync(sourceFolder).sort();
-  for (const file of [...own.map((name) => path.join(sourceFolder, name)), ...beside]) hash.update(readFileSync(file));
+  const sourceFiles = readdirSync(sourceFolder).sort();
+  for (const file of [...sourceFiles.map((name) => path.join(sourceFolder, name)), ...beside])
+    hash.update(readFileSync(file));
   const built = path.join(await cacheFolder('stock-clients'), `${name}-${hash.digest('hex').slice(0, 16)}`);
   await withLock(`${built}-lock`, async () => {
     if (existsSync(built)) return;

@@ -86,9 +86,9 @@ export async function runClientFeatures(run: ClientFeatureRun): Promise<boolean>
   const failed = (await Promise.all(losing)).flat().find(({ status }) => status === 'rejected');
   if (failed?.status === 'rejected') throw failed.reason;
   if (!isDone) throw program.failure ?? new ProcessExit(`The client exited early:\n${lastLines(logFile)}`);
-  const verdicts = Array.from(events, ([feature, own]) => {
-    const verdict = judgeFeature(own, loseServer !== null);
-    for (const text of resultLines(feature, own, verdict)) say(text);
+  const verdicts = Array.from(events, ([feature, featureEvents]) => {
+    const verdict = judgeFeature(featureEvents, loseServer !== null);
+    for (const text of resultLines(feature, featureEvents, verdict)) say(text);
     return verdict;
   });
   return verdicts.every(({ works }) => works);

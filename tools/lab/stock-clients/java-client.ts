@@ -69,10 +69,10 @@ export async function prepareJavaClient(version: ClientVersion): Promise<JavaCli
       const run = { mainClass: programs[program], args, folder };
       return { command: 'java', args: await commandLine(run), env };
     },
-    async output(run, deadlineMs, own) {
+    async output(run, deadlineMs, otherHome) {
       const args = await commandLine(run);
       const options = { cwd: run.folder, stdin: 'ignore', timeout: deadlineMs, reject: false } as const;
-      return await execa('java', args, { ...options, env: { ROCKETMQ_HOME: own ?? home } });
+      return await execa('java', args, { ...options, env: { ROCKETMQ_HOME: otherHome ?? home } });
     },
   };
 }

@@ -116,9 +116,9 @@ async function moveInto(lib: string, from: string, version: string): Promise<voi
   if (!existsSync(from)) return;
   if (!existsSync(lib)) return await rename(from, lib);
   const there = await readdir(lib);
-  const own = new Set(wanted.new.map((part) => jarOf(part, version)));
+  const wantedJars = new Set(wanted.new.map((part) => jarOf(part, version)));
   const jars = (await readdir(from)).filter((jar) => !there.includes(jar));
-  for (const jar of jars.sort((a, b) => Number(own.has(a)) - Number(own.has(b))))
+  for (const jar of jars.sort((a, b) => Number(wantedJars.has(a)) - Number(wantedJars.has(b))))
     await rename(path.join(from, jar), path.join(lib, jar));
 }
 

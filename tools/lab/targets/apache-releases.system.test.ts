@@ -99,8 +99,8 @@ async function machine(context: TestContext, java = '17.0.1'): Promise<Machine> 
     },
     async settle(list, env = {}) {
       const args = ['--disable-warning=ExperimentalWarning', '--input-type=module', '-e', program, list];
-      const own = { PATH: folder.path, XDG_CACHE_HOME: cache, HOME: folder.path, ...env };
-      return await execa(process.execPath, args, { env: own, extendEnv: false, reject: false });
+      const childEnv = { PATH: folder.path, XDG_CACHE_HOME: cache, HOME: folder.path, ...env };
+      return await execa(process.execPath, args, { env: childEnv, extendEnv: false, reject: false });
     },
   };
 }

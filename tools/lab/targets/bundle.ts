@@ -81,13 +81,13 @@ function keepIn(cache: string, files: readonly esbuild.OutputFile[]): string {
   const folder = path.join(cache, hash.digest('hex').slice(0, 16));
   if (!existsSync(folder)) {
     // Several workers may get here concurrently. The first one renames its complete folder into place.
-    const own = `${folder}-${process.pid}`;
-    mkdirSync(own, { recursive: true });
-    for (const { path: file, contents } of files) writeFileSync(path.join(own, path.basename(file)), contents);
+    const temporary = `${folder}-${process.pid}`;
+    mkdirSync(temporary, { recursive: true });
+    for (const { path: file, contents } of files) writeFileSync(path.join(temporary, path.basename(file)), contents);
     try {
-      renameSync(own, folder);
+      renameSync(temporary, folder);
     } catch {
-      removeOwned(own, 'private');
+      removeOwned(temporary, 'private');
     }
   }
   utimesSync(folder, new Date(), new Date());

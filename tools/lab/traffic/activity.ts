@@ -28,8 +28,8 @@ export function flowsOf(
     );
   const recent = (times: readonly number[] = []) => times.filter((ms) => ms >= sinceMs).sort((a, b) => a - b);
   const delivered = byTopic(deliveries);
-  return [...byTopic(sends)].flatMap(([topic, own]) => {
-    const { acknowledged, failed } = Object.groupBy(own, ({ outcome }) =>
+  return [...byTopic(sends)].flatMap(([topic, topicSends]) => {
+    const { acknowledged, failed } = Object.groupBy(topicSends, ({ outcome }) =>
       outcome === 'SEND_OK' ? 'acknowledged' : 'failed',
     );
     if (acknowledged === undefined) return [];
@@ -53,7 +53,7 @@ function refusingQueues(acknowledged: readonly Send[], failed: readonly Send[]) 
   const secondOf = ({ sentMs }: Send) => Math.floor(sentMs / 1000);
   const timesOf = (sends: readonly Send[]) => sends.map(({ sentMs }) => sentMs);
   const served = new Set(acknowledged.map(secondOf));
-  const hidden = failed.filter((one) => served.has(secondOf(one)));
+  const hidden = failed.filter((send) => served.has(secondOf(send)));
   const accepted = Map.groupBy(acknowledged, ({ queueId }) => queueId);
   return [...Map.groupBy(hidden, ({ queueId }) => queueId)].flatMap(([queueId, sends]) =>
     accepted.has(queueId) ? { queueId, acknowledgedMs: timesOf(accepted.get(queueId)!), failedMs: timesOf(sends) } : [],

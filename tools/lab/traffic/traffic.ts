@@ -174,12 +174,19 @@ export class Traffic implements AsyncDisposable {
   async startProducing(): Promise<void> {
     if (this.#producers.length > 0) return;
     const { client, seed, producers = releases, siteClients, isMixed } = this.#options;
-    const clients = siteClients?.size ? [...siteClients] : producers.map((one) => [one, client(one)] as const);
+    const clients = siteClients?.size
+      ? [...siteClients]
+      : producers.map((producer) => [producer, client(producer)] as const);
     const round = this.#rounds++;
-    const start = ([name, own]: readonly [string, BaseClientOptions], index: number) => {
+    const start = ([name, clientOptions]: readonly [string, BaseClientOptions], index: number) => {
       const producer = round === 0 ? name : `${name}${round}`;
       this.#clientNames.set(producer, name);
-      return this.startExtraProducer({ client: own, name: producer, seed: seed + index + 100 * round, isMixed });
+      return this.startExtraProducer({
+        client: clientOptions,
+        name: producer,
+        seed: seed + index + 100 * round,
+        isMixed,
+      });
     };
     this.#producers = await Promise.all(clients.map(start));
   }
@@ -192,7 +199,7 @@ export class Traffic implements AsyncDisposable {
   }
 
   /** Starts an additional producer with the same topic and ledger. `stop` ends it, but `stopProducing` does not. */
-  async startExtraProducer(own: ExtraProducerOptions): Promise<BackgroundProducer> {
+  async startExtraProducer(extra: ExtraProducerOptions): Promise<BackgroundProducer> {
     const { client, topic, seed, pace } = this.#options;
     const producer = await startBackgroundProducer({
       client: client('new'),
@@ -202,7 +209,7 @@ export class Traffic implements AsyncDisposable {
       run: String(seed),
       ...defaultPace,
       ...pace,
-      ...own,
+      ...extra,
     });
     this.#everStarted.push(producer);
     return producer;

@@ -250,7 +250,8 @@ export async function returningServersOf(trial: Trial, who: string): Promise<Ser
 export async function leadingController(trial: Trial): Promise<PlannedServer> {
   const { cluster } = trial;
   const poll = async () => (await cluster.observer.controllers())[0]!.metadata.controllerLeaderAddress;
-  const named = (address: string | null) => cluster.running('controller').find((one) => addressOf(one) === address);
+  const named = (address: string | null) =>
+    cluster.running('controller').find((controller) => addressOf(controller) === address);
   const isThere = (address: string | null) => named(address) !== undefined;
   return named(
     await until('the controllers have a leader', poll, isThere, trial.within('switch'), (address) =>

@@ -53,7 +53,7 @@ export function changesOf(file: ConfFile, copy: Settings): SettingChange[] {
     const isSame = to === value || (file.keys.has(key) && to === file.text(key));
     return isSame ? [] : [{ key, line, from: value, to }];
   });
-  const added = Object.keys(copy).filter((key) => lines.every((one) => one.key !== key));
+  const added = Object.keys(copy).filter((key) => lines.every((line) => line.key !== key));
   return [...changed, ...added.map((key) => ({ key, line: null, from: null, to: String(copy[key]) }))];
 }
 

@@ -66,7 +66,7 @@ function everyMember(placed: readonly PlacedServer[]): PlacedServer[] {
   const idOf = ({ file }: PlacedServer) => ownMember(file!)?.id;
   if (members.length === 0)
     throw refusal(first, 'dLegerPeers', 'The lab needs the members. Write dLegerPeers into the file.');
-  return members.map(({ id, address }) => placed.find((one) => idOf(one) === id) ?? atAddress(address, null));
+  return members.map(({ id, address }) => placed.find((replica) => idOf(replica) === id) ?? atAddress(address, null));
 }
 
 function refusal(file: ConfFile, key: string, text: string): SetupError {

@@ -115,8 +115,8 @@ test('brokers that cannot form a group are refused with their place', () => {
     [fixed('SLAVE', 1), fixed('SLAVE', 2), /broker-1\.conf:2 This slave has no master/],
     [broker('b0'), fixed('SLAVE', 1), /broker-2\.conf of the same group has a fixed role/],
   ] as const;
-  for (const [one, other, message] of refused)
-    assert.throws(() => read({ 'broker-1.conf': one, 'broker-2.conf': other }), message);
+  for (const [first, second, message] of refused)
+    assert.throws(() => read({ 'broker-1.conf': first, 'broker-2.conf': second }), message);
 });
 
 test('the Proxy keeps its numbers and switches, but no address or secret', () => {

@@ -106,7 +106,7 @@ export function readUserCluster(request: UserClusterRequest): UserCluster {
     ...(front && { proxy: front.proxy }),
     ...(resolved.length === 0
       ? {}
-      : { sites: Object.fromEntries(resolved.map(([site, own]) => [site, own.map(hostName)])) }),
+      : { sites: Object.fromEntries(resolved.map(([site, siteHosts]) => [site, siteHosts.map(hostName)])) }),
   };
   const unread = leftOut.map(({ path: file, line, why }) => `Not read: ${oneLine(`${file}:${line}: ${why}`)}.`);
   const omitted = new Set([...differingSettings(copies), ...(front?.omitted ?? [])]);
@@ -191,8 +191,8 @@ function groupOf(
     replicas.every(({ config }) => config[key] === value),
   );
   const config = Object.fromEntries(shared);
-  const configs = replicas.map((one) =>
-    Object.fromEntries(Object.entries(one.config).filter(([key]) => !(key in config))),
+  const configs = replicas.map((replica) =>
+    Object.fromEntries(Object.entries(replica.config).filter(([key]) => !(key in config))),
   );
   return {
     ...identity,
@@ -200,7 +200,7 @@ function groupOf(
     guests: [],
     hosts: replicas.map(({ host }) => host),
     config,
-    ...(configs.some((own) => Object.keys(own).length > 0) ? { configs } : {}),
+    ...(configs.some((config) => Object.keys(config).length > 0) ? { configs } : {}),
   };
 }
 

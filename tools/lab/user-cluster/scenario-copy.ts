@@ -36,8 +36,10 @@ export function scenarioCopy(file: ConfFile, role: Role): Record<string, string>
     return file.given(key) !== undefined && canKeep(key, kind, value) ? file.text(key) : null;
   });
   // Every server of the lab is isolated already.
-  const own = Object.entries(copy).filter(([key]) => !isIsolating(key));
-  return Object.fromEntries(own.map(([key, value]) => [isKeyOfRole(role, key) ? key : ownKeyPrefix + key, value]));
+  const keptSettings = Object.entries(copy).filter(([key]) => !isIsolating(key));
+  return Object.fromEntries(
+    keptSettings.map(([key, value]) => [isKeyOfRole(role, key) ? key : ownKeyPrefix + key, value]),
+  );
 }
 
 /** Without the value of one of these, the lab would test another kind of cluster. */

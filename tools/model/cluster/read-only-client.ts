@@ -47,8 +47,12 @@ export class ReadOnlyClient implements AsyncDisposable {
   }: ReadOnlyClientOptions) {
     this.#gapMs = 1000 / perSecond;
     const connectTimeoutMs = Math.min(3000, answerMs);
-    const own = { release: 'new', log: silentLog, addressBook, account, localAddress } as const;
-    this.#client = createRemotingClient({ ...own, connectTimeoutMs, tls: tls && withDeadline(tls, connectTimeoutMs) });
+    const clientOptions = { release: 'new', log: silentLog, addressBook, account, localAddress } as const;
+    this.#client = createRemotingClient({
+      ...clientOptions,
+      connectTimeoutMs,
+      tls: tls && withDeadline(tls, connectTimeoutMs),
+    });
     const refuse = () => Promise.reject(new AssertionFailure('one-way requests are not allowed'));
     this.remoting = {
       ...this.#client,

@@ -34,7 +34,7 @@ async function seen(t: TestContext, others: CannedResponses = new Map(), detail:
   return {
     broker: cluster.brokers[0]!,
     reached,
-    refusals: uncheckedAt(cluster.unchecked, address).filter((one) => !one.startsWith('its settings')),
+    refusals: uncheckedAt(cluster.unchecked, address).filter((reason) => !reason.startsWith('its settings')),
   };
 }
 
@@ -98,7 +98,7 @@ test('a response above the frame limit is reported as unchecked, and its broker 
 test('the records of two controller leaders are merged, and the newer record of a group wins', async (t) => {
   const { address, answers } = await fakeServer(t);
   const records = [{ 'broker-a': [address, 7], 'broker-b': [address, 1] }, { 'broker-b': [address, 2] }] as const;
-  const leaders = await Promise.all(records.map((own) => fakeServer(t, leaderAnswers(own))));
+  const leaders = await Promise.all(records.map((record) => fakeServer(t, leaderAnswers(record))));
   const controllerAddr = leaders.map((leader) => leader.address).join(';');
   for (const [code, answer] of brokerAnswers({ enableControllerMode: 'true', controllerAddr }))
     answers.set(code, answer);

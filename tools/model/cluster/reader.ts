@@ -92,7 +92,8 @@ export class ClusterReader {
   async #discover(found: ServerAddressSet): Promise<{ namesrvs: NamesrvSnapshot[]; brokers: BrokerSnapshot[] }> {
     const [polled, brokers] = [[] as NamesrvSnapshot[], [] as BrokerSnapshot[]];
     const seen = new ServerAddressSet();
-    const unseen = (addresses: readonly string[]) => seen.add(addresses.filter((one) => !this.#aliases.has(one)));
+    const unseen = (addresses: readonly string[]) =>
+      seen.add(addresses.filter((address) => !this.#aliases.has(address)));
     let next = await unseen([...this.#previous.namesrvs.map(({ address }) => address), ...this.#options.namesrvAddrs]);
     while (next.length > 0) {
       this.#admit('namesrv', next);
@@ -104,7 +105,7 @@ export class ClusterReader {
     }
     const namesrvs = withoutAliases(polled, new Set(addressesIn(brokers, 'namesrvAddr')));
     if (this.#options.detail !== 'full')
-      for (const one of polled) if (!namesrvs.includes(one)) this.#aliases.add(one.address);
+      for (const server of polled) if (!namesrvs.includes(server)) this.#aliases.add(server.address);
     return { namesrvs, brokers };
   }
 
@@ -123,7 +124,9 @@ export class ClusterReader {
     this.#admit('broker', [...fresh]);
     const brokers = candidates.filter(({ address }) => fresh.delete(address));
     return await Promise.all(
-      brokers.map((one) => this.#readerOf(one.address).readSettings(this.#pollOf('broker', one.address), one)),
+      brokers.map((broker) =>
+        this.#readerOf(broker.address).readSettings(this.#pollOf('broker', broker.address), broker),
+      ),
     );
   }
 
@@ -174,7 +177,7 @@ export class ClusterReader {
       this.#readerOf(broker.address).readState(this.#pollOf('broker', broker.address), broker, isMaster, partial.atMs);
     const groups = Array.from(groupsOf(partial), async ({ master, replicas }) => [
       ...(master === undefined ? [] : [await read(master, true)]),
-      ...(await Promise.all(replicas.filter((one) => one !== master).map((one) => read(one, false)))),
+      ...(await Promise.all(replicas.filter((replica) => replica !== master).map((replica) => read(replica, false)))),
     ]);
     return (await Promise.all(groups)).flat();
   }
@@ -224,7 +227,9 @@ function isReplaced(broker: BrokerSnapshot, listed: readonly BrokerSnapshot[], r
   if (runsInControllerMode(broker))
     return (
       record !== undefined &&
-      ![...record.inSyncReplicas, ...record.notInSyncReplicas].some((one) => one.brokerAddress === broker.address)
+      ![...record.inSyncReplicas, ...record.notInSyncReplicas].some(
+        (replica) => replica.brokerAddress === broker.address,
+      )
     );
   const key = isEnabled(broker, 'enableDLegerCommitLog') ? 'dLegerSelfId' : 'brokerId';
   const id = broker.settings?.get(key);

@@ -39,7 +39,7 @@ test('a NameServer that the user and the brokers address differently appears onc
   await reader.poll();
   const { namesrvs } = await reader.poll();
   assert.deepEqual(
-    namesrvs.map((one) => one.address),
+    namesrvs.map((namesrv) => namesrv.address),
     ['10.0.0.9:9876'],
   );
 });

@@ -20,7 +20,7 @@ interface Stats {
 /** The lag of each consumer group, counting only queues whose last consumed message is still stored. */
 export async function fetchConsumerLag(remoting: RemotingClient, address: string): Promise<ConsumerLag[]> {
   const { body } = await call(remoting, address, getBrokerConsumeStats, { isOrder: false });
-  const groups = (jsonBody(body) as Stats).consumeStatsList.flatMap((one) => Object.entries(one));
+  const groups = (jsonBody(body) as Stats).consumeStatsList.flatMap((groupStats) => Object.entries(groupStats));
   return groups.flatMap(([group, topics]) => {
     const places = topics
       .flatMap(({ offsetTable }) => objectKeyEntries(offsetTable))

@@ -6,7 +6,7 @@ export const ordinaryLost = ({ lost }: Outcome): number => (lost === null ? 0 : 
 const othersLost = ({ lost }: Outcome): number => otherKinds.reduce((sum, kind) => sum + (lost?.[kind] ?? 0), 0);
 export const topicsLost = ({ lost }: Outcome): number => lost?.topics ?? 0;
 
-const losesOrdinary = (one: Outcome) => ordinaryLost(one) + topicsLost(one) > 0;
+const losesOrdinary = (outcome: Outcome) => ordinaryLost(outcome) + topicsLost(outcome) > 0;
 
 /** Numbers of events. */
 export interface Tally {
@@ -19,7 +19,7 @@ export interface Tally {
 export function tallyOf(all: readonly Outcome[]): Tally {
   return {
     events: all.length,
-    losing: all.filter((one) => losesOrdinary(one) || othersLost(one) > 0).length,
+    losing: all.filter((event) => losesOrdinary(event) || othersLost(event) > 0).length,
     losingOrdinary: all.filter(losesOrdinary).length,
     unrecovered: all.filter(({ recovered }) => !recovered).length,
   };

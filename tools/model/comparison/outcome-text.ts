@@ -22,7 +22,7 @@ const shapes = (): Record<Shape, readonly [ConfigurationName, text: string]> => 
 export function measuredOutcome(release: string, shape: Shape | null, all = recordedEvents()): string {
   const [base, text] = shape === null ? [] : shapes()[shape];
   const setup = base && setupOf({ ...configurations[base], release });
-  const name = configurationNames.find((one) => setupOf({ ...configurations[one], topics: undefined }) === setup);
+  const name = configurationNames.find((name) => setupOf({ ...configurations[name], topics: undefined }) === setup);
   if (name === undefined) return t`Failovers of ${release} were not measured with these settings.`;
   const losses = lossText(currentEvents(name, 'simulated', all), currentEvents(name, 'namespaces', all));
   const { topics } = configurations[name];

@@ -86,14 +86,15 @@ function noOtherServers(deployment: Deployment): Assumption | null {
 /** Assumes that a group is complete although it has fewer files than its `totalReplicas`, or one file that nothing is known to start. */
 function noOtherReplicas(deployment: Deployment): Assumption | null {
   // NameServers know a group by its name alone, so a slave whose master has another cluster name lacks no file.
-  const byName = Map.groupBy(deployment.brokers, (one) => one.text('brokerName'));
-  const hasMaster = (one: ConfFile) => isFixedSlave(one) && byName.get(one.text('brokerName'))!.some(isFixedMaster);
+  const byName = Map.groupBy(deployment.brokers, (broker) => broker.text('brokerName'));
+  const hasMaster = (file: ConfFile) => isFixedSlave(file) && byName.get(file.text('brokerName'))!.some(isFixedMaster);
   const partial = deployment.groups.filter(
     ({ replicas }) =>
       !replicas.every(hasMaster) &&
       replicas.every(
-        (one) =>
-          !one.facts.workload && replicas.length < Math.max(one.facts.start ? 1 : 2, one.number('totalReplicas')),
+        (replica) =>
+          !replica.facts.workload &&
+          replicas.length < Math.max(replica.facts.start ? 1 : 2, replica.number('totalReplicas')),
       ),
   );
   if (partial.length === 0) return null;
@@ -162,7 +163,9 @@ function folderOwners(deployment: Deployment): Assumption | null {
   return {
     text: 'the containers run on Linux, where the mounted folders have the same owners as here',
     check: 'run "ls -ldn" on the mounted folder in the container',
-    alternatives: [withWorkloads(deployment, (one) => ({ ...one, mounts: one.mounts.map(withoutOwner) }))],
+    alternatives: [
+      withWorkloads(deployment, (workload) => ({ ...workload, mounts: workload.mounts.map(withoutOwner) })),
+    ],
   };
 }
 
@@ -175,7 +178,9 @@ function unseenOption(option: JvmOption, name: string, change: (workload: Worklo
     return {
       text: `${name} is not set in ${[...sources].join(' or ')}`,
       check: `run "env" in the container, and look for ${name}`,
-      alternatives: [withWorkloads(deployment, (one) => (sourcesOf(one).length === 0 ? one : change(one)))],
+      alternatives: [
+        withWorkloads(deployment, (workload) => (sourcesOf(workload).length === 0 ? workload : change(workload))),
+      ],
     };
   };
 }
@@ -188,7 +193,10 @@ function withOtherHome(workload: Workload): Workload {
 }
 
 function withOptions(value: string): (workload: Workload) => Workload {
-  return (one) => ({ ...one, environment: [...one.environment, { key: '_JAVA_OPTIONS', value, line: one.line }] });
+  return (workload) => ({
+    ...workload,
+    environment: [...workload.environment, { key: '_JAVA_OPTIONS', value, line: workload.line }],
+  });
 }
 
 /** Assumes that clients are remote. Programs on a Linux host can reach its containers' addresses directly. */
@@ -196,17 +204,17 @@ function remoteClients(deployment: Deployment): Assumption | null {
   const isAssumed = ({ role, ports, docker }: Workload) =>
     role === 'broker' && ports.length > 0 && docker?.clients.every(({ isTool }) => isTool) === true;
   if (!deployment.workloads.some(isAssumed)) return null;
-  const withLocalClient = (one: Workload): Workload => {
-    if (!isAssumed(one)) return one;
+  const withLocalClient = (workload: Workload): Workload => {
+    if (!isAssumed(workload)) return workload;
     const client = {
-      path: one.path,
-      line: one.line,
+      path: workload.path,
+      line: workload.line,
       name: 'a client',
       isTool: false,
       environment: [],
       namesrvAddr: null,
     };
-    return { ...one, docker: { ...one.docker!, clients: [...one.docker!.clients, client] } };
+    return { ...workload, docker: { ...workload.docker!, clients: [...workload.docker!.clients, client] } };
   };
   return {
     text: 'clients connect from another host or through Docker Desktop',
@@ -233,10 +241,14 @@ function noCopy(deployment: Deployment): Assumption | null {
 function noContainer(deployment: Deployment): Assumption | null {
   const placeOf = (workload: Workload) => `${workload.path}:${workload.line}`;
   const configured = new Set(deployment.files.flatMap(({ facts }) => (facts.workload ? placeOf(facts.workload) : [])));
-  const containers = deployment.workloads.filter((one) => !one.onHostNetwork && !configured.has(placeOf(one)));
+  const containers = deployment.workloads.filter(
+    (workload) => !workload.onHostNetwork && !configured.has(placeOf(workload)),
+  );
   const readerOf = ({ role, facts }: ConfFile) =>
-    facts.workload || facts.start || facts.host !== null ? undefined : containers.find((one) => one.role === role);
-  const reader = deployment.files.map(readerOf).find((one) => one !== undefined);
+    facts.workload || facts.start || facts.host !== null
+      ? undefined
+      : containers.find((container) => container.role === role);
+  const reader = deployment.files.map(readerOf).find((reader) => reader !== undefined);
   if (reader === undefined) return null;
   const alternative = changed(deployment, (file) => {
     const container = readerOf(file);

@@ -41,17 +41,18 @@ function nearest<K extends Kind>(
   auxiliaryFiles: readonly AuxiliaryFile[],
   kind: K,
 ): readonly OfKind<K>[] {
-  const byHome = homes.get(auxiliaryFiles) ?? Map.groupBy(auxiliaryFiles, (one) => `${one.kind} ${homeOf(one.path)}`);
+  const byHome =
+    homes.get(auxiliaryFiles) ?? Map.groupBy(auxiliaryFiles, (file) => `${file.kind} ${homeOf(file.path)}`);
   homes.set(auxiliaryFiles, byHome);
   const foundAt = (key: string) => byHome.get(key) as readonly OfKind<K>[] | undefined;
-  const own = homeOf(file.path);
-  for (let home = own; ; home = home.replace(/[^/]+\/$/, '')) {
+  const fileHome = homeOf(file.path);
+  for (let home = fileHome; ; home = home.replace(/[^/]+\/$/, '')) {
     const found = foundAt(`${kind} ${home}`);
     if (found !== undefined) return found;
     if (home === '' || home === '/') break;
   }
   const [only, ...others] = [...byHome.keys()].filter((key) => key.startsWith(`${kind} `));
-  return only?.startsWith(`${kind} ${own}`) && others.length === 0 ? (foundAt(only) ?? []) : [];
+  return only?.startsWith(`${kind} ${fileHome}`) && others.length === 0 ? (foundAt(only) ?? []) : [];
 }
 
 /** The folder that corresponds to ROCKETMQ_HOME: the file's folder without a trailing `conf` or `conf/acl`. */

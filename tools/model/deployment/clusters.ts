@@ -36,8 +36,8 @@ function clustersBelow(files: readonly Located[]): ConfFile[][] {
     files.filter(({ folders }) => folders.length > 0),
     ({ folders }) => folders[0]!,
   );
-  const below = [...byFolder.values()].flatMap((own) =>
-    clustersBelow(own.map(({ file, folders }) => ({ file, folders: folders.slice(1) }))),
+  const below = [...byFolder.values()].flatMap((inFolder) =>
+    clustersBelow(inFolder.map(({ file, folders }) => ({ file, folders: folders.slice(1) }))),
   );
   const all = [...(here.length === 0 ? [] : [here]), ...below];
   const versions = versionsAmong(all);
@@ -75,17 +75,17 @@ function joined(parts: readonly ConfFile[][]): ConfFile[][] {
 function areApart(parts: readonly ConfFile[][]): boolean {
   const seen = new Set<string>();
   for (const part of parts) {
-    const own = new Set(part.flatMap(identityOf));
-    if ([...own].some((identity) => seen.has(identity))) return true;
-    for (const identity of own) seen.add(identity);
+    const identities = new Set(part.flatMap(identityOf));
+    if ([...identities].some((identity) => seen.has(identity))) return true;
+    for (const identity of identities) seen.add(identity);
   }
   // Parts without a common address still belong together if they hold replicas of the same broker group.
   const groups = parts
     .filter((part) => part.some((file) => file.role === 'broker' && addressesOf(file).length > 0))
     .map((part) => new Set(part.flatMap(groupOf)));
   const parted = new Map<string, number>();
-  for (const group of groups.flatMap((own) => [...own])) parted.set(group, (parted.get(group) ?? 0) + 1);
-  return groups.length > 1 && groups.some((own) => [...own].every((group) => parted.get(group) === 1));
+  for (const group of groups.flatMap((group) => [...group])) parted.set(group, (parted.get(group) ?? 0) + 1);
+  return groups.length > 1 && groups.some((groupNames) => [...groupNames].every((group) => parted.get(group) === 1));
 }
 
 /** An identity that must be unique within a cluster, if the file has one. */
@@ -95,8 +95,8 @@ function identityOf(file: ConfFile): string[] {
     const id = file.text('brokerRole') === 'SLAVE' ? file.text('brokerId') : '0';
     return isElected || file.given('brokerName') === undefined ? [] : [`${groupOf(file)[0]}#${id}`];
   }
-  const own = file.role === 'controller' || hasEmbeddedController(file) ? ownAddress(file) : null;
-  return own === null ? [] : [normalizedAddress(own)];
+  const address = file.role === 'controller' || hasEmbeddedController(file) ? ownAddress(file) : null;
+  return address === null ? [] : [normalizedAddress(address)];
 }
 
 function groupOf(file: ConfFile): string[] {

@@ -102,8 +102,8 @@ export class ConfFile {
     this.release = gte(facts.version, '5.0.0') ? 'new' : 'old';
     this.reader = readerOf(facts);
     this.#isTiered = this.reader === 'broker' && namesTieredStore(facts);
-    const own = keysAt(this.reader, facts.version);
-    this.keys = this.#isTiered ? new Map([...keysAt('tiered', facts.version), ...own]) : own;
+    const knownKeys = keysAt(this.reader, facts.version);
+    this.keys = this.#isTiered ? new Map([...keysAt('tiered', facts.version), ...knownKeys]) : knownKeys;
     const known = facts.pairs.filter(({ key }) => this.keys.has(key));
     const table = Object.fromEntries(known.map(({ key }) => [key, this.keys.get(key)!.spec])) as KeyTable;
     this.#applied = applyProperties(table, nearestReleaseWithKeyTable(facts.version), known);
@@ -150,9 +150,9 @@ export class ConfFile {
    */
   commentedOut(key: string): PlacedLine | undefined {
     const comments = this.facts.pairs.flatMap((pair) => {
-      const own = /^(?:\/\/|;|--)\s*(\w+)$/.exec(pair.key)?.[1];
+      const commentedKey = /^(?:\/\/|;|--)\s*(\w+)$/.exec(pair.key)?.[1];
       const others = pair.commentedOut?.map((comment) => ({ ...comment, path: pair.path ?? this.path })) ?? [];
-      return own === undefined ? others : [...others, { ...pair, key: own }];
+      return commentedKey === undefined ? others : [...others, { ...pair, key: commentedKey }];
     });
     return comments.findLast((comment) => comment.key === key);
   }

@@ -91,8 +91,8 @@ export class Deployment {
   /** A host other than `file`'s own that any file names; null if everything runs on one machine. */
   otherHostThan(file: ConfFile): string | null {
     this.#namedHosts ??= namedHosts(this.files);
-    const own = file.facts.host === null ? null : normalizedHost(file.facts.host);
-    for (const { host, by } of this.#namedHosts.values()) if (host !== own && by !== file) return host;
+    const fileHost = file.facts.host === null ? null : normalizedHost(file.facts.host);
+    for (const { host, by } of this.#namedHosts.values()) if (host !== fileHost && by !== file) return host;
     return null;
   }
 }
@@ -124,10 +124,10 @@ interface NamedHost {
 function namedHosts(files: readonly ConfFile[]): Map<string, NamedHost> {
   const named = new Map<string, NamedHost>();
   for (const file of files) {
-    const own = declaredHost(file);
-    for (const host of new Set([...contacted(file), ...(own === null ? [] : [own])])) {
+    const fileHost = declaredHost(file);
+    for (const host of new Set([...contacted(file), ...(fileHost === null ? [] : [fileHost])])) {
       if (isLoopback(host)) continue;
-      const isOwn = host === own && !named.has(host) && !contacted(file).includes(host);
+      const isOwn = host === fileHost && !named.has(host) && !contacted(file).includes(host);
       named.set(host, { host, by: isOwn ? file : null });
     }
   }

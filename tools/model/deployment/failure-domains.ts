@@ -24,18 +24,20 @@ export const domainKey = ({ kind, name }: FailureDomain) => `${kind} ${name}`;
 
 /** The replicas of a group. A DLedger group has all of its peers, even if their files are missing. */
 export function replicaDomains(deployment: Deployment, { replicas }: ConfiguredGroup): PlacedReplica[] {
-  const own = [...new Set(replicas)].flatMap((file) => domainsOf(deployment, file).map((domain) => ({ domain, file })));
+  const placements = [...new Set(replicas)].flatMap((file) =>
+    domainsOf(deployment, file).map((domain) => ({ domain, file })),
+  );
   const file = replicas[0]!;
   const peers = inDLedgerMode(file) ? membersOf(file) : [];
-  return peers.length > own.length ? peers.map(({ host }) => ({ domain: hostNamed(host), file })) : own;
+  return peers.length > placements.length ? peers.map(({ host }) => ({ domain: hostNamed(host), file })) : placements;
 }
 
 /** One entry for each member of a controller group; empty if they are unknown. */
 export function controllerDomains(deployment: Deployment, files: readonly ConfFile[]): FailureDomain[] {
-  const own = files.flatMap((file) => domainsOf(deployment, file));
+  const fileDomains = files.flatMap((file) => domainsOf(deployment, file));
   const members = placedControllers(deployment, files);
   // The peer list has the DNS names of containers, which do not show what they share.
-  if (own.length === members.length && files.some(({ facts }) => facts.workload != null)) return own;
+  if (fileDomains.length === members.length && files.some(({ facts }) => facts.workload != null)) return fileDomains;
   // A broker learns the other members from one address, so a single entry does not show a single controller.
   return files.length === 0 && members.length === 1 ? [] : members.map(({ host }) => hostNamed(host));
 }
@@ -46,7 +48,9 @@ export function namesrvDomains(deployment: Deployment): FailureDomain[] {
   const listed = [
     ...new Set(brokers.flatMap((file) => splitAddresses(file.text('namesrvAddr')).map(normalizedAddress))),
   ];
-  const contained = workloads.filter(({ role }) => role === 'namesrv').flatMap((one) => ofWorkload(deployment, one));
+  const contained = workloads
+    .filter(({ role }) => role === 'namesrv')
+    .flatMap((workload) => ofWorkload(deployment, workload));
   if (contained.length >= listed.length) return contained;
   return listed.flatMap((address) => parseEndpoint(address) ?? []).map(({ host }) => hostNamed(host));
 }

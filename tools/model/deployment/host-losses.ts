@@ -65,9 +65,9 @@ export function hostLossesOf(deployment: Deployment): HostLoss[] {
   );
   return Array.from(
     Map.groupBy(servers, ({ domain }) => domainKey(domain)),
-    ([lost, own]) => ({
-      domain: own[0]!.domain,
-      effects: [...new Set(own.map(({ set }) => set))].flatMap((set) => {
+    ([lost, inDomain]) => ({
+      domain: inDomain[0]!.domain,
+      effects: [...new Set(inDomain.map(({ set }) => set))].flatMap((set) => {
         const kind = set.effectOf(lost);
         return kind === null ? [] : { kind, group: set.group, file: set.file };
       }),
@@ -81,7 +81,7 @@ export function isOneHost(losses: readonly HostLoss[]): boolean {
 }
 
 const countLeft = (domains: readonly FailureDomain[], lost: string) =>
-  domains.filter((one) => domainKey(one) !== lost).length;
+  domains.filter((domain) => domainKey(domain) !== lost).length;
 
 const dialledBy = (broker: ConfFile) => splitAddresses(broker.text('controllerAddr')).map(normalizedAddress);
 
@@ -102,8 +102,8 @@ function allControllerSets(deployment: Deployment): ControllerSet[] {
 /** The controller groups that may serve a broker group. An unlisted address, such as that of a Service, can lead to any. */
 function controllersOf({ replicas }: ConfiguredGroup, all: readonly ControllerSet[]): ServerSet[] {
   const dialled = new Set(replicas.filter(inControllerMode).flatMap(dialledBy));
-  const own = all.filter(({ addresses }) => addresses.some((address) => dialled.has(address)));
-  return (own.length > 0 ? own : all).filter(({ domains }) => domains.length > 0);
+  const dialledServers = all.filter(({ addresses }) => addresses.some((address) => dialled.has(address)));
+  return (dialledServers.length > 0 ? dialledServers : all).filter(({ domains }) => domains.length > 0);
 }
 
 function controllerSet(deployment: Deployment, files: readonly ConfFile[]): ServerSet {
@@ -122,7 +122,7 @@ function namesrvSet(deployment: Deployment): ServerSet[] {
 
 function replicaSet(deployment: Deployment, group: ConfiguredGroup, controllers: readonly ServerSet[]): ServerSet {
   const all = replicaDomains(deployment, group);
-  const file = group.replicas.find((one) => !isFixedSlave(one) && !isLearner(one)) ?? group.replicas[0]!;
+  const file = group.replicas.find((replica) => !isFixedSlave(replica) && !isLearner(replica)) ?? group.replicas[0]!;
   const counting = all.filter((replica) => !isLearner(replica.file));
   const { needed } = acknowledgementsOf(file, counting.length);
   const domains = all.map(({ domain }) => domain);

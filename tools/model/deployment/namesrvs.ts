@@ -42,21 +42,21 @@ export function namesrvsOf(deployment: Deployment, namesrvAddrs: readonly string
 
 /** The NameServers that all brokers list. */
 function listedBy({ brokers }: Deployment, namesrvAddrs: readonly string[]): readonly string[] {
-  const lists = brokers.map((broker) => ({ broker, own: splitAddresses(broker.text('namesrvAddr')) }));
-  const silent = lists.find(({ own }) => own.length === 0);
+  const lists = brokers.map((broker) => ({ broker, addresses: splitAddresses(broker.text('namesrvAddr')) }));
+  const silent = lists.find(({ addresses }) => addresses.length === 0);
   if (silent !== undefined && namesrvAddrs.length === 0) {
     const remedy =
       'specify the NameServers that the broker gets from -n or NAMESRV_ADDR, for example --namesrv mq-1:9876 mq-2:9876';
     throw new SetupError(`${silent.broker.path} sets no namesrvAddr: ${remedy}.`);
   }
-  for (const { broker, own } of lists) {
-    const illegal = own.find((address) => parseEndpoint(address) === null);
+  for (const { broker, addresses } of lists) {
+    const illegal = addresses.find((address) => parseEndpoint(address) === null);
     const text = `${broker.path}:${broker.line('namesrvAddr')} namesrvAddr`;
     if (illegal !== undefined)
       throw new SetupError(`${text} has "${illegal}", which is not a valid address. Use host:port.`);
   }
   const listed = namesrvAddrs.length > 0 ? namesrvAddrs : lists[0]!.own;
-  const other = lists.find(({ own }) => own.length > 0 && sortedText(own) !== sortedText(listed));
+  const other = lists.find(({ addresses }) => addresses.length > 0 && sortedText(addresses) !== sortedText(listed));
   if (other !== undefined) {
     const whose = namesrvAddrs.length > 0 ? 'the --namesrv option' : `the value in ${brokers[0]!.path}`;
     throw new SetupError(

@@ -21,8 +21,8 @@ export function mountAbove(folder: string, mounts: readonly Mount[]): Mount | un
 }
 
 export function isBelow(inner: string, outer: string): boolean {
-  const [own, folder] = [normalizedPath(inner), normalizedPath(outer)];
-  return own === folder || own.startsWith(folder === '/' ? '/' : `${folder}/`);
+  const [innerPath, folder] = [normalizedPath(inner), normalizedPath(outer)];
+  return innerPath === folder || innerPath.startsWith(folder === '/' ? '/' : `${folder}/`);
 }
 
 /** The one spelling of a path on a host or in a container: without `.`, `..`, repeated slashes or a slash at the end. */

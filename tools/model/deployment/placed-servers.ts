@@ -29,7 +29,7 @@ export function placedControllers(deployment: Deployment, files: readonly ConfFi
   const addresses = listed.filter((address) => parseEndpoint(address) !== null).map(normalizedAddress);
   if (addresses.length < files.length) return files.flatMap((file) => podsOf(deployment, file));
   return [...new Set(addresses)].map((address) => {
-    const file = files.find((one) => normalizedAddress(ownAddress(one) ?? '') === address) ?? null;
+    const file = files.find((file) => normalizedAddress(ownAddress(file) ?? '') === address) ?? null;
     return file !== null && podCount(file) === 1 ? podsOf(deployment, file)[0]! : atAddress(address, file);
   });
 }
@@ -52,7 +52,9 @@ export function podsOf(deployment: Deployment, file: ConfFile, count = podCount(
 /** Maps each host to the paths and base names of its files, which `--site` accepts as aliases for the host. */
 export function hostsWithFiles(servers: readonly PlacedServer[]): Map<string, string[]> {
   const namesOf = ({ file }: PlacedServer) => (file === null ? [] : [file.path, path.basename(file.path)]);
-  return new Map([...Map.groupBy(servers, ({ host }) => host)].map(([host, own]) => [host, own.flatMap(namesOf)]));
+  return new Map(
+    [...Map.groupBy(servers, ({ host }) => host)].map(([host, onHost]) => [host, onHost.flatMap(namesOf)]),
+  );
 }
 
 function podCount({ facts }: ConfFile): number {

@@ -53,14 +53,14 @@ function replicationPort(broker: ConfFile, listen: number): Port {
 
 /** Members of a DLedger group replicate by Raft, and have no HA port. */
 function raftPort(broker: ConfFile): Port[] {
-  const own = ownMember(broker);
-  return own === null ? [] : [{ port: own.port, use: 'Raft port', key: 'dLegerPeers' }];
+  const member = ownMember(broker);
+  return member === null ? [] : [{ port: member.port, use: 'Raft port', key: 'dLegerPeers' }];
 }
 
 function controllerPorts(file: ConfFile): Port[] {
-  const own = parseEndpoint(ownAddress(file) ?? '');
+  const endpoint = parseEndpoint(ownAddress(file) ?? '');
   const key = isJRaft(file) ? 'jRaftControllerRPCAddr' : 'controllerDLegerPeers';
-  const ports = own === null ? [] : [{ port: own.port, use: 'controller port', key }];
+  const ports = endpoint === null ? [] : [{ port: endpoint.port, use: 'controller port', key }];
   const raft = isJRaft(file) ? parseEndpoint(commaList(file.text('jRaftServerId'))[0]!) : null;
   return raft === null ? ports : [...ports, { port: raft.port, use: 'Raft port', key: 'jRaftServerId' }];
 }

@@ -29,13 +29,16 @@ function namesOf(workloads: readonly Workload[]): Names {
     (workload.pods?.services ?? []).map((service) => ({ service, workload })),
   );
   const byPlace = new Map(
-    [...inFront.map(({ service }) => service), ...idle].map((one) => [`${one.path}:${one.line}`, one]),
+    [...inFront.map(({ service }) => service), ...idle].map((declared) => [
+      `${declared.path}:${declared.line}`,
+      declared,
+    ]),
   );
   const behindName = Map.groupBy(inFront, ({ service }) => service.name);
   const names: Names = {
     services: Map.groupBy(byPlace.values(), ({ name }) => name),
     idle,
-    behind: new Map([...behindName].map(([name, own]) => [name, own.map(({ workload }) => workload)])),
+    behind: new Map([...behindName].map(([name, backends]) => [name, backends.map(({ workload }) => workload)])),
     sets: Map.groupBy(workloads, ({ pods }) => pods?.names[0]?.replace(/-\d+$/, '') ?? ''),
   };
   known.set(workloads, names);
@@ -46,9 +49,11 @@ const none: readonly Service[] = [];
 
 /** Resolves a host name to a Service and its workloads; null unless the Service selects containers of this role. */
 export function backendsOfService(host: string, role: Role, workloads: readonly Workload[]): Behind | null {
-  const own = (namesOf(workloads).behind.get(dnsLabelsOf(host)[0]!) ?? []).filter((workload) => workload.role === role);
-  const reached = own.filter(({ pods }) => pods!.services.some((service) => isNamed(service, host)));
-  const service = reached[0]?.pods?.services.find((one) => isNamed(one, host));
+  const behindService = (namesOf(workloads).behind.get(dnsLabelsOf(host)[0]!) ?? []).filter(
+    (workload) => workload.role === role,
+  );
+  const reached = behindService.filter(({ pods }) => pods!.services.some((service) => isNamed(service, host)));
+  const service = reached[0]?.pods?.services.find((service) => isNamed(service, host));
   if (service === undefined) return null;
   const pods = service.pod === null ? reached.reduce((sum, { replicas }) => sum + replicas, 0) : 1;
   return { service, workloads: reached, pods };
@@ -85,10 +90,10 @@ export function podOfHostName(host: string, workloads: readonly Workload[]) {
   const [pod = '', service, namespace] = dnsLabelsOf(host);
   const set = /^(.+)-\d+$/.exec(pod)?.[1];
   if (set === undefined || service === undefined) return null;
-  const own = namesOf(workloads)
+  const statefulSet = namesOf(workloads)
     .sets.get(set)
     ?.find(({ pods }) => namespace === undefined || pods!.namespace === null || pods!.namespace === namespace);
-  return own === undefined ? null : { pod, service, workload: own };
+  return statefulSet === undefined ? null : { pod, service, workload: statefulSet };
 }
 
 /** An address list with each pod's own DNS name; null if a workload's pods have no such names. */

@@ -18,7 +18,7 @@ export function withSites(read: DeploymentReading, patterns: Sites): DeploymentR
     ...deployment.namesrvs.flatMap((file) => podsOf(deployment, file)),
     ...deployment.brokers
       .flatMap((file) => splitAddresses(file.text('namesrvAddr')))
-      .map((one) => atAddress(one, null)),
+      .map((address) => atAddress(address, null)),
   ];
   const sites = resolveSites(patterns, hostsWithFiles(needed), hostsWithFiles(namesrvs));
   const told = new Map(deployment.files.map((file) => [file, new ConfFile({ ...file.facts, sites })]));

@@ -74,7 +74,7 @@ function replicasFor({ replicas }: ConfiguredGroup): StandIn[] {
   const replica = (settings: StandIn['settings']): StandIn => ({ role: 'broker', like, settings });
   const wanted = Math.max(
     1,
-    ...replicas.flatMap((one) => [one.number('inSyncReplicas'), one.number('minInSyncReplicas')]),
+    ...replicas.flatMap((replica) => [replica.number('inSyncReplicas'), replica.number('minInSyncReplicas')]),
   );
   const more = Array.from({ length: Math.min(wanted, replicasMax) }, (_, i) => String(1000 + i));
   if (inControllerMode(like)) return more.map(() => replica({ asyncLearner: 'false' }));

@@ -37,5 +37,5 @@ export function normalizedValue(key: string, value: string): string {
   if (!pathKey.test(key)) return value;
   // A commit log can have several folders. A relative path may start with a placeholder, which `..` must not remove.
   const paths = key === 'storePathCommitLog' ? value.split(',') : [value];
-  return paths.map((one) => (one.startsWith('/') ? normalizedPath(one) : one)).join(',');
+  return paths.map((folder) => (folder.startsWith('/') ? normalizedPath(folder) : folder)).join(',');
 }

@@ -18,9 +18,9 @@ export function newestFirst(versions: readonly string[]): string[] {
 }
 
 /** The candidate that is closest to `own` in the list of releases. A tie goes to the older one. */
-export function nearestRelease(own: string, candidates = listedReleases()): string | undefined {
-  const order = newestFirst([...new Set([own, ...listedReleases(), ...candidates])]);
+export function nearestRelease(version: string, candidates = listedReleases()): string | undefined {
+  const order = newestFirst([...new Set([version, ...listedReleases(), ...candidates])]);
   const distance = (release: string) =>
-    Math.abs(order.indexOf(release) - order.indexOf(own)) + (lte(release, own) ? 0 : 0.5);
+    Math.abs(order.indexOf(release) - order.indexOf(version)) + (lte(release, version) ? 0 : 0.5);
   return candidates.toSorted((a, b) => distance(a) - distance(b))[0];
 }

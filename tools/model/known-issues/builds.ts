@@ -34,11 +34,11 @@ export const isSameBuild = (a: Build, b: Build): boolean =>
 /** The records of each build that is not superseded: stock releases, the newest first, then patches, then rules. */
 export function byBuild<T extends Build>(records: readonly T[]): T[][] {
   const current = records.filter((record) => !isSuperseded(record));
-  const rank = (one: Build) => (isStock(one) ? 0 : hasRules(one) ? 2 : 1);
+  const rank = (build: Build) => (isStock(build) ? 0 : hasRules(build) ? 2 : 1);
   return current
-    .filter((one, i) => current.findIndex((other) => isSameBuild(one, other)) === i)
+    .filter((build, i) => current.findIndex((other) => isSameBuild(build, other)) === i)
     .sort((a, b) => rank(a) - rank(b) || b.release.localeCompare(a.release, 'en', { numeric: true }))
-    .map((first) => current.filter((one) => isSameBuild(one, first)));
+    .map((first) => current.filter((build) => isSameBuild(build, first)));
 }
 
 /** Such as `5.5.1`, `5.5.1 with patches 1a2b3c4d` or `5.5.1 with Byteman rules`. */

@@ -79,8 +79,8 @@ test('runs accumulate, a run that is recorded again replaces itself, and a bad l
 
 test('the track record and the evidence agree on which issues are reproduced', () => {
   const page = trackRecordPage();
-  for (const one of knownIssues())
-    assert.equal(page.includes(`| [\`${one.id}\`]`), evidenceOf(one).level === 'reproduced', one.id);
+  for (const issue of knownIssues())
+    assert.equal(page.includes(`| [\`${issue.id}\`]`), evidenceOf(issue).level === 'reproduced', issue.id);
 });
 
 test('an issue that was reported to Apache is confirmed only once Apache has fixed it', () => {

@@ -28,7 +28,7 @@ export const evidenceOf = fromRuns((issue, runs): Evidence => {
   if (reproduced.length > 0 && issue.notReproduced === undefined)
     return { level: 'reproduced', releases: sort([...new Set(reproduced)]) };
   const credited = runsOfRole(issue, runs).filter(({ release, results }) =>
-    results.some((one) => isResultOf(release, one) && showsIssue(one, issue.id)),
+    results.some((result) => isResultOf(release, result) && showsIssue(result, issue.id)),
   );
   const observed = sort([...new Set([...issue.seen, ...affectedAmong(credited)])]);
   if (observed.length > 0) return { level: 'observed', releases: observed };
@@ -50,7 +50,7 @@ export const isWorkaroundProven = fromRuns(({ id, avoid, affected }, runs): bool
     .filter(({ scenario }) => scenario === avoid.proof);
   return (
     results.length > 0 &&
-    results.every((one) => one.verdict === 'pass' && one.loss === undefined && !showsIssue(one, id))
+    results.every((result) => result.verdict === 'pass' && result.loss === undefined && !showsIssue(result, id))
   );
 });
 

@@ -105,9 +105,11 @@ export const hasLostTopics = ({ longLived }: Failover): boolean =>
   longLived !== undefined && longLived.lostTopics !== 0 && longLived.lostTopics !== 'unknown';
 
 /** Whether a failover lost messages or topics. */
-function lossIn(one: Failover): 'yes' | 'no' | 'unknown' {
-  if (hasLost(one) || hasLostTopics(one)) return 'yes';
-  return one.lost === 'unknown' || one.longLived?.lostTopics === 'unknown' || mayHideLoss(one) ? 'unknown' : 'no';
+function lossIn(failover: Failover): 'yes' | 'no' | 'unknown' {
+  if (hasLost(failover) || hasLostTopics(failover)) return 'yes';
+  return failover.lost === 'unknown' || failover.longLived?.lostTopics === 'unknown' || mayHideLoss(failover)
+    ? 'unknown'
+    : 'no';
 }
 
 /** Whether missing messages may have been excused. Old checks excused the last seconds before a power loss, and kept no count. */
@@ -117,15 +119,15 @@ export const mayHideLoss = ({ allowed, failure }: Failover): boolean =>
 export const hasDiverged = ({ longLived }: Failover): boolean => longLived?.diverged === true;
 
 /** Whether an event fills its cell: only one that showed nothing, good or bad, is measured again. */
-export const isCounted = (one: Failover): boolean =>
-  one.lost !== 'unknown' ||
-  hasLostTopics(one) ||
-  hasDiverged(one) ||
-  (one.issues ?? one.missing ?? one.unexplained) !== undefined;
+export const isCounted = (failover: Failover): boolean =>
+  failover.lost !== 'unknown' ||
+  hasLostTopics(failover) ||
+  hasDiverged(failover) ||
+  (failover.issues ?? failover.missing ?? failover.unexplained) !== undefined;
 
 /** How many more events on long-lived clusters each cell of one line of the table needs. */
 export function lackingEvents(line: readonly Failover[], wanted: number): Map<EventName, number> {
-  const done = line.filter((one) => one.longLived !== undefined && isCounted(one));
+  const done = line.filter((failover) => failover.longLived !== undefined && isCounted(failover));
   const lacking = (name: EventName) => Math.max(0, wanted - done.filter(({ failure }) => failure === name).length);
   return new Map(eventNames.map((name) => [name, lacking(name)]));
 }
@@ -148,7 +150,8 @@ export interface FailoverCounts {
 
 /** The one rule by which every build is counted. */
 export function countFailovers(all: readonly Failover[]): FailoverCounts {
-  const outcomeOf = (one: Failover) => (lossIn(one) !== 'yes' && hasDiverged(one) ? 'diverged' : lossIn(one));
+  const outcomeOf = (failover: Failover) =>
+    lossIn(failover) !== 'yes' && hasDiverged(failover) ? 'diverged' : lossIn(failover);
   const { yes = [], no = [], diverged = [], unknown = [] } = Object.groupBy(all, outcomeOf);
   return {
     total: all.length,
@@ -181,7 +184,10 @@ export function measuredChoices(all = recordedFailovers()): readonly MeasuredCho
 
 const stockChoices = memoized((all: readonly Failover[]) =>
   choicesOf(
-    all.filter((one) => isStock(one) && (one.longLived?.hasTypedTopics === true || !dropsTypedTopics(one.release))),
+    all.filter(
+      (failover) =>
+        isStock(failover) && (failover.longLived?.hasTypedTopics === true || !dropsTypedTopics(failover.release)),
+    ),
   ),
 );
 
@@ -204,7 +210,8 @@ function choicesOf(all: readonly Failover[]): MeasuredChoice[] {
 
 function choiceOf(line: readonly Failover[]): MeasuredChoice {
   const { release, layout } = line[0]!;
-  const wasChecked = (name: string) => line.some((one) => one.failure === name && lossIn(one) !== 'unknown');
+  const wasChecked = (name: string) =>
+    line.some((failover) => failover.failure === name && lossIn(failover) !== 'unknown');
   return {
     release,
     layout,

@@ -20,13 +20,13 @@ export interface FixTrial {
 /** The two halves of a proof, which differ only in the issue's own fix. */
 export function fixTrials(issue: KnownIssue, runs = allRecordedRuns()): [without: FixTrial, withFix: FixTrial] {
   const trial = (fixes: readonly string[]): FixTrial => {
-    const own = runs.filter(
+    const issueRuns = runs.filter(
       (run) =>
         run.purpose === 'proof' &&
         run.release === fixedRelease &&
         new Set(run.fixes).symmetricDifference(new Set(fixes)).size === 0,
     );
-    return trialOf(issue, fixes, own);
+    return trialOf(issue, fixes, issueRuns);
   };
   const others = issue.proof?.hiddenBy ?? [];
   return [trial(others), trial([...others, issue.id])];

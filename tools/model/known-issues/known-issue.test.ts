@@ -40,7 +40,7 @@ test('signatures refer to existing scenarios and steps, and no log pattern match
     for (const { log, scenarios = [], steps = [] } of shows) {
       if (log !== undefined) assert.ok(!new RegExp(log).test(''), `${id}: ${log}`);
       for (const reference of scenarios) {
-        const texts = scenariosWithId(reference).flatMap((one) => one.steps.map(({ text }) => text));
+        const texts = scenariosWithId(reference).flatMap((scenario) => scenario.steps.map(({ text }) => text));
         for (const words of steps)
           assert.ok(
             words === replacedSteps[reference] || texts.flatMap(allTextsOf).some((text) => text.includes(words)),

@@ -78,7 +78,7 @@ export function atLine<T>(file: string, number: number, read: () => T): T {
 
 export function appendRecords(file: string, values: readonly object[]): void {
   mkdirSync(path.dirname(file), { recursive: true });
-  appendFileSync(file, values.map((one) => `${JSON.stringify(one)}\n`).join(''));
+  appendFileSync(file, values.map((value) => `${JSON.stringify(value)}\n`).join(''));
 }
 
 export function amendmentOf(line: RecordLine, change: Omit<Amendment, 'amends' | 'digest'>): Amendment {

@@ -101,7 +101,7 @@ export function readResult({ lost, ...line }: { readonly lost?: unknown }): Reco
   if (lost !== true) return result;
   if (result.verdict === 'inconclusive') return { ...result, loss: 'unknown' };
   if (result.verdict !== 'pass') return { ...result, loss: 'yes' };
-  const issues = result.noted?.filter((id) => knownIssues().some((one) => one.id === id && one.harm === 'lost'));
+  const issues = result.noted?.filter((id) => knownIssues().some((issue) => issue.id === id && issue.harm === 'lost'));
   return { ...result, verdict: 'deviates', steps: 'pass', issues, inAudit: issues, loss: 'yes' };
 }
 

@@ -13,6 +13,6 @@ export function unpatchedCauses(): KnownIssue[] {
 
 /** How many of those causes were seen on a server, in any configuration: all of the release, and those that the patches leave. */
 export function observedCauses(): { readonly stock: number; readonly patched: number } {
-  const count = (causes: readonly KnownIssue[]) => causes.filter((one) => evidenceOf(one).level !== 'read').length;
+  const count = (causes: readonly KnownIssue[]) => causes.filter((cause) => evidenceOf(cause).level !== 'read').length;
   return { stock: count(knownIssues().filter(losesInControllerMode)), patched: count(unpatchedCauses()) };
 }

@@ -79,16 +79,20 @@ export function totalsOf(searches: readonly Search[]): SearchTotals {
     for (const [kind, count] of Object.entries(faults)) kinds.set(kind, (kinds.get(kind) ?? 0) + count);
     runs.push(runs.pop()! + cleanRuns[0]!, ...cleanRuns.slice(1));
   }
-  const losses = searches.flatMap((one) => one.losses);
+  const losses = searches.flatMap((search) => search.losses);
   return {
-    settings: (searches[0]?.settings ?? []).filter((one) => searches.every(({ settings }) => settings?.includes(one))),
+    settings: (searches[0]?.settings ?? []).filter((setting) =>
+      searches.every(({ settings }) => settings?.includes(setting)),
+    ),
     checked: [...kinds.values()].reduce((sum, count) => sum + count, 0),
     kinds: [...kinds].sort(([, a], [, b]) => b - a),
     unchecked: searches.reduce((sum, { unchecked }) => sum + unchecked, 0),
     losses,
-    failed: searches.reduce((sum, one) => sum + failedIn(one), 0),
+    failed: searches.reduce((sum, search) => sum + failedIn(search), 0),
     diverged: sumOf(
-      searches.map((one) => (failedIn(one) === 0 ? 0 : one.failures?.filter(({ diverged }) => diverged).length)),
+      searches.map((search) =>
+        failedIn(search) === 0 ? 0 : search.failures?.filter(({ diverged }) => diverged).length,
+      ),
     ),
     allowed: sumOf(searches.map(({ allowed }) => allowed)),
     longestRun: Math.max(...runs),

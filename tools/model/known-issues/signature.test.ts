@@ -44,7 +44,7 @@ function issuesFor(thrown: unknown): string[] {
     .filter(({ shows = [] }) =>
       parts.every((part) =>
         shows.some(
-          ({ scenarios, failure }) => scenarios === undefined && failure.some((one) => matchesPart(one, part)),
+          ({ scenarios, failure }) => scenarios === undefined && failure.some((pattern) => matchesPart(pattern, part)),
         ),
       ),
     )

@@ -80,7 +80,7 @@ type Failure = SimulatedFigures['failures'][number];
 
 export function countClusters(
   { failures }: Pick<SimulatedFigures, 'failures'>,
-  test: (one: Failure) => unknown,
+  test: (failure: Failure) => unknown,
 ): number {
   return failures.filter(test).flatMap(({ seeds }) => seeds).length;
 }

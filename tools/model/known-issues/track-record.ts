@@ -28,8 +28,10 @@ export function proofsOf(issue: Issue, runs = recordedRuns()): Proof[] {
   if (wanted === undefined) return [];
   return runsOfRole(issue, runs)
     .flatMap(({ release, results }) => {
-      const own = results.filter(({ scenario }) => scenario === wanted || scenario.startsWith(`${wanted}/`));
-      return own.length === 0 ? [] : [{ release, outcome: outcomeOf(issue.id, own) }];
+      const scenarioResults = results.filter(
+        ({ scenario }) => scenario === wanted || scenario.startsWith(`${wanted}/`),
+      );
+      return scenarioResults.length === 0 ? [] : [{ release, outcome: outcomeOf(issue.id, scenarioResults) }];
     })
     .reverse();
 }

@@ -5,7 +5,8 @@ import { knownIssues } from './known-issue.ts';
 import { knownIssuesPage, suspectedIssuesPage } from '../../dev/publish/known-issues-page.ts';
 import { upstreamStatus } from './upstream.ts';
 
-const statusOf = (id: string) => upstreamStatus(knownIssues().find((one) => one.id === id)!).replaceAll(/\(.*?\)/g, '');
+const statusOf = (id: string) =>
+  upstreamStatus(knownIssues().find((issue) => issue.id === id)!).replaceAll(/\(.*?\)/g, '');
 
 test('a link says whether it leads to a report, a cause or a fix', () => {
   assert.equal(statusOf('truncated-messages-come-back'), '[report #10666], [pull request #10816]');

@@ -83,7 +83,7 @@ test("no remedy describes changes to a store's or controller's files outside a t
     fileAdviceIn(text).map((advice) => `${place}: ${advice}`),
   );
   assert.deepEqual(
-    found.filter((one) => !harmless.has(one)),
+    found.filter((finding) => !harmless.has(finding)),
     [],
     'Refer to a procedure of matrix/procedures.yaml instead.',
   );

@@ -51,18 +51,18 @@ export const successMarker = 'finished';
 /** Null if the procedure was not tested in the mode of the scope. */
 export function instructionsFor(id: ProcedureId, { mode, release }: RepairScope): Instructions | null {
   const procedure = procedureNamed(id);
-  const modes = testedModes(procedure).filter((one) => mode === null || one === mode);
+  const modes = testedModes(procedure).filter((tested) => mode === null || tested === mode);
   if (modes.length === 0) return null;
   const applies = (part: ProcedureRestrictions) =>
-    (part.modes?.some((one) => modes.includes(one)) ?? true) &&
+    (part.modes?.some((mode) => modes.includes(mode)) ?? true) &&
     (part.releases === undefined || release === null || satisfies(release, part.releases));
   const conditionOf = (part: ProcedureRestrictions) =>
     (part.modes === undefined || modes.length === 1 ? '' : `For ${modesText(part.modes)} only: `) +
     (part.releases === undefined || release !== null ? '' : `On releases ${part.releases} only: `);
   const textOf = (part: ProcedureRestrictions & { readonly text: string }) => conditionOf(part) + part.text;
-  const own = Object.entries(procedure.variables).filter(([, part]) => applies(part));
+  const applicable = Object.entries(procedure.variables).filter(([, part]) => applies(part));
   const writes = writeEffects.flatMap(({ stopped, writesStop, text, modes: all }) => {
-    const shared = all.filter((one) => modes.includes(one));
+    const shared = all.filter((tested) => modes.includes(tested));
     if (shared.length === 0 || !procedure.stops.includes(stopped)) return [];
     return [
       { modes: shared, stopped, writesStop, text: (modes.length === 1 ? '' : `For ${modesText(shared)}: `) + text },
@@ -71,11 +71,14 @@ export function instructionsFor(id: ProcedureId, { mode, release }: RepairScope)
   return {
     id,
     title: procedure.title,
-    testedOn: Object.fromEntries(modes.map((one) => [one, procedure.testedOn[one]])),
+    testedOn: Object.fromEntries(modes.map((mode) => [mode, procedure.testedOn[mode]])),
     writes,
     before: procedure.before.filter(applies).map(textOf),
-    variables: { ...copyVariables(procedure), ...Object.fromEntries(own.map(([name, part]) => [name, textOf(part)])) },
-    scripts: [...Map.groupBy(modes, (one) => scriptOf(procedure, one))].map(([script, same]) => {
+    variables: {
+      ...copyVariables(procedure),
+      ...Object.fromEntries(applicable.map(([name, part]) => [name, textOf(part)])),
+    },
+    scripts: [...Map.groupBy(modes, (mode) => scriptOf(procedure, mode))].map(([script, same]) => {
       return { modes: same, script };
     }),
     settings: procedure.settings.filter(applies).map((part) => ({ condition: conditionOf(part), set: part.set })),
@@ -138,6 +141,6 @@ function copyVariables({ stops, keepsOriginal }: Procedure): Record<string, stri
 function scriptOf({ keepsOriginal, commands }: Procedure, mode: BrokerMode): string {
   const target = keepsOriginal ? 'NEW' : 'BACKUP';
   const copy = `mkdir "\${${target}:?}" && cp -aL "\${STORE:?}/." "$${target}"`;
-  const own = commands.filter(({ modes }) => modes?.includes(mode) ?? true).map(({ run }) => run);
-  return [copy, ...own, `echo ${successMarker}`].join(' &&\n');
+  const modeCommands = commands.filter(({ modes }) => modes?.includes(mode) ?? true).map(({ run }) => run);
+  return [copy, ...modeCommands, `echo ${successMarker}`].join(' &&\n');
 }

@@ -46,9 +46,9 @@ describe('every message is readable after the procedures', { skip }, () => {
 /** Groups the procedures' trials into rounds. The trials of a round repair the same server, and share one restart. */
 function roundsOf(ids: readonly ProcedureId[], mode: BrokerMode): NamedTrial[][] {
   const all = ids.flatMap((id) => {
-    const own = trials[id].filter(({ only = mode }) => only === mode);
-    assert.ok(own.length > 0, `${id} has no trial`);
-    return own.map((trial): NamedTrial => Object.assign({ id }, trial));
+    const modeTrials = trials[id].filter(({ only = mode }) => only === mode);
+    assert.ok(modeTrials.length > 0, `${id} has no trial`);
+    return modeTrials.map((trial): NamedTrial => Object.assign({ id }, trial));
   });
   const shared = (['master', 'slave', 'controller'] as const).map((server) =>
     all.filter(({ on, isAlone }) => on === server && !isAlone),
@@ -121,14 +121,14 @@ async function follow(
   trial: NamedTrial,
   release: string,
   subject: RepairSubject,
-  own: Record<string, string>,
+  trialVariables: Record<string, string>,
 ): Promise<void> {
   const { group, server, store, scratch } = subject;
   const { variables, scripts, settings } = instructionsFor(trial.id, { mode: group.mode, release })!;
   const values: Record<string, string> = {
     STORE: store,
     BACKUP: path.join(scratch, 'backup'),
-    ...own,
+    ...trialVariables,
   };
   const env = Object.fromEntries(Object.keys(variables).map((name) => [name, values[name]]));
   const { stdout } = await execa('sh', ['-c', scripts[0]!.script], { env, cwd: scratch });

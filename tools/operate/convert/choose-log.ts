@@ -33,8 +33,8 @@ export function lastIndex({ runs }: Pick<MemberLog, 'runs'>): number {
 }
 
 /** The last index at which two logs of a group match, which is in the last term that both have. */
-export function commonEnd(own: readonly TermRun[], winners: readonly TermRun[]): number {
-  for (const { term, last } of own.toReversed()) {
+export function commonEnd(memberRuns: readonly TermRun[], winners: readonly TermRun[]): number {
+  for (const { term, last } of memberRuns.toReversed()) {
     const same = winners.find((run) => run.term === term);
     if (same !== undefined) return Math.min(last, same.last);
   }

@@ -114,7 +114,7 @@ function inOrder(work: readonly Converted[]): Converted[] {
       }),
     ),
   );
-  return [...work.filter((one) => !used.has(one)), ...used];
+  return [...work.filter((item) => !used.has(item)), ...used];
 }
 
 function targetOf({ store }: LocalMember, { to, inPlace, stores }: ConvertOptions): string {

@@ -45,8 +45,8 @@ for (const group of goldenGroups) {
     for (const [topic, queue, offset, key, tx] of records) {
       if (tx === 'prepared' || tx === 'rollback') continue;
       assert.equal(keysAt(store, topic, queue, offset), key);
-      for (const one of key.split(' ').filter(Boolean)) {
-        assert.ok(store.queryByKey(topic, one, 64, 0, Infinity).length > 0, `${topic} ${one}`);
+      for (const singleKey of key.split(' ').filter(Boolean)) {
+        assert.ok(store.queryByKey(topic, singleKey, 64, 0, Infinity).length > 0, `${topic} ${singleKey}`);
       }
     }
     const ends = Array.from(store.queues(), ({ topic, queueId }) => [

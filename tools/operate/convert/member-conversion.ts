@@ -214,8 +214,10 @@ function systemId(): string {
  * incomplete or empty log.
  */
 function guardedFolders(folder: string, plan: MemberPlan): string[] {
-  const own = plan.files.map((file) => path.dirname(file.path)).filter((directory) => isBelow(directory, folder));
-  return [...new Set([path.join(folder, 'commitlog'), ...(plan.inPlace ? own : [])])];
+  const subfolders = plan.files
+    .map((file) => path.dirname(file.path))
+    .filter((directory) => isBelow(directory, folder));
+  return [...new Set([path.join(folder, 'commitlog'), ...(plan.inPlace ? subfolders : [])])];
 }
 
 export function isBelow(file: string, folder: string): boolean {

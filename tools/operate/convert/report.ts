@@ -34,11 +34,11 @@ export function choiceText({ choice, plans }: GroupPlan, groupSize: number): str
 
 function differenceText(log: MemberLog, { winner, common }: LogChoice, isHere: boolean): string[] {
   const shared = common.get(log.id)!;
-  const [own, end] = [lastIndex(log), lastIndex(winner)];
+  const [memberEnd, end] = [lastIndex(log), lastIndex(winner)];
   const lines = [];
-  if (own > shared) {
+  if (memberEnd > shared) {
     lines.push(
-      `${log.id}: its entries ${shared + 1} to ${own} are dropped. Too few members had them, and the group continued without them.`,
+      `${log.id}: its entries ${shared + 1} to ${memberEnd} are dropped. Too few members had them, and the group continued without them.`,
     );
   }
   if (end > shared) {
@@ -98,9 +98,9 @@ export function queuesText(queues: readonly QueueSummary[]): string[] {
   );
   const rows = [...byTopic]
     .toSorted(([a], [b]) => (a < b ? -1 : 1))
-    .map(([topic, own]) => {
-      const messages = own.reduce((sum, { first, next }) => sum + next - first, 0);
-      const offsets = own.map(
+    .map(([topic, topicQueues]) => {
+      const messages = topicQueues.reduce((sum, { first, next }) => sum + next - first, 0);
+      const offsets = topicQueues.map(
         ({ queueId, first, next }) => `${queueId}: ${first < next ? `${first}-${next - 1}` : `none, next ${next}`}`,
       );
       return [topic, String(messages), offsets.join('  ')] as const;

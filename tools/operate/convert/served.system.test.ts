@@ -108,8 +108,8 @@ for (const group of testVariants(['4.9.7-killed', '5.3.3-clean'])) {
           read.add(`${topic}/${message.queueId}/${message.queueOffset} ${message.keys ?? ''}`);
         }
       }
-      const own = toldStored.filter(([topic, , , key]) => /^Topic[AB]$/.test(topic) && !isElsewhere(key));
-      return own.filter(([topic, queue, offset, key]) => !read.has(`${topic}/${queue}/${offset} ${key}`));
+      const testMessages = toldStored.filter(([topic, , , key]) => /^Topic[AB]$/.test(topic) && !isElsewhere(key));
+      return testMessages.filter(([topic, queue, offset, key]) => !read.has(`${topic}/${queue}/${offset} ${key}`));
     };
     assert.deepEqual(await missing('before'), []);
     await client.send('TopicA', 'first after the conversion');

@@ -45,8 +45,11 @@ function isNewer(root: string, rival: string, name: string): boolean {
     const { timestamp = 0, counter = 0 } = (readTable(store, name)?.dataVersion ?? {}) as Record<string, number>;
     return { timestamp, counter };
   };
-  const [own, others] = [version(root), version(path.dirname(path.dirname(rival)))];
-  return own.timestamp > others.timestamp || (own.timestamp === others.timestamp && own.counter > others.counter);
+  const [rootVersion, others] = [version(root), version(path.dirname(path.dirname(rival)))];
+  return (
+    rootVersion.timestamp > others.timestamp ||
+    (rootVersion.timestamp === others.timestamp && rootVersion.counter > others.counter)
+  );
 }
 
 export function writeTables(folder: string, tables: Tables, carried: CarriedState, from: string): void {
@@ -79,9 +82,9 @@ function withMissingNames(name: string, file: string, others: readonly string[])
   if (key === undefined) return null;
   const read = (of: string) => readTable(path.dirname(path.dirname(of)), name);
   const table = read(file);
-  const own = table?.[key] ?? {};
-  const all = Object.assign({}, ...others.map((other) => read(other)?.[key]), own) as object;
-  return Object.keys(all).length === Object.keys(own).length ? null : { ...table, [key]: all };
+  const queueOffsets = table?.[key] ?? {};
+  const all = Object.assign({}, ...others.map((other) => read(other)?.[key]), queueOffsets) as object;
+  return Object.keys(all).length === Object.keys(queueOffsets).length ? null : { ...table, [key]: all };
 }
 
 function topicsByGroup(offsets: Offsets): Record<string, string[]> {

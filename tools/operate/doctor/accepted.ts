@@ -53,13 +53,13 @@ export function triage(findings: readonly Finding[], acceptances: readonly Accep
   const unused = new Set(acceptances.filter(({ finding }) => !finding.startsWith(upgradePrefix)));
   for (const finding of findings) {
     const ids = [findingId(finding), ...(formerIds.get(findingId(finding)) ?? [])];
-    const own = ids.flatMap((id) => acceptances.filter((one) => one.finding === id));
-    if (own.length > 0 && finding.about.hidesFile)
+    const matching = ids.flatMap((id) => acceptances.filter((acceptance) => acceptance.finding === id));
+    if (matching.length > 0 && finding.about.hidesFile)
       throw new SetupError(
         `${findingId(finding)} cannot be accepted, because it keeps ${finding.file} from being checked. Remove the entry, and fix the finding.`,
       );
     const byAcceptance = Map.groupBy(placesOf(finding), (place) =>
-      own.find(({ file = place.path }) => path.resolve(base, file) === path.resolve(base, place.path)),
+      matching.find(({ file = place.path }) => path.resolve(base, file) === path.resolve(base, place.path)),
     );
     for (const [acceptance, [first, ...places]] of byAcceptance) {
       // A cause precedes its consequences in `findings`.

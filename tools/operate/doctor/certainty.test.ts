@@ -29,10 +29,10 @@ async function check(files: Record<string, string>, request: Partial<DeploymentR
 test('a volume that misses the store is an error only for a known image', async () => {
   const compose = sample('93-image-of-ones-own/compose.yaml');
   const conf = { 'broker.conf': sample('93-image-of-ones-own/broker.conf') };
-  const own = await check({ ...conf, 'compose.yaml': compose });
-  assert.deepEqual(own.errors, []);
-  assert.match(own.of('D33').text, /assuming that rocketmq:4\.9\.7 has/);
-  assert.match(own.of('D33').about.remedy, /^First .* If the assumption holds, do the following\. /);
+  const withCompose = await check({ ...conf, 'compose.yaml': compose });
+  assert.deepEqual(withCompose.errors, []);
+  assert.match(withCompose.of('D33').text, /assuming that rocketmq:4\.9\.7 has/);
+  assert.match(withCompose.of('D33').about.remedy, /^First .* If the assumption holds, do the following\. /);
   const known = await check({ ...conf, 'compose.yaml': compose.replaceAll('rocketmq:4', 'apache/rocketmq:4') });
   assert.deepEqual(known.errors, ['D33/missed']);
 });
@@ -193,7 +193,7 @@ test('an early operator derives the roles from replicationMode', async () => {
   const { errors, read } = await check(resource('  replicationMode: SYNC\n'));
   assert.deepEqual(errors, []);
   assert.deepEqual(
-    read.deployment.brokers.map((one) => one.text('brokerRole')),
+    read.deployment.brokers.map((broker) => broker.text('brokerRole')),
     ['SYNC_MASTER', 'SLAVE'],
   );
   assert.match((await check(resource(''))).errors[0]!, /^D48/);
@@ -212,11 +212,14 @@ test('a NameServer whose configuration is in its image still counts with its pub
   assert.deepEqual((await check(files, { byRole: { broker: ['broker.conf'] }, paths: ['start.sh'] })).errors, [
     'D28/other-port',
   ]);
-  const own = {
+  const withOwnImage = {
     ...files,
     'start.sh': `${files['start.sh']}docker run --name b -p 29876:9876 own/rocketmq-namesrv:5.3.3\n`,
   };
-  assert.deepEqual((await check(own, { byRole: { broker: ['broker.conf'] }, paths: ['start.sh'] })).errors, []);
+  assert.deepEqual(
+    (await check(withOwnImage, { byRole: { broker: ['broker.conf'] }, paths: ['start.sh'] })).errors,
+    [],
+  );
 });
 
 test('a Compose file with template syntax is reported as a template', async () => {

@@ -58,8 +58,8 @@ export function assumptionFinder(
  * such a switch counts only for a finding about its own absence.
  */
 function isUntouchedSwitch({ files }: Deployment, key: string): boolean {
-  const own = files.filter((file) => file.keys.has(key));
-  return own.every((file) => file.keys.get(key)!.spec.kind === 'boolean' && !file.isUnresolved(key));
+  const filesWithKey = files.filter((file) => file.keys.has(key));
+  return filesWithKey.every((file) => file.keys.get(key)!.spec.kind === 'boolean' && !file.isUnresolved(key));
 }
 
 /**

@@ -64,7 +64,7 @@ export function diagnose(...clusters: readonly Deployment[]): Finding[] {
   const byCause = Map.groupBy(found, ({ follows }) => follows);
   const causes = merged(byCause.get(null) ?? []).map(({ finding, sources }) => {
     const consequences = merged(sources.flatMap((source) => byCause.get(source) ?? []));
-    const following = consequences.map((own) => Object.assign(own.finding, { follows: finding }));
+    const following = consequences.map((consequence) => Object.assign(consequence.finding, { follows: finding }));
     // A cause ranks as high as its most severe consequence.
     return { findings: [finding, ...following], weight: Math.min(...[finding, ...following].map(weight)) };
   });
@@ -119,11 +119,11 @@ function findingOf(
   const { about: raw, text } =
     assumption === undefined ? certain : qualifiedByAssumption(certain.about, certain.text, assumption);
   const about = { ...raw, remedy: said(raw.remedy), consequence: said(raw.consequence) };
-  const own = { severity: about.severity, file: file.path, line, places, text: said(text) };
+  const finding = { severity: about.severity, file: file.path, line, places, text: said(text) };
   return {
     rule,
     caseName,
-    ...own,
+    ...finding,
     about,
     procedures,
     assumption: assumption === undefined ? null : said(assumption.text),
@@ -159,15 +159,15 @@ function causesByCorrection(
   cluster: Deployment,
 ): Map<Finding, Finding> {
   const idOf = ({ rule, caseName, file, line }: Finding) => `${rule.id}/${caseName} ${file}:${line}`;
-  const removedByCorrecting = (own: readonly Finding[]) => {
+  const removedByCorrecting = (mistakes: readonly Finding[]) => {
     const better = withMistakesCorrected(
       cluster,
-      own.map((finding) => ({ ...finding, places: placesOf(finding) })),
+      mistakes.map((finding) => ({ ...finding, places: placesOf(finding) })),
     );
     if (better === null) return [];
     const left = new Set(runRules(better).map(idOf));
     const isRelease = ({ about }: Finding) => about.harm === 'release';
-    return findings.filter((finding) => !own.includes(finding) && !left.has(idOf(finding)) && !isRelease(finding));
+    return findings.filter((finding) => !mistakes.includes(finding) && !left.has(idOf(finding)) && !isRelease(finding));
   };
   const malformed = candidates.filter(({ about, lacks }) => about.invalidates === 'lines' && lacks === null);
   const missing = candidates.filter(({ lacks }) => lacks !== null);
@@ -199,8 +199,8 @@ function groupedByMistake(findings: readonly Finding[]): Finding[][] {
 
 /** Prefers a cause in the same file, then one in the same broker group. */
 function nearest({ file }: Finding, causes: readonly Finding[], { groups }: Deployment): Finding {
-  const own = causes.find((cause) => cause.file === file);
-  if (own !== undefined || causes.length === 1) return own ?? causes[0]!;
+  const fileCause = causes.find((cause) => cause.file === file);
+  if (fileCause !== undefined || causes.length === 1) return fileCause ?? causes[0]!;
   const group = groups.find(({ replicas }) => replicas.some((replica) => replica.path === file));
   const paths = new Set(group?.replicas.map((replica) => replica.path));
   return causes.find((cause) => paths.has(cause.file)) ?? causes[0]!;

@@ -7,8 +7,8 @@ import type { BrokerMode } from '../../model/procedures/procedure.ts';
  * Returns the mode and release of the servers that the file at `path` configures or, if there are none, of all brokers.
  */
 export function scopeAt(path: string, { brokers, controllers }: Deployment): RepairScope {
-  const own = [...brokers, ...controllers].filter((file) => file.path === path);
-  return scopeOf(own.length > 0 ? own : brokers);
+  const atPath = [...brokers, ...controllers].filter((file) => file.path === path);
+  return scopeOf(atPath.length > 0 ? atPath : brokers);
 }
 
 /** The mode and the release that these servers have in common. An assumed release counts as unknown. */

@@ -23,17 +23,23 @@ export function independentOfUnresolved(deployment: Deployment): (rule: Rule, di
   );
   if (open.length + beginnings.size === 0) return () => true;
   const byPlace = Map.groupBy(open, ({ place }) => place);
-  const quotable = new Map(open.filter(({ text }) => text.length > 2).map((one) => [`${one.key}=${one.text}`, one]));
+  const quotable = new Map(
+    open
+      .filter(({ text }) => text.length > 2)
+      .map((unresolved) => [`${unresolved.key}=${unresolved.text}`, unresolved]),
+  );
   const trialsOf = trialRunner(deployment);
   return (rule, { case: caseName, file, line, text, wrongPart }) => {
     const place = `${file.path}:${line}`;
     const here = byPlace.get(place) ?? [];
     if (here.some(({ isKnownKey }) => !isKnownKey)) return true;
-    const known = here.flatMap((one) => (one.key === wrongPart?.key ? knownPartsOf(one.text) : []));
+    const known = here.flatMap((unresolved) =>
+      unresolved.key === wrongPart?.key ? knownPartsOf(unresolved.text) : [],
+    );
     if (known.some((part) => part.includes(wrongPart!.text))) return true;
     // An invented list or number can be as wrong as the unresolved text, so it cannot confirm a finding about its own line.
     if (beginnings.has(place) || here.some(({ key }) => !ownAddressKeys.has(key))) return false;
-    const quoted = [...quotable.values()].filter((one) => text.includes(one.text));
+    const quoted = [...quotable.values()].filter((unresolved) => text.includes(unresolved.text));
     const isSame = (other: Diagnostic, value: UnresolvedValue) =>
       other.case === caseName &&
       `${other.file.path}:${other.line}` === place &&
@@ -103,9 +109,9 @@ export function withUnresolved(read: DeploymentReading): DeploymentReading {
         ]
       : values;
   });
-  const unresolved = [...Map.groupBy(entries, ({ path }) => path)].map(([path, own]): LeftOut => {
-    const names = abridged([...new Set(own.map(({ what }) => what))], 6);
-    return { path, line: own[0]!.line, why: `cannot be determined from these files: ${names}` };
+  const unresolved = [...Map.groupBy(entries, ({ path }) => path)].map(([path, fileEntries]): LeftOut => {
+    const names = abridged([...new Set(fileEntries.map(({ what }) => what))], 6);
+    return { path, line: fileEntries[0]!.line, why: `cannot be determined from these files: ${names}` };
   });
   return { ...read, leftOut: [...read.leftOut, ...unresolved] };
 }

@@ -66,7 +66,7 @@ export async function explain(paths: readonly string[], version: string | null =
   const ranking = rankCauses(evidence, timeline, state);
   const causes = await Promise.all(ranking.causes.map((cause) => withAdvice(cause, state.scope)));
   const used = new Set(causes.flatMap((cause) => cause.findings));
-  const unused = state.findings.filter((one) => one.follows === null && !used.has(one));
+  const unused = state.findings.filter((finding) => finding.follows === null && !used.has(finding));
   const [errors, warnings] = [unexplained.ERROR.ranked(), unexplained.WARN.ranked()];
   const traces = findTraces(evidence, timeline, state.scope.release);
   const symptoms = [...causes, ...ranking.notices].flatMap((root) => root.consequences.concat(root));

@@ -44,7 +44,7 @@ function servers(about: string, before: readonly ServerSnapshot[], now: readonly
 function uncheckedEvents(before: readonly Unchecked[], now: readonly Unchecked[]): Untimed[] {
   const known = new Set(before.map(uncheckedKey));
   return now
-    .filter((one) => !known.has(uncheckedKey(one)))
+    .filter((entry) => !known.has(uncheckedKey(entry)))
     .map(({ subject, what, reason }) => {
       return { event: 'unchecked', about: subject, text: `not checked: ${what}: ${reason}`, facts: { what, reason } };
     });
@@ -88,7 +88,9 @@ function masterEvents(before: BrokerGroup | undefined, now: BrokerGroup): Untime
 }
 
 function setEvents(before: BrokerGroup, now: BrokerGroup): Untimed[] {
-  const [former, inSync] = [before, now].map(({ record }) => record?.inSyncReplicas.map((one) => one.brokerAddress));
+  const [former, inSync] = [before, now].map(({ record }) =>
+    record?.inSyncReplicas.map((replica) => replica.brokerAddress),
+  );
   if (former === undefined || inSync === undefined) return [];
   const event = (address: string, isIn: boolean): Untimed => ({
     event: 'sync-state-set',

@@ -26,7 +26,7 @@ async function watched(t: TestContext, code: number, answer: ResponseInit) {
     ...brokerAnswers({ enableControllerMode: 'true', controllerAddr: address }),
     ...leaderAnswers({ 'broker-a': [address, 1] }),
   ];
-  for (const [one, usualAnswer] of usual) answers.set(one, usualAnswer);
+  for (const [requestCode, usualAnswer] of usual) answers.set(requestCode, usualAnswer);
   answers.set(RequestCode.GET_BROKER_CLUSTER_INFO, clusterInfo({ 'broker-a': [address] }));
   answers.set(code, answer);
   const end = new AbortController();
@@ -74,7 +74,7 @@ for (const [code, what] of requests)
   test(`a rejected request for ${what} is shown on the screen, in the events and in the summary`, async (t) => {
     const { screen, json, summary } = await watched(t, code, denied);
     assert.match(screen, new RegExp(`^NOT CHECKED .*${what}`, 'm'));
-    const event = json.find((one) => one.event === 'unchecked' && one.what === what);
+    const event = json.find((line) => line.event === 'unchecked' && line.what === what);
     assert.match(String(event?.reason), /no permission/);
     assert.match(summary, new RegExp(`The check is incomplete\\.\n[^]*Not checked: .*${what}: .*no permission`));
   });

@@ -67,15 +67,15 @@ export function probeResultJson({ atMs, groups, outages, omittedOutages }: Probe
     about: 'probe',
     text: totalsText(groups),
     ...totalsOf(groups),
-    groups: groups.map((one) => ({
-      group: one.group,
-      ...totalsOf([one]),
-      lostMessages: one.lost.map(({ queueId, queueOffset, atMs: sentMs }) => ({
+    groups: groups.map((group) => ({
+      group: group.group,
+      ...totalsOf([group]),
+      lostMessages: group.lost.map(({ queueId, queueOffset, atMs: sentMs }) => ({
         time: isoTime(sentMs),
         queueId,
         queueOffset,
       })),
-      uncheckedReasons: [...one.unchecked.keys()],
+      uncheckedReasons: [...group.unchecked.keys()],
     })),
     outages: outages.map(({ group, what, beganMs, ms, isOpen, failure }) => {
       return { group, what, began: isoTime(beganMs), ms, ongoing: isOpen, cause: failure.cause };

@@ -31,7 +31,7 @@ async function probed(t: TestContext, topic = 'Orders') {
     reached.length = 0;
     await probe.round((attempt) => attempts.push(attempt));
     const sending = attempts.find(({ group, what }) => group === 'broker-a' && what === 'sending');
-    const count = (code: number) => reached.filter((one) => one === code).length;
+    const count = (code: number) => reached.filter((reachedCode) => reachedCode === code).length;
     return { sends: count(SEND_MESSAGE_V2), pulls: count(PULL_MESSAGE), cause: sending?.failure?.cause };
   };
   return { ...server, probe, setRoute, round };

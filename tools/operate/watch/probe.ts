@@ -146,7 +146,7 @@ export class Probe implements AsyncDisposable {
     const ledger = this.#ledgers.get(group) ?? new SendLedger();
     this.#ledgers.set(group, ledger);
     const queue =
-      queueId === undefined ? queues[ledger.sends % queues.length] : queues.find((one) => one.queueId === queueId);
+      queueId === undefined ? queues[ledger.sends % queues.length] : queues.find((queue) => queue.queueId === queueId);
     if (queue === undefined) return 'skipped';
     const { number, body } = ledger.nextMessage();
     // Use the topic as its own `defaultTopic`, so that a broker that lacks it has no template from which to create it.

@@ -37,17 +37,17 @@ test('exactly the truncated messages are lost, whatever else the queue holds', a
   await fc.assert(
     fc.asyncProperty(fc.array(action, { maxLength: 100, size: 'max' }), async (actions) => {
       const { state, send, check } = queueWith(0);
-      for (const one of actions) {
-        if (one === 'send') send();
-        else if (one === 'truncate') state.stored.splice(-2);
+      for (const action of actions) {
+        if (action === 'send') send();
+        else if (action === 'truncate') state.stored.splice(-2);
         else state.stored.push(new SendLedger().nextMessage().body);
       }
-      const sent = actions.filter((one) => one === 'send').length;
+      const sent = actions.filter((action) => action === 'send').length;
       const positions: (number | null)[] = [];
       let next = 0;
-      for (const one of actions) {
-        if (one === 'truncate') positions.splice(-2);
-        else positions.push(one === 'send' ? next++ : null);
+      for (const action of actions) {
+        if (action === 'truncate') positions.splice(-2);
+        else positions.push(action === 'send' ? next++ : null);
       }
       send();
       const result = await check();

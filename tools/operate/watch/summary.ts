@@ -16,7 +16,7 @@ export class EventTally {
   readonly unchecked = new Map<string, Unchecked>();
 
   addUnchecked(unchecked: readonly Unchecked[]): void {
-    for (const one of unchecked) this.unchecked.set(uncheckedKey(one), one);
+    for (const entry of unchecked) this.unchecked.set(uncheckedKey(entry), entry);
   }
 
   add(events: readonly WatchEvent[]): void {

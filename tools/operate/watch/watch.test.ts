@@ -22,7 +22,7 @@ import { watchSummary, EventTally } from './summary.ts';
 import { lineView as printed, screenView } from './view.ts';
 import { watch } from './watch.ts';
 
-const [one, other] = ['10.0.1.1:10911', '10.0.1.2:10911'] as const;
+const [masterAddress, slaveAddress] = ['10.0.1.1:10911', '10.0.1.2:10911'] as const;
 const endingAt = (offset: number) => ({ logEnd: { offset, sinceMs: 0, atMs: 0 } });
 const broker = (address: string, facts: Partial<BrokerSnapshot> = {}) =>
   replica(0, { address, sendsPerSecond: 812.4, ...endingAt(3_000_000), ...facts });
@@ -39,10 +39,10 @@ interface Group {
 function snapshot(group: Group = {}, more: Partial<Snapshot> = {}): Snapshot {
   const {
     name = 'broker-a',
-    master = one,
+    master = masterAddress,
     epoch = 6,
-    inSync = [one, other],
-    brokers = [broker(one), broker(other)],
+    inSync = [masterAddress, slaveAddress],
+    brokers = [broker(masterAddress), broker(slaveAddress)],
   } = group;
   const inSyncReplicas = (inSync ?? []).map((brokerAddress) => ({
     brokerName: name,
@@ -69,18 +69,21 @@ const texts = (before: Snapshot, now: Snapshot) =>
   eventsBetween(before, now).map(({ about, text }) => `${about}: ${text}`);
 
 test('the events of a failover are reported in causal order', () => {
-  const brokers = [broker(one, stoppedServerFields), broker(other)];
-  assert.deepEqual(texts(snapshot(), snapshot({ master: other, epoch: 7, inSync: [other], brokers })), [
-    `broker-a: ${one} is not running (connection refused)`,
-    `broker-a: ${other} is master, epoch 7; previously ${one}`,
-    `broker-a: ${one} has left the SyncStateSet`,
+  const brokers = [broker(masterAddress, stoppedServerFields), broker(slaveAddress)];
+  assert.deepEqual(texts(snapshot(), snapshot({ master: slaveAddress, epoch: 7, inSync: [slaveAddress], brokers })), [
+    `broker-a: ${masterAddress} is not running (connection refused)`,
+    `broker-a: ${slaveAddress} is master, epoch 7; previously ${masterAddress}`,
+    `broker-a: ${masterAddress} has left the SyncStateSet`,
   ]);
 });
 
 test('the initial state is reported as events, and an unchanged cluster produces none', () => {
-  const first = ['controllers: 10.0.0.1:9878 is the leader', `broker-a: ${one} is master, epoch 6`];
+  const first = ['controllers: 10.0.0.1:9878 is the leader', `broker-a: ${masterAddress} is master, epoch 6`];
   assert.deepEqual(texts(emptySnapshot, snapshot()), first);
-  assert.deepEqual(texts(snapshot(), snapshot({ brokers: [broker(one, { sendsPerSecond: 3 }), broker(other)] })), []);
+  assert.deepEqual(
+    texts(snapshot(), snapshot({ brokers: [broker(masterAddress, { sendsPerSecond: 3 }), broker(slaveAddress)] })),
+    [],
+  );
 });
 
 test('an epoch that is unknown while there is no controller leader is not reported as a change', () => {
@@ -90,22 +93,26 @@ test('an epoch that is unknown while there is no controller leader is not report
 });
 
 test('a master that is re-elected is reported with its new epoch', () => {
-  assert.deepEqual(texts(snapshot(), snapshot({ epoch: 7 })), [`broker-a: ${one} is master again, epoch 7`]);
+  assert.deepEqual(texts(snapshot(), snapshot({ epoch: 7 })), [`broker-a: ${masterAddress} is master again, epoch 7`]);
   const [event] = eventsBetween(snapshot(), snapshot({ epoch: 7 }));
   assert.deepEqual(JSON.parse(eventJson(event!)), {
     time: '1970-01-01T00:00:00.000Z',
     event: 'master',
     about: 'broker-a',
-    text: `${one} is master again, epoch 7`,
-    master: one,
+    text: `${masterAddress} is master again, epoch 7`,
+    master: masterAddress,
     epoch: 7,
-    former: one,
+    former: masterAddress,
   });
 });
 
 test('the screen shows the master, lagging slaves and unresponsive brokers within 80 columns', () => {
-  const brokers = [broker(one), broker(other, endingAt(0)), broker('10.0.1.3:10911', stoppedServerFields)];
-  const lines = renderSnapshot(snapshot({ brokers, inSync: [one] }), { columns: 80, rows: 24 });
+  const brokers = [
+    broker(masterAddress),
+    broker(slaveAddress, endingAt(0)),
+    broker('10.0.1.3:10911', stoppedServerFields),
+  ];
+  const lines = renderSnapshot(snapshot({ brokers, inSync: [masterAddress] }), { columns: 80, rows: 24 });
   assert.match(lines[1]!, /^broker-a +10\.0\.1\.1:10911 +master, epoch 6 +812$/);
   assert.match(lines[2]!, /^ +10\.0\.1\.2:10911 +NOT IN SYNC +2\.9 MiB$/);
   assert.match(lines[3]!, /^ +10\.0\.1\.3:10911 +SILENT/);
@@ -133,13 +140,16 @@ test('an outage lasts from the first failed attempt to the next successful one',
     [[], ['sending has stopped: no master'], [], ['sending works again after 2.1 s']],
   );
   outages.add(tried(4000, 'no master'));
-  const events = eventsBetween(snapshot(), snapshot({ master: other, epoch: 7 }));
-  assert.deepEqual(watchSummary(9000, snapshot({ master: other, epoch: 7 }), tallyOf(events), outages.all(9000)), [
-    'Watched for 9.0 s: 1 event.',
-    `broker-a changed its master once: now ${other}, epoch 7.`,
-    'broker-a: sending stopped for 2.1 s.',
-    'broker-a: sending has been stopped for 5.0 s.',
-  ]);
+  const events = eventsBetween(snapshot(), snapshot({ master: slaveAddress, epoch: 7 }));
+  assert.deepEqual(
+    watchSummary(9000, snapshot({ master: slaveAddress, epoch: 7 }), tallyOf(events), outages.all(9000)),
+    [
+      'Watched for 9.0 s: 1 event.',
+      `broker-a changed its master once: now ${slaveAddress}, epoch 7.`,
+      'broker-a: sending stopped for 2.1 s.',
+      'broker-a: sending has been stopped for 5.0 s.',
+    ],
+  );
   const [, ...each] = probeResultLines({ atMs: 9000, groups: [], ...outages.each(9000) });
   assert.match(each[0]!, /^ {2}\d\d:\d\d:01 broker-a: no sending for 2\.1 s \(no master\)$/);
   assert.match(each[1]!, /:04 broker-a: no sending for 5\.0 s so far/);
@@ -175,7 +185,7 @@ function shownOn(columns: number, rows: number, now: Snapshot) {
 const many = Array.from({ length: 40 }, (_, i) => broker(`10.0.2.${i}:10911`));
 
 test('a cluster too large for the screen still leaves room for events, NameServers and controllers', () => {
-  const { lines } = shownOn(80, 24, snapshot({ brokers: [broker(one), ...many] }));
+  const { lines } = shownOn(80, 24, snapshot({ brokers: [broker(masterAddress), ...many] }));
   assert.ok(lines.length < 24);
   assert.match(
     lines.join('\n'),
@@ -204,19 +214,19 @@ test('control characters from servers are escaped in all output', () => {
   const name = 'broker\u001B[2J';
   const now = snapshot({
     name,
-    brokers: [broker(one, { unreachable: { kind: 'no-route', detail: 'says\u001B[2J\nmuch' } })],
+    brokers: [broker(masterAddress, { unreachable: { kind: 'no-route', detail: 'says\u001B[2J\nmuch' } })],
   });
   assert.deepEqual(shownOn(80, 24, now).commands, shownOn(80, 24, snapshot()).commands);
   const all: string[] = [];
   printed((line) => all.push(line), false).show(now, eventsBetween(emptySnapshot, now));
-  all.push(...watchSummary(1000, now, tallyOf(eventsBetween(snapshot({ name, master: other }), now)), []));
+  all.push(...watchSummary(1000, now, tallyOf(eventsBetween(snapshot({ name, master: slaveAddress }), now)), []));
   assert.match(all.join(''), /broker\\u001b\[2J/);
   assert.doesNotMatch(all.join(''), /\p{Cc}/u);
 });
 
 test('a thousand repeated failovers and outages are summarized in a few lines', () => {
   const [tally, outages] = [new EventTally(), new OutageTracker()];
-  const now = snapshot({ master: other, epoch: 7 });
+  const now = snapshot({ master: slaveAddress, epoch: 7 });
   for (let i = 0; i < 1000; i++) {
     tally.add(eventsBetween(snapshot(), now));
     const attempt = { group: 'broker-a', what: 'sending', beganMs: i * 10_000, endedMs: i * 10_000 + i } as const;
@@ -225,7 +235,7 @@ test('a thousand repeated failovers and outages are summarized in a few lines', 
   }
   assert.deepEqual(watchSummary(9000, now, tally, outages.all(9000)), [
     'Watched for 9.0 s: 1000 events.',
-    `broker-a changed its master 1000 times: now ${other}, epoch 7.`,
+    `broker-a changed its master 1000 times: now ${slaveAddress}, epoch 7.`,
     'broker-a: sending stopped 1000 times, for 499.5 s in total (longest: 1.0 s).',
   ]);
 });
@@ -256,5 +266,5 @@ test('a master that restarts is not counted as a change of master', () => {
   const through = (last: Snapshot) =>
     tallyOf([...eventsBetween(snapshot(), down), ...eventsBetween(down, last)]).masters;
   assert.deepEqual([...through(snapshot())], []);
-  assert.deepEqual([...through(snapshot({ master: other }))], [['broker-a', 1]]);
+  assert.deepEqual([...through(snapshot({ master: slaveAddress }))], [['broker-a', 1]]);
 });

@@ -69,9 +69,9 @@ export async function benchClients({ targets, rounds }: ClientsBenchOptions): Pr
 }
 
 function loadOf({ folder, namesrvAddrs, pids }: BenchCluster) {
-  const own = path.join(folder, 'client');
-  mkdirSync(own);
-  return { folder: own, namesrvAddrs, pids: Object.values(pids) };
+  const clientFolder = path.join(folder, 'client');
+  mkdirSync(clientFolder);
+  return { folder: clientFolder, namesrvAddrs, pids: Object.values(pids) };
 }
 
 /** @returns for each workload, a list of runs per contender */
@@ -95,16 +95,17 @@ async function measure(contenders: readonly Contender[], rounds: number): Promis
 function rowsOf(what: string, contenders: readonly Contender[], runs: readonly ClientLoadRun[][]): string[][] {
   const last = runs.at(-1)!;
   return contenders.map(({ version }, i) => {
-    const own = runs[i]!;
+    const clientRuns = runs[i]!;
     const cpu = (of: (run: ClientLoadRun) => number | undefined) => {
-      const values = own.map(of);
+      const values = clientRuns.map(of);
       return values.includes(undefined) ? '-' : median(values as number[]).toFixed(1);
     };
-    const ratio = (of: (run: ClientLoadRun) => number) => median(own.map((run, round) => of(run) / of(last[round]!)));
+    const ratio = (of: (run: ClientLoadRun) => number) =>
+      median(clientRuns.map((run, round) => of(run) / of(last[round]!)));
     const ratios = [ratio(({ messagesPerSecond }) => messagesPerSecond), ratio(({ serverMicros }) => serverMicros[0]!)];
     return [
       `${what}: ${version}`,
-      median(own.map(({ messagesPerSecond }) => messagesPerSecond)).toFixed(0),
+      median(clientRuns.map(({ messagesPerSecond }) => messagesPerSecond)).toFixed(0),
       cpu(({ serverMicros }) => serverMicros[0]),
       cpu(({ serverMicros }) => serverMicros[1]),
       cpu(({ clientMicros }) => clientMicros),

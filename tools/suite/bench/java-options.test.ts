@@ -9,7 +9,7 @@ import { tunedForThroughput, withServerJvmOptions } from './java-options.ts';
 const spec = { role: 'broker', folder: '/f', configFile: '/f/c', hosts: {}, dials: {}, tls: [] } as const;
 
 test("a benchmark does not inherit the lab's limits on the compiler", () => {
-  const compilerOptions = (args: readonly string[]) => args.filter((one) => /Directives|Tiered/.test(one));
+  const compilerOptions = (args: readonly string[]) => args.filter((argument) => /Directives|Tiered/.test(argument));
   const { options } = labJvm(spec, 'new', '17.0.15');
   assert.deepEqual(compilerOptions(options), ['-XX:CompilerDirectivesFile=/f/compiler-directives.json']);
   assert.deepEqual(compilerOptions(withServerJvmOptions([...options, '-cp', 'lib'])), ['-XX:TieredStopAtLevel=4']);

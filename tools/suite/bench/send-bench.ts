@@ -112,9 +112,9 @@ function render(comparisons: readonly Comparison[]): string {
   const heading = ['receiver', 'header', 'body B', 'messages/s', 'p50 ms', 'p99 ms'];
   const cpu = ['broker CPU µs', 'slave CPU µs', 'producer CPU µs', 'messages/s : naive', 'CPU : naive'];
   const rows = comparisons.flatMap((comparison) =>
-    Object.entries(comparison.runs).map(([name, own]) => {
+    Object.entries(comparison.runs).map(([name, caseRuns]) => {
       const { header, bodyBytes } = comparison;
-      const middle = (of: (run: SubprocessMeasurement) => number) => median(own.map(of));
+      const middle = (of: (run: SubprocessMeasurement) => number) => median(caseRuns.map(of));
       return [
         name,
         header === 'JSON' ? 'JSON' : 'binary',
@@ -123,7 +123,7 @@ function render(comparisons: readonly Comparison[]): string {
         middle(({ p50Ms }) => p50Ms).toFixed(2),
         middle(({ p99Ms }) => p99Ms).toFixed(2),
         middle((run) => cpuPerMessage(run)[0]!).toFixed(1),
-        cpuPerMessage(own[0]!).length > 1 ? middle((run) => cpuPerMessage(run)[1]!).toFixed(1) : '-',
+        cpuPerMessage(caseRuns[0]!).length > 1 ? middle((run) => cpuPerMessage(run)[1]!).toFixed(1) : '-',
         middle(({ ownCpuSeconds, outcomes }) => (ownCpuSeconds * 1e6) / outcomes.SEND_OK!).toFixed(1),
         ratio(comparison, name, ({ acknowledgedPerSecond }) => acknowledgedPerSecond),
         cpuRatio(comparison, name),

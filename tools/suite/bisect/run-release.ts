@@ -79,16 +79,16 @@ async function runOnce(
       ...(client === null ? [] : [hashOfStockClient(client)]),
     ]);
   const key = keyNow();
-  const own = `${run}/${release}-seed-${seed}`;
+  const runName = `${run}/${release}-seed-${seed}`;
   const known = useCache ? cache.find(key) : null;
   const cell = known ?? (await runNow());
   if (cell === null || 'unfit' in cell) return cell && unfit(seed, cell.unfit);
   const { result } = cell;
   if (isInvalidScenario(result)) throw new SetupError(`${feature}: ${result.failure}`);
   if (known === null && keyNow() === key) cache.keep(key, cell);
-  copyEvidence(cell, runFolderOf(own));
-  const report = reportOfScenarios(lineUp, [result], { run: own, seed, feature });
-  writeLineUpReport(report, report, runFolderOf(own));
+  copyEvidence(cell, runFolderOf(runName));
+  const report = reportOfScenarios(lineUp, [result], { run: runName, seed, feature });
+  writeLineUpReport(report, report, runFolderOf(runName));
   return {
     seed,
     answer: answerOf(result),
@@ -96,11 +96,11 @@ async function runOnce(
     reason: result.verdict === 'pass' ? null : reasonOf(result),
     seconds: Math.round(result.durationMs / 100) / 10,
     source: known === null ? 'played' : 'cache',
-    report: path.relative(resultsFolder(), path.join(runFolderOf(own), 'report.html')),
+    report: path.relative(resultsFolder(), path.join(runFolderOf(runName), 'report.html')),
   };
 
   async function runNow(): Promise<CellResult | { readonly unfit: string } | null> {
-    const asked = { run: own, features: [feature], tags: null, profile, seed, parallel: 1, confirm };
+    const asked = { run: runName, features: [feature], tags: null, profile, seed, parallel: 1, confirm };
     const quiet: Screen = {
       say: () => undefined,
       status: (now, ...rest) => screen.status(`${release}: ${now}`, ...rest),
@@ -109,7 +109,7 @@ async function runOnce(
     screen.status(`${release}: starting`, []);
     try {
       const [result] = await runLineUp(lineUp, { ...asked, stop, screen: quiet });
-      return result === undefined || result.steps.length === 0 ? null : { result, folder: runFolderOf(own) };
+      return result === undefined || result.steps.length === 0 ? null : { result, folder: runFolderOf(runName) };
     } catch (thrown) {
       if (thrown instanceof UnfitRelease) return { unfit: thrown.message };
       throw thrown;

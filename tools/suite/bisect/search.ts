@@ -36,7 +36,7 @@ export function nextRelease(releases: readonly string[], answers: ReleaseAnswers
   const isMiddleKnown = known.length > 2;
   const isBad = known.some((release) => answers.get(release) === 'fails');
   if (gaps.length === 0 || (isBad && isMiddleKnown)) return null;
-  return middleOf(gaps.reduce((one, other) => (other.open.length >= one.open.length ? other : one)));
+  return middleOf(gaps.reduce((first, second) => (second.open.length >= first.open.length ? second : first)));
 }
 
 export function changesOf(releases: readonly string[], answers: ReleaseAnswers): AnswerChange[] {

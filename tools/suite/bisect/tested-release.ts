@@ -54,7 +54,7 @@ export function releaseLine(tested: TestedRelease): string {
 export function renderTable(releases: readonly string[], all: readonly TestedRelease[]): string {
   return releases
     .flatMap((release) => {
-      const tested = all.find((one) => one.release === release);
+      const tested = all.find((tested) => tested.release === release);
       if (tested === undefined) return [rowLine(release, 'not run')];
       const { reason } = decidingRun(tested);
       return [releaseLine(tested), ...(reason === null ? [] : [rowLine('', reason)])];

@@ -51,13 +51,13 @@ export async function runCampaign({
   const broken = new AbortController();
   const stop = AbortSignal.any([asked, broken.signal]);
   const running: string[] = [];
-  const run = async (schedules: readonly Schedule[], what: string, own: { parallel: number; cutOffMs?: number }) => {
+  const run = async (schedules: readonly Schedule[], what: string, limits: { parallel: number; cutOffMs?: number }) => {
     if (stop.aborted) return [];
     const status = () =>
       screen.status(`${counted(journal.entries.length, 'schedule')} run, ${journal.findings.length} found`, running);
     const quiet: Screen = { say: () => undefined, status, end: () => undefined };
     running.push(what);
-    const runs = await runSchedules(schedules, { ...stage, ...own, campaign: name, stop, screen: quiet }).catch(
+    const runs = await runSchedules(schedules, { ...stage, ...limits, campaign: name, stop, screen: quiet }).catch(
       (thrown: unknown) => {
         // A run that is stopped before its first scenario ends with an error.
         if (stop.aborted) return [];
@@ -75,7 +75,7 @@ export async function runCampaign({
   const isRare = ({ cause, scenario }: ScheduleRun) => {
     const [{ verdict }, missing] = [scenario, hasUnexplainedMissing(scenario)];
     const alike = journal.entries.filter(
-      (one) => one.verdict === verdict && one.cause?.text === cause?.text && (one.missing ?? false) === missing,
+      (entry) => entry.verdict === verdict && entry.cause?.text === cause?.text && (entry.missing ?? false) === missing,
     );
     return verdict !== 'pass' && alike.length < evidenceEach;
   };

@@ -45,7 +45,7 @@ export function causeOf(scenario: ScenarioResult): FailureCause | null {
   const violation = decisiveViolation(scenario);
   if (violation !== undefined) {
     const { check } = violation;
-    const { id } = violationsIn(failure).find((one) => one.check === check) ?? {};
+    const { id } = violationsIn(failure).find((violation) => violation.check === check) ?? {};
     // Findings are compared by text, and the losses of one check differ only in their id.
     const text = `${check}: ${fingerprint(violationParts(violation).summary)}${id !== undefined && isLoss({ check }) ? ` (${id})` : ''}`;
     return { text, isKnown: false, check, key: { kind: 'violation', check, ...(id === undefined ? {} : { id }) } };

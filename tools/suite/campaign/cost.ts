@@ -33,4 +33,4 @@ export function failoverCostSummary(masters: readonly FailoverCost[]): string {
   return `Of ${counted(masters.length, 'lost master')}: ${messages}${time}.${rest}`;
 }
 
-const most = (numbers: readonly number[]) => numbers.reduce((one, other) => Math.max(one, other), 0);
+const most = (numbers: readonly number[]) => numbers.reduce((first, second) => Math.max(first, second), 0);

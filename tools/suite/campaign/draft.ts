@@ -105,7 +105,7 @@ function environmentParts(releases: readonly string[], java: string | null): str
 }
 
 function settingsParts({ profile }: RunReport, { asked }: ScenarioResult): string[] {
-  const isAsked = ({ of, key }: OverriddenSetting) => asked.some((one) => one.of === of && one.key === key);
+  const isAsked = ({ of, key }: OverriddenSetting) => asked.some((setting) => setting.of === of && setting.key === key);
   const ofProfile = overriddenSettings({ config: readProfile(profile).keys }).filter((setting) => !isAsked(setting));
   const rows = [...asked, ...ofProfile].map(({ of, key, value, default: usual }) =>
     [of, key, maskedSettingValue(key, String(value)), String(usual ?? '')].map(markdownCodeCell),

@@ -146,7 +146,7 @@ function operationCases(): FaultCase[] {
     ['controller killed', [fault('the leading controller', 'killed')]],
   ] as const;
   return Object.entries(loads).flatMap(([load, begins]) =>
-    operations.map(([name, own]) => caseOf('operations', [name, load], [...begins, ...own])),
+    operations.map(([name, operationActions]) => caseOf('operations', [name, load], [...begins, ...operationActions])),
   );
 }
 

@@ -44,21 +44,21 @@ async function examined(
     const journal = new CampaignJournal(folder);
     journal.note(found);
     const cause = { text: found.cause, isKnown: false };
-    journal.entries.push(...generated.map((own) => ({ schedule: own, verdict: 'fail', cause, masters: [] })));
+    journal.entries.push(...generated.map((schedule) => ({ schedule: schedule, verdict: 'fail', cause, masters: [] })));
     const left = [...shows];
     const kept = new Set<string>();
     let runs = 0;
     const run = (schedules: readonly Schedule[]): Promise<readonly ScheduleRun[]> => {
       const runFolder = path.join(folder, `run-${runs++}`);
-      const one = (own: Schedule, i: number) => {
+      const runOf = (schedule: Schedule, i: number) => {
         const shown = left.shift() ?? false;
         const seen = shown === false ? null : { text: shown === true ? 'lost' : shown, isKnown: false };
         const evidence = `scenarios/${i}`;
         mkdirSync(path.join(runFolder, evidence), { recursive: true });
         writeMarker(runFolder, null);
-        return { schedule: own, scenario: { evidence } as ScenarioResult, cause: seen, runFolder } as ScheduleRun;
+        return { schedule: schedule, scenario: { evidence } as ScenarioResult, cause: seen, runFolder } as ScheduleRun;
       };
-      return Promise.resolve(schedules.map(one));
+      return Promise.resolve(schedules.map(runOf));
     };
     const noteNew = (plays: readonly ScheduleRun[]) => journal.noteNew(plays);
     const stop = new AbortController().signal;

@@ -49,8 +49,12 @@ export async function examineFinding(finding: CampaignFinding, examination: Exam
     const runs: ScheduleRun[] = [];
     const seen = () =>
       schedules.map((schedule): Seen => {
-        const own = runs.filter((one) => one.schedule === schedule);
-        return { schedule, plays: own.length, shown: own.filter(({ cause }) => cause?.text === finding.cause) };
+        const scheduleRuns = runs.filter((run) => run.schedule === schedule);
+        return {
+          schedule,
+          plays: scheduleRuns.length,
+          shown: scheduleRuns.filter(({ cause }) => cause?.text === finding.cause),
+        };
       });
     // Stop early for a schedule that always or never reproduces.
     const lacking = ({ plays: count, shown: { length } }: Seen) => {
@@ -58,7 +62,7 @@ export async function examineFinding(finding: CampaignFinding, examination: Exam
       return length === 0 || length >= enough ? 0 : (length === count ? enough : runsEach) - count;
     };
     for (let isOver = false; !isOver; ) {
-      const more = seen().flatMap((one) => Array.from({ length: lacking(one) }, () => one.schedule));
+      const more = seen().flatMap((failure) => Array.from({ length: lacking(failure) }, () => failure.schedule));
       if (more.length > 0) runs.push(...(await run(more)));
       isOver = more.length === 0 || stop.aborted;
     }

@@ -13,13 +13,13 @@ import { faultTemplates } from './fault-templates.ts';
 const evenly = weighBy([]);
 const many = Array.from({ length: 500 }, (_, seed) => generateSchedule(seededRandom(seed), evenly));
 
-const isLasting = (one: Action) => one.kind === 'fault' && one.durationMs === null;
+const isLasting = (action: Action) => action.kind === 'fault' && action.durationMs === null;
 const faultsIn = (schedules: readonly Schedule[]) =>
-  schedules.flatMap(({ actions }) => actions.filter((one) => one.kind === 'fault'));
+  schedules.flatMap(({ actions }) => actions.filter((action) => action.kind === 'fault'));
 
 test('the same seed generates the same schedule, and different seeds generate different ones', () => {
   assert.deepEqual(generateSchedule(seededRandom(7), evenly), many[7]);
-  assert.ok(new Set(many.map((one) => JSON.stringify(one))).size > 490);
+  assert.ok(new Set(many.map((schedule) => JSON.stringify(schedule))).size > 490);
 });
 
 test('schedules have 2 to 8 actions, and a recovery comes only after a lasting fault', () => {
@@ -32,15 +32,19 @@ test('schedules have 2 to 8 actions, and a recovery comes only after a lasting f
 
 test('some schedules inject a second fault while the first is active', () => {
   assert.ok(
-    many.some(({ actions }) => actions.some((one, i) => i > 2 && isLasting(actions[i - 1]!) && one.kind === 'fault')),
+    many.some(({ actions }) =>
+      actions.some((action, i) => i > 2 && isLasting(actions[i - 1]!) && action.kind === 'fault'),
+    ),
   );
 });
 
 test('each fault template starts more than 5 % of the schedules', () => {
   const subjects = (actions: readonly object[]) => JSON.stringify(actions, ['who']);
   for (const { actions } of faultTemplates) {
-    const own = many.filter((schedule) => subjects(schedule.actions.slice(0, actions.length)) === subjects(actions));
-    assert.ok(own.length > many.length / 20, subjects(actions));
+    const matching = many.filter(
+      (schedule) => subjects(schedule.actions.slice(0, actions.length)) === subjects(actions),
+    );
+    assert.ok(matching.length > many.length / 20, subjects(actions));
   }
 });
 
@@ -67,7 +71,7 @@ test('with an earlier release, every server is upgraded in the documented order,
   for (const [seed, { from, actions }] of generated.entries()) {
     assert.equal(from, 'apache:5.3.3');
     assert.deepEqual(
-      actions.filter(isUpgrade).map((one) => 'who' in one && one.who),
+      actions.filter(isUpgrade).map((action) => 'who' in action && action.who),
       ['every NameServer', 'every controller', 'every slave', 'the master'],
     );
     assert.deepEqual(
@@ -102,7 +106,7 @@ test('third-party servers get only the faults and commands that they support, in
     [],
   );
   const commands = generated.flatMap(({ actions }) =>
-    actions.flatMap((one) => (one.kind === 'command' ? one.command : [])),
+    actions.flatMap((action) => (action.kind === 'command' ? action.command : [])),
   );
   assert.ok(commands.length > 0 && !commands.includes('an operator sets a consumer group back'));
   assert.ok(generated.some(({ pending }) => pending !== undefined));
@@ -113,7 +117,7 @@ test('third-party servers get only the faults and commands that they support, in
 
 test('the same server never recovers twice in a row', () => {
   for (const { actions } of many) {
-    const subjects = actions.map((one) => (one.kind === 'recovery' ? one.who : null));
+    const subjects = actions.map((action) => (action.kind === 'recovery' ? action.who : null));
     assert.ok(!subjects.some((who, i) => who !== null && who === subjects[i + 1]), JSON.stringify(actions));
   }
 });

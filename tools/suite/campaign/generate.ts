@@ -146,7 +146,7 @@ export function generateSchedule(
   const group =
     given.group ??
     pick(
-      Object.keys(groups).filter((one) => fits(one, template?.replicas ?? 0)),
+      Object.keys(groups).filter((key) => fits(key, template?.replicas ?? 0)),
       trait('group'),
     );
   const count = actionsMin + random.int(actionsMax - actionsMin + 1);
@@ -186,7 +186,7 @@ function possibleOn(isOwn: boolean): Possible {
     .filter((name) => !connectionFaultNames.includes(name))
     .filter((name) => (isOwn ? name !== 'stalled-disk' : faults[name].isOwn !== true));
   const pointsIn = (role: Role) =>
-    failpoints.filter(({ reachedBy }) => !isOwn && reachedBy.some((one) => one === role));
+    failpoints.filter(({ reachedBy }) => !isOwn && reachedBy.some((reacher) => reacher === role));
   return {
     faults: all,
     atFailpoints: (role) =>
@@ -238,7 +238,7 @@ function generateAction(state: State, pick: Pick, random: Random, possible: Poss
     trait('fault'),
   );
   const isLost = losing.includes(fault) || faults[fault].endsProcess === true;
-  const roles = servers.map((one) => whom[one]!);
+  const roles = servers.map((server) => whom[server]!);
   const isOpen = random.int(2) === 0;
   const after = { ...state, hits: [...hits, ...roles.map((role) => ({ role, isLost, isOpen }))] };
   const hitsMaster = roles.includes('master');
@@ -280,7 +280,7 @@ function generateRecovery(state: State, pick: Pick): Generated {
   const back = returns[operation.who]!(hits);
   const leader = back.includes(ofMasters(hits).at(-1)!) ? 'the master' : state.leader;
   const next = {
-    hits: hits.map((one) => (back.includes(one) ? Object.assign({}, one, { isOpen: false }) : one)),
+    hits: hits.map((hit) => (back.includes(hit) ? Object.assign({}, hit, { isOpen: false }) : hit)),
     leader,
     soon: leader === null ? consequences.stranger : consequences.return,
   } as const;

@@ -100,7 +100,7 @@ test('a campaign folder of a released version resumes without reporting its find
   const stored = (from: string) => readFileSync(path.join(from, 'played.ndjson'), 'utf8');
   const steps = (text: string) => [...text.matchAll(/"step":"(.*?)"/g)].map(([, step]) => step);
   const journal = new CampaignJournal(folder.path);
-  const actions = journal.entries.flatMap((one) => one.schedule.actions);
+  const actions = journal.entries.flatMap((entry) => entry.schedule.actions);
   assert.deepEqual(actions.map(stepText), steps(stored(released)));
   assert.deepEqual(actions[5], {
     ...fault(['a following controller', 'the leading controller'], 'terminated', 1500),

@@ -184,7 +184,7 @@ export class CampaignJournal {
     return runs.map((run) => {
       if (run.cause?.key === undefined) return run;
       const { key } = run.cause;
-      const { text } = [...stored, ...known].find((one) => isDeepStrictEqual(one.key, key))!;
+      const { text } = [...stored, ...known].find((finding) => isDeepStrictEqual(finding.key, key))!;
       return Object.assign({}, run, { cause: { ...run.cause, text } });
     });
   }
@@ -200,7 +200,7 @@ export class CampaignJournal {
   untried({ cause, unsteady }: CampaignFinding): Schedule | undefined {
     if (unsteady === undefined || unsteady.length >= unsteadyMost) return undefined;
     const isNew = (schedule: Schedule) => !unsteady.some((tried) => isDeepStrictEqual(tried, schedule));
-    const showing = this.entries.filter((one) => one.cause?.text === cause).map(({ schedule }) => schedule);
+    const showing = this.entries.filter((entry) => entry.cause?.text === cause).map(({ schedule }) => schedule);
     return showing.filter(isNew).toSorted((a, b) => a.actions.length - b.actions.length)[0];
   }
 

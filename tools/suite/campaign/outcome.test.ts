@@ -47,8 +47,8 @@ const afterPass = (...others: JournalEntry[]) =>
 
 test('messages that were missing on a busy machine are named and give exit code 2, also from an old journal', () => {
   const entry = { ...entryOf(scenarioWith('x', late)), evidence: 'run-2' };
-  for (const one of [entry, { ...entry, missing: undefined, failed: undefined }]) {
-    const journal = afterPass(...Array.from({ length: 9 }, () => one));
+  for (const variant of [entry, { ...entry, missing: undefined, failed: undefined }]) {
+    const journal = afterPass(...Array.from({ length: 9 }, () => variant));
     assert.equal(campaignExitCode(journal), 2);
     assert.match(campaignSummary(journal).evidence!.join('\n'), /Messages were missing in 9 schedules.*\n.*run-2/);
   }

@@ -17,14 +17,14 @@ export function campaignSummary(
   const undecided = entries.filter(({ verdict }) => verdict === 'inconclusive').length;
   const place = (name: string) => path.relative(userFolder(), path.join(folder, name));
   const showing = ({ cause }: CampaignFinding) =>
-    entries.filter((one) => one.cause?.text === cause && !one.cause.isKnown);
+    entries.filter((entry) => entry.cause?.text === cause && !entry.cause.isKnown);
   const found = findings.map(
     (finding, i) => `${i + 1}. ${findingText(finding, showing(finding), place)}${rerunsText(finding, reruns)}`,
   );
-  const counts = (title: string, own: readonly JournalEntry[]) => [
-    ...(own.length === 0 ? [] : [title]),
+  const counts = (title: string, listed: readonly JournalEntry[]) => [
+    ...(listed.length === 0 ? [] : [title]),
     ...Array.from(
-      Map.groupBy(own, ({ cause }) => cause!.text),
+      Map.groupBy(listed, ({ cause }) => cause!.text),
       ([text, same]) => `- ${text} (${counted(same.length, 'time')})${failedCasesText(same)}`,
     ),
   ];

@@ -10,7 +10,7 @@ import { tailsOf } from './shrink.ts';
 
 const all = enumerateCases(parseOneTarget('reference:new'), null);
 const cases = ['operations: master killed, busy', 'stores: log missing, busy', 'operations: slave killed, busy'].map(
-  (id) => all.find((one) => one.id === id)!,
+  (id) => all.find((faultCase) => faultCase.id === id)!,
 );
 /** 0 kill, 1 check; 2 election, 3 check, 4 damage, 5 check; 6 kill, 7 check */
 const schedule = { group: 'a group', settings: {}, actions: cases.flatMap(({ actions }) => actions) };

@@ -29,7 +29,7 @@ export function progressOf(
   const checksRun = Number(observations.find(({ what }) => what === cutOffNote)?.value ?? Infinity);
   const checkEnds = schedule.actions.flatMap(({ kind }, i) => (kind === 'check' ? i + 1 : []));
   const actions = schedule.actions.slice(0, checkEnds[checksRun - 1]);
-  const own = steps.filter(({ kind, text }) => kind === 'Action' || text === recoveryCheckStep);
+  const actionSteps = steps.filter(({ kind, text }) => kind === 'Action' || text === recoveryCheckStep);
   const skips = observations.filter(({ what }) => what === skippedStep);
   const isDecided = verdict !== 'inconclusive' && verdict !== 'unsupported';
   const cases: CaseResult[] = [];
@@ -38,9 +38,9 @@ export function progressOf(
   const injected = () => kinds.filter(({ length }) => length > 0);
   for (const [i, action] of actions.entries()) {
     // A trigger has a step of its own.
-    const { status = 'SKIPPED', text } = own.splice(0, action.at === null ? 1 : 2).at(-1) ?? {};
+    const { status = 'SKIPPED', text } = actionSteps.splice(0, action.at === null ? 1 : 2).at(-1) ?? {};
     if (status === 'SKIPPED') return { cases, faults, injected: injected(), actions: actions.slice(0, i) };
-    const skip = skips.findIndex(({ value, atMs }) => value === text && atMs <= (own[0]?.endedMs ?? Infinity));
+    const skip = skips.findIndex(({ value, atMs }) => value === text && atMs <= (actionSteps[0]?.endedMs ?? Infinity));
     if (skip >= 0) {
       skips.splice(skip, 1);
       isComplete = false;
@@ -95,13 +95,13 @@ export function progressLines(
     ({ id }) => id,
   );
   const shares = enumerationNames.flatMap((name) => {
-    const own = cases.filter(({ enumeration }) => enumeration === name);
-    const tried = own.filter(({ id }) => results.has(id));
+    const ofEnumeration = cases.filter(({ enumeration }) => enumeration === name);
+    const tried = ofEnumeration.filter(({ id }) => results.has(id));
     const done = tried.filter(({ id }) => results.get(id)!.some(({ result }) => result !== 'skipped')).length;
     const rest = tried.length === done ? '' : `; ${tried.length - done} more tried without a result`;
-    return own.length === 0
+    return ofEnumeration.length === 0
       ? []
-      : `- ${name}: ${done} of ${own.length} (${Math.floor((100 * done) / own.length)} %)${rest}`;
+      : `- ${name}: ${done} of ${ofEnumeration.length} (${Math.floor((100 * done) / ofEnumeration.length)} %)${rest}`;
   });
   return [
     `${counted(faults, 'fault')} checked in ${minutes.toFixed(1)} min: ${Math.round((faults * 60) / minutes)} an hour${reruns.length === 0 ? '' : `, including the time of ${counted(reruns.length, 'rerun')}`}.`,

@@ -22,7 +22,7 @@ export function publishableSearch({
   const entries = stored as (CheckedEntry & { origin: RunOrigin })[];
   const origins = entries.map(({ origin }) => origin);
   const builds = origins.map((origin) => testedBuild({ ...origin, run }));
-  if (builds.some((one) => !isSameBuild(one, builds[0]!))) throw refusal({ run }, 'it tested several builds');
+  if (builds.some((build) => !isSameBuild(build, builds[0]!))) throw refusal({ run }, 'it tested several builds');
   for (const { commit } of origins) assertCommitted({ run }, [commit]);
   return {
     ...builds[0]!,
@@ -39,7 +39,7 @@ export function publishableSimulation({
   if (origins.length < entries.length) throw refusal({ run }, 'its journal is too old to say what it tested');
   // A campaign resumes only with the same build, files and faults.
   const { target, series, faults, conf, profile } = origins[0]!;
-  const [release, mode] = [/^apache:([\d.]+)$/.exec(target)?.[1], modes.find((one) => modeFolders[one] === conf)];
+  const [release, mode] = [/^apache:([\d.]+)$/.exec(target)?.[1], modes.find((mode) => modeFolders[mode] === conf)];
   if (release === undefined) throw refusal({ run }, 'it must test a release from Maven');
   const build = series === undefined ? { release } : { release, patches: [], series };
   if (isSuperseded(build)) throw refusal({ run }, 'its patches are not the whole current series');
@@ -54,13 +54,13 @@ export function publishableSimulation({
   const parts = Map.groupBy(entries, ({ schedule }) =>
     dropsTypedTopics(release) ? !schedule.workload?.without.includes('typed-topics') : undefined,
   );
-  return Array.from(parts, ([hasTypedTopics, own]) => ({
+  return Array.from(parts, ([hasTypedTopics, partEntries]) => ({
     ...build,
     mode,
     hasTypedTopics,
     started,
     ...provenanceOf(origins),
-    ...simulatedFigures(own),
+    ...simulatedFigures(partEntries),
   }));
 }
 

@@ -49,6 +49,6 @@ export function scheduleOfCases(ids: readonly string[], target = 'reference'): S
     group: '2 replicas under an embedded controller',
     settings: { allAckInSyncStateSet: 'true', mappedFileSizeCommitLog: '131072', haMaxTimeSlaveNotCatchup: '15000' },
     workload: { without: [], isAlone: true },
-    actions: ids.flatMap((id) => cases.find((one) => one.id === id)!.actions),
+    actions: ids.flatMap((id) => cases.find((faultCase) => faultCase.id === id)!.actions),
   };
 }

@@ -99,9 +99,9 @@ export async function runScenarios(
 /** Deletes the files of `runs`, except the evidence of `kept` and folders to which the user has added files. */
 export function keepEvidence(runs: readonly ScheduleRun[], kept: readonly ScheduleRun[] = []): void {
   const byRun = Map.groupBy(runs, ({ runFolder }) => runFolder);
-  for (const [runFolder, own] of byRun) {
-    const others = own.filter((run) => !kept.includes(run));
-    const isOver = others.length === own.length;
+  for (const [runFolder, folderRuns] of byRun) {
+    const others = folderRuns.filter((run) => !kept.includes(run));
+    const isOver = others.length === folderRuns.length;
     const parts = isOver ? [''] : others.flatMap(({ scenario }) => scenario.evidence ?? []);
     const proof = { results: runFolder };
     for (const part of parts.map((name) => path.join(runFolder, name)))

@@ -82,7 +82,7 @@ export class ScheduleSource {
     // The others end their last faults at once, which meets the races of a server that returns during an election.
     const lasts: Action[] = random.int(2) === 0 ? [{ kind: 'command', command: lastingFaultsStep, at: null }] : [];
     const shared = { workload: { without }, actions: [...sequence.actions, ...lasts] };
-    return given.map((own) => Object.assign({}, this.#withWorkarounds(sequence), own, shared));
+    return given.map((schedule) => Object.assign({}, this.#withWorkarounds(sequence), schedule, shared));
   }
 
   #withWorkarounds(schedule: Schedule): Schedule {

@@ -51,7 +51,7 @@ test('artificial damage never shares a cluster with other cases', () => {
   assert.ok(
     artificial.has('stores: queues older, busy') && !artificial.has('stores: queues older, checkpoint older, busy'),
   );
-  for (const own of search(50)) assert.equal(new Set(own.map((id) => artificial.has(id))).size, 1);
+  for (const schedule of search(50)) assert.equal(new Set(schedule.map((id) => artificial.has(id))).size, 1);
 });
 
 test('cases with the trigger of a failure are postponed, but still run', () => {

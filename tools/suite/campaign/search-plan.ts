@@ -47,9 +47,9 @@ export function planSchedule(random: Random, cases: readonly FaultCase[], histor
     return (isAvoided ? 1 + avoidance * runs : runs) + turn / 2;
   };
   const ranked = cases
-    .map((one) => ({ one, rank: rankOf(one) }))
+    .map((faultCase) => ({ faultCase, rank: rankOf(faultCase) }))
     .sort((a, b) => a.rank - b.rank)
-    .map(({ one }) => one);
+    .map(({ faultCase }) => faultCase);
   const chosen = ranked
     .filter(({ isArtificial = false }) => isArtificial === (ranked[0]!.isArtificial ?? false))
     .slice(0, count);

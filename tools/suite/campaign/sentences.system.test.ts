@@ -25,14 +25,18 @@ test('every step of a generated schedule matches exactly one step definition', a
       'title',
     ),
   );
-  const actions = enumerateCases(parseOneTarget('apache:5.5.1'), null).flatMap((one) => one.actions);
+  const actions = enumerateCases(parseOneTarget('apache:5.5.1'), null).flatMap((faultCase) => faultCase.actions);
   const workload = { without: ['timer', 'typed-topics'], isAlone: true } as const;
   scenarios.push(
     scenarioOf({ group: 'a group under one controller', settings: {}, workload, hasOldStores: true, actions }, 'title'),
   );
   const space = spaceOf(parseOneTarget('apache:5.5.1'), { failpoints: failpoints.map(({ name }) => name) });
   const simulated = Array.from({ length: 300 }, (_, seed) => withoutMissingSteps(generateSimulated(seed, space)));
-  scenarios.push(...simulated.filter((one) => missingSteps(one).length === 0).map((one) => scenarioOf(one, 'title')));
+  scenarios.push(
+    ...simulated
+      .filter((schedule) => missingSteps(schedule).length === 0)
+      .map((schedule) => scenarioOf(schedule, 'title')),
+  );
   const lines = scenarios.flatMap((text) => text.match(/(?<=^ +(Given|When|Then|And) ).*$/gm)!);
   const strangers = [...new Set(lines)].filter((line) => steps.filter(({ fits }) => fits(line)).length !== 1);
   assert.deepEqual(strangers, []);

@@ -17,9 +17,9 @@ function needing(
 ): (schedule: Schedule) => boolean {
   return (schedule) => {
     let found = 0;
-    for (const one of schedule.actions) {
+    for (const action of schedule.actions) {
       const next = actions[found];
-      if (next !== undefined && isDeepStrictEqual(next, { ...one, at: next.at && one.at })) found++;
+      if (next !== undefined && isDeepStrictEqual(next, { ...action, at: next.at && action.at })) found++;
     }
     const hasSettings = Object.entries(settings).every(([key, value]) => schedule.settings[key] === value);
     return found === actions.length && hasSettings && schedule.group.startsWith('3');
@@ -44,7 +44,7 @@ test('shrinking keeps only the actions, triggers and settings that the violation
     const needed = [action(fault('a slave', 'disconnected'), chance), killed, recovery('the slave')].slice(
       random.int(3),
     );
-    const actions = [...needed.flatMap((one) => [...some(), action(one, chance)]), ...some()];
+    const actions = [...needed.flatMap((neededAction) => [...some(), action(neededAction, chance)]), ...some()];
     const settings = { flushDiskType: 'SYNC_FLUSH' };
     const group = '3 replicas under an embedded controller';
     const shows = needing(needed, { settings });
@@ -66,7 +66,8 @@ test('trying two schedules in parallel takes fewer rounds', async () => {
   const rounds = async (atOnce: number) => {
     let count = 0;
     const shows = firstOf(
-      (one) => one.actions.includes(actions[3]!) && one.actions.includes(actions[6]!) && 'c' in one.settings,
+      (candidate) =>
+        candidate.actions.includes(actions[3]!) && candidate.actions.includes(actions[6]!) && 'c' in candidate.settings,
     );
     await shrink(schedule, (schedules) => (count++, shows(schedules)), { atOnce });
     return count;
@@ -106,7 +107,7 @@ test('pending messages and an upgrade are dropped unless the violation needs the
     shrink({ ...plain, ...extras, actions: [upgraded, paused, upgrade('the master')] }, firstOf(shows));
   assert.deepEqual(
     await shrunk(({ actions }) =>
-      actions.some((one) => one.kind === 'fault' && one.fault === 'paused' && one.who.includes('a slave')),
+      actions.some((action) => action.kind === 'fault' && action.fault === 'paused' && action.who.includes('a slave')),
     ),
     {
       ...plain,
@@ -131,5 +132,5 @@ test('no schedule is run twice, and at the limit the smallest so far is the resu
   assert.ok(tried.includes(early));
   tried.length = 0;
   assert.deepEqual((await shrink(schedule, needsTheLast)).actions, [actions[0], actions[15]]);
-  assert.equal(new Set(tried.map((one) => JSON.stringify(one))).size, tried.length);
+  assert.equal(new Set(tried.map((candidate) => JSON.stringify(candidate))).size, tried.length);
 });

@@ -123,7 +123,7 @@ export async function shrink(
 
 function ofSettings(of: 'settings' | 'controllers'): Way {
   return {
-    parts: ({ [of]: own = {} }) => Object.keys(own).length,
+    parts: ({ [of]: settings = {} }) => Object.keys(settings).length,
     without: (schedule, from, count) => ({
       ...schedule,
       [of]: Object.fromEntries(Object.entries(schedule[of] ?? {}).toSpliced(from, count)),

@@ -31,7 +31,7 @@ const implied: Readonly<Partial<Record<Trait, Trait>>> = {
 export const durationsMs = [300, 1500, 4000];
 
 export function traitsOf({ group, settings, pending, actions }: Schedule): ReadonlySet<Trait> {
-  const own: Trait[] = [
+  const direct: Trait[] = [
     `group:${group}`,
     ...(pending === undefined ? [] : [trait('pending')(pending)]),
     ...Object.entries(settings).map(([key, value]) => settingTrait(key, value)),
@@ -42,7 +42,7 @@ export function traitsOf({ group, settings, pending, actions }: Schedule): Reado
       .map(trait('duration')),
     ...actions.flatMap(actionTraits),
   ];
-  return new Set([...own, ...own.flatMap((one) => implied[one] ?? [])]);
+  return new Set([...direct, ...direct.flatMap((directTrait) => implied[directTrait] ?? [])]);
 }
 
 function actionTraits(action: Action): Trait[] {

@@ -28,13 +28,13 @@ async function turns(found: readonly string[]): Promise<string> {
       return Promise.resolve();
     },
     async examine({ cause }, stop, afterRuns) {
-      const own = open.find((one) => one.cause === cause)!;
-      while (own.runs < 5 && !stop.aborted) {
-        own.runs++;
+      const turn = open.find((candidate) => candidate.cause === cause)!;
+      while (turn.runs < 5 && !stop.aborted) {
+        turn.runs++;
         done += cause;
         await afterRuns(2);
       }
-      if (!stop.aborted) open.splice(open.indexOf(own), 1);
+      if (!stop.aborted) open.splice(open.indexOf(turn), 1);
     },
   });
   return done;

@@ -19,21 +19,21 @@ for (const file of readdirSync(sample)) {
 }
 
 test("a variant takes the group's shape and settings from the files, and names those that it cannot keep", () => {
-  const [own, other] = variantsOf([sample, lossy]);
+  const [first, other] = variantsOf([sample, lossy]);
   const shared = {
     autoCreateTopicEnable: 'false',
     fileReservedTime: '72',
     timerEnableRetryUntilSuccess: 'true',
     flushDiskType: 'SYNC_FLUSH',
   };
-  assert.deepEqual(own!.given, {
+  assert.deepEqual(first!.given, {
     group: 'a group under three controllers',
     settings: { ...shared, allAckInSyncStateSet: 'true' },
     controllers: { enableElectUncleanMaster: 'false', notifyBrokerRoleChanged: 'true' },
     hasLearner: undefined,
   });
   assert.deepEqual(other!.given.settings, { ...shared, haMaxTimeSlaveNotCatchup: '9000' });
-  assert.match(own!.notes.at(-1)!, /leaves out: autoCreateSubscriptionGroup, deleteWhen, mappedFileSize\.$/);
+  assert.match(first!.notes.at(-1)!, /leaves out: autoCreateSubscriptionGroup, deleteWhen, mappedFileSize\.$/);
   assert.throws(() => variantsOf([sample, sample]), SetupError);
   assert.throws(() => variantsOf([path.join(projectRoot, 'configs/samples/production-4.9')]), /controller mode/);
 });
@@ -45,9 +45,9 @@ test('the comparison shows the failover costs and throughput of each variant', (
     return { schedule, verdict: 'pass', cause: null, masters: [{ awayMs: 11_000 + i, lost: 7 * i }] };
   });
   const text = compareVariants(variants, entries, new Map([[variants[1]!, 12_345]]));
-  const [one, other] = text.split('\n');
-  assert.match(one!, /production: Of 1 lost master: none lost messages, 11\.0 s .* at worst\.$/);
-  assert.match(other!, /1 lost messages \(at most 7\).* Throughput: 12,345 sends per second\.$/);
+  const [first, second] = text.split('\n');
+  assert.match(first!, /production: Of 1 lost master: none lost messages, 11\.0 s .* at worst\.$/);
+  assert.match(second!, /1 lost messages \(at most 7\).* Throughput: 12,345 sends per second\.$/);
 });
 
 test('the error for a missing folder suggests a command with the sample files', () => {

@@ -22,9 +22,9 @@ export interface Variant {
  */
 export function variantsOf(typed: readonly string[]): Variant[] {
   const variants = typed.map((name) => Object.assign({ name }, readUserConfig(name)));
-  const [one, other] = variants;
-  if (one !== undefined && isDeepStrictEqual(one.given, other?.given))
-    throw new SetupError(`${one.name} and ${other!.name} do not differ in any setting that a campaign keeps.`);
+  const [first, second] = variants;
+  if (first !== undefined && isDeepStrictEqual(first.given, second?.given))
+    throw new SetupError(`${first.name} and ${second!.name} do not differ in any setting that a campaign keeps.`);
   return variants;
 }
 
@@ -43,8 +43,10 @@ export async function measureVariants(
   const runs = await runSchedules(schedules, { ...options, parallel: 1, must: ['the speed of sending is measured'] });
   keepEvidence(runs);
   const speeds = variants.map((variant, i) => {
-    const own = runs.filter(({ schedule }) => schedules.indexOf(schedule) % variants.length === i);
-    const seen = own.flatMap(({ scenario }) => scenario.observations.filter(({ what }) => what === speedObservation));
+    const variantRuns = runs.filter(({ schedule }) => schedules.indexOf(schedule) % variants.length === i);
+    const seen = variantRuns.flatMap(({ scenario }) =>
+      scenario.observations.filter(({ what }) => what === speedObservation),
+    );
     return [variant, Math.max(0, ...seen.map(({ value }) => Number(value)))] as const;
   });
   return new Map(speeds.filter(([, speed]) => speed > 0));
@@ -63,10 +65,12 @@ export function compareVariants(
   speeds: ReadonlyMap<Variant, number>,
 ): string {
   const lines = variants.map((variant) => {
-    const own = entries.filter(({ schedule }) => isDeepStrictEqual(clusterOf(schedule), clusterOf(variant.given)));
+    const variantEntries = entries.filter(({ schedule }) =>
+      isDeepStrictEqual(clusterOf(schedule), clusterOf(variant.given)),
+    );
     const speed = speeds.get(variant);
     const price = speed === undefined ? '' : ` Throughput: ${speed.toLocaleString('en')} sends per second.`;
-    return `With ${variant.name}: ${failoverCostSummary(own.flatMap(({ masters }) => masters))}${price}`;
+    return `With ${variant.name}: ${failoverCostSummary(variantEntries.flatMap(({ masters }) => masters))}${price}`;
   });
   return lines.join('\n');
 }

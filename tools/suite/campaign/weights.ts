@@ -18,6 +18,6 @@ export function weighBy(history: readonly PastSchedule[]): TraitWeight {
   };
 }
 
-function weightOf(own: readonly { readonly cause: string | null }[]): number {
-  return (1 + new Set(own.flatMap(({ cause }) => cause ?? [])).size) / Math.sqrt(1 + own.length);
+function weightOf(runs: readonly { readonly cause: string | null }[]): number {
+  return (1 + new Set(runs.flatMap(({ cause }) => cause ?? [])).size) / Math.sqrt(1 + runs.length);
 }

@@ -50,7 +50,7 @@ export async function dryRun(request: ConformanceRequest): Promise<DryRun> {
   const ofUser = selection.filter(({ uri }) => !uri.startsWith('features/'));
   const unsupported = targets.of('broker', 'new').isReference ? [] : ofUser.flatMap(unsupportedSteps);
   return {
-    scenarios: scenarios.map((one) => ({ name: one.name, place: placeText(one) })),
+    scenarios: scenarios.map((scenario) => ({ name: scenario.name, place: placeText(scenario) })),
     notes: [...unsupported, ...ofUser.flatMap((scenario) => actionsAfterThen(scenario, library))],
   };
 }

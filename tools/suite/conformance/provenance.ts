@@ -12,7 +12,7 @@ export function switchlabCommit(root = projectRoot): string | null {
   const git = (...args: string[]) => execaSync('git', ['--git-dir=.git', ...args], { cwd: root, reject: false });
   const head = git('rev-parse', '--short=8', 'HEAD');
   if (head.failed) return null;
-  const isDirty = git('diff', '--quiet', 'HEAD', '--', ...records.map((one) => `:!${one}`)).failed;
+  const isDirty = git('diff', '--quiet', 'HEAD', '--', ...records.map((record) => `:!${record}`)).failed;
   return isDirty ? `${head.stdout}-dirty` : head.stdout;
 }
 

@@ -72,7 +72,7 @@ export async function assertValidRequest(request: ConformanceRequest, targets: T
     leftOut: leftOutOf(targets),
   });
   const isForTable =
-    client !== null && (userProgramOf(client) === null || features.every((one) => one.startsWith('features')));
+    client !== null && (userProgramOf(client) === null || features.every((feature) => feature.startsWith('features')));
   if (isForTable && !(await selectScenarios(features, tags)).some(({ uri }) => tableFeatures().includes(uri)))
     throw new SetupError(
       `${userProgramOf(client) === null ? `--client-target ${client}` : '--program'} is used only in ${tableFeatures().join(' and ')}, but no scenario there is selected.`,
@@ -81,7 +81,7 @@ export async function assertValidRequest(request: ConformanceRequest, targets: T
     throw new SetupError(
       `--guest ${guest} is used only in scenarios tagged @mixed, such as features/mixed, but none is selected.`,
     );
-  if (labDefect !== null && !targets.all.some((one) => canHaveDefect(one, labDefect))) {
+  if (labDefect !== null && !targets.all.some((target) => canHaveDefect(target, labDefect))) {
     const needed = isApacheDefect(labDefect) ? 'Apache RocketMQ 5 for this defect' : 'the target reference';
     throw new SetupError(`--lab-defect works only with ${needed}, but the target is ${target}.`);
   }

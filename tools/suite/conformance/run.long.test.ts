@@ -23,7 +23,7 @@ await import(process.argv[1]);`,
   );
   const text = wrapped
     .replaceAll('{here}/../..', projectRoot)
-    .replace(`'${projectRoot}/reference-impl/bin/mqbroker.ts'`, (own) => `'{here}/broker.mjs', ${own}`);
+    .replace(`'${projectRoot}/reference-impl/bin/mqbroker.ts'`, (quotedPath) => `'{here}/broker.mjs', ${quotedPath}`);
   writeFileSync(target, text.replace(/^name: .*\nversion: .*$/m, 'name: acme-mq\nversion: 1.4.2'));
   const title = 'acme-mq 1.4.2';
   const name = `test-unsteady-${process.pid}`;
@@ -35,7 +35,7 @@ await import(process.argv[1]);`,
   assert.deepEqual(titles, { [target]: title });
   const [{ verdict, failure, failureDetails, runs = [] }] = scenarios as [RunReport['scenarios'][number]];
   // An overloaded machine can make the retry inconclusive, which the exit code does not show.
-  if (runs.some((one) => one.verdict === 'inconclusive')) throw new Inconclusive(stdout);
+  if (runs.some((run) => run.verdict === 'inconclusive')) throw new Inconclusive(stdout);
   assert.equal(exitCode, 1, stdout + stderr);
   assert.match(stdout, /\nFAILED {2}.*CTL-CMP-12/);
   assert.equal(verdict, 'fail');
@@ -43,7 +43,7 @@ await import(process.argv[1]);`,
   assert.deepEqual([failureDetails?.kind, failureDetails?.fields?.exit], ['process-exit', 'exit code 7']);
   assert.deepEqual(runs[0]?.failureDetails, failureDetails);
   assert.deepEqual(
-    runs.map((one) => one.verdict),
+    runs.map((run) => run.verdict),
     ['fail', 'pass'],
   );
   for (const { evidence } of runs) assert.ok(existsSync(path.join(run, evidence!, 'timeline.ndjson')), evidence!);

@@ -192,8 +192,8 @@ export async function runConformance(request: ConformanceRequest, surroundings: 
       durationMs: (earlier?.durationMs ?? 0) + Date.now() - startedMs,
       hardware: hardwareText(),
       versions,
-      scenarios: compared(results.all(), baseline, buildIssues).map((one) =>
-        Object.assign({}, one, { loss: lossOf(one) }),
+      scenarios: compared(results.all(), baseline, buildIssues).map((result) =>
+        Object.assign({}, result, { loss: lossOf(result) }),
       ),
       ...(left === 0 ? {} : { left }),
     };
@@ -228,7 +228,7 @@ export async function runConformance(request: ConformanceRequest, surroundings: 
     await confirmFailures(results.all(), {
       play: (some) => {
         screen.say(`Rerunning failures one at a time: ${counted(some.length, 'scenario')}`);
-        const expected = some.map((one) => Object.assign({}, one, { seconds: one.durationMs / 1000 }));
+        const expected = some.map((scenario) => Object.assign({}, scenario, { seconds: scenario.durationMs / 1000 }));
         return runBatch({ ...settings, computing: 1, isRerun: true }, expected);
       },
       say: (line) => screen.say(line),
@@ -248,7 +248,7 @@ export async function runConformance(request: ConformanceRequest, surroundings: 
     if (!isRerun) screen.say(progress.plan());
     const guideLeft = new Set(
       guideOpening(scenarios)
-        .filter((one) => !results.has(one))
+        .filter((scenario) => !results.has(scenario))
         .map(locationKey),
     );
     if (guideLeft.size > 0)
@@ -302,7 +302,7 @@ function resumingText(kept: number, outdated: number): string {
 export function inputsOf(request: ConformanceRequest): string[] {
   const features = request.isGenerated ? [] : request.features;
   return [
-    ...features.map((one) => path.resolve(projectRoot, one.replace(lineNumbers, ''))),
+    ...features.map((feature) => path.resolve(projectRoot, feature.replace(lineNumbers, ''))),
     ...targetListsOf(request).flatMap(pathsOfTargets),
     ...(isRun(request.baseline) ? [request.baseline] : []),
     ...(request.knownFailing === undefined ? [] : [request.knownFailing.file]),

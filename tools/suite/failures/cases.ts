@@ -53,8 +53,8 @@ interface Draft extends Pick<FailureCase, 'title' | 'kind' | 'area' | 'given' | 
 export function failureCases(topology: Topology): FailureCase[] {
   const all = topology.brokers.flatMap(({ group, roles, release }) => {
     const running = placedProcesses(topologyOfGroup(topology, group));
-    const processes = running.filter((one) => one.group === null || one.group === group);
-    const neighbours = running.filter((one) => !processes.includes(one));
+    const processes = running.filter((placed) => placed.group === null || placed.group === group);
+    const neighbours = running.filter((placed) => !processes.includes(placed));
     const sites = Object.keys(topology.sites ?? {});
     const drafts = [
       ...roleCases(processes, roles),
@@ -80,8 +80,8 @@ export function failureCases(topology: Topology): FailureCase[] {
       roles,
       release,
       alike: {
-        hosts: others(same.flatMap((one) => (one.draft.area?.kind === 'host' ? one.draft.area.name : []))),
-        groups: others(same.map((one) => one.group)),
+        hosts: others(same.flatMap((failure) => (failure.draft.area?.kind === 'host' ? failure.draft.area.name : []))),
+        groups: others(same.map((failure) => failure.group)),
       },
       hasMaster: hit.includes(master),
       failed: sideOf(hit),
@@ -98,13 +98,13 @@ export function failureCases(topology: Topology): FailureCase[] {
 /** The part of the topology that the cases of one group run. */
 export function topologyOfGroup(topology: Topology, name: string): Topology {
   const tested = topology.brokers.find(({ group }) => group === name)!;
-  const own = { ...topology, brokers: [tested, ...neighbourOf(topology, tested)] };
-  if (topology.sites === undefined) return own;
-  const used = new Set(placedProcesses(own).map(({ host }) => host));
+  const groupTopology = { ...topology, brokers: [tested, ...neighbourOf(topology, tested)] };
+  if (topology.sites === undefined) return groupTopology;
+  const used = new Set(placedProcesses(groupTopology).map(({ host }) => host));
   const sites = Object.entries(topology.sites).map(
     ([site, hosts]) => [site, hosts.filter((host) => used.has(host))] as const,
   );
-  return { ...own, sites: Object.fromEntries(sites) };
+  return { ...groupTopology, sites: Object.fromEntries(sites) };
 }
 
 /**
@@ -113,7 +113,7 @@ export function topologyOfGroup(topology: Topology, name: string): Topology {
  * host or site can fail with them.
  */
 function neighbourOf(topology: Topology, tested: TopologyGroup): TopologyGroup[] {
-  const others = topology.brokers.filter((one) => one !== tested && one.roles === 'fixed');
+  const others = topology.brokers.filter((broker) => broker !== tested && broker.roles === 'fixed');
   const other = others.find(({ hosts }) => hosts?.[0] !== tested.hosts?.[0]) ?? others[0];
   if (tested.roles !== 'fixed' || other === undefined) return [];
   const failing = placedProcesses({ ...topology, brokers: [tested] }).map(({ host }) => host);
@@ -175,8 +175,12 @@ function roleCases(processes: readonly PlacedProcess[], roles: Roles): Draft[] {
 function hostCases(processes: readonly PlacedProcess[], roles: Roles, neighbours: readonly PlacedProcess[]): Draft[] {
   return [...Map.groupBy(processes, ({ host }) => host)].flatMap(([host, hit]) =>
     mastersFor(processes, roles, hit).map((master): Draft => {
-      const held = hit.flatMap((one) => (one.group === null ? one.roles : one === master ? 'master' : 'slave'));
-      const alsoHit = neighbours.flatMap((one, i) => (one.host === host ? [i === 0 ? 'master' : 'slave'] : []));
+      const held = hit.flatMap((placed) =>
+        placed.group === null ? placed.roles : placed === master ? 'master' : 'slave',
+      );
+      const alsoHit = neighbours.flatMap((neighbour, i) =>
+        neighbour.host === host ? [i === 0 ? 'master' : 'slave'] : [],
+      );
       const others = alsoHit.map((role) => `, ${role} of ${neighbours[0]!.group}`).join('');
       const leader = leaderSteps(processes, hit, `on host "${host}"`);
       return {
@@ -235,6 +239,6 @@ function leaderSteps(processes: readonly PlacedProcess[], hit: readonly PlacedPr
 
 /** Returns a key that is equal for equivalent cases. Host names are ignored; site names matter, and are included through the title. */
 function signatureOf({ title, area, master, hit, alsoHit }: Draft, processes: readonly PlacedProcess[]): string {
-  const stateOf = (one: PlacedProcess) => [one.kind, one === master, hit.includes(one)].join();
+  const stateOf = (placed: PlacedProcess) => [placed.kind, placed === master, hit.includes(placed)].join();
   return JSON.stringify([area?.kind === 'host' ? 'host' : title, alsoHit, processes.map(stateOf).sort()]);
 }

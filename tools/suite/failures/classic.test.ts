@@ -65,7 +65,9 @@ test('a host of a DLedger group is lost with the leader and without it', () => {
 
 test('an asynchronous fixed master can lose messages only with its machine', () => {
   const lost = cases.find(({ kind, hasMaster }) => kind === 'lost' && hasMaster)!;
-  const rows = [killed, lost].map((one) => rowOf(one, scenarioWith('x'), { ...outage, acknowledgesEarly: true }));
+  const rows = [killed, lost].map((failure) =>
+    rowOf(failure, scenarioWith('x'), { ...outage, acknowledgesEarly: true }),
+  );
   assert.deepEqual(
     rows.map(({ loss }) => loss),
     ['no', 'possible'],

@@ -10,7 +10,7 @@ export interface ClientCell extends Pick<ClientOutage, 'kind' | 'afterwards'> {
 
 export function clientCells(kinds: readonly ClientKind[], outage: Outage | null): ClientCell[] {
   return kinds.map((kind) => {
-    const measured = outage?.stockClients?.find((one) => one.kind === kind);
+    const measured = outage?.stockClients?.find((client) => client.kind === kind);
     if (measured !== undefined && !outage?.wasOverloaded) return measured;
     return { kind, state: 'unknown', stoppedMs: null, afterwards: measured?.afterwards };
   });

@@ -19,7 +19,7 @@ const read = async (name: string, sites: Sites = {}) =>
   (await readInputCluster({ path: path.join(projectRoot, 'configs', name), sites, hosts: [] }, null)).topology;
 const production = await read('samples/production');
 const twoSites = failureCases(await read('samples/two-sites', { east: ['*.east.*'], west: ['*.west.*'] }));
-const caseOf = (title: string) => twoSites.find((one) => one.title === title)!;
+const caseOf = (title: string) => twoSites.find((site) => site.title === title)!;
 
 const passed = { verdict: 'pass', steps: [], observations: [] } as const;
 const harmless: Outage = {
@@ -67,7 +67,7 @@ test('each site is lost and isolated with the master on either side', async () =
 });
 
 test('only a disconnected master gets a client with an old route', () => {
-  const kept = twoSites.filter((one) => featureOf([one]).includes('knows only the master'));
+  const kept = twoSites.filter((site) => featureOf([site]).includes('knows only the master'));
   assert.deepEqual(kept, [caseOf('master disconnected')]);
 });
 

@@ -5,21 +5,21 @@ import type { ProgramMessages, TopicResult } from '../../lab/judge/program/resul
 
 /** The outcome of a run without findings. It claims no more than was observed. */
 export function harmlessOutcome(all: readonly ProgramMessages[]): string {
-  const topics = all.flatMap((one) => one.topics).filter(({ sent }) => sent > 0);
-  const waits = all.some((one) => one.scheduled + one.undecided + one.uncommitted + one.retrying > 0);
+  const topics = all.flatMap((counts) => counts.topics).filter(({ sent }) => sent > 0);
+  const waits = all.some((counts) => counts.scheduled + counts.undecided + counts.uncommitted + counts.retrying > 0);
   if (topics.every(({ acknowledged }) => acknowledged === 0))
     return 'no message was acknowledged, because the program sends one-way';
   if (waits) return 'every acknowledged message is stored, and some are still waiting';
   if (!topics.some(isConsumed)) return 'every acknowledged message is stored, and the program consumes none';
   const isWhole = topics.every(({ groups, acknowledged }) => groups.some(({ delivered }) => delivered >= acknowledged));
   if (!isWhole) return 'every acknowledged message is stored, and no consumer misses one that it should get';
-  return `every acknowledged message is stored and ${topics.every((one) => one.reportsProcessing) ? 'processed' : 'delivered'}`;
+  return `every acknowledged message is stored and ${topics.every((topic) => topic.reportsProcessing) ? 'processed' : 'delivered'}`;
 }
 
 export function coverageNotes(all: readonly ProgramMessages[]): string[] {
-  const topics = all.flatMap((one) => one.topics);
+  const topics = all.flatMap((counts) => counts.topics);
   const unreported = new Set(
-    topics.filter((one) => isConsumed(one) && !one.reportsProcessing).map(({ topic }) => oneLine(topic)),
+    topics.filter((topic) => isConsumed(topic) && !topic.reportsProcessing).map(({ topic }) => oneLine(topic)),
   );
   const unseen = [
     ...(all.some(({ reportsSends }) => !reportsSends) ? ['tells its caller of a failed send'] : []),
@@ -28,7 +28,7 @@ export function coverageNotes(all: readonly ProgramMessages[]): string[] {
   return [
     ...Array.from(
       Map.groupBy(topics, ({ topic }) => topic),
-      ([topic, own]) => oneLine(`Topic ${topic}: ${topicText(own)}.`),
+      ([topic, topicResults]) => oneLine(`Topic ${topic}: ${topicText(topicResults)}.`),
     ),
     ...(unseen.length === 0
       ? []
@@ -44,10 +44,11 @@ function topicText(results: readonly TopicResult[]): string {
     return 'not tested, because nothing was sent to it. --feed sends messages';
   const groups = Array.from(
     Map.groupBy(
-      results.flatMap((one) => one.groups),
+      results.flatMap((result) => result.groups),
       ({ group }) => group,
     ),
-    ([group, own]) => `${own.reduce((sum, { delivered }) => sum + delivered, 0)} delivered to ${group}`,
+    ([group, groupResults]) =>
+      `${groupResults.reduce((sum, { delivered }) => sum + delivered, 0)} delivered to ${group}`,
   );
   return `${acknowledgedIn(results)} acknowledged, ${groups.join(', ') || 'no consumer'}`;
 }

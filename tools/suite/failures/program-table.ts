@@ -44,7 +44,9 @@ export function programRowOf(
   scenario: ScenarioResult | undefined,
   result: ProgramResult | null,
 ): ProgramRow {
-  const ofServer = [...new Map(scenario?.broken.map((one) => [one.check, one])).values()].flatMap(serverFinding);
+  const ofServer = [...new Map(scenario?.broken.map((broken) => [broken.check, broken])).values()].flatMap(
+    serverFinding,
+  );
   const found = [
     ...ofServer,
     ...(result?.messages === undefined
@@ -96,14 +98,14 @@ export function viewOfProgram({ program, server, rows, notes }: ProgramTable): T
   const findings = [...new Set(rows.flatMap((row) => row.findings))];
   const checked = rows.flatMap(({ result }) => result?.messages ?? []);
   const outcome = findings.length === 0 ? harmlessOutcome(checked) : findings.join('; ');
-  const abandoned = checked.reduce((sum, one) => sum + one.abandoned, 0);
+  const abandoned = checked.reduce((sum, counts) => sum + counts.abandoned, 0);
   // A send that fails inside the client, without a route or a connection, never reaches the lab.
   const unsent =
     abandoned === 0 ? '' : `; at least ${counted(abandoned, 'failed send was', 'failed sends were')} never sent again`;
   return {
     title: `The program “${program}” while servers fail, on ${server}`,
     summary: [`In ${counted(rows.length, 'scenario')}: ${outcome}${unsent}.`],
-    isHarmless: findings.length === 0 && checked.every((one) => one.abandoned === 0 || one.reportsSends),
+    isHarmless: findings.length === 0 && checked.every((counts) => counts.abandoned === 0 || counts.reportsSends),
     heading,
     ...withRemarks(
       rows.map(({ failure, result, remedies }) => ({ cells: [failure, ...cellsOf(result)], remarks: remedies })),
@@ -131,7 +133,7 @@ function countCells(messages: ProgramMessages): string[] {
     Object.entries(counts)
       .flatMap(([what, count]) => (count > 0 ? `${count} ${what}` : []))
       .join(', ');
-  const isAboutLoss = ({ kind }: Doubt) => !consumerDoubts.some((one) => one === kind);
+  const isAboutLoss = ({ kind }: Doubt) => !consumerDoubts.some((doubt) => doubt === kind);
   return [
     acknowledgedIn(topics),
     parts({

@@ -167,7 +167,7 @@ const committedAt =
     return evidence;
   };
 const rejectingEveryThird: Change = (evidence) => {
-  evidence.traffic.deliveries.forEach((one, i) => (one.isAcknowledged = i % 3 !== 0));
+  evidence.traffic.deliveries.forEach((delivery, i) => (delivery.isAcknowledged = i % 3 !== 0));
   return { ...evidence, traffic: { ...evidence.traffic, progress: new Map() } };
 };
 

@@ -46,7 +46,7 @@ export function rowOf(
   const isValid = outage !== null && !outage.wasOverloaded;
   const share = writing.length === 0 ? 'no' : writing.length === outage?.clients.length ? 'yes' : 'partly';
   const writesContinue = isValid ? share : 'unknown';
-  const stoppedMs = isValid && writing.length > 0 ? Math.max(...writing.map((one) => one.stoppedMs)) : null;
+  const stoppedMs = isValid && writing.length > 0 ? Math.max(...writing.map((outage) => outage.stoppedMs)) : null;
   const loss = lossCell(failure, result, outage);
   const verdict = result?.verdict ?? null;
   const isServerLoss = result !== undefined && lossOf(result).answer === 'yes';
@@ -121,5 +121,5 @@ function lostCount(result: Result | undefined, outage: Outage | null): number {
   // Older results lack the judge's account.
   const { messages, workload = [], stockClients = [] } = outage ?? {};
   const counts = [messages, ...workload, ...stockClients.map(({ afterwards }) => afterwards)];
-  return counts.reduce((sum, one) => sum + (one?.lost ?? 0), 0);
+  return counts.reduce((sum, count) => sum + (count?.lost ?? 0), 0);
 }

@@ -158,14 +158,16 @@ async function ofCluster(
     rows,
   );
   const cases = all.filter(({ title }) => titles.includes(title));
-  const others = topology.brokers.map(({ group }) => group).filter((group) => all.every((one) => one.group !== group));
-  const tested = topology.brokers.filter(({ group }) => cases.some((one) => one.group === group));
+  const others = topology.brokers
+    .map(({ group }) => group)
+    .filter((group) => all.every((failure) => failure.group !== group));
+  const tested = topology.brokers.filter(({ group }) => cases.some((failure) => failure.group === group));
   const traffic: Record<string, GroupTraffic> = {};
   for (const group of tested)
     traffic[group.group] = await prepareTraffic(topology, group, without, targets.of('broker', group.release));
   const notes = [
     "Writes are those of the lab's producers, which refresh their routes four times a second. A stock client can take up to 30 s longer to find a new master.",
-    ...new Set(Object.values(traffic).flatMap((one) => one.notes)),
+    ...new Set(Object.values(traffic).flatMap((groupTraffic) => groupTraffic.notes)),
     ...(others.length === 0
       ? []
       : [`Not run, because a tested group has the same settings and placement: ${listText(others)}.`]),
@@ -217,7 +219,8 @@ export function writeFailureTable(
     ...plan
   } = JSON.parse(readFileSync(path.join(runFolder, planFile), 'utf8')) as FailurePlan;
   const { values, view, isMeasured } = tableOf(plan, report, runFolder);
-  const lacksClients = 'cluster' in plan && Object.values(plan.traffic ?? {}).some((one) => one.lacksClients);
+  const lacksClients =
+    'cluster' in plan && Object.values(plan.traffic ?? {}).some((groupTraffic) => groupTraffic.lacksClients);
   const lacking = lacksClients
     ? ['Some kinds of client were not measured, because this machine cannot run them: see the notes.']
     : [];

@@ -61,7 +61,9 @@ function lostKinds({ workload }: FailureRow): string[] {
 
 function summaryOf({ rows }: FailureTable): string[] {
   const bySite = Map.groupBy(rows, ({ lostSite }) => lostSite);
-  const sites = [...bySite].flatMap(([site, own]) => (site === null ? [] : [`Loss of site ${site}: ${worstOf(own)}.`]));
+  const sites = [...bySite].flatMap(([site, siteRows]) =>
+    site === null ? [] : [`Loss of site ${site}: ${worstOf(siteRows)}.`],
+  );
   return [`In the worst of ${counted(rows.length, 'failure')}: ${worstOf(rows)}.`, ...sites];
 }
 

@@ -42,7 +42,12 @@ export function wantedTraffic(
   version: string | null,
 ): GroupTraffic {
   const hasProxy = proxy !== undefined && !without.includes('proxy');
-  const cluster = { release, versions: [version], brokers: configs.map((own) => ({ ...config, ...own })), hasProxy };
+  const cluster = {
+    release,
+    versions: [version],
+    brokers: configs.map((replicaSettings) => ({ ...config, ...replicaSettings })),
+    hasProxy,
+  };
   const choice = chooseParts(cluster, without);
   const workload = choice.parts;
   const lacking: readonly ClientKind[] = [
@@ -53,7 +58,7 @@ export function wantedTraffic(
   ];
   const noProxy = hasProxy && release === 'old' ? ['The Proxy is not run, because it needs release 5.'] : [];
   const isAlone =
-    roles === 'fixed' && brokers.length > 1 && brokers.filter((one) => one.roles === 'fixed').length === 1;
+    roles === 'fixed' && brokers.length > 1 && brokers.filter((broker) => broker.roles === 'fixed').length === 1;
   const alone = isAlone
     ? [
         'The group with fixed roles ran alone. Your producers can turn to another group if their topic has queues there.',

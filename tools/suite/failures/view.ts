@@ -28,6 +28,7 @@ export function withRemarks(
   first: readonly string[] = [],
 ): Pick<TableView, 'rows' | 'remarks'> {
   const remarks = [...new Set([...first, ...rows.flatMap((row) => row.remarks)])];
-  const numbers = (own: readonly string[]) => own.map((text) => remarks.indexOf(text) + 1).sort((a, b) => a - b);
+  const numbers = (rowRemarks: readonly string[]) =>
+    rowRemarks.map((text) => remarks.indexOf(text) + 1).sort((a, b) => a - b);
   return { rows: rows.map((row) => row.cells.concat(numbers(row.remarks).join(', '))), remarks };
 }

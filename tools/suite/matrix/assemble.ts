@@ -87,7 +87,9 @@ export function lineUpOf(
     };
   };
   // A rolling upgrade starts no server of 4.x.
-  const versions = Object.entries(targets.versions).filter(([one]) => guest === undefined || one !== targets.old.name);
+  const versions = Object.entries(targets.versions).filter(
+    ([name]) => guest === undefined || name !== targets.old.name,
+  );
   return {
     name,
     target,

@@ -24,12 +24,12 @@ test('the chosen candidates fit the budget, and every candidate is either chosen
 
 test('the candidate with the most new coverage per second is chosen first', () => {
   const both: CoverCandidate = { seconds: 10, facets: ['a', 'b'] };
-  const one: CoverCandidate = { seconds: 6, facets: ['a'] };
+  const candidate: CoverCandidate = { seconds: 6, facets: ['a'] };
   const dear: CoverCandidate = { seconds: 20, facets: ['c'] };
   const cheapAgain: CoverCandidate = { seconds: 1, facets: ['a', 'b'] };
-  assert.deepEqual(coverWithin([one, both, dear], 30).chosen, [both, dear]);
-  assert.deepEqual(coverWithin([one, both, dear], 16), { chosen: [both, one], leftOut: [dear] });
-  assert.deepEqual(coverWithin([one, both, cheapAgain], 7).chosen, [cheapAgain, one]);
+  assert.deepEqual(coverWithin([candidate, both, dear], 30).chosen, [both, dear]);
+  assert.deepEqual(coverWithin([candidate, both, dear], 16), { chosen: [both, candidate], leftOut: [dear] });
+  assert.deepEqual(coverWithin([candidate, both, cheapAgain], 7).chosen, [cheapAgain, candidate]);
 });
 
 test('facets that are already covered add no value', () => {

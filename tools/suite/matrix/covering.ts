@@ -29,7 +29,7 @@ export function coverWithin<C extends CoverCandidate>(
     const fitting = [...rest].filter(({ seconds }) => seconds <= left);
     const [first, ...others] = fitting;
     if (first === undefined) break;
-    const best = others.reduce((one, other) => (worth(other) > worth(one) ? other : one), first);
+    const best = others.reduce((first, second) => (worth(second) > worth(first) ? second : first), first);
     chosen.push(best);
     rest.delete(best);
     left -= best.seconds;

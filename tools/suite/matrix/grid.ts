@@ -21,8 +21,8 @@ export function gridOf(lineUps: readonly MatrixLineUp[]): GridSection[] {
     Object.entries(table.brokers).map(([broker, brokers]) => ({
       brokers,
       rows: Object.entries(table.nameservers).map(([key, nameservers]) => {
-        const cells = lineUps.map((one) =>
-          one.cells.find((cell) => cell.broker === broker && cell.nameservers === key),
+        const cells = lineUps.map((lineUp) =>
+          lineUp.cells.find((cell) => cell.broker === broker && cell.nameservers === key),
         );
         return { nameservers, documented: cells.find((cell) => cell !== undefined)!.documented, cells };
       }),

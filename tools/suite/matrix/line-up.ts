@@ -53,7 +53,7 @@ export function lineUpsOf({ olds, news, reference = true, mixed, clients }: Line
     lineUp(`reference, brokers of ${name}`, 'reference', { broker: target }),
   ]);
   const withClients = clients.flatMap((client) =>
-    whole.map((one): LineUp => ({ ...one, name: `${one.name}, client ${quotableCommand(client)}`, client })),
+    whole.map((lineUp): LineUp => ({ ...lineUp, name: `${lineUp.name}, client ${quotableCommand(client)}`, client })),
   );
   return [...whole, ...(mixed ? halves : []), ...withClients];
 }
@@ -63,19 +63,22 @@ export function tableOf({ guest }: Pick<LineUp, 'guest'>): CompatibilityTable {
 }
 
 /** The line-up that runs the same table and client on Switchlab's own server, if there is one. */
-export function referenceFor<L extends Identified>(lineUps: readonly L[], own: Identified): L | undefined {
-  return lineUps.find((one) => isReference(one) && one.client === own.client && tableOf(one) === tableOf(own));
+export function referenceFor<L extends Identified>(lineUps: readonly L[], lineUp: Identified): L | undefined {
+  return lineUps.find(
+    (candidate) =>
+      isReference(candidate) && candidate.client === lineUp.client && tableOf(candidate) === tableOf(lineUp),
+  );
 }
 
 /** Separates the pairs that the user named from the comparisons with Switchlab's own server. */
 export function byPurpose<L extends Identified>(lineUps: readonly L[]): Record<'named' | 'comparisons', L[]> {
-  const foreign = lineUps.filter((one) => !isReference(one) && !isSplit(one));
+  const foreign = lineUps.filter((lineUp) => !isReference(lineUp) && !isSplit(lineUp));
   const named = foreign.length > 0 ? foreign : [...lineUps];
-  return { named, comparisons: lineUps.filter((one) => !named.includes(one)) };
+  return { named, comparisons: lineUps.filter((lineUp) => !named.includes(lineUp)) };
 }
 
 const isSplit = ({ roles }: Identified) => Object.keys(roles).length > 0;
-const isReference = (one: Identified) => one.target === referenceLineUp.target && !isSplit(one);
+const isReference = (candidate: Identified) => candidate.target === referenceLineUp.target && !isSplit(candidate);
 
 function pairOf(old: string, young: string): LineUp {
   if (old === 'reference:old' && young === 'reference:new') return referenceLineUp;

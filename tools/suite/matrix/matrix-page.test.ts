@@ -30,7 +30,7 @@ test('each matrix cell has the documented, reference and observed behaviour, and
     evidence: '2-x/report.html#s-features-compatibility-table-feature-10',
   });
   assert.deepEqual(
-    [leftOut, ofAnother, unreached].map((one) => [one!.source, one!.verdict, one!.evidence]),
+    [leftOut, ofAnother, unreached].map((cell) => [cell!.source, cell!.verdict, cell!.evidence]),
     [
       ['left out', null, null],
       ['other shard', null, null],

@@ -23,10 +23,10 @@ test('every old target is paired with every new one, and each pair is also mixed
   const names = lineUps(['apache:4.9.7', 'reference:old'], ['apache:5.3.3', 'reference:new']).map(({ name }) => name);
   assert.equal(names.length, 1 + 3 + 2 * 3);
   assert.equal(new Set(names).size, names.length);
-  const [own, half, otherHalf] = lineUps(['apache:4.9.7'], ['apache:5.3.3']).slice(1);
-  assert.deepEqual([own!.target, own!.roles], ['apache:5.3.3,apache:4.9.7', {}]);
-  assert.deepEqual([half!.target, half!.roles], [own!.target, { broker: 'reference' }]);
-  assert.deepEqual([otherHalf!.target, otherHalf!.roles], ['reference', { broker: own!.target }]);
+  const [reference, half, otherHalf] = lineUps(['apache:4.9.7'], ['apache:5.3.3']).slice(1);
+  assert.deepEqual([reference!.target, reference!.roles], ['apache:5.3.3,apache:4.9.7', {}]);
+  assert.deepEqual([half!.target, half!.roles], [reference!.target, { broker: 'reference' }]);
+  assert.deepEqual([otherHalf!.target, otherHalf!.roles], ['reference', { broker: reference!.target }]);
   assert.deepEqual(lineUps(['reference:old'], ['reference:new']), [referenceLineUp]);
   assert.throws(() => lineUps(['apache:5.1.0'], ['apache:5.5.0']), /identify brokers by address/);
   assert.throws(() => lineUps(['apache:5.3.3'], ['apache:5.3.3']), /two different releases/);
@@ -46,24 +46,24 @@ test('each stock client adds a line-up for the reference and for every pair, and
     ],
   );
   assert.deepEqual(
-    all.map((one) => referenceFor(all, one)?.name),
+    all.map((lineUp) => referenceFor(all, lineUp)?.name),
     [...Array(4).fill('reference'), ...Array(2).fill(added[0]!.name), ...Array(2).fill(added[2]!.name)],
   );
-  const [alone, withGo, withJava] = [referenceLineUp, added[0]!, added[2]!].map((one) => plan(one));
-  assert.equal(new Set([alone, withGo, withJava].flatMap((one) => one!.work.map(({ key }) => key))).size, 36);
+  const [alone, withGo, withJava] = [referenceLineUp, added[0]!, added[2]!].map((lineUp) => plan(lineUp));
+  assert.equal(new Set([alone, withGo, withJava].flatMap((planned) => planned!.work.map(({ key }) => key))).size, 36);
   assert.ok(withGo!.work[0]!.seconds > alone!.work[0]!.seconds);
   const { facets } = withGo!.work.find(({ cell }) => cell.requirement === 'CTL-CMP-07')!;
   assert.ok(facets.includes('go as client') && facets.includes('reference:new with go as client'), facets.join('; '));
 });
 
 test('two cells have the same key only if the same targets run in them', () => {
-  const [one, other] = [keys(pair('apache:4.9.7', 'apache:5.3.3')), keys(pair('apache:4.9.7', 'apache:5.5.0'))];
-  const same = [...one]
-    .filter(([requirement, key]) => other.get(requirement) === key)
+  const [first, second] = [keys(pair('apache:4.9.7', 'apache:5.3.3')), keys(pair('apache:4.9.7', 'apache:5.5.0'))];
+  const same = [...first]
+    .filter(([requirement, key]) => second.get(requirement) === key)
     .map(([requirement]) => requirement);
   // This cell has only an old broker and an old NameServer.
   assert.deepEqual(same, ['CTL-CMP-01']);
-  assert.equal(new Set([...one.values(), ...other.values()]).size, 23);
+  assert.equal(new Set([...first.values(), ...second.values()]).size, 23);
 });
 
 test('a key changes with the seed, the profile, and the suite', () => {
@@ -167,7 +167,7 @@ test('shards together run every cell once, regardless of what each has cached', 
   assert.deepEqual(keysOf(2, found), parts[1]);
   assert.deepEqual(keysOf(1, found), new Set([...parts[0]!].filter((key) => key !== known)));
   // Keys depend on the machine's JDK, but the split into shards must not.
-  const rekeyed = (one: PlannedCell) => ({ ...one, key: `${Number.parseInt(one.key, 16) % 7}-${one.key}` });
+  const rekeyed = (cell: PlannedCell) => ({ ...cell, key: `${Number.parseInt(cell.key, 16) % 7}-${cell.key}` });
   const elsewhere = all.map((lineUp) => Object.assign({}, lineUp, { work: lineUp.work.map(rekeyed) }));
   const there = startingPoint(elsewhere, nothing, { shard: { index: 1, of: 3 }, budget: null }).todo;
   assert.deepEqual(new Set([...there].map((key) => key.slice(2))), parts[0]);
@@ -218,7 +218,7 @@ test('two releases with controller mode meet in every pair of roles, and their c
   assert.deepEqual([rolling!.target, rolling!.guest, others], ['apache:5.5.1', 'apache:5.3.3', []]);
   const { work } = plan(rolling!);
   assert.equal(new Set(work.map(({ key }) => key)).size, 12);
-  const facets = new Set(work.flatMap((one) => one.facets));
+  const facets = new Set(work.flatMap((item) => item.facets));
   for (const role of ['broker', 'controller', 'namesrv'])
     for (const both of ['apache:5.3.3 with apache:5.5.1', 'apache:5.5.1 with apache:5.3.3'])
       assert.ok(facets.has(`${both} as ${role}`), `${both} as ${role}`);
@@ -231,7 +231,7 @@ test('the named releases take their turn first, and both kinds of pairs share on
   const matrix = await runMatrix({
     run: 'r',
     folder: folder.path,
-    planned: all.map((one) => plan(one)),
+    planned: all.map((lineUp) => plan(lineUp)),
     startedMs: 0,
     seed: 1,
     suiteHash: 'j',

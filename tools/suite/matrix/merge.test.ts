@@ -138,10 +138,10 @@ test('the merged matrix has the evidence and the reports of all shards', async (
   await using folder = await temporaryFolder();
   const found = [1, 2].map((index) => {
     const run = path.join(folder.path, `part-${index}`);
-    const own = path.join(run, '1-reference');
-    mkdirSync(path.join(own, 'scenarios', `table-${index}`), { recursive: true });
-    writeFileSync(path.join(own, 'scenarios', `table-${index}`, 'timeline.ndjson'), '');
-    writeFileSync(path.join(own, 'report.json'), JSON.stringify(reportOf(index)));
+    const referenceFolder = path.join(run, '1-reference');
+    mkdirSync(path.join(referenceFolder, 'scenarios', `table-${index}`), { recursive: true });
+    writeFileSync(path.join(referenceFolder, 'scenarios', `table-${index}`, 'timeline.ndjson'), '');
+    writeFileSync(path.join(referenceFolder, 'report.json'), JSON.stringify(reportOf(index)));
     writeMatrix(shardOf(index), run);
     return { matrix: readMatrix(run)!, folder: run };
   });

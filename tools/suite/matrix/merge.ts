@@ -31,12 +31,12 @@ export function mergeMatrices(found: readonly FoundMatrix[], run: string): Matri
   const lineUps = first.lineUps.map((lineUp, i): MatrixLineUp => {
     const cells = lineUp.cells.map((cell, c) => {
       const ofShards = matrices.map((matrix) => matrix.lineUps[i]!.cells[c]!);
-      const [own, twice] = ofShards.filter(({ source }) => source !== 'other shard');
-      if (own === undefined || twice !== undefined)
+      const [only, twice] = ofShards.filter(({ source }) => source !== 'other shard');
+      if (only === undefined || twice !== undefined)
         throw new SetupError(
-          `${cellName(cell)} of ${lineUp.name} is in ${own ? 'two' : 'none'} of these shards: run them again.`,
+          `${cellName(cell)} of ${lineUp.name} is in ${only ? 'two' : 'none'} of these shards: run them again.`,
         );
-      return own;
+      return only;
     });
     return Object.assign({}, lineUp, { cells });
   });
@@ -70,13 +70,13 @@ function mergeLineUp(reports: readonly RunReport[], run: string): RunReport {
 /** Writes a merged matrix, with each line-up's report and the evidence copied from the shards' folders. */
 export function writeMerged(matrix: Matrix, found: readonly FoundMatrix[], folder: string): void {
   const reports = matrix.lineUps.map((lineUp) => {
-    const own = path.join(folder, lineUp.folder);
+    const lineUpFolder = path.join(folder, lineUp.folder);
     const parts = found
       .map((shard) => path.join(shard.folder, lineUp.folder))
       .filter((part) => existsSync(path.join(part, 'report.json')));
     for (const part of parts) {
       const evidence = path.join(part, 'scenarios');
-      if (existsSync(evidence)) cpSync(evidence, path.join(own, 'scenarios'), { recursive: true });
+      if (existsSync(evidence)) cpSync(evidence, path.join(lineUpFolder, 'scenarios'), { recursive: true });
     }
     return parts.length === 0
       ? null
@@ -109,7 +109,7 @@ function identity({ seed, judge, lineUps }: Matrix): Record<(typeof shared)[numb
 function mergedBudget(matrices: readonly Matrix[]): Matrix['budget'] {
   const budgets = matrices.flatMap(({ budget }) => budget ?? []);
   if (budgets.length === 0) return null;
-  const [one, ...rest] = budgets;
-  const uncovered = one!.uncovered.filter((facet) => rest.every((other) => other.uncovered.includes(facet)));
+  const [firstBudget, ...rest] = budgets;
+  const uncovered = firstBudget!.uncovered.filter((facet) => rest.every((other) => other.uncovered.includes(facet)));
   return { seconds: budgets.reduce((sum, { seconds }) => sum + seconds, 0), uncovered };
 }

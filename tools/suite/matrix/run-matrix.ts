@@ -72,7 +72,7 @@ export async function runMatrix(options: MatrixRun): Promise<Matrix> {
     const isAsPlanned = hashOfSources() === options.sourcesHash;
     if (!isAsPlanned) warn(`${lineUp.name}: the sources changed during the run, so the result is not cached.`);
     for (const { key, cell } of todo) {
-      const result = results.find((one) => testsCell(one, cell));
+      const result = results.find((result) => testsCell(result, cell));
       // The run may have been stopped before this cell started.
       if (result === undefined || result.steps.length === 0) continue;
       const tested = { result, folder: path.join(folder, folderOf(lineUp, i)) };
@@ -113,9 +113,9 @@ export async function runMatrix(options: MatrixRun): Promise<Matrix> {
     const referenceOf = (lineUp: PlannedLineUp) => reports.find((_, i) => planned[i] === referenceFor(planned, lineUp));
     for (const lineUp of finished) {
       const i = planned.indexOf(lineUp);
-      const own = path.join(folder, folderOf(lineUp, i));
-      for (const { key } of lineUp.work) copyEvidence(progress.get(key)?.tested ?? null, own);
-      writeLineUpReport(reports[i]!, referenceOf(lineUp), own);
+      const lineUpFolder = path.join(folder, folderOf(lineUp, i));
+      for (const { key } of lineUp.work) copyEvidence(progress.get(key)?.tested ?? null, lineUpFolder);
+      writeLineUpReport(reports[i]!, referenceOf(lineUp), lineUpFolder);
     }
     const filled: Matrix = {
       schema: matrixSchema,
@@ -135,7 +135,7 @@ export async function runMatrix(options: MatrixRun): Promise<Matrix> {
   }
 
   function announce({ work }: PlannedLineUp, todo: PlannedLineUp['work']): string {
-    const seconds = Math.ceil(todo.reduce((sum, one) => sum + one.seconds, 0));
+    const seconds = Math.ceil(todo.reduce((sum, item) => sum + item.seconds, 0));
     const known = work.filter(({ key }) => progress.get(key)?.source === 'cache');
     const shared = work.filter(({ key }) => progress.get(key)?.source === 'played');
     const parts = [

@@ -71,7 +71,7 @@ function coverNamedFirst(
     seconds,
     shown,
   );
-  const left = first.leftOut.length > 0 ? 0 : first.chosen.reduce((rest, one) => rest - one.seconds, seconds);
+  const left = first.leftOut.length > 0 ? 0 : first.chosen.reduce((rest, item) => rest - item.seconds, seconds);
   const covered = new Set([...shown, ...first.chosen.flatMap(({ facets }) => facets)]);
   const last = coverWithin(
     open.filter(({ key }) => !named.has(key)),
@@ -89,7 +89,7 @@ function shownBy(progress: CellStates, planned: readonly PlannedLineUp[]): Reado
 /** The cells, deduplicated by key. Each has the facets of every line-up that shares it. */
 function distinct(planned: readonly PlannedLineUp[]): (PlannedCell & { readonly name: string })[] {
   const named = planned.flatMap(({ name, work }) =>
-    work.map((one) => Object.assign({}, one, { name: `${name} ${cellName(one.cell)}` })),
+    work.map((item) => Object.assign({}, item, { name: `${name} ${cellName(item.cell)}` })),
   );
   return [...Map.groupBy(named, ({ key }) => key).values()].map((same) => {
     const facets = [...new Set(same.flatMap((work) => work.facets))];

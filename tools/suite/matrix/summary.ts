@@ -45,7 +45,7 @@ function skippedTargets(matrix: Matrix): string[] {
 function targetsIn({ target, guest, roles }: MatrixLineUp, cell: MatrixCell): string[] {
   return participantsOf(cell, (role, release) =>
     release === 'guest' ? guest! : (roles[role] ?? target).split(',').at(release === 'old' ? -1 : 0)!,
-  ).map((one) => one.target);
+  ).map((participant) => participant.target);
 }
 
 export function matrixExitCode(matrix: Matrix): number {
@@ -58,9 +58,9 @@ export function matrixExitCode(matrix: Matrix): number {
 /** The result for the named releases. It mentions the comparisons only if they decide the exit code. */
 export function matrixSummary(matrix: Matrix): string {
   const { named, comparisons } = byPurpose(matrix.lineUps);
-  const own = { ...matrix, lineUps: named };
-  if (overallOf(own) === overallOf(matrix)) return summaryOf(own);
-  return `${summaryOf(own)} ${comparisonSummary({ ...matrix, lineUps: comparisons })}`;
+  const namedMatrix = { ...matrix, lineUps: named };
+  if (overallOf(namedMatrix) === overallOf(matrix)) return summaryOf(namedMatrix);
+  return `${summaryOf(namedMatrix)} ${comparisonSummary({ ...matrix, lineUps: comparisons })}`;
 }
 
 export function comparisonSummary(comparisons: Matrix): string {

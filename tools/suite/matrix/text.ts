@@ -101,7 +101,9 @@ export function gridText(lineUps: readonly MatrixLineUp[]): string {
 /** Explains only the signs that the grid has. */
 function legendOf(lineUps: readonly MatrixLineUp[]): string {
   const present = new Set(allCells({ lineUps }).map(({ cell }) => cell.verdict));
-  const known = verdicts.filter((one) => present.has(one)).map((one) => `${signs[one]} ${meanings[one]}`);
+  const known = verdicts
+    .filter((verdict) => present.has(verdict))
+    .map((verdict) => `${signs[verdict]} ${meanings[verdict]}`);
   return [...known, ...(present.has(null) ? [`${notTested} not tested`] : [])].join('   ');
 }
 

@@ -68,7 +68,9 @@ function defineTests(sources: readonly string[]): void {
 
   async function junit(lib: string, name: string): Promise<string> {
     const options = [
-      ...['java.nio', 'sun.nio.ch', 'jdk.internal.ref'].map((one) => `--add-opens=java.base/${one}=ALL-UNNAMED`),
+      ...['java.nio', 'sun.nio.ch', 'jdk.internal.ref'].map(
+        (javaPackage) => `--add-opens=java.base/${javaPackage}=ALL-UNNAMED`,
+      ),
       ...['user.home', 'java.io.tmpdir'].map((key) => `-D${key}=${folder.path}`),
       // Only long loops are optimized, such as the scan of the timer wheel that a broker repeats every second.
       '-XX:Tier4InvocationThreshold=300000',
@@ -83,14 +85,14 @@ function defineTests(sources: readonly string[]): void {
     return (await execa('unshare', args, { cwd: folder.path, reject: false, all: true, timeout: classMs })).all;
   }
 
-  for (const file of sources.filter((one) => one.endsWith('Test.java'))) {
+  for (const file of sources.filter((source) => source.endsWith('Test.java'))) {
     const title = path.parse(file).name;
     const name = /\/java\/(.+)\.java$/.exec(file)![1]!.replaceAll('/', '.');
     void test(`${title} passes with the series, and fails without it`, { timeout: 2 * classMs }, async () => {
       assert.match(await junit(jars.patched, name), passed);
       assert.match(await junit(jars.stock, name), /^FAILURES!!!/m);
     });
-    for (const patch of standalonePatches().filter((one) => junitClassOf(one) === title))
+    for (const patch of standalonePatches().filter((patch) => junitClassOf(patch) === title))
       void test(`${title} passes with its patch alone`, async () => {
         assert.match(await junit(await buildAlone(patch, jars.stock, folder.path), name), passed);
       });

@@ -20,7 +20,7 @@ test('each planted defect applies to the current sources and names existing scen
   }
   const references = [...new Set(defects.flatMap(({ noticedBy }) => noticedBy))];
   assert.deepEqual(
-    references.filter((one) => /:\d+$/.test(one)),
+    references.filter((reference) => /:\d+$/.test(reference)),
     [],
   );
   const features = featurePaths(references);
@@ -40,7 +40,9 @@ test('each defect of Apache RocketMQ has rules, and is detected by a scenario of
 test('the requirements that a planted defect proves are tags of the features that detect it', () => {
   for (const { name, noticedBy, proves } of plantedDefects()) {
     const files = featurePaths(noticedBy).map((place) => place.replace(/(:\d+)+$/, ''));
-    const tags = builtInScenarios().flatMap((one) => (files.some((file) => one.uri.startsWith(file)) ? one.tags : []));
+    const tags = builtInScenarios().flatMap((scenario) =>
+      files.some((file) => scenario.uri.startsWith(file)) ? scenario.tags : [],
+    );
     for (const id of proves) assert.ok(tags.includes(`@${id}`), `${name}: ${id}`);
   }
 });

@@ -76,23 +76,32 @@ export function changeOf(
   const current = decided.filter(({ hash }) => hash === now.hash || now.hash === undefined);
   const earlier = current.length > 0 ? current : decided.filter(({ hash }) => hash === undefined);
   if (before === undefined || earlier.length === 0 || !isDecided(now)) return 'not-compared';
-  const allowed = Math.max(allowedLeast, ...earlier.map((one) => one.allowed ?? 0));
+  const allowed = Math.max(allowedLeast, ...earlier.map((earlierResult) => earlierResult.allowed ?? 0));
   if ((now.allowed ?? 0) > timingFactor * allowed) return 'new-failure';
   if (!hasFailed(now)) {
     if (!earlier.some(hasFailed)) return 'unchanged';
     // A failure in an ending counts as fixed only if this run had the same ending.
-    const isRepeated = earlier.some((one) => hasFailed(one) && (one.steps !== 'pass' || one.ending === now.ending));
+    const isRepeated = earlier.some(
+      (earlierResult) =>
+        hasFailed(earlierResult) && (earlierResult.steps !== 'pass' || earlierResult.ending === now.ending),
+    );
     return before.dependsOnTiming || !isRepeated ? 'passed-this-time' : 'fixed';
   }
   const isOld = (finding: string) =>
-    earlier.some((one) => one.findings?.includes(finding) ?? oldFindings(one).includes(withoutPlace(finding)));
-  if (now.verdict === 'fail' && (now.findings ?? oldFindings(now)).some((one) => !isOld(one))) return 'new-failure';
+    earlier.some(
+      (earlierResult) =>
+        earlierResult.findings?.includes(finding) ?? oldFindings(earlierResult).includes(withoutPlace(finding)),
+    );
+  if (now.verdict === 'fail' && (now.findings ?? oldFindings(now)).some((finding) => !isOld(finding)))
+    return 'new-failure';
   // Old reports do not name their known issues.
   if (now.verdict === 'deviates' && now.issues === undefined && !earlier.some(hasFailed)) return 'new-failure';
   // Ignore the known issues of the final audit, which vary with the ending and with timing. The audit's losses are compared below.
   const isNew = issuesInSteps(now).some((id) => earlier.every(({ issues }) => !issues?.includes(id)));
   // A bug that this build has fixed ended the baseline's steps, and so hid the known issues of later ones. Losses still count.
-  const wasHidden = earlier.every((one) => issuesInSteps(one).some((id) => buildIssues?.includes(id) === false));
+  const wasHidden = earlier.every((earlierResult) =>
+    issuesInSteps(earlierResult).some((id) => buildIssues?.includes(id) === false),
+  );
   if (isNew && !wasHidden) return 'new-failure';
   const changes = new Set(lossChanges(earlier, now));
   return (['new-failure', 'not-compared'] as const).find((change) => changes.has(change)) ?? 'unchanged';

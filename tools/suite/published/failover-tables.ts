@@ -12,10 +12,10 @@ import {
 
 type Events = readonly Failover[];
 type Columns = Readonly<Record<string, (events: Events) => number | string>>;
-type Duration = (one: Failover) => Failover['stopped'] | undefined;
+type Duration = (failover: Failover) => Failover['stopped'] | undefined;
 
 const noFigure = '-';
-const countOf = (test: (one: Failover) => unknown) => (events: Events) => events.filter(test).length;
+const countOf = (test: (failover: Failover) => unknown) => (events: Events) => events.filter(test).length;
 const stop: Duration = ({ stopped }) => stopped;
 
 /** Overload that spoils the measurement of the stop also prolongs the fault and the recovery. */
@@ -26,7 +26,7 @@ export const longestStop = (events: Events): number | string => secondsOf(events
 
 const outcomes: Columns = {
   Failovers: ({ length }) => length,
-  'With loss': countOf((one) => hasLost(one) || hasLostTopics(one)),
+  'With loss': countOf((failover) => hasLost(failover) || hasLostTopics(failover)),
 };
 
 const details: Columns = {
@@ -34,7 +34,8 @@ const details: Columns = {
   Unknown: (events) => countFailovers(events).unchecked,
   Unexplained: (events) => countFailovers(events).unexplained,
   'With missing messages': countOf(({ missing }) => missing),
-  'Messages lost': (events) => sumOf(events.map((one) => (one.lost === 0 && mayHideLoss(one) ? 'unknown' : one.lost))),
+  'Messages lost': (events) =>
+    sumOf(events.map((event) => (event.lost === 0 && mayHideLoss(event) ? 'unknown' : event.lost))),
   'Messages lost as allowed': (events) => sumOf(events.map(({ allowed }) => allowed)),
   'Topics lost': (events) => sumOf(events.map(({ longLived }) => longLived?.lostTopics)),
 };
@@ -42,11 +43,11 @@ const details: Columns = {
 const times: Columns = {
   'Median outage (s)': (events) => medianOf(secondsOf(events, stop)),
   'Longest outage (s)': longestStop,
-  'Not resumed': countOf((one) => stop(one) === 'unending'),
-  'Not timed': countOf((one) => stop(one) === 'unknown'),
+  'Not resumed': countOf((failover) => stop(failover) === 'unending'),
+  'Not timed': countOf((failover) => stop(failover) === 'unknown'),
   'One copy, median (s)': (events) => medianOf(secondsOf(events, oneCopy)),
   'One copy, longest (s)': (events) => secondsOf(events, oneCopy).at(-1) ?? noFigure,
-  'Left with one copy': countOf((one) => oneCopy(one) === 'unending'),
+  'Left with one copy': countOf((failover) => oneCopy(failover) === 'unending'),
 };
 
 /** One row for each configuration, which is a build in one layout with one workload. */
@@ -78,7 +79,7 @@ function tableOf(subject: string, rows: readonly (readonly [string, Events])[], 
 }
 
 function sumOf(counts: readonly (Failover['lost'] | undefined)[]): number | string {
-  const known = counts.filter((one) => typeof one === 'number');
+  const known = counts.filter((count) => typeof count === 'number');
   const sum = known.reduce((a, b) => a + b, 0);
   if (counts.includes('some')) return `over ${sum}`;
   return known.length === 0 ? noFigure : sum;

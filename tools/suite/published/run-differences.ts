@@ -101,7 +101,7 @@ export function renderComparison(
   isSimulated = false,
 ): string {
   const worse = verdicts.filter(({ scenario }) => worseIn.includes(scenario));
-  const rest = verdicts.filter((one) => !worse.includes(one));
+  const rest = verdicts.filter((verdict) => !worse.includes(verdict));
   const others = worseIn.filter((name) => [...worse, ...losses].every(({ scenario }) => scenario !== name));
   const word = (verdict: Verdict | null) => (verdict === null ? 'not in this run' : verdictWords[verdict]);
   const result = ({ scenario, from, to, reason }: RunDifference<Verdict | null>) =>

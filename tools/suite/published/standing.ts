@@ -62,16 +62,18 @@ export const isDecided = (result: Outcome) => result.verdict === 'pass' || hasFa
 /** The baselines of `--fail-on new`, newest first. They have every result, because `changeOf` selects by the hash of the compared one. */
 export function publishedReleases(runs = recordedRuns()): PublishedRelease[] {
   const ofSuite = runs.filter(({ purpose }) => purpose === 'suite');
-  return [...Map.groupBy(ofSuite, ({ release }) => release)].map(([release, own]) => ({
+  return [...Map.groupBy(ofSuite, ({ release }) => release)].map(([release, releaseRuns]) => ({
     release,
-    runs: own,
-    standings: standingsOf(own),
+    runs: releaseRuns,
+    standings: standingsOf(releaseRuns),
   }));
 }
 
 /** The results of the suite on each build that is shown in detail. */
 export function publishedBuilds(hashes: ScenarioHashes, runs = allRecordedRuns()): PublishedBuild[] {
-  return byBuild(runs.filter(({ purpose }) => purpose === 'suite')).map((own) => publishedBuild(hashes, own));
+  return byBuild(runs.filter(({ purpose }) => purpose === 'suite')).map((releaseRuns) =>
+    publishedBuild(hashes, releaseRuns),
+  );
 }
 
 /** Combines the runs of one build. A scenario stands with the worst result of its present text. */
@@ -81,7 +83,7 @@ export function publishedBuild(hashes: ScenarioHashes, runs: readonly RecordedRu
     release: runs[0]!.release,
     runs,
     standings: standingsOf(runs.map((run) => Object.assign({}, run, { results: run.results.filter(isCurrent) }))),
-    earlier: runs.flatMap(({ results }) => results.filter((one) => !isCurrent(one))),
+    earlier: runs.flatMap(({ results }) => results.filter((result) => !isCurrent(result))),
   };
 }
 

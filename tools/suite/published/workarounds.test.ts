@@ -70,10 +70,10 @@ function objectionsTo(issue: KnownIssue): string[] {
     !textOf(trial).includes(key) &&
     !textOf(trial).includes(String(issue.hits.settings[key]));
   const withSettings = new Set(
-    builtInScenarios().flatMap((one) => (settings.every((pair) => sets(one, pair)) ? [one.id] : [])),
+    builtInScenarios().flatMap((scenario) => (settings.every((pair) => sets(scenario, pair)) ? [scenario.id] : [])),
   );
   const recurs = recordedRuns().some(({ results }) =>
-    results.some((one) => withSettings.has(one.scenario) && showsIssue(one, id)),
+    results.some((result) => withSettings.has(result.scenario) && showsIssue(result, id)),
   );
   return [
     !isWorkaroundProven(issue) && 'no clean run',

@@ -72,7 +72,7 @@ function observedWords(scenario: ScenarioResult): string | null {
 }
 
 export function observeCell(cell: DocumentedCell, report: RunReport): ObservedCell {
-  const scenario = report.scenarios.find((one) => testsCell(one, cell));
+  const scenario = report.scenarios.find((scenario) => testsCell(scenario, cell));
   return {
     documented: inWords(cell.online, cell.online, cell.switches),
     observed: scenario ? observedWords(scenario) : null,

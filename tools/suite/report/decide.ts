@@ -38,11 +38,14 @@ export function isExplained({ verdict = 'fail', credit }: StepResult): boolean {
 
 /** The verdict of a scenario's own steps, without the final audit. */
 export function verdictOfSteps({ verdict, steps }: Pick<ScenarioResult, 'verdict' | 'steps'>): Verdict {
-  const own = steps.filter(({ kind }) => kind !== 'Hook');
-  const failed = failedSteps(own);
+  const scenarioSteps = steps.filter(({ kind }) => kind !== 'Hook');
+  const failed = failedSteps(scenarioSteps);
   if (failed.length > 0) return failed.every(isExplained) ? 'deviates' : verdict;
   // The steps count as passed only if all of them ran and the failure came from the audit. Otherwise the scenario's verdict applies.
-  const isOfAudit = failedSteps(steps).length > 0 && own.length > 0 && own.every(({ status }) => status === 'PASSED');
+  const isOfAudit =
+    failedSteps(steps).length > 0 &&
+    scenarioSteps.length > 0 &&
+    scenarioSteps.every(({ status }) => status === 'PASSED');
   return isOfAudit ? 'pass' : verdict;
 }
 
@@ -50,7 +53,7 @@ export function verdictOfSteps({ verdict, steps }: Pick<ScenarioResult, 'verdict
 export function isProvenFailure(run: Failed & Pick<ScenarioResult, 'verdict'>): boolean {
   if (run.verdict !== 'fail') return false;
   const details = detailsOf(run);
-  const hasLoss = violationsIn(details).some((one) => isLoss(one) && one.dependsOnTiming !== true);
+  const hasLoss = violationsIn(details).some((violation) => isLoss(violation) && violation.dependsOnTiming !== true);
   // An old result has only a sentence, which does not say whether the failure was lateness.
   const isWrong = run.failureDetails !== undefined && isWrongValue(details);
   return hasLoss || isSafetyFailure(details) || isWrong || serverExitOf(details) === 'by itself';

@@ -65,7 +65,7 @@ export function withEvidence(result: ScenarioResult, runFolder: string, isRerun 
       .map(reportedViolation)
       .concat(
         (judged === result ? [] : judged.broken).filter(({ text }) =>
-          found.violations.every((one) => one.text !== text),
+          found.violations.every((violation) => violation.text !== text),
         ),
       ),
     asked: cluster?.asked ?? [],

@@ -10,7 +10,7 @@ import type { ScenarioResult } from './types.ts';
  * `violation contents @ step 5`. A loss has no place here, because losses are also compared by place and size.
  */
 export function findingsOf(result: ScenarioResult): string[] {
-  const own = numberedSteps(result.steps);
+  const scenarioSteps = numberedSteps(result.steps);
   const unexplained = failedSteps(result.steps).filter(
     (step) => (step.verdict ?? 'fail') === 'fail' && !isExplained(step),
   );
@@ -18,7 +18,7 @@ export function findingsOf(result: ScenarioResult): string[] {
   const hasLoss = unexplained.some((step) => failureParts(detailsOfStep(step)).some(isLoss));
   const distinct = unexplained.filter(({ awaitedLost }) => !(hasLoss && awaitedLost));
   const ofSteps = distinct.flatMap((step) =>
-    keysAt(detailsOfStep(step), step.kind === 'Hook' ? 'audit' : `step ${own.indexOf(step) + 1}`),
+    keysAt(detailsOfStep(step), step.kind === 'Hook' ? 'audit' : `step ${scenarioSteps.indexOf(step) + 1}`),
   );
   const ofRun = result.verdict !== 'fail' ? [] : ofSteps.length > 0 ? ofSteps : keysAt(detailsOf(result), 'scenario');
   return [...new Set([...ofRun, ...(result.runs ?? []).flatMap(({ findings = [] }) => findings)])].sort();

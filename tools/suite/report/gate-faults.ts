@@ -59,7 +59,9 @@ export function leftOutOfGate(scenarios: readonly Result[], isFinishedShard: boo
     if (injected.has(pair) || (isFinishedShard && planned.length === 0)) return [];
     return { pair, why: planned.map(whyNotInjected).join('; ') || 'no finished scenario has it' };
   });
-  const impossible = exclusions.flatMap((one) => pairsOf(one).map((pair) => ({ pair, why: one.why })));
+  const impossible = exclusions.flatMap((exclusion) =>
+    pairsOf(exclusion).map((pair) => ({ pair, why: exclusion.why })),
+  );
   return Array.from(
     Map.groupBy([...missing, ...impossible], ({ why }) => why),
     ([why, some]) => `${some.map(({ pair }) => pair).join(', ')}: ${why}.`,

@@ -93,9 +93,9 @@ test('an issue applies only to its affected releases and its role', () => {
 
 test('an old release that runs alongside the tested one contributes only its DLedger issues', () => {
   const verdictOn = (modes: KnownIssue['hits']['modes']) => {
-    const own = { shows: [shown], affected: '<=4.9.8', hits: { modes, settings: {} } };
+    const overrides = { shows: [shown], affected: '<=4.9.8', hits: { modes, settings: {} } };
     const beside = { role: 'broker', version: '4.9.7', original: false, isBeside: true };
-    return assess(scenario('CTL-DSN-01', 'fail', broken), own, [...inRole('broker', '5.5.0'), beside]).verdict;
+    return assess(scenario('CTL-DSN-01', 'fail', broken), overrides, [...inRole('broker', '5.5.0'), beside]).verdict;
   };
   assert.equal(verdictOn(['dledger']), 'deviates');
   assert.equal(verdictOn(['dledger', 'controller']), 'fail');

@@ -43,7 +43,7 @@ function affectedRelease(issue: KnownIssue, tested: readonly TargetRelease[]): T
   const { role, hits } = issue;
   const isOfDledger = hits.modes.every((mode) => mode === 'dledger');
   const counts = ({ isBeside = false }: TargetRelease) => !isBeside || isOfDledger;
-  return tested.find((one) => one.role === role && counts(one) && releaseMayHaveIssue(one.version, issue));
+  return tested.find((target) => target.role === role && counts(target) && releaseMayHaveIssue(target.version, issue));
 }
 
 /**
@@ -123,13 +123,13 @@ export function renderRegressions(
   tested: readonly TargetRelease[],
   text: (requirement: string) => string,
 ): string {
-  const rows = listed.map((one) => {
-    const { requirement, affected, fixed, references } = one;
-    const own = results.filter(({ requirements }) => requirements.includes(requirement));
-    const expected = tested.length === 0 ? '-' : affectedRelease(one, tested) ? 'yes' : 'no';
+  const rows = listed.map((issue) => {
+    const { requirement, affected, fixed, references } = issue;
+    const covering = results.filter(({ requirements }) => requirements.includes(requirement));
+    const expected = tested.length === 0 ? '-' : affectedRelease(issue, tested) ? 'yes' : 'no';
     const range = `${affected}${fixed === null ? '' : `, fixed in ${fixed}`}`;
     const issues = references.map((url) => `#${url.slice(url.lastIndexOf('/') + 1)}`);
-    return [seen(own, one), expected, requirement, range, `${text(requirement)} (${issues.join(' ')})`];
+    return [seen(covering, issue), expected, requirement, range, `${text(requirement)} (${issues.join(' ')})`];
   });
   const releases =
     tested.map(({ role, version }) => `${role} ${version}`).join(', ') || 'no release of Apache RocketMQ';
@@ -137,9 +137,9 @@ export function renderRegressions(
   return [`Known regressions of RocketMQ in ${releases}`, ...tableLines([head, ...rows])].join('\n');
 }
 
-function seen(own: readonly ScenarioResult[], { sometimes }: Regression): string {
-  const has = (verdict: ScenarioResult['verdict']) => own.some((result) => result.verdict === verdict);
-  if (own.length === 0) return 'not tested';
+function seen(covering: readonly ScenarioResult[], { sometimes }: Regression): string {
+  const has = (verdict: ScenarioResult['verdict']) => covering.some((result) => result.verdict === verdict);
+  if (covering.length === 0) return 'not tested';
   if (has('fail')) return 'PRESENT, not listed';
   if (has('deviates')) return 'PRESENT';
   if (has('inconclusive')) return 'inconclusive';

@@ -47,7 +47,7 @@ export function lanesOf(scenario: ScenarioResult, timeline: readonly Timed[], sp
     stepLane(scenario),
     ...ofGroups(records, (events) => [masterLane(events, span), setLane(events, span)]),
     ...ofGroups(routes, (events) =>
-      byName(events, ({ namesrv }) => namesrv).map(([name, own]) => routeLane(name, own, span)),
+      byName(events, ({ namesrv }) => namesrv).map(([name, laneEvents]) => routeLane(name, laneEvents, span)),
     ),
     ...byName(processes, ({ process }) => process).map(([name, events]) => processLane(name, events, span)),
     ...cutLanes(links, span),
@@ -55,10 +55,13 @@ export function lanesOf(scenario: ScenarioResult, timeline: readonly Timed[], sp
   return lanes.filter(({ bars, marks }) => bars.length + marks.length > 0);
 }
 
-function ofGroups<E extends { readonly group: string }>(events: readonly E[], lanesOf: (own: E[]) => Lane[]): Lane[] {
+function ofGroups<E extends { readonly group: string }>(
+  events: readonly E[],
+  lanesOf: (laneEvents: E[]) => Lane[],
+): Lane[] {
   const groups = byName(events, ({ group }) => group);
-  return groups.flatMap(([group, own]) =>
-    lanesOf(own).map(({ label, bars, marks }) => ({
+  return groups.flatMap(([group, laneEvents]) =>
+    lanesOf(laneEvents).map(({ label, bars, marks }) => ({
       label: groups.length > 1 ? `${group}: ${label}` : label,
       bars,
       marks,
@@ -183,10 +186,10 @@ function cuts(links: readonly Timed<LinkEvent>[], span: TimeSpan): Bar[] {
   }
   for (const path of open.keys()) close(path, span.toMs);
   const faults: (typeof cut)[] = [];
-  for (const one of cut.sort((a, b) => a.fromMs - b.fromMs)) {
-    const same = faults.find(([first]) => first!.what === one.what && near(first!, one));
-    if (same) same.push(one);
-    else faults.push([one]);
+  for (const period of cut.sort((a, b) => a.fromMs - b.fromMs)) {
+    const same = faults.find(([first]) => first!.what === period.what && near(first!, period));
+    if (same) same.push(period);
+    else faults.push([period]);
   }
   return faults.map((group) => ({
     fromMs: group[0]!.fromMs,

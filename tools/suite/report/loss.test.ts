@@ -14,9 +14,9 @@ const noting = (what: string) => ({ ...passed, observations: [{ what, value: 'x'
 
 test('missing messages are a loss only if timing cannot explain them', () => {
   const slow = scenarioWith('x', failedStepWith([missing], 'Inconclusive'));
-  for (const one of [certain, noting(auditNotes.knownLoss)]) assert.equal(lossOf(one).answer, 'yes');
-  for (const one of [uncertain, slow, { ...passed, verdict: 'inconclusive' as const }])
-    assert.equal(lossOf(one).answer, 'unknown');
+  for (const result of [certain, noting(auditNotes.knownLoss)]) assert.equal(lossOf(result).answer, 'yes');
+  for (const result of [uncertain, slow, { ...passed, verdict: 'inconclusive' as const }])
+    assert.equal(lossOf(result).answer, 'unknown');
   assert.equal(lossOf(noting('anything else')).answer, 'no');
 });
 

@@ -23,7 +23,7 @@ const mergeable = (parts: readonly LossPart[]) =>
 export function lossOf(result: Result): Loss {
   const all = [lossOfRun(result), ...(result.runs ?? []).flatMap(({ loss }) => loss ?? [])];
   const certain = all.filter(({ answer }) => answer === 'yes');
-  const parts = (certain.length > 0 ? certain : all).flatMap((one) => one.parts);
+  const parts = (certain.length > 0 ? certain : all).flatMap((stepLoss) => stepLoss.parts);
   if (parts.length === 0) return certain[0] ?? all[0]!;
   const largest = Array.from(mergeable(parts), (same) =>
     same.reduce((a, b) => ((b.count ?? 0) > (a.count ?? 0) ? b : a)),
@@ -48,7 +48,7 @@ export function hadMissingMessages(result: Result): boolean {
 
 function lossOfRun(result: Result): Loss {
   const { verdict, steps, observations } = result;
-  const own = numberedSteps(steps);
+  const numbered = numberedSteps(steps);
   const inAuditAt = (endedMs: number) => {
     const ending = endingOf({ observations: observations.filter(({ atMs }) => atMs <= endedMs) });
     return ending === undefined ? {} : { ending };
@@ -59,7 +59,7 @@ function lossOfRun(result: Result): Loss {
       if (kind === undefined) return [];
       const { count, dependsOnTiming } = violation;
       const hadTime = step.verdict !== 'inconclusive' && !wasOverloaded(result) && dependsOnTiming !== true;
-      const phase = step.kind === 'Hook' ? inAuditAt(step.endedMs) : { step: Math.max(1, own.indexOf(step) + 1) };
+      const phase = step.kind === 'Hook' ? inAuditAt(step.endedMs) : { step: Math.max(1, numbered.indexOf(step) + 1) };
       const part: LossPart = { kind, ...(count === undefined ? {} : { count }), ...phase };
       return [{ part, isCertain: hadTime || isSafetyViolation(violation) }];
     }),
@@ -68,7 +68,7 @@ function lossOfRun(result: Result): Loss {
     found.push({ part: { kind: 'scheduled', ...inAuditAt(Infinity) }, isCertain: true });
   // Beside a certain loss, messages that may yet have arrived count as unchecked, as they do in `messages`.
   const listed = found
-    .filter(({ isCertain }) => isCertain || !found.some((one) => one.isCertain))
+    .filter(({ isCertain }) => isCertain || !found.some((stepLoss) => stepLoss.isCertain))
     .map(({ part }) => part);
   const parts = Array.from(mergeable(listed), (same) =>
     same.reduce((a, b) => (a.count === undefined ? a : Object.assign(a, { count: a.count + b.count! }))),
@@ -95,15 +95,17 @@ export function isLossAmong(
   factor = growthFactor,
 ): boolean {
   const similar = earlier.filter(
-    (one) =>
-      one.kind === kind &&
-      one.ending === ending &&
+    (earlierPart) =>
+      earlierPart.kind === kind &&
+      earlierPart.ending === ending &&
       // A loss has no step if the final audit detected it. It matches any step, because an unrelated failure may have
       // kept that step from detecting it.
-      (one.step === undefined || step === undefined || one.step === step),
+      (earlierPart.step === undefined || step === undefined || earlierPart.step === step),
   );
   // An earlier loss without a count does not lift the limit that a counted one sets.
-  const limits = similar.flatMap((one) => (one.count === undefined ? [] : factor * one.count + growthMargin));
+  const limits = similar.flatMap((earlierPart) =>
+    earlierPart.count === undefined ? [] : factor * earlierPart.count + growthMargin,
+  );
   return limits.length === 0 ? similar.length > 0 : count <= Math.max(...limits);
 }
 
@@ -122,9 +124,9 @@ const kindWords: Readonly<Record<LossPart['kind'], readonly [one: string, severa
 /** For example `182 messages in step 6`, or `3 timer messages in the ending "killed"`. */
 export function lossText(parts: readonly LossPart[]): string {
   const texts = parts.map(({ kind, count, step, ending }) => {
-    const [one, several = `${one}s`] = kindWords[kind];
+    const [singular, several = `${singular}s`] = kindWords[kind];
     const audit = ending === undefined ? 'the final audit' : `the ending "${ending}"`;
-    return `${count === undefined ? several : counted(count, one, several)} in ${step === undefined ? audit : `step ${step}`}`;
+    return `${count === undefined ? several : counted(count, singular, several)} in ${step === undefined ? audit : `step ${step}`}`;
   });
   return texts.join(', ');
 }

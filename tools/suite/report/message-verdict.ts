@@ -67,12 +67,12 @@ function newFindings(
   const isNoted = (violation: Violation) =>
     noted.length > 0 &&
     knownIssues().some(
-      ({ id, audit }) => noted.includes(id) && audit?.findings?.some((one) => matchesViolation(one, violation)),
+      ({ id, audit }) => noted.includes(id) && audit?.findings?.some((finding) => matchesViolation(finding, violation)),
     );
   return findings.filter(({ type, violation }, i) => {
     if (!ofGroup.has(type)) return true;
     const isRepeated =
-      reported.has(violation.check) || findings.findIndex((one) => one.violation.text === violation.text) < i;
+      reported.has(violation.check) || findings.findIndex((finding) => finding.violation.text === violation.text) < i;
     return !isRepeated && (failed.length === 0 || isGrave(violation)) && !isNoted(violation);
   });
 }
@@ -92,8 +92,8 @@ function withFindings(steps: readonly StepResult[], findings: HistoryVerdict['fi
   const stepOf = ({ atMs, type, violation }: (typeof findings)[number]): StepResult | undefined => {
     const since = steps.filter(({ endedMs, status }) => endedMs >= atMs - clockSkewMs && status !== 'SKIPPED');
     const reporters = since.filter(
-      (one) =>
-        one.status !== 'PASSED' && violationsIn(detailsOfStep(one)).some(({ check }) => check === violation.check),
+      (later) =>
+        later.status !== 'PASSED' && violationsIn(detailsOfStep(later)).some(({ check }) => check === violation.check),
     );
     const [reporter] = reporters.sort((a, b) => Math.abs(a.endedMs - atMs) - Math.abs(b.endedMs - atMs));
     if (reporter !== undefined) return isLoss(violation) ? reporter : undefined;
@@ -106,9 +106,11 @@ function withFindings(steps: readonly StepResult[], findings: HistoryVerdict['fi
   byStep.delete(undefined);
   if (byStep.size === 0) return steps;
   return steps.concat(byStep.has(audit) ? audit : []).map((step) => {
-    const own = byStep.get(step)?.map(({ violation }) => violation);
-    if (own === undefined) return step;
-    return step.status === 'PASSED' ? failedWith(step, violationFailure(own), 'fail') : withJudgedLosses(step, own);
+    const stepViolations = byStep.get(step)?.map(({ violation }) => violation);
+    if (stepViolations === undefined) return step;
+    return step.status === 'PASSED'
+      ? failedWith(step, violationFailure(stepViolations), 'fail')
+      : withJudgedLosses(step, stepViolations);
   });
 }
 
@@ -118,7 +120,7 @@ function withJudgedLosses(step: StepResult, losses: readonly Violation[]): StepR
   const surplus = (name: string) => lostCount(losses, name) - lostCount(violationsIn(details), name);
   // A step that reports more has looked at something that the history lacks.
   const judged = violationFailure(losses.filter(({ check }) => surplus(check) >= 0));
-  const isOther = ({ check }: ViolatedInvariant) => judged.violations!.every((one) => one.check !== check);
+  const isOther = ({ check }: ViolatedInvariant) => judged.violations!.every((violation) => violation.check !== check);
   const hasGrown = losses.some(({ check }) => surplus(check) > 0);
   const replaced = (failure: SingleFailure): SingleFailure =>
     failure.violations?.some(isLoss)

@@ -13,7 +13,9 @@ test('a title may contain a Unicode line separator, and a partial last line is i
   // Some line readers split at U+2028, which can come with text copied from a web page.
   const name = 'first\u2028second';
   const pickle = { id: 'p', uri: 'a.feature', name, astNodeIds: ['s'], tags: [], steps: [] };
-  const lines = [{ pickle }, { testCase: { id: 'c', pickleId: 'p', testSteps: [] } }].map((one) => JSON.stringify(one));
+  const lines = [{ pickle }, { testCase: { id: 'c', pickleId: 'p', testSteps: [] } }].map((message) =>
+    JSON.stringify(message),
+  );
   writeFileSync(file, `${lines.join('\n')}\n{"testCaseStar`);
   assert.deepEqual(
     readScenarioResults(file).map((result) => result.name),

@@ -133,10 +133,12 @@ test('the JSON schema in docs matches the one generated from the code', () => {
 });
 
 test("SARIF results carry the requirement, the feature file's line, and suppressions for known issues", () => {
-  const deviating = results.map((one) =>
-    one.verdict === 'fail' ? Object.assign({}, one, { deviation: 'known (#1)' }) : one,
+  const deviating = results.map((result) =>
+    result.verdict === 'fail' ? Object.assign({}, result, { deviation: 'known (#1)' }) : result,
   );
-  const known = deviating.map((one, i) => (i === 3 ? Object.assign({}, one, { verdict: 'deviates' }) : one));
+  const known = deviating.map((scenario, i) =>
+    i === 3 ? Object.assign({}, scenario, { verdict: 'deviates' }) : scenario,
+  );
   const sarif = JSON.parse(renderSarif(report(known), readRequirements())) as Sarif;
   const [run] = sarif.runs;
   assert.deepEqual(run!.results.map(({ ruleId, level, kind }) => [ruleId, level, kind]).slice(0, 3), [
@@ -144,7 +146,7 @@ test("SARIF results carry the requirement, the feature file's line, and suppress
     ['CTL-CMP-03', 'none', 'open'],
     ['CTL-CMP-04', 'note', 'fail'],
   ]);
-  const untagged = results.map((one) => ({ ...one, requirements: [] }));
+  const untagged = results.map((result) => ({ ...result, requirements: [] }));
   const [bare] = (JSON.parse(renderSarif(report(untagged), readRequirements())) as Sarif).runs;
   assert.equal(bare!.results.length, 5);
   assert.deepEqual(new Set(bare!.results.map(({ ruleId }) => ruleId)), new Set(['SCENARIO']));

@@ -89,25 +89,25 @@ test('a merged report names every link server that its shards used', () => {
 });
 
 test('merging rejects reports that are not exactly the shards of one run', () => {
-  const [one, two] = [shard(1, 2, results.slice(0, 2)), shard(2, 2, results.slice(2))];
+  const [first, second] = [shard(1, 2, results.slice(0, 2)), shard(2, 2, results.slice(2))];
   const refused = (reports: RunReport[], why: RegExp) =>
     assert.throws(
       () => mergeReports(reports, 'x'),
       (thrown) => thrown instanceof SetupError && why.test(thrown.message),
     );
-  refused([one], /Shard 2 of 2 is missing/);
-  refused([one, { ...two, seed: 8 }], /seed is 7 and 8/);
-  refused([one, fixtureReport(results)], /r1 is not a shard/);
-  refused([one, shard(2, 3, results.slice(2))], /part-2 is shard 2 of 3/);
-  refused([one, two, two], /twice: 1, 2, 2 of 2/);
-  refused([one, shard(2, 2, results)], /verdicts\.feature:\d+ is in two/);
+  refused([first], /Shard 2 of 2 is missing/);
+  refused([first, { ...second, seed: 8 }], /seed is 7 and 8/);
+  refused([first, fixtureReport(results)], /r1 is not a shard/);
+  refused([first, shard(2, 3, results.slice(2))], /part-2 is shard 2 of 3/);
+  refused([first, second, second], /twice: 1, 2, 2 of 2/);
+  refused([first, shard(2, 2, results)], /verdicts\.feature:\d+ is in two/);
 });
 
 test('a comparison lists the changes between two runs, and flags regressions', () => {
   const a = fixtureReport(results);
   assert.match(renderComparison(compareRuns(a, a)), /^Result: The runs do not differ\./);
   const changed = (index: number, change: Partial<ScenarioResult>) =>
-    fixtureReport(results.map((one, i) => (i === index ? { ...one, ...change } : one)));
+    fixtureReport(results.map((result, i) => (i === index ? { ...result, ...change } : result)));
   const broken = compareRuns(a, changed(0, { verdict: 'fail' }));
   assert.equal(broken.worse, true);
   assert.match(
@@ -124,8 +124,8 @@ test('a comparison lists the changes between two runs, and flags regressions', (
     /^Better, or new\n {2}not in this run -> inconclusive[^]*Result: Nothing got worse/,
   );
   assert.match(renderComparison(compareRuns(a, changed(0, { durationMs: 60_000 }))), /20\.0 s -> 60\.0 s/);
-  const observations = results[0]!.observations.map((one) =>
-    one.what === 'switches' ? Object.assign({}, one, { value: true }) : one,
+  const observations = results[0]!.observations.map((observation) =>
+    observation.what === 'switches' ? Object.assign({}, observation, { value: true }) : observation,
   );
   assert.match(renderComparison(compareRuns(a, changed(0, { observations }))), /fails over: false -> true/);
 });

@@ -57,8 +57,8 @@ function answerOf(scenarios: readonly ScenarioResult[]): string {
 
 /** Sentences about lost messages that did not fail any scenario. */
 function lossesOf(scenarios: readonly ScenarioResult[]): string[] {
-  const known = scenarios.filter((one) => one.verdict === 'deviates' && mayHaveLost(one)).length;
-  const open = scenarios.filter((one) => one.verdict === 'inconclusive' && mayHaveLost(one)).length;
+  const known = scenarios.filter((scenario) => scenario.verdict === 'deviates' && mayHaveLost(scenario)).length;
+  const open = scenarios.filter((scenario) => scenario.verdict === 'inconclusive' && mayHaveLost(scenario)).length;
   return [
     ...(known === 0 ? [] : [`${counted(known, 'scenario')} lost acknowledged messages through known issues.`]),
     ...(open === 0 ? [] : [`Acknowledged messages were missing in ${counted(open, 'inconclusive scenario')}.`]),
@@ -79,7 +79,9 @@ function worstSymptom(scenarios: readonly ScenarioResult[]): string {
 /** Notes on the messages, on inconclusive, flaky and unsupported scenarios and on the final audits. Empty if there are none. */
 export function runRemarks(results: SelectedResults): string {
   const [{ scenarios }, without, ofGate] = [results, optionWithoutEndings(results), faultsLeftOutOfGate(results)];
-  const cut = scenarios.filter((one) => one.verdict === 'deviates' && leftUncheckedText(one).length > 0).length;
+  const cut = scenarios.filter(
+    (scenario) => scenario.verdict === 'deviates' && leftUncheckedText(scenario).length > 0,
+  ).length;
   const [flaky, unsimulated] = [scenarios.filter(isFlaky).length, realOnly(scenarios).length];
   const [inconclusive, unsupported = 0] = (['inconclusive', 'unsupported'] as const).map(counter(scenarios));
   return [

@@ -44,14 +44,14 @@ export async function plannedRuns(asked: string, isAvailable: IsAvailable): Prom
   if (release !== undefined && !listedReleases().includes(release))
     throw new SetupError(`"${release}" is not a release in matrix/releases.yaml.`);
   const releases = release === undefined ? await pairOf(issue, isAvailable) : [release];
-  return releases.map((one) => ({ issue, release: one }));
+  return releases.map((release) => ({ issue, release: release }));
 }
 
 /** The issues of `--track-record --fixes`. Those without a scenario are `unprovable`, unless the user named them. */
 export function fixesToProve(asked: string | true): { ids: string[]; unprovable: string[] } {
   const selected = selectFixes(asked, [apacheTarget(fixedRelease)]);
   const areNamed = asked !== true && asked !== 'patches';
-  const ids = selected.filter((id) => areNamed || knownIssues().some((one) => one.id === id && hasProof(one)));
+  const ids = selected.filter((id) => areNamed || knownIssues().some((issue) => issue.id === id && hasProof(issue)));
   return { ids, unprovable: selected.filter((id) => !ids.includes(id)) };
 }
 
@@ -64,8 +64,8 @@ export function plannedFixRuns(id: string, runs = allRecordedRuns()): PlannedRun
 }
 
 function provableIssue(id: string): ProvableIssue {
-  const issue = knownIssues().find((one) => one.id === id);
-  const ids = knownIssues().map((one) => one.id);
+  const issue = knownIssues().find((issue) => issue.id === id);
+  const ids = knownIssues().map((issue) => issue.id);
   if (issue === undefined)
     throw new SetupError(`There is no known issue "${id}".${didYouMean(id, ids)} See matrix/known-issues.`);
   if (!hasProof(issue)) throw new SetupError(`${id} has no scenario: add "proof" to matrix/known-issues/${id}.yaml.`);
@@ -83,10 +83,10 @@ async function pairOf(
     return [];
   };
   const bad = await firstAvailable(
-    proof.on === undefined ? listedReleases().filter((one) => satisfies(one, affected)) : [proof.on],
+    proof.on === undefined ? listedReleases().filter((release) => satisfies(release, affected)) : [proof.on],
   );
   if (bad.length === 0) throw new SetupError(`Maven provides no complete release affected by ${id}.`);
-  const isFixed = (one: string) => isFixedIn(one, { affected, fixed });
+  const isFixed = (release: string) => isFixedIn(release, { affected, fixed });
   return [...bad, ...(await firstAvailable(listedReleases().filter(isFixed).reverse()))];
 }
 

@@ -47,7 +47,7 @@ test('a fix is tested three times with and without it, and only runs with exactl
     [[hiding], [hiding], [hiding], [hiding, id], [hiding, id]],
   );
   assert.deepEqual(
-    planned.map((one) => isAsExpected(one, 'passed')),
+    planned.map((run) => isAsExpected(run, 'passed')),
     [false, false, false, true, true],
   );
 });
@@ -57,7 +57,7 @@ test('a fix without a scenario stops a proof only if the user named it', () => {
   for (const { ids, unprovable } of [fixesToProve(true), fixesToProve('patches')]) {
     assert.ok(unprovable.includes(id) && unprovable.includes('split-handshake-loses-slave-id'));
     assert.ok(ids.includes('lone-master-acknowledges'));
-    for (const one of ids) assert.equal(plannedFixRuns(one, []).length, 6);
+    for (const id of ids) assert.equal(plannedFixRuns(id, []).length, 6);
   }
   assert.throws(() => plannedFixRuns(fixesToProve(id).ids[0]!), /has no scenario/);
 });

@@ -57,9 +57,9 @@ function dataEntries(bytes: Buffer): RocksDbEntry[] {
   let key: Buffer = Buffer.alloc(0);
   while (!reader.atEnd) {
     const shared = reader.varint();
-    const own = reader.varint();
+    const unsharedBytes = reader.varint();
     const valueSize = reader.varint();
-    key = Buffer.concat([key.subarray(0, shared), reader.take(own)]);
+    key = Buffer.concat([key.subarray(0, shared), reader.take(unsharedBytes)]);
     entries.push(entry(key, reader.take(valueSize)));
   }
   return entries;

@@ -58,11 +58,11 @@ export class MockControlPlane {
   }
 
   count(code: number): number {
-    return this.heard.filter((one) => one.code === code).length;
+    return this.heard.filter((request) => request.code === code).length;
   }
 
   last(code: number): ExtFields {
-    return this.heard.findLast((one) => one.code === code)!.extFields;
+    return this.heard.findLast((request) => request.code === code)!.extFields;
   }
 
   replaceMissing(): void {

@@ -10,9 +10,9 @@ function shared(queueCount: number, clientCount: number, strategyName: string, s
   const all = clients(clientCount);
   return all.map((clientId) => {
     const sharing = { strategyName, clientId, clients: all };
-    const own =
+    const allocated =
       share === null ? allocateQueues(queues(queueCount), sharing) : allocateForPop(queues(queueCount), sharing, share);
-    return own!.map(({ queueId }) => queueId);
+    return allocated!.map(({ queueId }) => queueId);
   });
 }
 

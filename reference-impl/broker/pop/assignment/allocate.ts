@@ -42,8 +42,8 @@ export function allocateForPop(
   popShareQueueNum: number,
 ): readonly MessageQueue[] | null {
   const { clients, clientId } = sharing;
-  const own = allocateQueues(queues, sharing);
-  if (own === null) return null;
+  const allocated = allocateQueues(queues, sharing);
+  if (allocated === null) return null;
   if (popShareQueueNum <= 0 || popShareQueueNum >= clients.length - 1) {
     const brokers = new Map(queues.map((queue) => [queue.brokerName, { ...queue, queueId: -1 }]));
     return [...brokers.values()];

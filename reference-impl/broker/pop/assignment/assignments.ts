@@ -82,17 +82,18 @@ async function queuesOf({ config, remotingClient, topics }: Broker, topic: strin
   // Light queues are not registered with NameServers.
   if (config.enableLmq && isLightQueue(topic)) return [{ topic, brokerName: config.brokerName, queueId: 0 }];
   // Fall back to the local config for a topic that is not registered yet.
-  const own = known === undefined ? null : [{ ...known, brokerName: config.brokerName }];
+  const localQueues = known === undefined ? null : [{ ...known, brokerName: config.brokerName }];
   const addresses = splitAddressesUntrimmed(config.namesrvAddr);
   const extFields = encodeHeader(getRouteinfoByTopic.request, { topic });
   const asked = addresses.map(async (address) => {
     const answer = await remotingClient.invoke(address, { code: getRouteinfoByTopic.code, extFields }, routeTimeoutMs);
-    return answer.code === ResponseCode.SUCCESS ? decodeTopicRoute(answer.body).queueDatas : own;
+    return answer.code === ResponseCode.SUCCESS ? decodeTopicRoute(answer.body).queueDatas : localQueues;
   });
   const answered = (await Promise.allSettled(asked)).flatMap((result) =>
     result.status === 'fulfilled' ? [result.value] : [],
   );
-  const sets = addresses.length === 0 ? own : (answered.find((sets) => sets !== own) ?? answered[0] ?? null);
+  const sets =
+    addresses.length === 0 ? localQueues : (answered.find((sets) => sets !== localQueues) ?? answered[0] ?? null);
   if (sets === null) return null;
   return sets
     .filter(({ perm }) => (perm & Perm.READ) !== 0)

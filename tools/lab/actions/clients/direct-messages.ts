@@ -73,7 +73,7 @@ export class DirectMessages implements MessageSource {
     expected: ExpectedOutcome = { kind: 'SEND_OK' },
   ): Promise<void> {
     const all = await this.#prepare(server, batch);
-    for (const messages of batch.kind === 'batch' ? [all] : all.map((one) => [one])) {
+    for (const messages of batch.kind === 'batch' ? [all] : all.map((message) => [message])) {
       const outcome = await this.#sendOnce(server, messages);
       if (outcome.kind !== expected.kind || outcome.code !== (expected.code ?? outcome.code))
         throw new ConditionFailure(`A send to ${server.name} ${endText(outcome)}`, {
@@ -287,7 +287,9 @@ export class DirectMessages implements MessageSource {
     const end = await readEnd();
     const served: Served[] = [];
     for (let queueOffset = 0; queueOffset < end; queueOffset++) {
-      const tagged = this.#acknowledged.find((one) => one.kind === 'tagged' && one.send.queueOffset === queueOffset);
+      const tagged = this.#acknowledged.find(
+        (message) => message.kind === 'tagged' && message.send.queueOffset === queueOffset,
+      );
       const subscription = tagged === undefined ? '*' : tagOf(tagged.key);
       const request = { ...queue, queueOffset, subscription, maxMsgNums: 1, suspendTimeoutMillis: 0 };
       const { messages } = await operator

@@ -107,7 +107,7 @@ const kinds: readonly Kind[] = [
         options,
         trial.with(RevocableResponses).arePossible ? twoFailoversMs : undefined,
       );
-      const mayRecall = replicas.every((one) => isOn(cluster.configOf(one).recallMessageEnable));
+      const mayRecall = replicas.every((replica) => isOn(cluster.configOf(replica).recallMessageEnable));
       const sent = () => traffic.rows.sends.filter(isAcknowledged);
       const recalls = () => traffic.rows.followUps.filter(({ outcome }) => outcome === 'SEND_OK');
       const count = () => {
@@ -213,12 +213,12 @@ function single(
   start: (options: PendingOptions, trial: Trial) => Promise<PendingTraffic>,
   summary: string,
 ): Pick<Kind, 'least' | 'start'> {
-  const one = { ended: 0, waiting: 1 };
+  const singleSend = { ended: 0, waiting: 1 };
   return {
-    least: one,
+    least: singleSend,
     start: async (options, trial) => ({
       traffic: await start(options, trial),
-      count: () => one,
+      count: () => singleSend,
       summary: () => summary,
     }),
   };

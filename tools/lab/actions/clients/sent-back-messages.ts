@@ -64,8 +64,8 @@ export class SentBackMessages implements MessageSource {
     this.hasUnchecked = false;
     await this.#subscribe(server);
     const read = async () => {
-      const served = (await this.#read(server, retryTopic)).map((one) =>
-        Object.assign(servedOf(one), { key: retryKeyOf(one) }),
+      const served = (await this.#read(server, retryTopic)).map((message) =>
+        Object.assign(servedOf(message), { key: retryKeyOf(message) }),
       );
       return arrivalsOf(this.#accepted, served, 'retry');
     };

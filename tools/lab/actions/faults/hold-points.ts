@@ -109,10 +109,11 @@ async function demoteWithTail(trial: Trial, { master, slave }: Roles): Promise<v
 export async function causeElection(trial: Trial): Promise<void> {
   const { cluster, replicas } = trial;
   const record = await trial.record().catch(ignoreUnlessLabBug);
-  const master = replicas.find((one) => cluster.addressOf(one) === record?.masterAddress) ?? (await trial.master());
-  const isMember = (one: PlannedServer) =>
-    record?.inSyncReplicas.some(({ brokerAddress }) => brokerAddress === cluster.addressOf(one));
-  const next = replicas.find((one) => one !== master && isMember(one));
+  const master =
+    replicas.find((replica) => cluster.addressOf(replica) === record?.masterAddress) ?? (await trial.master());
+  const isMember = (server: PlannedServer) =>
+    record?.inSyncReplicas.some(({ brokerAddress }) => brokerAddress === cluster.addressOf(server));
+  const next = replicas.find((replica) => replica !== master && isMember(replica));
   if (next !== undefined && (await electMaster(trial, next).catch(ignoreUnlessLabBug)) !== null) return;
   await injectFault(trial, master, 'no-controllers');
   await delay(deadDetectionRangeMs(trial)[1] + overlapMs);

@@ -59,11 +59,11 @@ export class Partition {
   /** Partitions controllers and brokers in this shape, and waits longer than failure detection and an election take. */
   async form(shape: PartitionShape): Promise<void> {
     const { servers, areJoined } = partitionShapes[shape](this.#trial);
-    for (const [i, one] of servers.entries())
+    for (const [i, server] of servers.entries())
       for (const other of servers.slice(i + 1))
         if (!areJoined(i, servers.indexOf(other))) {
-          this.#hold(one, other);
-          this.#hold(other, one);
+          this.#hold(server, other);
+          this.#hold(other, server);
         }
     await this.#inject();
     await assertEpochsStayUnique(this.#trial);
@@ -73,16 +73,16 @@ export class Partition {
    * Cuts or slows all traffic between two sites, including that of their clients.
    * @param latencyMs the delay in each direction, or null to cut the link
    */
-  async separate(one: string, other: string, latencyMs: number | null): Promise<void> {
+  async separate(first: string, second: string, latencyMs: number | null): Promise<void> {
     const { cluster, observe } = this.#trial;
-    if (one === other) throw new ScenarioError(`This step needs two different sites, but names "${one}" twice.`);
-    const links = cluster.network.between(siteArea(this.#trial, one), siteArea(this.#trial, other));
+    if (first === second) throw new ScenarioError(`This step needs two different sites, but names "${first}" twice.`);
+    const links = cluster.network.between(siteArea(this.#trial, first), siteArea(this.#trial, second));
     await this.#trial.with(ControllerRecord).rememberBeforeFault();
     await Promise.all(cluster.beforeFault.notify());
     for (const link of links) this.#betweenSites.add(link);
     await Promise.all(links.map((link) => (latencyMs === null ? link.blackhole() : link.slow(latencyMs))));
     const what = latencyMs === null ? 'cut' : 'slowed';
-    observe(what, links.length, `${links.length} links between ${one} and ${other} ${what}`);
+    observe(what, links.length, `${links.length} links between ${first} and ${second} ${what}`);
   }
 
   async heal(): Promise<void> {
@@ -140,10 +140,10 @@ export const partitionShapes = {
   },
   'form two halves with one controller between them': ({ controllers, replicas }) => {
     const [first, bridge, last] = controllers;
-    const [one, other] = replicas;
-    if (!last || !other)
+    const [oneSide, otherSide] = replicas;
+    if (!last || !otherSide)
       throw new ScenarioError('This step needs three controllers and two replicas: "a group under three controllers".');
-    return { servers: [first!, one!, bridge!, other, last], areJoined: (i, j) => i >= 2 || j <= 2 };
+    return { servers: [first!, oneSide!, bridge!, otherSide, last], areJoined: (i, j) => i >= 2 || j <= 2 };
   },
 } satisfies Record<string, (trial: Trial) => Shape>;
 export type PartitionShape = keyof typeof partitionShapes;

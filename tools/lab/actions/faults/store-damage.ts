@@ -34,12 +34,12 @@ const singles = storeParts.flatMap((part) =>
 
 /** Every damage of one part, and of two. */
 export const storeDamages: readonly (readonly StoreDamage[])[] = [
-  ...singles.map((one) => [one]),
-  ...singles.flatMap((one, i) =>
+  ...singles.map((single) => [single]),
+  ...singles.flatMap((single, i) =>
     singles
       .slice(i)
-      .filter(({ part }) => part !== one.part)
-      .map((other) => [one, other]),
+      .filter(({ part }) => part !== single.part)
+      .map((other) => [single, other]),
   ),
 ];
 

@@ -67,9 +67,9 @@ export class ControllerRequests {
   async apply(request: IdRequest): Promise<void> {
     const isNew = request === 'is requested twice with the same check code';
     const next = await nextId(this.#trial);
-    const [id, own] = [isNew ? next : firstId, checkCode(Date.now())];
-    const codes = [await this.#apply(id, own), await this.#apply(id, own)];
-    const code = codes.find((one) => one !== ResponseCode.SUCCESS) ?? ResponseCode.SUCCESS;
+    const [id, registerCode] = [isNew ? next : firstId, checkCode(Date.now())];
+    const codes = [await this.#apply(id, registerCode), await this.#apply(id, registerCode)];
+    const code = codes.find((code) => code !== ResponseCode.SUCCESS) ?? ResponseCode.SUCCESS;
     const due = isNew ? ResponseCode.SUCCESS : ResponseCode.CONTROLLER_BROKER_ID_INVALID;
     this.#nextIdBefore = next;
     this.#note(`id ${id} ${request}`, code, due);

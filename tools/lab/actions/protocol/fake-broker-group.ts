@@ -50,21 +50,21 @@ export class FakeBrokerGroup implements AsyncDisposable {
     this.#listener = createServer((socket) => socket.on('error', () => undefined).resume());
     await once(this.#listener.listen(0, '127.0.0.1'), 'listening');
     const brokerAddress = `127.0.0.1:${(this.#listener.address() as AddressInfo).port}`;
-    const own = { clusterName, brokerName };
+    const groupNames = { clusterName, brokerName };
     for (const brokerId of maxOffsets.keys()) {
       const client = createRemotingClient(clientOptions(this.#trial.cluster, [], 'new'));
       this.#clients.set(brokerId, client);
       const registerCheckCode = `${brokerAddress};${brokerId}`;
       await call(client, this.#controller, controllerApplyBrokerId, {
-        ...own,
+        ...groupNames,
         appliedBrokerId: brokerId,
         registerCheckCode,
       });
-      const registration = { ...own, brokerId, brokerAddress, invokeTime: Date.now() };
+      const registration = { ...groupNames, brokerId, brokerAddress, invokeTime: Date.now() };
       await call(client, this.#controller, controllerRegisterBroker, registration);
       await this.#report(brokerId, brokerAddress);
       if (brokerId !== masterId) continue;
-      const election = { ...own, brokerId, designateElect: false, invokeTime: Date.now() };
+      const election = { ...groupNames, brokerId, designateElect: false, invokeTime: Date.now() };
       await call(client, this.#controller, controllerElectMaster, election);
     }
     this.#timer = setInterval(() => {

@@ -157,16 +157,17 @@ export class WireLearner implements AsyncDisposable {
     const end = this.#end;
     this.#report(end);
     const port = this.#socket!.localPort;
-    const own = ({ haConnectionInfo }: HaStatus) => haConnectionInfo.find(({ addr }) => addr.endsWith(`:${port}`));
+    const learnerConnection = ({ haConnectionInfo }: HaStatus) =>
+      haConnectionInfo.find(({ addr }) => addr.endsWith(`:${port}`));
     const look = () => this.#trial.operator.haStatus(addressOf(this.#master!));
-    const counted = (status: HaStatus) => own(status)?.slaveAckOffset === end;
+    const counted = (status: HaStatus) => learnerConnection(status)?.slaveAckOffset === end;
     const status = await until(
       'the master lists the learner with its log end',
       look,
       counted,
       this.#trial.within('switch'),
     );
-    this.#trial.observe('acknowledged', end, `the master lists ${JSON.stringify(own(status))}`);
+    this.#trial.observe('acknowledged', end, `the master lists ${JSON.stringify(learnerConnection(status))}`);
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

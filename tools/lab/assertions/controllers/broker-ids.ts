@@ -21,9 +21,9 @@ export async function knownIds(trial: Trial): Promise<readonly ReplicaIdentity[]
 
 /** All ids at a replica's address. A replica that lost its identity files has two. */
 export async function idsOf(trial: Trial, server: PlannedServer): Promise<readonly ReplicaIdentity[]> {
-  const own = replicasAt(await trial.record(), trial.cluster.addressOf(server));
-  if (own.length === 0) throw new NotYet(`The controllers have no broker id for ${server.name}.`);
-  return own;
+  const atAddress = replicasAt(await trial.record(), trial.cluster.addressOf(server));
+  if (atAddress.length === 0) throw new NotYet(`The controllers have no broker id for ${server.name}.`);
+  return atAddress;
 }
 
 export async function nextId(trial: Trial): Promise<number> {
@@ -110,8 +110,8 @@ function idBeforeMove(trial: Trial, server: PlannedServer): number {
 export async function assertNewId(trial: Trial, server: PlannedServer): Promise<void> {
   const what = `${server.name} has a new broker id, and its old one counts as dead`;
   const { records } = await new TrialCondition(trial, 'new broker id', [server]).until(what, trial.within('online'));
-  const own = replicasAt(records!.get(trial.group)!, trial.cluster.addressOf(server));
-  const ids = own.map(({ brokerId, alive }) => `${brokerId} ${alive ? 'alive' : 'dead'}`).join(', ');
+  const atAddress = replicasAt(records!.get(trial.group)!, trial.cluster.addressOf(server));
+  const ids = atAddress.map(({ brokerId, alive }) => `${brokerId} ${alive ? 'alive' : 'dead'}`).join(', ');
   trial.observe('ids', ids, `ids: ${ids}`);
 }
 

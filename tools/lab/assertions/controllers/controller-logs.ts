@@ -58,7 +58,8 @@ export async function conflictingControllers(watched: WatchedGroup): Promise<Vio
   const look = () => runningGroups(watched).flatMap((members) => conflictsIn(members));
   const first = look();
   if (first.length > 0) await delay(rereadMs);
-  const lasting = first.length === 0 ? [] : look().filter((row) => first.some((one) => isDeepStrictEqual(one, row)));
+  const lasting =
+    first.length === 0 ? [] : look().filter((row) => first.some((earlierRow) => isDeepStrictEqual(earlierRow, row)));
   const hasPair = runningGroups(watched).some(({ length }) => length > 1);
   return [...watched.history.record(probeOf('raft-logs', hasPair, lasting)).violations];
 }
@@ -66,10 +67,10 @@ export async function conflictingControllers(watched: WatchedGroup): Promise<Vio
 function conflictsIn(members: readonly WatchedServer[]): object[] {
   if (members.length < 2) return [];
   const logs = members.map((server) => ({ name: server.name, log: committedLogOf(currentSettings(server)) }));
-  return logs.flatMap((one, i) =>
+  return logs.flatMap((log, i) =>
     logs.slice(i + 1).flatMap((other) => {
-      const index = firstConflict(one.log, other.log);
-      return index === null ? [] : [{ controllers: `${one.name} and ${other.name}`, differAtIndex: index }];
+      const index = firstConflict(log.log, other.log);
+      return index === null ? [] : [{ controllers: `${log.name} and ${other.name}`, differAtIndex: index }];
     }),
   );
 }

@@ -30,8 +30,8 @@ export async function assertOneVotePerTerm(trial: Trial, server: PlannedServer):
   try {
     const poll = async () => {
       if (received === null) throw new NotYet(`${server.name} has not requested a vote.`);
-      const { localId: candidate, remoteId: own } = received;
-      const request = { ...received, localId: own, remoteId: candidate, leaderId: own };
+      const { localId: candidate, remoteId: voter } = received;
+      const request = { ...received, localId: voter, remoteId: candidate, leaderId: voter };
       const { body } = await trial.ask(server, { code: DLedgerCode.VOTE, body: Buffer.from(JSON.stringify(request)) });
       return { term: request.term, ...(JSON.parse(String(body)) as { readonly voteResult: string }) };
     };

@@ -68,7 +68,7 @@ test('different committed entries are a safety violation, unless a controller ha
   await using scratch = await temporaryFolder();
   const group = groupWith(scratch.path, 'a|', 'ab|c', 'ax|');
   assert.deepEqual(
-    (await divergentControllers(group)).map((one) => [one.check, isSafetyViolation(one)]),
+    (await divergentControllers(group)).map((controller) => [controller.check, isSafetyViolation(controller)]),
     [['controller-commits', true]],
   );
   Object.assign(group.servers[0]!, { isWiped: true });

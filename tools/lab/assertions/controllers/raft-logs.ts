@@ -21,17 +21,17 @@ export interface RaftEntry {
 }
 
 /** The first index at which two logs differ, or where the shorter one ends. One may begin later than the other. */
-export function firstDifference(one: readonly RaftEntry[], other: readonly RaftEntry[]): number | null {
-  const begin = Math.max(one[0]?.index ?? 0, other[0]?.index ?? 0);
-  const [a, b] = [one, other].map((log) => log.filter(({ index }) => index >= begin)) as [RaftEntry[], RaftEntry[]];
+export function firstDifference(first: readonly RaftEntry[], second: readonly RaftEntry[]): number | null {
+  const begin = Math.max(first[0]?.index ?? 0, second[0]?.index ?? 0);
+  const [a, b] = [first, second].map((log) => log.filter(({ index }) => index >= begin)) as [RaftEntry[], RaftEntry[]];
   const [shorter, longer] = a.length < b.length ? [a, b] : [b, a];
   return longer.find(({ term, digest }, i) => shorter[i]?.term !== term || shorter[i].digest !== digest)?.index ?? null;
 }
 
 /** The first index at which both logs have an entry, and the entries differ. */
-export function firstConflict(one: readonly RaftEntry[], other: readonly RaftEntry[]): number | null {
-  const index = firstDifference(one, other);
-  return [one, other].every((log) => log.some((entry) => entry.index === index)) ? index : null;
+export function firstConflict(first: readonly RaftEntry[], second: readonly RaftEntry[]): number | null {
+  const index = firstDifference(first, second);
+  return [first, second].every((log) => log.some((entry) => entry.index === index)) ? index : null;
 }
 
 export function raftLogOf(controller: Settings): RaftEntry[] {

@@ -129,17 +129,18 @@ export function timelineServer({
   name,
   process,
   role,
-  settings: [own = {}],
+  settings: [serverSettings = {}],
   isWiped = false,
 }: WatchedServer): TimelineServer {
-  const isFixedMaster = role === 'broker' && !isOn(own.enableControllerMode) && own.brokerRole !== 'SLAVE';
-  return { name, process, role, isFixedMaster, isUnreliable: isWiped || isOn(own.asyncLearner) };
+  const isFixedMaster =
+    role === 'broker' && !isOn(serverSettings.enableControllerMode) && serverSettings.brokerRole !== 'SLAVE';
+  return { name, process, role, isFixedMaster, isUnreliable: isWiped || isOn(serverSettings.asyncLearner) };
 }
 
 function trafficOf(group: WatchedGroup, sinceMs: number): Pick<TimelineReading, 'progress' | 'offsets'> {
   const [{ name, roles, observer, activities, deadlines }, replicas] = [group, replicasOf(group)];
   const others = new Set(
-    observer.history.flatMap((one) => (one.kind === 'route' && one.group !== name ? one.group : [])),
+    observer.history.flatMap((event) => (event.kind === 'route' && event.group !== name ? event.group : [])),
   );
   const isRestricted = replicas.some(({ settings }) =>
     settings.some(({ brokerPermission = readWrite }) => Number(brokerPermission) < readWrite),
@@ -152,7 +153,9 @@ function trafficOf(group: WatchedGroup, sinceMs: number): Pick<TimelineReading, 
       rejoinMs: Math.max(deadlines.online, progressDeadlineMs(group)),
       stretch: starvation.stretchIn(Math.max(sinceMs, observer.history[0]?.atMs ?? 0), Date.now()),
       replicasNeeded: Math.max(
-        ...replicas.flatMap(({ settings }) => settings.map((own) => replicasNeeded(own, replicas.length))),
+        ...replicas.flatMap(({ settings }) =>
+          settings.map((replicaSettings) => replicasNeeded(replicaSettings, replicas.length)),
+        ),
       ),
       flows:
         servedSinceMs === Infinity ? [] : activities.flatMap((activity) => flowsOf(activity, others, servedSinceMs)),

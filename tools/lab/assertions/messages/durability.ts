@@ -11,7 +11,10 @@ export function durabilityOf(trial: Trial): Durability {
   return {
     group,
     brokers: new Map(
-      replicas.map((server) => [server.name, settingsOf(server).map((own) => inTermsOfRelease5(server, own))]),
+      replicas.map((server) => [
+        server.name,
+        settingsOf(server).map((serverSettings) => inTermsOfRelease5(server, serverSettings)),
+      ]),
     ),
     controllers: controllers.flatMap(settingsOf),
     lagMs: syncRemovalRangeMs(trial)[1],

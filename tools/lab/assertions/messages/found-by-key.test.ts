@@ -20,9 +20,9 @@ test('the key lookup check covers the newest message, and skips messages that we
   for (let i = 0; i < 5; i++)
     await operator.send(address, 'PG', { topic, brokerName: group, queueId: 0 }, contentsOf(`7-new-${i}`));
   const given = await drainBroker(operator, { topic, brokerName: group, address, consumer: 'c' });
-  const unfound = async (deliveries: readonly Delivery[], own = operator) => {
+  const unfound = async (deliveries: readonly Delivery[], client = operator) => {
     const master = { name: 'broker-a-0', role: 'broker', address, settings: [{}] };
-    const observer = { operator: own, master: () => Promise.resolve(master) };
+    const observer = { operator: client, master: () => Promise.resolve(master) };
     const traffic = { topic, ledger: { deliveries } };
     const watched = { name: group, servers: [master], observer, traffic, deadlines: { switch: 1000 } };
     return await checkLookupByKey(watched as unknown as WatchedGroup);

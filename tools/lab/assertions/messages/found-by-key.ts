@@ -54,7 +54,7 @@ export async function checkLookupByKey(watched: WatchedGroup): Promise<Violation
     });
     // The index has times in whole seconds, so a burst with a shared key can fill the response.
     const isCrowdedOut = key !== message.key && found?.length === range.maxNum;
-    const isMissed = !isCrowdedOut && found?.some((one) => keyOf(one) === message.key) === false;
+    const isMissed = !isCrowdedOut && found?.some((candidate) => keyOf(candidate) === message.key) === false;
     // The broker may have deleted its file meanwhile.
     if (isMissed && (await isReadable(operator, address, message)))
       unfound.push({ key, message: message.key, address });

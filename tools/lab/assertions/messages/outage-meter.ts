@@ -113,10 +113,10 @@ export class OutageMeter {
   /** Counts all lost messages. Throws for those that the settings protect, and for other violations. */
   async countLosses(): Promise<void> {
     const trial = this.#trial;
-    const { lost, text, ...own } = await trial.with(LedgerCheck).checkDelivered();
+    const { lost, text, ...counts } = await trial.with(LedgerCheck).checkDelivered();
     const workload = trial.with(WorkloadCheck).isStarted ? await trial.with(WorkloadCheck).count() : undefined;
-    const overload = own.overload ?? workload?.overload;
-    const violations = [...own.violations, ...(workload?.violations ?? [])];
+    const overload = counts.overload ?? workload?.overload;
+    const violations = [...counts.violations, ...(workload?.violations ?? [])];
     const acknowledged = trial.traffic.ledger.tally.count('SEND_OK');
     if (this.#outage !== null && overload === undefined)
       this.#keep({ ...this.#outage, messages: { acknowledged, lost: lost.length }, workload: workload?.counts });

@@ -137,7 +137,7 @@ export class SharedTopic implements MessageSource, AsyncDisposable {
   #describe(all: readonly GroupRoles[]): string {
     const { servers } = this.#trial.cluster.plan;
     const nameAt = (address: string | null) =>
-      servers.find((one) => addressOf(one) === address)?.name ?? address ?? 'no master';
+      servers.find((server) => addressOf(server) === address)?.name ?? address ?? 'no master';
     const textOf = ({ group, masterEpoch, syncStateSetEpoch, masters }: GroupRoles) =>
       `${group} had master epoch ${masterEpoch}, SyncStateSet epoch ${syncStateSetEpoch} and ${masters.map(nameAt).join(', ')} in the routes`;
     return all.map(textOf).join('; ');

@@ -33,7 +33,7 @@ export class SurvivingCopies {
       ({ outcome, answeredMs }) => outcome === 'SEND_OK' && answeredMs > Date.now() - tailMs,
     );
     if (first === undefined) return;
-    for (const server of running.filter((one) => one !== failed)) {
+    for (const server of running.filter((survivor) => survivor !== failed)) {
       const keys = storedKeys(this.#trial, server, physicalOffsetOf(first), null);
       if (keys !== null) this.all.push({ broker: server.name, keys });
     }

@@ -15,7 +15,7 @@ export async function assertEpochFile(trial: Trial, server: PlannedServer): Prom
   const file = epochFileOf(trial, server);
   const poll = async () => ({
     reported: (await trial.cluster.observer.epochs(server.name)).epochList.map(
-      (one) => `${one.epoch}-${one.startOffset}`,
+      (entry) => `${entry.epoch}-${entry.startOffset}`,
     ),
     stored: existsSync(file) ? readFileSync(file, 'utf8').trim().split(/\r?\n/).slice(2) : null,
   });

@@ -78,7 +78,7 @@ async function logOf(
   fromOffset: number,
 ): Promise<ReplicaLog[]> {
   const { cluster, group, traffic, options } = trial;
-  const server = cluster.replicas(group).find((one) => cluster.addressOf(one) === brokerAddress);
+  const server = cluster.replicas(group).find((replica) => cluster.addressOf(replica) === brokerAddress);
   if (server === undefined) return [];
   const { allAckInSyncStateSet, storePathCommitLog } = cluster.configOf(server);
   // With `allAckInSyncStateSet`, every send waited for this replica, so its log counts even if it is down.

@@ -80,7 +80,7 @@ export async function compareReplicas(
   const comparison = new ReplicaComparison(
     group,
     [...used].filter((topic) =>
-      tables.every((own) => topic in own && own[topic]!.writeQueueNums === tables[0]![topic]!.writeQueueNums),
+      tables.every((table) => topic in table && table[topic]!.writeQueueNums === tables[0]![topic]!.writeQueueNums),
     ),
     after,
   );
@@ -184,7 +184,12 @@ class ReplicaComparison {
       });
     }
     // The master's own file may have been read before its last bytes were written.
-    if (read.some((one) => logDifference(one.log, one.laterEnd, expiredBelow)?.id === 'differs')) this.#wanted = null;
+    if (
+      read.some(
+        (slaveReading) => logDifference(slaveReading.log, slaveReading.laterEnd, expiredBelow)?.id === 'differs',
+      )
+    )
+      this.#wanted = null;
     if ((await this.#roles()).term !== term) throw new NotYet('The master changed during the comparison.');
     return { type: 'replicas', after: this.#after, expiredBelow, master: { name: master.name, queues }, slaves: read };
   }
@@ -217,8 +222,9 @@ class ReplicaComparison {
         throw thrown;
       return null;
     });
-    const own = served ?? (await readQueueEntries(this.#group.observer.operator, this.#addressOf(slave), this.#topics));
-    return { queues: [own, await this.#queuesOf(master)], ...(served === null && { isUnreadable: true }) };
+    const slaveQueues =
+      served ?? (await readQueueEntries(this.#group.observer.operator, this.#addressOf(slave), this.#topics));
+    return { queues: [slaveQueues, await this.#queuesOf(master)], ...(served === null && { isUnreadable: true }) };
   }
 
   async #epochsBeside(slave: WatchedServer, master: WatchedServer): Promise<EpochLists> {

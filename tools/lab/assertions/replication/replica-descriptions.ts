@@ -34,10 +34,10 @@ export function describeEnds(servers: readonly Named[]): (ends: readonly number[
 export function describePlaces(servers: readonly Named[]): (logs: readonly (readonly string[])[]) => string {
   return (logs) => {
     const other = logs.findIndex((log) => log.join() !== logs[0]!.join());
-    const only = (one: number, beside: number) => {
+    const only = (replica: number, beside: number) => {
       const shared = new Set(logs[beside]);
-      const own = logs[one]!.filter((place) => !shared.has(place));
-      return own.length === 0 ? [] : [`only ${servers[one]!.name} returned ${listText(own)}`];
+      const unshared = logs[replica]!.filter((place) => !shared.has(place));
+      return unshared.length === 0 ? [] : [`only ${servers[replica]!.name} returned ${listText(unshared)}`];
     };
     return [...only(0, other), ...only(other, 0)].join(', and ');
   };

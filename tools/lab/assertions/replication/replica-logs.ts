@@ -39,7 +39,9 @@ export function logFolder({ cluster }: Trial, server: PlannedServer): string {
 /** Waits until these replicas have the traffic's topic. */
 export async function awaitTopicOnReplicas(trial: Trial, servers: Servers = trial.running): Promise<void> {
   const poll = () =>
-    Promise.all(servers.map((one) => trial.operator.topicStats(trial.cluster.addressOf(one), trial.traffic.topic)));
+    Promise.all(
+      servers.map((server) => trial.operator.topicStats(trial.cluster.addressOf(server), trial.traffic.topic)),
+    );
   await until('every replica has the topic', poll, () => true, tableCopyDeadline(trial));
 }
 
@@ -97,8 +99,8 @@ export async function assertLogsConverge(
  * The first offset at which two commit logs differ in a byte or a segment, or null if they are equal.
  * @param fromCommonStart ignores the oldest segments if only one of the logs has them
  */
-function firstDifference(one: string, other: string, maxOffset: number, fromCommonStart: boolean): number | null {
-  const logs = [one, other].map((folder) => Array.from(segmentsUpTo(folder, maxOffset)));
+function firstDifference(first: string, second: string, maxOffset: number, fromCommonStart: boolean): number | null {
+  const logs = [first, second].map((folder) => Array.from(segmentsUpTo(folder, maxOffset)));
   const start = fromCommonStart ? Math.max(...logs.map((log) => log[0]?.startOffset ?? 0)) : 0;
   const [segments, others] = logs.map((log) => log.filter(({ startOffset }) => startOffset >= start));
   for (const [i, { startOffset, bytes }] of segments!.entries()) {

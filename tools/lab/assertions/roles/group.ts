@@ -64,7 +64,7 @@ async function followOneLeader(trial: Trial): Promise<void> {
   const describe = ({ leaders, masters }: Awaited<ReturnType<typeof poll>>) => {
     const nameOf = (id: string | null) => members.find((_, i) => `n${i}` === id)?.name ?? 'no leader';
     const followed = members.map(({ name }, i) => `${name} followed ${nameOf(leaders[i]!)}`).join(', ');
-    return `${followed}, and NameServers listed as master ${withNames(trial, listText(masters.map((one) => one ?? 'none')))}`;
+    return `${followed}, and NameServers listed as master ${withNames(trial, listText(masters.map((master) => master ?? 'none')))}`;
   };
   await until('the DLedger group has one leader', poll, agreed, trial.within('online'), describe);
 }

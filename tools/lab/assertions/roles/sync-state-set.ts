@@ -39,13 +39,15 @@ export async function awaitInSync(trial: Trial, members: Servers): Promise<void>
  * SyncStateSet are in it. By default, these are all that have been started and have no fault.
  */
 export async function awaitJoined(trial: Trial, replicas: Servers = unharmed(trial)): Promise<void> {
-  const members = trial.isElected ? trial.electable.filter((one) => replicas.includes(one)) : [];
+  const members = trial.isElected ? trial.electable.filter((electable) => replicas.includes(electable)) : [];
   if (members.length > 0) await awaitInSync(trial, members);
   if (members.length < replicas.length) await awaitListed(trial, replicas);
 }
 
 function unharmed({ replicas, cluster, faults }: Trial): Servers {
-  return replicas.filter((one) => cluster.process(one.name).state !== 'ready to start' && !faults.open.includes(one));
+  return replicas.filter(
+    (replica) => cluster.process(replica.name).state !== 'ready to start' && !faults.open.includes(replica),
+  );
 }
 
 export async function awaitOnlyInSync(trial: Trial, members: Servers): Promise<void> {

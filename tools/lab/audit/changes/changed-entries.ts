@@ -80,8 +80,9 @@ const topic = (queues: number, attributes?: string, topicName = changedTopic): O
   return (operator, address) => operator.createTopic(address, { ...config, attributes });
 };
 const group = (retryMaxTimes: number): OperatorAction['make'] => {
-  const own = { groupName: changedGroup, retryMaxTimes, retryQueueNums: 2, consumeBroadcastEnable: false };
-  return (operator, address) => operator.createSubscriptionGroup(address, { ...subscriptionGroupDefaults, ...own });
+  const groupSettings = { groupName: changedGroup, retryMaxTimes, retryQueueNums: 2, consumeBroadcastEnable: false };
+  return (operator, address) =>
+    operator.createSubscriptionGroup(address, { ...subscriptionGroupDefaults, ...groupSettings });
 };
 const offset =
   (value: number, consumerGroup = changedGroup): OperatorAction['make'] =>

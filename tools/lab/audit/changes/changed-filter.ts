@@ -19,10 +19,10 @@ export async function checkChangedFilter(group: WatchedGroup, address: string): 
   for (const rank of [1, 2]) {
     const client = createRemotingClient(group.clientOptions('new'));
     try {
-      const own = { clientId: 'filter', consumerGroup, topic: traffic.topic };
+      const consumer = { clientId: 'filter', consumerGroup, topic: traffic.topic };
       await client.invoke(
         address,
-        consumerHeartbeat({ ...own, subVersion: rank, expression: `rank = ${rank}` }, 'new'),
+        consumerHeartbeat({ ...consumer, subVersion: rank, expression: `rank = ${rank}` }, 'new'),
         timeoutMs,
       );
       const place = { consumerGroup, topic: traffic.topic, queueId: 0, queueOffset: 0, maxMsgNums: 32 };

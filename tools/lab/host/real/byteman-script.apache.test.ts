@@ -13,7 +13,7 @@ import { skipWithout } from '../../machine/needs.fixture.ts';
 
 const skip = await skipWithout('java', 'mvn');
 
-for (const release of listedReleases().filter((one) => one === '4.9.7' || gte(one, '5.0.0')))
+for (const release of listedReleases().filter((release) => release === '4.9.7' || gte(release, '5.0.0')))
   test(`Byteman finds every failpoint in the jars of ${release}`, { skip }, async (t) => {
     const { lib, missing } = await installApache(release, gte(release, '5.0.0') ? 'new' : 'old');
     if (missing.includes('broker')) return t.skip(`give Maven a repository that has the broker of ${release}`);

@@ -22,13 +22,13 @@ const ownVariable = 'SWITCHLAB_FAULTS';
 
 export function realInternals(server: RealServer): Internals {
   const { name, env } = server;
-  const [own, orders] = [env[ownVariable], env[failpointsVariable]];
+  const [faultsFolder, orders] = [env[ownVariable], env[failpointsVariable]];
   const internals: Internals = {
     giveOrder: (point, order) => giveOrder(server, point, order),
     withdrawOrder: (point, order) => withdrawOrder(server, point.name, order),
     hasReached: (point) => existsSync(reachedFile(orders!, point.name)),
     async begin({ own: { file, value }, java, firstNoticedMs, whyOnlyOwn }) {
-      if (own !== undefined) return writeFileSync(path.join(own, file), String(value));
+      if (faultsFolder !== undefined) return writeFileSync(path.join(faultsFolder, file), String(value));
       if (java === undefined)
         throw new Unsupported(
           whyOnlyOwn ?? `Only Switchlab's own server supports this fault, and ${name} runs another implementation.`,
@@ -38,10 +38,11 @@ export function realInternals(server: RealServer): Internals {
       if (firstNoticedMs !== undefined) await awaitReached({ name, internals }, points[0]!, java.order);
     },
     end({ own: { file }, java }) {
-      if (own !== undefined) rmSync(path.join(own, file), { force: true });
+      if (faultsFolder !== undefined) rmSync(path.join(faultsFolder, file), { force: true });
       else if (java !== undefined) for (const point of java.points) withdrawOrder(server, point, java.order);
     },
-    losePower: (process) => (own === undefined ? loseJvmPower(server, process) : losePower(process, own)),
+    losePower: (process) =>
+      faultsFolder === undefined ? loseJvmPower(server, process) : losePower(process, faultsFolder),
     syncSetup() {
       if (orders !== undefined) syncRewrites(orders);
     },

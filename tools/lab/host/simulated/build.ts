@@ -162,9 +162,9 @@ function failpointLocations(release: string): string {
 
 function toolRunner(jdk: string, complaint: string) {
   return async (tool: 'java' | 'javac', args: readonly string[]): Promise<string> => {
-    const own =
+    const toolOptions =
       tool === 'java' ? quickStart : [...quickStart.map((option) => `-J${option}`), '-proc:none', '-Xmaxerrs', '5'];
-    const { failed, stdout, stderr, exitCode } = await execa(path.join(jdk, 'bin', tool), [...own, ...args], {
+    const { failed, stdout, stderr, exitCode } = await execa(path.join(jdk, 'bin', tool), [...toolOptions, ...args], {
       reject: false,
       timeout: buildMs,
       stdin: 'ignore',

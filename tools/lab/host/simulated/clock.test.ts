@@ -21,7 +21,7 @@ test('a timer expires once, at the first point of its grid that is not early', (
   const expired: [delayMs: number, atMs: number][] = [];
   inSimulatedTime((runUntil) => {
     for (const ms of [101, 12, 3, 0])
-      setTimeout((own: number) => expired.push([own, performance.now()]), ms, ms).unref();
+      setTimeout((label: number) => expired.push([label, performance.now()]), ms, ms).unref();
     runUntil(1000);
   });
   assert.deepEqual(expired, [
@@ -75,7 +75,7 @@ test('a delay resolves with its value, and an aborted one rejects and leaves no 
     controller.abort();
     assert.equal(clock.timers.size, 1);
     runUntil(3_600_000);
-    return delays.map((one) => one.catch((error: Error) => error.name));
+    return delays.map((delay) => delay.catch((error: Error) => error.name));
   });
   assert.deepEqual(await Promise.all(results), ['done', 'AbortError', 'AbortError']);
 });

@@ -11,7 +11,7 @@ const ports = { metadata: 10911, replication: 10912 };
 const outward = (port: number) => ({ from: 'slave', port });
 const back = (port: number) => ({ to: 'slave', port });
 const bothWays = (port: number, effect: LinkEffect) =>
-  [outward(port), back(port)].map((one) => Object.assign(one, effect));
+  [outward(port), back(port)].map((rule) => Object.assign(rule, effect));
 const everywhere = (effect: LinkEffect) => Object.values(ports).flatMap((port) => bothWays(port, effect));
 
 function slaveToMaster() {
@@ -34,9 +34,9 @@ function slaveToMaster() {
     network,
     metadata: proxies[0]!.proxy,
     noted,
-    cuts: () => commands.filter((one) => one.do === 'cut'),
+    cuts: () => commands.filter((command) => command.do === 'cut'),
     rules: () => {
-      const latest = new Map(commands.filter((one) => one.do === 'rule').map(({ name, rule }) => [name, rule]));
+      const latest = new Map(commands.filter((command) => command.do === 'rule').map(({ name, rule }) => [name, rule]));
       return new Set([...latest.values()].filter((rule) => rule !== null));
     },
   };

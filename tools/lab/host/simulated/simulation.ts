@@ -92,7 +92,7 @@ export class Simulation implements AsyncDisposable {
     const { nowMs = untilMs, eventCount, events = [], executed } = result ?? {};
     this.clock.elapsedMs = nowMs;
     this.#hash.update(
-      JSON.stringify([nowMs, eventCount, events.map((one) => (one.kind === 'received' ? one.socket : one))]),
+      JSON.stringify([nowMs, eventCount, events.map((event) => (event.kind === 'received' ? event.socket : event))]),
     );
     if (executed !== undefined) this.#simulator.lastTrace = { digest: this.digest, executed };
     return events;

@@ -159,9 +159,9 @@ describe('the simulator', { skip: await skipWithoutSimulator() }, () => {
     ['rangeForce', undefined, /disk does not know .*force/],
   ] as const)
     test(`reports its own error for ${name}`, async () => {
-      await using own = await Simulator.start(build, stepMs);
+      await using simulator = await Simulator.start(build, stepMs);
       await assert.rejects(
-        run(own, (tell) => tell('a', probe(name))),
+        run(simulator, (tell) => tell('a', probe(name))),
         (thrown) => thrown instanceof SimulatorError && message.test(thrown.message),
       );
     });

@@ -44,13 +44,13 @@ export function simulatedTargets(targets: Targets, requireReal: (what: string) =
     }),
   });
   const adapted = new Map(targets.all.map((target) => [target, adapt(target)]));
-  const own = (target: Target) => adapted.get(target)!;
+  const adaptedTarget = (target: Target) => adapted.get(target)!;
   return {
     ...targets,
-    new: own(targets.new),
-    old: own(targets.old),
-    guest: targets.guest && own(targets.guest),
+    new: adaptedTarget(targets.new),
+    old: adaptedTarget(targets.old),
+    guest: targets.guest && adaptedTarget(targets.guest),
     all: [...adapted.values()],
-    of: (role, release) => own(targets.of(role, release)),
+    of: (role, release) => adaptedTarget(targets.of(role, release)),
   };
 }

@@ -40,7 +40,7 @@ export function creditFailures(
   const symptoms = issues.flatMap((issue) => (issue.shows ?? []).map((shown) => ({ issue, shown })));
   const namedFirst = symptoms.sort((a, b) => Number(!a.shown.scenarios) - Number(!b.shown.scenarios));
   const candidatesFor = (part: FailurePart, step: FailedStep) =>
-    namedFirst.filter((one) => matches(one, part, step, scenario, processes));
+    namedFirst.filter((signature) => matches(signature, part, step, scenario, processes));
 
   const steps = scenario.failed.map((step) => {
     const parts = failureParts(step.details);
@@ -92,9 +92,9 @@ function creditLoss(
   const issues: string[] = [];
   for (const { issue, shown } of candidates) {
     const exposed = [...left].filter((message) => wasExposedTo(issue, message));
-    const own = shown.loses === undefined ? [] : lostThrough(shown.loses, exposed, processes);
-    for (const message of own) left.delete(message);
-    if (own.length > 0) issues.push(issue.id);
+    const lostByIssue = shown.loses === undefined ? [] : lostThrough(shown.loses, exposed, processes);
+    for (const message of lostByIssue) left.delete(message);
+    if (lostByIssue.length > 0) issues.push(issue.id);
   }
   return { issues, unexplained: left.size + unidentified };
 }

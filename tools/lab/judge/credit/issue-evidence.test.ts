@@ -6,8 +6,8 @@ import { settingsApply } from './issue-evidence.ts';
 
 test('the condition "changed" holds only for a value other than the default', () => {
   const issue = knownIssues().find(({ id }) => id === 'pop-lag-metric-is-negative')!;
-  const appliesWith = (own: Settings) =>
-    settingsApply(issue, {}, [{ name: 'broker-a-0', settings: [own], logs: () => [] }]);
+  const appliesWith = (brokerSettings: Settings) =>
+    settingsApply(issue, {}, [{ name: 'broker-a-0', settings: [brokerSettings], logs: () => [] }]);
   assert.equal(appliesWith({ metricsExporterType: 'PROM' }), true);
   assert.equal(appliesWith({ metricsExporterType: 'DISABLE' }), false);
   assert.equal(appliesWith({}), false);

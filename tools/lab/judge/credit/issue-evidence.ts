@@ -31,13 +31,14 @@ export function settingsApply(
 ): boolean {
   const brokers = processes.filter(({ name }) => roleOf(name) === 'broker');
   // Skip the mode check for issues that occur during an upgrade, because the rewritten files show only the final mode.
-  const isInMode = (one: ProcessEvidence) => one.settings.flatMap(modesOf).some((mode) => hits.modes.includes(mode));
+  const isInMode = (evidence: ProcessEvidence) =>
+    evidence.settings.flatMap(modesOf).some((mode) => hits.modes.includes(mode));
   if (hits.during === undefined && !brokers.some(isInMode)) return false;
-  const has = (one: ProcessEvidence) => hasSettings(one, hits.settings);
+  const has = (evidence: ProcessEvidence) => hasSettings(evidence, hits.settings);
   // A controller may run inside a NameServer.
-  if (role !== 'broker') return processes.some((one) => !brokers.includes(one) && has(one));
+  if (role !== 'broker') return processes.some((process) => !brokers.includes(process) && has(process));
   if (origins === undefined) return brokers.some(has);
-  return origins.every(({ broker }) => brokers.some((one) => one.name === broker && has(one)));
+  return origins.every(({ broker }) => brokers.some((evidence) => evidence.name === broker && has(evidence)));
 }
 
 /**
@@ -47,7 +48,7 @@ export function settingsApply(
  */
 export function isLogged(pattern: string, part: Part, processes: readonly ProcessEvidence[]): boolean {
   const logsOf = (name?: string) =>
-    processes.flatMap((one) => (name === undefined || one.name === name ? one.logs() : []));
+    processes.flatMap((process) => (name === undefined || process.name === name ? process.logs() : []));
   if (part.origins === undefined) return logsOf(part.fields?.process).some((log) => new RegExp(pattern).test(log));
   return part.origins.every(({ broker, fromMs }) =>
     logsOf(broker)

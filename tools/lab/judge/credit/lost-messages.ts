@@ -35,8 +35,8 @@ export function lostThrough(
   const has = ({ send }: LostMessage, trait: LossTrait) => send?.origin.traits?.includes(trait) === true;
   const isTimed = Object.keys(timing).length > 0;
   // Results from before histories were saved have no traits, and keep the credit that their times gave them.
-  const hasTraits = (one: LostMessage) =>
-    (isTimed && one.send?.origin.traits === undefined) || traits.every((trait) => has(one, trait));
+  const hasTraits = (message: LostMessage) =>
+    (isTimed && message.send?.origin.traits === undefined) || traits.every((trait) => has(message, trait));
   const fitting = messages
     .filter(
       (message) =>
@@ -46,7 +46,9 @@ export function lostThrough(
   const named = namedBy === undefined ? fitting : fitting.filter(isNamedIn(namedBy, processes));
   if (!isTimed) return named.slice(0, atMost);
   return [...Map.groupBy(named, ({ send }) => send?.origin)]
-    .flatMap(([origin, own]) => (origin === undefined ? [] : own.filter(hasTiming(timing, origin, processes))))
+    .flatMap(([origin, ofOrigin]) =>
+      origin === undefined ? [] : ofOrigin.filter(hasTiming(timing, origin, processes)),
+    )
     .slice(0, atMost);
 }
 
@@ -98,7 +100,7 @@ function covers(period: LogPeriod | undefined, timesOf: TimesOf): (fromMs: numbe
   const breaks = period.unless === undefined ? [] : timesOf(period.unless);
   const spans = timesOf(period.from).flatMap(({ earliestMs }) => {
     const end = ends.find(({ latestMs }) => latestMs >= earliestMs);
-    const isBroken = (one: LineTime) => one.latestMs >= earliestMs && one.earliestMs < end!.earliestMs;
+    const isBroken = (lineTime: LineTime) => lineTime.latestMs >= earliestMs && lineTime.earliestMs < end!.earliestMs;
     return end === undefined || breaks.some(isBroken) ? [] : [{ earliestMs, latestMs: end.latestMs + lagMs }];
   });
   return (fromMs, toMs = fromMs) => spans.some(({ earliestMs, latestMs }) => earliestMs <= fromMs && toMs <= latestMs);

@@ -23,11 +23,12 @@ const loss: Violation = {
 
 test('a sign explains a violation only if all its conditions hold, for every lost message', () => {
   const processes = [server('a', `dropped k-1\n${passedCheckLine}\nlater`), server('b', 'other')];
-  const explains = (own: Partial<SimulatedSign>) => {
-    const sign = { failure: [{ check: [loss.check] }], log: ['dropped'], loses: { atMost: 2 }, ...own };
+  const explains = (overrides: Partial<SimulatedSign>) => {
+    const sign = { failure: [{ check: [loss.check] }], log: ['dropped'], loses: { atMost: 2 }, ...overrides };
     return creditSimulated([loss], [{ id: 'one', signs: [sign] }], processes).unexplained.length === 0;
   };
-  for (const own of [{}, { checksBack: 2 }, { settings: { flushDiskType: 'SYNC_FLUSH' } }]) assert.ok(explains(own));
+  for (const overrides of [{}, { checksBack: 2 }, { settings: { flushDiskType: 'SYNC_FLUSH' } }])
+    assert.ok(explains(overrides));
   const unmet: Partial<SimulatedSign>[] = [
     { failure: [{ check: ['replica-log'] }] },
     { log: ['dropped', 'other'] },

@@ -20,20 +20,20 @@ export function creditSimulated(
   issues: readonly Pick<SimulatedIssue, 'id' | 'signs'>[],
   processes: readonly ProcessEvidence[],
 ): SimulatedCredit {
-  const signs = issues.flatMap(({ id, signs: own }) => own.map((sign) => ({ id, sign })));
+  const signs = issues.flatMap(({ id, signs: issueSigns }) => issueSigns.map((sign) => ({ id, sign })));
   const credited = new Set<string>();
   const isExplained = (violation: Violation) => {
     const fitting = signs.filter(
       ({ sign }) =>
-        sign.failure.some((one) => matchesViolation(one, violation)) &&
-        processes.some((one) => shows(one, sign, violation)),
+        sign.failure.some((pattern) => matchesViolation(pattern, violation)) &&
+        processes.some((process) => shows(process, sign, violation)),
     );
     const left = new Set(isLoss(violation) ? lostMessagesOf(violation) : [{}]);
     const all = [...left];
     for (const { id, sign } of fitting) {
-      const own = isLoss(violation) ? lostThrough(sign.loses, all, processes) : all;
-      for (const message of own) left.delete(message);
-      if (own.length > 0) credited.add(id);
+      const explained = isLoss(violation) ? lostThrough(sign.loses, all, processes) : all;
+      for (const message of explained) left.delete(message);
+      if (explained.length > 0) credited.add(id);
     }
     return left.size === 0 && all.length >= (violation.count ?? 1);
   };

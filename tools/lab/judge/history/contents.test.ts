@@ -35,7 +35,7 @@ test('generated messages vary in tag, colour and length', () => {
 });
 
 test('an alteration names the part of the message that the broker dropped or changed', () => {
-  const key = keys.find((one) => tagOf(one) === 'TagA' && contentsOf(one).properties.colour === 'red')!;
+  const key = keys.find((key) => tagOf(key) === 'TagA' && contentsOf(key).properties.colour === 'red')!;
   const without = (name: string) =>
     alterationOf(
       key,

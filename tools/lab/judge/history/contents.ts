@@ -104,7 +104,7 @@ export function alterationOf(key: string, message: Stored): Alteration {
       ? null
       : 'with a different body',
   ];
-  const words = new Set(found.filter((one) => one !== null));
+  const words = new Set(found.filter((alteration) => alteration !== null));
   if (words.size === 0) return {};
   return { altered: [...words].join(', '), ...(read('keys') === undefined ? { lacksKeys: true } : {}) };
 }

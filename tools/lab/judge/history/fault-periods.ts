@@ -13,17 +13,17 @@ export interface FaultPeriod {
 export function faultPeriods(history: readonly Timed[]): FaultPeriod[] {
   return history.flatMap((event, i): FaultPeriod[] => {
     const nextMs = (matches: (later: Timed) => boolean) =>
-      history.find((one, j) => j > i && matches(one))?.atMs ?? Infinity;
+      history.find((later, j) => j > i && matches(later))?.atMs ?? Infinity;
     if (event.kind === 'link' && event.what !== 'healed') {
-      const untilMs = nextMs((one) => one.kind === 'link' && one.link.join() === event.link.join());
+      const untilMs = nextMs((later) => later.kind === 'link' && later.link.join() === event.link.join());
       return [{ servers: event.link, fault: null, fromMs: event.atMs, untilMs, exitMs: null }];
     }
     if (event.kind !== 'fault' || event.what !== 'begins') return [];
     const { server, fault, atMs: fromMs } = event;
     const untilMs = nextMs(
-      (one) => one.kind === 'fault' && one.what === 'mended' && one.server === server && one.fault === fault,
+      (later) => later.kind === 'fault' && later.what === 'mended' && later.server === server && later.fault === fault,
     );
-    const isExit = (one: Timed) => one.kind === 'process' && one.process === server && one.isExit === true;
+    const isExit = (event: Timed) => event.kind === 'process' && event.process === server && event.isExit === true;
     return [{ servers: [server], fault, fromMs, untilMs, exitMs: endsProcess(fault) ? nextMs(isExit) : null }];
   });
 }

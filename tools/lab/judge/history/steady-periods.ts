@@ -44,10 +44,10 @@ export function steadyPeriods(
   const links = new Map<string, LinkEvent>();
   const healthOf = (name: string): Health => {
     const health = healthOfProcess(processes.get(processOf(name)));
-    const own = [...faults.values()].filter(({ server }) => processOf(server) === processOf(name));
-    if (health !== 'healthy' || own.length === 0) return health;
+    const processFaults = [...faults.values()].filter(({ server }) => processOf(server) === processOf(name));
+    if (health !== 'healthy' || processFaults.length === 0) return health;
     // A disconnection leaves alone the links that another fault has.
-    return own.every(({ fault }) => fault === 'disconnected') ? 'silent' : 'impaired';
+    return processFaults.every(({ fault }) => fault === 'disconnected') ? 'silent' : 'impaired';
   };
   const being = (health: Health) => servers.filter(({ name }) => healthOf(name) === health);
   const actions = events.filter(({ kind }) => kind !== 'record' && kind !== 'claim' && kind !== 'route');
@@ -82,9 +82,11 @@ function healthOfProcess(events: readonly ProcessEvent[] = []): Health {
 
 function hasHealedLink(events: readonly Timed[], server: string): boolean {
   const begins = events.findLastIndex(
-    (one) => one.kind === 'fault' && one.server === server && one.fault === 'disconnected',
+    (event) => event.kind === 'fault' && event.server === server && event.fault === 'disconnected',
   );
-  return events.slice(begins).some((one) => one.kind === 'link' && one.what === 'healed' && one.link.includes(server));
+  return events
+    .slice(begins)
+    .some((event) => event.kind === 'link' && event.what === 'healed' && event.link.includes(server));
 }
 
 function setOrDelete<Value>(map: Map<string, Value>, key: string, value: Value | false): void {

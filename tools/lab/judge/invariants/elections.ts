@@ -46,7 +46,8 @@ export function flappingSyncStateSet(history: readonly Timed[], group: string): 
     (event): event is Timed<RecordEvent> => event.kind === 'record' && event.group === group,
   );
   const changesAfter = ({ atMs, masterEpoch, syncStateSetEpoch }: RecordEvent & { atMs: number }) => {
-    const isNear = (one: Timed<RecordEvent>) => one.masterEpoch === masterEpoch && one.atMs <= atMs + flappingMs;
+    const isNear = (record: Timed<RecordEvent>) =>
+      record.masterEpoch === masterEpoch && record.atMs <= atMs + flappingMs;
     return (records.findLast(isNear)?.syncStateSetEpoch ?? 0) - syncStateSetEpoch;
   };
   const restless = records.find((record) => changesAfter(record) > changesMost);
@@ -94,14 +95,14 @@ export function uncleanElections(
   replicas: readonly string[],
 ): Timed<RecordEvent>[] {
   return records.filter(({ master, masterEpoch, syncStateSetEpoch }, i) => {
-    const before = records.slice(0, i).filter((one) => one.syncStateSetEpoch >= syncStateSetEpoch - 1);
+    const before = records.slice(0, i).filter((record) => record.syncStateSetEpoch >= syncStateSetEpoch - 1);
     // A broker that has moved is recorded by its old address instead of its name.
     const excludesWinner = ({ inSync }: RecordEvent) =>
       inSync.length > 0 && inSync.every((name) => name !== master && replicas.includes(name));
     return (
       replicas.includes(master ?? '') &&
       before.length > 0 &&
-      before.every((one) => one.masterEpoch < masterEpoch && excludesWinner(one))
+      before.every((record) => record.masterEpoch < masterEpoch && excludesWinner(record))
     );
   });
 }

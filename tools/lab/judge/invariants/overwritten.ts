@@ -7,7 +7,9 @@ const placeOf = ({ brokerName, queueId, queueOffset }: Place) => `${brokerName} 
 /** Keys of acknowledged messages whose queue offset has since returned another message. Waiting for these is pointless. */
 export function overwrittenKeys(attempts: readonly SendAttempt[], deliveries: readonly Delivery[]): Set<string> {
   const latest = new Map(deliveries.map((delivery) => [placeOf(delivery), delivery]));
-  const acknowledged = new Map(attempts.filter(({ outcome }) => outcome === 'SEND_OK').map((one) => [one.key, one]));
+  const acknowledged = new Map(
+    attempts.filter(({ outcome }) => outcome === 'SEND_OK').map((attempt) => [attempt.key, attempt]),
+  );
   const isOverwritten = (attempt: SendAttempt) => {
     const found = latest.get(placeOf(attempt));
     return found !== undefined && found.key !== attempt.key && found.readMs > attempt.answeredMs;

@@ -96,8 +96,8 @@ const epochsFrom = (starts: (number | null)[]) =>
 
 test('epoch lists differ if they assign a byte of the log to different epochs', () => {
   const master = epochsFrom([0, 100, 100, 200]);
-  const differs = (own: (number | null)[], expiredBelow = 0) =>
-    epochDifferences({ own: epochsFrom(own), master, logStart: 0, logEnd: 200 }, expiredBelow)[0]?.text;
+  const differs = (slaveStarts: (number | null)[], expiredBelow = 0) =>
+    epochDifferences({ own: epochsFrom(slaveStarts), master, logStart: 0, logEnd: 200 }, expiredBelow)[0]?.text;
   assert.equal(differs([0, null, 100]), undefined);
   assert.equal(differs([null, null, 100], 150), undefined);
   assert.equal(differs([0, 100]), 'it has epoch 2 at offset 100, where its master has 3');

@@ -48,11 +48,11 @@ export function compareLogBytes(master: StoredLog, replica: StoredLog): LogCompa
   const unequal = master.segments
     .filter(({ startOffset }) => startOffset < end)
     .flatMap(({ startOffset, bytes }) => {
-      const own = replica.segments.find((segment) => segment.startOffset === startOffset)?.bytes;
-      if (own === undefined) return [{ startOffset }];
+      const replicaBytes = replica.segments.find((segment) => segment.startOffset === startOffset)?.bytes;
+      if (replicaBytes === undefined) return [{ startOffset }];
       const wanted = bytes.subarray(0, end - startOffset);
-      if (wanted.equals(own.subarray(0, wanted.length))) return [];
-      return [{ startOffset, differsAt: startOffset + wanted.findIndex((byte, at) => byte !== own[at]) }];
+      if (wanted.equals(replicaBytes.subarray(0, wanted.length))) return [];
+      return [{ startOffset, differsAt: startOffset + wanted.findIndex((byte, at) => byte !== replicaBytes[at]) }];
     });
   return { masterEnd: master.maxOffset, replicaEnd: replica.maxOffset, unequal };
 }
@@ -91,29 +91,29 @@ export function queueDifferences(
 ): ReplicaDifference[] {
   const differencesOf = (wanted: ServedQueue): ReplicaDifference[] => {
     const { name, messages, maxOffset } = wanted;
-    const own = replica.find((queue) => queue.name === name);
-    if (own === undefined) return [{ check: 'replica-topics', id: 'behind', text: `has no queue ${name}` }];
+    const copy = replica.find((queue) => queue.name === name);
+    if (copy === undefined) return [{ check: 'replica-topics', id: 'behind', text: `has no queue ${name}` }];
     const masterEnd = after.find((queue) => queue.name === name)?.maxOffset ?? maxOffset;
-    const places = new Map(own.messages.map(({ queueOffset, physicalOffset }) => [queueOffset, physicalOffset]));
+    const places = new Map(copy.messages.map(({ queueOffset, physicalOffset }) => [queueOffset, physicalOffset]));
     const kept = messages.filter(({ physicalOffset }) => physicalOffset >= expiredBelow);
     const at = kept.find(({ queueOffset, physicalOffset }) => places.get(queueOffset) !== physicalOffset)?.queueOffset;
-    const ends = `its queue ${name} ends at ${own.maxOffset}, and the master's at ${masterEnd}`;
+    const ends = `its queue ${name} ends at ${copy.maxOffset}, and the master's at ${masterEnd}`;
     // A replica that rebuilds a queue cannot know where it ended if all its messages have expired.
     const hasExpired =
-      servedEnd(own) >= own.maxOffset && own.messages.every(({ physicalOffset }) => physicalOffset < expiredBelow);
+      servedEnd(copy) >= copy.maxOffset && copy.messages.every(({ physicalOffset }) => physicalOffset < expiredBelow);
     // A broker appends an entry with offset 0 at any position, without the check that makes it drop other misplaced entries.
     const isZeroMisplaced = kept[0]?.queueOffset === 0 && (wanted.minOffset > 0 || messages[0] !== kept[0]);
-    if (expiredBelow > 0 && isZeroMisplaced && own.maxOffset < maxOffset)
+    if (expiredBelow > 0 && isZeroMisplaced && copy.maxOffset < maxOffset)
       return [{ check: 'replica-queues', id: 'restarted', text: `has started ${name} again at offset 0` }];
-    const hasMasterExtra = Math.max(servedEnd(wanted), own.maxOffset) < maxOffset;
+    const hasMasterExtra = Math.max(servedEnd(wanted), copy.maxOffset) < maxOffset;
     if (at === undefined && hasMasterExtra)
       return [{ check: 'replica-queues', id: 'extra', text: ends, isOfMaster: true }];
     // Entries at too low a position still point to the right messages, so only the end of the queue reveals them.
-    if (at === undefined && kept.length > 0 && own.maxOffset < Math.max(servedEnd(wanted), servedEnd(own)))
+    if (at === undefined && kept.length > 0 && copy.maxOffset < Math.max(servedEnd(wanted), servedEnd(copy)))
       return [{ check: 'replica-queues', id: 'differs', text: `its queue ${name} has entries at too low an offset` }];
     if (at === undefined)
-      return own.maxOffset > masterEnd && !hasExpired ? [{ check: 'replica-queues', id: 'extra', text: ends }] : [];
-    if (at >= own.maxOffset) return [{ check: 'replica-queues', id: 'behind', text: ends }];
+      return copy.maxOffset > masterEnd && !hasExpired ? [{ check: 'replica-queues', id: 'extra', text: ends }] : [];
+    if (at >= copy.maxOffset) return [{ check: 'replica-queues', id: 'behind', text: ends }];
     if (kept[0]!.queueOffset === 0 && hasExpired && expiredBelow > 0)
       return [{ check: 'replica-queues', id: 'restarted', text: `ignores that ${name} has started again at offset 0` }];
     return places.has(at)

@@ -48,7 +48,7 @@ function checked(sends: SendAttempt[], readings: Partial<MessagesReading>[], has
   } as const;
   const { account, findings } = judgeHistory({
     acknowledged: keysOf(sends),
-    readings: readings.map((own) => Object.assign({}, common, own)),
+    readings: readings.map((reading) => Object.assign({}, common, reading)),
   });
   const { found, lost, unchecked, duplicated } = account;
   const violations = findings.map(({ violation: { check, id = '' } }) => `${check} ${id}`.trim());
@@ -81,7 +81,7 @@ test('a missing timer message is told apart by what the timer did', () => {
     { stored: stored(late) },
     { stored: stored(late), truncated: keysOf([early]) },
     { untilMs: 1_500 },
-  ].map((own) => checked([early, late], [own]).violations.join());
+  ].map((overrides) => checked([early, late], [overrides]).violations.join());
   assert.deepEqual(ids, [
     'timer-delivered stalled',
     'timer-delivered skipped',

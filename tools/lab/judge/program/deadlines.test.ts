@@ -7,7 +7,7 @@ const readMs = 100_000;
 const three = {
   sends: sendsOf('a b c'),
   log: queue('a b c'),
-  deliveries: queue('a b c').map((one, i) => Object.assign(one, { atMs: 300 + 300 * i })),
+  deliveries: queue('a b c').map((delivery, i) => Object.assign(delivery, { atMs: 300 + 300 * i })),
   readMs,
 };
 const committing = (...commits: NonNullable<QueueProgress['commits']>): Run => ({

@@ -47,7 +47,10 @@ const defaultInvisibleMs = 60_000;
 
 /** When a group last received or committed one of these deliveries. Its deadlines run from then, so a slow consumer misses none. */
 export function lastProgressMs(deliveries: readonly TappedDelivery[], traffic: Traffic): number {
-  return deliveries.reduce((latest, one) => Math.max(latest, committedMs(one, traffic) ?? one.atMs), -Infinity);
+  return deliveries.reduce(
+    (latest, delivery) => Math.max(latest, committedMs(delivery, traffic) ?? delivery.atMs),
+    -Infinity,
+  );
 }
 
 /** When the broker makes a message of this POP response visible again, unless the consumer asks for another time. */
@@ -65,9 +68,9 @@ export function deliveredStates(
   const { traffic } = observed;
   const commits =
     isClusteredPush ||
-    ofGroup.some((one) => one.topic === topic && typeof queueOf(one, traffic)?.committed === 'number');
-  const queues = [...Map.groupBy(ofGroup, (one) => queueName(group, one)).values()];
-  const hasStopped = queues.some((own) => isStuck(own, progressMs, observed));
+    ofGroup.some((delivery) => delivery.topic === topic && typeof queueOf(delivery, traffic)?.committed === 'number');
+  const queues = [...Map.groupBy(ofGroup, (delivery) => queueName(group, delivery)).values()];
+  const hasStopped = queues.some((queue) => isStuck(queue, progressMs, observed));
   return (message, deliveries) => {
     const last = deliveries.findLast(({ isLate }) => !isLate) ?? deliveries.at(-1)!;
     const isStored = message.storage === 'stored';
@@ -98,7 +101,7 @@ function sentBack(
   const { delaysMs = defaultDelaysMs } = traffic;
   const dueMs = sentBackMs + (delaysMs[held?.queueId ?? 0] ?? 0);
   if (released !== undefined) {
-    if (deliveries.some((one) => one.reconsumeTimes >= released.reconsumeTimes)) return { state: 'late' };
+    if (deliveries.some((delivery) => delivery.reconsumeTimes >= released.reconsumeTimes)) return { state: 'late' };
     if ((traffic.progress.get(queueName(group, released))?.position ?? 0) > released.queueOffset)
       return { state: 'displaced' };
     return { state: isOverdue(Math.max(dueMs, progressMs), period, clientRecoveryMs) ? 'stalled' : 'backlog' };
@@ -131,7 +134,7 @@ function isStuck(ofQueue: readonly TappedDelivery[], progressMs: number, { traff
   if (!isOverdue(progressMs, period, clientRecoveryMs)) return false;
   const [first, last] = [ofQueue[0]!, ofQueue.at(-1)!];
   const firstCommitMs = committedMs(first, traffic);
-  const oldest = ofQueue.find((one) => one.broker === last.broker && !isCommitted(one, traffic));
+  const oldest = ofQueue.find((delivery) => delivery.broker === last.broker && !isCommitted(delivery, traffic));
   if (oldest === undefined) return false;
   if (firstCommitMs === undefined) return isOverdue(progressMs, period, listenerMs);
   return last.atMs - oldest.atMs > 2 * (firstCommitMs - first.atMs);

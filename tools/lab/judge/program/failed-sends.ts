@@ -3,21 +3,23 @@ import { hasFailed, type Message } from './storage.ts';
 
 /** The lists hold keys, and have the meaning of the counts in `MessageCounts`. */
 export function failedSends(messages: readonly Message[], endMs: number) {
-  const own = messages.filter(({ isFed }) => !isFed);
-  const failed = own.filter((one) => hasFailed(one) && one.sentMs < endMs);
-  const marked = own.filter((one) => !hasFailed(one)).flatMap((one) => marksOf(one).map((mark) => ({ mark, one })));
+  const ofProgram = messages.filter(({ isFed }) => !isFed);
+  const failed = ofProgram.filter((sent) => hasFailed(sent) && sent.sentMs < endMs);
+  const marked = ofProgram
+    .filter((sent) => !hasFailed(sent))
+    .flatMap((sent) => marksOf(sent).map((mark) => ({ mark, sent })));
   const succeeded = Map.groupBy(marked, ({ mark }) => mark);
   // A mark that several acknowledged messages share, such as a customer's key or a constant body, identifies none of them.
   const shared = new Set(
     [...succeeded]
-      .filter(([, all]) => all.filter(({ one }) => one.outcome === 'SEND_OK').length > 1)
+      .filter(([, all]) => all.filter(({ sent }) => sent.outcome === 'SEND_OK').length > 1)
       .map(([mark]) => mark),
   );
   const abandoned = new Map<string, string>();
   const untraceable: string[] = [];
   for (const message of failed.filter(({ isOneway }) => !isOneway)) {
     const marks = marksOf(message).filter((mark) => !shared.has(mark));
-    const isRetried = marks.some((mark) => succeeded.get(mark)?.some(({ one }) => one.sentMs >= message.sentMs));
+    const isRetried = marks.some((mark) => succeeded.get(mark)?.some(({ sent }) => sent.sentMs >= message.sentMs));
     if (marks.length === 0) untraceable.push(message.key);
     else if (!isRetried) abandoned.set(marks[0]!, message.key);
   }

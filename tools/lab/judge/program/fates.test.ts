@@ -94,7 +94,7 @@ test('delayed and transactional messages are judged by where the master holds th
   } as const;
   const sends = [
     ...Object.entries(dueMs).map(([key, ms]) => send(key, { dueMs: ms })),
-    ...Object.entries(decisions).map(([key, own]) => send(key, { decisions: own })),
+    ...Object.entries(decisions).map(([key, decided]) => send(key, { decisions: decided })),
   ];
   const deliveries = queue('early leaked');
   const log = [...deliveries, ...queue('later due open stuck undone revoked', { topic: 'held', heldFor: 'T' })];
@@ -195,18 +195,18 @@ test('a listener that prints no events is neither blamed nor said to have proces
   );
 });
 
-const one = { sends: sendsOf('a'), log: queue('a'), deliveries: queue('a') };
+const singleMessage = { sends: sendsOf('a'), log: queue('a'), deliveries: queue('a') };
 const doubtful: Readonly<Record<string, Run>> = {
   'partly-sent': {
-    ...one,
+    ...singleMessage,
     sends: [send('a'), send('b', { names: ['a'], topic: 'U', outcome: 'refused' })],
     events: reported({ acknowledged: 'a', processed: 'a' }),
   },
-  late: { ...one, deliveries: queue('a', { isLate: true }), events: reported({ acknowledged: 'a' }) },
+  late: { ...singleMessage, deliveries: queue('a', { isLate: true }), events: reported({ acknowledged: 'a' }) },
   backlog: {
-    ...one,
+    ...singleMessage,
     deliveries: queue('a', { sentBackMs: 400 }),
-    log: [...one.log, ...queue('a', { topic: '%RETRY%G', reconsumeTimes: 1 })],
+    log: [...singleMessage.log, ...queue('a', { topic: '%RETRY%G', reconsumeTimes: 1 })],
   },
   'forgotten-commits': {
     sends: [send('a', { decisions: ['commit', 'unknown'] })],
@@ -242,7 +242,7 @@ test('a failed send is matched with its retry by keys or body, unless other mess
 });
 
 test('a message is altered if a copy or a delivery lacks a part of it', () => {
-  const run = { ...one, sends: [send('a', { contents: [1, 2] })] };
+  const run = { ...singleMessage, sends: [send('a', { contents: [1, 2] })] };
   assert.deepEqual(found({ ...run, log: queue('a', { contents: [1, 3, 2] }) }), {});
   for (const place of ['log', 'deliveries'])
     assert.deepEqual(found({ ...run, [place]: queue('a', { contents: [1, 3] }) }), { altered: 'a' });
@@ -250,6 +250,6 @@ test('a message is altered if a copy or a delivery lacks a part of it', () => {
 
 test('a recalled message must not arrive, unless the recall was late or unconfirmed', () => {
   const recalled = (recalledMs?: number) =>
-    found({ ...one, sends: [send('a', { dueMs: 9000, isRecalled: true, recalledMs })] }).recalled;
+    found({ ...singleMessage, sends: [send('a', { dueMs: 9000, isRecalled: true, recalledMs })] }).recalled;
   assert.deepEqual([recalled(300), recalled(8500), recalled()], ['a', undefined, undefined]);
 });

@@ -33,21 +33,21 @@ export function fatesOf(observed: Observed): Fates {
   const matched = matchReports(messages, observed);
   const promised = new Set(matched.acknowledged.flatMap((id) => matched.byId.get(id) ?? []));
   const receipts = receiptsOf(
-    messages.filter((one) => one.isExpected || promised.has(one)),
+    messages.filter((message) => message.isExpected || promised.has(message)),
     observed,
   );
   const { doubts: ofSending, ...sending } = sendingFaults(messages, matched, observed);
   const { dropped, duplicates, covered, explained, doubts: ofProcessing } = processingOf(receipts, matched, observed);
 
   const acknowledged = messages.filter(({ isAcknowledged }) => isAcknowledged);
-  const kept = (storage: Storage) => acknowledged.filter((one) => one.storage === storage);
+  const kept = (storage: Storage) => acknowledged.filter((message) => message.storage === storage);
   const received = (holds: (receipt: Receipt) => boolean) => [
     ...new Set(receipts.filter(holds).map(({ message }) => message)),
   ];
   const inState = (...states: Receipt['state'][]) => keysOf(received(({ state }) => states.includes(state)));
-  const repeated = received((one) => one.isRepeated && !covered.has(one));
+  const repeated = received((receipt) => receipt.isRepeated && !covered.has(receipt));
   const unexplained = (state: Receipt['state']) =>
-    keysOf(received((one) => one.state === state && !explained.has(one)));
+    keysOf(received((receipt) => receipt.state === state && !explained.has(receipt)));
   const stuck = unexplained('stuck');
   const unresolved = [
     ['backlog', inState('backlog')],
@@ -95,7 +95,7 @@ export function fatesOf(observed: Observed): Fates {
       duplicates: [...duplicates, ...keysOf(repeated)],
       storedTwice: [
         ...duplicates.filter((id) => isStoredTwice(matched.byId.get(id)!)),
-        ...keysOf(repeated.filter((one) => isStoredTwice([one]))),
+        ...keysOf(repeated.filter((message) => isStoredTwice([message]))),
       ],
       outOfOrder: keysOf(received(({ isOutOfOrder }) => isOutOfOrder)),
       scheduled: keysOf(kept('scheduled')),
@@ -126,8 +126,8 @@ function topicsOf(
   const names = new Set([...messages, ...traffic.subscriptions].map(({ topic }) => topic));
   return [...names].sort().map((topic) => {
     const [sent, owed] = [
-      messages.filter((one) => one.topic === topic),
-      receipts.filter((one) => one.message.topic === topic),
+      messages.filter((message) => message.topic === topic),
+      receipts.filter((receipt) => receipt.message.topic === topic),
     ];
     const groupOf = ({ group }: { readonly group: string }) => ({
       group,
@@ -138,8 +138,8 @@ function topicsOf(
       topic,
       sent: sent.length,
       acknowledged: sent.filter(({ isAcknowledged }) => isAcknowledged).length,
-      groups: traffic.subscriptions.filter((one) => one.topic === topic).map(groupOf),
-      reportsProcessing: owed.length > 0 && owed.every((one) => covered.has(one)),
+      groups: traffic.subscriptions.filter((subscription) => subscription.topic === topic).map(groupOf),
+      reportsProcessing: owed.length > 0 && owed.every((receipt) => covered.has(receipt)),
     };
   });
 }

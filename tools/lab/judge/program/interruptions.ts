@@ -16,25 +16,28 @@ export const steadyMs = 3_000;
 
 /** False if only the lab was sending just before the failure. The program may have sent a message when it started. */
 export function sendsSteadily(sends: readonly TappedSend[], faultMs: number): boolean {
-  const own = sends.filter(({ isFed }) => !isFed);
-  return own.length === sends.length || own.some(({ sentMs }) => sentMs > faultMs - steadyMs / 2 && sentMs <= faultMs);
+  const ofProgram = sends.filter(({ isFed }) => !isFed);
+  return (
+    ofProgram.length === sends.length ||
+    ofProgram.some(({ sentMs }) => sentMs > faultMs - steadyMs / 2 && sentMs <= faultMs)
+  );
 }
 
 /** Null unless the program sends steadily. */
 export function sendingInterruption({ sends }: Traffic, watch: Watch): Interruption | null {
   const { faultMs, endMs, master } = watch;
   // A one-way send to a failed master looks like any other.
-  const own = sends.filter(
-    (one) => !one.isFed && isComplete(one) && (!one.isOneway || one.sentMs <= faultMs || one.broker === master),
+  const completedSends = sends.filter(
+    (send) => !send.isFed && isComplete(send) && (!send.isOneway || send.sentMs <= faultMs || send.broker === master),
   );
   if (!sendsSteadily(sends, faultMs)) return null;
   return {
     stoppedMs: longestGapMs(
-      own.map(({ answeredMs }) => answeredMs),
+      completedSends.map(({ answeredMs }) => answeredMs),
       faultMs,
       endMs,
     ),
-    hasResumed: own.some((send) => isFresh(send, watch)),
+    hasResumed: completedSends.some((send) => isFresh(send, watch)),
   };
 }
 
@@ -55,7 +58,7 @@ export function consumingInterruptions(
   if (!firsts.some(({ atMs }) => atMs <= faultMs)) return { consuming: null, worstQueue: null };
   const freshSends = sends.filter((send) => isFresh(send, watch) || (send.dueMs ?? 0) > noticedMs);
   const fresh = new Set(freshSends.map(({ key }) => key));
-  const timesOf = (own: readonly TappedDelivery[]) => own.map(({ atMs }) => atMs);
+  const timesOf = (delivered: readonly TappedDelivery[]) => delivered.map(({ atMs }) => atMs);
   const isSteady = (times: readonly number[]) => longestGapMs(times, faultMs - steadyMs, faultMs) < steadyMs / 2;
   const topics = Map.groupBy(firsts, ({ group, topic }) => `${group} ${topic}`);
   // A producer may choose other queues after the failure, so a queue counts only if it has a fresh message for the group.
@@ -64,11 +67,13 @@ export function consumingInterruptions(
       freshSends.filter(({ key }) => !filtered.has(key)).map((send) => queueName(group, send)),
     ),
   );
-  const queues = [...Map.groupBy(firsts, (one) => queueName(one.group, one))].filter(([name]) => written.has(name));
-  const steady = [...topics, ...queues].map(([, own]) => own).filter((own) => isSteady(timesOf(own)));
+  const queues = [...Map.groupBy(firsts, (delivery) => queueName(delivery.group, delivery))].filter(([name]) =>
+    written.has(name),
+  );
+  const steady = [...topics, ...queues].map(([, series]) => series).filter((series) => isSteady(timesOf(series)));
   const reported = [processedMs].filter((times) => times.some((ms) => ms <= faultMs));
   const worstOf = (parts: readonly (readonly TappedDelivery[])[]): Interruption => {
-    const resumedMs = Math.max(...parts.map((own) => own.find(({ key }) => fresh.has(key))?.atMs ?? Infinity));
+    const resumedMs = Math.max(...parts.map((part) => part.find(({ key }) => fresh.has(key))?.atMs ?? Infinity));
     return {
       stoppedMs: Math.max(...[...parts.map(timesOf), ...reported].map((times) => longestGapMs(times, faultMs, endMs))),
       hasResumed: resumedMs <= endMs && reported.every((times) => times.some((ms) => ms >= resumedMs)),

@@ -50,7 +50,8 @@ export function messageIds(
   // An acknowledged id that is a key of a message, but was assigned to none, shows that the ids have no fixed position.
   const assigned = new Set(messages.map(idOf));
   const unclear = messages.find(
-    (one) => candidatesOf(one).length > 1 || one.names.some((name) => acknowledged.has(name) && !assigned.has(name)),
+    (message) =>
+      candidatesOf(message).length > 1 || message.names.some((name) => acknowledged.has(name) && !assigned.has(name)),
   );
   return { idOf, ambiguous: unclear && [...new Set(matchesOf(unclear).map(({ id }) => id))] };
 }

@@ -26,9 +26,9 @@ import { storedOnce } from '../invariants/duplicates.ts';
 /** The sends that the brokers answered within the period. */
 export function programAttempts({ traffic, period, group }: ProgramEvidence): SendAttempt[] {
   const sends = traffic.sends.filter(({ answeredMs }) => answeredMs <= period.endMs);
-  return [...Map.groupBy(sends, ({ key }) => key).values()].flatMap((own) =>
+  return [...Map.groupBy(sends, ({ key }) => key).values()].flatMap((attempts) =>
     Array.from(
-      own,
+      attempts,
       ({ key, topic, isFed, sentMs, answeredMs, outcome, code, remark, queueId, queueOffset, offsetMsgId }, i) => {
         const response = { answeredMs, outcome, code, remark, queueId, queueOffset, offsetMsgId };
         return {
@@ -50,7 +50,7 @@ export function judgeProgram(evidence: ProgramEvidence): Judgement & { readonly 
   const fates = fatesOf(evidence);
   const { messages, lists, topics, doubts } = fates;
   const kept = (...kinds: Storage[]) =>
-    keysOf(messages.filter((one) => one.isAcknowledged && kinds.includes(one.storage)));
+    keysOf(messages.filter((message) => message.isAcknowledged && kinds.includes(message.storage)));
   const unread = kept('unread');
   const sends = programAttempts(evidence).filter(({ key }) => !unread.has(key));
   const ofServer = judgeMessages({
@@ -65,7 +65,7 @@ export function judgeProgram(evidence: ProgramEvidence): Judgement & { readonly 
   const { periods } = new Allowances(group);
   const causeOf = truncationOf(periods, evidence.traffic.deliveries);
   const affected = fates.receipts.filter(({ state }) => state === 'retryLost' || state === 'displaced');
-  const unexcused = keysOf(affected.filter((one) => causeOf(one) === undefined).map(({ message }) => message));
+  const unexcused = keysOf(affected.filter((receipt) => causeOf(receipt) === undefined).map(({ message }) => message));
   const [lostRetries, displaced] = [
     lists.lostRetries.filter((key) => unexcused.has(key)),
     lists.displaced.filter((key) => unexcused.has(key)),

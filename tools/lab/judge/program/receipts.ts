@@ -33,8 +33,8 @@ export function receiptsOf(messages: readonly Message[], observed: Observed): Re
   return subscriptionsOf(observed).flatMap((subscription) => {
     const { group, topic, filtered, receivers, isOrderly } = subscription;
     const owed = messages.filter((message) => message.topic === topic && !filtered.has(message.key));
-    const ofGroup = observed.traffic.deliveries.filter((one) => one.group === group);
-    const ofTopic = ofGroup.filter((one) => one.topic === topic);
+    const ofGroup = observed.traffic.deliveries.filter((delivery) => delivery.group === group);
+    const ofTopic = ofGroup.filter((delivery) => delivery.topic === topic);
     const byKey = Map.groupBy(ofGroup, ({ key }) => key);
     const isPop = ofTopic.some(({ isAcknowledged }) => isAcknowledged !== undefined);
     const overtaken = overtakenKeys(owed, isPop && !isOrderly ? [] : ofTopic);
@@ -64,7 +64,7 @@ export function receiptsOf(messages: readonly Message[], observed: Observed): Re
 /** A program that uses the protocol with the lab's topic must consume that topic, so a consumer that never starts is noticed. */
 function subscriptionsOf({ events, traffic: { subscriptions } }: Observed): readonly Subscription[] {
   const { topic, group } = offered;
-  if (!events.isAnnounced || subscriptions.some((one) => one.topic === topic)) return subscriptions;
+  if (!events.isAnnounced || subscriptions.some((subscription) => subscription.topic === topic)) return subscriptions;
   return [...subscriptions, { group, topic, sinceMs: 0, receivers: 1, isOrderly: false, filtered: new Set() }];
 }
 
@@ -82,7 +82,9 @@ function undeliveredStates(
   const isActive = lastProgressMs(deliveries, traffic) > period.readMs - clientRecoveryMs;
   const isPassed = (place: Place) =>
     isPop
-      ? byQueue.get(place.queueId)?.some((one) => one.queueOffset === place.queueOffset && one.reconsumeTimes === 0)
+      ? byQueue
+          .get(place.queueId)
+          ?.some((delivery) => delivery.queueOffset === place.queueOffset && delivery.reconsumeTimes === 0)
       : queueOf(place)?.passed.some(([from, until]) => from <= place.queueOffset && place.queueOffset < until);
   const isBeforeFirst = (place: Place) =>
     place.queueOffset < (byQueue.get(place.queueId)?.[0]!.queueOffset ?? queueOf(place)?.position ?? 0);
@@ -122,8 +124,8 @@ function isRepeated(deliveries: readonly TappedDelivery[], receivers: number): b
 function overtakenKeys(messages: readonly Message[], deliveries: readonly TappedDelivery[]): Set<string> {
   const awaited = new Map(
     messages
-      .filter((one) => one.isAcknowledged && (one.dueMs ?? one.decisions) === undefined)
-      .map((one) => [one.key, one]),
+      .filter((message) => message.isAcknowledged && (message.dueMs ?? message.decisions) === undefined)
+      .map((message) => [message.key, message]),
   );
   const [newestMs, overtaken] = [new Map<number, number>(), new Set<string>()];
   for (const { key, queueId, isLate } of deliveries) {

@@ -43,7 +43,7 @@ export function sendingFaults(
   const gone = acknowledged.filter((id) => (byId.get(id) ?? []).every(hasFailed));
   // An id that no send carries was never sent, unless it belongs to a message in which the lab finds no id.
   const named = new Set([...byId.values()].flat());
-  const hasUnnamed = messages.some((one) => one.isExpected && !one.isFed && !named.has(one));
+  const hasUnnamed = messages.some((message) => message.isExpected && !message.isFed && !named.has(message));
   const isUnclear = (id: string) => !byId.has(id) && (hasUnnamed || events.processed.has(id));
   const [unclear, unconfirmed] = [gone.find(isUnclear), gone.filter((id) => !isUnclear(id))];
   const isResent = (id: string) => {
@@ -57,7 +57,7 @@ export function sendingFaults(
   const isPartlySent = (id: string) => {
     const due = byId.get(id)?.filter(({ isOneway, sentMs }) => !isOneway && sentMs < period.endMs) ?? [];
     const topics = [...new Set(due.map(({ topic }) => topic))];
-    return topics.some((topic) => byId.get(id)!.every((one) => one.topic !== topic || hasFailed(one)));
+    return topics.some((topic) => byId.get(id)!.every((message) => message.topic !== topic || hasFailed(message)));
   };
   const partlySent = acknowledged.filter((id) => isPartlySent(id) && !byId.get(id)!.every(hasFailed));
   return {
@@ -92,22 +92,22 @@ export function processingOf(
   const nameOf = ({ message }: Receipt) => idOf.get(message) ?? (message.isFed ? message.key : '');
   const timesOf = (id: string) => events.processed.get(id)?.length ?? 0;
   // An event does not name its listener, and only some may report. An id counts if another one with the same listeners was reported.
-  const listenersOf = (own: readonly Receipt[]) =>
-    [...new Set(own.map(({ subscription: { group, topic } }) => `${group} ${topic}`))].join();
+  const listenersOf = (idReceipts: readonly Receipt[]) =>
+    [...new Set(idReceipts.map(({ subscription: { group, topic } }) => `${group} ${topic}`))].join();
   const named = [...Map.groupBy(receipts, nameOf)].filter(([id]) => id !== '');
-  const reporting = new Set(named.filter(([id]) => timesOf(id) > 0).map(([, own]) => listenersOf(own)));
+  const reporting = new Set(named.filter(([id]) => timesOf(id) > 0).map(([, idReceipts]) => listenersOf(idReceipts)));
   const isSilent = events.isAnnounced && events.processed.size === 0 && byId.size > 0;
-  const groups = named.filter(([, own]) => isSilent || reporting.has(listenersOf(own)));
-  const isPartial = (own: readonly Receipt[], id: string) =>
-    timesOf(id) > 0 && timesOf(id) < expectedTimes(own.filter(({ deliveries }) => deliveries.length > 0));
-  const idsWhere = (holds: (own: Receipt[], id: string) => boolean) =>
-    groups.filter(([id, own]) => holds(own, id)).map(([id]) => id);
+  const groups = named.filter(([, idReceipts]) => isSilent || reporting.has(listenersOf(idReceipts)));
+  const isPartial = (idReceipts: readonly Receipt[], id: string) =>
+    timesOf(id) > 0 && timesOf(id) < expectedTimes(idReceipts.filter(({ deliveries }) => deliveries.length > 0));
+  const idsWhere = (holds: (idReceipts: Receipt[], id: string) => boolean) =>
+    groups.filter(([id, idReceipts]) => holds(idReceipts, id)).map(([id]) => id);
   const unprocessed = (holds: (receipt: Receipt) => boolean) =>
     idsWhere(
-      (own, id) =>
+      (idReceipts, id) =>
         timesOf(id) === 0 &&
-        own.every((one) => holds(one) || one.state === 'notStored') &&
-        own.some(({ message }) => message.storage === 'stored'),
+        idReceipts.every((receipt) => holds(receipt) || receipt.state === 'notStored') &&
+        idReceipts.some(({ message }) => message.storage === 'stored'),
     );
   // A program can commit first and work in the background. It has dropped a message only when it has finished the others.
   const workedMs = groups.reduce(
@@ -122,14 +122,14 @@ export function processingOf(
     return isOverdue(Math.max(workedMs, deliveries[0]!.atMs), period, clientRecoveryMs);
   };
   const open = new Set(unprocessed(isInHand));
-  const dropped = unprocessed((one) => isInHand(one) && isGivenUp(one));
-  const covered = groups.flatMap(([id, own]) => (isPartial(own, id) ? [] : own));
-  const late = receipts.filter((one) => one.state === 'late' && timesOf(nameOf(one)) === 0);
+  const dropped = unprocessed((receipt) => isInHand(receipt) && isGivenUp(receipt));
+  const covered = groups.flatMap(([id, idReceipts]) => (isPartial(idReceipts, id) ? [] : idReceipts));
+  const late = receipts.filter((receipt) => receipt.state === 'late' && timesOf(nameOf(receipt)) === 0);
   return {
     dropped,
-    duplicates: idsWhere((own, id) => timesOf(id) > expectedTimes(own)),
+    duplicates: idsWhere((idReceipts, id) => timesOf(id) > expectedTimes(idReceipts)),
     covered: new Set(covered),
-    explained: new Set(covered.filter((one) => timesOf(nameOf(one)) > 0 || open.has(nameOf(one)))),
+    explained: new Set(covered.filter((receipt) => timesOf(nameOf(receipt)) > 0 || open.has(nameOf(receipt)))),
     doubts: [...countedDoubt('unfinished', open.size - dropped.length), ...countedDoubt('late', late.length)],
   };
 }

@@ -68,14 +68,14 @@ export function judged({
   const traffic: Traffic = {
     sends,
     deliveries,
-    subscriptions: Array.from(groups, ([group, own]) => ({
+    subscriptions: Array.from(groups, ([group, overrides]) => ({
       group,
       topic: 'T',
       sinceMs: 0,
       receivers: 1,
       isOrderly: false,
       filtered: new Set<string>(),
-      ...own,
+      ...overrides,
     })),
     progress: new Map(
       Array.from(groups, ([group]) => [

@@ -68,7 +68,7 @@ function storageOf(
   if (unread.includes(topic)) return 'unread';
   if (isRecalled || decisions?.includes('rollback')) return 'withdrawn';
   if (!copies.some(({ heldFor }) => heldFor === topic))
-    return holdingTopicsOf(send).some((one) => unread.includes(one)) ? 'unread' : 'missing';
+    return holdingTopicsOf(send).some((topic) => unread.includes(topic)) ? 'unread' : 'missing';
   if (decisions !== undefined) return decisions.at(-1) === 'commit' ? 'overdue' : 'undecided';
   return dueMs > period.endMs && !isOverdue(dueMs, period, clientRecoveryMs) ? 'scheduled' : 'overdue';
 }

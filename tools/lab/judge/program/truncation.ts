@@ -14,10 +14,10 @@ export function truncationOf(
   const since = deliveries.filter(
     ({ atMs, broker }) => last && atMs > last.atMs && (last.event !== 'failover' || broker !== last.broker),
   );
-  const queues = Map.groupBy(since, (one) => queueName(one.group, one));
-  return ({ state, message, subscription, deliveries: own }) => {
+  const queues = Map.groupBy(since, (delivery) => queueName(delivery.group, delivery));
+  return ({ state, message, subscription, deliveries: received }) => {
     if (state === 'retryLost') {
-      const { sentBackMs = Infinity } = own.findLast((one) => one.sentBackMs !== undefined) ?? {};
+      const { sentBackMs = Infinity } = received.findLast((delivery) => delivery.sentBackMs !== undefined) ?? {};
       return periods.find(({ afterMs, untilMs }) => sentBackMs > afterMs && sentBackMs <= untilMs + arrivalMs);
     }
     // A consumer that was ahead of the new master skips only what lies before the offset at which it resumes.

@@ -76,7 +76,7 @@ export class Proxies {
   }
 
   toxic(name: string, toxicName: string): Toxic {
-    const toxic = this.named(name).toxics.find((one) => one.name === toxicName);
+    const toxic = this.named(name).toxics.find((toxic) => toxic.name === toxicName);
     if (toxic === undefined) throw apiErrors.noToxic();
     return toxic;
   }
@@ -84,7 +84,7 @@ export class Proxies {
   addToxic(name: string, body: string): Toxic {
     const proxy = this.named(name);
     const toxic = parseToxic(body);
-    if (proxy.toxics.some((one) => one.name === toxic.name)) throw apiErrors.toxicExists();
+    if (proxy.toxics.some((existing) => existing.name === toxic.name)) throw apiErrors.toxicExists();
     proxy.add(toxic);
     return toxic;
   }

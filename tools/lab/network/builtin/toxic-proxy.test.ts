@@ -94,13 +94,13 @@ test('every byte arrives once and in order while toxics are added, changed and r
     const arrived = allFrom(service);
     const sent: Buffer[] = [];
     for (const step of steps) {
-      const one = (index: number) => proxy.toxics[index % proxy.toxics.length];
+      const toxicAt = (index: number) => proxy.toxics[index % proxy.toxics.length];
       if ('bytes' in step) client.write(sent[sent.push(randomBytes(step.bytes)) - 1]!);
       else if ('add' in step) proxy.add({ ...step.add });
       else if ('waitMs' in step) await delay(step.waitMs);
       else if (proxy.toxics.length === 0) continue;
-      else if ('remove' in step) proxy.remove(one(step.remove)!);
-      else proxy.renew(one(step.change)!);
+      else if ('remove' in step) proxy.remove(toxicAt(step.remove)!);
+      else proxy.renew(toxicAt(step.change)!);
     }
     client.end();
     await delay(2);

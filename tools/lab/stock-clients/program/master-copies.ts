@@ -41,9 +41,9 @@ export async function readMasterCopies(
   const copies: RawCopy[][] = [];
   const unread: string[] = [];
   for (const topic of new Set([...holding, ...others])) {
-    const own = await read(topic).catch(ignoreUnlessLabBug);
-    if (own === null) unread.push(topic);
-    else copies.push(own);
+    const topicCopies = await read(topic).catch(ignoreUnlessLabBug);
+    if (topicCopies === null) unread.push(topic);
+    else copies.push(topicCopies);
   }
   return { log: producers.keys.identified(copies.flat()), unread };
 }

@@ -57,7 +57,7 @@ export class ProgramTopics {
     const { operator, options, replicas } = this.#trial;
     const heirs = options.topology.brokers[0]!.roles === 'fixed' ? [] : replicas;
     const tables = await Promise.all(
-      heirs.map((one) => operator.topicConfigs(addressOf(one)).catch(ignoreUnlessLabBug)),
+      heirs.map((successor) => operator.topicConfigs(addressOf(successor)).catch(ignoreUnlessLabBug)),
     );
     return tables.every((table) => [...this.#created].every((topic) => table?.[topic] !== undefined));
   }

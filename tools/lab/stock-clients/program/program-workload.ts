@@ -121,7 +121,8 @@ export class ProgramWorkload implements AsyncDisposable {
         ...consumingInterruptions(traffic, processedMs, watch),
       };
     };
-    const hasResumed = () => Date.now() > noticedMs && Object.values(look()).every((one) => one?.hasResumed !== false);
+    const hasResumed = () =>
+      Date.now() > noticedMs && Object.values(look()).every((interruption) => interruption?.hasResumed !== false);
     await this.#awaits(hasResumed, recoveredAfterMs(trial) + clientRecoveryMs, 500);
     const [endMs, term] = [Date.now(), masterTerms(trial.cluster.observer.history, trial.group).at(-1)];
     const first = tap.producers.sends.find(({ broker, isFed }) => broker === term?.broker && !isFed);
@@ -221,7 +222,7 @@ export class ProgramWorkload implements AsyncDisposable {
     if (!this.#program.topics.retryTopics.every(hasSubscribed)) return false;
     return subscriptions.every(
       ({ group, topic, filtered }) =>
-        deliveries.some((one) => one.group === group && one.topic === topic) ||
+        deliveries.some((delivery) => delivery.group === group && delivery.topic === topic) ||
         !due.some((send) => send.topic === topic && !filtered.has(send.key)),
     );
   }
@@ -254,7 +255,8 @@ export class ProgramWorkload implements AsyncDisposable {
       ...structuredClone({ ...observed, traffic: { ...observed.traffic, sends } }),
       group: groupEvidence(trial),
       waitsForAll:
-        !trial.isElected || trial.replicas.every((one) => isOn(trial.cluster.configOf(one).allAckInSyncStateSet)),
+        !trial.isElected ||
+        trial.replicas.every((replica) => isOn(trial.cluster.configOf(replica).allAckInSyncStateSet)),
       wasOverloaded: starvation.stretchIn(endMs, Date.now()) >= severeStretch,
       limits: this.limits,
     };

@@ -8,7 +8,7 @@ import type { UserProgram } from './user-program.ts';
 export function unusedFeeds({ feeds }: UserProgram, { subscriptions }: Traffic): string[] {
   return feeds
     .map((feed) => parseFeed(feed).topic)
-    .filter((topic) => subscriptions.every((one) => one.topic !== topic));
+    .filter((topic) => subscriptions.every((subscription) => subscription.topic !== topic));
 }
 
 /** Explains why a program has no steady traffic. The text follows "The program". */

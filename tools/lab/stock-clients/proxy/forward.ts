@@ -9,10 +9,10 @@ const optionsOf = (end: SocketEnd) => (typeof end === 'number' ? { host: '127.0.
 /** Forwards each connection on `from` to `to`. Disposal closes all connections. */
 export async function forward(from: SocketEnd, to: SocketEnd): Promise<AsyncDisposable> {
   const open = new Set<Socket>();
-  const join = (one: Socket, other: Socket) => {
-    open.add(one.setNoDelay());
-    one.pipe(other);
-    one.on('error', () => other.destroy()).on('close', () => open.delete(one));
+  const join = (first: Socket, second: Socket) => {
+    open.add(first.setNoDelay());
+    first.pipe(second);
+    first.on('error', () => second.destroy()).on('close', () => open.delete(first));
   };
   const server = createServer((client) => {
     const upstream = connect(optionsOf(to));

@@ -50,12 +50,12 @@ export async function startIsolated({
 }: IsolatedRun): Promise<AsyncDisposable> {
   await using resources = new AsyncDisposableStack();
   const sockets = resources.use(await temporaryFolder());
-  const socketOf = (one: number) => path.join(sockets.path, String(one));
+  const socketOf = (portNumber: number) => path.join(sockets.path, String(portNumber));
   for (const [inside, outside] of exits) resources.use(await forward(socketOf(inside), outside));
   const entries = [port, ...otherPorts];
   const forwards = [
-    ...Array.from(exits.keys(), (one) => [one, socketOf(one)] as const),
-    ...entries.map((one) => [socketOf(one), one] as const),
+    ...Array.from(exits.keys(), (key) => [key, socketOf(key)] as const),
+    ...entries.map((entry) => [socketOf(entry), entry] as const),
   ];
   const order: NamespaceOrder = { command, args, forwards, port };
   const node = [process.execPath, '--disable-warning=ExperimentalWarning', program, JSON.stringify(order)];
@@ -68,7 +68,7 @@ export async function startIsolated({
     return isReady;
   };
   await until(`${run.title} accepts connections`, look, Boolean, startDeadline);
-  for (const one of entries) resources.use(await forward(one, socketOf(one)));
+  for (const entry of entries) resources.use(await forward(entry, socketOf(entry)));
   return resources.move();
 }
 

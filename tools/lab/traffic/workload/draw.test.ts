@@ -26,7 +26,10 @@ test('each kind is sent at its rate', () => {
   const sent = Array.from({ length: seconds * 100 }, () => kindsOfTick(kinds, random, 10)).flat();
   for (const kind of kinds) {
     const expected = messageKinds[kind].perSecond * seconds;
-    assert.ok(Math.abs(sent.filter((one) => one === kind).length - expected) <= 4 * Math.sqrt(expected), kind);
+    assert.ok(
+      Math.abs(sent.filter((sentKind) => sentKind === kind).length - expected) <= 4 * Math.sqrt(expected),
+      kind,
+    );
   }
 });
 

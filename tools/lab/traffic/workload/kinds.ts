@@ -53,7 +53,7 @@ export function parseLeftOut<Other extends string = never>(
   const optional = [...workloadParts.filter((part) => part !== 'ordinary'), ...others];
   return list.split(',').map((typed) => {
     const name = typed.trim();
-    const part = optional.find((one) => one === name);
+    const part = optional.find((candidate) => candidate === name);
     if (part !== undefined) return part;
     throw new SetupError(
       `"${name}" cannot be left out of the workload.${didYouMean(name, optional)} Choose from ${optional.join(', ')}.`,

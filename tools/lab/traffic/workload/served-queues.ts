@@ -34,7 +34,7 @@ export async function readQueues(
       maxOffset,
     } of spans) {
       const name = `${topic}/${queueId}`;
-      const messages = [...(earlier.find((one) => one.name === name)?.messages ?? [])];
+      const messages = [...(earlier.find((earlierQueue) => earlierQueue.name === name)?.messages ?? [])];
       const range = {
         topic,
         queueId,
@@ -116,10 +116,10 @@ async function isDamage(thrown: unknown, operator: Operator, address: string, ra
   const codeOf = (error: unknown) =>
     refusalCode(error) === ResponseCode.SYSTEM_ERROR ? 'failed' : error instanceof SwitchlabError ? error.code : '';
   if (!['REMOTING_TIMEOUT', 'failed'].includes(codeOf(thrown))) return codeOf(thrown).endsWith('_MALFORMED');
-  const readAll = async (own: QueueRange) => {
-    for await (const _messages of readWithoutSkips(operator, address, own));
+  const readAll = async (part: QueueRange) => {
+    for await (const _messages of readWithoutSkips(operator, address, part));
   };
-  const read = (own: QueueRange) => readAll(own).then(() => 'answered', codeOf);
+  const read = (part: QueueRange) => readAll(part).then(() => 'answered', codeOf);
   const [again, atEnd] = await Promise.all([
     read(range),
     read({ ...range, fromOffset: range.toOffset, toOffset: range.toOffset + 1 }),

@@ -61,7 +61,7 @@ export class Workload implements AsyncDisposable {
   /** Creates the topics, and starts the clients. */
   static async start(
     options: WorkloadOptions,
-    create = (own: WorkloadOptions) => new Workload(own),
+    create = (workloadOptions: WorkloadOptions) => new Workload(workloadOptions),
   ): Promise<Workload> {
     await using untilStarted = new AsyncDisposableStack();
     const workload = untilStarted.use(create(options));

@@ -226,7 +226,7 @@ export class UpgradeLoad implements Load, AsyncDisposable {
       violations: [
         ...losses.filter(({ dependsOnTiming }) => dependsOnTiming),
         ...violations.filter((violation) => !isLoss(violation)),
-        ...early.map((one) => withOrigins(one, this.attempts, group)),
+        ...early.map((violation) => withOrigins(violation, this.attempts, group)),
         ...skippers,
         ...overdue,
         ...(production?.violations ?? []),

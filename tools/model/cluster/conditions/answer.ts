@@ -29,10 +29,11 @@ export const final = (answer: ConditionAnswer): ConditionAnswer => ({ ...answer,
 /** The conjunction: `no` outweighs `unknown`, which outweighs `yes`. */
 export function allOf(answers: readonly ConditionAnswer[]): ConditionAnswer {
   for (const value of ['no', 'unknown'] as const) {
-    const own = answers.filter((answer) => answer.value === value);
-    if (own.length === 0) continue;
-    const isFinal = value === 'no' ? own.some((one) => one.isFinal) : own.every((one) => one.isFinal);
-    return { value, reasons: [...new Set(own.flatMap(({ reasons }) => reasons))], isFinal };
+    const agreeing = answers.filter((answer) => answer.value === value);
+    if (agreeing.length === 0) continue;
+    const isFinal =
+      value === 'no' ? agreeing.some((answer) => answer.isFinal) : agreeing.every((answer) => answer.isFinal);
+    return { value, reasons: [...new Set(agreeing.flatMap(({ reasons }) => reasons))], isFinal };
   }
   return yes;
 }

@@ -18,7 +18,7 @@ import type { ReplicasInfo, Snapshot } from '../snapshot.ts';
 const [master, slave] = [addressOf(0), addressOf(1)];
 const now = 90_000;
 const endingAt = (offset: number, atMs = now, sinceMs = atMs) => ({ logEnd: { offset, atMs, sinceMs } });
-const brokers = (...facts: Parameters<typeof replica>[1][]) => ({ brokers: facts.map((one, i) => replica(i, one)) });
+const brokers = (...facts: Parameters<typeof replica>[1][]) => ({ brokers: facts.map((fact, i) => replica(i, fact)) });
 const refusing = { namesrvs: [namesrvWith([], { groups: null })] };
 const deadLeader = [controllerAt(0, { ...stoppedServerFields, metadata: null }), controllerAt(1), controllerAt(2)];
 const earlier = healthySnapshot(brokers(endingAt(10, 0), endingAt(5, 0)));

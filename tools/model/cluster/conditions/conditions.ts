@@ -155,7 +155,7 @@ function hasSuccessor(now: Snapshot, name: string): ConditionAnswer {
   if (record.masterAddress !== broker.address) return yes;
   const others = replicas.filter((replica) => replica !== broker);
   const isAlone =
-    others.length === 0 && recorded.replicasIn(record).every((one) => one.brokerAddress === broker.address);
+    others.length === 0 && recorded.replicasIn(record).every((replica) => replica.brokerAddress === broker.address);
   if (isAlone || others.some((other) => inSyncStateSet(now, other.name).value === 'yes')) return yes;
   return no(t`no other replica of ${group} is in the SyncStateSet, so none could take over from ${name}`);
 }

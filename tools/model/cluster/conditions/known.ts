@@ -23,7 +23,7 @@ export function everyNamesrvReported(now: Snapshot): ConditionAnswer {
 
 function noListMissing({ namesrvs, unchecked }: Snapshot): ConditionAnswer {
   const refusals = namesrvs
-    .filter((one) => responds(one) && one.groups === null)
+    .filter((namesrv) => responds(namesrv) && namesrv.groups === null)
     .map(({ address }) =>
       unknown(unchecked.find(({ subject }) => subject === address)?.reason ?? t`${address} has not listed its brokers`),
     );
@@ -36,7 +36,9 @@ export function masterKnown(now: Snapshot, { record, listings, replicas }: Broke
   if (now.records === null && !now.controllers.every(isStopped)) return noRecords();
   const sources = [respondingOrStopped(now.controllers), noListMissing(now)];
   if (listings.some(({ master }) => master !== null)) return allOf(sources);
-  const mute = replicas.filter((one) => responds(one) && one.brokerId === null && one.settings === null);
+  const mute = replicas.filter(
+    (replica) => responds(replica) && replica.brokerId === null && replica.settings === null,
+  );
   return allOf([
     ...sources,
     respondingOrStopped(replicas),

@@ -12,7 +12,7 @@ export function leadersIn({ controllers }: Snapshot): (string | null)[] {
 export function hasAgreedLeader(now: Snapshot, { servers }: ConditionScope): ConditionAnswer {
   const leaders = new Set(leadersIn(now));
   if (leaders.size > 1 || leaders.has(null)) return no(t`the controllers do not agree on a leader`);
-  const mute = now.controllers.filter((one) => responds(one) && one.metadata === null);
+  const mute = now.controllers.filter((controller) => responds(controller) && controller.metadata === null);
   if (mute.length > 0) return unknown(...mute.map(({ name }) => t`${name} has not reported its leader`));
   if (leaders.size === 0) return (now.controllers.some(isOutOfReach) ? unknown : no)(t`no controller responds`);
   const leader = now.controllers.find(({ address }) => leaders.has(address));
@@ -31,9 +31,9 @@ type Reporting = ControllerSnapshot & { readonly metadata: ControllerMetadata };
 /** Evaluates `holds` on the running controllers. Unknown until each one that may be running has reported its leader. */
 function byRunning({ controllers }: Snapshot, holds: (running: readonly Reporting[]) => boolean): ConditionAnswer {
   if (controllers.length === 0) return unknown(t`no controller is known`);
-  const mute = controllers.filter((one) => responds(one) && one.metadata === null);
+  const mute = controllers.filter((controller) => responds(controller) && controller.metadata === null);
   if (mute.length > 0) return unknown(...mute.map(({ name }) => t`${name} has not reported its leader`));
-  const running = controllers.filter((one): one is Reporting => responds(one));
+  const running = controllers.filter((controller): controller is Reporting => responds(controller));
   if (holds(running)) return respondingOrStopped(controllers);
   return running.length === 0 ? no(t`no controller responds`) : no(...running.map(reportText));
 }

@@ -17,7 +17,7 @@ export function online(now: Snapshot, { name, replicas, listings }: BrokerGroup)
       ...(hasLiveMaster || isAbsent ? [] : [t`${namesrv} lists no running master of ${name}`]),
       ...running
         .filter(({ address }) => !brokers.includes(address))
-        .map((one) => t`${namesrv} does not list ${one.name}`),
+        .map((server) => t`${namesrv} does not list ${server.name}`),
     ];
   });
   return problems.length > 0 ? no(...problems) : allOf([everyNamesrvReported(now), respondingOrStopped(replicas)]);

@@ -46,7 +46,7 @@ const record = fc
       return { brokerName: 'broker-a', brokerId, brokerAddress: addressOf(i), alive };
     };
     const those = (inSync: boolean) =>
-      replicas.flatMap((one, i) => (one.inSync === inSync ? [identity(i, i + 2, one.alive)] : []));
+      replicas.flatMap((replica, i) => (replica.inSync === inSync ? [identity(i, i + 2, replica.alive)] : []));
     return {
       masterBrokerId: master === null ? null : master + 2,
       masterAddress: master === null ? null : addressOf(master),
@@ -68,7 +68,7 @@ const complete = fc
   })
   .map(({ brokers, namesrvs, controllers, known, hasRoutes }): Snapshot => {
     const peers = [0, 1, 2].map((i) => `n${i}:${controllerAt(i).address}`);
-    const hasLeader = controllers.some((one, i) => one.runs && one.leader === i);
+    const hasLeader = controllers.some((controller, i) => controller.runs && controller.leader === i);
     return {
       atMs,
       unchecked: [],
@@ -134,26 +134,31 @@ function lossesOf(now: Snapshot, scope: ConditionScope, unreachable: Unreachable
     };
   };
   const ofServer = (server: ServerSnapshot): Case[] => {
-    const changed = (facts: object) => mapped((all) => all.map((one) => (one === server ? { ...one, ...facts } : one)));
-    const own: Record<string, unknown> = { ...server };
+    const changed = (facts: object) =>
+      mapped((all) => all.map((candidate) => (candidate === server ? { ...candidate, ...facts } : candidate)));
+    const reduced: Record<string, unknown> = { ...server };
     const fields = ['settings', 'release', 'groups', 'routes', 'metadata', 'logEnd', 'pending'].filter(
-      (key) => own[key],
+      (key) => reduced[key],
     );
     const cases = fields.map((key): Case => [`${server.name} lacks ${key}`, changed({ [key]: null }), scope]);
     if (scope.servers!.includes(server.name))
-      cases.push([`${server.name} is not discovered`, mapped((all) => all.filter((one) => one !== server)), scope]);
+      cases.push([
+        `${server.name} is not discovered`,
+        mapped((all) => all.filter((candidate) => candidate !== server)),
+        scope,
+      ]);
     if (!responds(server)) return cases;
     // The snapshot of an unreachable broker keeps the settings and log end of an earlier poll, so simulate a stale log
     // end.
     const answers = fields.filter((key) => ['groups', 'routes', 'metadata'].includes(key)).map((key) => [key, null]);
-    const logEnd = own.logEnd ? { logEnd: { offset: 10, sinceMs: 0, atMs: 0 } } : {};
+    const logEnd = reduced.logEnd ? { logEnd: { offset: 10, sinceMs: 0, atMs: 0 } } : {};
     const silent = changed({ unreachable, ...Object.fromEntries(answers), ...logEnd });
     // If a controller is unreachable, `records` can be empty instead of null, because the leaders of other clusters
     // still respond.
     const records = server.role === 'controller' && now.records !== null ? [now.records, new Map()] : [now.records];
     return [
       ...cases,
-      ...records.map((one): Case => [`${server.name}: ${unreachable.kind}`, { ...silent, records: one }, scope]),
+      ...records.map((record): Case => [`${server.name}: ${unreachable.kind}`, { ...silent, records: record }, scope]),
     ];
   };
   const [before] = scope.earlier?.brokers ?? [];

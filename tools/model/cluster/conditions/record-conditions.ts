@@ -92,14 +92,19 @@ export const oneBrokerId = ofReplicas((record, address) => replicasAt(record, ad
 
 /** The broker's newest id is alive and in the SyncStateSet, and its first id is dead. */
 export const newBrokerId = ofReplicas((record, address) => {
-  const own = replicasAt(record, address);
-  return own.length > 1 && !own[0]!.alive && own.at(-1)!.alive && memberIds(record).includes(own.at(-1)!.brokerId);
+  const atAddress = replicasAt(record, address);
+  return (
+    atAddress.length > 1 &&
+    !atAddress[0]!.alive &&
+    atAddress.at(-1)!.alive &&
+    memberIds(record).includes(atAddress.at(-1)!.brokerId)
+  );
 });
 
 export const sameBrokerId = ofRecord(
   ({ record, addresses, brokerId }) =>
     record.inSyncReplicas.some(
-      (one) => one.brokerId === brokerId && addresses.includes(one.brokerAddress) && one.alive,
+      (replica) => replica.brokerId === brokerId && addresses.includes(replica.brokerAddress) && replica.alive,
     ),
   idsText,
 );

@@ -92,9 +92,9 @@ function unknownKey(tree: YamlTree, known: readonly string[]): Damage | null {
   );
 }
 
-function firstOf<T>(some: readonly T[], judge: (one: T) => Damage | null): Damage | null {
-  for (const one of some) {
-    const damage = judge(one);
+function firstOf<T>(some: readonly T[], judge: (item: T) => Damage | null): Damage | null {
+  for (const item of some) {
+    const damage = judge(item);
     if (damage !== null) return damage;
   }
   return null;

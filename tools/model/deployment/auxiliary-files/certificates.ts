@@ -17,31 +17,31 @@ export function certificateFaults(
   if (testMode) return [];
   const textOf = (file: string) => (file === '' ? null : read(file));
   const sides = [
-    { side: 'server', own: server, trust: client.authServer ? client.trustCertPath : '' },
-    { side: 'client', own: client, trust: server.authClient ? server.trustCertPath : '' },
+    { side: 'server', settings: server, trust: client.authServer ? client.trustCertPath : '' },
+    { side: 'client', settings: client, trust: server.authClient ? server.trustCertPath : '' },
   ];
-  return sides.flatMap(({ side, own, trust }) => {
-    const text = textOf(own.certPath);
+  return sides.flatMap(({ side, settings, trust }) => {
+    const text = textOf(settings.certPath);
     if (text === null) return [];
     const chain = certificatesIn(text);
     const why = faultOf(chain, textOf(trust), trust);
-    if (why !== null) return [{ key: `tls.${side}.certPath`, file: own.certPath, why }];
-    const key = own.keyPassword === '' ? textOf(own.keyPath) : null;
+    if (why !== null) return [{ key: `tls.${side}.certPath`, file: settings.certPath, why }];
+    const key = settings.keyPassword === '' ? textOf(settings.keyPath) : null;
     if (key === null || isKeyOf(key, chain[0]!)) return [];
-    return [{ key: `tls.${side}.keyPath`, file: own.keyPath, why: `is not the key of ${own.certPath}` }];
+    return [{ key: `tls.${side}.keyPath`, file: settings.keyPath, why: `is not the key of ${settings.certPath}` }];
   });
 }
 
 function faultOf(chain: readonly X509Certificate[], trust: string | null, trustPath: string): string | null {
-  const [own] = chain;
-  if (own === undefined) return 'contains no PEM certificate';
-  const [from, to] = [own.validFrom, own.validTo].map((text) => new Date(text));
+  const [leaf] = chain;
+  if (leaf === undefined) return 'contains no PEM certificate';
+  const [from, to] = [leaf.validFrom, leaf.validTo].map((text) => new Date(text));
   if (to!.getTime() < Date.now()) return `expired on ${dayOf(to!)}`;
   if (from!.getTime() > Date.now()) return `is not valid before ${dayOf(from!)}`;
   if (trust === null) return null;
   const authorities = certificatesIn(trust);
-  const isTrusted = chain.some((one) =>
-    authorities.some((by) => one.fingerprint256 === by.fingerprint256 || one.verify(by.publicKey)),
+  const isTrusted = chain.some((certificate) =>
+    authorities.some((by) => certificate.fingerprint256 === by.fingerprint256 || certificate.verify(by.publicKey)),
   );
   return isTrusted ? null : `is not signed by ${trustPath}`;
 }

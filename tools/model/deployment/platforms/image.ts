@@ -40,8 +40,8 @@ export function releaseOfImage(image: string): string | null {
 export function releaseIn(image: string, words: readonly string[], targets: readonly string[]): string | null {
   const paths = words.flatMap((word) => word.match(/[^\s"'=]*rocketmq-(?:all-)?\d+\.\d+\.\d+[^\s"';&|]*/g) ?? []);
   const isMounted = (file: string) => targets.some((target) => `${file}/`.startsWith(`${target.replace(/\/$/, '')}/`));
-  const own = paths.find((file) => isProgram(file) || !isMounted(file));
-  return releaseOfImage(image) ?? releaseOfFolder(own ?? '');
+  const chosenPath = paths.find((file) => isProgram(file) || !isMounted(file));
+  return releaseOfImage(image) ?? releaseOfFolder(chosenPath ?? '');
 }
 
 const isProgram = (file: string) => /\/mq[a-z]+(\.sh|\.cmd)?$/.test(file);

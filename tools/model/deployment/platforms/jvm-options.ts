@@ -48,11 +48,11 @@ export function unseenSourcesOf(environment: readonly PlacedLine[], option: JvmO
     // An undocumented variable is not a plausible reason to doubt a visible JAVA_OPT_EXT.
     const later = name === '_JAVA_OPTIONS' ? [] : environment.slice(at + 1);
     const missing = later.filter(({ key }) => name.startsWith(key)).flatMap(({ unseenSource }) => unseenSource ?? []);
-    const own = environment[at];
-    if (!own?.isUnresolved) return missing;
-    const rest = own.value.slice(own === visible?.variable ? visible.match.index : 0);
+    const variable = environment[at];
+    if (!variable?.isUnresolved) return missing;
+    const rest = variable.value.slice(variable === visible?.variable ? visible.match.index : 0);
     // A variable inside an option, as in -Xmx$HEAP, adds no other option.
-    return /(^|\s)[$`]/.test(rest) ? missing.concat(`${name} at ${own.path}:${own.line}`) : missing;
+    return /(^|\s)[$`]/.test(rest) ? missing.concat(`${name} at ${variable.path}:${variable.line}`) : missing;
   });
   return [...new Set(sources)];
 }

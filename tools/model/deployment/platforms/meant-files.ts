@@ -22,8 +22,8 @@ export function localFilesForPath(asked: string, reader: string, around: FileAcc
         ),
       ];
   const found = [...new Set(candidates.map((file) => path.normalize(file)))].map((file) => {
-    const own = path.resolve(file).split(path.sep).toReversed();
-    const other = patterns.findIndex((pattern, i) => !pattern.test(own[i] ?? ''));
+    const segments = path.resolve(file).split(path.sep).toReversed();
+    const other = patterns.findIndex((pattern, i) => !pattern.test(segments[i] ?? ''));
     return {
       file,
       alike: other < 0 ? patterns.length : other,

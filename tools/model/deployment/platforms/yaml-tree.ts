@@ -77,15 +77,15 @@ export class YamlTree {
   #read(): Entries {
     if (isSeq(this.#node)) return this.#node.items.map((item, i) => [String(i), this.#below(item, item)]);
     if (!isMap(this.#node)) return [];
-    const own = this.#node.items.map(({ key, value }) => {
+    const directEntries = this.#node.items.map(({ key, value }) => {
       const name = isScalar(key) ? String(key.value) : String(key);
       return [name, this.#below(value, key)] as const;
     });
-    const merged = own
+    const merged = directEntries
       .filter(([name]) => name === '<<')
       .flatMap(([, tree]) => (isSeq(tree.#node) ? tree.items : [tree]));
     const taken = merged.flatMap(({ entries }) => entries);
-    const members = new Map(own.filter(([name]) => name !== '<<'));
+    const members = new Map(directEntries.filter(([name]) => name !== '<<'));
     for (const [name, tree] of taken) if (!members.has(name)) members.set(name, tree);
     return [...members];
   }

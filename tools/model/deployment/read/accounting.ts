@@ -46,10 +46,10 @@ export function remainderOf(
   input: InputFiles,
 ): Remainder {
   const placesOf = (all: Iterable<string>) => new Set([...all].map((file) => input.place(file)));
-  const referred = [...files.flatMap(({ pairs }) => pairs), ...placesIn(sources)].flatMap((one) => one?.path ?? []);
+  const referred = [...files.flatMap(({ pairs }) => pairs), ...placesIn(sources)].flatMap((place) => place?.path ?? []);
   const used = placesOf([...new Set(referred), ...sources.consulted]);
   const followed = placesOf(sources.scripts.map((script) => script.path));
-  const known = placesOf([...listed, ...files].map((one) => one.path));
+  const known = placesOf([...listed, ...files].map((entry) => entry.path));
   const confNames = new Set(files.flatMap((file) => (file.within == null ? path.basename(file.path) : [])));
 
   const verdictOn = (file: string): Verdict => {

@@ -23,11 +23,11 @@ export interface Instance {
  */
 export function matchContainers(files: readonly ConfFile[], instances: readonly Instance[]): Map<Instance, ConfFile> {
   const candidates = (file: ConfFile, among: readonly Instance[]) => {
-    const named = instances.filter((one) => isNamedAfter(file, one));
+    const named = instances.filter((instance) => isNamedAfter(file, instance));
     if (named.length === 1) return named;
-    return (named.length > 0 || file.facts.host !== null ? named : among).filter((one) => fits(file, one));
+    return (named.length > 0 || file.facts.host !== null ? named : among).filter((container) => fits(file, container));
   };
-  const unnamed = instances.filter((one) => !files.some((file) => isNamedAfter(file, one)));
+  const unnamed = instances.filter((instance) => !files.some((file) => isNamedAfter(file, instance)));
   const claims = files.flatMap((file) =>
     candidates(file, unnamed).map((instance, _, all) => ({ instance, file, isOnly: all.length === 1 })),
   );

@@ -26,7 +26,7 @@ export function folderHosts(files: readonly string[], given: readonly string[]):
     for (const [i, name] of folders.entries())
       parents.set(name, (parents.get(name) ?? new Set()).add(folders.slice(0, i).join(path.sep)));
   const timesParent = Map.groupBy(
-    [...parents.values()].flatMap((own) => Array.from(own)),
+    [...parents.values()].flatMap((parent) => Array.from(parent)),
     String,
   );
   const isRepeated = (name: string) => parents.get(name)!.size > 1;
@@ -44,7 +44,7 @@ export function folderHosts(files: readonly string[], given: readonly string[]):
     [...parents.get(name)!].every((parent) => namesPurpose(path.basename(parent)));
   return new Map(
     all.map((folders, i) => {
-      const top = given.find((one) => files[i]!.startsWith(one + path.sep)) ?? '';
+      const top = given.find((folder) => files[i]!.startsWith(folder + path.sep)) ?? '';
       const from = Math.max(shared, top.split(path.sep).length - 1);
       const { host, isInnermost } = hostAmong(folders, from, isWithinHost);
       // Above the file's own folder, a repeated name may also be that of an installation on each host.

@@ -42,7 +42,7 @@ for (const [what, [file, content, why]] of Object.entries(skipped))
     await using folder = await folderWith({ ...namesrv, [file]: content });
     const { leftOut } = readDeploymentIn(folder.base, { paths: ['.'] });
     assert.deepEqual(
-      leftOut.map((one) => one.path),
+      leftOut.map((entry) => entry.path),
       [file],
     );
     assert.match(leftOut[0]!.why, why);
@@ -66,7 +66,7 @@ test('entries that a folder search cannot read are reported with the reason', as
     deployment.files.map((file) => file.text('brokerName')),
     ['a'],
   );
-  assert.deepEqual(Object.fromEntries(leftOut.map((one) => [one.path, one.why])), {
+  assert.deepEqual(Object.fromEntries(leftOut.map((entry) => [entry.path, entry.why])), {
     'broker-x.conf': 'it is not a regular file',
     [tooDeep.slice(0, -1)]: 'it is more than 64 folders deep',
     'loop.yaml': 'its symbolic links form a loop',
@@ -103,7 +103,7 @@ test('nested YAML merges and files that include each other repeatedly are read o
     ['second', 'namesrv'],
   );
   assert.deepEqual(
-    leftOut.map((one) => one.path),
+    leftOut.map((entry) => entry.path),
     ['a/gone.yaml'],
   );
 });

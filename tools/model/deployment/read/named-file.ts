@@ -60,7 +60,9 @@ export function withFacts(request: FileOptions, named: readonly NamedFile[]): Co
   const workloads = named.flatMap(({ workload }) => workload ?? []);
   const filesWith = Map.groupBy(workloads, ({ name }) => name);
   const isInSeveral = new Set(
-    [...filesWith].flatMap(([name, own]) => (own.some(({ path: file }) => file !== own[0]!.path) ? [name] : [])),
+    [...filesWith].flatMap(([name, sameNamed]) =>
+      sameNamed.some(({ path: file }) => file !== sameNamed[0]!.path) ? [name] : [],
+    ),
   );
   const byFolder = hostsOfFolders(request, named);
   const contained = containedFiles(named);
@@ -118,7 +120,7 @@ function hostsOfFolders(request: FileOptions, named: readonly NamedFile[]): Read
   const files = named.map((file) => path.resolve(base, file.path));
   return folderHosts(
     files.filter((file) => generated === undefined || !isWithin(file, generated)),
-    paths.map((one) => path.resolve(base, one)),
+    paths.map((relative) => path.resolve(base, relative)),
   );
 }
 

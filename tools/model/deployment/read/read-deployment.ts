@@ -84,10 +84,14 @@ export function readDeployment(
   const sources = readSources(request.base, sourced, input);
   const leftOut: LeftOut[] = [...sources.leftOut];
   const alone = named
-    .filter((one) => isNamed(one) || !byName.has(path.resolve(request.base, one.file)))
+    .filter((file) => isNamed(file) || !byName.has(path.resolve(request.base, file.file)))
     .filter(({ file }) => !sources.taken.has(path.resolve(request.base, file)))
     .flatMap((file) => readAlone(input, file, leftOut));
-  leftOut.push(...input.skipped.map((one) => (isSourceName(one.path) ? { ...one, isUnresolved: true as const } : one)));
+  leftOut.push(
+    ...input.skipped.map((skipped) =>
+      isSourceName(skipped.path) ? { ...skipped, isUnresolved: true as const } : skipped,
+    ),
+  );
   const known = new Set<string>();
   for (const { path: file } of alone) {
     if (known.has(file)) throw new SetupError(`${file} was given twice.`);
@@ -160,7 +164,9 @@ function withCompletable(files: readonly NamedFile[], unresolved: readonly LeftO
   if (unresolved.length === 0) return files;
   const places = new Set(unresolved.map(({ path: file, line }) => `${file}:${line}`));
   const byRole = Map.groupBy(files, ({ role }) => role);
-  const scopes = new Map([...byRole].map(([role, own]) => [role, foldersConcerned(unresolved, own)] as const));
+  const scopes = new Map(
+    [...byRole].map(([role, roleFiles]) => [role, foldersConcerned(unresolved, roleFiles)] as const),
+  );
   return files.map((file) => {
     const reader = file.start ?? file.workload;
     const isCompletable =
@@ -178,7 +184,7 @@ function withCompletable(files: readonly NamedFile[], unresolved: readonly LeftO
 function foldersConcerned(unresolved: readonly LeftOut[], files: readonly NamedFile[]): Set<string> {
   const unread = files.filter((file) => (file.start ?? file.workload) == null);
   const folders = new Set(unread.flatMap((file) => foldersAround(file.path)));
-  return new Set(unresolved.flatMap((item) => foldersAround(item.path).find((one) => folders.has(one)) ?? []));
+  return new Set(unresolved.flatMap((item) => foldersAround(item.path).find((folder) => folders.has(folder)) ?? []));
 }
 
 /** Gives a file that no known process reads the release of the unread containers that mount it, if they have the same one. */
@@ -196,12 +202,12 @@ function clustersIn(deployment: Deployment): Deployment[] {
   const clusters = clustersOf(deployment.files);
   if (clusters.length < 2) return [deployment];
   const clusterOf = new Map(
-    clusters.flatMap((own, i) =>
-      own.flatMap(({ facts }) => (facts.workload ? [[networkOf(facts.workload), i] as const] : [])),
+    clusters.flatMap((cluster, i) =>
+      cluster.flatMap(({ facts }) => (facts.workload ? [[networkOf(facts.workload), i] as const] : [])),
     ),
   );
   const containers = Map.groupBy(deployment.workloads, (workload) => clusterOf.get(networkOf(workload)) ?? 0);
-  return clusters.map((own, i) => deployment.with(own, containers.get(i) ?? []));
+  return clusters.map((cluster, i) => deployment.with(cluster, containers.get(i) ?? []));
 }
 
 const networkOf = ({ network, path: file }: Workload) => network ?? file;

@@ -50,19 +50,21 @@ export function readSources(
   };
   const byReader = new Map(readers.map((reader) => [reader, [] as SourceText[]]));
   const startOptions: JavaOptions[] = [];
-  for (const { file, inFolder } of files.filter((one) => isSourceName(path.basename(one.file)))) {
+  for (const { file, inFolder } of files.filter((file) => isSourceName(path.basename(file.file)))) {
     const text = input.text(file);
     const options = text === null || !isStartFile(file) ? null : readJavaOptions({ path: file, text });
     if (options !== null) startOptions.push(options);
-    const reader = text === null ? undefined : readers.find((one) => one.accepts(path.basename(file), text));
+    const reader = text === null ? undefined : readers.find((reader) => reader.accepts(path.basename(file), text));
     if (reader !== undefined) byReader.get(reader)!.push({ path: file, text: text!, isNamed: !inFolder });
   }
-  const found = [...byReader].flatMap(([reader, own]) => (own.length === 0 ? [] : [reader.read(own, around)]));
+  const found = [...byReader].flatMap(([reader, readerFiles]) =>
+    readerFiles.length === 0 ? [] : [reader.read(readerFiles, around)],
+  );
   const confs = eachOnce(
     base,
-    found.flatMap((one) => one.confs),
+    found.flatMap((part) => part.confs),
   );
-  const workloads = found.flatMap((one) => one.workloads);
+  const workloads = found.flatMap((part) => part.workloads);
   const read = [...[...byReader.values()].flat(), ...confs.filter(({ within }) => within === null)];
   // A file mounted where its process does not read it is not a standalone configuration either.
   const mounted = workloads.flatMap(({ docker, mounts }) =>

@@ -18,11 +18,11 @@ export function withRewrites(files: readonly NamedFile[], scripts: readonly Scri
     for (const rewrite of rewritesIn(script.commands)) {
       const { workload } = script;
       const search = workload === undefined ? nearest : nearestTemplates;
-      const own = workload === undefined ? [] : (byWorkload.get(workload) ?? []);
+      const workloadFiles = workload === undefined ? [] : (byWorkload.get(workload) ?? []);
       // A container's script can change only that container's configuration, or a template that no process reads directly.
       const changed = [
         ...rewrite.names.flatMap((name) => search(name, script.path)),
-        ...own.filter((file) => rewrite.isOpaque || rewrite.names.some((name) => isNamed(file, name))),
+        ...workloadFiles.filter((file) => rewrite.isOpaque || rewrite.names.some((name) => isNamed(file, name))),
       ];
       for (const file of new Set(changed))
         if (!rewrite.isLiteral || !hasLiteralText(file, script))
@@ -67,10 +67,10 @@ function isNamed(file: NamedFile, written: string): boolean {
     const { within, start, workload } = file;
     const asked = start?.conf ?? workload?.docker?.reads.path ?? programOf(workload?.command?.words ?? [])?.conf;
     const readsNothing = start?.reads === 'nothing' || workload?.docker?.reads.from === 'nothing';
-    const own = readsNothing ? [] : [within ?? file.path, asked ?? []].flat();
+    const sourcePaths = readsNothing ? [] : [within ?? file.path, asked ?? []].flat();
     names.set(
       file,
-      own.map((name) => path.basename(name)),
+      sourcePaths.map((name) => path.basename(name)),
     );
   }
   return names.get(file)!.some((name) => mayName(written, name));
@@ -96,7 +96,7 @@ function nearestFiles(files: readonly NamedFile[]): (name: string, script: strin
     return found.get(key)!;
   };
   return (name, script) => {
-    const folder = foldersAround(script).find((one) => inFolder(one, name).length > 0);
+    const folder = foldersAround(script).find((folder) => inFolder(folder, name).length > 0);
     return folder === undefined ? [] : inFolder(folder, name);
   };
 }

@@ -23,9 +23,9 @@ const names: readonly (readonly [Role, RegExp])[] = [
  * role. Returns null if none of these does.
  */
 export function inferRole(file: string, keys: readonly string[]): Role | null {
-  const [own = '', ...folders] = path.resolve(file).split(path.sep).reverse();
+  const [baseName = '', ...folders] = path.resolve(file).split(path.sep).reverse();
   return (
-    byName(own) ??
+    byName(baseName) ??
     roleByKeys(keys) ??
     folders
       .slice(0, 3)

@@ -20,7 +20,7 @@ interface Found {
 
 const isStandalone = ({ workload, start, within, role }: NamedFile) =>
   (workload ?? start ?? within) == null && role !== 'proxy';
-const isAt = (one: FileLocation, other: FileLocation) => one.path === other.path && one.line === other.line;
+const isAt = (first: FileLocation, second: FileLocation) => first.path === second.path && first.line === second.line;
 
 /** A saved file names its release. If the server reported none, the file is recognized by its name and folder. */
 function savedAmong(files: readonly NamedFile[]): Set<NamedFile> {
@@ -34,11 +34,11 @@ function savedAmong(files: readonly NamedFile[]): Set<NamedFile> {
 /** Gives saved files the only start command of their role, if its own file is missing: every host has a copy of that command. */
 export function joinedWithStarts(found: Found, starts: readonly StartCommand[]): Found {
   const saved = savedAmong(found.files);
-  const used = [...Map.groupBy(saved, ({ role }) => role)].flatMap(([role, own]) => {
-    const [start, other] = starts.filter((one) => one.role === role);
-    const hosts = own.map((file) => file.pairs.find(({ key }) => key === 'brokerIP1')?.value ?? file.path);
-    const isOnly = other === undefined && found.workloads.every((one) => one.role !== role);
-    return start?.reads === 'absent' && isOnly && new Set(hosts).size === own.length
+  const used = [...Map.groupBy(saved, ({ role }) => role)].flatMap(([role, roleFiles]) => {
+    const [start, other] = starts.filter((candidate) => candidate.role === role);
+    const hosts = roleFiles.map((file) => file.pairs.find(({ key }) => key === 'brokerIP1')?.value ?? file.path);
+    const isOnly = other === undefined && found.workloads.every((workload) => workload.role !== role);
+    return start?.reads === 'absent' && isOnly && new Set(hosts).size === roleFiles.length
       ? [{ ...start, reads: 'file' as const }]
       : [];
   });
@@ -63,16 +63,16 @@ export function joinedWithContainers(found: Found): Found {
   if (saved.size === 0) return found;
   const matches = matchContainers([...saved.keys()], instances);
   let result = found;
-  for (const [workload, own] of Map.groupBy(instances, (one) => one.workload)) {
+  for (const [workload, workloadInstances] of Map.groupBy(instances, (instance) => instance.workload)) {
     const ofRole = [...saved].filter(([file]) => file.role === workload.role).map(([, file]) => file);
-    const matched = own.flatMap((one) => saved.get(matches.get(one)!) ?? []);
-    if (matched.length === own.length) result = joined(result, own, matched);
-    else if (areInterchangeable(ofRole, own, instances))
-      result = joined(result, [{ ...own[0]!, name: workload.name }], ofRole);
+    const matched = workloadInstances.flatMap((instance) => saved.get(matches.get(instance)!) ?? []);
+    if (matched.length === workloadInstances.length) result = joined(result, workloadInstances, matched);
+    else if (areInterchangeable(ofRole, workloadInstances, instances))
+      result = joined(result, [{ ...workloadInstances[0]!, name: workload.name }], ofRole);
     else if (ofRole.length > 0)
       result = withUnmatched(
         result,
-        own.filter((one) => !matches.has(one)),
+        workloadInstances.filter((instance) => !matches.has(instance)),
       );
   }
   const used = new Set(found.files.filter((file) => !result.files.includes(file)).map((file) => given.of(file)?.text));
@@ -87,7 +87,7 @@ function instancesOf({ files, workloads }: Found): Instance[] {
     const first = Math.max(0, pods?.names.indexOf(name) ?? 0);
     const podNames = pods?.names.slice(first, first + replicas) ?? [];
     const names = podNames.length === 0 && (replicas === 1 || role === 'namesrv') ? [name] : podNames;
-    return names.map((own) => ({ name: own, workload, declared: declared.get(workload) }));
+    return names.map((name) => ({ name: name, workload, declared: declared.get(workload) }));
   });
 }
 
@@ -117,8 +117,12 @@ function savedFor(
 }
 
 /** NameServers with equal settings need not be told apart, if one workload can run them all. */
-function areInterchangeable(files: readonly NamedFile[], own: readonly Instance[], all: readonly Instance[]): boolean {
-  const { workload } = own[0]!;
+function areInterchangeable(
+  files: readonly NamedFile[],
+  workloadInstances: readonly Instance[],
+  all: readonly Instance[],
+): boolean {
+  const { workload } = workloadInstances[0]!;
   const settings = new Set(
     files.map(({ pairs }) =>
       pairs
@@ -127,7 +131,7 @@ function areInterchangeable(files: readonly NamedFile[], own: readonly Instance[
         .join('\n'),
     ),
   );
-  const isOnly = all.every((one) => one.workload === workload || one.workload.role !== 'namesrv');
+  const isOnly = all.every((instance) => instance.workload === workload || instance.workload.role !== 'namesrv');
   return workload.role === 'namesrv' && isOnly && settings.size === 1 && files.length <= workload.replicas;
 }
 
@@ -138,13 +142,13 @@ function joined(
   saved: readonly NamedFile[],
 ): Found {
   const { workload, declared } = instances[0]!;
-  const own = isGenerated(instances[0]!)
-    ? instances.map((one, i) => inContainer(saved[i]!, one, instances.length > 1))
+  const containerFiles = isGenerated(instances[0]!)
+    ? instances.map((instance, i) => inContainer(saved[i]!, instance, instances.length > 1))
     : [];
   const why = `${workload.path}:${workload.line} describes the same server`;
-  const repeated = saved.slice(own.length).map((file) => ({ path: file.path, line: 1, why }));
+  const repeated = saved.slice(containerFiles.length).map((file) => ({ path: file.path, line: 1, why }));
   const others = files.filter((file) => !saved.includes(file));
-  if (own.length === 0) return { hosts, files: others, workloads, leftOut: [...leftOut, ...repeated] };
+  if (containerFiles.length === 0) return { hosts, files: others, workloads, leftOut: [...leftOut, ...repeated] };
   // A ConfigMap entry that only a script reads is an input of the generated file, and not a further server.
   const isSource = (file: NamedFile) =>
     file === declared ||
@@ -155,8 +159,10 @@ function joined(
       file.start === undefined);
   return {
     hosts,
-    files: [...others.filter((file) => !isSource(file)), ...own],
-    workloads: workloads.flatMap((one) => (one === workload ? own.map((file) => file.workload!) : one)),
+    files: [...others.filter((file) => !isSource(file)), ...containerFiles],
+    workloads: workloads.flatMap((candidate) =>
+      candidate === workload ? containerFiles.map((file) => file.workload!) : candidate,
+    ),
     leftOut: [...leftOut.filter((item) => !isAt(item, workload)), ...repeated],
   };
 }
@@ -182,7 +188,7 @@ function inContainer(file: NamedFile, { name, workload, declared }: Instance, is
 function withUnmatched(found: Found, instances: readonly Instance[]): Found {
   const { name, workload } = instances[0]!;
   const lookup = workload.pods === undefined ? 'docker inspect' : 'kubectl get pods -o wide';
-  const why = `no saved file clearly belongs to ${instances.map((one) => one.name).join(', ')}. Look up the addresses with ${lookup}, and assign each file with an option such as --host FILE=${name}`;
+  const why = `no saved file clearly belongs to ${instances.map((instance) => instance.name).join(', ')}. Look up the addresses with ${lookup}, and assign each file with an option such as --host FILE=${name}`;
   const item = { path: workload.path, line: workload.line, why, isUnresolved: true } as const;
-  return { ...found, leftOut: [item, ...found.leftOut.filter((one) => !isAt(one, workload))] };
+  return { ...found, leftOut: [item, ...found.leftOut.filter((entry) => !isAt(entry, workload))] };
 }

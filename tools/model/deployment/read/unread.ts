@@ -49,9 +49,9 @@ export class ConfConsumers {
    */
   whyUnread(file: Pick<FoundConf, 'path' | 'pairs'> & { readonly role: Role }, asked: string): string | null {
     const here = this.#readers.filter((reader) => isBelow(reader.path, asked));
-    const own = here.filter(({ role, folder }) => role === file.role && isBelow(file.path, folder));
-    const [first] = own;
-    if (first === undefined || own.some((reader) => reader.mayReadAny)) return null;
+    const enclosing = here.filter(({ role, folder }) => role === file.role && isBelow(file.path, folder));
+    const [first] = enclosing;
+    if (first === undefined || enclosing.some((reader) => reader.mayReadAny)) return null;
     if (this.#unknown.some((start) => isBelow(file.path, folderOf(start, undefined)))) return null;
     if (containedFiles([file, ...this.#confs]).has(file)) return null;
     return `it is unused: ${first.path}:${first.line} starts a ${nouns[file.role]} without it. Pass it with --${file.role} to check it anyway`;
@@ -76,10 +76,10 @@ function folderOf(reader: FileLocation, conf: FoundConf | undefined): string {
   const beside = path.dirname(reader.path);
   const folder = path.basename(beside) === 'bin' ? path.dirname(beside) : beside;
   if (conf === undefined) return folder;
-  const own = path.resolve(folder).split(path.sep);
+  const segments = path.resolve(folder).split(path.sep);
   const other = path.dirname(path.resolve(conf.path)).split(path.sep);
-  const parting = own.findIndex((part, i) => part !== other[i]);
-  return parting < 0 ? folder : own.slice(0, parting).join(path.sep) || path.sep;
+  const parting = segments.findIndex((part, i) => part !== other[i]);
+  return parting < 0 ? folder : segments.slice(0, parting).join(path.sep) || path.sep;
 }
 
 function isBelow(file: string, folder: string): boolean {

@@ -20,9 +20,12 @@ export interface StoredEpochs {
 
 export function readEpochs(file: string): StoredEpochs {
   if (statSync(file, { throwIfNoEntry: false })?.isDirectory()) return { epochs: [], epochDamage: 'folder' };
-  const own = entriesOf(file);
+  const mainEntries = entriesOf(file);
   // RocketMQ falls back to the .bak file if the entries are invalid, but not if the count or CRC is missing.
-  const read = own === 'stops' || (own !== 'lost' && own.length > 0) ? own : entriesOf(`${file}.bak`);
+  const read =
+    mainEntries === 'stops' || (mainEntries !== 'lost' && mainEntries.length > 0)
+      ? mainEntries
+      : entriesOf(`${file}.bak`);
   return typeof read === 'string' ? { epochs: [], epochDamage: read } : { epochs: read, epochDamage: null };
 }
 

@@ -29,9 +29,9 @@ export interface DamagedTable {
 export function readTables(store: string): DamagedTable[] {
   return Object.entries(tables).flatMap(([name, since]): DamagedTable[] => {
     const file = path.join(store, 'config', name);
-    const [own, copy] = [contentOf(file), contentOf(`${file}.bak`)];
-    if (own === 'whole' || (own === 'absent' && copy === 'absent')) return [];
-    const why = typeof own === 'string' ? `it is ${own}` : own.why;
+    const [main, copy] = [contentOf(file), contentOf(`${file}.bak`)];
+    if (main === 'whole' || (main === 'absent' && copy === 'absent')) return [];
+    const why = typeof main === 'string' ? `it is ${main}` : main.why;
     if (copy === 'whole') return [{ name, since, takes: 'copy', why }];
     return [{ name, since, takes: typeof copy === 'string' ? 'empty' : 'nothing', why }];
   });

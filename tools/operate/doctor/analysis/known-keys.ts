@@ -99,8 +99,8 @@ export const writtenFields: ReadonlyMap<string, RegExp | string> = new Map<strin
 export function isWrittenField(file: ConfFile, key: string, value: string): boolean {
   const field = writtenFields.get(key);
   if (typeof field !== 'string') return field?.test(value) === true;
-  const own = file.facts.pairs.findLast((pair) => pair.key === field);
-  if (own !== undefined) return own.value.trim() === value.trim();
+  const fieldPair = file.facts.pairs.findLast((pair) => pair.key === field);
+  if (fieldPair !== undefined) return fieldPair.value.trim() === value.trim();
   const spec = specOf(file.reader, field);
   return spec !== undefined && isDefault(spec, value.trim());
 }

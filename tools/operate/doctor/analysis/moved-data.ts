@@ -21,7 +21,7 @@ type MovedData = Diagnostic & { readonly key: string };
 export function dataKeysOf(file: ConfFile, from: string): string[] {
   // The plans from before 5.1.1 discard the epochs and the controllers' data.
   const ofController = lt(from, '5.1.1') ? [] : movedControllerDataDiagnostics(file, from);
-  const ofBroker = movedDataDiagnostics(file, from).filter((one) => one.case !== 'epochs-left');
+  const ofBroker = movedDataDiagnostics(file, from).filter((diagnostic) => diagnostic.case !== 'epochs-left');
   return [...ofBroker, ...ofController].map(({ key }) => key);
 }
 

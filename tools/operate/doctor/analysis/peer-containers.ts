@@ -59,7 +59,8 @@ function isMisplaced(member: Member, members: readonly Member[], workloads: read
 /** Returns the peer entries that match no container by id or by name, provided that all other entries are container names. */
 function vacantEntries(first: Member, members: readonly Member[]): Peer[] {
   const isByName = members.every(
-    (one) => isNamed(one.workload, one.entry.host) && (one === first || isNeighbour(first, one.workload)),
+    (member) =>
+      isNamed(member.workload, member.entry.host) && (member === first || isNeighbour(first, member.workload)),
   );
   if (members.length < 2 || !isByName || first.docker.compose === undefined) return [];
   // If the peer ports are published, the remaining members may run on another machine.
@@ -73,7 +74,7 @@ function isNamed({ name, docker }: Workload, host: string): boolean {
   const wanted = normalizedHost(host);
   const stem = /^(.+)[-_]\d+$/.exec(wanted)?.[1] ?? '';
   const isGenerated = ['-', '_'].some((separator) => stem.endsWith(`${separator}${name.toLowerCase()}`));
-  return isGenerated || docker?.names.some((one) => one.toLowerCase() === wanted) === true;
+  return isGenerated || docker?.names.some((name) => name.toLowerCase() === wanted) === true;
 }
 
 function isNeighbour({ workload, docker }: Member, other: Workload): boolean {

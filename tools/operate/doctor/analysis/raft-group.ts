@@ -59,9 +59,9 @@ function sharedAddress(file: ConfFile, files: readonly ConfFile[]): Diagnostic[]
   if (shared === undefined) return [];
   const key = raftKeys(file).members;
   const meant = shared.flatMap((member) => {
-    const own = files.find((other) => ownMember(other)?.id === member.id);
-    const host = own === undefined ? null : statedHost(own);
-    return host === null || host === normalizedHost(member.host) ? [] : [{ member, host, path: own!.path }];
+    const memberFile = files.find((other) => ownMember(other)?.id === member.id);
+    const host = memberFile === undefined ? null : statedHost(memberFile);
+    return host === null || host === normalizedHost(member.host) ? [] : [{ member, host, path: memberFile!.path }];
   });
   const text = `${key} lists the same address, ${shared[0]!.address}, for ${shared.map(({ id }) => id).join(' and ')}`;
   if (meant.length !== 1) return [diagnosticAt('address', file, key, text)];
@@ -101,19 +101,19 @@ function misplaced(files: readonly ConfFile[]): Diagnostic[] {
   const byHost = Map.groupBy(files, statedHost);
   const byId = Map.groupBy(files, (file) => ownMember(file)?.id);
   const members = files.flatMap((file) => {
-    const [own, host] = [ownMember(file), statedHost(file)];
-    const isClear = own !== null && host !== null && isIpAddress(host) && isIpAddress(own.host);
+    const [selfMember, host] = [ownMember(file), statedHost(file)];
+    const isClear = selfMember !== null && host !== null && isIpAddress(host) && isIpAddress(selfMember.host);
     // Duplicate addresses and ids are reported separately.
-    if (!isClear || byHost.get(host)!.length > 1 || byId.get(own.id)!.length > 1) return [];
+    if (!isClear || byHost.get(host)!.length > 1 || byId.get(selfMember.id)!.length > 1) return [];
     const shared = membersOf(file).filter(
-      ({ address }) => normalizedAddress(address) === normalizedAddress(own.address),
+      ({ address }) => normalizedAddress(address) === normalizedAddress(selfMember.address),
     );
-    return own.host === host || shared.length > 1 ? [] : [{ file, own, host, other: memberAt(file) }];
+    return selfMember.host === host || shared.length > 1 ? [] : [{ file, selfMember, host, other: memberAt(file) }];
   });
-  return members.flatMap(({ file, own, host, other }) => {
+  return members.flatMap(({ file, selfMember, host, other }) => {
     // A difference can be legitimate: a broker may replicate over a separate network, and a controller may be behind
     // NAT.
-    const isSlip = file.role !== 'broker' && network(host) === network(own.host);
+    const isSlip = file.role !== 'broker' && network(host) === network(selfMember.host);
     if (other === null && !isSlip) return [];
     const also = other === null ? '' : `, the machine of ${other.id}`;
     return [
@@ -121,7 +121,7 @@ function misplaced(files: readonly ConfFile[]): Diagnostic[] {
         'address',
         file,
         key,
-        `${key} lists ${own.address} for ${own.id}, but its file shows that it runs on ${host}${also}`,
+        `${key} lists ${selfMember.address} for ${selfMember.id}, but its file shows that it runs on ${host}${also}`,
       ),
     ];
   });

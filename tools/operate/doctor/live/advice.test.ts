@@ -11,7 +11,7 @@ import { file } from '../testing/cluster.fixture.ts';
 import { confOf, runningFiles } from './running-files.ts';
 
 function findingsOf(id: string, running: Snapshot, kept: readonly ConfFile[] = []) {
-  const confs = runningFiles(running, kept).map((one) => confOf(one, one.server.address, null));
+  const confs = runningFiles(running, kept).map((file) => confOf(file, file.server.address, null));
   return diagnose(new Deployment(confs, [], [], [], running, kept)).filter(({ rule }) => rule.id === id);
 }
 

@@ -31,7 +31,9 @@ export function runningFiles(running: Snapshot, kept: readonly ConfFile[] = []):
     const release = server.release ?? assumedRelease(role, settings, releases);
     const isConfigured = ([key, value]: SuggestedSetting) =>
       kept.some((file) => file.given(key)?.value.trim() === value && isOnlyOf(server, file, running));
-    const doubtful = new Map([...possibleDefaults(role, release, settings)].filter((one) => !isConfigured(one)));
+    const doubtful = new Map(
+      [...possibleDefaults(role, release, settings)].filter((candidate) => !isConfigured(candidate)),
+    );
     const configuredRole = runsInControllerMode(server) ? undefined : settings.get('brokerRole');
     const lines = settingsLines(role, release, asConfigured(settings, release, configuredRole)).filter(
       ([key]) => !doubtful.has(key),

@@ -17,7 +17,7 @@ import { confOf, runningFiles } from './running-files.ts';
 import { saveSite } from './save-site.ts';
 
 function deploymentOf(running: Snapshot, to: string | null, kept: readonly ConfFile[] = []): Deployment {
-  const files = runningFiles(running, kept).map((one) => confOf(one, one.server.address, to));
+  const files = runningFiles(running, kept).map((file) => confOf(file, file.server.address, to));
   return new Deployment(files, [], [], [], running);
 }
 

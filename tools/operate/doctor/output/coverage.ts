@@ -60,11 +60,11 @@ function assumed(files: readonly ConfFile[], containers: readonly Workload[], is
   if (files.length === 0)
     return `Checked: the definitions of ${containers.length} containers, whose settings are not known.`;
   const byVersion = Map.groupBy(files, ({ version }) => version);
-  const parts = [...byVersion].map(([version, own]) => {
-    const roles = [...Map.groupBy(own, ({ role }) => role)].map(([role, same]) => {
+  const parts = [...byVersion].map(([version, versionFiles]) => {
+    const roles = [...Map.groupBy(versionFiles, ({ role }) => role)].map(([role, same]) => {
       const length = same.reduce((sum, { facts }) => sum + (facts.workload?.replicas ?? 1), 0);
-      const [one, several] = nouns[role];
-      return `${length} ${length === 1 ? one : several}`;
+      const [singular, several] = nouns[role];
+      return `${length} ${length === 1 ? singular : several}`;
     });
     return `${roles.join(', ')} as release ${version}`;
   });
@@ -80,7 +80,7 @@ function assumed(files: readonly ConfFile[], containers: readonly Workload[], is
 }
 
 function missing(files: readonly ConfFile[], containers: readonly Workload[]): string[] {
-  const has = (role: Role) => [...files, ...containers].some((one) => one.role === role);
+  const has = (role: Role) => [...files, ...containers].some((file) => file.role === role);
   const lacks = [
     ...(has('namesrv') ? [] : ['NameServers (no file given)']),
     ...(has('controller') || files.some(hasEmbeddedController) || !files.some(inControllerMode)

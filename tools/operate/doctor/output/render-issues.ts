@@ -28,9 +28,9 @@ function issueLists(target: ReleaseHits): string[] {
   return [
     ...list(
       `Issues of ${target.current.version} that ${target.version} removes:`,
-      before.filter((one) => !issues.includes(one)).map(titleWithEvidence),
+      before.filter((issue) => !issues.includes(issue)).map(titleWithEvidence),
     ),
-    ...list(`Known issues of ${target.version}:`, issues.filter((one) => !isUnseen(one)).map(withWorkaround)),
+    ...list(`Known issues of ${target.version}:`, issues.filter((issue) => !isUnseen(issue)).map(withWorkaround)),
     ...list(
       `Issues of ${target.version} that were only read in the source:`,
       issues.filter(isUnseen).map(withWorkaround),

@@ -98,7 +98,7 @@ const commands = { error: 'error', warning: 'warning', note: 'notice' } as const
 
 /** Findings as workflow commands of GitHub Actions, which become annotations at their lines. */
 export function renderGithub(findings: readonly Finding[], leftOut: DeploymentReading['leftOut'] = []): string {
-  const skipped = leftOut.map((one) => `::warning title=The check is incomplete::${data(notCheckedText(one))}`);
+  const skipped = leftOut.map((entry) => `::warning title=The check is incomplete::${data(notCheckedText(entry))}`);
   return inReportOrder(findings)
     .flatMap((finding) => {
       const { rule, severity, text, about } = finding;

@@ -43,10 +43,10 @@ export function renderSarif(
         invocations: [
           {
             executionSuccessful: true,
-            toolExecutionNotifications: leftOut.map((one) => ({
+            toolExecutionNotifications: leftOut.map((entry) => ({
               level: 'warning',
-              message: { text: notCheckedText(one) },
-              locations: [locationOf(one)],
+              message: { text: notCheckedText(entry) },
+              locations: [locationOf(entry)],
             })),
           },
         ],

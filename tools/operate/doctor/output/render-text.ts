@@ -53,7 +53,7 @@ export function renderText(
   const { isVerbose = false } = style;
   // The summary of a release's issues has the comparison of releases.
   const detailed = roots.filter(
-    (one, i) => isVerbose || i < detailedMax || one.severity === 'error' || one.caseName === 'release',
+    (root, i) => isVerbose || i < detailedMax || root.severity === 'error' || root.caseName === 'release',
   );
   const blocks = roots.map((finding) => {
     const consequences = byCause.get(finding) ?? [];
@@ -61,7 +61,7 @@ export function renderText(
       ? `\n${renderFinding(finding, consequences, explained, references, style).join('\n')}\n`
       : [finding]
           .concat(consequences)
-          .map((one) => briefFinding(one, style))
+          .map((related) => briefFinding(related, style))
           .join('\n');
   });
   const procedures = detailed.flatMap((finding) => finding.procedures);
@@ -142,7 +142,7 @@ function renderFinding(
   style: TextStyle,
 ): string[] {
   const { rule, caseName, severity, text, about } = finding;
-  const label = (own: Severity) => paint(style, colours[own], own.padEnd(8));
+  const label = (severity: Severity) => paint(style, colours[severity], severity.padEnd(8));
   const [first, ...others] = new Set(placesOf(finding).map(placeText));
   const row = (name: string, value: string) =>
     `${indent}${paint(style, 'dim', name.padEnd(6))} ${wrap(value, style.columns - 16, ' '.repeat(16))}`;
@@ -152,14 +152,14 @@ function renderFinding(
     ...(others.length === 0 ? [] : [row('also', abridged(others, placesShown))]),
   ];
   const hidden = consequences
-    .filter((one) => one.severity === 'note')
+    .filter((consequence) => consequence.severity === 'note')
     .slice(style.isVerbose ? Infinity : about.summarizes ? 0 : notesShown);
   const below = consequences
-    .filter((one) => !hidden.includes(one))
-    .map(({ rule: { id }, severity: own, text: wording, file, line }) => {
+    .filter((consequence) => !hidden.includes(consequence))
+    .map(({ rule: { id }, severity: level, text: wording, file, line }) => {
       const where = file === finding.file && line === finding.line ? '' : ` at ${placeText({ path: file, line })}`;
       const sentence = `${about.summarizes === true ? 'This includes' : 'The same fix resolves'} finding ${id}${where}: ${wording}.`;
-      return `${label(own)} ${wrap(sentence, style.columns - indent.length, indent)}`;
+      return `${label(level)} ${wrap(sentence, style.columns - indent.length, indent)}`;
     });
   if (hidden.length > 0) below.push(`${label('note')} and ${hidden.length} more: --verbose lists them`);
   const kind = `${rule.id}/${caseName}: ${about.consequence} ${about.remedy}`;
@@ -199,8 +199,8 @@ function summary(
   const servers = clusters.flatMap(({ running }) =>
     running === null ? [] : [...running.namesrvs, ...running.controllers, ...running.brokers],
   );
-  const [count, one] = servers.length > 0 ? [servers.length, 'server'] : [files.size, 'file'];
-  const judged = `${count} ${one}${count === 1 ? '' : 's'}${apart}`;
+  const [count, noun] = servers.length > 0 ? [servers.length, 'server'] : [files.size, 'file'];
+  const judged = `${count} ${noun}${count === 1 ? '' : 's'}${apart}`;
   const incomplete = skipped === 0 ? '' : ` ${incompleteText(skipped)}`;
   if (findings.length + accepted === 0)
     return `${judged}: ${skipped === 0 ? 'no problems found' : 'no findings'}.${incomplete}`;

@@ -209,7 +209,7 @@ function gapText(gap: PlanGap): string {
 
 /** The sentences that must follow the statement that `version` fixes an issue: the grave hazards that it adds. */
 export function cautionsAbout(version: string, { from, releases }: Advice): string[] {
-  const release = releases.find((one) => one.version === version);
+  const release = releases.find((release) => release.version === version);
   if (release === undefined) return [];
   const conditional = release.hits.filter(({ isConditional }) => isConditional).map(({ issue }) => issue);
   const added = changesOf(release).added.filter((issue) => needsNoCoincidence(issue) && !conditional.includes(issue));

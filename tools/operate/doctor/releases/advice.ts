@@ -81,8 +81,8 @@ function asPlanned(release: ReleaseHits, before: Deployment, after: Deployment):
 }
 
 function shapeWithoutControllers({ brokers }: Deployment): Shape | null {
-  if (brokers.some((one) => one.flag('enableDLegerCommitLog'))) return 'dledger';
-  return brokers.some((one) => one.text('brokerRole') === 'SYNC_MASTER') ? 'fixed' : null;
+  if (brokers.some((broker) => broker.flag('enableDLegerCommitLog'))) return 'dledger';
+  return brokers.some((broker) => broker.text('brokerRole') === 'SYNC_MASTER') ? 'fixed' : null;
 }
 
 function dataKeysFor(present: Deployment, from: string, version: string): string[] {

@@ -23,9 +23,9 @@ function keysFor({ hits }: KnownIssue): Keys {
 /** The smallest cluster that meets the conditions of an issue. */
 export function clusterFor(issue: KnownIssue, mode: Mode, version: string): Deployment {
   const { role, hits } = issue;
-  const own = keysFor(issue);
+  const issueKeys = keysFor(issue);
   const facts = { version };
-  const ofBroker = role === 'broker' ? own : {};
+  const ofBroker = role === 'broker' ? issueKeys : {};
   const learner: Keys = hits.beside === 'learner' ? { asyncLearner: true } : {};
   const slaves = Array.from({ length: (hits.replicas ?? 2) - 1 }, (_, i) => i + 1);
   const waiting: Keys = hits.awaited === undefined ? {} : { brokerRole: 'SYNC_MASTER', inSyncReplicas: hits.awaited };
@@ -42,10 +42,12 @@ export function clusterFor(issue: KnownIssue, mode: Mode, version: string): Depl
     ...(hits.beside === 'old-compressing-broker'
       ? [fixedBroker(2, { compressedRegister: true }, { version: '4.9.7' })]
       : []),
-    ...(role === 'controller' || mode === 'controller' ? [controller(0, role === 'controller' ? own : {}, facts)] : []),
-    namesrv(role === 'namesrv' ? own : {}, facts),
+    ...(role === 'controller' || mode === 'controller'
+      ? [controller(0, role === 'controller' ? issueKeys : {}, facts)]
+      : []),
+    namesrv(role === 'namesrv' ? issueKeys : {}, facts),
     ...(role === 'proxy' || hits.beside === 'proxy'
-      ? [file('rmq-proxy.json', 'proxy', role === 'proxy' ? own : {}, facts)]
+      ? [file('rmq-proxy.json', 'proxy', role === 'proxy' ? issueKeys : {}, facts)]
       : []),
   ];
   return new Deployment([...brokers[mode](), ...others], hits.beside === 'ha-probe' ? ['10912'] : []);

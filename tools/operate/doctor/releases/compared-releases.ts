@@ -33,7 +33,9 @@ export function comparedReleases(deployment: Deployment, from: string, present =
   );
   const hasAllKeys = (version: string) =>
     asRelease(deployment, version).files.every(({ keys }, i) => used[i]!.every((key) => keys.has(key)));
-  const older = listedReleases().filter((one) => lt(one, from) && major(one) === major(from) && hasAllKeys(one));
+  const older = listedReleases().filter(
+    (release) => lt(release, from) && major(release) === major(from) && hasAllKeys(release),
+  );
   return [
     ...laterReleases(deployment, from, present),
     ...hitsOfReleases(deployment, older, from, present).map(asOlder),
@@ -60,9 +62,9 @@ function hitsOfReleases(
     // Without a spare replica, a higher minimum would stop the writes after every failover.
     const affordable = open
       .map(({ issue }) => issue.avoid?.settings)
-      .filter((one) => Number(one?.minInSyncReplicas ?? 0) < fewestReplicas);
+      .filter((avoidance) => Number(avoidance?.minInSyncReplicas ?? 0) < fewestReplicas);
     const settings = Object.assign({}, ...affordable) as Settings;
-    const lacksSyncFlush = read.controllerModeBrokers.some((one) => one.text('flushDiskType') !== 'SYNC_FLUSH');
+    const lacksSyncFlush = read.controllerModeBrokers.some((broker) => broker.text('flushDiskType') !== 'SYNC_FLUSH');
     const hasRunbook = version !== from || entersMode;
     const advised = hasRunbook ? advisedSettingsOf({ settings, lacksSyncFlush }) : {};
     const { changed, added: assumed } = withRunbookSettings(read, advised);
@@ -86,7 +88,9 @@ export function layoutOf(deployment: Deployment): Layout | null | undefined {
 function fewestReplicasOf({ groups, controllerModeBrokers }: Deployment): number {
   const electable = new Set(controllerModeBrokers.filter((broker) => !broker.flag('asyncLearner')));
   return Math.min(
-    ...groups.map(({ replicas }) => replicas.filter((one) => electable.has(one)).length).filter((size) => size > 0),
+    ...groups
+      .map(({ replicas }) => replicas.filter((replica) => electable.has(replica)).length)
+      .filter((size) => size > 0),
   );
 }
 
@@ -105,7 +109,7 @@ function folderOf({ files }: Deployment): string {
 /** The innermost folder that contains all of these files, of which there must be at least one. */
 export function commonFolder(files: Deployment['files']): string {
   const parts = files.map((file) => path.dirname(resolveUserPath(file.path)).split(path.sep));
-  const differs = parts[0]!.findIndex((part, i) => parts.some((own) => own[i] !== part));
+  const differs = parts[0]!.findIndex((part, i) => parts.some((otherParts) => otherParts[i] !== part));
   const folder = parts[0]!.slice(0, differs === -1 ? undefined : differs).join(path.sep) || path.sep;
   return path.relative(userFolder(), folder) || '.';
 }

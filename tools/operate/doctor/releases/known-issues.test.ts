@@ -74,7 +74,7 @@ test('the releases command names a folder that contains all files, even those ou
 
 test('the doctor warns about every loss that one failure causes, with or without a scenario', () => {
   for (const issue of knownIssues().filter(({ trigger, usage }) => trigger !== undefined && usage === undefined)) {
-    const version = releases.findLast((one) => satisfies(one, issue.affected))!;
+    const version = releases.findLast((release) => satisfies(release, issue.affected))!;
     const found = diagnose(clusterFor(issue, issue.hits.modes[0]!, version));
     assert.equal(found.find(({ text }) => text.includes(issue.title.slice(0, -1)))?.severity, 'warning', issue.id);
   }

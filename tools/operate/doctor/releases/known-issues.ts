@@ -95,8 +95,8 @@ function fitsLayout({ hits }: KnownIssue, file: ConfFile, { groups }: Deployment
     .filter(({ replicas }) => file.role !== 'broker' || replicas.includes(file))
     .some(({ replicas }) => {
       // A single file does not show the size of its group.
-      const size = replicas.length === 1 ? Infinity : replicas.filter((one) => !isLearner(one)).length;
-      const awaited = Math.max(...replicas.map((one) => acknowledgementsOf(one, size).awaited));
+      const size = replicas.length === 1 ? Infinity : replicas.filter((replica) => !isLearner(replica)).length;
+      const awaited = Math.max(...replicas.map((replica) => acknowledgementsOf(replica, size).awaited));
       return size >= (hits.replicas ?? 0) && awaited >= (hits.awaited ?? 0);
     });
 }

@@ -56,7 +56,7 @@ for (const [name, filesWith] of Object.entries(layouts))
   for (const aclEnable of [false, true])
     test(`${name}, aclEnable=${aclEnable}: the advice says so exactly if no plan makes its move`, async () => {
       const files = filesWith({ aclEnable, namesrvAddr: addresses.replaceAll('9878', '9876') });
-      await using folder = await folderWith(Object.fromEntries(files.map((one) => [one.path, textOf(one)])));
+      await using folder = await folderWith(Object.fromEntries(files.map((file) => [file.path, textOf(file)])));
       const servers = sampleServers(['.'], { base: folder.base });
       const wrong = ['4.9.7', '5.1.0', '5.1.4', '5.3.3', '5.5.0'].flatMap((from) => {
         const advice = adviceFor(asRelease(new Deployment(files), from), from)!;

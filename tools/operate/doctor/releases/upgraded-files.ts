@@ -113,8 +113,8 @@ export function asControllerModeDeployment(deployment: Deployment): Deployment {
 function waitingSettings(replicas: readonly ConfFile[]): Settings {
   // No plan edits files that already enable the mode, although 4.x ignores that line.
   if (replicas.every(({ facts }) => inControllerMode(new ConfFile({ ...facts, version: defaultVersion })))) return {};
-  const size = replicas.filter((one) => !isLearner(one)).length;
-  const awaited = Math.max(...replicas.map((one) => acknowledgementsOf(one, size).awaited));
+  const size = replicas.filter((replica) => !isLearner(replica)).length;
+  const awaited = Math.max(...replicas.map((replica) => acknowledgementsOf(replica, size).awaited));
   if (size < 2 || awaited < 2) return {};
   return {
     allAckInSyncStateSet: true,
@@ -132,8 +132,8 @@ const replacedKeys = new Set([
 
 /** Adds `defaults` before the user's own settings, so that the user's values take precedence. */
 function elected({ facts }: ConfFile, defaults: Settings): ConfFile {
-  const own = facts.pairs.filter(({ key }) => !replacedKeys.has(key));
-  const pairs = [...pairsOf({ enableControllerMode: true, ...defaults }), ...own];
+  const keptPairs = facts.pairs.filter(({ key }) => !replacedKeys.has(key));
+  const pairs = [...pairsOf({ enableControllerMode: true, ...defaults }), ...keptPairs];
   return new ConfFile({ ...facts, pairs, version: gte(facts.version, '5.0.0') ? facts.version : defaultVersion });
 }
 

@@ -32,7 +32,7 @@ test('an accounts file is rejected exactly if real brokers reject it, and otherw
     for (const [version, outcome] of Object.entries(outcomes)) {
       const broker = fixedBroker(0, { aclEnable: true }, { version, assumed: true });
       const findings = rule.check(new Deployment([broker], [], [], [read]));
-      const refusing = findings.filter((one) => rule.cases[one.case]!.harm === 'start');
+      const refusing = findings.filter((finding) => rule.cases[finding.case]!.harm === 'start');
       assert.equal(refusing.length > 0, outcome === 'refused', `${name}, ${version}: ${refusing[0]?.text}`);
       assert.doesNotMatch(JSON.stringify(findings.map(({ text }) => text)), secrets, name);
       if (outcome === 'refused') continue;
@@ -59,8 +59,8 @@ test('accounts in a Secret are read from stringData and from Base64 data', () =>
     [`stringData:\n  plain_acl.yml: |\n${block}`]: 8,
     [`data:\n  plain_acl.yml: ${Buffer.from(text).toString('base64')}`]: 5,
   };
-  for (const [own, line] of Object.entries(data)) {
-    const manifest = `apiVersion: v1\nkind: Secret\nmetadata: { name: accounts }\n${own}\n`;
+  for (const [content, line] of Object.entries(data)) {
+    const manifest = `apiVersion: v1\nkind: Secret\nmetadata: { name: accounts }\n${content}\n`;
     const { auxiliaryFiles } = kubernetesReader.read([{ path: 'acl.yaml', text: manifest }], {
       text: () => null,
       pairs: () => null,
@@ -68,7 +68,7 @@ test('accounts in a Secret are read from stringData and from Base64 data', () =>
       given: [],
       owner: () => 'unknown',
     });
-    const illegal = auxiliaryFiles!.flatMap((one) => (one.kind === 'accounts' ? one.illegal : []));
+    const illegal = auxiliaryFiles!.flatMap((file) => (file.kind === 'accounts' ? file.illegal : []));
     assert.deepEqual(illegal, [{ kind: 'short-key', line, why: 'secretKey is too short' }]);
   }
 });

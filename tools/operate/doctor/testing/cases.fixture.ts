@@ -9,4 +9,4 @@ const fixtures = ruleFolders
 
 export const cases: readonly RuleTestCase[] = (
   await Promise.all(fixtures.map(async (file) => (await import(file)) as { cases: readonly RuleTestCase[] }))
-).flatMap(({ cases: own }) => own);
+).flatMap(({ cases: ruleCases }) => ruleCases);

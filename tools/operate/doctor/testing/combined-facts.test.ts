@@ -25,7 +25,9 @@ function pods(name: string, command: string, replicas = 1): Files {
     { kind: 'StatefulSet', spec: { replicas, template } },
     { kind: 'Service', spec: { selector: labels } },
   ];
-  const texts = resources.map((one) => JSON.stringify({ apiVersion: 'v1', metadata: { name }, ...one }, null, 1));
+  const texts = resources.map((resource) =>
+    JSON.stringify({ apiVersion: 'v1', metadata: { name }, ...resource }, null, 1),
+  );
   return { [`${name}.yaml`]: texts.join('\n---\n') };
 }
 
@@ -98,7 +100,7 @@ for (const [what, finding, ...inputs] of cases)
   test(`${what} yields ${finding}, and its near misses do not`, async () => {
     const found = await Promise.all(inputs.map(findingsIn));
     assert.deepEqual(
-      found.map((own) => own.includes(finding)),
+      found.map((findings) => findings.includes(finding)),
       inputs.map((_, i) => i === 0),
       JSON.stringify(found),
     );

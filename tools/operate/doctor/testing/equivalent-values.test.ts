@@ -12,7 +12,9 @@ const textOf = (name: string) => readFileSync(path.join(import.meta.dirname, 'ca
 async function findings(files: Record<string, string>, versions: string[] = [], from: string[] = []) {
   await using folder = await folderWith(files);
   const found = diagnose(...readDeploymentIn(folder.base, { paths: ['.'], versions, from }).clusters);
-  return found.map((one) => `${one.severity} ${one.rule.id}/${one.caseName}${one.assumption ? '?' : ''}`).join('\n');
+  return found
+    .map((finding) => `${finding.severity} ${finding.rule.id}/${finding.caseName}${finding.assumption ? '?' : ''}`)
+    .join('\n');
 }
 
 const broker = 'brokerName=a\nnamesrvAddr=10.4.0.1:9876;10.4.0.2:9876\n';

@@ -89,9 +89,9 @@ for (const [kind, files] of Object.entries(folders))
     ));
 
 test('generated YAML stays within the limits of nesting and expansion', () => {
-  const aliases = multiplied((name, copies) => `${name}: &${name} [${copies.map((one) => `*${one}`).join(', ')}]`);
+  const aliases = multiplied((name, copies) => `${name}: &${name} [${copies.map((copy) => `*${copy}`).join(', ')}]`);
   const merges = multiplied(
-    (name, copies) => `${name}: &${name} {k: {<<: [${copies.map((one) => `*${one}`).join(', ')}]}}`,
+    (name, copies) => `${name}: &${name} {k: {<<: [${copies.map((copy) => `*${copy}`).join(', ')}]}}`,
   );
   const texts = fc.oneof(
     yaml,
@@ -113,7 +113,7 @@ test('generated YAML stays within the limits of nesting and expansion', () => {
 });
 
 test('generated variables stay within the limit of expansion', () => {
-  const variables = multiplied((name, copies) => `${name}=${copies.map((one) => `$${one}`).join('')}`);
+  const variables = multiplied((name, copies) => `${name}=${copies.map((copy) => `$${copy}`).join('')}`);
   fc.assert(
     fc.property(
       fc.oneof(

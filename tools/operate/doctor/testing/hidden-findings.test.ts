@@ -88,7 +88,7 @@ test('every error and warning that the summary counts is printed with its severi
     const text = renderText({ clusters: [cluster], leftOut: [] }, findings, references, plain);
     for (const severity of severities.slice(0, 2)) {
       const printed = text.split('\n').filter((line) => line.startsWith(`${severity} `));
-      assert.equal(printed.length, findings.filter((one) => one.severity === severity).length, text);
+      assert.equal(printed.length, findings.filter((finding) => finding.severity === severity).length, text);
     }
   }
 });
@@ -103,7 +103,7 @@ async function peerErrors(names: readonly string[], more = '', count = 3): Promi
     lines('brokerName=a', 'enableDLegerCommitLog=true', 'dLegerGroup=a', `dLegerPeers=${peers}`, `dLegerSelfId=n${i}`);
   const confs = Object.fromEntries(ids.map((i) => [`n${i}.conf`, conf(i)]));
   const findings = await findingsIn({ ...confs, 'compose.yaml': lines('services:', ...ids.map(service)) });
-  return findings.filter((one) => one.includes('/container '));
+  return findings.filter((finding) => finding.includes('/container '));
 }
 
 test('a peer list that names the wrong containers is an error', async () => {

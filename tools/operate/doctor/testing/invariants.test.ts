@@ -37,8 +37,11 @@ test('every input file is checked, or listed with a reason, and one that starts 
   const noise = fc.oneof(fc.string(), fc.constantFrom('a: 1\n', 'services:\n  db: { image: redis }\n', '# rocketmq\n'));
   const file = fc.record({ name, text: fc.oneof(noise, fc.constantFrom(...foreignStarts)) });
   return fc.assert(
-    fc.asyncProperty(fc.uniqueArray(file, { selector: (one) => one.name[1], maxLength: 6 }), async (more) => {
-      const files = { 'broker.conf': single, ...Object.fromEntries(more.map((one) => [one.name.join(''), one.text])) };
+    fc.asyncProperty(fc.uniqueArray(file, { selector: (pair) => pair.name[1], maxLength: 6 }), async (more) => {
+      const files = {
+        'broker.conf': single,
+        ...Object.fromEntries(more.map((pair) => [pair.name.join(''), pair.text])),
+      };
       const { read } = await check(files);
       type Report = Record<'files' | 'leftOut' | 'ignored', { path: string; why?: string }[]> & { sources: string[] };
       const report = JSON.parse(renderJson(read, [], references)) as Report;

@@ -62,15 +62,17 @@ for (const folder of folders) {
     assert.ok(bad.findings.some(({ rule }) => rule === id));
     // Ignore the known issues (D19) that naming a release brings, except in D19's own sample.
     // The advice to leave DLedger mode is no mistake either, nor is the small layout of a sample (D98).
-    const own = (findings: ReturnType<typeof read>) =>
+    const relevant = (findings: ReturnType<typeof read>) =>
       findings.filter(
-        (one) => (!['D19', 'D98'].includes(one.rule) || id === one.rule) && `${one.rule}/${one.case}` !== 'D26/leave',
+        (finding) =>
+          (!['D19', 'D98'].includes(finding.rule) || id === finding.rule) &&
+          `${finding.rule}/${finding.case}` !== 'D26/leave',
       );
     const expected = bad.findings.toSorted((a, b) => (sortKey(a) < sortKey(b) ? -1 : 1));
-    assert.deepEqual(own(read(path.join(samples, folder, 'bad'), optionsOf(bad.arguments))), expected);
+    assert.deepEqual(relevant(read(path.join(samples, folder, 'bad'), optionsOf(bad.arguments))), expected);
     const nearMiss = expectedOf(`${folder}/near-miss`);
     assert.deepEqual(nearMiss.findings, []);
-    assert.deepEqual(own(read(path.join(samples, folder, 'near-miss'), optionsOf(nearMiss.arguments))), []);
+    assert.deepEqual(relevant(read(path.join(samples, folder, 'near-miss'), optionsOf(nearMiss.arguments))), []);
   });
 }
 
@@ -80,7 +82,7 @@ test('every case of every rule is covered by a sample or a test cluster', () => 
   );
   const seen = new Set([...inSamples, ...cases.flatMap(({ finds }) => finds)]);
   // known-issues.test.ts covers the cases for known issues.
-  const all = rules.flatMap(({ id, cases: own }) => Object.keys(own).map((name) => `${id}/${name}`));
+  const all = rules.flatMap(({ id, cases: ruleCases }) => Object.keys(ruleCases).map((name) => `${id}/${name}`));
   assert.deepEqual(
     all.filter((name) => !seen.has(name) && !Object.keys(issueCases).includes(name.replace('D19/', ''))),
     [],
@@ -93,7 +95,7 @@ test('the samples for users have no findings, except for a note on each synchron
   assert.deepEqual(
     read(path.join(configs, 'production-4.9'), { versions: ['4.9.7'] })
       .filter(({ rule }) => rule !== 'D19')
-      .map((one) => one.case),
+      .map((finding) => finding.case),
     ['needed-slave', 'needed-slave', 'needed-slave'],
   );
 });

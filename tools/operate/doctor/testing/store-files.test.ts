@@ -33,10 +33,10 @@ const tables = [
   ['damaged, without a copy', '{', undefined, ['empty']],
   ['empty, with an empty copy', '', '', ['empty']],
 ] as const;
-for (const [what, own, copy, takes] of tables)
+for (const [what, main, copy, takes] of tables)
   test(`for a table that is ${what}, the broker loads ${takes[0] ?? 'it'}`, async () => {
     const files = {
-      ...(own !== undefined && { 'config/delayOffset.json': own }),
+      ...(main !== undefined && { 'config/delayOffset.json': main }),
       ...(copy !== undefined && { 'config/delayOffset.json.bak': copy }),
     };
     const damaged = await reading(files, readTables);
@@ -56,8 +56,8 @@ const epochs = [
   ['cut off, with a copy', epochFile.slice(0, -3), epochFile, null, 2],
   ['cut off, with a copy that is changed', epochFile.slice(0, -3), epochFile.replace('88', '89'), 'lost', 0],
 ] as const;
-for (const [what, own, copy, damage, count] of epochs)
+for (const [what, main, copy, damage, count] of epochs)
   test(`an epoch file that is ${what} yields ${damage ?? `${count} epochs`}`, async () => {
-    const read = await reading({ e: own, 'e.bak': copy }, (folder) => readEpochs(path.join(folder, 'e')));
+    const read = await reading({ e: main, 'e.bak': copy }, (folder) => readEpochs(path.join(folder, 'e')));
     assert.deepEqual([read.epochDamage, read.epochs.length], [damage, count]);
   });

@@ -28,9 +28,9 @@ export function intendedKey(file: ConfFile, key: string): string | undefined {
 /** The only boolean key with the same words apart from `enable` and the like: `enableAcl` finds aclEnable. */
 function switchLike(file: ConfFile, key: string): string | undefined {
   const subject = (name: string) => name.replaceAll(/^is(?=[A-Z])|enabled?|mode|switch/gi, '').toLowerCase();
-  const own = subject(key);
-  if (own === '') return undefined;
-  const switches = [...file.keys].filter(([name, { spec }]) => spec.kind === 'boolean' && subject(name) === own);
+  const phrase = subject(key);
+  if (phrase === '') return undefined;
+  const switches = [...file.keys].filter(([name, { spec }]) => spec.kind === 'boolean' && subject(name) === phrase);
   return switches.length === 1 ? switches[0]![0] : undefined;
 }
 
@@ -38,7 +38,7 @@ const sizes: Readonly<Record<string, number>> = { k: 1024, m: 1024 ** 2, g: 1024
 
 /** The intended value of a malformed enum, boolean or number; undefined if uncertain. */
 export function intendedValue(value: string, words: readonly string[]): string | undefined {
-  const word = words.find((own) => own.toLowerCase() === value.toLowerCase().replaceAll('-', '_'));
+  const word = words.find((word) => word.toLowerCase() === value.toLowerCase().replaceAll('-', '_'));
   if (word !== undefined) return word;
   if (/^(yes|on|1|true)$/i.test(value)) return 'true';
   if (/^(no|off|0|false)$/i.test(value)) return 'false';
@@ -71,9 +71,9 @@ function likely(text: string, { kind, words = [] }: KeySpec<unknown>): string {
 function apart(file: ConfFile, line: PlacedLine): Pick<PropertyLine, 'key' | 'value'>[] {
   const damage = damageAt(file, line);
   if (damage === undefined) return [line];
-  const own = { key: damage.key, value: damage.meant };
+  const correction = { key: damage.key, value: damage.meant };
   if (damage.kind === 'swallowed') return parseAllProperties(line.written!.replaceAll('\\\n', '\n'));
-  if (damage.kind !== 'second') return damage.kind === 'put-out' ? [] : [own];
+  if (damage.kind !== 'second') return damage.kind === 'put-out' ? [] : [correction];
   const others = line.value.slice(damage.meant.length).replaceAll(/[\s;,]+(?=[A-Za-z]\w*\s*=)/g, '\n');
-  return [own, ...parseAllProperties(others)];
+  return [correction, ...parseAllProperties(others)];
 }

@@ -67,8 +67,10 @@ export async function withAdvice(cause: RootCause, { mode, release }: RepairScop
     return { ...cause, remedy: first.about.remedy, procedures: first.procedures, confirm, options: [] };
   if (!hasCandidates) return { ...cause, ...(await remedyOf(signature, values, scope)), confirm, options: [] };
   const isDecided = verdict.shown !== null;
-  const remedy = options.map((one) => (isDecided ? one.remedy : `Possibly: ${one.text} ${one.remedy}`)).join(' ');
-  const procedures = options.flatMap((one) => one.procedures);
+  const remedy = options
+    .map((option) => (isDecided ? option.remedy : `Possibly: ${option.text} ${option.remedy}`))
+    .join(' ');
+  const procedures = options.flatMap((option) => option.procedures);
   return { ...cause, remedy: remedy || noneLeft.remedy, procedures, confirm, options: isDecided ? [] : options };
 }
 

@@ -50,7 +50,7 @@ export function verdictOn({ candidates }: LogLineSignature, match: SignatureMatc
     (repeats === undefined || match.isRepeating) &&
     (greater === undefined ||
       match.episodes.every(
-        (one) => !one.contradicted.has(greater) && differenceOf(greater, { ...ofMarks, ...one.values }) > 0,
+        (episode) => !episode.contradicted.has(greater) && differenceOf(greater, { ...ofMarks, ...episode.values }) > 0,
       ));
 
   const ruledOut = candidates.flatMap((candidate) => {
@@ -60,7 +60,7 @@ export function verdictOn({ candidates }: LogLineSignature, match: SignatureMatc
       : (whyUnaffected(candidate, known) ?? candidate.ruledOutBy.find(holds)?.because);
     return because === undefined ? [] : [{ candidate, because }];
   });
-  const left = candidates.filter((one) => !ruledOut.some(({ candidate }) => candidate === one));
+  const left = candidates.filter((possible) => !ruledOut.some(({ candidate }) => candidate === possible));
   const shown = left.filter(({ shownBy }) => shownBy.some(holds));
   return {
     candidates: shown.length > 0 ? shown : left,
@@ -73,7 +73,7 @@ export function verdictOn({ candidates }: LogLineSignature, match: SignatureMatc
 
 /** The known issue of a signature, or those of its remaining causes. */
 export function issuesBehind({ signature, verdict }: { signature: LogLineSignature; verdict: Verdict }): KnownIssue[] {
-  return [signature, ...verdict.candidates].flatMap((one) => issueOf(one) ?? []);
+  return [signature, ...verdict.candidates].flatMap((cause) => issueOf(cause) ?? []);
 }
 
 function whyUnaffected(candidate: CauseCandidate, { scope: { release } }: Known): string | undefined {

@@ -39,11 +39,14 @@ const relatedMs = 60 * 60_000;
 export function rankCauses(evidence: LogEvidence, timeline: LogTimeline, state: ClusterState): Ranking {
   const symptoms = symptomsOf(evidence, timeline, state);
   const bySide = Map.groupBy(symptoms, ({ match }) => match.course === 'side effect');
-  const logged = [...bySide.values()].flatMap((own) => withConsequences(own, state.findings));
+  const logged = [...bySide.values()].flatMap((ofSide) => withConsequences(ofSide, state.findings));
   const hasMasters = timeline.groups.some(({ terms, fixed }) => terms.length > 0 || fixed !== null);
-  const isMinor = (one: Symptom) =>
-    isHarmless(one) ||
-    (hasMasters && one.match.course === 'settling' && !outlastsElection(one) && one.signature.impact === 'degraded');
+  const isMinor = (symptom: Symptom) =>
+    isHarmless(symptom) ||
+    (hasMasters &&
+      symptom.match.course === 'settling' &&
+      !outlastsElection(symptom) &&
+      symptom.signature.impact === 'degraded');
   const isNotice = (root: RootCause) => isMinor(root) && root.consequences.every(isMinor);
   const printed = state.inTables.map(
     (found): RootCause => ({ ...tableSymptom(found), certainty: 'possible', consequences: [], findings: [] }),
@@ -84,7 +87,8 @@ function outlastsElection({ match: { isRepeating, episodes } }: Symptom): boolea
 }
 
 function isHarmless({ signature, match, verdict }: Symptom): boolean {
-  const isUnusual = signature.transient !== undefined && match.episodes.some((one) => one.hasUnexpectedException);
+  const isUnusual =
+    signature.transient !== undefined && match.episodes.some((episode) => episode.hasUnexpectedException);
   const isNotice = signature.impact === 'notice' && !match.isRepeating && !isUnusual;
   return isNotice || match.course === 'side effect' || verdict.shown?.harmless === true;
 }
@@ -92,15 +96,15 @@ function isHarmless({ signature, match, verdict }: Symptom): boolean {
 function withConsequences(symptoms: readonly Symptom[], all: readonly Finding[]): RootCause[] {
   const byId = new Map(symptoms.map((symptom) => [symptom.signature.id, symptom]));
   const rootOf = (symptom: Symptom, chain: readonly Symptom[] = [symptom]): Symptom => {
-    const cause = possibleCausesOf(symptom, byId).find((one) => !chain.includes(one) && canCause(one, symptom));
+    const cause = possibleCausesOf(symptom, byId).find((cause) => !chain.includes(cause) && canCause(cause, symptom));
     return cause === undefined ? symptom : rootOf(cause, [...chain, cause]);
   };
   return Array.from(
     Map.groupBy(symptoms, (symptom) => rootOf(symptom)),
-    ([root, own]) => {
+    ([root, ofRoot]) => {
       const hasOtherReason = isOverruledByResponse(root) || (isHarmless(root) && root.signature.impact !== 'notice');
       const findings = hasOtherReason ? [] : findingsOf(root, all);
-      const consequences = own.filter((symptom) => symptom !== root);
+      const consequences = ofRoot.filter((symptom) => symptom !== root);
       return { ...root, certainty: certaintyOf(root, findings), consequences, findings };
     },
   );
@@ -109,22 +113,22 @@ function withConsequences(symptoms: readonly Symptom[], all: readonly Finding[])
 /** The exception below a line gives its reason, whatever else the logs contain. */
 function possibleCausesOf({ signature, match }: Symptom, byId: ReadonlyMap<string, Symptom>): Symptom[] {
   const known = (ids: readonly string[]) =>
-    ids.flatMap((id) => byId.get(id) ?? []).filter((one) => !match.isAnswered || !isSilence(one));
+    ids.flatMap((id) => byId.get(id) ?? []).filter((related) => !match.isAnswered || !isSilence(related));
   const usual = known(signature.follows);
   // A failed start is followed by exceptions of its own, which hide the reason.
   if (signature.impact === 'start' || (signature.vague !== true && signature.unreachable !== true)) return usual;
   // One entry is one finding, even if the exception below the line is vague too.
   const below = known(match.episodes[0]!.below ?? []).filter(
-    (one) =>
-      !isHarmless(one) &&
-      !one.signature.follows.includes(signature.id) &&
-      match.episodes.every((episode) => episode.below?.includes(one.signature.id)),
+    (related) =>
+      !isHarmless(related) &&
+      !related.signature.follows.includes(signature.id) &&
+      match.episodes.every((episode) => episode.below?.includes(related.signature.id)),
   );
-  if (signature.vague !== true) return [...usual, ...below.filter((one) => one.signature.vague !== true)];
+  if (signature.vague !== true) return [...usual, ...below.filter((related) => related.signature.vague !== true)];
   if (match.episodes.every(({ hasUnknownReason }) => hasUnknownReason)) return [];
   const nested = known([...new Set(match.episodes.flatMap(({ beside }) => [...beside]))]);
-  const precise = nested.filter((one) => one.signature.vague !== true && !isHarmless(one));
-  return [...usual.filter((one) => precise.includes(one)), ...precise, ...below, ...usual];
+  const precise = nested.filter((related) => related.signature.vague !== true && !isHarmless(related));
+  return [...usual.filter((related) => precise.includes(related)), ...precise, ...below, ...usual];
 }
 
 /** Whether the symptom is that a server did not respond. */
@@ -143,11 +147,11 @@ function canCause({ match: cause }: Symptom, { match: consequence }: Symptom): b
 function findingsOf({ signature: { rules, vague }, match, verdict }: Symptom, all: readonly Finding[]): Finding[] {
   if (verdict.finding !== undefined) return [verdict.finding];
   const address = vague === true ? match.values.address : undefined;
-  const own = all
+  const ofAddress = all
     .filter(({ text }) => address === undefined || text.includes(address.replace(/:\d+$/, '')))
     .filter(({ severity }) => severity !== 'note')
     .filter(({ rule, caseName }) => rules.some((id) => id === rule.id || id === `${rule.id}/${caseName}`));
-  return [...new Set(own.map((finding) => finding.follows ?? finding))];
+  return [...new Set(ofAddress.map((finding) => finding.follows ?? finding))];
 }
 
 /** Whether the settings have a mistake that produces the symptom. A vague line of a running process is too weak a link. */

@@ -65,7 +65,7 @@ export class Courses {
   /** Keeps only the episodes with the most serious course, so that the line quoted for a fault does not come from a clean restart. */
   matchOf(signature: LogLineSignature, all: readonly Episode[]): SignatureMatch {
     const byCourse = Map.groupBy(all, (episode) => this.#courseOf(signature, episode));
-    const found = (['open', 'settling', 'ended', 'side effect'] as const).find((one) => byCourse.has(one))!;
+    const found = (['open', 'settling', 'ended', 'side effect'] as const).find((course) => byCourse.has(course))!;
     const episodes = byCourse.get(found)!.sort((a, b) => (a.atMs ?? Number.MAX_VALUE) - (b.atMs ?? Number.MAX_VALUE));
     const [{ atMs, places, values }] = episodes as [Episode];
     const last = episodes.reduce((a, b) => ((b.lastMs ?? -Infinity) > (a.lastMs ?? -Infinity) ? b : a));
@@ -156,6 +156,8 @@ function lasts({ until }: LogLineSignature, episodes: readonly Episode[]): boole
   if (episodes.some(({ attempts }) => attempts > settlingAttempts)) return true;
   const timed = episodes.filter(({ atMs }) => atMs !== null);
   const stretches =
-    until === undefined ? timed.map((one) => [one]) : [...Map.groupBy(timed, ({ process }) => process).values()];
-  return stretches.some((own) => own.at(-1)!.lastMs! - own[0]!.atMs! > settlingMs);
+    until === undefined
+      ? timed.map((episode) => [episode])
+      : [...Map.groupBy(timed, ({ process }) => process).values()];
+  return stretches.some((stretch) => stretch.at(-1)!.lastMs! - stretch[0]!.atMs! > settlingMs);
 }

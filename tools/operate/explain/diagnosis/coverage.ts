@@ -35,11 +35,11 @@ export function uncheckedMatch(
   const isOfPastRelease = establishedBy?.release !== undefined && gtr(checkedReleases.newest, establishedBy.release);
   if (signature.issue !== undefined || isOfPastRelease) return null;
   // The messages of Java and of the operating system mean the same in every release.
-  const own = episodes.filter(({ fragment }) => fragment.origin !== 'java');
-  const [release = null] = own.flatMap(({ fragment: { releases = checkedRange }, release: logged }) => {
-    const one = logged ?? given;
-    return one === null || (satisfies(one, releases) && satisfies(one, checkedRange)) ? [] : [one];
+  const ofReference = episodes.filter(({ fragment }) => fragment.origin !== 'java');
+  const [release = null] = ofReference.flatMap(({ fragment: { releases = checkedRange }, release: logged }) => {
+    const release = logged ?? given;
+    return release === null || (satisfies(release, releases) && satisfies(release, checkedRange)) ? [] : [release];
   });
-  const isOtherClient = own.some((episode) => episode.isOtherClient || episode.fragment.origin === 'client');
+  const isOtherClient = ofReference.some((episode) => episode.isOtherClient || episode.fragment.origin === 'client');
   return release !== null || isOtherClient ? { release, isOtherClient } : null;
 }

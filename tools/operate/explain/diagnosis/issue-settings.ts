@@ -20,12 +20,12 @@ export function settingAgainst(
     const start = settings.get(process);
     const startMs = start?.atMs ?? Infinity;
     const isChanged = changes.some(
-      (one) => one.process === process && one.values.address === key && (one.atMs ?? Infinity) >= startMs,
+      (change) => change.process === process && change.values.address === key && (change.atMs ?? Infinity) >= startMs,
     );
     return startMs <= (atMs ?? -Infinity) && !isChanged ? start!.fields.get(key)?.value.trim() : undefined;
   };
   for (const [key, needed] of Object.entries(issueOf(signature)?.hits.settings ?? {}))
-    if (typeof needed === 'boolean' && episodes.every((one) => valueIn(one, key) === String(!needed)))
+    if (typeof needed === 'boolean' && episodes.every((episode) => valueIn(episode, key) === String(!needed)))
       return `${key}=${!needed}`;
   return null;
 }

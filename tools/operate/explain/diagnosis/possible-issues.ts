@@ -22,6 +22,7 @@ function checkOf({ id }: KnownIssue): string {
   const trace = lossTraces().find(({ issue }) => issue === id);
   if (trace?.steps.length === 0) return trace.text;
   const hasLines =
-    trace !== undefined || signatures().some((one) => [one, ...one.candidates].some(({ issue }) => issue === id));
+    trace !== undefined ||
+    signatures().some((signature) => [signature, ...signature.candidates].some(({ issue }) => issue === id));
   return hasLines ? 'Its lines are not in these logs.' : 'No log line is known to identify it.';
 }

@@ -142,7 +142,7 @@ export type LogMark = Readonly<z.output<typeof mark>>;
 export type CauseCandidate = Readonly<z.output<typeof candidate>>;
 export type EvidenceCondition = Readonly<z.output<typeof condition>>;
 
-export const isSignature = (one: LogLineSignature | LogMark): one is LogLineSignature => 'impact' in one;
+export const isSignature = (entry: LogLineSignature | LogMark): entry is LogLineSignature => 'impact' in entry;
 
 const folder = path.join(projectRoot, 'matrix/signatures');
 let read: readonly LogLineSignature[] | undefined;
@@ -178,7 +178,7 @@ export type Comparison = NonNullable<EvidenceCondition['greater']>;
 
 /** The first operand minus the second. NaN if `values` lacks one, so that no comparison holds. */
 export function differenceOf([a, b]: Comparison, values: Readonly<Record<string, string>>): number {
-  const numberOf = (one: string | number) => (typeof one === 'number' ? one : Number(values[one]));
+  const numberOf = (operand: string | number) => (typeof operand === 'number' ? operand : Number(values[operand]));
   return numberOf(a) - numberOf(b);
 }
 

@@ -27,15 +27,15 @@ export function findTraces(
   const quoted = new Set(losses.flatMap(({ places }) => places));
   const factsByProcess = Map.groupBy(facts, ({ process }) => process);
   return [...history.lines].flatMap(([process, byMark]) => {
-    const own = truncationMarks(factsByProcess.get(process) ?? [], quoted);
-    const linesOf: LinesOf = (mark) => (own[mark] ?? byMark.get(mark) ?? []).toSorted(compare);
+    const processMarks = truncationMarks(factsByProcess.get(process) ?? [], quoted);
+    const linesOf: LinesOf = (mark) => (processMarks[mark] ?? byMark.get(mark) ?? []).toSorted(compare);
     return lossTraces().flatMap(({ issue: id, text, steps, within }) => {
       const limitMs = within && Number(settings.get(process)?.fields.get(within.setting)?.value ?? within.defaultMs);
       const lines = sequencesOf(steps, linesOf).find(
-        (one) => limitMs === undefined || elapsedMs(one[0]!, one.at(-1)!) <= limitMs,
+        (sequence) => limitMs === undefined || elapsedMs(sequence[0]!, sequence.at(-1)!) <= limitMs,
       );
       if (lines === undefined) return [];
-      const issue = knownIssues().find((one) => one.id === id)!;
+      const issue = knownIssues().find((issue) => issue.id === id)!;
       if (release !== null && !satisfies(release, issue.affected)) return [];
       return [{ issue, text, atMs: lines.at(-1)!.atMs, places: lines.map(({ place }) => place) }];
     });
@@ -75,7 +75,7 @@ function extended(sequences: readonly TimedLine[][], step: TraceStep, linesOf: L
   const { withinSeconds, unless } = step;
   const obstacles = unless.flatMap(linesOf);
   return linesOfStep(step, linesOf).flatMap((line) => {
-    const sequence = sequences.findLast((one) => compare(one.at(-1)!, line) <= 0);
+    const sequence = sequences.findLast((sequence) => compare(sequence.at(-1)!, line) <= 0);
     if (sequence === undefined) return [];
     const previous = sequence.at(-1)!;
     const isInTime = withinSeconds === undefined || elapsedMs(previous, line) <= withinSeconds * 1000;

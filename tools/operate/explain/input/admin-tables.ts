@@ -83,10 +83,12 @@ export class TableReader {
   take(text: string, line: number): 'heading' | 'row' | null {
     const isOpen = this.#list !== null || this.#record !== null;
     if (text.length > lineMax || !(isOpen || text.startsWith('#') || status.test(text))) return null;
-    const own = detachedCopy(text);
-    const place = () => placeOf(this.#file, line, own.replaceAll(/\s+/g, ' '));
-    if (this.#begins(own, place)) return 'heading';
-    return this.#addBroker(own, place) || this.#addToRecord(own, place) || this.#addStatus(own, place) ? 'row' : null;
+    const copy = detachedCopy(text);
+    const place = () => placeOf(this.#file, line, copy.replaceAll(/\s+/g, ' '));
+    if (this.#begins(copy, place)) return 'heading';
+    return this.#addBroker(copy, place) || this.#addToRecord(copy, place) || this.#addStatus(copy, place)
+      ? 'row'
+      : null;
   }
 
   #begins(text: string, place: () => QuotedLine): boolean {

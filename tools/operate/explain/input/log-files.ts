@@ -36,14 +36,17 @@ const isWanted = (name: string) => isLogName(name) || configurationName.test(nam
 
 /** All logs in files and folders, each once. Throws `SetupError` when there is none. */
 export function findLogs(asked: readonly string[]): FoundFiles {
-  const paths = asked.filter((one) => one !== standardInput).map((one) => path.resolve(one));
-  const base = paths.length === 0 ? '' : folderAbove(paths.map((one) => (isFolder(one) ? one : path.dirname(one))));
+  const paths = asked.filter((argument) => argument !== standardInput).map((argument) => path.resolve(argument));
+  const base =
+    paths.length === 0 ? '' : folderAbove(paths.map((input) => (isFolder(input) ? input : path.dirname(input))));
   const logs: LogFile[] = asked.includes(standardInput) ? [{ path: standardInput, name: 'stdin' }] : [];
   const configuration = new Set<string>();
   const unread: string[] = [];
   const skip: Skip = (place, reason) => unread.push(`${path.relative(base, place) || place} was not read: ${reason}`);
   const origins = new Map(
-    paths.flatMap((one) => (isFolder(one) ? filesBelow(one, skip) : [one]).map((file) => [file, one] as const)),
+    paths.flatMap((input) =>
+      (isFolder(input) ? filesBelow(input, skip) : [input]).map((file) => [file, input] as const),
+    ),
   );
   for (const [file, origin] of origins) {
     if (configurationName.test(file)) configuration.add(origin);

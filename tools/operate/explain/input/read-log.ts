@@ -58,7 +58,7 @@ export class LogReader {
   readonly #matcher: Matcher;
   readonly #evidence: LogEvidence;
   readonly #streams = new Map<string, Stream>();
-  #own: Stream | undefined;
+  #fileStream: Stream | undefined;
   #rest = '';
   #endedWithCr = false;
   #isRecognized = false;
@@ -104,11 +104,11 @@ export class LogReader {
     this.line++;
     const isCut = whole.length > lineMax;
     const text = isCut ? whole.slice(0, lineMax) : whole;
-    const own = (this.#own ??= this.#stream('', writerOf(this.#log.name, this.#log.top)));
+    const fileStream = (this.#fileStream ??= this.#stream('', writerOf(this.#log.name, this.#log.top)));
     const header = releaseHeader(text);
-    if (header !== null || text.startsWith('\t')) return this.#add(own, text, header, found, isCut);
+    if (header !== null || text.startsWith('\t')) return this.#add(fileStream, text, header, found, isCut);
     const { text: inner, container, path } = unwrapped(text);
-    const stream = this.#prefixed(container, path) ?? own;
+    const stream = this.#prefixed(container, path) ?? fileStream;
     for (const line of inner.split(/\r?\n/)) {
       // Search the unwrapped text again, because JSON escapes can hide a fragment.
       const hits = text.startsWith('{') ? this.#matcher.find(line) : found;

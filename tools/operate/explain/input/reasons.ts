@@ -24,9 +24,11 @@ const raftRefusal = /DLedgerException: \[code=4\d\d,name=(?!DISK)/;
 
 /** Whether a line has an exception that no start or stop of a server explains. In a response, only the server's own text counts. */
 export function hasUnexpectedException(line: string): boolean {
-  const own = line.split(responseText).at(-1)!;
+  const lastResponse = line.split(responseText).at(-1)!;
   return (
-    /(?:\w|\blang\.)(?:Exception|Error|Throwable)\b/.test(own) && !lostConnection.test(own) && !raftRefusal.test(own)
+    /(?:\w|\blang\.)(?:Exception|Error|Throwable)\b/.test(lastResponse) &&
+    !lostConnection.test(lastResponse) &&
+    !raftRefusal.test(lastResponse)
   );
 }
 

@@ -39,7 +39,7 @@ export class UnexplainedEntries {
   counterOf(text: string, origin: Origin | null): Occurrences | null {
     const family = origin && origin.message + origin.site;
     const keys = origin === null ? [text] : [text, family!, origin.site];
-    const key = keys.find((one, i) => this.size < (i + 1) * kindsMax || this.#kinds.has(one));
+    const key = keys.find((key, i) => this.size < (i + 1) * kindsMax || this.#kinds.has(key));
     if (key === undefined) return null;
     let kind = this.#kinds.get(key);
     if (kind === undefined) {
@@ -54,8 +54,8 @@ export class UnexplainedEntries {
   /** Most frequent first. Exceptions of one origin whose texts never repeat are one kind, since each may quote another id or name. */
   ranked(): Occurrences[] {
     const groups = Map.groupBy(this.#kinds, ([key, { seen, family }]) => (seen.count === 1 ? (family ?? key) : key));
-    return Array.from(groups.values(), (own) => own.map(([, { seen }]) => seen))
-      .flatMap((own) => (own.length < this.#varyingMin ? own : own.reduce(merged)))
+    return Array.from(groups.values(), (group) => group.map(([, { seen }]) => seen))
+      .flatMap((variants) => (variants.length < this.#varyingMin ? variants : variants.reduce(merged)))
       .sort(byCount);
   }
 }

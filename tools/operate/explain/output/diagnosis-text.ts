@@ -100,7 +100,7 @@ function adviceRows(diagnosis: Diagnosis): string[] {
 
 function newPlaces({ match }: Symptom, cause: Symptom): QuotedLine[] {
   return linesOf(match).filter(
-    (one) => !linesOf(cause.match).some(({ file, line }) => file === one.file && line === one.line),
+    (quoted) => !linesOf(cause.match).some(({ file, line }) => file === quoted.file && line === quoted.line),
   );
 }
 

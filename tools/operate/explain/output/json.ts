@@ -51,9 +51,9 @@ export function incidentJson(incident: Incident) {
       losses: losses.map(event),
     })),
     otherLosses: incident.otherLosses.map(event),
-    knownIssues: symptoms.flatMap((one) =>
-      issuesBehind(one).map(({ id, title, references }) =>
-        Object.assign({ id, title, references }, occurrences(one.match)),
+    knownIssues: symptoms.flatMap((symptom) =>
+      issuesBehind(symptom).map(({ id, title, references }) =>
+        Object.assign({ id, title, references }, occurrences(symptom.match)),
       ),
     ),
     traces: incident.traces.map(({ issue, text, atMs, places }) => {

@@ -12,7 +12,7 @@ import type { Certainty } from '../diagnosis/causes.ts';
 
 export function incidentResult(incident: Incident, isVerbose: boolean): CommandResult {
   const { causes, groups, missingLogs, recognizedFiles, version } = incident;
-  const [outages, quiet] = [groups.filter(hasOutage), groups.filter((one) => !hasOutage(one))];
+  const [outages, quiet] = [groups.filter(hasOutage), groups.filter((group) => !hasOutage(group))];
   const [events, cause] = [outages.map(groupSummary), causeLines(incident)];
   // A failover is a fact, and comes before guesses.
   const answers = causes[0]?.certainty === 'likely' ? [...cause, ...events] : [...events, ...cause];
@@ -45,7 +45,7 @@ const leads: Readonly<Record<Certainty, string>> = {
 function causeLines({ causes: [first, ...others] }: Incident): string[] {
   if (first === undefined) return [];
   const likely = others.filter(({ certainty }) => certainty === 'likely');
-  return [`${leads[first.certainty]} ${causeText(first)}`, ...likely.map((one) => `Also: ${causeText(one)}`)].map(
+  return [`${leads[first.certainty]} ${causeText(first)}`, ...likely.map((cause) => `Also: ${causeText(cause)}`)].map(
     oneLine,
   );
 }

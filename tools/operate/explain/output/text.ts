@@ -46,7 +46,7 @@ export function incidentText(incident: Incident, isVerbose = false, terminal?: N
     ...proceduresText(procedures, width),
     section(
       'Less likely causes (--json includes their remedies)',
-      others.map((one) => (one.certainty === 'ended' ? 'Over: ' : '') + symptomText(one)),
+      others.map((other) => (other.certainty === 'ended' ? 'Over: ' : '') + symptomText(other)),
     ),
     section('Traces of known causes of message loss', traces.map(traceText)),
     settingsSection(incident, isVerbose),
@@ -66,8 +66,8 @@ function settingsSection(
 ): string {
   const hasAnswer = causes.some(({ certainty }) => certainty === 'likely') || groups.some(hasOutage);
   const warnings = hasAnswer || !isVerbose ? [] : otherWarnings.slice(0, frequentMax);
-  const lines = [...otherFindings, ...warnings].map((one) =>
-    wrap(oneLine(`${one.severity}, ${findingText(one)}. ${one.about.remedy}`), width, '    '),
+  const lines = [...otherFindings, ...warnings].map((finding) =>
+    wrap(oneLine(`${finding.severity}, ${findingText(finding)}. ${finding.about.remedy}`), width, '    '),
   );
   const hint = version !== null ? '' : ' (give your release as --version)';
   return section(`The doctor found in the settings${hint}`, lines);

@@ -27,7 +27,10 @@ export function examine(found: FoundFiles, evidence: LogEvidence, version: strin
   const scope = scopeOf(configured.length > 0 ? configured : logged.filter(({ role }) => role === 'broker'));
   const ofFiles = diagnose(...clusters);
   const kinds = new Set(ofFiles.map(kindOf));
-  const findings = [...ofFiles, ...loggedFindings(logged, evidence.settings).filter((one) => !kinds.has(kindOf(one)))];
+  const findings = [
+    ...ofFiles,
+    ...loggedFindings(logged, evidence.settings).filter((finding) => !kinds.has(kindOf(finding))),
+  ];
   const issues = issuesOf(
     clusters.length > 0 ? clusters : [new Deployment(logged.filter(({ role }) => role === 'broker'))],
   );
@@ -35,7 +38,7 @@ export function examine(found: FoundFiles, evidence: LogEvidence, version: strin
     findings,
     issues,
     certainIssues: findings.flatMap((finding) => {
-      const issue = issues.find((one) => kindOf(finding) === `D19/${caseOf(one)}`);
+      const issue = issues.find((issue) => kindOf(finding) === `D19/${caseOf(issue)}`);
       return issue !== undefined && finding.severity === 'error' ? { issue, finding } : [];
     }),
     inTables: tableFindings(printed),
@@ -62,7 +65,7 @@ function configuredClusters(
   problems: string[],
 ): readonly Deployment[] {
   if (configuration.length === 0) return [];
-  const paths = configuration.map((one) => path.relative(base, one) || '.');
+  const paths = configuration.map((file) => path.relative(base, file) || '.');
   try {
     return readDeployment({ base, paths, versions: release === null ? [] : [release] }).clusters;
   } catch (error) {
@@ -86,13 +89,14 @@ function loggedFindings(files: readonly ConfFile[], settings: LogEvidence['setti
     const { path: file, line } = inLog(finding.file, finding.line);
     return { ...finding, file, line, places: [] };
   };
-  const isUndecidable = (one: Finding) => undecidable.includes(one.rule.id) || undecidable.includes(kindOf(one));
+  const isUndecidable = (finding: Finding) =>
+    undecidable.includes(finding.rule.id) || undecidable.includes(kindOf(finding));
   // The logs rarely cover every server, so declare an unresolved start command. The doctor then reports no server as missing.
   const unresolvedStarts = [{ path: files[0]!.path, line: 1 }];
   const certain = diagnose(new Deployment(files, [], [], [], null, [], unresolvedStarts)).filter(
     ({ assumption, follows, about }) => assumption === null && follows === null && about.harm !== 'release',
   );
-  return certain.filter((one) => settings.has(one.file) && !isUndecidable(one)).map(placed);
+  return certain.filter((finding) => settings.has(finding.file) && !isUndecidable(finding)).map(placed);
 }
 
 function tableFindings({ snapshots, places }: PrintedState): TableFinding[] {

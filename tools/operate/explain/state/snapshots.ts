@@ -102,7 +102,7 @@ function recordsOf({ syncStateSets }: AdminTables): Snapshot['records'] {
   const records = whole.map(([brokerName, { values, replicas }]): [string, ReplicasInfo] => {
     const members = (isInSync: boolean) =>
       replicas
-        .filter((one) => one.isInSync === isInSync)
+        .filter((replica) => replica.isInSync === isInSync)
         .map(({ brokerId, address, isAlive }) => ({ brokerName, brokerId, brokerAddress: address, alive: isAlive }));
     const masterId = valueOf(values, 'MasterBrokerId');
     const record = {

@@ -58,9 +58,11 @@ test("the Go client's lines are quoted whole, and its missing broker is a missin
 });
 
 test('every signature quotes a response below a later line, and then does not blame a stopped or unreachable server', async () => {
-  const own = signatures().filter((one) => plainText(one) !== undefined && one.onlyAfterLoss !== true);
-  assert.ok(own.length > 150);
-  for (const signature of own) {
+  const plainSignatures = signatures().filter(
+    (signature) => plainText(signature) !== undefined && signature.onlyAfterLoss !== true,
+  );
+  assert.ok(plainSignatures.length > 150);
+  for (const signature of plainSignatures) {
     const line = `10:00:00 WARN ${plainText(signature)}`;
     const incident = await explainText(logOf(line, line, response));
     assert.match(verboseText(incident), /pasted\.txt:3 .*DESC: unheard of/, signature.id);

@@ -54,9 +54,9 @@ for (const line of ['SyncTopicConfig Exception, 10.0.0.1:10911', 'processReadEve
   test(`"${line}" near an election is harmless only if a lost connection explains each exception`, async () => {
     const election = '10:00:00 INFO Begin to change to master, brokerName:a, replicas:10.0.0.2:10911, new Epoch:4';
     const isHarmless = async (...exceptions: string[]) => {
-      const entries = exceptions.flatMap((one) => [`10:00:02 ERROR ${line}`, one]);
+      const entries = exceptions.flatMap((exception) => [`10:00:02 ERROR ${line}`, exception]);
       const found = verdicts(await explainText(logOf(election, ...entries, '11:00:00 INFO tick')));
-      return found.every((one) => one.endsWith('harmless'));
+      return found.every((label) => label.endsWith('harmless'));
     };
     const lost = [
       'org.apache.rocketmq.remoting.exception.RemotingConnectException: connect to 10.0.0.1:10911 failed',

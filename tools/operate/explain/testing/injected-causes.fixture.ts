@@ -31,7 +31,7 @@ function wrongFirstCause({ causes: [first] }: Incident, scenario: GoldenScenario
   const { id } = first.signature;
   const named = [id, ...first.verdict.candidates.map((candidate) => `${id}/${candidate.id}`)];
   const { injected, signatures } = scenarioCauses[scenario.id]!;
-  return named.some((one) => signatures.includes(one)) ? [] : [`the first cause is ${id}. In fact: ${injected}`];
+  return named.some((name) => signatures.includes(name)) ? [] : [`the first cause is ${id}. In fact: ${injected}`];
 }
 
 function wrongReasons({ groups }: Incident, { injected }: GoldenScenario): string[] {

@@ -31,7 +31,7 @@ function textsOf({ files }: Deployment): Record<string, string> {
 const unknownLine = logOf('10:00:00 WARN something else');
 
 for (const issue of knownIssues().filter(
-  (one) => isConfirmed(one) && hasLastingHarm(one) && one.hits.during === undefined,
+  (issue) => isConfirmed(issue) && hasLastingHarm(issue) && issue.hits.during === undefined,
 )) {
   const version = maxSatisfying([...tabledReleases], issue.affected)!;
   const title = issue.title.slice(0, -1);
@@ -43,7 +43,7 @@ for (const issue of knownIssues().filter(
 
   if (isGrave(issue))
     test(`${issue.id} has log lines or a check, and releases and explain name it`, async () => {
-      assert.ok([...signatures(), ...lossTraces()].some((one) => one.issue === issue.id));
+      assert.ok([...signatures(), ...lossTraces()].some((signature) => signature.issue === issue.id));
       // These commands take one release for all servers.
       if (issue.hits.beside === 'old-compressing-broker') return;
       assert.ok(renderIssues(adviceFor(cluster, version)!, 10_000).includes(title));

@@ -38,19 +38,19 @@ function mastersSeen(folder: string): SeenMaster[] {
   for (const event of events) {
     if (!isOfMaster(event)) continue;
     const { group, masterEpoch: epoch, master, atMs } = event;
-    const before = seen.filter((one) => one.group === group);
+    const before = seen.filter((seenEvent) => seenEvent.group === group);
     // Controllers restored from older data report an earlier master again; that is not an election.
-    if (before.some((one) => one.epoch === epoch && one.master === master)) continue;
+    if (before.some((seenEvent) => seenEvent.epoch === epoch && seenEvent.master === master)) continue;
     const former = before.at(-1)?.master;
     const isFirst = epoch === 1 || former === undefined || former === master;
     const cause = isFirst ? null : causeOf(events, event, former);
     const afterRestart = events.some(
-      (one) =>
-        one.kind === 'process' &&
-        /^(controller|namesrv)-/.test(one.process) &&
-        one.what.startsWith('ended') &&
-        one.atMs <= atMs &&
-        one.atMs > atMs - restartMs,
+      (event) =>
+        event.kind === 'process' &&
+        /^(controller|namesrv)-/.test(event.process) &&
+        event.what.startsWith('ended') &&
+        event.atMs <= atMs &&
+        event.atMs > atMs - restartMs,
     );
     seen.push({ group, epoch, master, atMs, cause, afterRestart });
   }
@@ -62,11 +62,15 @@ function isOfMaster(event: Timed): event is Timed<RecordEvent> & { readonly mast
 }
 
 function causeOf(events: readonly Timed[], { group, atMs }: Timed<RecordEvent>, former: string): ElectionCause | null {
-  const near = events.filter((one) => one.atMs <= atMs && one.atMs > atMs - afterFaultMs);
-  if (near.some((one) => one.kind === 'request' && one.group === group)) return 'asked';
-  const fault = near.findLast((one) => one.kind === 'fault' && one.what === 'begins' && one.server === former);
+  const near = events.filter((event) => event.atMs <= atMs && event.atMs > atMs - afterFaultMs);
+  if (near.some((seenEvent) => seenEvent.kind === 'request' && seenEvent.group === group)) return 'asked';
+  const fault = near.findLast(
+    (seenEvent) => seenEvent.kind === 'fault' && seenEvent.what === 'begins' && seenEvent.server === former,
+  );
   if (fault !== undefined && fault.kind === 'fault') return causes[fault.fault] ?? null;
-  return near.some((one) => one.kind === 'process' && one.process === former && one.what.startsWith('ended'))
+  return near.some(
+    (seenEvent) => seenEvent.kind === 'process' && seenEvent.process === former && seenEvent.what.startsWith('ended'),
+  )
     ? 'ended'
     : null;
 }
@@ -101,7 +105,7 @@ export function assertMatchesLabTimeline(incident: Incident, folder: string): nu
   for (const { group, epoch, master, atMs, cause, afterRestart } of seen) {
     const terms = incident.groups.find(({ name }) => name === group)?.terms ?? [];
     // An epoch can occur twice, because controllers that lost their data restart at epoch 1. Take the nearest in time.
-    const [term] = terms.filter((one) => one.epoch === epoch).sort((a, b) => apartMs(a, atMs) - apartMs(b, atMs));
+    const [term] = terms.filter((term) => term.epoch === epoch).sort((a, b) => apartMs(a, atMs) - apartMs(b, atMs));
     const about = `${group}, epoch ${epoch}`;
     assert.ok(term !== undefined, `${about}: missing`);
     assert.equal(nameOf(folder, term.master), master, about);

@@ -114,7 +114,7 @@ test('a registration ends only the failures of the same NameServer', async () =>
 
 test('no single line is called a likely cause if it has several causes, or if healthy clusters log it', async () => {
   const doubtful = signatures().filter(
-    (one) => one.transient ?? one.vague ?? one.ambiguous ?? one.candidates.length > 0,
+    (signature) => signature.transient ?? signature.vague ?? signature.ambiguous ?? signature.candidates.length > 0,
   );
   const lines = doubtful.flatMap(({ fragments }) => fragments.find(({ pattern }) => pattern === undefined)?.text ?? []);
   assert.ok(lines.length > 80);

@@ -31,9 +31,9 @@ for (const scenario of scenarios)
 test('every scenario has its causes written down, as existing signatures or candidates', () => {
   assert.deepEqual(new Set(Object.keys(scenarioCauses)), new Set(incidents.keys()));
   const ids = new Set(
-    signatures().flatMap(({ id, candidates }) => candidates.map((one) => `${id}/${one.id}`).concat(id)),
+    signatures().flatMap(({ id, candidates }) => candidates.map((candidate) => `${id}/${candidate.id}`).concat(id)),
   );
-  const unknown = Object.values(scenarioCauses).flatMap((one) => one.signatures.filter((id) => !ids.has(id)));
+  const unknown = Object.values(scenarioCauses).flatMap((cause) => cause.signatures.filter((id) => !ids.has(id)));
   assert.deepEqual(unknown, []);
 });
 
@@ -63,8 +63,11 @@ test('a broker whose log ends before it names its group does not leave its repli
 test('a signature is marked as seen in healthy clusters only if a clean failover, or a scenario that passed, has logged its text', async () => {
   const results = recordedRuns().flatMap((run) => (run.target === target ? run.results : []));
   const isHealthy = (id: string) => {
-    const own = results.filter(({ scenario }) => scenario === id);
-    return own.length > 0 && own.every(({ verdict, loss }) => verdict === 'pass' && loss === undefined);
+    const scenarioResults = results.filter(({ scenario }) => scenario === id);
+    return (
+      scenarioResults.length > 0 &&
+      scenarioResults.every(({ verdict, loss }) => verdict === 'pass' && loss === undefined)
+    );
   };
   const failovers = await Promise.all(
     ['4.9.7', '4.9.7-dledger', '5.1.4', '5.3.3'].map((release) =>
@@ -80,7 +83,7 @@ test('a signature is marked as seen in healthy clusters only if a clean failover
   const unseen = signatures().filter(
     ({ transient, fragments }) => transient === 'seen' && !texts.has(fragments[0]!.text),
   );
-  unseen.push(...signatures().filter((one) => one.seenHealthy === true && !logged.includes(one)));
+  unseen.push(...signatures().filter((signature) => signature.seenHealthy === true && !logged.includes(signature)));
   assert.deepEqual(
     unseen.map(({ id }) => id),
     [],

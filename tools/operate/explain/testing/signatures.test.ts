@@ -14,14 +14,16 @@ const byId = new Map(all.map((signature) => [signature.id, signature]));
 
 test('signatures have unique ids, and refer to existing signatures, rules and known issues', () => {
   const cases = new Set(
-    rules.flatMap(({ id, cases: own }) => Object.keys(own).flatMap((name) => [id, `${id}/${name}`])),
+    rules.flatMap(({ id, cases: ruleCases }) => Object.keys(ruleCases).flatMap((name) => [id, `${id}/${name}`])),
   );
   const broken = all.flatMap((signature) =>
     [
       byId.get(signature.id) === signature ? [] : 'its id',
       signature.follows.filter((id) => !byId.has(id)),
       signature.rules.filter((id) => !cases.has(id)),
-      [signature, ...signature.candidates].flatMap((one) => (issueOf(one) === undefined ? (one.issue ?? []) : [])),
+      [signature, ...signature.candidates].flatMap((cause) =>
+        issueOf(cause) === undefined ? (cause.issue ?? []) : [],
+      ),
     ]
       .flat()
       .map((reference) => `${signature.id}: ${reference}`),
@@ -31,7 +33,9 @@ test('signatures have unique ids, and refer to existing signatures, rules and kn
 
 test('conditions refer to existing marks and settings, and every mark is used', () => {
   const markIds = new Set(marks().map(({ id }) => id));
-  const conditions = all.flatMap(({ candidates }) => candidates.flatMap((one) => [one.ruledOutBy, one.shownBy].flat()));
+  const conditions = all.flatMap(({ candidates }) =>
+    candidates.flatMap((candidate) => [candidate.ruledOutBy, candidate.shownBy].flat()),
+  );
   const named = [
     ...all.flatMap(({ until = [] }) => until),
     ...conditions.flatMap(({ seen, anywhere }) => seen ?? anywhere ?? []),
@@ -48,11 +52,17 @@ test('conditions refer to existing marks and settings, and every mark is used', 
 });
 
 test('every signature has a cause and a remedy, and a capture group for each placeholder in them', () => {
-  for (const { id, cause, remedy, confirm, issue, rules: own, fragments, candidates } of all) {
+  for (const { id, cause, remedy, confirm, issue, rules: doctorRules, fragments, candidates } of all) {
     assert.ok((cause ?? issue) !== undefined, `${id} has no cause`);
-    const hasAdvice = confirm !== undefined && ((remedy ?? issue) !== undefined || own[0]?.includes('/') === true);
+    const hasAdvice =
+      confirm !== undefined && ((remedy ?? issue) !== undefined || doctorRules[0]?.includes('/') === true);
     assert.ok(candidates.length === 0 ? hasAdvice : candidates.length > 1 && !(remedy ?? confirm), `${id}: advice`);
-    const texts = [cause, remedy, confirm, ...candidates.flatMap((one) => [one.cause, one.check, one.remedy])];
+    const texts = [
+      cause,
+      remedy,
+      confirm,
+      ...candidates.flatMap((candidate) => [candidate.cause, candidate.check, candidate.remedy]),
+    ];
     const sources = [...fragments, ...(candidates.length === 0 ? [] : marks().flatMap((mark) => mark.fragments))];
     for (const [, name] of texts.join(' ').matchAll(/\{(\w+)\|/g))
       assert.ok(
@@ -82,6 +92,6 @@ test('the prefilter finds exactly the fragments that a line contains, at any pos
     for (const line of [text, text.slice(0, -1), `${'错x'.repeat(6).slice(i % 12)}${text}${texts[i - 1] ?? ''}`])
       assert.deepEqual(
         [...new Set(matcher.find(line).map(({ hit }) => hit.text))].sort(),
-        texts.filter((one) => line.includes(one)).sort(),
+        texts.filter((text) => line.includes(text)).sort(),
       );
 });

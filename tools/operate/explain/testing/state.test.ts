@@ -71,7 +71,7 @@ const start = read('logs/5.3.3/broker-a-0/rocketmqlogs/broker.log');
 const errorsOf = ({ otherFindings }: Incident) =>
   otherFindings.map(({ rule, caseName, file, line }) => `${rule.id}/${caseName} ${file}:${line}`);
 const newErrors = async (files: Record<string, string>) =>
-  errorsOf(await explainFiles(files)).filter((one) => one.startsWith('D23'));
+  errorsOf(await explainFiles(files)).filter((error) => error.startsWith('D23'));
 const withCommas = (text: string) => text.replace(/namesrvAddr=.*/, 'namesrvAddr=127.0.0.1:1,127.0.0.1:2');
 
 test('a mistake in the settings of the latest start is reported with its log line', async () => {

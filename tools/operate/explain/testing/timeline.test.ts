@@ -264,7 +264,7 @@ test('an election whose reason is missing from the controller log is not attribu
   const leads = '2026-12-22 16:38:13 INFO main - Controller n0 change role to leader, try process a initial proposal\n';
   for (const line of ['', leads]) {
     await using dropped = await changed((file, text) => {
-      const kept = text.split('\n').filter((one) => !/ inactive, broker /.test(one));
+      const kept = text.split('\n').filter((logLine) => !/ inactive, broker /.test(logLine));
       writeFileSync(file, (file.endsWith('controller.log') ? line : '') + kept.join('\n'));
     });
     assert.deepEqual(await answers(dropped.path), [summary]);

@@ -83,7 +83,7 @@ test('queue entries can come back after a second truncation, without a restart',
 test('a slave may connect in the second in which its master is promoted', async () => {
   const roles = logOf('10:00:00 INFO Begin to change to slave', '10:00:09 INFO Begin to change to master');
   const lines = ['10:00:09 INFO Change ha to master success', '10:00:09 INFO HAService receive new connection'];
-  const withStore = (own: string[]) => tracesIn({ 'a/broker.log': roles, 'a/store.log': logOf(...own) });
+  const withStore = (storeLines: string[]) => tracesIn({ 'a/broker.log': roles, 'a/store.log': logOf(...storeLines) });
   assert.deepEqual(
     [await withStore(lines), await withStore(lines.toReversed())],
     [[], ['slave-stays-with-former-master']],

@@ -69,8 +69,9 @@ export class LogActivity {
       this.#sortedHours = [...this.#hours.keys()].sort((a, b) => a - b);
     const hours = this.#sortedHours;
     const second = Math.floor(fromMs / 1000);
-    const own = Math.floor(second / secondsPerHour);
-    const start = step === 1 ? firstIndex(hours, (hour) => hour >= own) : firstIndex(hours, (hour) => hour > own) - 1;
+    const startHour = Math.floor(second / secondsPerHour);
+    const start =
+      step === 1 ? firstIndex(hours, (hour) => hour >= startHour) : firstIndex(hours, (hour) => hour > startHour) - 1;
     for (let i = start; i >= 0 && i < hours.length; i += step) {
       const begin = hours[i]! * secondsPerHour;
       const bits = this.#hours.get(hours[i]!)!;

@@ -64,7 +64,7 @@ export class ClusterLogs {
       ofEach = [...Map.groupBy(facts, ({ source }) => source).values()].sort((a, b) => rankOf(a) - rankOf(b));
       this.#bySource.set(facts, ofEach);
     }
-    return ofEach.flatMap((own) => lastUpTo(own, toMs) ?? []);
+    return ofEach.flatMap((processEntries) => lastUpTo(processEntries, toMs) ?? []);
   }
 
   /**

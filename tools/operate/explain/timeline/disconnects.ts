@@ -58,7 +58,7 @@ export function brokersLostAt(
 ): (LoggedBroker & Disconnect)[] {
   const losses = [...logs.of('silent', { group }), ...logs.of('closed', { group })];
   const ids = new Set(
-    losses.filter((one) => one.atMs >= atMs - relatedEventsMs && one.atMs <= atMs).map(({ words }) => words.id!),
+    losses.filter((loss) => loss.atMs >= atMs - relatedEventsMs && loss.atMs <= atMs).map(({ words }) => words.id!),
   );
   return [...ids].flatMap((id) => {
     const broker = logs.withId(group, id);
@@ -78,7 +78,7 @@ function silent(logs: ClusterLogs, broker: LoggedBroker, missed: LogEvent): Disc
   if (stopped !== null) return stopped;
   const limitMs = Number(words.limitMs);
   const hung = logs.silence(broker, atMs - limitMs, atMs, limitMs);
-  const own =
+  const silenceNote =
     hung !== null
       ? ` (it wrote no log from ${clockTimeText(hung.fromMs)} to ${clockTimeText(hung.toMs)} either)`
       : logs.wrote(broker, atMs - limitMs / 2, atMs)
@@ -86,7 +86,7 @@ function silent(logs: ClusterLogs, broker: LoggedBroker, missed: LogEvent): Disc
         : '';
   return {
     cause: 'silent',
-    reason: `sent no heartbeat for ${secondsText(limitMs, limitMs % 1000 === 0 ? 0 : 1)}${own}`,
+    reason: `sent no heartbeat for ${secondsText(limitMs, limitMs % 1000 === 0 ? 0 : 1)}${silenceNote}`,
     places: [place],
   };
 }

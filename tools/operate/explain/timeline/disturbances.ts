@@ -61,7 +61,7 @@ export class Disturbances {
   }
 
   covers(fromMs: number, toMs: number): boolean {
-    const span = this.#spans[firstIndex(this.#spans, (one) => one.toMs >= fromMs)];
+    const span = this.#spans[firstIndex(this.#spans, (span) => span.toMs >= fromMs)];
     return span !== undefined && span.fromMs <= fromMs && toMs <= span.toMs;
   }
 }

@@ -267,7 +267,8 @@ function dledgerReason(logs: ClusterLogs, group: string, fromMs: number, toMs: n
 function absenceAt(logs: ClusterLogs, master: LoggedBroker, fromMs: number, election: LogEvent): Reason | null {
   const { atMs } = election;
   const absences = masterOutagesOf(logs, master);
-  const isCurrent = (one: MasterOutage) => one.atMs >= fromMs - relatedEventsMs && (one.backMs ?? Infinity) >= atMs;
+  const isCurrent = (outage: MasterOutage) =>
+    outage.atMs >= fromMs - relatedEventsMs && (outage.backMs ?? Infinity) >= atMs;
   const absence = absences[firstIndex(absences, isCurrent)];
   return absence === undefined || absence.atMs > atMs + relatedEventsMs || keptRunning(logs, master, absence, election)
     ? null

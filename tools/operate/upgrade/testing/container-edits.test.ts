@@ -52,6 +52,9 @@ test('the fixed heap of newer images is an open decision unless the container se
     const { runbook } = await runbookForFiles({ ...composeFiles, 'compose.yaml': compose }, { to });
     return runbook.decisions.join().includes('HEAP_OPTS');
   };
-  const own = '    environment: { JAVA_OPT_EXT: -Xmx4g }\n';
-  assert.deepEqual([await asks('5.3.3'), await asks('5.2.0'), await asks('5.3.3', own)], [true, false, false]);
+  const environmentLine = '    environment: { JAVA_OPT_EXT: -Xmx4g }\n';
+  assert.deepEqual(
+    [await asks('5.3.3'), await asks('5.2.0'), await asks('5.3.3', environmentLine)],
+    [true, false, false],
+  );
 });

@@ -133,18 +133,18 @@ test('an event with missing messages is not replaced, is named, and gives exit c
   };
   const events = measure(7, { verdict: 'inconclusive' }, undefined, step);
   const origin = { target: 'apache:5.5.1', profile: 'documented', seed: 1 };
-  const own = failoversOf({ started: 'a', origin, events }, { release: '5.5.1' });
-  assert.equal(lackingEvents(own, 2).get('master killed'), 0);
+  const failovers = failoversOf({ started: 'a', origin, events }, { release: '5.5.1' });
+  assert.equal(lackingEvents(failovers, 2).get('master killed'), 0);
   assert.match(
-    unexplainedLines(own).join(),
+    unexplainedLines(failovers).join(),
     /^Messages were missing \(pop-delivered\) after the event "master killed"/,
   );
-  assert.deepEqual([failoversExitCode(own, 0), failoversExitCode(own.slice(0, 1), 0)], [2, 0]);
+  assert.deepEqual([failoversExitCode(failovers, 0), failoversExitCode(failovers.slice(0, 1), 0)], [2, 0]);
 });
 
 test('allowed losses are recorded, and leave no event of their cluster clean', () => {
   const allowedOf = (allowed: number) =>
-    measure(13, { messages: { ...messages!, lost: 0, allowed } }).map((one) => one.allowed);
+    measure(13, { messages: { ...messages!, lost: 0, allowed } }).map((failover) => failover.allowed);
   assert.deepEqual(allowedOf(0), [0, 0, 0]);
   assert.deepEqual(allowedOf(51), ['unknown', 'unknown', 51]);
 });

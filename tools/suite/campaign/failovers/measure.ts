@@ -53,10 +53,10 @@ export async function measureFailovers(
   const published = profile === 'documented' ? recordedFailovers().filter(hasCurrentFault) : [];
   const postponed = new Set<EventName>();
   for (let fruitless = 0; ; ) {
-    const own = measuredClusters(folder).filter(
+    const measured = measuredClusters(folder).filter(
       ({ origin }) => origin.target === options.target && origin.profile === profile,
     );
-    const line = lineOf(wanted, build, own, published);
+    const line = lineOf(wanted, build, measured, published);
     const cells = new Map([...lackingEvents(line, wanted.events)].filter(([name]) => wanted.rows.includes(name)));
     const lacking = [...cells.values()].reduce((sum, count) => sum + count, 0);
     if (lacking === 0 || stop.aborted || Date.now() >= endMs || fruitless === fruitlessMost) return { line, lacking };
@@ -86,7 +86,9 @@ export async function measureFailovers(
       events: measurementsOf(wanted, events, scenario, readEvidence(runFolder, scenario)?.timeline ?? []),
     };
     addMeasuredCluster(folder, cluster);
-    const isFruitful = failoversOf(cluster, build).some((one) => isCounted(one) && cells.get(one.failure as EventName));
+    const isFruitful = failoversOf(cluster, build).some(
+      (failover) => isCounted(failover) && cells.get(failover.failure as EventName),
+    );
     fruitless = isFruitful ? 0 : fruitless + 1;
     if (!isFruitful) postponed.add(events[0]!.name);
     const place = path.relative(userFolder(), path.join(runFolder, 'report.html'));
@@ -98,12 +100,13 @@ export async function measureFailovers(
 export function lineOf(
   { layout, hasTypedTopics }: TableLine,
   build: Build,
-  own: readonly MeasuredCluster[],
+  clusters: readonly MeasuredCluster[],
   published: readonly Failover[],
 ): Failover[] {
-  const others = published.filter(({ started }) => own.every((cluster) => cluster.started !== started));
-  return [...others, ...own.flatMap((cluster) => failoversOf(cluster, build))].filter(
-    (one) => isSameBuild(one, build) && one.layout === layout && one.longLived?.hasTypedTopics === hasTypedTopics,
+  const others = published.filter(({ started }) => clusters.every((cluster) => cluster.started !== started));
+  return [...others, ...clusters.flatMap((cluster) => failoversOf(cluster, build))].filter(
+    (other) =>
+      isSameBuild(other, build) && other.layout === layout && other.longLived?.hasTypedTopics === hasTypedTopics,
   );
 }
 

@@ -58,7 +58,7 @@ export function measurementsOf(
 }
 
 function periodsOf(events: readonly PlannedEvent[], { steps }: ScenarioResult) {
-  const left = steps.filter(({ kind }) => kind !== 'Hook').slice(-events.flatMap((one) => one.steps).length - 1);
+  const left = steps.filter(({ kind }) => kind !== 'Hook').slice(-events.flatMap((event) => event.steps).length - 1);
   return events.flatMap(({ name, steps: { length } }) => {
     const run = left.splice(0, length).filter(({ status }) => status !== 'SKIPPED');
     if (run.length === 0) return [];

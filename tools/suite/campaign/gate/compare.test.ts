@@ -73,8 +73,8 @@ test('a symptom in every second run of one cell is found once the first run has 
 });
 
 /** Compares one case, whose losses are a function of the attempt. */
-function compareLosses(own: (attempt: number) => number, other: typeof own) {
-  const [build, baseline] = [own, other].map(
+function compareLosses(ofBuild: (attempt: number) => number, other: typeof ofBuild) {
+  const [build, baseline] = [ofBuild, other].map(
     (lost): ObservedBuild => ({
       observe: () => Promise.resolve(),
       observed: (_, attempt) => ({ symptoms: { lost: lost(attempt) }, resembles: [] }),

@@ -83,7 +83,7 @@ export async function compareBuilds(
   const overall = [...new Set(isWhole ? cases.flatMap(symptomsOf) : [])].map((symptom) =>
     differenceOf({ symptom, cases }, [0], builds),
   );
-  const worse = overall.filter((one) => matters(one) && one.chance <= level / 2 / overall.length);
+  const worse = overall.filter((comparison) => matters(comparison) && comparison.chance <= level / 2 / overall.length);
   if (worse.length > 0) return { worse: worse.sort(byChance), undecided: [], suspects: 0 };
   const suspects = await suspectsIn(cases, builds);
   const countIn = ({ symptom }: Suspect) => usual.filter(({ symptoms }) => symptom in symptoms).length;
@@ -146,9 +146,9 @@ async function suspectsIn(cases: readonly string[], builds: Builds): Promise<Dif
         differenceOf({ symptom, cases: [name] }, [0], builds),
       ),
     )
-    .filter((one) => matters(one) || !isOrdinary(one.symptom));
+    .filter((comparison) => matters(comparison) || !isOrdinary(comparison.symptom));
   await builds.baseline.observe(casesOf(first), screeningAttempts);
-  const single = first.filter((one) => exceedsScreening(one, builds));
+  const single = first.filter((comparison) => exceedsScreening(comparison, builds));
   const pooled = [...Map.groupBy(single, ({ symptom }) => symptom)].flatMap(([symptom, same]) =>
     same.length > 1 ? differenceOf({ symptom, cases: casesOf(same) }, [0], builds) : [],
   );

@@ -63,7 +63,7 @@ export async function findingLines(
 
 export function differenceLines(difference: Difference): string[] {
   const { symptom, cases, attempts, samples, chance } = difference;
-  const total = (side: keyof Samples) => sumOf(samples.flatMap((one) => one[side]));
+  const total = (side: keyof Samples) => sumOf(samples.flatMap((sample) => sample[side]));
   const rows = clearestCases(difference)
     .slice(0, casesShown)
     .map(([name, { build, baseline }]) => [name, build.join(' '), baseline.join(' ')]);

@@ -16,10 +16,10 @@ test('the recommended layout meets every event in every state, and each other la
     ([layout]) => layout,
   );
   assert.equal(byLayout.size, 4);
-  for (const [layout, own] of byLayout) {
-    assert.equal(own.length, Object.keys(states).length * (layout === 'all-ack pair' ? 4 : 1), layout);
-    assert.deepEqual(new Set(own.map(([, state]) => state)), new Set(Object.keys(states)));
-    assert.equal(new Set(own.map((parts) => parts[2])).size, 4);
+  for (const [layout, layoutCells] of byLayout) {
+    assert.equal(layoutCells.length, Object.keys(states).length * (layout === 'all-ack pair' ? 4 : 1), layout);
+    assert.deepEqual(new Set(layoutCells.map(([, state]) => state)), new Set(Object.keys(states)));
+    assert.equal(new Set(layoutCells.map((parts) => parts[2])).size, 4);
   }
 });
 

@@ -93,7 +93,7 @@ function cellOf(layout: string, state: string, event: string, isQuickStart: bool
       workload: { without: ['typed-topics'], isAlone: true },
       pending: retries,
       outlastsDamage: true,
-      actions: [lead, ...actions, ...events[event]!(hasOutsider)].map((one) => Object.assign({ at: null }, one)),
+      actions: [lead, ...actions, ...events[event]!(hasOutsider)].map((action) => Object.assign({ at: null }, action)),
     };
   };
   const missedBy = (run: SimulatedRun) =>
@@ -105,10 +105,10 @@ function cellOf(layout: string, state: string, event: string, isQuickStart: bool
 
 function momentOf({ played, timeline }: SimulatedRun, eventIndex: number): Moment {
   const [fromMs, { atMs: untilMs, logEnds = {} }] = [played[1]!.atMs, played[eventIndex]!];
-  const before = timeline.filter((one) => one.kind === 'record').findLast(({ atMs }) => atMs < fromMs)!;
+  const before = timeline.filter((event) => event.kind === 'record').findLast(({ atMs }) => atMs < fromMs)!;
   const since = timeline.filter(({ atMs }) => atMs >= fromMs && atMs < untilMs);
   return {
-    records: [before, ...since.filter((one) => one.kind === 'record')],
+    records: [before, ...since.filter((event) => event.kind === 'record')],
     events: since,
     logEnds,
     played: played.slice(1, eventIndex),

@@ -13,7 +13,7 @@ export function chanceOfRanks(cases: readonly Samples[]): number {
   for (const { build, baseline } of cases) {
     const all = [...build, ...baseline];
     // Twice the mean rank of equal counts, which is an integer.
-    const doubled = all.map((own) => all.reduce((sum, other) => sum + Math.sign(own - other) + 1, 0));
+    const doubled = all.map((value) => all.reduce((sum, other) => sum + Math.sign(value - other) + 1, 0));
     const least = Math.min(...doubled);
     const ranks = doubled.map((rank) => rank - least);
     observed += sumOf(ranks.slice(0, build.length));

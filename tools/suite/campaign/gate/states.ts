@@ -46,7 +46,8 @@ const hasNewMaster = ({ records }: Moment) => ![null, records[0].master].include
 const hasShrunk = ({ records }: Moment) => records.some(({ inSync }) => inSync.length < records[0].inSync.length);
 const hasLaggingMember = ({ records, logEnds }: Moment) =>
   new Set(records.at(-1)!.inSync.map((name) => logEnds[name])).size > 1;
-const hasRestarted = ({ events }: Moment) => events.some((one) => one.kind === 'process' && one.what === 'serves');
+const hasRestarted = ({ events }: Moment) =>
+  events.some((event) => event.kind === 'process' && event.what === 'serves');
 const hasAllLogs = ({ logEnds }: Moment) => Object.values(logEnds).every((end) => end > 0);
 
 /** The former master was ahead of its successor before the election, so it cannot rejoin without a truncation. */

@@ -42,9 +42,9 @@ function stopsIn(entries: readonly JournalEntry[]): SimulatedFigures['stops'] {
   // The name of an enumerated case begins with its enumeration. Each case alone is too rare for a figure.
   const byRound = Map.groupBy(all, ([round]) => round.split(':')[0]!);
   const rows = [...byRound.keys()].sort().map((round) => {
-    const own = byRound.get(round)!;
-    const ended = own.flatMap(([, ms]) => ms ?? []).sort((a, b) => a - b);
-    const count = own.length;
+    const ofRound = byRound.get(round)!;
+    const ended = ofRound.flatMap(([, ms]) => ms ?? []).sort((a, b) => a - b);
+    const count = ofRound.length;
     return [
       round,
       {

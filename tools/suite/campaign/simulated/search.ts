@@ -91,8 +91,9 @@ class Search {
     let schedule = schedules.next().value;
     while (this.#seedsDone.has(schedule.seed)) schedule = schedules.next().value;
     const startedMs = Date.now();
-    const own = await runner.run(schedule);
-    const judged: ComparedRun = ofBaseline === undefined ? own : await this.#compared(own, runner, ofBaseline);
+    const simulated = await runner.run(schedule);
+    const judged: ComparedRun =
+      ofBaseline === undefined ? simulated : await this.#compared(simulated, runner, ofBaseline);
     const { run, isInherited, comparison: _lines, trace: _trace, ...verdict } = judged;
     const { violations = [], played = [], sends = [], digest, unchecked, allowed, allowedAfter } = run ?? {};
     const injected = injectedIn(played);

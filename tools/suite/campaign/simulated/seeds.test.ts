@@ -48,7 +48,7 @@ test('the lag limit can fire: it precedes the timeout of connections, and buffer
     const keys: Record<string, unknown> = { ...readProfile(profile).keys.broker, ...settings };
     assert.ok(Number(keys.haMaxTimeSlaveNotCatchup ?? 15_000) < Number(keys.haHousekeepingInterval ?? 20_000));
   }
-  assert.equal(new Set(tenMinutes.map((one) => `${one.profile} ${one.socketBufferBytes}`)).size, 4);
+  assert.equal(new Set(tenMinutes.map((schedule) => `${schedule.profile} ${schedule.socketBufferBytes}`)).size, 4);
 });
 
 test('a schedule can be saved and read, and a mistake in it is reported with its line', async () => {
@@ -94,7 +94,7 @@ test('single faults and their workload are the same in every mode', () => {
     return first(20, 1, 1, spaceOf(parseOneTarget('apache:5.5.1'), build, cluster, false, 'single'));
   });
   assert.deepEqual(
-    byMode.map(([one]) => layouts[one!.group]!.roles),
+    byMode.map(([schedule]) => layouts[schedule!.group]!.roles),
     ['fixed', 'dledger', 'elected'],
   );
   const [fixed, ...others] = byMode.map((some) =>

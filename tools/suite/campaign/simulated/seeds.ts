@@ -21,11 +21,11 @@ export function* schedulesOf(
   const length = space.faults === 'single' ? 1 : candidates;
   for (let count = 0; ; count++) {
     const drawn = Array.from({ length }, (_, i) => {
-      const own = createHash('sha1')
+      const derivedSeed = createHash('sha1')
         .update([seed, shard?.index ?? 1, count, i].join())
         .digest()
         .readUInt32BE();
-      const schedule = generateSchedule(own, space);
+      const schedule = generateSchedule(derivedSeed, space);
       return { schedule, pairs: pairsIn(schedule).filter((pair) => !covered.has(pair)) };
     });
     const best = drawn.reduce((a, b) => (b.pairs.length > a.pairs.length ? b : a));

@@ -131,9 +131,11 @@ async function playAll(
     });
     const violations = action.kind === 'check' ? await group.recover() : [];
     if (violations.length > 0) played.push({ ...played.pop()!, violations });
-    if (violations.some((one) => !outlastsDamage || isLoss(one) || one.check === 'recovery'))
+    if (violations.some((violation) => !outlastsDamage || isLoss(violation) || violation.check === 'recovery'))
       return [...damage, ...violations];
-    damage.push(...violations.filter(({ check, id }) => !damage.some((one) => one.check === check && one.id === id)));
+    damage.push(
+      ...violations.filter(({ check, id }) => !damage.some((earlier) => earlier.check === check && earlier.id === id)),
+    );
   }
   return [...damage, ...(await group.audit())];
 }

@@ -18,7 +18,7 @@ export function storyOf({
     (event) => (event.atMs >= beginMs || event === firstRoles) && (event.kind !== 'route' || roles === 'route'),
   );
   const rows = [
-    ...played.map((one) => ({ atMs: one.atMs, text: actionText(one) })),
+    ...played.map((playedAction) => ({ atMs: playedAction.atMs, text: actionText(playedAction) })),
     ...events.map((event) => ({ atMs: event.atMs, text: eventText(event) })),
     ...violations.flatMap(({ origins: [first] = [], check }) =>
       first === undefined

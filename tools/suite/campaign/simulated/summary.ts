@@ -126,12 +126,12 @@ function errorLines({ entries, reruns }: Results): string[] {
 
 function issueLines(entries: readonly JournalEntry[]): string[] {
   return simulatedIssues()
-    .map((issue) => ({ issue, own: entries.filter(({ knownIssues }) => knownIssues?.includes(issue.id)) }))
-    .filter(({ own }) => own.length > 0)
-    .sort((a, b) => b.own.length - a.own.length)
+    .map((issue) => ({ issue, explained: entries.filter(({ knownIssues }) => knownIssues?.includes(issue.id)) }))
+    .filter(({ explained }) => explained.length > 0)
+    .sort((a, b) => b.explained.length - a.explained.length)
     .map(
-      ({ issue: { id, unconfirmed }, own }) =>
-        `- ${id}${unconfirmed ? ', seen only in simulation' : ''} (${casesText(own)})`,
+      ({ issue: { id, unconfirmed }, explained }) =>
+        `- ${id}${unconfirmed ? ', seen only in simulation' : ''} (${casesText(explained)})`,
     );
 }
 

@@ -18,8 +18,8 @@ async function read(...brokers: string[]) {
 const elected = 'enableControllerMode=true controllerAddr=10.0.0.9:9878';
 
 test("a user's files give the mode and the settings, but no address or folder", async () => {
-  const own = `${elected} slaveTimeout=700 storePathRootDir=/data maxMessageSize=9999999`;
-  const { cluster, notes } = await read(`${elected} asyncLearner=true`, own, own);
+  const confText = `${elected} slaveTimeout=700 storePathRootDir=/data maxMessageSize=9999999`;
+  const { cluster, notes } = await read(`${elected} asyncLearner=true`, confText, confText);
   assert.deepEqual([cluster.settings, cluster.hasLearner], [{ slaveTimeout: '700' }, true]);
   assert.match(notes.join(), /leaves out: maxMessageSize/);
   const fixed = (await read('brokerId=1 brokerRole=SLAVE', 'brokerId=0')).cluster;

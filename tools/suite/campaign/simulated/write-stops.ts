@@ -32,10 +32,12 @@ export function writeStopsOf(
     const fault = round.find(({ action, isDone }) => isDone && isFault(action));
     if (fault === undefined || round.some(({ action }) => action.kind === 'command' && action.command === idle))
       return [];
-    const own = waits.filter(({ sentMs }) => sentMs >= fault.atMs && sentMs < (played[i + 1]?.atMs ?? Infinity));
-    const longest = own.reduce((most, { ms }) => Math.max(most, ms), 0);
+    const duringFault = waits.filter(
+      ({ sentMs }) => sentMs >= fault.atMs && sentMs < (played[i + 1]?.atMs ?? Infinity),
+    );
+    const longest = duringFault.reduce((most, { ms }) => Math.max(most, ms), 0);
     // Only the last check of a case has its name.
     const [name = ''] = caseIdsOf(actions.slice(i));
-    return own.length === 0 ? [] : [[name, longest === Infinity ? null : longest]];
+    return duringFault.length === 0 ? [] : [[name, longest === Infinity ? null : longest]];
   });
 }

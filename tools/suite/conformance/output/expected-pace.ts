@@ -15,9 +15,10 @@ export function expectedPace(
   scenarios: readonly ExpectedScenario[],
   { places, computing, cores }: Readonly<Record<'places' | 'computing' | 'cores', number>>,
 ): number {
-  const paceOf = (one: ExpectedScenario) => (mostlyWaits(one) ? places : Math.min(computing, scenariosPerCore * cores));
+  const paceOf = (scenario: ExpectedScenario) =>
+    mostlyWaits(scenario) ? places : Math.min(computing, scenariosPerCore * cores);
   const recorded = scenarios.reduce((sum, { seconds }) => sum + seconds, 0);
-  return recorded / scenarios.reduce((sum, one) => sum + one.seconds / paceOf(one), 0) || places;
+  return recorded / scenarios.reduce((sum, scenario) => sum + scenario.seconds / paceOf(scenario), 0) || places;
 }
 
 /**
@@ -29,10 +30,12 @@ export function expectedOn<Scenario extends NamedScenario & ExpectedScenario>(
   defaultProfile: string,
   { secondsEach, isSimulated }: Pick<ConformanceRequest, 'secondsEach' | 'isSimulated'> = {},
 ): Scenario[] {
-  const usual = new Map(timeEach(scenarios, readDurations(defaultProfile)).map((one) => [one.scenario, one.seconds]));
-  return scenarios.map((one) =>
-    Object.assign({}, one, {
-      seconds: secondsEach ?? Math.max(one.seconds, usual.get(one)!) / (isSimulated ? simulatedSpeed : 1),
+  const usual = new Map(
+    timeEach(scenarios, readDurations(defaultProfile)).map((timed) => [timed.scenario, timed.seconds]),
+  );
+  return scenarios.map((scenario) =>
+    Object.assign({}, scenario, {
+      seconds: secondsEach ?? Math.max(scenario.seconds, usual.get(scenario)!) / (isSimulated ? simulatedSpeed : 1),
     }),
   );
 }

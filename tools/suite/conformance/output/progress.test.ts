@@ -18,10 +18,10 @@ function logOf(played: readonly ScenarioResult[], seconds: number, verbose: bool
     verbose,
     now,
   });
-  for (const one of played) {
-    progress.onEvent({ what: 'begins', scenario: one });
+  for (const scenario of played) {
+    progress.onEvent({ what: 'begins', scenario: scenario });
     nowMs += seconds * 1000;
-    progress.onEvent({ what: 'ended', scenario: one });
+    progress.onEvent({ what: 'ended', scenario: scenario });
   }
   return lines;
 }

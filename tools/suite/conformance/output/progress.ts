@@ -56,7 +56,7 @@ export class RunProgress implements Disposable {
     this.#now = options.now ?? Date.now;
     this.#pace = options.pace ?? options.places;
     this.#startMs = this.#now();
-    this.#waiting = new Map(expected.map((one) => [keyOf(one), one]));
+    this.#waiting = new Map(expected.map((scenario) => [keyOf(scenario), scenario]));
     // The result of a run with one feature follows at once, and would repeat the line.
     this.#listsFeatures = !options.isRerun && new Set(expected.map(({ uri }) => uri)).size > 1;
     this.#timer = setInterval(() => this.#show(), tickMs).unref();
@@ -93,7 +93,7 @@ export class RunProgress implements Disposable {
     if (verbose) screen.say(lineOf(result));
     const isThrough = [...this.#waiting.values(), ...this.#running.values()].every((other) => other.uri !== uri);
     if (isThrough && !verbose && this.#listsFeatures)
-      screen.say(featureLine(this.#through.flatMap((one) => (one.uri === uri ? one.result : []))));
+      screen.say(featureLine(this.#through.flatMap((entry) => (entry.uri === uri ? entry.result : []))));
     this.#show();
   }
 
@@ -116,9 +116,10 @@ export class RunProgress implements Disposable {
     this.#options.screen.status(
       `${this.#through.length} of ${all} done, ${failed === 0 ? '' : `${failed} failed, `}${timeLeftText(this.secondsLeft())}`,
       running.map(
-        (one) => `${one.label} (${Math.round(this.#elapsed(one))} s), ${this.#steps.get(keyOf(one)) ?? 'starting'}`,
+        (scenario) =>
+          `${scenario.label} (${Math.round(this.#elapsed(scenario))} s), ${this.#steps.get(keyOf(scenario)) ?? 'starting'}`,
       ),
-      [left, ...running.slice(0, 1).flatMap((one) => [keyOf(one), this.#steps.get(keyOf(one))])].join(),
+      [left, ...running.slice(0, 1).flatMap((scenario) => [keyOf(scenario), this.#steps.get(keyOf(scenario))])].join(),
     );
   }
 
@@ -129,7 +130,7 @@ export class RunProgress implements Disposable {
   secondsLeft(): number {
     const left = [
       ...Array.from(this.#waiting.values(), ({ seconds }) => seconds),
-      ...Array.from(this.#running.values(), (one) => one.seconds - this.#done(one)),
+      ...Array.from(this.#running.values(), (scenario) => scenario.seconds - this.#done(scenario)),
     ];
     // The run cannot finish before its longest remaining scenario.
     return Math.max(sum(left) / this.#pace, ...left.map((seconds) => seconds * this.#slowdown));
@@ -139,13 +140,13 @@ export class RunProgress implements Disposable {
     const { places, pace = places } = this.#options;
     const recorded = sum(this.#through.map(({ seconds }) => seconds));
     this.#slowdown = (sum(this.#through.map(({ took }) => took)) + paceSeconds) / (recorded + paceSeconds);
-    const done = recorded + sum(Array.from(this.#running.values(), (one) => this.#done(one)));
+    const done = recorded + sum(Array.from(this.#running.values(), (scenario) => this.#done(scenario)));
     this.#pace = (done + paceSeconds * pace) / ((this.#now() - this.#startMs) / 1000 + paceSeconds);
   }
 
   /** The part of its recorded duration that a running scenario is assumed to have completed. */
-  #done(one: Running): number {
-    return Math.min(one.seconds, this.#elapsed(one) / this.#slowdown);
+  #done(scenario: Running): number {
+    return Math.min(scenario.seconds, this.#elapsed(scenario) / this.#slowdown);
   }
 
   #elapsed({ sinceMs }: Running): number {
@@ -153,7 +154,7 @@ export class RunProgress implements Disposable {
   }
 }
 
-const sum = (numbers: readonly number[]) => numbers.reduce((total, one) => total + one, 0);
+const sum = (numbers: readonly number[]) => numbers.reduce((total, number) => total + number, 0);
 
 function labelOf({ feature, rule, name }: ScenarioResult): string {
   return [feature, rule, name].filter((part) => part !== '').join(' › ');

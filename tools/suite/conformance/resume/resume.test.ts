@@ -37,7 +37,7 @@ test('a resumed run keeps finished results and their evidence, and deletes that 
   await using folder = await temporaryFolder();
   await using held = await interruptedRun(folder.path, resultAt(1), resultAt(2, 'fail'));
   const folders = [evidenceFolder(resultAt(2)), evidenceFolder(resultAt(2), true), evidenceFolder(resultAt(3))];
-  const files = folders.map((one) => path.join(held.path, one, 'timeline.ndjson'));
+  const files = folders.map((folder) => path.join(held.path, folder, 'timeline.ndjson'));
   for (const file of files) {
     mkdirSync(path.dirname(file), { recursive: true });
     writeFileSync(file, '');
@@ -137,7 +137,10 @@ test('a scenario that had lost messages when it was interrupted stays failed', a
     { attachment: { ...step, mediaType: failureMediaType, body: JSON.stringify(loss) } },
     { testStepFinished: { ...step, timestamp: time, testStepResult: { duration: time, status: 'FAILED', exception } } },
   ];
-  writeFileSync(path.join(held.path, 'messages.ndjson'), messages.map((one) => `${JSON.stringify(one)}\n`).join(''));
+  writeFileSync(
+    path.join(held.path, 'messages.ndjson'),
+    messages.map((message) => `${JSON.stringify(message)}\n`).join(''),
+  );
   const verdicts = () =>
     reopenRun(held, 'same', [definedAt(1, 'nothing is lost', 'a later step')]).results.map(
       ({ result }) => result.verdict,

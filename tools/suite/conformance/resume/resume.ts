@@ -62,9 +62,9 @@ export function reopenRun(held: HeldFolder, targetHash: string, scenarios: reado
   const all = latest.filter(({ result }) => !needsNewMeasurement(result));
   const byIdentity = Map.groupBy(scenarios, identityOf);
   const scenarioOf = (result: ScenarioResult) => {
-    const same = byIdentity.get(identityOf(result))?.filter((one) => isResultOf(result, one)) ?? [];
+    const same = byIdentity.get(identityOf(result))?.filter((earlier) => isResultOf(result, earlier)) ?? [];
     // If several scenarios match, as the rows of an outline without an id can, choose by line number.
-    return same.length === 1 ? same[0] : same.find((one) => locationKey(one) === locationKey(result));
+    return same.length === 1 ? same[0] : same.find((earlier) => locationKey(earlier) === locationKey(result));
   };
   const kept = all.flatMap((entry) => {
     const scenario = scenarioOf(entry.result);
@@ -79,11 +79,11 @@ export function reopenRun(held: HeldFolder, targetHash: string, scenarios: reado
     held.path,
     moves.flatMap(({ entry, scenario }) => (entry.isRerun ? [] : [[entry.result, scenario] as const])),
   );
-  for (const [i, one] of kept.entries()) if (moves.includes(one)) appendToJournal(held.path, results[i]!);
+  for (const [i, earlier] of kept.entries()) if (moves.includes(earlier)) appendToJournal(held.path, results[i]!);
 
   const finished = new Set(results.map(({ result, isRerun }) => evidenceFolder(result, isRerun)));
   // Remove the evidence of interrupted attempts, because a scenario appends to its evidence files.
-  for (const folder of scenarios.flatMap((one) => [evidenceFolder(one), evidenceFolder(one, true)]))
+  for (const folder of scenarios.flatMap((scenario) => [evidenceFolder(scenario), evidenceFolder(scenario, true)]))
     if (!finished.has(folder)) removeFolder(held.path, folder);
   const current = new Set(results.map(({ result }) => identityOf(result)));
   const stale = all.filter(({ result, isRerun }) => !isRerun && !current.has(identityOf(result)));

@@ -26,10 +26,11 @@ export async function earlierSelection(
   const refusal = (why: string) =>
     new SetupError(`${displayPath(runFolder)} cannot be resumed: ${why}. Start a new run.`);
   if (identities === null) {
-    if (features.some((one) => lineNumbers.test(one))) throw refusal('it does not record which scenarios it selected');
+    if (features.some((feature) => lineNumbers.test(feature)))
+      throw refusal('it does not record which scenarios it selected');
     return { features, had: null };
   }
-  const now = await selectScenarios([...new Set(features.map((one) => one.replace(lineNumbers, '')))], tags);
+  const now = await selectScenarios([...new Set(features.map((feature) => feature.replace(lineNumbers, '')))], tags);
   const gone = missingFrom(now, identities);
   if (gone.length > 0)
     throw refusal(
@@ -37,10 +38,10 @@ export async function earlierSelection(
     );
   const wanted = new Set(identities);
   const had = (scenario: NamedScenario) => wanted.has(identityOf(scenario));
-  const moved = features.flatMap((one) =>
-    lineNumbers.test(one)
-      ? pathsOf(now.filter((scenario) => had(scenario) && scenario.uri === one.replace(lineNumbers, '')))
-      : [one],
+  const moved = features.flatMap((feature) =>
+    lineNumbers.test(feature)
+      ? pathsOf(now.filter((scenario) => had(scenario) && scenario.uri === feature.replace(lineNumbers, '')))
+      : [feature],
   );
   return { features: [...new Set(moved)], had };
 }

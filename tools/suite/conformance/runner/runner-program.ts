@@ -49,7 +49,7 @@ async function play({
 async function obey(order: RunnerCommand): Promise<void> {
   if (order.do === 'play') return await play(order);
   if (order.do === 'describe')
-    return void tell({ what: 'described', traits: order.scenarios.map((one) => traitsOf(one, library)) });
+    return void tell({ what: 'described', traits: order.scenarios.map((scenario) => traitsOf(scenario, library)) });
   const asked = new PrerequisiteCollector();
   const wrong = await findUnmatchedSteps(order.selected, library, (envelope) => asked.add(envelope));
   tell({ what: 'checked', wrong, asked: asked.scenarios });

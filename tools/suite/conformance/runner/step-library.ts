@@ -114,8 +114,8 @@ export function stepTextsOf(library: ISupportCodeLibrary): Map<string, StepText>
 /** The regular expression of each parameter type that the steps define, by its name. */
 export function parameterPatternsOf(library: ISupportCodeLibrary): Map<string, string> {
   const { parameterTypeRegistry } = library as ISupportCodeLibrary & Definitions;
-  const own = [...parameterTypeRegistry.parameterTypes].filter(({ builtin }) => !builtin);
-  return new Map(own.map(({ name, regexpStrings }) => [name, regexpStrings.join('|')]));
+  const customTypes = [...parameterTypeRegistry.parameterTypes].filter(({ builtin }) => !builtin);
+  return new Map(customTypes.map(({ name, regexpStrings }) => [name, regexpStrings.join('|')]));
 }
 
 /** The steps of a scenario with the traits that they declare. */

@@ -18,21 +18,21 @@ const library = await loadSteps();
 function describeAll(scenarios: readonly DefinedScenario[]): DescribedScenario[] {
   return described(
     scenarios,
-    scenarios.map((one) => traitsOf(one, library)),
+    scenarios.map((scenario) => traitsOf(scenario, library)),
     readProfile('tuned'),
   );
 }
 
 function endingsById(scenarios: readonly DescribedScenario[], seed = 1): Map<string, string> {
   const plan = planEndings(scenarios, seed, new Set());
-  const assigned = scenarios.filter((one) => locationKey(one) in plan);
-  return new Map(assigned.map((one) => [one.id!, plan[locationKey(one)]!.ending]));
+  const assigned = scenarios.filter((scenario) => locationKey(scenario) in plan);
+  return new Map(assigned.map((scenario) => [scenario.id!, plan[locationKey(scenario)]!.ending]));
 }
 
 const all = describeAll(builtInScenarios());
 
 test('endings depend on ids and the seed, not on lines, titles or order', () => {
-  const edited = all.map((one) => ({ ...one, line: one.line + 3, name: `${one.name}!` })).reverse();
+  const edited = all.map((scenario) => ({ ...scenario, line: scenario.line + 3, name: `${scenario.name}!` })).reverse();
   assert.deepEqual(endingsById(edited), endingsById(all));
   assert.notDeepEqual(endingsById(all, 2), endingsById(all));
   assert.equal(new Set(endingsById(all).values()).size, 3);
@@ -41,9 +41,9 @@ test('endings depend on ids and the seed, not on lines, titles or order', () => 
 test('a scenario that runs alone has an ending, the same as in a whole run', () => {
   const whole = endingsById(all);
   assert.ok(whole.size < all.length / 2);
-  for (const one of all) {
-    const alone = endingsById([one]).get(one.id!);
-    assert.equal(alone, whole.get(one.id!) ?? alone ?? 'some ending', one.id);
+  for (const scenario of all) {
+    const alone = endingsById([scenario]).get(scenario.id!);
+    assert.equal(alone, whole.get(scenario.id!) ?? alone ?? 'some ending', scenario.id);
   }
 });
 
@@ -54,13 +54,15 @@ test('an @ending tag applies with every seed, and a misspelled ending is rejecte
 });
 
 test('every scenario declares its cluster, and lost sites, cut links, changes of master and lost data are faults', () => {
-  const undeclared = all.filter(({ traits }) => !traits.some((one) => one.topology ?? one.plan ?? one.clusterFiles));
+  const undeclared = all.filter(
+    ({ traits }) => !traits.some((trait) => trait.topology ?? trait.plan ?? trait.clusterFiles),
+  );
   assert.deepEqual(
     undeclared.map(({ id }) => id),
     [],
   );
   const ended = endingsById(all);
-  const faults = all.flatMap(({ id, traits }) => (ended.has(id!) ? traits.flatMap((one) => one.faults ?? []) : []));
+  const faults = all.flatMap(({ id, traits }) => (ended.has(id!) ? traits.flatMap((trait) => trait.faults ?? []) : []));
   const followed = new Set(faults.map(({ on, what }) => `${on} ${what}`));
   for (const fault of ['area lost', 'network cut between sites', 'master replaced repeatedly', 'slave loseData'])
     assert.ok(followed.has(fault), fault);
@@ -93,7 +95,7 @@ test('the hash of a scenario covers its tables and the files that it names, and 
 
 test('the tag @guide changes no hash and no ending of a whole run, and selecting it leaves the endings out', () => {
   const untagged = describeAll(
-    all.map((one) => Object.assign({}, one, { tags: one.tags.filter((tag) => tag !== '@guide') })),
+    all.map((scenario) => Object.assign({}, scenario, { tags: scenario.tags.filter((tag) => tag !== '@guide') })),
   );
   assert.deepEqual(
     untagged.map(({ hash }) => hash),

@@ -33,18 +33,18 @@ export function described(
 ): DescribedScenario[] {
   const [topologyOf, planOf, filesOf] = [once(readTopology), once(hashedPlan), once(hashOfFiles)];
   return scenarios.map((scenario, i) => {
-    const own = traits[i]!;
-    const parts = own.find((one) => one.topology !== undefined)?.topology;
+    const scenarioTraits = traits[i]!;
+    const parts = scenarioTraits.find((trait) => trait.topology !== undefined)?.topology;
     const topology = parts && topologyOf(...parts);
     const steps = scenario.steps.filter((step) => !isPrecondition(step)).map(({ text, argument }) => [text, argument]);
-    const named = own.map(
+    const named = scenarioTraits.map(
       ({ plan, clusterFiles }) => (plan && planOf(plan)) ?? (clusterFiles && filesOf(clusterFiles)),
     );
     const tags = scenario.tags.filter((tag) => decidingTag.test(tag));
     const hash = hashOf([
       JSON.stringify([steps, tags, hashedTopology(scenario, topology), named.filter(Boolean), profile]),
     ]).slice(0, 12);
-    return { ...scenario, traits: own, topology, hash: formerHashes()[hash] ?? hash };
+    return { ...scenario, traits: scenarioTraits, topology, hash: formerHashes()[hash] ?? hash };
   });
 }
 
@@ -87,7 +87,10 @@ const formerHashes = () =>
 function hashedTopology({ steps }: DefinedScenario, topology: Topology | undefined): Topology | undefined {
   if (topology === undefined || !steps.some(({ text }) => text.includes('a group under one controller')))
     return topology;
-  return { ...topology, namesrvs: topology.namesrvs.map((one) => Object.assign({}, one, { release: 'old' as const })) };
+  return {
+    ...topology,
+    namesrvs: topology.namesrvs.map((namesrv) => Object.assign({}, namesrv, { release: 'old' as const })),
+  };
 }
 
 /** Caches a reader of files. An invalid file reads as undefined, and is reported by the step that names it. */

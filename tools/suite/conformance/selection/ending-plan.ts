@@ -51,7 +51,7 @@ export function eligibleForEndings(
   selected: readonly DescribedScenario[],
   tags: string | null,
 ): readonly DescribedScenario[] {
-  return tags?.trim() === guideTag ? selected.filter((one) => pinnedEnding(one) !== undefined) : selected;
+  return tags?.trim() === guideTag ? selected.filter((scenario) => pinnedEnding(scenario) !== undefined) : selected;
 }
 
 /** Gives every scenario the ending that `--ending` names. */
@@ -62,7 +62,7 @@ export function chosenEndings(
   const ending = endingNames.find((name) => name === choice.split(':')[0]);
   if (ending === undefined) return {};
   return Object.fromEntries(
-    selected.map((one) => [locationKey(one), { ending, awaitsOffsetFlush: choice === ending }]),
+    selected.map((scenario) => [locationKey(scenario), { ending, awaitsOffsetFlush: choice === ending }]),
   );
 }
 

@@ -13,7 +13,7 @@ import { loadStepsWithoutRun } from '../steps/step-list.ts';
 
 const library = await loadStepsWithoutRun();
 const selected = await selectScenarios(['features'], gateTag);
-const traitsOfEach = selected.map((one) => traitsOf(one, library));
+const traitsOfEach = selected.map((scenario) => traitsOf(scenario, library));
 const gate = described(selected, traitsOfEach, readProfile('tuned'));
 
 function withoutProofInGate(issues: readonly KnownIssue[]): string[] {
@@ -51,7 +51,7 @@ test('each published baseline has a result for every scenario of the gate', () =
 test('the gate runs classic replication, both kinds of controller and the NameServer of the tested release', () => {
   const topologies = gate.flatMap(({ topology }) => topology ?? []);
   const groups = topologies.flatMap(({ brokers }) => brokers);
-  const controllers = topologies.flatMap((one) => one.controllers).map(({ config }) => config.controllerType);
+  const controllers = topologies.flatMap((topology) => topology.controllers).map(({ config }) => config.controllerType);
   assert.ok(groups.some(({ roles, release }) => roles === 'fixed' && release === 'new'));
   assert.deepEqual(new Set(controllers), new Set([undefined, 'jRaft']));
   assert.ok(topologies.some(({ namesrvs }) => namesrvs.every(({ release }) => release === 'new')));
@@ -61,7 +61,7 @@ test('the gate replaces a master in each storage mode', () => {
   const failovers = gate.filter(({ traits }) => plannedFaultsOf(traits).includes('master killed'));
   const ofSteps = failovers.flatMap(({ traits }) => traits).map(({ settings }) => settings);
   const ofTopologies = failovers.map(({ topology }) => topology?.brokers[0]?.config);
-  const settings = [...ofSteps, ...ofTopologies].flatMap((one = {}) => Object.entries(one));
+  const settings = [...ofSteps, ...ofTopologies].flatMap((settings = {}) => Object.entries(settings));
   const used = settings.map(([key, value]) => `${key}=${String(value)}`);
   const modes = ['transientStorePoolEnable=true', 'flushDiskType=SYNC_FLUSH', 'storeType=defaultRocksDB'];
   assert.deepEqual(

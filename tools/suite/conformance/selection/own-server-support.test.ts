@@ -17,7 +17,9 @@ test("Switchlab's own server declares only the scenarios of absent features unsu
 
 test("Switchlab's own server has every failpoint that a scenario uses, except that of probes, which it does not send", () => {
   const sentences = [...sentencesOfFeatures()];
-  const missing = failpoints.filter(({ reference, text }) => !reference && sentences.some((one) => one.includes(text)));
+  const missing = failpoints.filter(
+    ({ reference, text }) => !reference && sentences.some((sentence) => sentence.includes(text)),
+  );
   assert.deepEqual(
     missing.map(({ name }) => name),
     ['probe-controller'],

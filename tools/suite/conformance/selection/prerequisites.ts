@@ -38,10 +38,14 @@ export async function unmetPrerequisitesText(
   all: readonly ScenarioPrerequisites[],
   targets: Targets,
 ): Promise<string | null> {
-  const reasons = (await Promise.all(all.map((one) => lackOf(one, targets)))).filter((reason) => reason !== null);
+  const reasons = (await Promise.all(all.map((scenario) => lackOf(scenario, targets)))).filter(
+    (reason) => reason !== null,
+  );
   if (reasons.length === 0) return null;
   const byReason = [...Map.groupBy(reasons, (reason) => reason)];
-  const texts = byReason.map(([reason, own]) => (byReason.length === 1 ? reason : `${reason} (${own.length})`));
+  const texts = byReason.map(([reason, ofReason]) =>
+    byReason.length === 1 ? reason : `${reason} (${ofReason.length})`,
+  );
   return `${reasons.length} of ${counted(all.length, 'scenario')} cannot run: ${texts.join('; ')}.`;
 }
 

@@ -15,12 +15,12 @@ test("an invalid tag expression is rejected with the parser's message", async ()
 
 test('a single scenario does not narrow its file or folder, if that is named too', async () => {
   await using folder = await temporaryFolder();
-  const [one, other] = ['one', 'other'].map((name) => path.join(folder.path, `${name}.feature`)) as [string, string];
-  for (const file of [one, other]) writeFileSync(file, 'Feature: x\nScenario: a\nScenario: b\n');
+  const [first, second] = ['one', 'other'].map((name) => path.join(folder.path, `${name}.feature`)) as [string, string];
+  for (const file of [first, second]) writeFileSync(file, 'Feature: x\nScenario: a\nScenario: b\n');
   const count = async (...paths: string[]) => (await selectScenarios(paths, null)).length;
-  assert.equal(await count(`${one}:2`, one), 2);
-  assert.equal(await count(folder.path, `${one}:2`), 4);
-  assert.equal(await count(`${one}:2`, other), 3);
+  assert.equal(await count(`${first}:2`, first), 2);
+  assert.equal(await count(folder.path, `${first}:2`), 4);
+  assert.equal(await count(`${first}:2`, second), 3);
 });
 
 test('a feature file in UTF-16 is rejected with a message about its encoding', async () => {

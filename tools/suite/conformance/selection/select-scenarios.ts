@@ -39,11 +39,11 @@ export async function selectScenarios(features: readonly string[], tags: string 
 
 /** Given a line of a file, Cucumber drops that file's other scenarios, even if the whole file or its folder is named too. */
 async function withoutCoveredLines(features: readonly string[]): Promise<string[]> {
-  const whole = features.filter((one) => !lineNumbers.test(one));
+  const whole = features.filter((feature) => !lineNumbers.test(feature));
   if (whole.length === 0 || whole.length === features.length) return [...features];
   const covered = new Set((await selectScenarios(whole, null)).map(({ uri }) => path.resolve(projectRoot, uri)));
   return features.filter(
-    (one) => whole.includes(one) || !covered.has(path.resolve(projectRoot, one.replace(lineNumbers, ''))),
+    (feature) => whole.includes(feature) || !covered.has(path.resolve(projectRoot, feature.replace(lineNumbers, ''))),
   );
 }
 
@@ -80,9 +80,11 @@ export function planScenarios<Scenario extends DefinedScenario>(
 
 /** The scenarios of the deployment guide, longest first, if the run has all of them and others too. Otherwise empty. */
 export function guideOpening<Scenario extends Planned<DefinedScenario>>(planned: readonly Scenario[]): Scenario[] {
-  const own = planned.filter(({ tags }) => tags.includes(guideTag));
-  const scenarios = own.map(({ tags }) => ({ requirements: tags.map((tag) => tag.slice(1)) }));
-  return own.length < planned.length && coversGuide({ scenarios }) ? own.sort((a, b) => b.seconds - a.seconds) : [];
+  const ofGuide = planned.filter(({ tags }) => tags.includes(guideTag));
+  const scenarios = ofGuide.map(({ tags }) => ({ requirements: tags.map((tag) => tag.slice(1)) }));
+  return ofGuide.length < planned.length && coversGuide({ scenarios })
+    ? ofGuide.sort((a, b) => b.seconds - a.seconds)
+    : [];
 }
 
 /**
@@ -91,6 +93,6 @@ export function guideOpening<Scenario extends Planned<DefinedScenario>>(planned:
  */
 function longestFirst<Scenario extends Planned<DefinedScenario>>(scenarios: readonly Scenario[]): Scenario[] {
   const files = [...Map.groupBy(scenarios, ({ uri }) => uri).values()];
-  const longest = (own: readonly Scenario[]) => Math.max(...own.map(({ seconds }) => seconds));
+  const longest = (selection: readonly Scenario[]) => Math.max(...selection.map(({ seconds }) => seconds));
   return files.sort((a, b) => longest(b) - longest(a)).flat();
 }

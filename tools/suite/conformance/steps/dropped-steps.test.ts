@@ -9,7 +9,7 @@ function problemsOf(...lines: readonly string[]): string {
   const source = ['Feature: Failover', ...lines].join('\n');
   const { feature } = new Parser(new AstBuilder(() => 'id'), new GherkinClassicTokenMatcher()).parse(source);
   const dropped = droppedLinesOf(feature!, source, (text) => text === step, new Set(['id']));
-  return dropped.map((one) => `${one.line}: ${droppedLineText(one)}`).join('\n');
+  return dropped.map((droppedLine) => `${droppedLine.line}: ${droppedLineText(droppedLine)}`).join('\n');
 }
 
 test('a mistyped keyword is reported with its line', () => {

@@ -23,8 +23,8 @@ const antonyms = [
 ].map((pair) => pair.map((side) => new RegExp(`^(${side})`)) as [RegExp, RegExp]);
 
 /** Whether one sentence negates the other, or replaces a word by its antonym. */
-export function areOpposite(one: string, other: string): boolean {
-  const [a, b] = [wordsOf(one), wordsOf(other)];
+export function areOpposite(first: string, second: string): boolean {
+  const [a, b] = [wordsOf(first), wordsOf(second)];
   const surplus = (pattern: RegExp) =>
     a.filter((word) => pattern.test(word)).length - b.filter((word) => pattern.test(word)).length;
   const undoes = (words: string[], others: string[]) =>

@@ -15,7 +15,7 @@ export function renderOverview(steps: readonly ListedStep[], places: ParameterVa
     section(
       topic,
       (byTopic.get(topic) ?? []).flatMap(({ keyword, text }) =>
-        expanded(text, places).map((one) => `${keyword} ${one}`),
+        expanded(text, places).map((wording) => `${keyword} ${wording}`),
       ),
     ),
   );

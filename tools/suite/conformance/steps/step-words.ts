@@ -29,5 +29,5 @@ export function hasWords(text: string, words: string): boolean {
   return words
     .toLowerCase()
     .split(/\s+/)
-    .every((word) => [word, ...(synonyms[word] ?? [])].some((one) => lower.includes(one.toLowerCase())));
+    .every((word) => [word, ...(synonyms[word] ?? [])].some((term) => lower.includes(term.toLowerCase())));
 }

@@ -61,8 +61,8 @@ export async function findUnmatchedSteps(
     if (testCase) scenarios.add(pickles.get(testCase.pickleId)!.astNodeIds[0]!);
     for (const { pickleStepId, stepDefinitionIds = [] } of testCase?.testSteps ?? []) {
       if (pickleStepId === undefined || stepDefinitionIds.length === 1) continue;
-      const { uri, steps: own } = pickles.get(testCase!.pickleId)!;
-      const { text, astNodeIds } = own.find(({ id }) => id === pickleStepId)!;
+      const { uri, steps: pickleSteps } = pickles.get(testCase!.pickleId)!;
+      const { text, astNodeIds } = pickleSteps.find(({ id }) => id === pickleStepId)!;
       const rewording = rewordingOf(text, isCurrentStep);
       const near = rewording === null ? nearestStep(text, withSentences([...steps.values()], text)) : null;
       const candidates =
@@ -83,8 +83,8 @@ export async function findUnmatchedSteps(
   await runCucumber(dry, { ...cucumberEnvironment, stdout: nullStream() }, listen);
   const isStep = (text: string) => text !== '' && [...steps.values()].some(({ fits }) => fits(text));
   const dropped = documents.flatMap(({ uri = '', feature }) =>
-    (feature ? droppedLinesOf(feature, sources.get(uri)!, isStep, scenarios) : []).map((one) =>
-      Object.assign({ uri }, one),
+    (feature ? droppedLinesOf(feature, sources.get(uri)!, isStep, scenarios) : []).map((mistake) =>
+      Object.assign({ uri }, mistake),
     ),
   );
   return [...dropped, ...found.values()];

@@ -56,14 +56,14 @@ export type Assessor = (results: readonly ScenarioResult[], runFolder: string, i
  * the same failure of the new one.
  */
 function mixedReleases(targets: Targets, setupFile: string): TargetRelease[] {
-  const [own, guests] = [targetReleases(targets), guestReleases(targets)];
-  if (!existsSync(setupFile)) return [...own, ...guests];
+  const [tested, guests] = [targetReleases(targets), guestReleases(targets)];
+  if (!existsSync(setupFile)) return [...tested, ...guests];
   const { servers } = JSON.parse(readFileSync(setupFile, 'utf8')) as { servers: { name: string; target: string }[] };
   const ran =
     (isGuest: boolean) =>
     ({ role }: TargetRelease) =>
       servers.some(({ name, target }) => roleOf(name) === role && (target === targets.guest?.name) === isGuest);
-  return [...own.filter(ran(false)), ...guests.filter(ran(true))];
+  return [...tested.filter(ran(false)), ...guests.filter(ran(true))];
 }
 
 /** Returns a function that gives the issues that can explain a failure of some of the build's releases. */
@@ -75,7 +75,7 @@ function issuesOfBuild(targets: Targets, changes: CodeChanges): (tested: TargetR
   return (tested) =>
     applicableIssues(
       unfixed,
-      tested.map((one) => Object.assign(one, { original: one.original && isStock })),
+      tested.map((release) => Object.assign(release, { original: release.original && isStock })),
     );
 }
 
@@ -84,7 +84,7 @@ export function assessorOf(targets: Targets, changes: CodeChanges = { labDefect:
   const issuesOf = issuesOfBuild(targets, changes);
   const issues = issuesOf(targetReleases(targets));
   const ofApache = targetReleases(targets).length === 0 ? [] : knownIssues();
-  const fixedIssues = ofApache.filter(({ id, fixed }) => fixed !== null && issues.every((one) => one.id !== id));
+  const fixedIssues = ofApache.filter(({ id, fixed }) => fixed !== null && issues.every((issue) => issue.id !== id));
   return (results, runFolder, isRerun = false) => {
     const found = results.map((result) => withEvidence(result, runFolder, isRerun));
     const processesOf = ({ evidence }: ScenarioResult) =>

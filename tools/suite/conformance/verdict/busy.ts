@@ -9,10 +9,10 @@ const patientProfile = 'documented';
 
 /** Advice about scenarios that may have failed because the machine was busy, or null if there are none. */
 export function busyText({ scenarios, profile }: Pick<RunReport, 'scenarios' | 'profile'>): string | null {
-  const own = scenarios.filter(isStarved);
-  if (own.length === 0) return null;
+  const starved = scenarios.filter(isStarved);
+  if (starved.length === 0) return null;
   const patient = profile === patientProfile ? '' : `, or with --profile ${patientProfile}, which waits longer`;
-  return `This machine was busy during ${counted(own.length, 'scenario')} that did not pass. Run them again under less load${patient}.`;
+  return `This machine was busy during ${counted(starved.length, 'scenario')} that did not pass. Run them again under less load${patient}.`;
 }
 
 function isStarved(result: ScenarioResult): boolean {

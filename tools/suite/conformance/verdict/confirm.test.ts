@@ -10,7 +10,7 @@ async function confirm(results: readonly ScenarioResult[], verdictOf: (result: S
   const said: string[] = [];
   const play = async (scenarios: readonly ScenarioResult[]) => {
     played.push(...scenarios.map(({ uri, line }) => `${uri} ${line}`));
-    return scenarios.map((one) => ({ ...one, verdict: verdictOf(one), failure: null }));
+    return scenarios.map((scenario) => ({ ...scenario, verdict: verdictOf(scenario), failure: null }));
   };
   return { confirmed: await confirmFailures(results, { play, say: (line) => said.push(line) }), played, said };
 }

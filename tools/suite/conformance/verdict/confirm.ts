@@ -81,5 +81,5 @@ function runOf(result: ScenarioResult): ScenarioRun {
 function spread(results: readonly ScenarioResult[]): ScenarioResult[] {
   const features = [...Map.groupBy(results, ({ uri }) => uri).values()];
   const longest = Math.max(0, ...features.map(({ length }) => length));
-  return Array.from({ length: longest }, (_, i) => features.flatMap((own) => own.slice(i, i + 1))).flat();
+  return Array.from({ length: longest }, (_, i) => features.flatMap((feature) => feature.slice(i, i + 1))).flat();
 }

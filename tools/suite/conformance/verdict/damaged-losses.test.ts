@@ -111,7 +111,9 @@ for (const name of testVariants([
 test('a lone master explains nothing once the controllers have agreed to the smaller set', () => {
   const { judged, before } = recorded('lone-master-acknowledges');
   const withTimeline = (edit: (events: readonly Timed[]) => Timed[]) =>
-    judged((one) => (isOfLedger(one) ? { ...one, group: { ...one.group, history: edit(one.group.history) } } : one));
+    judged((reading) =>
+      isOfLedger(reading) ? { ...reading, group: { ...reading.group, history: edit(reading.group.history) } } : reading,
+    );
   const agreed = withTimeline((events) => {
     const fault = events.findIndex(({ kind }) => kind === 'fault');
     const last = recordsOf(events.slice(0, fault), 'broker-a').at(-1)!;
@@ -136,8 +138,8 @@ test("a master's power loss does not excuse what its elected slave had", () => {
 
 test('a message is never both allowed and lost', () => {
   const { judged, before } = recorded('healthy-surviving-copy');
-  const strict = judged((one) =>
-    isOfLedger(one) ? { ...one, group: { ...one.group, tolerance: { of: 'nothing' } } } : one,
+  const strict = judged((reading) =>
+    isOfLedger(reading) ? { ...reading, group: { ...reading.group, tolerance: { of: 'nothing' } } } : reading,
   );
   const { allowed } = before.messages!;
   assert.deepEqual(
@@ -158,12 +160,15 @@ test('a known issue does not cover a message that was served after its last faul
   const { history, judged } = recorded('slave-acknowledges-unflushed-data');
   const [reading] = history.readings as [LedgerReading];
   const ofFirst = keysOf(
-    reading.sends.filter(isReceipt).filter((one) => storedBy(one, reading.group.brokers) === 'broker-a-0'),
+    reading.sends.filter(isReceipt).filter((send) => storedBy(send, reading.group.brokers) === 'broker-a-0'),
   );
   const tail = reading.stored
     .filter(hasPlace)
     .filter(({ key }) => ofFirst.has(key))
     .sort((a, b) => a.physicalOffset - b.physicalOffset)
     .slice(-20);
-  assert.equal(judged((one) => [one, { ...withoutMessages(one, keysOf(tail)), skipsReported: true }]).verdict, 'fail');
+  assert.equal(
+    judged((reading) => [reading, { ...withoutMessages(reading, keysOf(tail)), skipsReported: true }]).verdict,
+    'fail',
+  );
 });

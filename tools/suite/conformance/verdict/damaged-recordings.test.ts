@@ -103,7 +103,7 @@ test('a stored message that no consumer got never passes', () => {
 test('a delivered message without an acknowledgement is reported once when it vanishes', () => {
   const { key } = stored.check.deliveries![0]!;
   const lost = withoutMessage(stored.check, key) as LedgerReading;
-  const sends = lost.sends.map((one) => (one.key === key ? Object.assign({}, one, { outcome: 'unknown' }) : one));
+  const sends = lost.sends.map((send) => (send.key === key ? Object.assign({}, send, { outcome: 'unknown' }) : send));
   const vanished = { ...lost, sends, givesOutSafely: true };
   const judge = new Judge();
   const isReported = () =>

@@ -82,7 +82,7 @@ test('a proven failure outranks an invalid scenario, which outranks other failur
 });
 
 test('a gate that did not fail says whether it passed, or why it has no answer', () => {
-  const textOf = (one: ScenarioResult, left = 0) => gateText({ scenarios: [one], left, failOn: ['loss'] })!;
+  const textOf = (scenario: ScenarioResult, left = 0) => gateText({ scenarios: [scenario], left, failOn: ['loss'] })!;
   assert.match(textOf(passed), /: passed\./);
   assert.match(textOf(passed, 1), /the run is incomplete/);
   assert.match(textOf({ ...passed, verdict: 'inconclusive' }), /no answer for 1 scenario \(x\)/);

@@ -13,7 +13,7 @@ export function exitCodeOf(report: Results): number {
   // A shard may be empty.
   if (scenarios.length === 0) return left > 0 ? 2 : 0;
   const { failing, open } = judge(report);
-  if (failing.some((one) => isProvenFailure(one) || lossOf(one).answer === 'yes')) return 1;
+  if (failing.some((result) => isProvenFailure(result) || lossOf(result).answer === 'yes')) return 1;
   // An invalid feature is a usage error, and may have affected the other results.
   if (scenarios.some(isInvalidScenario)) return 3;
   if (failing.length > 0) return 1;
@@ -35,6 +35,6 @@ export function gateText(report: Results): string | null {
 
 /** Returns the scenarios that fail the run (`failing`), and those whose effect on it is undecided (`open`). */
 function judge({ scenarios, failOn }: Results): Record<'failing' | 'open', ScenarioResult[]> {
-  const { fails = [], open = [] } = Object.groupBy(scenarios, (one) => gateEffect(one, failOn));
+  const { fails = [], open = [] } = Object.groupBy(scenarios, (scenario) => gateEffect(scenario, failOn));
   return { failing: fails, open };
 }

@@ -40,7 +40,9 @@ export function knownFailingText(report: Results): string {
   const [shown, gone] = [shownIn(report), goneIn(report)];
   const canShow = ({ audit, shows = [] }: KnownIssue) =>
     audit !== undefined ||
-    shows.some((symptom) => symptom.scenarios === undefined || scenarios.some((one) => namesScenario(symptom, one)));
+    shows.some(
+      (symptom) => symptom.scenarios === undefined || scenarios.some((scenario) => namesScenario(symptom, scenario)),
+    );
   const possible = knownIssues()
     .filter((issue) => buildIssues.includes(issue.id) && canShow(issue))
     .map(({ id }) => id)
@@ -85,7 +87,10 @@ function shownIn({ scenarios }: Results): Set<string> {
   const notes = scenarios
     .flatMap(({ observations }) => observations)
     .filter(({ what }) => what === auditNotes.knownIssue);
-  return new Set([...scenarios.flatMap((one) => one.knownIssues ?? []), ...notes.map(({ value }) => String(value))]);
+  return new Set([
+    ...scenarios.flatMap((scenario) => scenario.knownIssues ?? []),
+    ...notes.map(({ value }) => String(value)),
+  ]);
 }
 
 /** The issues that showed nowhere, although they always fail one of the scenarios that passed. */

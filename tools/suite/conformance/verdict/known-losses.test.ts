@@ -54,7 +54,7 @@ function recorded(issue: string, broker = 'broker-a-0') {
   };
   const assessed = (result: ScenarioResult, edit = (log: string) => log) =>
     applyKnownIssues([result], issues, () =>
-      processes.map((one) => Object.assign({}, one, { logs: () => one.logs().map(edit) })),
+      processes.map((process) => Object.assign({}, process, { logs: () => process.logs().map(edit) })),
     )[0]!;
   const around = (line: string, ...sends: readonly Send[]) => assessed(failing(loss(timeOf(line), sends)));
   return { recording, place, timeOf, loss, assessed, around };

@@ -17,8 +17,8 @@ export const logsDiverge = ofSlaves((slave, { expiredBelow }) => ({
 
 /** Each queue of a slave lacks every second message. */
 export const queuesDiverge = ofSlaves((slave) => {
-  const [own = [], master = []] = slave.queues ?? [];
-  const thinned = own.map((queue) => ({
+  const [slaveQueues = [], master = []] = slave.queues ?? [];
+  const thinned = slaveQueues.map((queue) => ({
     ...queue,
     maxOffset: Math.floor(queue.maxOffset / 2),
     messages: queue.messages.filter((_, i) => i % 2),
@@ -36,7 +36,7 @@ export const outsiderElected = ofFailover((events, { election, former }) => {
   const before = recordsOf(events.slice(0, at), election.group).at(-1)!;
   const later = events
     .slice(at)
-    .map((one) => (one.kind === 'record' ? { ...one, syncStateSetEpoch: one.syncStateSetEpoch + 1 } : one));
+    .map((event) => (event.kind === 'record' ? { ...event, syncStateSetEpoch: event.syncStateSetEpoch + 1 } : event));
   return [
     ...events.slice(0, at),
     { ...before, atMs: election.atMs, inSync: [former], syncStateSetEpoch: election.syncStateSetEpoch },
@@ -49,7 +49,7 @@ export const offsetVanishes = ofEach((reading) => {
   if (reading.type === 'tables' && reading.values.some(({ entry }) => entry === 'offset'))
     return {
       ...reading,
-      values: reading.values.map((one) => (one.entry === 'offset' ? { ...one, value: 'nothing' } : one)),
+      values: reading.values.map((value) => (value.entry === 'offset' ? { ...value, value: 'nothing' } : value)),
     };
   if (reading.type !== 'timeline' || !new Judge().next(reading).checked.includes('group-progress')) return null;
   return {
@@ -63,12 +63,12 @@ export const noFailover = ofStall((events, { election }) => events.slice(0, even
 /** The former master comes back, and the controllers never list it as in sync. */
 export const neverRejoins = ofStall((events, { election, former }) => {
   const joins = events.findIndex(
-    (one) => one.kind === 'record' && one.atMs > election.atMs && one.inSync.includes(former),
+    (event) => event.kind === 'record' && event.atMs > election.atMs && event.inSync.includes(former),
   );
   const next = events.findIndex(
-    (one, i) =>
+    (event, i) =>
       i > joins &&
-      (one.kind === 'fault' ? one.what === 'begins' : one.kind === 'process' && one.what.startsWith('SIG')),
+      (event.kind === 'fault' ? event.what === 'begins' : event.kind === 'process' && event.what.startsWith('SIG')),
   );
   return joins === -1
     ? null
@@ -94,13 +94,15 @@ function untilElected(events: readonly Timed[], { election }: Failover): Timed[]
 function ofEach(change: (reading: Reading) => Reading | null): Harm {
   return (readings) => {
     const changed = readings.map(change);
-    return changed.every((one) => one === null) ? null : changed.map((one, i) => one ?? readings[i]!);
+    return changed.every((changedReading) => changedReading === null)
+      ? null
+      : changed.map((changedReading, i) => changedReading ?? readings[i]!);
   };
 }
 
 function ofSlaves(change: (slave: SlaveReading, reading: ReplicasReading) => SlaveReading): Harm {
   return ofEach((reading) =>
-    reading.type === 'replicas' ? { ...reading, slaves: reading.slaves.map((one) => change(one, reading)) } : null,
+    reading.type === 'replicas' ? { ...reading, slaves: reading.slaves.map((slave) => change(slave, reading)) } : null,
   );
 }
 

@@ -74,14 +74,14 @@ function timedTimersOf(reading: Reading): readonly Send[] {
 /** The message changes places with a later one of its queue. */
 export const reordered = ofOne('ordinary', (reading, key) =>
   withServed(reading, (rows) => {
-    const one = rows.find((row) => row.key === key);
-    const queue = rows.filter(({ topic, queueId }) => topic === one?.topic && queueId === one?.queueId);
+    const found = rows.find((row) => row.key === key);
+    const queue = rows.filter(({ topic, queueId }) => topic === found?.topic && queueId === found?.queueId);
     const other = queue[Math.floor(queue.length * 0.6)];
     return rows.map((row) =>
-      row === one
+      row === found
         ? { ...row, key: other!.key, contents: other!.contents }
-        : one && row === other
-          ? { ...row, key, contents: one.contents }
+        : found && row === other
+          ? { ...row, key, contents: found.contents }
           : row,
     );
   }),
@@ -187,7 +187,10 @@ function withoutDelivery(reading: Reading, key: string, stays?: (delivery: Tappe
   const ids = new Set([...names, ...Object.values(fields)]);
   return {
     ...reading,
-    traffic: { ...traffic, deliveries: traffic.deliveries.filter((one) => one.key !== key || stays?.(one)) },
+    traffic: {
+      ...traffic,
+      deliveries: traffic.deliveries.filter((delivery) => delivery.key !== key || stays?.(delivery)),
+    },
     events: { ...events, processed: new Map([...events.processed].filter(([id]) => !ids.has(id))) },
     // The lab waits for a message that is outstanding.
     period: { ...period, readMs: period.readMs + 2 * clientRecoveryMs },
@@ -197,6 +200,6 @@ function withoutDelivery(reading: Reading, key: string, stays?: (delivery: Tappe
 /** A program's POP consumer does not acknowledge the message, and never gets it again. */
 function withoutRedelivery(reading: ProgramEvidence, key: string): ProgramEvidence {
   const unread = withoutDelivery(reading, key) as ProgramEvidence;
-  const popped = { ...reading.traffic.deliveries.find((one) => one.key === key)!, isAcknowledged: false };
+  const popped = { ...reading.traffic.deliveries.find((delivery) => delivery.key === key)!, isAcknowledged: false };
   return { ...unread, traffic: { ...unread.traffic, deliveries: [...unread.traffic.deliveries, popped] } };
 }

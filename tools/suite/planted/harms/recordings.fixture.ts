@@ -47,7 +47,7 @@ function saveRun(name: string, runFolder: string): void {
   const found = (file: string) =>
     globSync(`**/${file}`, { cwd: runFolder })
       .sort()
-      .map((one) => path.join(runFolder, one));
+      .map((relative) => path.join(runFolder, relative));
   const [result] = found('report.json').flatMap(
     (file) => (JSON.parse(readFileSync(file, 'utf8')) as RunReport).scenarios,
   );

@@ -50,9 +50,9 @@ const table = {
   'trial election and rollback': {
     recordings: ['rehearsal'],
     // The workload is the last part of the check after the upgrade.
-    part: ({ histories: [own] }) => [
+    part: ({ histories: [history] }) => [
       0,
-      own!.readings.findIndex((reading) => reading.type === 'messages' && reading.untilMs !== undefined) + 1,
+      history!.readings.findIndex((reading) => reading.type === 'messages' && reading.untilMs !== undefined) + 1,
     ],
     conclude: ofRehearsal,
   },
@@ -97,10 +97,13 @@ let emptyMatrix: { readonly matrix: Matrix; readonly planned: PlannedLineUp } | 
 function ofMatrix(run: HealthyRun): Outcome {
   const { scenario: result, failed } = judged(run);
   const { matrix: empty, planned } = (emptyMatrix ??= { matrix: sample(), planned: plan(referenceLineUp) });
-  const own = { ...planned, work: planned.work.filter(({ cell }) => result.requirements.includes(cell.requirement)) };
-  const states: CellStates = new Map([[own.work[0]!.key, { source: 'played', tested: { result, folder: '.' } }]]);
-  const report = reportOf(own, states, { run: 'harms', seed: 1, feature: result.uri });
-  const matrix = { ...empty, lineUps: [lineUpOf(own, states, report, report, '.')] };
+  const ofResult = {
+    ...planned,
+    work: planned.work.filter(({ cell }) => result.requirements.includes(cell.requirement)),
+  };
+  const states: CellStates = new Map([[ofResult.work[0]!.key, { source: 'played', tested: { result, folder: '.' } }]]);
+  const report = reportOf(ofResult, states, { run: 'harms', seed: 1, feature: result.uri });
+  const matrix = { ...empty, lineUps: [lineUpOf(ofResult, states, report, report, '.')] };
   return { verdict: overallOf(matrix), exitCode: matrixExitCode(matrix), failed };
 }
 

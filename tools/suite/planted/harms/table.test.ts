@@ -21,7 +21,7 @@ for (const [i, [column, runner]] of Object.entries(runners).entries()) {
   const cells = Object.entries(harms).map(([row, [harm, ...checks]]) => ({
     row,
     checks,
-    run: runs.reduce<HealthyRun | null>((found, one) => found ?? harmed(runner, one, harm), null),
+    run: runs.reduce<HealthyRun | null>((found, run) => found ?? harmed(runner, run, harm), null),
   }));
 
   test(`${column}: each harm shows in its history, or has a reason why it does not apply`, () => {

@@ -22,7 +22,7 @@ before(async () => {
   folder = await temporaryFolder();
   const ran = await runFixture(folder.path);
   const known = { verdict: 'deviates' as const, deviation: 'known since 5.1 <b> (issue 7)' };
-  const deviating = ran.map((one, i) => (i === 3 ? Object.assign({}, one, known) : one));
+  const deviating = ran.map((scenario, i) => (i === 3 ? Object.assign({}, scenario, known) : scenario));
   results = await withFixtureEvidence(deviating, folder.path);
   writeReports(fixtureReport(results), [{ ...fixtureReport(results), target: 'apache:5.3.3' }], folder.path);
   browser = await launchBrowser(executablePath);
@@ -34,7 +34,7 @@ after(async () => {
 
 const open = (look?: Look) => openReport(browser, folder.path, look);
 
-const ofVerdict = (verdict: string) => results.find((one) => one.verdict === verdict)!;
+const ofVerdict = (verdict: string) => results.find((result) => result.verdict === verdict)!;
 
 test("the report's header shows the result, the target and the command for a rerun", { skip }, async () => {
   await using opened = await open();
@@ -77,7 +77,7 @@ test('a failure shows the violated invariant, ledger rows, settings and logs, an
   );
   const links = await scenario
     .locator('a')
-    .evaluateAll((all) => all.map((one) => (one as unknown as { href: string }).href));
+    .evaluateAll((all) => all.map((element) => (element as unknown as { href: string }).href));
   for (const link of links) assert.ok(statSync(new URL(link)), link);
   assert.deepEqual(complaints, []);
 });

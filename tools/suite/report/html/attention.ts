@@ -15,12 +15,12 @@ export function renderAttention(report: RunReport): Html {
       .filter((scenario) => scenario.verdict === verdict)
       .sort((a, b) => severityRank(a) - severityRank(b));
   const [failed, open, known, left] = [of('fail'), of('inconclusive'), of('deviates'), realOnly(report.scenarios)];
-  const lacking = of('unsupported').filter((one) => !left.includes(one));
-  const { losses = [], others = [] } = Object.groupBy(known, (one) => (mayHaveLost(one) ? 'losses' : 'others'));
+  const lacking = of('unsupported').filter((result) => !left.includes(result));
+  const { losses = [], others = [] } = Object.groupBy(known, (result) => (mayHaveLost(result) ? 'losses' : 'others'));
   const parts = [
     renderChanges(report),
-    section('failed', 'What failed', failed, (one) => renderCard(report, one)),
-    section('incomplete', 'What could not be completed', open, (one) => renderCard(report, one)),
+    section('failed', 'What failed', failed, (result) => renderCard(report, result)),
+    section('incomplete', 'What could not be completed', open, (result) => renderCard(report, result)),
     losses.length === 0
       ? ''
       : html`<section class="card" aria-labelledby="losses"><h2 id="losses">Messages lost through known issues</h2>${listOf(losses)}</section>`,

@@ -19,7 +19,7 @@ export function renderMatrix(report: RunReport, others: readonly RunReport[]): H
   );
   const rows = tested.map(({ name, cells }) => {
     const found = columns.map(([nameservers, column]) => {
-      const cell = cells.find((one) => one.nameservers === nameservers);
+      const cell = cells.find((cell) => cell.nameservers === nameservers);
       const text = cell === undefined ? html`<small>not tested</small>` : renderCell(cell, report, others);
       return html`<td data-h="${column}">${text}</td>`;
     });
@@ -30,9 +30,9 @@ export function renderMatrix(report: RunReport, others: readonly RunReport[]): H
 `;
 }
 
-function renderCell(cell: DocumentedCell, own: RunReport, others: readonly RunReport[]): Html {
-  const { documented, observed, verdict } = observeCell(cell, own);
-  const scenario = own.scenarios.find(({ requirements }) => requirements.includes(cell.requirement))!;
+function renderCell(cell: DocumentedCell, report: RunReport, others: readonly RunReport[]): Html {
+  const { documented, observed, verdict } = observeCell(cell, report);
+  const scenario = report.scenarios.find(({ requirements }) => requirements.includes(cell.requirement))!;
   const seen = html`${scenarioLink(scenario, outcomeWords(observed ?? 'no result'))} ${badge(verdict)}`;
   const beside = others.flatMap((other) => {
     const found = observeCell(cell, other);

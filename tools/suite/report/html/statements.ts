@@ -18,7 +18,9 @@ export function renderStatements(report: RunReport): Html {
     statements.some(({ statement, verdict }) => tagged.has(statement.id) || verdict === 'does not hold'),
   );
   const render = (isGuide: boolean) =>
-    sections.filter((one) => isOfGuide(one) === isGuide).map((section) => renderSection(section, report.scenarios));
+    sections
+      .filter((section) => isOfGuide(section) === isGuide)
+      .map((section) => renderSection(section, report.scenarios));
   const [summary, others] = [guideSummary(report), render(false)];
   const cards = (summary?.exceptions ?? []).map(renderException);
   return html`<section aria-labelledby="requirements"><h2 id="requirements">${summary?.headline ?? 'Statements on the subjects of this run'}</h2>${render(true)}${cards}${others.length === 0 ? '' : html`<h3>Other sources</h3>${others}`}</section>`;
@@ -40,13 +42,13 @@ function renderSection(section: Section<JudgedStatement>, scenarios: readonly Sc
     const { id, text, page } = judged.statement;
     const links = scenarios
       .filter(({ requirements }) => requirements.includes(id))
-      .map((one) => html`<li>${scenarioLink(one, one.name)}</li>`);
+      .map((scenario) => html`<li>${scenarioLink(scenario, scenario.name)}</li>`);
     const source = isOfGuide(section) ? '' : html` <small>(${page})</small>`;
     return html`<tr><td>${id}</td><td>${text}${source}</td><td>${badgeOf(judged.verdict)} <small>${proofText(judged.violations)}</small>${renderReason(judged)}</td><td>${links.length === 0 ? '' : html`<ul>${links}</ul>`}</td></tr>`;
   });
   const table = html`<table class="rq"><thead><tr><th scope="col">id</th><th scope="col">statement</th><th scope="col">verdict</th><th scope="col">scenarios</th></tr></thead><tbody>${rows}</tbody></table>`;
-  const worst = (['does not hold', 'not tested', 'not proven'] as const).find((one) =>
-    statements.some(({ verdict }) => verdict === one),
+  const worst = (['does not hold', 'not tested', 'not proven'] as const).find((candidate) =>
+    statements.some(({ verdict }) => verdict === candidate),
   );
   return html`<details class="fam"><summary>${title} ${badge(colors[worst ?? 'holds'], countsText(statements))}</summary>
 ${lazyMarkup(table)}</details>`;

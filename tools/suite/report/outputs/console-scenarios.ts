@@ -24,7 +24,7 @@ export function unexplainedIn({ scenarios }: RunReport): ScenarioResult[] {
   const isOld = ({ published }: ScenarioResult) => Number(published?.change !== 'new-failure');
   return ['fail', 'inconclusive'].flatMap((verdict) =>
     scenarios
-      .filter((one) => one.verdict === verdict)
+      .filter((scenario) => scenario.verdict === verdict)
       .sort((a, b) => isOld(a) - isOld(b) || severityRank(a) - severityRank(b)),
   );
 }
@@ -34,7 +34,9 @@ export function failureBlocks(report: RunReport, isVerbose: boolean): string[] {
   const whole = isVerbose ? all : all.slice(0, withStepsMax);
   const { shown, folded } = fold(all.slice(whole.length), linesMax, hadMissingMessages);
   // The command for the first is the run's next step.
-  const blocks = whole.map((one, i) => stepsBlock(one) + (i === 0 ? '' : `\n  Repeat: ${replayCommand(report, one)}`));
+  const blocks = whole.map(
+    (result, i) => stepsBlock(result) + (i === 0 ? '' : `\n  Repeat: ${replayCommand(report, result)}`),
+  );
   const more = folded.length === 0 ? [] : [`… and ${folded.length} more, in the report`];
   return [...blocks, [...shown.map(failureLine), ...more].join('\n')];
 }
@@ -43,11 +45,15 @@ export function failureBlocks(report: RunReport, isVerbose: boolean): string[] {
 export function knownIssueBlocks(report: RunReport, isVerbose: boolean): string[] {
   const all = report.scenarios.filter(({ verdict }) => verdict === 'deviates');
   if (isVerbose || isNarrated(report)) return all.map(stepsBlock);
-  const issues = [...Map.groupBy(all, (one) => one.knownIssues?.join(', ') ?? one.knownIssue ?? reasonFor(one)!.text)];
-  const { shown, folded } = fold(issues, linesMax, ([, own]) => own.some(hadMissingMessages));
-  const lines = shown.map(([issue, own]) => {
-    const losses = own.filter(mayHaveLost).map((one) => `${lossText(lossOf(one).parts)} of ${nameOf(one)}`);
-    const where = losses.length === 0 ? `in ${listText(own.map(nameOf))}` : `lost ${losses.join('; ')}`;
+  const issues = [
+    ...Map.groupBy(all, (result) => result.knownIssues?.join(', ') ?? result.knownIssue ?? reasonFor(result)!.text),
+  ];
+  const { shown, folded } = fold(issues, linesMax, ([, issueResults]) => issueResults.some(hadMissingMessages));
+  const lines = shown.map(([issue, issueResults]) => {
+    const losses = issueResults
+      .filter(mayHaveLost)
+      .map((result) => `${lossText(lossOf(result).parts)} of ${nameOf(result)}`);
+    const where = losses.length === 0 ? `in ${listText(issueResults.map(nameOf))}` : `lost ${losses.join('; ')}`;
     return wrapped(`KNOWN ISSUE  ${issue}: ${where}.`);
   });
   const more = folded.length === 0 ? [] : [`… and ${counted(folded.length, 'more known issue')}, in the report`];
@@ -57,7 +63,7 @@ export function knownIssueBlocks(report: RunReport, isVerbose: boolean): string[
 /** Groups unsupported scenarios by reason, since many lack the same thing. */
 export function unsupportedBlocks(report: RunReport): string[] {
   const left = realOnly(report.scenarios);
-  const others = report.scenarios.filter((one) => one.verdict === 'unsupported' && !left.includes(one));
+  const others = report.scenarios.filter((scenario) => scenario.verdict === 'unsupported' && !left.includes(scenario));
   return [
     ...byReason('NOT SUPPORTED', others),
     ...byReason('NOT SIMULATED', left).map(
@@ -66,8 +72,8 @@ export function unsupportedBlocks(report: RunReport): string[] {
   ];
 }
 
-function byReason(title: string, own: readonly ScenarioResult[]): string[] {
-  const lines = [...Map.groupBy(own, reasonOf)].map(
+function byReason(title: string, results: readonly ScenarioResult[]): string[] {
+  const lines = [...Map.groupBy(results, reasonOf)].map(
     ([reason, some]) => `  ${counted(some.length, 'scenario')}: ${reason}`,
   );
   return lines.length === 0 ? [] : [[title, ...lines].join('\n')];

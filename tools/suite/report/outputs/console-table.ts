@@ -21,13 +21,16 @@ interface Column {
 
 export function renderCompatibilityTable(reports: readonly [RunReport, ...RunReport[]]): string {
   const table = readCompatibilityTable();
-  const [own] = reports;
-  const rows = testedRows(table, own);
+  const [firstReport] = reports;
+  const rows = testedRows(table, firstReport);
   if (rows.length === 0) return '';
   const cells = rows.flatMap((row) => row.cells);
   const widthOf = ({ head, of }: Column) => Math.max(head.length, ...cells.map((cell) => of(cell).length)) + gap;
   const label: Column = { head: '', of: ({ nameservers }) => `  ${table.nameservers[nameservers]}` };
-  const documented: Column = { head: 'documented', of: (cell) => outcomeWords(observeCell(cell, own).documented) };
+  const documented: Column = {
+    head: 'documented',
+    of: (cell) => outcomeWords(observeCell(cell, firstReport).documented),
+  };
   const seen = reports.map(
     (report): Column => ({ head: reportTitle(report), of: (cell) => observedText(observeCell(cell, report)) }),
   );

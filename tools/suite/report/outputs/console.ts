@@ -42,7 +42,9 @@ export function runResult(report: RunReport, view: RunView = {}): CommandResult 
   const { scenarios, profile, seed, durationMs } = report;
   const { others = [], table, runFolder, isVerbose = false } = view;
   const isSmall = isNarrated(report);
-  const cells = readCompatibilityTable().cells.filter((cell) => scenarios.some((one) => testsCell(one, cell)));
+  const cells = readCompatibilityTable().cells.filter((cell) =>
+    scenarios.some((scenario) => testsCell(scenario, cell)),
+  );
   const isTable = cells.length > scenarios.length * tableShareMin;
   const isUntested = scenarios.every(({ verdict }) => verdict === 'unsupported');
   return {

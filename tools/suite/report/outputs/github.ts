@@ -70,7 +70,7 @@ function counts(scenarios: readonly ScenarioResult[]): string {
 /** Workflow commands that mark the line of each scenario that did not pass. */
 export function renderAnnotations({ scenarios, simulated }: RunReport): string[] {
   const mark = simulated ? ' (simulated)' : '';
-  return scenarios.filter(({ verdict }) => verdict !== 'pass').map((one) => annotation(one, mark));
+  return scenarios.filter(({ verdict }) => verdict !== 'pass').map((scenario) => annotation(scenario, mark));
 }
 
 function annotation(scenario: ScenarioResult, mark: string): string {

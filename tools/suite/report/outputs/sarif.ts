@@ -35,8 +35,8 @@ function resultsOf(scenario: ScenarioResult): Result[] {
   const { requirements, name, uri, line, deviation, verdict } = scenario;
   const broke = verdict === 'fail' || verdict === 'deviates';
   const text = `${name}: ${reasonWithSteps(scenario)}`;
-  const own = requirements.length > 0 ? requirements : [withoutRequirement.id];
-  const ruleIds = verdictOfSteps(scenario) === 'pass' ? [finalAudit.id] : own;
+  const ids = requirements.length > 0 ? requirements : [withoutRequirement.id];
+  const ruleIds = verdictOfSteps(scenario) === 'pass' ? [finalAudit.id] : ids;
   const file = uri.split('/').map(encodeURIComponent).join('/');
   return ruleIds.map((ruleId) => ({
     ruleId,

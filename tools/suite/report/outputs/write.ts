@@ -84,6 +84,6 @@ export function readOtherReports(folder: string, report: RunReport): RunReport[]
   return [...best.values()].map(({ other }) => other);
 }
 
-function isNewer(one: RunReport, than: RunReport): boolean {
-  return one.startedMs > than.startedMs;
+function isNewer(report: RunReport, than: RunReport): boolean {
+  return report.startedMs > than.startedMs;
 }

@@ -28,7 +28,7 @@ export function leftOutOf(targets: Targets): ExcludedScenarios[] {
       needs: 'its scenarios apply to Apache RocketMQ releases. Specify one, such as --target apache:5.3.3.',
     },
   ];
-  return all.filter((one) => one !== false);
+  return all.filter((exclusion) => exclusion !== false);
 }
 
 /** The tags that a run excludes. The targets must have no guest, so that every exclusion has the form `not <tag>`. */

@@ -102,10 +102,10 @@ function scenariosIn(
     if ('rule' in child && child.rule) return scenariosIn(uri, child.rule.children, [...inherited, ...child.rule.tags]);
     const { scenario } = child;
     if (scenario === undefined) return [];
-    const own = [...inherited, ...scenario.tags];
+    const allTags = [...inherited, ...scenario.tags];
     const { name, location, examples } = scenario;
     const tagged = (line: number, more: readonly string[]): TaggedScenario => {
-      const all = [...own.map((tag) => tag.name), ...more].map((tag) => tag.slice(1));
+      const all = [...allTags.map((tag) => tag.name), ...more].map((tag) => tag.slice(1));
       return { uri, line, name, requirements: all.filter((tag) => requirementTag.test(tag)), tags: all };
     };
     if (examples.length === 0) return tagged(location.line, []);
@@ -129,9 +129,14 @@ export function coverageOf(
     requirements.filter((id) => !known.has(id)).map((id) => ({ tag: `@${id}`, uri })),
   );
   const covered = (requirement: Requirement): CoveredRequirement => {
-    const own = scenarios.filter(({ requirements }) => requirements.includes(requirement.id));
+    const covering = scenarios.filter(({ requirements }) => requirements.includes(requirement.id));
     const provedBy = proofs.filter(({ proves }) => proves.includes(requirement.id)).map(({ name }) => name);
-    return { ...requirement, scenarios: own, state: stateOf(own.length > 0, requirement.none !== undefined), provedBy };
+    return {
+      ...requirement,
+      scenarios: covering,
+      state: stateOf(covering.length > 0, requirement.none !== undefined),
+      provedBy,
+    };
   };
   return {
     families: families.map(({ family, about, requirements }) => ({

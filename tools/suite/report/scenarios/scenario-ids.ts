@@ -55,7 +55,7 @@ export function rowTags({ tableHeader }: Examples, { cells }: TableRow): string[
 function scenarioAt(document: GherkinDocument | undefined, node: string | undefined): Scenario | undefined {
   return (document?.feature?.children ?? [])
     .flatMap(({ rule, scenario }) => (rule === undefined ? [scenario] : rule.children.map((child) => child.scenario)))
-    .find((one) => one?.id === node);
+    .find((scenario) => scenario?.id === node);
 }
 
 function rowId({ examples }: Scenario, rowNode: string): string {
@@ -111,5 +111,5 @@ export function scenariosWithId(reference: string): DefinedScenario[] {
 /** Paths for Cucumber that select these scenarios: `file:line:line`. */
 export function pathsOf(scenarios: readonly NamedScenario[]): string[] {
   const byFile = Map.groupBy(scenarios, ({ uri }) => uri);
-  return [...byFile].map(([uri, own]) => [uri, ...own.map(({ line }) => line)].join(':'));
+  return [...byFile].map(([uri, inFile]) => [uri, ...inFile.map(({ line }) => line)].join(':'));
 }

@@ -67,13 +67,13 @@ export function readDurations(profile: string): Durations {
  */
 export function durationsOf(profile: string, all: DurationsByProfile): Durations {
   const slowestFirst = Object.values(all).sort((a, b) => meanOf(b) - meanOf(a));
-  const own = all[profile] ?? slowestFirst[0] ?? {};
+  const durations = all[profile] ?? slowestFirst[0] ?? {};
   const estimated = slowestFirst.map((other) => {
-    const shared = Object.keys(other).filter((name) => name in own);
-    const slower = shared.length === 0 ? 1 : sumOf(own, shared) / sumOf(other, shared);
+    const shared = Object.keys(other).filter((name) => name in durations);
+    const slower = shared.length === 0 ? 1 : sumOf(durations, shared) / sumOf(other, shared);
     return Object.fromEntries(Object.entries(other).map(([name, seconds]) => [name, seconds * slower]));
   });
-  return Object.assign({}, ...estimated.reverse(), own) as Durations;
+  return Object.assign({}, ...estimated.reverse(), durations) as Durations;
 }
 
 function meanOf(durations: Durations): number {
@@ -94,8 +94,8 @@ export function recordDurations({ scenarios, profile }: RunReport): number {
   const ended = withStableKeys(scenarios).filter(([, { verdict }]) => ['pass', 'deviates', 'fail'].includes(verdict));
   const measured = ended.map(([name, { durationMs }]) => [name, seconds(durationMs)] as const);
   const all = readAll();
-  const own = Object.entries({ ...all[profile], ...Object.fromEntries(measured) });
-  const sorted = { ...all, [profile]: Object.fromEntries(own.sort(byName)) };
+  const durations = Object.entries({ ...all[profile], ...Object.fromEntries(measured) });
+  const sorted = { ...all, [profile]: Object.fromEntries(durations.sort(byName)) };
   const text = stringify(Object.fromEntries(Object.entries(sorted).sort(byName)), { lineWidth: 0 });
   writeFileSync(durationsFile, header + text);
   return measured.length;

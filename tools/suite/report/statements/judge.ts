@@ -59,7 +59,7 @@ export function judgeSections(
   return statementSections().map(({ title, original, statements }) => ({
     title,
     original,
-    statements: statements.map((one) => judge(one, outcomes, suspected)),
+    statements: statements.map((statement) => judge(statement, outcomes, suspected)),
   }));
 }
 
@@ -96,7 +96,7 @@ export function contradictionsOf(statement: Statement, outcomes: readonly Outcom
   const isViolatedIn = ({ statements, findings }: Outcome) =>
     statements.includes(id) && findings.some((finding) => invariants.includes(checkOfFinding(finding) ?? ''));
   const failed = outcomes.filter(
-    (one) => isViolatedIn(one) || checks.some((check) => statesOf(id, check, one).includes('failed')),
+    (outcome) => isViolatedIn(outcome) || checks.some((check) => statesOf(id, check, outcome).includes('failed')),
   );
   const example = outcomes.find(
     (outcome) => outcome.scenario === counterexample?.scenario && firstOutcomeOf(outcome) === 'passed',
@@ -143,20 +143,20 @@ function missingCheck({ id, checks, none }: Statement, outcomes: readonly Outcom
     const states = statesOf(id, check, outcome);
     return states.length > 0 && states.every((state) => state === 'passed');
   };
-  const missing = checks.find((check) => !outcomes.some((one) => hasPassed(check, one)));
+  const missing = checks.find((check) => !outcomes.some((outcome) => hasPassed(check, outcome)));
   if (missing === undefined) return null;
-  const own = outcomes.filter(({ statements }) => statements.includes(id));
-  const ended = own.find((one) => statesOf(id, missing, one).length > 0);
+  const covering = outcomes.filter(({ statements }) => statements.includes(id));
+  const ended = covering.find((outcome) => statesOf(id, missing, outcome).length > 0);
   if (ended !== undefined) return `The scenario ${ended.scenario} did not decide it. ${ended.reason}`;
-  return own.length === 0
+  return covering.length === 0
     ? 'Its scenarios have no result.'
     : `No scenario with its check "${missing[0]}" has a result.`;
 }
 
 function missingEvidence({ id, invariants }: Statement, outcomes: readonly Outcome[]): string | null {
-  const own = outcomes.filter(({ statements }) => statements.includes(id));
+  const covering = outcomes.filter(({ statements }) => statements.includes(id));
   const lacking = invariants.find(
-    (name) => name in stepsAssertingIt && own.every(({ checked }) => checked?.includes(name) === false),
+    (name) => name in stepsAssertingIt && covering.every(({ checked }) => checked?.includes(name) === false),
   );
   return lacking === undefined ? null : `Its check ${lacking} had no evidence in any of its scenarios.`;
 }

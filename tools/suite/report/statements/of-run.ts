@@ -11,7 +11,7 @@ import { isOfGuide, type Section, statementSections } from './sections.ts';
 
 export function statementsOfRun(report: RunReport): Section<JudgedStatement>[] {
   return judgeSections(
-    report.scenarios.map((one) => outcomeOf(report, one)),
+    report.scenarios.map((scenario) => outcomeOf(report, scenario)),
     issuesWithIds(report.buildIssues ?? []),
   );
 }

@@ -47,7 +47,9 @@ export function statementSections(): readonly Section[] {
 
 function readSections(): Section[] {
   const checks = readYaml(path.join(projectRoot, 'matrix/statement-checks.yaml'), checksTable);
-  const left = new Map(readRequirements().flatMap(({ requirements }) => requirements.map((one) => [one.id, one])));
+  const left = new Map(
+    readRequirements().flatMap(({ requirements }) => requirements.map((requirement) => [requirement.id, requirement])),
+  );
   const take = (id: string): Statement => {
     const requirement = left.get(id);
     if (requirement === undefined)

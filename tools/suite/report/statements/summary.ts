@@ -40,10 +40,12 @@ export function guideSummary(report: RunReport): GuideSummary | null {
   const all = guide.flatMap(({ statements }) => statements);
   const others = {
     title: 'Other sources',
-    statements: sections.flatMap((one) => (isOfGuide(one) ? [] : one.statements)),
+    statements: sections.flatMap((section) => (isOfGuide(section) ? [] : section.statements)),
   };
   const shown = report.selection.tags === guideTag ? guide : [...guide, others];
-  const apart = report.scenarios.filter((one) => one.verdict === 'fail' && contradictedBy(report, one).length === 0);
+  const apart = report.scenarios.filter(
+    (scenario) => scenario.verdict === 'fail' && contradictedBy(report, scenario).length === 0,
+  );
   const besides =
     apart.length === 0
       ? ''

@@ -31,7 +31,10 @@ export function auditRemarks(scenarios: readonly Audited[]): string[] {
 }
 
 export function absentIssueRemarks(scenarios: readonly Audited[]): string[] {
-  const shown = [...scenarios.flatMap((one) => one.knownIssues ?? []), ...valuesOf(scenarios, auditNotes.knownIssue)];
+  const shown = [
+    ...scenarios.flatMap((scenario) => scenario.knownIssues ?? []),
+    ...valuesOf(scenarios, auditNotes.knownIssue),
+  ];
   const absent = [...new Set(scenarios.flatMap(({ absentIssues = [] }) => absentIssues))].filter(
     (id) => !shown.includes(id),
   );

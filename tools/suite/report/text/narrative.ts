@@ -65,10 +65,13 @@ export function narrativeOf(
 /** The release on which each server first ran, because many scenarios mix two releases. */
 function serversText(timeline: readonly Timed[]): string[] {
   const starts = timeline.flatMap((event) => (event.kind === 'process' && event.release !== undefined ? event : []));
-  const first = Array.from(Map.groupBy(starts, ({ process }) => process).values(), (own) => own[0]!);
+  const first = Array.from(
+    Map.groupBy(starts, ({ process }) => process).values(),
+    (processStarts) => processStarts[0]!,
+  );
   const parts = Array.from(
     Map.groupBy(first, ({ release }) => release),
-    ([release, own]) => `${own.map(({ process }) => process).join(', ')} on ${release}`,
+    ([release, ofRelease]) => `${ofRelease.map(({ process }) => process).join(', ')} on ${release}`,
   );
   return parts.length === 0 ? [] : [`Servers: ${parts.join('; ')}.`];
 }
@@ -104,7 +107,7 @@ function withEarlyWaitsJoined(
   if (early.length === 0) return outages;
   const longest = secondsText(Math.max(...early.map(({ waitedMs }) => waitedMs!)));
   const text = `before any fault, some sends take ${longest} to succeed${wasBusy ? ' (this machine was busy)' : ''}`;
-  return [{ atMs: early[0]!.atMs, text }, ...outages.filter((one) => !early.includes(one))];
+  return [{ atMs: early[0]!.atMs, text }, ...outages.filter((outage) => !early.includes(outage))];
 }
 
 /** The gaps between acknowledgements in which sends failed or waited. A gap in which the producers had stopped is no outage. */

@@ -151,11 +151,11 @@ test('an unexpected failover is reported as the failure, or as having preceded i
 });
 
 test("a run's summary names the most severe failure and the action that led to it", () => {
-  const one = failing('no other replica becomes master', assertion('it did'));
+  const result = failing('no other replica becomes master', assertion('it did'));
   const broken = violationsOf('no-acknowledged-loss', [{ key: 'a' }, { key: 'b' }], 'messages are not readable');
   const lost = failing('no message is lost', assertion('unused'), broken);
   assert.equal(
-    runSummary({ scenarios: [one, lost] }),
+    runSummary({ scenarios: [result, lost] }),
     '2 of 2 scenarios failed, the most serious one because acknowledged messages are lost when the master is killed.',
   );
   assert.equal(

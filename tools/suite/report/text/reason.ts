@@ -47,9 +47,9 @@ export function severityRank({ broken }: { readonly broken: readonly { readonly 
 /** The first safety violation of the step that decided the verdict, or else that step's first violation. */
 export function decisiveViolation(scenario: ScenarioResult): ScenarioResult['broken'][number] | undefined {
   const { broken, failureDetails, steps } = scenario;
-  const own = failureDetails === undefined ? [] : violationsIn(failureDetails);
-  const { check } = own.find(isSafetyViolation) ?? own[0] ?? {};
-  const same = broken.filter((one) => one.check === check);
+  const violations = failureDetails === undefined ? [] : violationsIn(failureDetails);
+  const { check } = violations.find(isSafetyViolation) ?? violations[0] ?? {};
+  const same = broken.filter((entry) => entry.check === check);
   if (check !== undefined)
     return same.find(({ text }) => failureDetails!.message.includes(text)) ?? same[0] ?? broken[0];
   return failedSteps(steps).length > 1 && failureDetails !== undefined ? undefined : broken[0];

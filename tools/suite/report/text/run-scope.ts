@@ -36,7 +36,7 @@ export function notTestedIn(report: RunReport): string[] {
   const unread = notes.filter(({ value }) => value === auditNotes.unreadMessages).length;
   const [unfinished, unsimulated] = [countUnfinished(report), realOnly(scenarios).length];
   const unsupported = scenarios.filter(({ verdict }) => verdict === 'unsupported').length - unsimulated;
-  const cut = scenarios.filter((one) => leftUncheckedText(one).length > 0).length;
+  const cut = scenarios.filter((scenario) => leftUncheckedText(scenario).length > 0).length;
   const option = optionWithoutEndings(report);
   return [
     isOwnServer(report) && 'Apache RocketMQ',

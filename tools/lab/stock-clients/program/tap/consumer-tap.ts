@@ -75,12 +75,12 @@ export class ConsumerTap {
     delivery.invisible = [...delivery.invisible!, change];
     return ({ code }) => {
       if (code !== ResponseCode.SUCCESS && code !== ResponseCode.FLUSH_SLAVE_TIMEOUT)
-        delivery.invisible = delivery.invisible!.filter((one) => one !== change);
+        delivery.invisible = delivery.invisible!.filter((pending) => pending !== change);
     };
   }
 
   sendBack(group: string | undefined, isMeant: (delivery: RawDelivery) => boolean): OnResponse {
-    const delivery = this.deliveries.findLast((one) => one.group === group && isMeant(one));
+    const delivery = this.deliveries.findLast((delivery) => delivery.group === group && isMeant(delivery));
     return ({ code }) => {
       if (delivery !== undefined && code === ResponseCode.SUCCESS) delivery.sentBackMs = Date.now();
     };
@@ -90,14 +90,14 @@ export class ConsumerTap {
   #popped({ consumerGroup, topic = '', queueId, offset }: ExtFields): RawDelivery | undefined {
     const isRetry = topic.startsWith(retryPrefix);
     const original = isRetry ? topic.slice(`${retryPrefix}${consumerGroup}_`.length) : topic;
-    const isThere = (one: RawDelivery) =>
-      one.queueOffset === Number(offset) &&
-      one.queueId === Number(queueId) &&
-      one.group === consumerGroup &&
-      one.invisible !== undefined &&
-      [topic, original].includes(one.topic);
+    const isThere = (delivery: RawDelivery) =>
+      delivery.queueOffset === Number(offset) &&
+      delivery.queueId === Number(queueId) &&
+      delivery.group === consumerGroup &&
+      delivery.invisible !== undefined &&
+      [topic, original].includes(delivery.topic);
     return (
-      this.deliveries.findLast((one) => isThere(one) && isRetry === one.reconsumeTimes > 0) ??
+      this.deliveries.findLast((delivery) => isThere(delivery) && isRetry === delivery.reconsumeTimes > 0) ??
       this.deliveries.findLast(isThere)
     );
   }

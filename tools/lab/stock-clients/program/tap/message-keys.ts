@@ -94,8 +94,8 @@ export function fingerprintOf(
   bornTimestamp: number,
 ): Fingerprint {
   // A broker appends the properties of a batch to those of each message, so the first value is the message's own.
-  const own = properties.split('\u0002').find((entry) => entry.startsWith('UNIQ_KEY\u0001'));
-  return { uniqKey: own?.split('\u0001')[1] || undefined, bodyCrc: crc32(body), bornTimestamp };
+  const uniqKey = properties.split('\u0002').find((entry) => entry.startsWith('UNIQ_KEY\u0001'));
+  return { uniqKey: uniqKey?.split('\u0001')[1] || undefined, bodyCrc: crc32(body), bornTimestamp };
 }
 
 export function rawCopyOf(message: StoredMessage): RawCopy {

@@ -128,7 +128,9 @@ test('batch acknowledgements and accepted changes of the invisible time are reco
   assert.deepEqual(
     tap
       .traffic()
-      .deliveries.map((one) => one.isAcknowledged || one.invisible!.map(({ fromMs, untilMs }) => untilMs - fromMs)),
+      .deliveries.map(
+        (delivery) => delivery.isAcknowledged || delivery.invisible!.map(({ fromMs, untilMs }) => untilMs - fromMs),
+      ),
     [true, [5000, 9000], true],
   );
 });
@@ -146,11 +148,12 @@ test('a recall counts unless a broker refuses it', () => {
 
 test("a copy is intact only with its body, tag, keys and the program's properties", () => {
   const { send, sends } = connection();
-  const own = ['TAGS\u0001a', 'KEYS\u0001k', 'colour\u0001red'];
-  send({ i: [...own, 'WAIT\u0001true'].join('\u0002') });
+  const messageProperties = ['TAGS\u0001a', 'KEYS\u0001k', 'colour\u0001red'];
+  send({ i: [...messageProperties, 'WAIT\u0001true'].join('\u0002') });
   const isKept = (entries: readonly string[], body: Uint8Array = same) =>
     isIntact(rawCopyOf({ properties: entries.join('\u0002'), body } as StoredMessage), sends[0]!);
-  assert.ok(isKept([...own, 'added\u0001x']));
-  assert.ok(!isKept(own, Buffer.from('other')));
-  for (const [i, entry] of own.entries()) assert.ok(!isKept(own.toSpliced(i, 1)) && !isKept(own.with(i, `${entry}x`)));
+  assert.ok(isKept([...messageProperties, 'added\u0001x']));
+  assert.ok(!isKept(messageProperties, Buffer.from('other')));
+  for (const [i, entry] of messageProperties.entries())
+    assert.ok(!isKept(messageProperties.toSpliced(i, 1)) && !isKept(messageProperties.with(i, `${entry}x`)));
 });

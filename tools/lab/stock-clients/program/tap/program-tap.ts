@@ -35,12 +35,12 @@ export class ProgramTap {
     const detours: Record<string, string> = {};
     for (const { name, ports } of brokers) {
       const { host, port } = parseAddress(ports[0].listens);
-      const own = await reserveBrokerPort();
+      const relayPort = await reserveBrokerPort();
       for (const below of [0, fastPortDistance]) {
-        const ends = { listen: `127.0.0.1:${own - below}`, upstream: `${host}:${port - below}` };
+        const ends = { listen: `127.0.0.1:${relayPort - below}`, upstream: `${host}:${port - below}` };
         resources.use(await openRelay({ ...ends, dialler: {}, server: {}, watch: () => this.watch(name) }));
       }
-      detours[ports[0].announced] = `127.0.0.1:${own}`;
+      detours[ports[0].announced] = `127.0.0.1:${relayPort}`;
     }
     return detours;
   }

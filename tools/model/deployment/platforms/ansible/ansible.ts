@@ -64,8 +64,16 @@ function hostsFor({ path: file, role, pairs }: Template, around: FileAccess): In
 
 /** Without a host, every variable is unresolved. */
 function confOf({ path: file, role, pairs, hasStatements }: Template, host: InventoryHost | null): FoundConf {
-  const own = pairs.filter(({ key }) => !key.startsWith('{')).map((pair) => filled(pair, host));
-  const conf = { path: file, within: null, role, pairs: own, isPartial: hasStatements, version: null, workload: null };
+  const hostPairs = pairs.filter(({ key }) => !key.startsWith('{')).map((pair) => filled(pair, host));
+  const conf = {
+    path: file,
+    within: null,
+    role,
+    pairs: hostPairs,
+    isPartial: hasStatements,
+    version: null,
+    workload: null,
+  };
   return host === null ? conf : { ...conf, within: host.name, host: host.name };
 }
 

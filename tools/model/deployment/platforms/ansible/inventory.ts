@@ -40,13 +40,13 @@ function hostsOf(sections: ReadonlyMap<string, readonly string[]>, folder: strin
   const entries = [...sections]
     .filter(([group]) => !group.includes(':'))
     .flatMap(([group, lines]) => lines.map((line) => ({ group, name: line.split(/\s/)[0]!, line })));
-  return [...Map.groupBy(entries, ({ name }) => name)].map(([name, own]): InventoryHost => {
-    const groups = withParents(new Set(own.map(({ group }) => group)), sections);
+  return [...Map.groupBy(entries, ({ name }) => name)].map(([name, hostEntries]): InventoryHost => {
+    const groups = withParents(new Set(hostEntries.map(({ group }) => group)), sections);
     // In Ansible's order of precedence, the lowest first.
     const variables = new Map<string, string>([
       ...groups.flatMap((group) => (sections.get(`${group}:vars`) ?? []).flatMap(groupVariable)),
       ...groups.flatMap((group) => fileVariables(path.join(folder, 'group_vars', group), around)),
-      ...own.flatMap(({ line }) => hostVariables(line)),
+      ...hostEntries.flatMap(({ line }) => hostVariables(line)),
       ...fileVariables(path.join(folder, 'host_vars', name), around),
       ['inventory_hostname', name],
     ]);

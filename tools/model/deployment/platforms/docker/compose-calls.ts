@@ -56,7 +56,7 @@ function invocationOf({ words }: ShellCommand): Invocation | null {
   const isProgram = ({ text }: ShellPiece) => /^[@-]?(\S*\/)?(docker|podman)(-compose)?$/.test(text);
   const isNested = !words.some(isProgram);
   const all = isNested
-    ? words.flatMap(({ text, isUnresolved }) => text.split(/\s+/).map((own) => ({ text: own, isUnresolved })))
+    ? words.flatMap(({ text, isUnresolved }) => text.split(/\s+/).map((word) => ({ text: word, isUnresolved })))
     : words;
   const at = all.findIndex(isProgram);
   if (at === -1) return null;
@@ -74,8 +74,8 @@ function invocationOf({ words }: ShellCommand): Invocation | null {
   const isWrapped = prefix.some(({ text }) => !assignment.test(text) && !/^(sudo|exec|nohup|env|if|call)$/.test(text));
   const isIndirect = isNested || isWrapped || rest.some(({ text }) => text.startsWith('--scale'));
   const options = rest.slice(0, verb).map(({ text, isUnresolved }) => {
-    const own = text.replace(ownFolder, '');
-    return { text: own, isUnresolved: isUnresolved && /[$`]/.test(own) };
+    const relative = text.replace(ownFolder, '');
+    return { text: relative, isUnresolved: isUnresolved && /[$`]/.test(relative) };
   });
   return { prefix, program, options, isIndirect };
 }

@@ -17,10 +17,10 @@ export function containerOf(service: ComposeService, project: ComposeProject, ar
   const mode = fields.text('network_mode') ?? '';
   const sharesNetwork = /^(service|container):/.test(mode);
   const isMain = ({ tree }: ComposeLayer) => tree.at('image').exists || tree.at('build').exists;
-  const own = service.layers.findLast(isMain) ?? service.layers.at(-1)!;
+  const mainLayer = service.layers.findLast(isMain) ?? service.layers.at(-1)!;
   return {
-    path: own.path,
-    line: own.tree.line,
+    path: mainLayer.path,
+    line: mainLayer.tree.line,
     name: service.name,
     names: namesOf(fields),
     hasFixedHostName: /^[^{]+$/.test(fields.text('hostname') ?? ''),
@@ -57,7 +57,7 @@ function workingFolderOf(fields: Fields): Container['workingFolder'] {
 const units: Readonly<Record<string, number>> = { '': 1, k: 2 ** 10, m: 2 ** 20, g: 2 ** 30 };
 
 function memoryOf(fields: Fields): Container['memory'] {
-  const keys = [['deploy', 'resources', 'limits', 'memory'], ['mem_limit']].find((own) => fields.last(...own));
+  const keys = [['deploy', 'resources', 'limits', 'memory'], ['mem_limit']].find((keyPath) => fields.last(...keyPath));
   const text = keys === undefined ? '' : (fields.text(...keys) ?? '');
   const [, amount, unit = ''] = /^([\d.]+)\s*([kmg]?)(?:i?b)?$/i.exec(text) ?? [];
   if (keys === undefined || amount === undefined) return null;
@@ -79,7 +79,7 @@ class Fields {
   all(...keys: readonly string[]) {
     const { layers } = this.service;
     const isNew = ({ tree }: ComposeLayer) =>
-      [[], ...keys.map((_, i) => keys.slice(0, i + 1))].some((own) => tree.at(...own).mark);
+      [[], ...keys.map((_, i) => keys.slice(0, i + 1))].some((keyPath) => tree.at(...keyPath).mark);
     return layers.slice(Math.max(0, layers.findLastIndex(isNew))).flatMap((layer) => {
       const tree = layer.tree.at(...keys);
       const at = ({ line }: YamlTree): FileLocation => ({ path: layer.path, line });
@@ -214,17 +214,17 @@ function environmentOf(fields: Fields, around: FileAccess): PlacedLine[] {
       return text === null ? unseenVariables(file, at(item)) : readVariables(text, file);
     }),
   );
-  const own = new Map<string, PlacedLine>();
+  const variables = new Map<string, PlacedLine>();
   for (const { tree, at } of fields.all('environment'))
     for (const [name, item] of tree.entries) {
-      if (item.mark === 'reset') own.delete(name);
+      if (item.mark === 'reset') variables.delete(name);
       else {
         const line = variableOf(tree.form === 'list' ? null : name, item, fields);
-        own.set(line.key, { ...at(item), ...line });
+        variables.set(line.key, { ...at(item), ...line });
       }
     }
   // The order shows which variables an unseen file may override.
-  const lines = [...fromFiles, ...own.values()];
+  const lines = [...fromFiles, ...variables.values()];
   const last = new Map(lines.map((line) => [line.key, line]));
   return lines.filter((line) => line.unseenSource !== undefined || last.get(line.key) === line);
 }
@@ -250,12 +250,12 @@ function namesOf(fields: Fields): string[] {
 
 /** The name of the service's first network, in the form that `DockerFacts.network` describes. */
 function networkOf(fields: Fields): string {
-  const own = fields
+  const networkNames = fields
     .all('networks')
     .flatMap(({ tree }) =>
       tree.form === 'map' ? tree.entries.map(([key]) => key) : tree.items.map(({ text }) => text),
     );
-  const key = own[0] ?? 'default';
+  const key = networkNames[0] ?? 'default';
   const { name, networks } = fields.project;
   const network = networks.get(key);
   const given = network?.at('name').text ?? null;

@@ -37,8 +37,8 @@ export function groupComposeFiles(
     names.flatMap((name) => files.filter((file) => path.basename(file.path) === name))[0];
   const [main, override] = [find(mainNames), find(overrideNames)];
   const { folder } = files[0]!;
-  const own = composeCallsIn(folder, folder, around);
-  const calls = own.length > 0 ? own : composeCallsIn(path.join(folder, '..'), folder, around);
+  const folderCalls = composeCallsIn(folder, folder, around);
+  const calls = folderCalls.length > 0 ? folderCalls : composeCallsIn(path.join(folder, '..'), folder, around);
   const declared = declaredSets(files, calls, around, open);
   const isDeclared = (file: ComposeLayer) => declared.some(({ layers }) => layers.includes(file));
   // A call with unresolved options may be the one that starts these files.
@@ -74,17 +74,17 @@ export function groupComposeFiles(
 
 export function defaultOverrideIn(folder: string, around: FileAccess): string | null {
   const there = new Set(around.names(folder));
-  const name = overrideNames.find((one) => there.has(one));
+  const name = overrideNames.find((name) => there.has(name));
   return name === undefined ? null : path.join(folder, name);
 }
 
 /** Whether `file` is an override: it has services without an image of their own, and `main` defines all of them. */
 function onlyChanges(file: ComposeLayer, main: ComposeLayer): boolean {
   const known = new Set(main.tree.at('services').entries.map(([name]) => name));
-  const own = file.tree
+  const incomplete = file.tree
     .at('services')
     .entries.filter(([, service]) => !['image', 'build', 'extends'].some((key) => service.at(key).exists));
-  return own.length > 0 && own.every(([name]) => known.has(name));
+  return incomplete.length > 0 && incomplete.every(([name]) => known.has(name));
 }
 
 /** The sets of files named by COMPOSE_FILE in `.env`, or else by `-f` in the scripts. */
@@ -101,7 +101,7 @@ function declaredSets(
   );
   if (byEnv !== undefined) {
     const places = byEnv.value.split(/[:;,]/).map((name) => path.join(folder, name));
-    const call = calls.find((one) => one.files.length > 0 && one.files.join() === places.join()) ?? plain;
+    const call = calls.find((call) => call.files.length > 0 && call.files.join() === places.join()) ?? plain;
     return setsOf([{ ...(call ?? defaultCall(path.join(folder, '.env'), [])), files: places }], files, open);
   }
   // If any call has no -f, assume the default files, whatever the other calls name.

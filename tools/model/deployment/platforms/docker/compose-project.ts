@@ -48,8 +48,8 @@ export function readProjects(files: readonly SourceText[], around: FileAccess) {
   };
   const parsed = files.flatMap((file) => open(file.path, file) ?? []);
   const included = new Set(parsed.flatMap((layer) => [...includes(layer), ...extendedFiles(layer)]));
-  const own = parsed.filter((layer) => !included.has(path.normalize(layer.path)));
-  const projects = [...Map.groupBy(own, ({ folder }) => folder).values()].flatMap((files) => {
+  const topLayers = parsed.filter((layer) => !included.has(path.normalize(layer.path)));
+  const projects = [...Map.groupBy(topLayers, ({ folder }) => folder).values()].flatMap((files) => {
     const together = groupComposeFiles(files, around, open);
     leftOut.push(...together.leftOut);
     return together.sets.map((set) => projectOf(withOverride(set, around, open), set.call, around, open));
@@ -111,14 +111,14 @@ function projectOf(
   ]);
   const byName = new Map<string, ComposeLayer[]>();
   for (const layer of all)
-    for (const [name, own] of servicesIn(layer)) {
-      if (own.tree.mark === 'reset') byName.delete(name);
-      else byName.set(name, [...(byName.get(name) ?? []), ...extended(own, layer, open)]);
+    for (const [name, serviceLayer] of servicesIn(layer)) {
+      if (serviceLayer.tree.mark === 'reset') byName.delete(name);
+      else byName.set(name, [...(byName.get(name) ?? []), ...extended(serviceLayer, layer, open)]);
     }
   const networks = all.flatMap(({ tree }) => tree.at('networks').entries);
   return {
     path: main.path,
-    services: [...byName].map(([name, own]) => ({ name, layers: own })),
+    services: [...byName].map(([name, serviceLayers]) => ({ name, layers: serviceLayers })),
     configs: new Map(
       all.flatMap((layer) => layer.tree.at('configs').entries.map(([name, tree]) => [name, { ...layer, tree }])),
     ),
@@ -144,39 +144,41 @@ function servicesIn(layer: ComposeLayer): ReadonlyMap<string, ComposeLayer> {
   return new Map(layer.tree.at('services').entries.map(([name, tree]) => [name, { ...layer, tree }]));
 }
 
-function includes({ tree, folder, path: own }: ComposeLayer): string[] {
+function includes({ tree, folder, path: layerPath }: ComposeLayer): string[] {
   return tree.at('include').items.flatMap((item) => {
     const named = item.at('path');
     const texts = [item.text, named.text, ...named.items.map(({ text }) => text)];
     const files = texts.flatMap((text) => (text === null ? [] : [path.join(folder, text)]));
-    return files.filter((file) => file !== path.normalize(own));
+    return files.filter((file) => file !== path.normalize(layerPath));
   });
 }
 
 /** The files referenced by `extends`. They are not projects of their own. */
 function extendedFiles(layer: ComposeLayer): string[] {
-  return [...servicesIn(layer).values()].flatMap(({ tree, folder, path: own }) => {
+  return [...servicesIn(layer).values()].flatMap(({ tree, folder, path: layerPath }) => {
     const file = tree.at('extends', 'file').text;
-    return file === null || path.join(folder, file) === path.normalize(own) ? [] : [path.join(folder, file)];
+    return file === null || path.join(folder, file) === path.normalize(layerPath) ? [] : [path.join(folder, file)];
   });
 }
 
 /** Each file is included once, however many others include it. */
 function withIncluded(layers: readonly ComposeLayer[], open: OpenComposeFile, seen: Set<ComposeLayer>): ComposeLayer[] {
   return layers.flatMap((layer) => {
-    const below = [...new Set(includes(layer).flatMap((file) => open(file) ?? []))].filter((one) => !seen.has(one));
-    for (const one of below) seen.add(one);
+    const below = [...new Set(includes(layer).flatMap((file) => open(file) ?? []))].filter(
+      (includedLayer) => !seen.has(includedLayer),
+    );
+    for (const includedLayer of below) seen.add(includedLayer);
     return [...withIncluded(below, open, seen), layer];
   });
 }
 
 /** The layers that a service inherits through `extends`, followed by its own. `depth` guards against cycles. */
-function extended(own: ComposeLayer, file: ComposeLayer, open: OpenComposeFile, depth = 0): ComposeLayer[] {
-  const from = own.tree.at('extends');
+function extended(layer: ComposeLayer, file: ComposeLayer, open: OpenComposeFile, depth = 0): ComposeLayer[] {
+  const from = layer.tree.at('extends');
   const name = from.text ?? from.at('service').text;
-  if (name === null || depth === inputLimits.nesting) return [own];
+  if (name === null || depth === inputLimits.nesting) return [layer];
   const other = from.at('file').text;
   const source = other === null ? file : open(path.join(file.folder, other));
   const tree = source?.tree.at('services', name);
-  return tree?.exists ? [...extended({ ...source!, tree }, source!, open, depth + 1), own] : [own];
+  return tree?.exists ? [...extended({ ...source!, tree }, source!, open, depth + 1), layer] : [layer];
 }

@@ -9,7 +9,7 @@ const image = 'image: apache/rocketmq:5.3.3';
 
 function read(files: Readonly<Record<string, string>>): ReaderResult {
   const text = (file: string) => files[path.normalize(file)] ?? null;
-  const sources = Object.entries(files).map(([name, own]) => ({ path: name, text: own }));
+  const sources = Object.entries(files).map(([name, content]) => ({ path: name, text: content }));
   return composeReader.read(
     sources.filter((file) => composeReader.accepts(path.basename(file.path), file.text)),
     {
@@ -130,9 +130,9 @@ for (const [line, variables, published] of resets) {
       'compose.yaml': service('command: mqbroker', 'ports: ["10911:10911"]', 'environment: { A: 1, B: 2 }'),
       'compose.override.yaml': `services:\n  broker:\n    ${line}`,
     });
-    const { environment, ports: own } = broker(found);
+    const { environment, ports: publishedPorts } = broker(found);
     assert.equal(environment.map(({ key, value }) => `${key}=${value}`).join(' '), variables);
-    assert.equal(own.map((port) => port.published).join(' '), published);
+    assert.equal(publishedPorts.map((port) => port.published).join(' '), published);
   });
 }
 

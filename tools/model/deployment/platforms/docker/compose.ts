@@ -38,6 +38,6 @@ export function mergeFound(found: readonly ReaderResult[], leftOut: ReaderResult
     workloads: found.flatMap(({ workloads }) => workloads),
     starts: found.flatMap(({ starts = [] }) => starts),
     scripts: found.flatMap(({ scripts = [] }) => scripts),
-    leftOut: [...leftOut, ...found.flatMap((one) => one.leftOut)],
+    leftOut: [...leftOut, ...found.flatMap((part) => part.leftOut)],
   };
 }

@@ -24,10 +24,10 @@ export interface ContainerConf {
 }
 
 export function confOf(container: Container, program: ContainerProgram, around: FileAccess): ContainerConf {
-  const own = { path: container.path, within: container.name, line: container.line };
+  const location = { path: container.path, within: container.name, line: container.line };
   const asked = confPathOf(program);
-  if (program.isIdle) return { ...own, reading: { from: 'idle', path: null }, pairs: null };
-  if (asked === null && program.isKnown) return { ...own, reading: { from: 'nothing', path: null }, pairs: [] };
+  if (program.isIdle) return { ...location, reading: { from: 'idle', path: null }, pairs: null };
+  if (asked === null && program.isKnown) return { ...location, reading: { from: 'nothing', path: null }, pairs: [] };
   const written = filesOfCommand(container).findLast((file) => asked !== null && mayBeSameFile(file.path, asked));
   const lines = written === undefined ? [] : settingsIn(written.lines);
   const isPartial = written !== undefined && hasUnresolvedSettings(written.lines);
@@ -36,7 +36,7 @@ export function confOf(container: Container, program: ContainerProgram, around: 
     return { path: container.path, within: written.path, line: written.line, reading, pairs: lines, isPartial };
   }
   const before: ContainerConf = {
-    ...own,
+    ...location,
     ...(mountedConf(container, program, asked, around) ?? withoutMount(container, program, asked)),
   };
   const added = lines.map(({ key, value, line, isUnresolved }) => ({
@@ -46,7 +46,8 @@ export function confOf(container: Container, program: ContainerProgram, around: 
     line,
     isUnresolved,
   }));
-  if (mayWrite(container, before.reading)) return { ...own, reading: { from: 'unknown', path: asked }, pairs: null };
+  if (mayWrite(container, before.reading))
+    return { ...location, reading: { from: 'unknown', path: asked }, pairs: null };
   return { ...before, pairs: before.pairs && [...before.pairs, ...added], isPartial: isPartial || before.isPartial };
 }
 

@@ -173,7 +173,7 @@ function findIn(
 function namesrvAddrOf(container: Container, { namesrvAddr }: Program): [PlacedLine | null, PlacedLine | null] {
   const key = 'namesrvAddr';
   const { path, line } = container.command ?? container;
-  const variable = container.environment.find((one) => one.key === 'NAMESRV_ADDR');
+  const variable = container.environment.find((variable) => variable.key === 'NAMESRV_ADDR');
   return [
     namesrvAddr === null ? null : { path, line, key, value: namesrvAddr, isUnresolved: /[$`]/.test(namesrvAddr) },
     variable === undefined ? null : { path: container.path, ...variable, key },

@@ -15,7 +15,9 @@ export function filesOfCommand({ command, environment }: Container): WrittenFile
   const { words = [], lines = [] } = command ?? {};
   const script = words.findIndex((_, i) => i > 1 && /^-[a-z]*c$/.test(words[i - 1]!) && words[i - 2]!.endsWith('sh'));
   if (script < 0) return [];
-  const known = new Map(environment.flatMap((one) => (one.isUnresolved ? [] : [[one.key, one] as const])));
+  const known = new Map(
+    environment.flatMap((variable) => (variable.isUnresolved ? [] : [[variable.key, variable] as const])),
+  );
   return writtenFiles(readShell(words[script]!, lines[script])).map((file) =>
     Object.assign(file, { lines: file.lines.flatMap((line) => filled(line, known)) }),
   );

@@ -80,8 +80,10 @@ export function publishedPorts(text: string, place: FileLocation): PublishedPort
   if (published === null || target === null) return null;
   const boundTo = from === undefined ? null : address.replaceAll(/[[\]]/g, '') || null;
   return target.flatMap((port, i) => {
-    const own = published[i];
-    return own === undefined ? [] : [{ ...place, published: own, target: port, ...(boundTo !== null && { boundTo }) }];
+    const publishedPort = published[i];
+    return publishedPort === undefined
+      ? []
+      : [{ ...place, published: publishedPort, target: port, ...(boundTo !== null && { boundTo }) }];
   });
 }
 

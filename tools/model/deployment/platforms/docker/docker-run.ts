@@ -60,8 +60,9 @@ function runOf(words: readonly ShellLine[]): Run | null {
   let at = verb + 1;
   for (; words[at]?.text.startsWith('-'); at++) {
     const word = words[at]!;
-    const [, long, own] = /^(--[\w-]+)=(.*)$/s.exec(word.text) ?? /^(-[pveuhw])([^a-z].*)$/s.exec(word.text) ?? [];
-    if (long !== undefined) options.push({ ...word, name: longNames[long] ?? long, text: own! });
+    const [, long, attachedValue] =
+      /^(--[\w-]+)=(.*)$/s.exec(word.text) ?? /^(-[pveuhw])([^a-z].*)$/s.exec(word.text) ?? [];
+    if (long !== undefined) options.push({ ...word, name: longNames[long] ?? long, text: attachedValue! });
     else if (!switches.test(word.text) && !/^-[ditPq]+$/.test(word.text)) {
       // `-dp 80:80`: the last letter takes the value.
       const name = word.text.startsWith('--') ? word.text : `-${word.text.at(-1)}`;

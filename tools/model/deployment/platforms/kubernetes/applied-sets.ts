@@ -20,10 +20,10 @@ export function appliedSets(resources: readonly KubernetesResource[]): {
   leftOut: ReaderResult['leftOut'][number][];
 } {
   const leftOut: ReaderResult['leftOut'][number][] = [];
-  const split = (own: readonly KubernetesResource[], folder: string, depth: number): AppliedSet[] => {
-    const repeated = repeatedIn(own);
-    if (repeated.length === 0) return [{ folder, resources: own }];
-    const byFolder = Map.groupBy(own, ({ path: file }) => foldersOf(file)[depth] ?? null);
+  const split = (folderResources: readonly KubernetesResource[], folder: string, depth: number): AppliedSet[] => {
+    const repeated = repeatedIn(folderResources);
+    if (repeated.length === 0) return [{ folder, resources: folderResources }];
+    const byFolder = Map.groupBy(folderResources, ({ path: file }) => foldersOf(file)[depth] ?? null);
     const here = byFolder.get(null) ?? [];
     byFolder.delete(null);
     if (byFolder.size === 0) {
@@ -32,7 +32,7 @@ export function appliedSets(resources: readonly KubernetesResource[]): {
         leftOut.push({ path: resource.path, line: resource.line, why });
       }
       const others = new Set(repeated.map(({ resource }) => resource));
-      return [{ folder, resources: own.filter((resource) => !others.has(resource)) }];
+      return [{ folder, resources: folderResources.filter((resource) => !others.has(resource)) }];
     }
     const below = [...byFolder].flatMap(([name, inside]) => split(inside, path.join(folder, name!), depth + 1));
     return here.length === 0 ? below : [...split(here, folder, Infinity), ...below];

@@ -115,7 +115,7 @@ export function variablesOf(
       entriesOf(map).map(([name, { text, line }]) => ({ name: prefix + name, value: text, path: map.path, line })),
     );
   });
-  const own = container.at('env').items.map((item): Variable => {
+  const declared = container.at('env').items.map((item): Variable => {
     const [name, value, from] = [item.at('name').text ?? '', item.at('value'), item.at('valueFrom')];
     if (value.exists) return { name, value: value.text, path: resource.path, line: value.line };
     if (!from.exists) return { name, value: '', path: resource.path, line: item.line };
@@ -127,7 +127,7 @@ export function variablesOf(
     return { name, value: isPodName ? podName : null, path: resource.path, line: item.line };
   });
   const host = { name: 'HOSTNAME', value: podName, path: resource.path, line: container.line };
-  return filledIn([host, ...taken, ...own]);
+  return filledIn([host, ...taken, ...declared]);
 }
 
 /** Expands `$(NAME)` references to earlier variables, as Kubernetes does. */

@@ -34,7 +34,7 @@ export function scriptsOf(pods: PodTemplate, workload: Workload, maps: ConfigMap
     const words = wordsOf(container);
     const texts = words.map(({ text }) => text ?? '');
     const named = words.length === 0 ? [] : mountedScripts(container, pods, maps, texts);
-    const own = {
+    const script = {
       path: pods.resource.path,
       commands: commandsOfWords(texts, words[0]?.line ?? container.line),
       workload,
@@ -44,7 +44,7 @@ export function scriptsOf(pods: PodTemplate, workload: Workload, maps: ConfigMap
       commands: flattened(readShell(entry.text ?? '', entry.textLine)),
       workload,
     }));
-    return [own].concat(mounted);
+    return [script].concat(mounted);
   });
 }
 

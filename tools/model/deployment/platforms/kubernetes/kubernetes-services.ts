@@ -24,12 +24,12 @@ export class Services {
   /** The Services in `user`'s namespace that select pods with the given labels, such as `app=broker`. */
   with(given: readonly string[], podNames: readonly string[], user: KubernetesResource): ServiceResource[] {
     const labels = new Set(given);
-    const own = podNames.map((name) => `${podLabel}=${name}`);
-    return [...labels, ...own].flatMap((label) =>
+    const podLabels = podNames.map((name) => `${podLabel}=${name}`);
+    return [...labels, ...podLabels].flatMap((label) =>
       (this.#byLabel.get(label) ?? []).flatMap((resource) => {
         const asked = selectorOf(resource.tree).map(labelId);
         const pod = podNames.find((name) => asked.includes(`${podLabel}=${name}`)) ?? null;
-        const isMet = asked.every((one) => labels.has(one) || one === `${podLabel}=${pod}`);
+        const isMet = asked.every((label) => labels.has(label) || label === `${podLabel}=${pod}`);
         return isMet && sameNamespace(resource, user) ? [serviceOf(resource, pod)] : [];
       }),
     );
@@ -68,8 +68,8 @@ export function publishedPorts(
   services: readonly ServiceResource[],
   file: string,
 ): PublishedPort[] {
-  const own = container.at('ports').items;
-  const onHost = own.flatMap((port) => {
+  const containerPorts = container.at('ports').items;
+  const onHost = containerPorts.flatMap((port) => {
     const [published, target] = [port.at('hostPort').number, port.at('containerPort').number];
     return published === null || target === null
       ? []
@@ -79,7 +79,7 @@ export function publishedPorts(
     spec.at('ports').items.flatMap((port) => {
       if (service.type !== 'NodePort' && service.type !== 'LoadBalancer') return [];
       const outside = service.type === 'NodePort' ? port.at('nodePort') : port.at('port');
-      const target = targetPort(port, own);
+      const target = targetPort(port, containerPorts);
       if (target === null) return [];
       // Without a nodePort the cluster picks one at random.
       const published = outside.number ?? 0;
@@ -90,10 +90,14 @@ export function publishedPorts(
 }
 
 /** Resolves a Service's `targetPort`, which is a number or the name of a container port. */
-function targetPort(port: YamlTree, own: readonly YamlTree[]): number | null {
+function targetPort(port: YamlTree, containerPorts: readonly YamlTree[]): number | null {
   const target = port.at('targetPort');
   if (!target.exists) return port.at('port').number;
-  return target.number ?? own.find((one) => one.at('name').text === target.text)?.at('containerPort').number ?? null;
+  return (
+    target.number ??
+    containerPorts.find((containerPort) => containerPort.at('name').text === target.text)?.at('containerPort').number ??
+    null
+  );
 }
 
 export function probesOf(container: YamlTree, file: string): { port: number; path: string; line: number }[] {
@@ -102,7 +106,7 @@ export function probesOf(container: YamlTree, file: string): { port: number; pat
   );
   return probes.flatMap((port) => {
     if (!port.exists) return [];
-    const named = container.at('ports').items.find((one) => one.at('name').text === port.text);
+    const named = container.at('ports').items.find((item) => item.at('name').text === port.text);
     const number = port.number ?? named?.at('containerPort').number ?? null;
     return number === null ? [] : [{ port: number, path: file, line: port.line }];
   });

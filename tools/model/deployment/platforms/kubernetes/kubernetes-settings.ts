@@ -20,8 +20,8 @@ export function confOf(run: PodProcess, pods: PodTemplate, workload: Workload, a
   const about = { role, version, workload };
   if (text !== null) {
     const written = sourceOfEntry(text, around);
-    const own = new Set(written.pairs.map(({ key }) => key));
-    const pairs = [...written.pairs, ...(run.scripted ?? []).filter(({ key }) => !own.has(key))];
+    const writtenKeys = new Set(written.pairs.map(({ key }) => key));
+    const pairs = [...written.pairs, ...(run.scripted ?? []).filter(({ key }) => !writtenKeys.has(key))];
     return {
       ...about,
       ...written,
@@ -62,9 +62,14 @@ function madeConf(made: GeneratedConf, run: PodProcess, workload: Workload, arou
   const written = sourceOfEntry(template, around);
   const ofScript = added.flatMap((pair) => [written.path === workload.path ? pair : { ...pair, path: workload.path }]);
   const replaced = new Set(added.map(({ key }) => key));
-  const own = written.pairs.filter(({ key }) => !replaced.has(key));
+  const keptPairs = written.pairs.filter(({ key }) => !replaced.has(key));
   const rewrittenAt = workload.command ?? workload;
-  return { ...about, ...written, rewrittenAt, pairs: complete([...own, ...ofScript], run, written.path, workload) };
+  return {
+    ...about,
+    ...written,
+    rewrittenAt,
+    pairs: complete([...keptPairs, ...ofScript], run, written.path, workload),
+  };
 }
 
 /** Finds the configuration among the given files, for a hostPath or a ConfigMap created with `--from-file`. */

@@ -63,7 +63,7 @@ export function mountedTexts(container: YamlTree, pods: PodTemplate, maps: Confi
 }
 
 function mountedMaps(mount: YamlTree, pods: PodTemplate, maps: ConfigMaps): MountedMap[] {
-  const volume = pods.spec.at('volumes').items.find((one) => one.at('name').text === mount.at('name').text);
+  const volume = pods.spec.at('volumes').items.find((item) => item.at('name').text === mount.at('name').text);
   if (volume === undefined) return [];
   const subPath = mount.at('subPath').text ?? mount.at('subPathExpr').text;
   return [volume, ...volume.at('projected', 'sources').items].flatMap((source) => {
@@ -99,10 +99,10 @@ function volumeOf(
 ): (Omit<Mount, 'path' | 'target'> & { readonly claim: boolean }) | null {
   const template = pods.resource.tree
     .at('spec', 'volumeClaimTemplates')
-    .items.find((one) => one.at('metadata', 'name').text === name);
+    .items.find((item) => item.at('metadata', 'name').text === name);
   if (template !== undefined)
     return { source: name, kind: 'volume', line: template.line, claim: false, isClaimOfSet: true, claimTemplate: name };
-  const volume = pods.spec.at('volumes').items.find((one) => one.at('name').text === name);
+  const volume = pods.spec.at('volumes').items.find((item) => item.at('name').text === name);
   if (volume === undefined) return null;
   const kinds = [
     ['emptyDir', 'scratch'],
@@ -113,7 +113,7 @@ function volumeOf(
     ['projected', 'configuration'],
     ['downwardAPI', 'configuration'],
   ] as const;
-  const [key, kind] = kinds.find(([one]) => volume.entries.some(([other]) => other === one)) ?? [null, 'volume'];
+  const [key, kind] = kinds.find(([kind]) => volume.entries.some(([other]) => other === kind)) ?? [null, 'volume'];
   const kept = key === null ? null : volume.at(key);
   // A volume with only a name is an emptyDir.
   const isBare = volume.entries.every(([other]) => other === 'name');

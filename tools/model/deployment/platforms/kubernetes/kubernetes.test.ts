@@ -275,11 +275,11 @@ spec: { selector: { app: ns } }
   const { workloads, leftOut } = read(files);
   assert.deepEqual([workloads.length, leftOut.length], [2, 0]);
   assert.notEqual(workloads[0]!.network, workloads[1]!.network);
-  const [one, other] = read({
+  const [first, second] = read({
     'ns/mq.yaml': pod('ns', 'namesrv'),
     'broker/mq.yaml': pod('broker', 'broker'),
   }).workloads;
-  assert.equal(one!.network, other!.network);
+  assert.equal(first!.network, second!.network);
 });
 
 test('of two resources with the same name in one folder, only the first is read', () => {

@@ -24,12 +24,12 @@ export const kubernetesReader: SourceReader = {
     // An overlay is in another folder than the resources that it changes.
     const overlays = resources.filter(({ kind }) => kind === 'Kustomization');
     const found = sets.map((set) => readSet(set, [...set.resources.filter(isAutoscaler), ...overlays], around));
-    const workloads = found.flatMap((one) => one.workloads);
+    const workloads = found.flatMap((part) => part.workloads);
     const replaced = overlays.flatMap((overlay) => replacedReleases(overlay, workloads));
     return {
       confs: found.flatMap(({ confs }) => confs),
       workloads,
-      leftOut: [...leftOut, ...alternatives, ...replaced, ...found.flatMap((one) => one.leftOut)],
+      leftOut: [...leftOut, ...alternatives, ...replaced, ...found.flatMap((part) => part.leftOut)],
       scripts: found.flatMap(({ scripts = [] }) => scripts),
       auxiliaryFiles: found.flatMap(({ auxiliaryFiles = [] }) => auxiliaryFiles),
     };
@@ -70,11 +70,11 @@ function readSet(
   // Whether an entry is certainly unused. It may be in use if a pod of its role has an unknown configuration, or if its
   // manifest has no connection to these pods.
   const isSpare = ({ path: file, role, isPartial }: FoundConf) => {
-    const own = containers.filter(({ run }) => run.role === role);
+    const ofRole = containers.filter(({ run }) => run.role === role);
     // A chart has one ConfigMap with a text for each role, including the roles that it does not deploy.
-    if (isPartial === true && own.length === 0) return !hasUnknownReader;
-    const isOfThese = own.some(({ workload, conf }) => [workload.path, conf?.path].includes(file));
-    return isPartial !== true && isOfThese && own.every(({ conf }) => conf !== null);
+    if (isPartial === true && ofRole.length === 0) return !hasUnknownReader;
+    const isOfThese = ofRole.some(({ workload, conf }) => [workload.path, conf?.path].includes(file));
+    return isPartial !== true && isOfThese && ofRole.every(({ conf }) => conf !== null);
   };
   return {
     confs: [

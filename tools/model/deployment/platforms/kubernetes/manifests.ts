@@ -70,9 +70,9 @@ export function readManifests(files: readonly SourceText[]): {
         leftOut.push({ path: file.path, line: trees.line, why: `invalid YAML: ${trees.why}`, isUnresolved: true });
       continue;
     }
-    const own = trees.flatMap((tree) => resourcesOf(tree, file.path));
-    resources.push(...own);
-    leftOut.push(...own.flatMap((resource) => misspeltKind(resource) ?? []));
+    const fileResources = trees.flatMap((tree) => resourcesOf(tree, file.path));
+    resources.push(...fileResources);
+    leftOut.push(...fileResources.flatMap((resource) => misspeltKind(resource) ?? []));
   }
   return { resources, leftOut };
 }

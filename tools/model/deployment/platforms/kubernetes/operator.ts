@@ -45,8 +45,9 @@ export function operatedWorkload(
   const spec = tree.at('spec');
   const image = spec.at(imageKey);
   const size = spec.at('size');
-  const environment = variablesOf(spec, resource, null, maps).flatMap(({ name: key, value, path: from, line: own }) =>
-    value === null || key === 'HOSTNAME' ? [] : [{ key, value, path: from, line: own }],
+  const environment = variablesOf(spec, resource, null, maps).flatMap(
+    ({ name: key, value, path: from, line: valueLine }) =>
+      value === null || key === 'HOSTNAME' ? [] : [{ key, value, path: from, line: valueLine }],
   );
   const place = { path, line: size.exists ? size.line : line };
   const restart = spec.at('allowRestart');
@@ -105,7 +106,7 @@ function storeOf(spec: YamlTree, path: string): Mount[] {
 export function commonText(broker: KubernetesResource, maps: ConfigMaps) {
   const volume = broker.tree.at('spec', 'volumes').items[0]?.at('configMap');
   const map = volume === undefined ? null : maps.find(volume.at('name').text, 'ConfigMap', broker);
-  const item = volume?.at('items').items.find((one) => one.at('path').text === mountedName);
+  const item = volume?.at('items').items.find((item) => item.at('path').text === mountedName);
   const name = item?.at('key').text ?? mountedName;
   const entry = map === null ? undefined : entriesOf(map).find(([key]) => key === name)?.[1];
   return map === null || entry === undefined ? null : { map, name, entry };
@@ -138,7 +139,7 @@ export function operatedBrokers(
       : [{ key, value, line: at.line, ...(common.path === broker.path ? {} : { path: broker.path }) }];
   const name = broker.tree.at('metadata', 'name');
   const controller = resources.find(
-    (one) => one.kind === 'Controller' && isOperatorResource(one) && sameNamespace(one, broker),
+    (resource) => resource.kind === 'Controller' && isOperatorResource(resource) && sameNamespace(resource, broker),
   );
   const switching =
     mode.text === 'CONTROLLER'
@@ -153,13 +154,13 @@ export function operatedBrokers(
     /brokerClusterName|brokerName|brokerId/.test(key) || (key === 'brokerIP1' && !leavesAddress);
   const replication = spec.at('replicationMode');
   const isEarly = replication.exists && !spec.at('volumes').exists && common.pairs.length === 0;
-  const own = isEarly
+  const roleLine = isEarly
     ? placed('brokerRole', replication.text === 'SYNC' ? 'SYNC_MASTER' : 'ASYNC_MASTER', replication)
     : common.pairs.filter((pair) => !isReplaced(pair));
   const groups = Array.from({ length: Math.min(spec.at('size').number ?? 1, groupsMax) }, (_, group) => group);
   const members = Array.from({ length: isElected ? 1 : 1 + Math.min(replicasOf(spec), 9) }, (_, id) => id);
   const pairsOf = (group: number, id: number): PlacedLine[] => [
-    ...own.flatMap((pair) => [id > 0 && pair.key === 'brokerRole' ? { ...pair, value: 'SLAVE' } : pair]),
+    ...roleLine.flatMap((pair) => [id > 0 && pair.key === 'brokerRole' ? { ...pair, value: 'SLAVE' } : pair]),
     ...placed('brokerClusterName', broker.name, name),
     ...placed('brokerName', `${broker.name}-${group}`, name),
     ...(isElected ? [] : placed('brokerId', String(id), spec.at('replicaPerGroup'))),

@@ -24,7 +24,7 @@ export function podCountOf(resource: KubernetesResource, scalers: readonly Kuber
   const replicas = size.number ?? 1;
   // An autoscaler leaves a stopped workload alone.
   if (replicas === 0) return { replicas };
-  const autoscaler = scalers.find((one) => scales(one, resource));
+  const autoscaler = scalers.find((scaler) => scales(scaler, resource));
   if (autoscaler !== undefined) {
     const [min, max] = boundKeys.get(autoscaler.kind)!.map((key) => autoscaler.tree.at('spec', key).number);
     const bounded = Math.min(Math.max(replicas, min ?? 1), max ?? Infinity);
@@ -36,7 +36,9 @@ export function podCountOf(resource: KubernetesResource, scalers: readonly Kuber
     .flatMap(({ tree }) => tree.at('replicas').items)
     .find((item) => item.at('name').text === resource.name);
   if (override !== undefined) return { replicas, otherCount: override.at('count').number ?? manyCopies };
-  return scalers.some((one) => mayPatchCount(one, resource)) ? { replicas, otherCount: manyCopies } : { replicas };
+  return scalers.some((scaler) => mayPatchCount(scaler, resource))
+    ? { replicas, otherCount: manyCopies }
+    : { replicas };
 }
 
 function scales(scaler: KubernetesResource, resource: KubernetesResource): boolean {

@@ -58,8 +58,8 @@ export function flattened(commands: readonly ShellCommand[]): ShellCommand[] {
 
 /** The commands that a container runs. */
 export function commandsOfWords(words: readonly string[], line: number): ShellCommand[] {
-  const own = words.map((text) => ({ text, line, isUnresolved: false }));
-  return flattened([{ line, words: own, outputs: [], input: null, isPiped: false }]);
+  const placedWords = words.map((text) => ({ text, line, isUnresolved: false }));
+  return flattened([{ line, words: placedWords, outputs: [], input: null, isPiped: false }]);
 }
 
 /** Whether the program is a script, or is known only at run time. Such a command can do anything. */

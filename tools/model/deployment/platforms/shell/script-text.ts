@@ -40,10 +40,10 @@ function ofUnit(): (line: string) => string {
   return (written) => {
     const line = written.trim();
     const [, key = '', value = ''] = /^(ExecStart(?:Pre)?|Environment|WorkingDirectory)\s*=\s*(.*)$/.exec(line) ?? [];
-    const own = isContinued ? line : value.replace(/^[-@:+!]+/, '');
+    const commandText = isContinued ? line : value.replace(/^[-@:+!]+/, '');
     if (!isContinued && key === '') return '';
     const verb = { Environment: 'export ', WorkingDirectory: 'cd ' }[key] ?? '';
     isContinued = line.endsWith('\\');
-    return `${verb}${own.replaceAll(/%([a-zA-Z])/g, '$${$1}')}`;
+    return `${verb}${commandText.replaceAll(/%([a-zA-Z])/g, '$${$1}')}`;
   };
 }

@@ -59,7 +59,7 @@ function printedBy({ words, line }: ShellCommand): ShellLine[] | null {
   return (escapes ? text.replaceAll(String.raw`\n`, '\n') : text)
     .replace(/\n$/, '')
     .split('\n')
-    .map((own, i) => ({ text: own, isUnresolved, line: escapes ? line : line + i }));
+    .map((lineText, i) => ({ text: lineText, isUnresolved, line: escapes ? line : line + i }));
 }
 
 function teeOutputs({ words }: ShellCommand): { path: string; appends: boolean }[] {

@@ -85,13 +85,13 @@ function assignments(words: readonly ShellPiece[]): (readonly [string, string | 
   const [first, ...rest] = words;
   if (first === undefined) return [];
   if (first.text === 'for' || first.text === 'read') return rest.map(({ text }) => [text, null]);
-  const own = /^(export|local|readonly|declare|typeset)$/.test(first.text) ? rest : words;
-  const pairs = own.map(({ text, isUnresolved }) => {
+  const assignments = /^(export|local|readonly|declare|typeset)$/.test(first.text) ? rest : words;
+  const pairs = assignments.map(({ text, isUnresolved }) => {
     const match = /^([A-Za-z_]\w*(?:\[\d+\])?)(\+?)=(.*)$/s.exec(text);
     return match === null ? null : ([match[1]!, isUnresolved || match[2] === '+' ? null : match[3]!] as const);
   });
   // `A=1 command` sets A for that command alone.
-  return pairs.includes(null) && own === words ? [] : pairs.filter((pair) => pair !== null);
+  return pairs.includes(null) && assignments === words ? [] : pairs.filter((pair) => pair !== null);
 }
 
 /** Length of `$(…)`, `${…}`, backquotes or `$1` at the beginning of a text; 1 for a lone `$`. */

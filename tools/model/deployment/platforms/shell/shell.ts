@@ -47,8 +47,13 @@ function readScript(
   const started = startsIn(script, commands, alone, around);
   const read = new Set(started.confs.map(({ within }) => within));
   const others = alone.filter(({ within }) => !read.has(within) && /\.(conf|properties|cnf)$/.test(within!));
-  const own = { confs: others, workloads: [], leftOut: [], scripts: [{ path: script, commands: flattened(commands) }] };
-  const found = mergeFound([own, { workloads: [], ...started }, ...inContainers]);
+  const ofScript = {
+    confs: others,
+    workloads: [],
+    leftOut: [],
+    scripts: [{ path: script, commands: flattened(commands) }],
+  };
+  const found = mergeFound([ofScript, { workloads: [], ...started }, ...inContainers]);
   const containerLines = [run, ...composed].flat().map(({ line }) => line);
   return mergeFound([found], unfollowedIn(script, commands, found, containerLines, scripts));
 }
@@ -72,7 +77,7 @@ function withWritten(
     const here = path.dirname(container.path);
     const mounts = container.mounts.map((mount) => {
       const source = path.relative(here, mount.source);
-      const isSource = (one: WrittenFile) => one.path === mount.source || path.relative(folder, one.path) === source;
+      const isSource = (file: WrittenFile) => file.path === mount.source || path.relative(folder, file.path) === source;
       const file = mount.kind === 'file' ? written.findLast(isSource) : undefined;
       if (file === undefined) return mount;
       taken.add(file);

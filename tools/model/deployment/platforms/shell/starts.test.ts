@@ -20,10 +20,10 @@ function started(name: string, text: string): string[] {
     owner: () => 'unknown',
   });
   return starts.map((start) => {
-    const own = confs.filter((conf) => conf.start === start);
-    const namesrv = own[0]?.pairs.find(({ key }) => key === 'namesrvAddr')?.value;
-    const files = own.map((conf) => conf.within ?? path.basename(conf.path)).join(' and ');
-    return `${start.line} ${start.reads} ${files}${namesrv ? ` -n ${namesrv}` : ''}${own[0]?.version ? ` ${own[0].version}` : ''}`;
+    const startedConfs = confs.filter((conf) => conf.start === start);
+    const namesrv = startedConfs[0]?.pairs.find(({ key }) => key === 'namesrvAddr')?.value;
+    const files = startedConfs.map((conf) => conf.within ?? path.basename(conf.path)).join(' and ');
+    return `${start.line} ${start.reads} ${files}${namesrv ? ` -n ${namesrv}` : ''}${startedConfs[0]?.version ? ` ${startedConfs[0].version}` : ''}`;
   });
 }
 

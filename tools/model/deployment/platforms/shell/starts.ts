@@ -25,8 +25,10 @@ export function startsIn(
   written: readonly FoundConf[],
   around: FileAccess,
 ): Required<Pick<ReaderResult, 'confs' | 'starts' | 'leftOut'>> {
-  const own = commands.flatMap((command) => startOf(command));
-  const found = own.map(({ words, line }) => read(words, { path: script, line }, { commands, written, around }));
+  const directStarts = commands.flatMap((command) => startOf(command));
+  const found = directStarts.map(({ words, line }) =>
+    read(words, { path: script, line }, { commands, written, around }),
+  );
   return {
     starts: found.map(({ start }) => start),
     confs: found.flatMap(({ confs }) => confs),
@@ -61,7 +63,7 @@ function startOf({ words, line }: Pick<ShellCommand, 'words' | 'line'>): Call[] 
   const inner = isStarted ? words.slice(1).filter(({ text }: ShellLine) => /\s/.test(text)) : [];
   return inner.flatMap(({ text }) => {
     const calls = commandsIn('', text).flatMap((command) => startOf(command));
-    return calls.map(({ words: own }) => ({ words: own, line }));
+    return calls.map(({ words: callWords }) => ({ words: callWords, line }));
   });
 }
 
@@ -82,7 +84,7 @@ function read(words: readonly string[], place: FileLocation, { commands, written
   const meant = conf === null || made !== undefined ? [] : localFilesForPath(conf, place.path, around);
   const files = ofRole(meant, role, around);
   const reads = made !== undefined || files.length > 0 ? 'file' : conf !== null || isUnresolved ? 'absent' : 'nothing';
-  const [own] = words as [string];
+  const [firstWord] = words as [string];
   const home = assigned('ROCKETMQ_HOME', commands);
   const userHome = userHomeIn(environmentAt(place, commands));
   const shutdown = shutdownOf(place.path, role, around);
@@ -91,15 +93,15 @@ function read(words: readonly string[], place: FileLocation, { commands, written
     role,
     reads,
     conf,
-    name: path.posix.basename(own),
-    program: own,
+    name: path.posix.basename(firstWord),
+    program: firstWord,
     ...(home !== undefined && { home: { key: 'ROCKETMQ_HOME', ...home } }),
     ...(userHome != null && { userHome }),
     ...(shutdown !== undefined && { shutdown }),
     ...(program.withProxy && { withProxy: true }),
     others: program.others,
   };
-  const about = { role, version: releaseOf(own, commands), workload: null, start };
+  const about = { role, version: releaseOf(firstWord, commands), workload: null, start };
   const settings = (pairs: readonly PlacedLine[]) => complete(pairs, program, place, commands);
   const confs = Array.from(
     files,

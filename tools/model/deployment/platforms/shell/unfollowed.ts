@@ -18,7 +18,7 @@ export function unfollowedIn(
   const followed = new Set([...starts.map(({ line }) => line), ...containerLines]);
   const linesOf = ({ line, words, input }: ShellCommand) => [
     line,
-    ...[...words, ...(input ?? [])].map((one) => one.line),
+    ...[...words, ...(input ?? [])].map((word) => word.line),
   ];
   const other = flattened(commands)
     .filter((command) => !linesOf(command).some((line) => followed.has(line)))

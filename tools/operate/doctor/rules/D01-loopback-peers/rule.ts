@@ -13,8 +13,8 @@ function someoneElsewhere(file: ConfFile, deployment: Deployment): string | null
   const contacted = dials.find((address) => !isLoopback(parseEndpoint(address)?.host ?? 'localhost'));
   if (contacted !== undefined) return `a broker that connects to ${contacted}`;
   const brokers = deployment.brokers.map((broker) => deployment.hostOf(broker));
-  const own = deployment.hostOf(file);
-  const host = brokers.find((name) => name !== null && !isLoopback(name) && name !== own);
+  const fileHost = deployment.hostOf(file);
+  const host = brokers.find((name) => name !== null && !isLoopback(name) && name !== fileHost);
   return host ? `a broker on ${host}` : null;
 }
 

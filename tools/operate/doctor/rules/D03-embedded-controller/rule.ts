@@ -57,9 +57,9 @@ export const rule: Rule = {
       const wrong = wrongMembers(file);
       if (wrong !== null)
         return [{ ...diagnosticAt('members', file, wrong.key, wrong.text, wrong.part), lacks: wrong.lacks }];
-      const own = parseEndpoint(ownAddress(file) ?? '');
+      const endpoint = parseEndpoint(ownAddress(file) ?? '');
       const routes = portsOf(file)[0]!.port;
-      if (own?.port !== routes) return [];
+      if (endpoint?.port !== routes) return [];
       return [
         diagnosticAt('port', file, 'controllerDLegerPeers', `controller and NameServer both listen on ${routes}`),
       ];

@@ -31,12 +31,12 @@ export function checkKeys(file: ConfFile, lines: readonly PlacedLine[]): Diagnos
     if (intendedKey(file, key) !== undefined) return 'misspelled';
     return ownerOf(file, key) ?? 'unknown';
   });
-  return [...byKind].flatMap(([kind, own]) => {
-    if (kind === 'release') return otherReleaseKeyDiagnostics(file, own);
-    if (kind === 'place') return fixedPlace(file, own);
-    if (kind === 'misspelled') return own.map((line) => misspelled(file, line, intendedKey(file, line.key)!));
-    if (kind === 'option') return [{ ...unknown(file, own), remedy: startsProxy }];
-    return kind === 'unknown' ? [unknown(file, own)] : [otherRole(file, own, kind)];
+  return [...byKind].flatMap(([kind, ofKind]) => {
+    if (kind === 'release') return otherReleaseKeyDiagnostics(file, ofKind);
+    if (kind === 'place') return fixedPlace(file, ofKind);
+    if (kind === 'misspelled') return ofKind.map((line) => misspelled(file, line, intendedKey(file, line.key)!));
+    if (kind === 'option') return [{ ...unknown(file, ofKind), remedy: startsProxy }];
+    return kind === 'unknown' ? [unknown(file, ofKind)] : [otherRole(file, ofKind, kind)];
   });
 }
 

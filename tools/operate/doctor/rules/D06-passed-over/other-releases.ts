@@ -26,11 +26,11 @@ export function otherReleaseKeyDiagnostics(file: ConfFile, lines: readonly Place
   return [
     ...renamed.map((line) => renamedLine(file, line, newName(line)!)),
     ...(['newer', 'older'] as const).flatMap((time) => {
-      const own = byTime.get(time) ?? [];
-      const set = own.filter(isSet);
-      if (own.length === 0) return [];
-      if (set.length === 0) return [leftover(file, own)];
-      return [unknownHere(file, time, [...set, ...own.filter((line) => !set.includes(line))])];
+      const sameTime = byTime.get(time) ?? [];
+      const set = sameTime.filter(isSet);
+      if (sameTime.length === 0) return [];
+      if (set.length === 0) return [leftover(file, sameTime)];
+      return [unknownHere(file, time, [...set, ...sameTime.filter((line) => !set.includes(line))])];
     }),
   ];
 }

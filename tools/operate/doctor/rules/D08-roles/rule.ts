@@ -33,14 +33,16 @@ function isSlave(broker: ConfFile): boolean {
 
 /** Checks a group's fixed roles for contradictions within a file and between files. */
 function fixed({ name, replicas }: ConfiguredGroup): Diagnostic[] {
-  const own = replicas.filter(hasFixedRole);
+  const withFixedRole = replicas.filter(hasFixedRole);
   const idOf = (broker: ConfFile) => broker.number('brokerId');
-  const [master, ...masters] = own.filter((broker) => !isSlave(broker) && idOf(broker) === 0);
-  const slaves = own.filter((broker) => isSlave(broker) && idOf(broker) > 0);
+  const [master, ...masters] = withFixedRole.filter((broker) => !isSlave(broker) && idOf(broker) === 0);
+  const slaves = withFixedRole.filter((broker) => isSlave(broker) && idOf(broker) > 0);
   const byId = Map.groupBy(slaves, idOf);
   return [
-    ...own.filter((broker) => isSlave(broker) && idOf(broker) <= 0).map(slaveId),
-    ...own.filter((broker) => !isSlave(broker) && idOf(broker) !== 0).map((broker) => masterId(broker, master)),
+    ...withFixedRole.filter((broker) => isSlave(broker) && idOf(broker) <= 0).map(slaveId),
+    ...withFixedRole
+      .filter((broker) => !isSlave(broker) && idOf(broker) !== 0)
+      .map((broker) => masterId(broker, master)),
     ...masters.map((broker) =>
       diagnosticAt('doubled', broker, 'brokerRole', `${name} has a master both ${bothIn(broker, master!)}`),
     ),

@@ -32,8 +32,8 @@ function placeOf(broker: ConfFile, deployment: Deployment, folder: string): stri
   const host = deployment.hostOf(broker);
   const { workload } = broker.facts;
   if (host === null || (workload == null && isReadInContainer(broker, deployment))) return null;
-  const own = workload == null ? folder : mounted(workload, folder);
-  return own === null ? null : `${host}:${path.normalize(own).replace(/(.)\/$/, '$1')}`;
+  const hostFolder = workload == null ? folder : mounted(workload, folder);
+  return hostFolder === null ? null : `${host}:${path.normalize(hostFolder).replace(/(.)\/$/, '$1')}`;
 }
 
 function folderOf(broker: ConfFile, deployment: Deployment): string | null {

@@ -6,10 +6,10 @@ import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
 /** Reports stores in which the same epoch starts at different offsets, which means that their logs have diverged. */
 function split({ replicas }: ConfiguredGroup) {
   return replicas.flatMap((broker, i) => {
-    const own = broker.facts.store?.epochs ?? [];
+    const epochs = broker.facts.store?.epochs ?? [];
     for (const other of replicas.slice(0, i)) {
       const theirs = new Map((other.facts.store?.epochs ?? []).map(({ epoch, startOffset }) => [epoch, startOffset]));
-      const entry = own.find(({ epoch, startOffset }) => theirs.has(epoch) && theirs.get(epoch) !== startOffset);
+      const entry = epochs.find(({ epoch, startOffset }) => theirs.has(epoch) && theirs.get(epoch) !== startOffset);
       if (entry === undefined) continue;
       const text = `epoch ${entry.epoch} starts at offset ${entry.startOffset} here, but at ${theirs.get(entry.epoch)} in the store of ${other.path}`;
       return [diagnosticAt('split', broker, 'storePathRootDir', text)];

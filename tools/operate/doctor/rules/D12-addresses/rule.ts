@@ -10,8 +10,8 @@ const keys = ['brokerIP1', 'brokerIP2'] as const;
 function isReplicated(broker: ConfFile, deployment: Deployment): boolean {
   const replicas = deployment.groups.find((group) => group.replicas.includes(broker))?.replicas ?? [];
   if (replicas.length < 2) return inControllerMode(broker);
-  const own = deployment.hostOf(broker);
-  const areTogether = own !== null && replicas.every((other) => deployment.hostOf(other) === own);
+  const brokerHost = deployment.hostOf(broker);
+  const areTogether = brokerHost !== null && replicas.every((other) => deployment.hostOf(other) === brokerHost);
   return !areTogether && !broker.flag('enableDLegerCommitLog');
 }
 

@@ -11,7 +11,7 @@ import {
   withBroker,
 } from '../../testing/cluster.fixture.ts';
 
-const own = { rocketMQClusterName: 'production' };
+const overrides = { rocketMQClusterName: 'production' };
 
 /** A DLedger group as in the sample files: 30911, 30921 and 30931 are its listen ports. */
 const oneMachine = (members: readonly string[]) =>
@@ -33,9 +33,9 @@ export const cases: readonly RuleTestCase[] = [
   {
     // Docker runs all containers of a file on one machine, while Kubernetes spreads pods with conflicting ports.
     finds: ['D13/between'],
-    bad: [fixedBroker(0, unplaced), fixedBroker(0, other)].map((one) => onHostNetwork(one)),
-    nearMiss: [fixedBroker(0, unplaced), fixedBroker(0, other)].map((one) =>
-      onHostNetwork(one, { kind: 'kubernetes' }),
+    bad: [fixedBroker(0, unplaced), fixedBroker(0, other)].map((file) => onHostNetwork(file)),
+    nearMiss: [fixedBroker(0, unplaced), fixedBroker(0, other)].map((file) =>
+      onHostNetwork(file, { kind: 'kubernetes' }),
     ),
   },
   {
@@ -62,7 +62,7 @@ export const cases: readonly RuleTestCase[] = [
       file(
         'rmq-proxy.json',
         'proxy',
-        { ...own, metricsExporterType: 'PROM', grpcServerPort: 8081 },
+        { ...overrides, metricsExporterType: 'PROM', grpcServerPort: 8081 },
         { host: '10.0.1.1' },
       ),
     ],
@@ -71,7 +71,7 @@ export const cases: readonly RuleTestCase[] = [
       file(
         'rmq-proxy.json',
         'proxy',
-        { ...own, metricsExporterType: 'PROM', metricsPromExporterPort: 5558 },
+        { ...overrides, metricsExporterType: 'PROM', metricsPromExporterPort: 5558 },
         { host: '10.0.1.1' },
       ),
     ],

@@ -28,10 +28,10 @@ function neighbours(deployment: Deployment): Diagnostic[] {
   );
   const byListen = new Map(unplaced.map((broker) => [listenPort(broker, 10911), broker]));
   return unplaced.flatMap((broker) => {
-    const own = listenPort(broker, 10911);
-    const other = byListen.get(own - 1);
-    if (other === undefined || broker.given('listenPort') === undefined || haPort(other) !== own) return [];
-    const text = `listen port ${own} is the HA port (listenPort + 1) of ${other.path}`;
+    const brokerPort = listenPort(broker, 10911);
+    const other = byListen.get(brokerPort - 1);
+    if (other === undefined || broker.given('listenPort') === undefined || haPort(other) !== brokerPort) return [];
+    const text = `listen port ${brokerPort} is the HA port (listenPort + 1) of ${other.path}`;
     return [diagnosticAt('neighbours', broker, 'listenPort', text)];
   });
 }

@@ -92,8 +92,8 @@ export function knownIssueDiagnostics(deployment: Deployment): Diagnostic[] {
   const isTriggered = (issue: KnownIssue) =>
     issue.trigger !== undefined && hits.some((hit) => hit.issue === issue && !hit.isConditional);
   const named = hits.flatMap(({ issue, files }) => {
-    const own = files.filter((file) => file.facts.versionGiven && !isLeftToAdvice(issue, file));
-    return own.length === 0 || !told.includes(issue) ? [] : [{ issue, files: own }];
+    const affectedFiles = files.filter((file) => file.facts.versionGiven && !isLeftToAdvice(issue, file));
+    return affectedFiles.length === 0 || !told.includes(issue) ? [] : [{ issue, files: affectedFiles }];
   });
   // The rare accidents of every broker say nothing about these files, so they only complete a summary of other issues.
   const isCommonplace = (issue: KnownIssue) => affectsDefaults(issue) && severityOf(issue) === 'note';

@@ -35,10 +35,10 @@ export const rule: Rule = {
     deployment.brokers.flatMap((broker) => {
       // Members of a DLedger group have no HA port.
       if (gte(broker.version, '5.3.2') || broker.flag('enableDLegerCommitLog')) return [];
-      const own = broker.facts.workload?.pods?.probes.find(({ port }) => port === haPort(broker));
-      if (own !== undefined) {
-        const text = `a pod probe connects to ${own.port}, the HA port of a ${broker.version} broker`;
-        return [{ case: 'ha', file: { path: own.path }, line: own.line, text }];
+      const haProbe = broker.facts.workload?.pods?.probes.find(({ port }) => port === haPort(broker));
+      if (haProbe !== undefined) {
+        const text = `a pod probe connects to ${haProbe.port}, the HA port of a ${broker.version} broker`;
+        return [{ case: 'ha', file: { path: haProbe.path }, line: haProbe.line, text }];
       }
       const probe = probed(broker, { probes: deployment.probes, hostOf: deployment.hostOf(broker) });
       if (probe === undefined) return [];

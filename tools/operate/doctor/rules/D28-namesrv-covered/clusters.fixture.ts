@@ -1,6 +1,6 @@
 import { type RuleTestCase, fixedBroker, namesrv } from '../../testing/cluster.fixture.ts';
 
-const [one, both] = ['10.0.0.8:9876', '10.0.0.8:9876;10.0.0.9:9876'];
+const [single, both] = ['10.0.0.8:9876', '10.0.0.8:9876;10.0.0.9:9876'];
 const masters = (lists: readonly string[]) =>
   lists.map((namesrvAddr, i) =>
     fixedBroker(0, { brokerName: `broker-${i}`, brokerIP1: `10.0.1.${i + 1}`, namesrvAddr }),
@@ -23,7 +23,7 @@ export const cases: readonly RuleTestCase[] = [
     bad: [namesrv({ bindAddress: '10.0.0.7' }), ...masters([both])],
     nearMiss: [namesrv({ bindAddress: '10.0.0.7' }), ...masters(['mq.example.com:9876'])],
   },
-  { finds: ['D28/lacks'], bad: masters([both, one, both]), nearMiss: masters([both, both, both]) },
+  { finds: ['D28/lacks'], bad: masters([both, single, both]), nearMiss: masters([both, both, both]) },
   {
     // A broker may list the NameServer on its own machine as localhost.
     finds: ['D28/lacks'],
@@ -33,7 +33,7 @@ export const cases: readonly RuleTestCase[] = [
   {
     // Lists without a common NameServer belong to separate environments.
     finds: ['D28/lacks'],
-    bad: masters([both, one]),
-    nearMiss: masters([one, '10.0.0.9:9876']),
+    bad: masters([both, single]),
+    nearMiss: masters([single, '10.0.0.9:9876']),
   },
 ];

@@ -47,9 +47,9 @@ export function unreachedNamesrvs(deployment: Deployment): Diagnostic[] {
 }
 
 function namesrvOf(file: ConfFile, deployment: Deployment): Namesrv {
-  const own = listenPort(file, 9876);
-  const published = file.facts.workload?.ports.filter(({ target }) => target === own) ?? [];
-  return { file, host: deployment.hostOf(file), ports: [own, ...published.map((port) => port.published)] };
+  const namesrvPort = listenPort(file, 9876);
+  const published = file.facts.workload?.ports.filter(({ target }) => target === namesrvPort) ?? [];
+  return { file, host: deployment.hostOf(file), ports: [namesrvPort, ...published.map((port) => port.published)] };
 }
 
 /** Whether a broker may reach the NameServer. Only IP addresses can be compared: a host name could be any machine. */

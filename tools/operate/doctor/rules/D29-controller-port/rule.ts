@@ -11,18 +11,18 @@ const inventions = ['controllerPort', 'controllerListenPort', 'controllerServerP
 const unset = new Set([0, 19876]);
 
 function findProblems(file: ConfFile, dialled: ReadonlySet<string>): Diagnostic[] {
-  const own = parseEndpoint(ownAddress(file) ?? '');
+  const endpoint = parseEndpoint(ownAddress(file) ?? '');
   const idle = file.facts.pairs.filter(({ key, value }) => {
-    if (own === null) return inventions.includes(key);
+    if (endpoint === null) return inventions.includes(key);
     // In a NameServer's file, listenPort is that of the NameServer.
     const isMeant = inventions.includes(key) || (key === 'listenPort' && file.role === 'controller');
-    return isMeant && Number(value) !== own.port && !unset.has(Number(value));
+    return isMeant && Number(value) !== endpoint.port && !unset.has(Number(value));
   });
   const [first, ...others] = idle;
   if (first === undefined) return [];
-  const isContacted = idle.some(({ value }) => dialled.has(normalizedAddress(`${own?.host}:${value.trim()}`)));
+  const isContacted = idle.some(({ value }) => dialled.has(normalizedAddress(`${endpoint?.host}:${value.trim()}`)));
   const lines = idle.map(({ key, value }) => (Number(value) > 0 ? `${key} = ${value.trim()}` : key)).join(' and ');
-  const port = own === null ? 'the one' : `${own.port}, the one`;
+  const port = endpoint === null ? 'the one' : `${endpoint.port}, the one`;
   return [
     {
       case: isContacted ? 'dialled' : idle.some(({ key }) => key !== 'listenPort') ? 'invented' : 'idle',

@@ -88,12 +88,12 @@ function loopback({ broker, workload, docker, address }: DockerBroker): Diagnost
 /** Reports a listen port that is published under a different number than the broker announces. */
 function moved({ broker, workload, listen, address }: DockerBroker, port: PublishedPort, all: readonly DockerBroker[]) {
   const owner = all.find(
-    (other) => other.workload !== workload && other.workload.ports.some((one) => one.published === listen),
+    (other) => other.workload !== workload && other.workload.ports.some((port) => port.published === listen),
   );
   const there = owner === undefined ? 'where nothing listens' : `which is mapped to ${owner.workload.name}`;
   const text = `container "${workload.name}" announces ${address}:${listen}, ${there}; this broker is published on port ${port.published}`;
-  const own = freePort(workload.name, port.published, all);
-  const remedy = `Set listenPort = ${own} in ${confName(broker)}, and publish ${unchanged(own)}.`;
+  const suggestedPort = freePort(workload.name, port.published, all);
+  const remedy = `Set listenPort = ${suggestedPort} in ${confName(broker)}, and publish ${unchanged(suggestedPort)}.`;
   return diagnosticAtPlace('moved', port, text, remedy, [broker.place('brokerIP1')]);
 }
 
@@ -104,15 +104,15 @@ function freePort(name: string, published: number, all: readonly DockerBroker[])
   const taken = new Set<number>();
   for (const { workload, listen } of all) {
     const first = workload.ports.find(({ target }) => target === listen)?.published ?? listen;
-    let own = first;
-    while ([own - 2, own, own + 1].some((port) => taken.has(port))) own += 10;
-    if (workload.name === name && first === published) return own;
-    for (const port of [own - 2, own, own + 1]) taken.add(port);
+    let suggestedPort = first;
+    while ([suggestedPort - 2, suggestedPort, suggestedPort + 1].some((port) => taken.has(port))) suggestedPort += 10;
+    if (workload.name === name && first === published) return suggestedPort;
+    for (const port of [suggestedPort - 2, suggestedPort, suggestedPort + 1]) taken.add(port);
   }
   return published;
 }
 
 function unchanged(listen: number): string {
-  const [fast, own, ha] = [listen - 2, listen, listen + 1].map((port) => `"${port}:${port}"`);
-  return `${fast}, ${own} and ${ha}`;
+  const [fast, main, ha] = [listen - 2, listen, listen + 1].map((port) => `"${port}:${port}"`);
+  return `${fast}, ${main} and ${ha}`;
 }

@@ -36,8 +36,8 @@ function replication({ groups }: Deployment, all: readonly DockerBroker[]): Diag
     const isMaster = broker.text('brokerRole') !== 'SLAVE' || inControllerMode(broker);
     if (!isMaster || others.length === 0 || broker.flag('enableDLegerCommitLog')) return [];
     const port = haPort(broker);
-    const publishes = (own: number) =>
-      workload.ports.some(({ published, target }) => published === own && target === own);
+    const publishes = (wanted: number) =>
+      workload.ports.some(({ published, target }) => published === wanted && target === wanted);
     const isPublished = publishes(port);
     if (slave === undefined) {
       // Slaves in the same network reach the container directly, unless brokerIP2 sends them through the host.
@@ -163,8 +163,8 @@ export const rule: Rule = {
     const all = dockerBrokers(deployment);
     // Published ports are per host, and one Compose file describes one host.
     const machines = Map.groupBy(all, ({ workload }) => workload.path);
-    const addresses = [...machines.values()].flatMap((own) =>
-      own.flatMap((broker) => announcedAddressDiagnostics(broker, own)),
+    const addresses = [...machines.values()].flatMap((machine) =>
+      machine.flatMap((broker) => announcedAddressDiagnostics(broker, machine)),
     );
     return [...addresses, ...shared(all), ...replication(deployment, all)];
   },

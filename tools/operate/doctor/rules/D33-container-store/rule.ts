@@ -42,11 +42,12 @@ function unkept(broker: DockerBroker): Diagnostic[] {
 
 /** A missing volume is usual in a trial, but an error in a group that replicates synchronously and has no volume at all. */
 function unkeptStores(brokers: readonly DockerBroker[], groups: readonly ConfiguredGroup[]): Diagnostic[] {
-  const found = new Map(brokers.map((one) => [one.broker, unkept(one)]));
+  const found = new Map(brokers.map((broker) => [broker.broker, unkept(broker)]));
   for (const { replicas } of groups) {
-    const isSynchronous = replicas.length > 1 && replicas.some((one) => one.text('brokerRole') === 'SYNC_MASTER');
-    if (isSynchronous && replicas.every((one) => found.get(one)?.[0]?.case === 'none'))
-      for (const one of replicas) found.set(one, [{ ...found.get(one)![0]!, case: 'none-in-group' }]);
+    const isSynchronous =
+      replicas.length > 1 && replicas.some((replica) => replica.text('brokerRole') === 'SYNC_MASTER');
+    if (isSynchronous && replicas.every((replica) => found.get(replica)?.[0]?.case === 'none'))
+      for (const replica of replicas) found.set(replica, [{ ...found.get(replica)![0]!, case: 'none-in-group' }]);
   }
   return [...found.values()].flat();
 }

@@ -59,8 +59,8 @@ function unfiled(file: ConfFile, { address, settings, release }: ServerSnapshot)
     );
 }
 
-function isSame(one: string, other: string): boolean {
-  return one.trim() === other.trim() || (one.trim() !== '' && Number(one) === Number(other));
+function isSame(first: string, second: string): boolean {
+  return first.trim() === second.trim() || (first.trim() !== '' && Number(first) === Number(second));
 }
 
 const common = {

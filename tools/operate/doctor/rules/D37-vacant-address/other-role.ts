@@ -20,14 +20,14 @@ export function addressesOfOtherRole(file: ConfFile, key: string, role: Role, de
     const host = parseEndpoint(item.trim())?.host ?? item.trim();
     const owners = ownersOf(host, workload, deployment.workloads);
     const [owner] = owners;
-    if (owner === undefined || owners.some((one) => mayRun(one, role, deployment))) return [];
+    if (owner === undefined || owners.some((owner) => mayRun(owner, role, deployment))) return [];
     // Outside clients resolve an announced name themselves, and a container's alias can be the name of the Docker host.
     if (isOwn && workload.docker && workload.ports.length > 0 && !isIPv4(host) && host !== owner.name) return [];
     // A Service can also select pods of manifests that were not given.
-    if (workload.pods && !deployment.workloads.some((one) => one.role === role)) return [];
+    if (workload.pods && !deployment.workloads.some((workload) => workload.role === role)) return [];
     const text = `${key} contains ${host}, which belongs to the ${nouns[owner.role]} "${owner.name}", not to a ${nouns[role]}`;
-    const own = isOwn ? workload.docker?.names.find((name) => isIPv4(name)) : undefined;
-    const remedy = own === undefined ? undefined : `Use this broker's own address, ${own}.`;
+    const containerAddress = isOwn ? workload.docker?.names.find((name) => isIPv4(name)) : undefined;
+    const remedy = containerAddress === undefined ? undefined : `Use this broker's own address, ${containerAddress}.`;
     return [{ ...diagnosticAt('other-role', file, key, text), remedy }];
   });
 }

@@ -33,9 +33,12 @@ function vacant({ broker, workload, docker }: DockerBroker, workloads: readonly 
   if (subnets.length === 0 || neighbours === null) return [];
   const project = workloads.filter(({ path }) => path === workload.path);
   return Object.entries(addressed).flatMap(([key, role]) => {
-    const own = project.filter((other) => other.role === role);
+    const ofRole = project.filter((other) => other.role === role);
     // A NameServer can embed the controller.
-    const servers = own.length === 0 && role === 'controller' ? project.filter((one) => one.role === 'namesrv') : own;
+    const servers =
+      ofRole.length === 0 && role === 'controller'
+        ? project.filter((container) => container.role === 'namesrv')
+        : ofRole;
     // Docker may give any free address to a container without a fixed one.
     if (servers.length === 0 || servers.some((server) => fixedAddresses(server).length === 0)) return [];
     const addresses = broker.given(key)?.value.match(/(?<![\w.])\d+(?:\.\d+){3}(?![\w.])/g) ?? [];
@@ -43,7 +46,7 @@ function vacant({ broker, workload, docker }: DockerBroker, workloads: readonly 
       .map((server) => `container "${server.name}" has ${fixedAddresses(server).join(' and ')}`)
       .join(', ');
     return addresses.flatMap((address) => {
-      const subnet = subnets.find((one) => isForContainers(address, one));
+      const subnet = subnets.find((subnet) => isForContainers(address, subnet));
       if (subnet === undefined || neighbours.includes(address)) return [];
       const text = `${key} contains ${address}, but no container in the subnet ${subnet.cidr} has that address (${known})`;
       return [diagnosticAt('vacant', broker, key, text)];

@@ -22,13 +22,13 @@ function findProblems(broker: ConfFile, role: keyof typeof lists, { workloads }:
       const found = address === null ? null : backendsOfService(address.host, role, workloads);
       if (found === null || found.pods < 2 || (isLookedUp && found.service.isHeadless)) return [];
       const { service, pods } = found;
-      const own = listOfPods(found.workloads, address!.port);
+      const podList = listOfPods(found.workloads, address!.port);
       const list =
-        own === null
+        podList === null
           ? `Run the ${several} as a StatefulSet with a headless Service, and list each pod`
-          : `Set ${key} = ${own}`;
+          : `Set ${key} = ${podList}`;
       const lookUp = `; or set ${lookup} = true${service.isHeadless ? '' : ', with a headless Service (clusterIP: None)'}`;
-      const one = gte(broker.version, '5.1.0') ? lookUp : '';
+      const lookUpNote = gte(broker.version, '5.1.0') ? lookUp : '';
       const diagnostic = diagnosticAt(
         role,
         broker,
@@ -39,7 +39,7 @@ function findProblems(broker: ConfFile, role: keyof typeof lists, { workloads }:
       const isOperated = broker.facts.workload?.kind === 'operator' && role === 'namesrv';
       const remedy = isOperated
         ? 'Set nameServers: "" in the Broker resource. The operator then lists each pod.'
-        : `${list}${one}.`;
+        : `${list}${lookUpNote}.`;
       return [{ ...diagnostic, remedy, places: [size, { path: service.path, line: service.line }] }];
     });
 }

@@ -23,9 +23,14 @@ const isKept = ({ kind }: Mount) => kind === 'volume' || kind === 'file';
 function findProblems(workload: Workload, file: ConfFile | undefined): Diagnostic[] {
   const { kind, mounts, path, line } = workload;
   if (kind === 'operator' && mounts[0]?.kind === 'scratch') {
-    const [{ path: own, line: mode }] = mounts as [Mount];
+    const [{ path: mountPath, line: mode }] = mounts as [Mount];
     return [
-      { case: 'operator', file: { path: own }, line: mode, text: 'storageMode: EmptyDir keeps the data in the pod' },
+      {
+        case: 'operator',
+        file: { path: mountPath },
+        line: mode,
+        text: 'storageMode: EmptyDir keeps the data in the pod',
+      },
     ];
   }
   const folder = dataFolder(file, workload);

@@ -20,7 +20,7 @@ function findProblems(broker: ConfFile): Diagnostic[] {
   const outside = port.published === 0 ? 'a random port of each node' : `port ${port.published}`;
   const isMoved = port.published !== listen;
   const given = broker.given('brokerIP1');
-  const own = broker.place('brokerIP1');
+  const addressPlace = broker.place('brokerIP1');
   if (given === undefined && broker.facts.isPartial) return [];
   if (given === undefined) {
     const text = `${outside} exposes the broker externally, but the broker has no brokerIP1`;
@@ -29,13 +29,19 @@ function findProblems(broker: ConfFile): Diagnostic[] {
       workload.kind === 'operator'
         ? "Set hostNetwork: true in the Broker resource. The broker then announces its node's address."
         : `Set brokerIP1 to the address of the node or load balancer${ports}.`;
-    return [{ ...place, case: 'unannounced', text, remedy, places: [own] }];
+    return [{ ...place, case: 'unannounced', text, remedy, places: [addressPlace] }];
   }
   // A host name is assumed to be meant for clients inside Kubernetes.
   if (!isMoved || broker.facts.isPartial || !isIpAddress(given.value.trim())) return [];
   const text = `the broker announces ${given.value.trim()}:${listen}, but is exposed through ${outside}`;
   return [
-    { case: 'moved', file: { path: own.path }, line: own.line, text, places: [{ path: port.path, line: port.line }] },
+    {
+      case: 'moved',
+      file: { path: addressPlace.path },
+      line: addressPlace.line,
+      text,
+      places: [{ path: port.path, line: port.line }],
+    },
   ];
 }
 

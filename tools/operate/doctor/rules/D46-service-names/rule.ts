@@ -24,14 +24,14 @@ function ofPod(file: ConfFile, key: string, { host }: Endpoint, { workloads }: D
   if (meant === null) return null;
   const { pod, service, workload } = meant;
   const { serviceName, services, names, size } = workload.pods!;
-  const own = services.find(({ name }) => name === service);
+  const declared = services.find(({ name }) => name === service);
   if (serviceName !== null && serviceName !== service) {
     const text = `${key} names ${host}, but the StatefulSet has serviceName: ${serviceName}`;
     return { ...diagnosticAt('pod', file, key, text), places: [size] };
   }
-  if (own !== undefined && !own.isHeadless) {
+  if (declared !== undefined && !declared.isHeadless) {
     const text = `${key} names ${host}, but the Service ${service} is not headless`;
-    return { ...diagnosticAt('pod', file, key, text), places: [placeOf(own)] };
+    return { ...diagnosticAt('pod', file, key, text), places: [placeOf(declared)] };
   }
   if (names.includes(pod)) return null;
   return {
@@ -51,7 +51,7 @@ function ofService(
   const namespace = file.facts.workload?.pods?.namespace ?? null;
   const isHere = (other: string | null) =>
     dnsLabelsOf(host).length > 1 || namespace === null || (other ?? namespace) === namespace;
-  const service = named.find((one) => isHere(one.namespace));
+  const service = named.find((candidate) => isHere(candidate.namespace));
   if (service === undefined) {
     const [other] = named;
     if (other === undefined) return null;

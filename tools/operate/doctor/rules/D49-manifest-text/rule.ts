@@ -6,9 +6,9 @@ import { settingText } from '../../../../model/deployment/shown.ts';
 /** Reports an embedded configuration whose lines YAML has folded into one. */
 function joined({ facts, role }: ConfFile): Diagnostic[] {
   const { pairs, path, within, begins } = facts;
-  const own = pairs.filter((pair) => pair.path === undefined);
-  if (!within || own.length > 2) return [];
-  const first = own.find(({ value }) => {
+  const inlinePairs = pairs.filter((pair) => pair.path === undefined);
+  if (!within || inlinePairs.length > 2) return [];
+  const first = inlinePairs.find(({ value }) => {
     const others = [...value.matchAll(/\s([A-Za-z]\w*)\s*=/g)].filter(([, key]) =>
       Object.hasOwn(keysOfRole[role], key!),
     );

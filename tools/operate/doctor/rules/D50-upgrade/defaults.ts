@@ -28,7 +28,7 @@ export function sizedForMachine(file: ConfFile): string[] {
   const on = (cores: number): Machine => ({ cores, home: '', hostName: '', address: '', env: {} });
   return [...file.keys.values()].flatMap(({ key, spec, isRead }) => {
     if (spec.kind !== 'int' || !isRead || file.given(key) === undefined) return [];
-    const [one, many] = [1, 64].map((cores) => defaultOf(spec, file.version, on(cores)));
-    return one === many ? [] : [key];
+    const [onOneCore, many] = [1, 64].map((cores) => defaultOf(spec, file.version, on(cores)));
+    return onOneCore === many ? [] : [key];
   });
 }

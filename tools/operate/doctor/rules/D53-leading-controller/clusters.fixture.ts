@@ -7,8 +7,8 @@ const lost = { ...controllerAt(1).metadata!, controllerLeaderAddress: null, cont
 /** A controller of another cluster that shares the NameServers. */
 const other = (number: number, facts: Parameters<typeof controllerAt>[1] = {}) => {
   const { metadata } = controllerAt(number);
-  const own = { ...metadata!, peers: ['n0:10.0.2.1:9878'] };
-  return controllerAt(number, { address: `10.0.2.${number + 1}:9878`, metadata: own, ...facts });
+  const lonePeer = { ...metadata!, peers: ['n0:10.0.2.1:9878'] };
+  return controllerAt(number, { address: `10.0.2.${number + 1}:9878`, metadata: lonePeer, ...facts });
 };
 const follower = controllerAt(1).metadata!;
 

@@ -27,14 +27,14 @@ function withoutLeader(
   // A controller that refuses the request may be the leader.
   if (groups.flat().some(({ metadata }) => metadata === null)) return [];
   // A member that disagrees, such as one that is cut off, does not keep a leader from working.
-  const isLeaderless = (own: readonly ControllerSnapshot[]) =>
-    !own.some(({ metadata }) => metadata!.isLeader) &&
-    evaluate('led', { ...snapshot, controllers: [...own, ...silent] }).value === 'no';
-  return (groups.length === 0 && silent.length > 0 ? [[]] : groups).filter(isLeaderless).map((own) => {
+  const isLeaderless = (members: readonly ControllerSnapshot[]) =>
+    !members.some(({ metadata }) => metadata!.isLeader) &&
+    evaluate('led', { ...snapshot, controllers: [...members, ...silent] }).value === 'no';
+  return (groups.length === 0 && silent.length > 0 ? [[]] : groups).filter(isLeaderless).map((members) => {
     const why =
       silent.length === 0 ? '' : `; no response from ${abbreviatedList(silent.map(({ address }) => address))}`;
-    const text = `no leader among ${counted(own.length + silent.length, 'controller')}${why}`;
-    return atServer('no-leader', own[0] ?? silent[0]!, text);
+    const text = `no leader among ${counted(members.length + silent.length, 'controller')}${why}`;
+    return atServer('no-leader', members[0] ?? silent[0]!, text);
   });
 }
 
@@ -43,7 +43,7 @@ function ofDifferentReleases(controllers: readonly ControllerSnapshot[]): Diagno
   releases.delete(null);
   if (releases.size < 2) return [];
   const list = [...releases].map(
-    ([release, own]) => `${release} (${abbreviatedList(own.map(({ address }) => address))})`,
+    ([release, ofRelease]) => `${release} (${abbreviatedList(ofRelease.map(({ address }) => address))})`,
   );
   return [atServer('releases', controllers[0]!, `the controllers run ${list.join(' and ')}`)];
 }

@@ -9,8 +9,10 @@ export function lagReasonText(slave: BrokerSnapshot, master: BrokerSnapshot | un
   const heardMs = slave.ha?.haClientRuntimeInfo.lastReadTimestamp ?? 0;
   const nowMs = clockOf(slave);
   const since = heardMs > 0 && nowMs !== null && nowMs - heardMs > quietMs;
-  const [own, masters] = [slave, master].map((broker) => Number(broker?.runtime?.commitLogMaxOffset ?? Number.NaN));
-  const behind = masters! - own!;
+  const [slaveEnd, masters] = [slave, master].map((broker) =>
+    Number(broker?.runtime?.commitLogMaxOffset ?? Number.NaN),
+  );
+  const behind = masters! - slaveEnd!;
   return [
     ...(since ? [`it has received nothing from its master since ${timeText(heardMs)}`] : []),
     ...(behind > 0 ? [`it is ${bytesText(behind)} behind its master`] : []),

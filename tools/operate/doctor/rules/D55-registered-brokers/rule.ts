@@ -22,8 +22,8 @@ function unlisted({ namesrvs, brokers }: Snapshot): Diagnostic[] {
   const known = new Set(telling.flatMap(listedBy));
   const serving = brokers.filter(({ unreachable, address }) => unreachable === null && known.has(address));
   return telling.flatMap((namesrv) => {
-    const own = new Set(listedBy(namesrv));
-    const missing = serving.filter(({ address }) => !own.has(address));
+    const listed = new Set(listedBy(namesrv));
+    const missing = serving.filter(({ address }) => !listed.has(address));
     if (missing.length === 0) return [];
     const names = missing.map(({ address, brokerName }) => `${brokerName} (${address})`);
     const unnamed = missing.some(({ settings }) => settings?.get('namesrvAddr')?.includes(namesrv.address) === false);

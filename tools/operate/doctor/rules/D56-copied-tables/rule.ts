@@ -9,9 +9,9 @@ import { counted } from '../../../../base/text/units.ts';
 const ofSystem = /^(rmq_sys_|RMQ_SYS_|CID_RMQ_SYS_|%LMQ%)|@(CID_RMQ_SYS_|%LMQ%)/;
 
 function lackedBy(slave: BrokerSnapshot, master: BrokerSnapshot, kind: keyof ReplicatedTables): string[] {
-  const [own, masters] = [slave.tables?.[kind], master.settled?.[kind]];
-  if (own === undefined || masters === undefined) return [];
-  return [...masters].filter((name) => !own.has(name) && !ofSystem.test(name));
+  const [slaveTable, masters] = [slave.tables?.[kind], master.settled?.[kind]];
+  if (slaveTable === undefined || masters === undefined) return [];
+  return [...masters].filter((name) => !slaveTable.has(name) && !ofSystem.test(name));
 }
 
 function checkSlave(slave: BrokerSnapshot, master: BrokerSnapshot): Diagnostic[] {

@@ -21,7 +21,8 @@ function ofCluster(brokers: readonly BrokerSnapshot[], files: readonly ConfFile[
   const releases = byRelease(brokers);
   if (releases.length < 2) return [];
   const list = releases.map(
-    ([release, own]) => `${release} (${abbreviatedList([...new Set(own.map((one) => one.brokerName))])})`,
+    ([release, ofRelease]) =>
+      `${release} (${abbreviatedList([...new Set(ofRelease.map((broker) => broker.brokerName))])})`,
   );
   return [atServer('groups', releases[0]![1][0]!, `the brokers run ${list.join(' and ')}`)];
 }
@@ -29,12 +30,14 @@ function ofCluster(brokers: readonly BrokerSnapshot[], files: readonly ConfFile[
 function byRelease(brokers: readonly BrokerSnapshot[]): [release: string, brokers: BrokerSnapshot[]][] {
   const reported = brokers.flatMap((broker) => (broker.release === null ? [] : [{ broker, release: broker.release }]));
   const releases = [...Map.groupBy(reported, ({ release }) => release)].sort(([a], [b]) => compare(a, b));
-  return releases.map(([release, own]) => [release, own.map(({ broker }) => broker)]);
+  return releases.map(([release, ofRelease]) => [release, ofRelease.map(({ broker }) => broker)]);
 }
 
 function ofGroup(name: string, releases: ReturnType<typeof byRelease>, files: readonly ConfFile[]): Diagnostic {
   const [oldest] = releases;
-  const list = releases.map(([release, own]) => `${release} (${abbreviatedList(own.map(({ address }) => address))})`);
+  const list = releases.map(
+    ([release, ofRelease]) => `${release} (${abbreviatedList(ofRelease.map(({ address }) => address))})`,
+  );
   const text = `${name} runs ${list.join(' and ')}`;
   const issue = issuesBetween(
     oldest![0],

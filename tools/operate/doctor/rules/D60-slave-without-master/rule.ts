@@ -19,8 +19,8 @@ function withoutMaster(deployment: Deployment): Diagnostic[] {
       return named.length === 0
         ? []
         : [diagnosticAt('unnamed', slave, name, `${name} is not set, so the slave uses its host name`)];
-    const own = slave.text(name);
-    const meant = alike.find(own);
+    const slaveValue = slave.text(name);
+    const meant = alike.find(slaveValue);
     if (meant !== undefined) return [otherName(slave, meant)];
     // If only one machine's files were given, the slave's master is probably on another.
     const host = deployment.hostOf(slave);
@@ -30,7 +30,7 @@ function withoutMaster(deployment: Deployment): Diagnostic[] {
       'no-master',
       slave,
       name,
-      `${name} = ${own}, but none of the files defines a master with that name`,
+      `${name} = ${slaveValue}, but none of the files defines a master with that name`,
     );
     const remedy = remedyFor(slave, deployment);
     return [remedy === null ? diagnostic : { ...diagnostic, remedy }];
@@ -40,7 +40,7 @@ function withoutMaster(deployment: Deployment): Diagnostic[] {
 /** A remedy that suggests the cluster's only master without a slave; null unless there is exactly one. */
 function remedyFor(slave: ConfFile, { groups }: Deployment): string | null {
   const masters = groups.flatMap(({ replicas }) => (replicas.length === 1 ? replicas.filter(isFixedMaster) : []));
-  const [master, ...others] = masters.filter((one) => one.text(cluster) === slave.text(cluster));
+  const [master, ...others] = masters.filter((master) => master.text(cluster) === slave.text(cluster));
   if (master === undefined || others.length > 0 || shareNamesrv(master, slave) === false) return null;
   return `Check which master this slave belongs to. If it is the one in ${master.path}, make sure that this slave's commitlog folder is empty, and set ${name} = ${master.text(name)} here. Otherwise pass its master's file too.`;
 }
@@ -54,11 +54,13 @@ function otherName(slave: ConfFile, meant: ConfFile): Diagnostic {
 
 /** Whether two brokers register with a common NameServer; null if host names make that undecidable. */
 function shareNamesrv(a: ConfFile, b: ConfFile): boolean | null {
-  const [own, theirs] = [a, b].map((broker) => splitAddresses(broker.text('namesrvAddr')).map(normalizedAddress));
-  if (own!.some((address) => theirs!.includes(address))) return true;
-  const lists = [own!, theirs!];
+  const [firstAddresses, theirs] = [a, b].map((broker) =>
+    splitAddresses(broker.text('namesrvAddr')).map(normalizedAddress),
+  );
+  if (firstAddresses!.some((address) => theirs!.includes(address))) return true;
+  const lists = [firstAddresses!, theirs!];
   const areKnown = lists.every(
-    (list) => list.length > 0 && list.every((one) => isIpAddress(parseEndpoint(one)?.host ?? '')),
+    (list) => list.length > 0 && list.every((address) => isIpAddress(parseEndpoint(address)?.host ?? '')),
   );
   return areKnown ? false : null;
 }
@@ -76,10 +78,10 @@ function otherNamesrvs(slave: ConfFile, master: ConfFile): Diagnostic {
 function strangers({ brokers, namesrvs }: Deployment): Diagnostic[] {
   const masters = Map.groupBy(brokers.filter(isFixedMaster), (broker) => broker.text(name));
   return brokers.filter(isFixedSlave).flatMap((slave) => {
-    const own = slave.given(name) === undefined ? [] : (masters.get(slave.text(name)) ?? []);
-    const master = own.find((other) => shareNamesrv(other, slave) !== false);
-    if (master === undefined) return own.slice(0, 1).map((other) => otherNamesrvs(slave, other));
-    if (own.some((other) => other.text(cluster) === slave.text(cluster))) return [];
+    const namesakes = slave.given(name) === undefined ? [] : (masters.get(slave.text(name)) ?? []);
+    const master = namesakes.find((other) => shareNamesrv(other, slave) !== false);
+    if (master === undefined) return namesakes.slice(0, 1).map((other) => otherNamesrvs(slave, other));
+    if (namesakes.some((other) => other.text(cluster) === slave.text(cluster))) return [];
     const its = master.text(cluster);
     const text = `${cluster} = ${slave.text(cluster)}, but its master in ${master.path} has ${its}`;
     const remedy = `Check which of the two names clients and scripts use, and set it in both files. If the master's name is correct, set ${cluster} = ${its} here.`;

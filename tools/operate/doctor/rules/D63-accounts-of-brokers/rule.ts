@@ -80,7 +80,9 @@ function unknownSigners(group: ConfiguredGroup, deployment: Deployment): Diagnos
         ({ accessKey, secretKey }) => accessKey?.text === signer.accessKey && secretKey?.text === signer.secretKey,
       );
     };
-    const master = masters.find((one) => one !== slave && accessControlOf(one) === 'accounts' && refuses(one));
+    const master = masters.find(
+      (master) => master !== slave && accessControlOf(master) === 'accounts' && refuses(master),
+    );
     if (master === undefined) return [];
     return [diagnosticAt('unknown-account', slave, credentials, `plain_acl.yml has no account for ${credentials}`)];
   });
@@ -109,12 +111,12 @@ function unsigned(group: ConfiguredGroup): Diagnostic[] {
 /** Reports brokers without access control in a cluster where others have it. */
 function unprotected({ brokers }: Deployment): Diagnostic[] {
   const byCluster = Map.groupBy(brokers, (broker) => broker.text('brokerClusterName'));
-  return [...byCluster.values()].flatMap((own) => {
-    const example = own.find((broker) => accessControlOf(broker) !== 'nothing');
+  return [...byCluster.values()].flatMap((clusterBrokers) => {
+    const example = clusterBrokers.find((broker) => accessControlOf(broker) !== 'nothing');
     if (example === undefined) return [];
     const key = keyOf[accessControlOf(example)];
     // D62 reports brokers whose access control keys have no effect.
-    const open = own.filter((broker) => accessControlOf(broker) === 'nothing' && !isMeant(broker));
+    const open = clusterBrokers.filter((broker) => accessControlOf(broker) === 'nothing' && !isMeant(broker));
     return open.map((broker) =>
       missingSettingDiagnostic(
         'half',

@@ -47,10 +47,10 @@ function ofContainer(workload: Workload): Speaker {
 function byScripts(deployment: Deployment): Speaker[] {
   const files = deployment.files.filter(({ role, facts }) => role !== 'proxy' && !facts.workload);
   return files.flatMap((file) => {
-    const [own] = startOptionsOf(file, deployment);
-    return own === undefined
+    const [startOptions] = startOptionsOf(file, deployment);
+    return startOptions === undefined
       ? []
-      : [speaker(file.path, file.role === 'broker', { path: own.path, line: 1 }, own.options)];
+      : [speaker(file.path, file.role === 'broker', { path: startOptions.path, line: 1 }, startOptions.options)];
   });
 }
 

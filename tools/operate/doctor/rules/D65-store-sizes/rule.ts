@@ -27,9 +27,9 @@ function wrongSizes(broker: ConfFile): Diagnostic[] {
   const [first, ...others] = wrong.toSorted(([a], [b]) => Number(!broker.given(a)) - Number(!broker.given(b)));
   if (first === undefined) return [];
   const wording = [first, ...others].map(([key, { folder, bytes }]) => {
-    const own =
+    const setting =
       broker.given(key) === undefined ? `${key} is ${broker.text(key)} by default` : `${key} = ${broker.text(key)}`;
-    return `${own}, but the files in ${folder} are ${bytes} bytes long`;
+    return `${setting}, but the files in ${folder} are ${bytes} bytes long`;
   });
   const lines = [first, ...others].map(([key, { bytes }]) => `${key} = ${bytes}`);
   const places = others.filter(([key]) => broker.given(key)).map(([key]) => broker.place(key));

@@ -34,8 +34,8 @@ function storedLog(broker: ConfFile): Diagnostic[] {
   const { store } = broker.facts;
   if (store === undefined) return [];
   const { mappedFileSizeCommitLog: segments, mappedFileSizeConsumeQueue: queues } = store.sizes;
-  const [place, own] = [normal(broker.text(log)), normal(broker.text(root))];
-  const isInside = place === '.' || place.startsWith(`${own}/`);
+  const [place, rootFolder] = [normal(broker.text(log)), normal(broker.text(root))];
+  const isInside = place === '.' || place.startsWith(`${rootFolder}/`);
   if (segments !== undefined && !isInside)
     return [
       diagnosticAt(
@@ -113,7 +113,7 @@ export const rule: Rule = {
   },
   check: ({ brokers }) => {
     // A DLedger commit log does not use storePathCommitLog.
-    const own = brokers.filter((broker) => !broker.flag('enableDLegerCommitLog'));
-    return own.flatMap((broker) => folders(broker).concat(storedLog(broker)));
+    const withoutDledger = brokers.filter((broker) => !broker.flag('enableDLegerCommitLog'));
+    return withoutDledger.flatMap((broker) => folders(broker).concat(storedLog(broker)));
   },
 };

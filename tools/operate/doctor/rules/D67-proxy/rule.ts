@@ -21,10 +21,12 @@ function brokersOf({ brokers }: Deployment): Brokers {
 }
 
 function otherCluster(proxy: ConfFile, { clusters }: Brokers): Diagnostic[] {
-  const own = proxy.text(cluster);
-  if (clusters.length === 0 || clusters.includes(own)) return [];
+  const proxyCluster = proxy.text(cluster);
+  if (clusters.length === 0 || clusters.includes(proxyCluster)) return [];
   const wording =
-    proxy.given(cluster) === undefined ? `${cluster} is not set and defaults to ${own}` : `${cluster} = ${own}`;
+    proxy.given(cluster) === undefined
+      ? `${cluster} is not set and defaults to ${proxyCluster}`
+      : `${cluster} = ${proxyCluster}`;
   const text = `${wording}, but the brokers belong to ${clusters.join(' and ')}`;
   const remedy =
     clusters.length === 1
@@ -35,12 +37,12 @@ function otherCluster(proxy: ConfFile, { clusters }: Brokers): Diagnostic[] {
 
 /** Reports a proxy that shares no NameServer with the brokers. Only IP addresses are compared. */
 function otherNamesrvs(proxy: ConfFile, { namesrvs: theirs }: Brokers): Diagnostic[] {
-  const own = splitAddresses(proxy.text(namesrvs)).map(normalizedAddress);
-  const isReported = [own, theirs].every(
+  const proxyNamesrvs = splitAddresses(proxy.text(namesrvs)).map(normalizedAddress);
+  const isReported = [proxyNamesrvs, theirs].every(
     (list) => list.length > 0 && list.every((address) => isIpAddress(parseEndpoint(address)?.host ?? '')),
   );
-  if (!isReported || own.some((address) => theirs.includes(address))) return [];
-  const text = `${namesrvs} = ${own.join(';')}, but the brokers register with ${theirs.join(' and ')}`;
+  if (!isReported || proxyNamesrvs.some((address) => theirs.includes(address))) return [];
+  const text = `${namesrvs} = ${proxyNamesrvs.join(';')}, but the brokers register with ${theirs.join(' and ')}`;
   return [diagnosticAt('namesrvs', proxy, namesrvs, text)];
 }
 

@@ -140,12 +140,15 @@ export const rule: Rule = {
   },
   check: (deployment) => {
     const readers = new Map<ParsedAccountsFile, ConfFile[]>();
-    for (const broker of deployment.brokers.filter((one) => accessControlOf(one) === 'accounts'))
+    for (const broker of deployment.brokers.filter((broker) => accessControlOf(broker) === 'accounts'))
       for (const file of accountsOf(broker, deployment)) {
-        const own = readers.get(file);
-        if (own === undefined) readers.set(file, [broker]);
-        else own.push(broker);
+        const fileReaders = readers.get(file);
+        if (fileReaders === undefined) readers.set(file, [broker]);
+        else fileReaders.push(broker);
       }
-    return [...[...readers].flatMap(([file, own]) => findProblems(file, own)), ...differing(deployment)];
+    return [
+      ...[...readers].flatMap(([file, fileReaders]) => findProblems(file, fileReaders)),
+      ...differing(deployment),
+    ];
   },
 };

@@ -67,10 +67,10 @@ function differing({ files }: Deployment): Diagnostic[] {
       return line === undefined || !/[^\t -~]/.test(line.value) ? [] : [{ file, line }];
     });
     const byName = Map.groupBy(lines, ({ line }) => decodedForDisplay(line.value).normalize('NFC').trim());
-    return [...byName].flatMap(([name, own]) => {
-      const other = own.find(({ line }) => line.value !== own[0]!.line.value);
+    return [...byName].flatMap(([name, namesakes]) => {
+      const other = namesakes.find(({ line }) => line.value !== namesakes[0]!.line.value);
       if (other === undefined) return [];
-      const text = `${key} = ${name} is encoded differently here and in ${own[0]!.file.path}`;
+      const text = `${key} = ${name} is encoded differently here and in ${namesakes[0]!.file.path}`;
       return [diagnosticAtLines('bytes', other.file, other.line, text)];
     });
   });

@@ -1,8 +1,8 @@
 import { broker, type RuleTestCase, controller, withBroker } from '../../testing/cluster.fixture.ts';
 
-const both = (own: string, other = own) => [
+const both = (firstLevels: string, other = firstLevels) => [
   controller(),
-  broker(0, { messageDelayLevel: own }),
+  broker(0, { messageDelayLevel: firstLevels }),
   broker(1, { messageDelayLevel: other }),
 ];
 

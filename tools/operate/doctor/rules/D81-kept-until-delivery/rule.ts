@@ -11,7 +11,7 @@ function longestLevel(broker: ConfFile): { readonly level: string; readonly hour
   const levels = [...broker.text('messageDelayLevel').matchAll(/(\d+)([smhd])(?=\s|$)/g)].map(
     ([level, count, unit]) => ({ level, hours: (Number(count) * unitSeconds[unit!]!) / 3600 }),
   );
-  return levels.reduce((longest, one) => (one.hours > longest.hours ? one : longest), { level: '0s', hours: 0 });
+  return levels.reduce((longest, level) => (level.hours > longest.hours ? level : longest), { level: '0s', hours: 0 });
 }
 
 function findProblems(broker: ConfFile): Diagnostic[] {

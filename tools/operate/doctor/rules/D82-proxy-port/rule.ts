@@ -21,15 +21,15 @@ function findProblems(workload: Workload, deployment: Deployment): Diagnostic[] 
   const port = grpcPort(workload, deployment);
   const published = workload.ports.filter(({ target }) => target === port);
   const [moved] = published;
-  if (moved === undefined || published.some((one) => one.published === port)) return [];
-  const own = moved.published;
-  const text = `the container "${workload.name}" publishes the proxy's gRPC port ${port} as host port ${own}`;
+  if (moved === undefined || published.some((mapping) => mapping.published === port)) return [];
+  const publishedPort = moved.published;
+  const text = `the container "${workload.name}" publishes the proxy's gRPC port ${port} as host port ${publishedPort}`;
   const conf = deployment.files.find((file) => file.role === 'proxy' && file.facts.workload === workload);
   const isWritten = conf !== undefined && conf.facts.workload?.docker?.reads.from === 'file';
   const edit = isWritten
-    ? `Set "${key}": ${own} in ${confName(conf)}.`
-    : `Create rmq-proxy.json with your "rocketMQClusterName" and "${key}": ${own}. Mount it in RocketMQ's conf folder.`;
-  return [diagnosticAtPlace('moved', moved, text, `${edit} Publish "${own}:${own}".`)];
+    ? `Set "${key}": ${publishedPort} in ${confName(conf)}.`
+    : `Create rmq-proxy.json with your "rocketMQClusterName" and "${key}": ${publishedPort}. Mount it in RocketMQ's conf folder.`;
+  return [diagnosticAtPlace('moved', moved, text, `${edit} Publish "${publishedPort}:${publishedPort}".`)];
 }
 
 export const rule: Rule = {

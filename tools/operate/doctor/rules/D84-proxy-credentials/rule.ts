@@ -66,8 +66,10 @@ function isWhite(proxy: ConfFile, broker: ConfFile, deployment: Deployment): boo
 /** Whether the broker certainly rejects these credentials. Of ACL 2.0 users, only those in its file are known. */
 function isUnknown(signer: Credentials, broker: ConfFile, deployment: Deployment): boolean {
   if (accessControlOf(broker) === 'users') {
-    const own = [signerOf(broker), firstUserOf(broker)].find((one) => one?.accessKey === signer.accessKey);
-    return own != null && own.secretKey !== signer.secretKey;
+    const knownAccount = [signerOf(broker), firstUserOf(broker)].find(
+      (account) => account?.accessKey === signer.accessKey,
+    );
+    return knownAccount != null && knownAccount.secretKey !== signer.secretKey;
   }
   const accounts = accountsOf(broker, deployment).flatMap((file) => file.accounts);
   const isOwn = ({ accessKey, secretKey }: (typeof accounts)[number]) =>

@@ -10,9 +10,9 @@ function findProblems(broker: ConfFile): Diagnostic[] {
   const { workload = null } = broker.facts;
   const command = workload?.command ?? null;
   if (workload?.docker === undefined || command === null || !gte(broker.version, since)) return [];
-  const own = broker.given('namesrvAddr');
+  const brokerNamesrvs = broker.given('namesrvAddr');
   const words = command.words.join(' ');
-  if (own === undefined || !words.includes('--enable-proxy')) return [];
+  if (brokerNamesrvs === undefined || !words.includes('--enable-proxy')) return [];
   const isReported =
     /(^|\s)(-n|--namesrvAddr)\s|NAMESRV_ADDR|-Drocketmq\.namesrv/.test(words) ||
     workload.environment.some(({ key, value }) => key === 'NAMESRV_ADDR' || value.includes('rocketmq.namesrv')) ||
@@ -20,7 +20,7 @@ function findProblems(broker: ConfFile): Diagnostic[] {
   if (isReported) return [];
   const text = `${workload.name} is started with --enable-proxy but without -n; the proxy ignores namesrvAddr in the broker's file`;
   return [
-    diagnosticAtPlace('untold', command, text, `Add -n "${own.value.trim()}" to the command.`, [
+    diagnosticAtPlace('untold', command, text, `Add -n "${brokerNamesrvs.value.trim()}" to the command.`, [
       broker.place('namesrvAddr'),
     ]),
   ];

@@ -7,10 +7,10 @@ function quoted({ name, path, environment }: Pick<Workload, 'name' | 'path' | 'e
   const lines = environment.filter(
     ({ key, value }) => /^(["']).*\1$/.test(value) && /^(JAVA_OPT|NAMESRV_ADDR)/.test(key),
   );
-  return lines.map(({ key, value, line, path: own = path }) =>
+  return lines.map(({ key, value, line, path: linePath = path }) =>
     diagnosticAtPlace(
       'quotes',
-      { path: own, line },
+      { path: linePath, line },
       `${key} of ${name} is ${value}, including the quotes`,
       `Write the entry without quotes: - ${key}=${value.slice(1, -1)}`,
     ),

@@ -18,10 +18,10 @@ function findProblems(deployment: Deployment): Diagnostic[] {
   return clientsIn(deployment).flatMap(({ path, name, namesrvAddr }) => {
     if (namesrvAddr === null) return [];
     const addresses = splitAddresses(namesrvAddr.value);
-    const own = addresses.find((address) => isLoopback(parseEndpoint(address)?.host ?? ''));
-    if (own === undefined) return [];
+    const loopback = addresses.find((address) => isLoopback(parseEndpoint(address)?.host ?? ''));
+    if (loopback === undefined) return [];
     const place = { path: namesrvAddr.path ?? path, line: namesrvAddr.line };
-    const text = `container "${name}" looks for its NameServer at ${own}`;
+    const text = `container "${name}" looks for its NameServer at ${loopback}`;
     return [
       diagnosticAtPlace(
         'loopback',

@@ -37,7 +37,7 @@ function byAddress(broker: ConfFile, deployment: Deployment): Diagnostic[] {
   const files = accountsOf(broker, deployment);
   const [file] = files;
   if (file === undefined || files.some(({ damage }) => damage !== null)) return [];
-  const white = files.flatMap((one) => one.white.entries).map(({ text }) => compileAddressPattern(text));
+  const white = files.flatMap((file) => file.white.entries).map(({ text }) => compileAddressPattern(text));
   const { items, wanted } = controllerList(broker, deployment);
   const hosts = [...items, ...wanted].map((address) => parseEndpoint(address.trim())?.host ?? '');
   const out = [...new Set(hosts)].filter((host) => isIpAddress(host) && !white.some((lets) => lets?.(host)));
@@ -83,6 +83,8 @@ export const rule: Rule = {
       return control === 'accounts' ? byAddress(broker, deployment) : [];
     });
     // Deduplicate, because brokers may share an accounts file.
-    return [...new Map(reported.map((one) => [`${one.file.path}:${one.line} ${one.text}`, one])).values()];
+    return [
+      ...new Map(reported.map((finding) => [`${finding.file.path}:${finding.line} ${finding.text}`, finding])).values(),
+    ];
   },
 };

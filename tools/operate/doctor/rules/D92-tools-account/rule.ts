@@ -22,12 +22,14 @@ function findProblems(tools: ToolsFile, broker: ConfFile, deployment: Deployment
   }
   const files = accountsOf(broker, deployment);
   if (files.length === 0 || files.some((file) => file.damage !== null)) return [];
-  const own = files.flatMap(({ accounts }) => accounts).find(({ accessKey }) => accessKey?.text === account.accessKey);
+  const declared = files
+    .flatMap(({ accounts }) => accounts)
+    .find(({ accessKey }) => accessKey?.text === account.accessKey);
   const where = `in ${files[0]!.path}`;
-  if (own === undefined) return [diagnostic('unknown', `accessKey matches no account ${where}`)];
-  if (own.secretKey?.text !== account.secretKey)
+  if (declared === undefined) return [diagnostic('unknown', `accessKey matches no account ${where}`)];
+  if (declared.secretKey?.text !== account.secretKey)
     return [diagnostic('unknown', `secretKey differs from the one ${where}`)];
-  return own.admin ? [] : [diagnostic('no-admin', `the account does not have admin: true ${where}`)];
+  return declared.admin ? [] : [diagnostic('no-admin', `the account does not have admin: true ${where}`)];
 }
 
 const proof = 'no scenario has errors in this file';
@@ -66,6 +68,6 @@ export const rule: Rule = {
       toolsFilesOf(broker, deployment).flatMap((tools) => findProblems(tools, broker, deployment)),
     );
     // Deduplicate, because brokers may share a tools.yml.
-    return [...new Map(reported.map((one) => [`${one.file.path} ${one.text}`, one])).values()];
+    return [...new Map(reported.map((finding) => [`${finding.file.path} ${finding.text}`, finding])).values()];
   },
 };

@@ -8,10 +8,10 @@ import { fromSource } from '../../../../model/known-issues/advice-basis.ts';
 const key = 'brokerName';
 
 function findProblems({ groups }: Deployment): Diagnostic[] {
-  const own = groups.map(({ replicas }) => replicas.filter(inControllerMode));
-  const alone = own.filter(({ length }) => length === 1).flat();
+  const controlledGroups = groups.map(({ replicas }) => replicas.filter(inControllerMode));
+  const alone = controlledGroups.filter(({ length }) => length === 1).flat();
   const moved = alone.filter(isKnownByChance).map(atNoAddress);
-  if (own.some(({ length }) => length > 1))
+  if (controlledGroups.some(({ length }) => length > 1))
     return [
       ...moved,
       ...alone.map((broker) =>

@@ -7,8 +7,8 @@ const cases = { nothing: 'unreadable', empty: 'emptied', copy: 'older' } as cons
 
 function findProblems(broker: ConfFile): Diagnostic[] {
   const { store } = broker.facts;
-  const own = store?.damagedTables.filter((table) => isRead(broker, table)) ?? [];
-  return [...Map.groupBy(own, ({ takes }) => takes)].map(([takes, tables]) => {
+  const damaged = store?.damagedTables.filter((table) => isRead(broker, table)) ?? [];
+  return [...Map.groupBy(damaged, ({ takes }) => takes)].map(([takes, tables]) => {
     const whole = takes === 'nothing' ? ' and its .bak' : '';
     const named = tables.map(({ name, why }) => `${store!.path}/config/${name}${whole} (${why})`);
     return diagnosticAt(

@@ -9,8 +9,8 @@ import { type Diagnostic, diagnosticAt, type Rule } from '../../rule.ts';
 /** The site with the most of these servers, and how many it has. */
 function fullest(servers: readonly PlacedServer[], sites: Sites): [site: string | null, count: number] {
   const bySite = [...Map.groupBy(servers, ({ host }) => siteOfHost(sites, host))];
-  const [site, own] = bySite.sort(([, a], [, b]) => b.length - a.length)[0] ?? [null, []];
-  return [site, own.length];
+  const [site, siteServers] = bySite.sort(([, a], [, b]) => b.length - a.length)[0] ?? [null, []];
+  return [site, siteServers.length];
 }
 
 function controllers(deployment: Deployment, files: readonly ConfFile[], sites: Sites): Diagnostic[] {

@@ -17,7 +17,7 @@ function isRepeated({ kind, file }: LossEffect, { effects }: HostLoss, deploymen
   if (kind !== 'controller-majority') return false;
   const group = deployment.controllerGroups.find((files) => files.includes(file));
   return (
-    effects.some((one) => one.kind === 'no-failover') ||
+    effects.some((effect) => effect.kind === 'no-failover') ||
     (group !== undefined && controllerDomains(deployment, group).length === 2)
   );
 }

@@ -99,7 +99,7 @@ export class Player {
     if (who === 'the master') await patiently(() => isAlive(trial, group.master));
     const { replicas, controllers, cluster } = trial;
     const leaders = controllers.filter(({ name }) => name === group.record?.controller);
-    const slaves = replicas.filter((one) => one !== group.master && isAlive(trial, one));
+    const slaves = replicas.filter((replica) => replica !== group.master && isAlive(trial, replica));
     return {
       'the master': [group.master],
       'a slave': slaves.slice(0, 1),
@@ -107,7 +107,9 @@ export class Player {
       'every replica': replicas,
       'the third replica': replicas.slice(2),
       'the leading controller': leaders,
-      'a following controller': controllers.filter((one) => !leaders.includes(one) && isAlive(trial, one)).slice(0, 1),
+      'a following controller': controllers
+        .filter((controller) => !leaders.includes(controller) && isAlive(trial, controller))
+        .slice(0, 1),
       'every controller': controllers,
       'the NameServer': cluster.plan.servers.slice(0, 1),
     }[who as (typeof serverPhrases)[number]];
@@ -116,7 +118,7 @@ export class Player {
   async #fault({ who, fault, durationMs }: FaultOperation): Promise<void> {
     const trial = this.#trial;
     const { cluster } = trial;
-    const named = new Set((await Promise.all(who.map((one) => this.#serversOf(one)))).flat());
+    const named = new Set((await Promise.all(who.map((phrase) => this.#serversOf(phrase)))).flat());
     const servers = [...named].filter((server) => isAlive(trial, server) && !trial.faults.has(server, fault));
     const [first, point] = [firstOf(servers), failpoints.find(({ name }) => heldAt(name) === fault)];
     this.#lastFaulted = servers;
@@ -139,7 +141,7 @@ export class Player {
   }
 
   async #command(text: string): Promise<void> {
-    const [group, trial, part] = [this.#group, this.#trial, storeParts.find((one) => snapshotOf(one) === text)];
+    const [group, trial, part] = [this.#group, this.#trial, storeParts.find((part) => snapshotOf(part) === text)];
     if (part !== undefined) return await trial.with(StoreDamages).snapshot(part);
     if (text === plannedSwitch || text === outsiderElection) return await this.#elect(text === plannedSwitch);
     if (text === forcedElection) return await causeElection(trial);
@@ -153,10 +155,10 @@ export class Player {
 
   async #elect(isMember: boolean): Promise<void> {
     const [{ master, record, workload }, trial] = [this.#group, this.#trial];
-    const fits = (one: PlannedServer) =>
-      one !== master &&
-      !isOn(trial.cluster.configOf(one).asyncLearner) &&
-      record?.inSync.includes(one.name) === isMember;
+    const fits = (server: PlannedServer) =>
+      server !== master &&
+      !isOn(trial.cluster.configOf(server).asyncLearner) &&
+      record?.inSync.includes(server.name) === isMember;
     const next = firstOf(trial.replicas.filter(fits));
     await workload.burst();
     const election = electMaster(trial, next);
@@ -187,5 +189,5 @@ async function patiently(isMet: () => boolean): Promise<boolean> {
 
 /** For work that has had its effect even if it times out. */
 async function settled(work: readonly Promise<unknown>[]): Promise<void> {
-  await Promise.all(work.map((one) => one.catch(ignoreUnlessLabBug)));
+  await Promise.all(work.map((pending) => pending.catch(ignoreUnlessLabBug)));
 }

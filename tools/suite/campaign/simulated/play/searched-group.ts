@@ -100,7 +100,7 @@ export class SearchedGroup implements AsyncDisposable {
   get master(): PlannedServer {
     const { cluster, isElected } = this.trial;
     const names = cluster.timeline.events.flatMap(
-      (one) => (one.kind === (isElected ? 'record' : 'route') && 'master' in one && one.master) || [],
+      (event) => (event.kind === (isElected ? 'record' : 'route') && 'master' in event && event.master) || [],
     );
     return cluster.server(names.at(-1)!);
   }
@@ -202,7 +202,7 @@ export class SearchedGroup implements AsyncDisposable {
       // The audit's checks of routes and lookups are not in the history.
       const { violations: unrecorded, message: text } = failureDetails(thrown);
       if (this.#violations.length === 0 && unrecorded !== undefined)
-        return unrecorded.map((one) => Object.assign({ text, rows: [] }, one) as Violation);
+        return unrecorded.map((violation) => Object.assign({ text, rows: [] }, violation) as Violation);
       if (this.#violations.length === 0) this.trial.history.record(await unrecovered(this.trial, thrown));
     }
     return this.#violations.splice(0);
@@ -218,7 +218,7 @@ export class SearchedGroup implements AsyncDisposable {
       ? messages.assertKeptSoFar({ after: trial.with(RecoveryCheck).after })
       : messages.checkRemaining(false);
     await check.catch(ignoreUnlessLabBug);
-    return this.#violations.splice(0).filter((one) => isWritable || isGrave(one));
+    return this.#violations.splice(0).filter((violation) => isWritable || isGrave(violation));
   }
 
   #watchLogs(): void {
@@ -242,12 +242,14 @@ export class SearchedGroup implements AsyncDisposable {
     });
     cluster.afterFault.add((server, fault) => {
       if (!faults[fault].endsProcess || !trial.faults.of(server).wasMaster) return;
-      const others = trial.replicas.filter((one) => one !== server && (this.record?.inSync.includes(one.name) ?? true));
+      const others = trial.replicas.filter(
+        (replica) => replica !== server && (this.record?.inSync.includes(replica.name) ?? true),
+      );
       trial.with(SurvivingCopies).all.push(...others.map((slave) => tails.copyOf(filesOf(slave))));
     });
     host.simulation.on('truncates', ({ server }) => tails.noteEndangered(filesOf(cluster.server(server))));
     host.simulation.on('exit', ({ server: name }) => {
-      const server = trial.replicas.find((one) => one.name === name);
+      const server = trial.replicas.find((replica) => replica.name === name);
       if (server === undefined) return;
       if (endsWithinMessage(filesOf(server))) this.tell(server, { do: 'note', text: 'The log ends within a message.' });
       // The log may be damaged or shortened before the broker serves again.
