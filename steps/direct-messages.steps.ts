@@ -143,7 +143,8 @@ Then(
   allOf(inControllerMode, after(armedFailpoint, directMessages)),
   async function (this: SwitchlabWorld, seconds: number) {
     const { trial } = this;
-    const [{ masterEpoch }, members] = [await trial.record(), await syncStateSetNames(trial)];
+    const { masterEpoch } = await trial.record();
+    const members = await syncStateSetNames(trial);
     if (masterEpoch > 1 && members.length === 1) return await trial.with(ArmedFaults).withdrawLast();
     await trial.with(ArmedFaults).awaitLast();
     await trial.with(DirectMessages).assertWithheldBy(await trial.master(), seconds * 1000);

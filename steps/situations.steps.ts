@@ -27,7 +27,8 @@ Given(
   'provided that {who} has messages that {who} lacks',
   ofOneReplica,
   async function (this: SwitchlabWorld, first: string, second: string) {
-    const [[longer], [shorter]] = [await serversOf(this.trial, first), await serversOf(this.trial, second)];
+    const [longer] = await serversOf(this.trial, first);
+    const [shorter] = await serversOf(this.trial, second);
     assumeLongerLog(this.trial, longer!, shorter!);
   },
 );

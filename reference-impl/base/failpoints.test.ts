@@ -13,7 +13,9 @@ test('a failpoint follows the order file in its folder, and records that it was 
     enableFailpoints(null);
     rmSync(folder, { recursive: true });
   });
-  const [fail, hold, reached] = [join(folder, 'p/fail'), join(folder, 'p/hold'), join(folder, 'p.reached')];
+  const fail = join(folder, 'p/fail');
+  const hold = join(folder, 'p/hold');
+  const reached = join(folder, 'p.reached');
   mkdirSync(join(folder, 'p'));
   writeFileSync(fail, '');
   failpoint('p');

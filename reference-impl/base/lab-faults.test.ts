@@ -12,7 +12,8 @@ test('slow-disk, full-disk and clock faults last as long as their control files 
   const folder = mkdtempSync(join(tmpdir(), 'lab-faults-'));
   t.after(() => rmSync(folder, { recursive: true }));
   t.mock.timers.enable({ apis: ['setInterval', 'Date'], now: 1_000_000 });
-  const [disk, clock] = [{ ...systemDisk }, { ...systemClock }];
+  const disk = { ...systemDisk };
+  const clock = { ...systemClock };
   enableLabFaults(folder, disk, clock);
   const file = disk.open(join(folder, 'log'), 'w');
   t.after(() => file.close());
@@ -35,11 +36,13 @@ test('slow-disk, full-disk and clock faults last as long as their control files 
 test('a power loss undoes exactly the unflushed writes, also those of an earlier process, and changes the boot id', async (t) => {
   const folder = mkdtempSync(join(tmpdir(), 'lab-faults-'));
   t.after(() => rmSync(folder, { recursive: true }));
-  const [earlier, disk] = [{ ...systemDisk }, { ...systemDisk }];
+  const earlier = { ...systemDisk };
+  const disk = { ...systemDisk };
   for (const candidateDisk of [earlier, disk]) enableLabFaults(folder, candidateDisk, { ...systemClock });
   const bootId = disk.bootId();
   const names = ['0'.repeat(20), 'checkpoint', 'table'].map((name) => join(folder, name));
-  const [log, checkpoint] = [earlier.open(names[0]!, 'w+'), disk.open(names[1]!, 'w')];
+  const log = earlier.open(names[0]!, 'w+');
+  const checkpoint = disk.open(names[1]!, 'w');
   const write = (file: typeof log, text: string, at: number) => file.write(Buffer.from(text), 0, text.length, at);
   log.resize(5);
   write(log, 'a', 0);

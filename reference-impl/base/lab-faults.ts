@@ -105,10 +105,14 @@ export function sleepSync(ms: number): void {
 /** Shifts `clock.nowMs`, but not timers. The offset is cached because the time is read for every message. */
 function moveBy(aheadMs: () => number, clock: Clock): void {
   const nowMs = clock.nowMs.bind(clock);
-  let [byMs, readMs] = [0, -Infinity];
+  let byMs = 0;
+  let readMs = -Infinity;
   clock.nowMs = () => {
     const realMs = nowMs();
-    if (Math.abs(realMs - readMs) >= noticeMs) [byMs, readMs] = [aheadMs(), realMs];
+    if (Math.abs(realMs - readMs) >= noticeMs) {
+      byMs = aheadMs();
+      readMs = realMs;
+    }
     return realMs + byMs;
   };
 }

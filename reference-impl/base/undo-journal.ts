@@ -81,7 +81,9 @@ function idOf(name: string): string {
 }
 
 function journaled(file: DiskFile, note: Note, appends: Appends | undefined): DiskFile {
-  const [write, sync, datasync] = [file.write.bind(file), file.sync.bind(file), file.datasync.bind(file)];
+  const write = file.write.bind(file);
+  const sync = file.sync.bind(file);
+  const datasync = file.datasync.bind(file);
   const beginFlush = () => {
     if (appends !== undefined) appends.isNoted = false;
     const atUs = nowUs();

@@ -225,7 +225,8 @@ test(`a broker stores ${storedBytes / mib} MiB on a disk of ${diskBytes / mib} M
     async () => (await traffic.timersDelivered()) > 0,
     () => `none of ${traffic.timers} timer messages came`,
   );
-  const [early, late] = [samples.slice(0, samples.length / 2), samples.slice(samples.length / 2)];
+  const early = samples.slice(0, samples.length / 2);
+  const late = samples.slice(samples.length / 2);
   const growth = (what: 'memoryMib' | 'files') =>
     largest(late.map((sample) => sample[what])) - largest(early.map((sample) => sample[what]));
   const ends = JSON.stringify([early.at(-1), late.at(-1)]);

@@ -3,7 +3,8 @@ import { test } from 'node:test';
 import { type BrokerConfig, brokerConfig, brokerWarnings } from './broker.ts';
 
 test('defaults depend on the release', () => {
-  const [old, now] = [brokerConfig('old'), brokerConfig('new')];
+  const old = brokerConfig('old');
+  const now = brokerConfig('new');
   assert.deepEqual([old.registerBrokerTimeoutMills, now.registerBrokerTimeoutMills], [6000, 24000]);
   assert.deepEqual([old.transactionCheckInterval, now.transactionCheckInterval], [60000, 30000]);
   assert.deepEqual([old.listenPort, now.listenPort], [10911, 10911]);

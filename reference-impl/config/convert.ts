@@ -30,7 +30,8 @@ export function readStringValue(text: string, release: string): string {
 
 /** Java's `String.trim`: removes characters up to U+0020, so a no-break space is kept. */
 export function javaTrim(text: string): string {
-  let [start, end] = [0, text.length];
+  let start = 0;
+  let end = text.length;
   while (start < end && text[start]! <= ' ') start++;
   while (start < end && text[end - 1]! <= ' ') end--;
   return text.slice(start, end);

@@ -164,7 +164,8 @@ test('a master that keeps sending heartbeats is not replaced', async () => {
 
 test('a master that has reconnected is replaced when its new connection closes, not its old one', async () => {
   const bench = new Bench();
-  const [former, current] = [connectionOf(), connectionOf()];
+  const former = connectionOf();
+  const current = connectionOf();
   bench.heard(2);
   // A delayed heartbeat arrives last, on the old connection.
   for (const connection of [former, current, former]) bench.heard(1, connection);

@@ -131,7 +131,8 @@ function readDouble(text: string): number {
 
 /** Java's `String.trim`: strips spaces and control characters. */
 function javaTrim(text: string): string {
-  let [start, end] = [0, text.length];
+  let start = 0;
+  let end = text.length;
   while (start < end && text[start]! <= ' ') start++;
   while (end > start && text[end - 1]! <= ' ') end--;
   return text.slice(start, end);

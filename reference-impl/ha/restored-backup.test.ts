@@ -20,7 +20,8 @@ test('known fault: a replica whose commit log alone is restored keeps that messa
 async function restoreAfterFailover(t: TestContext, part: string) {
   const { stage, controller, brokers } = await startReplicaGroup(t, 2);
   const [former, master] = brokers as [AutoSwitchReplica, AutoSwitchReplica];
-  const [store, backup] = [join(stage.folder, '1', part), join(stage.folder, 'backup')];
+  const store = join(stage.folder, '1', part);
+  const backup = join(stage.folder, 'backup');
   const rejoin = async (text: string) => {
     const { endOffset } = master.put(text);
     const slave = await Replica.autoSwitch(stage, 1);

@@ -205,7 +205,8 @@ test('a binary header preserves its fields and their order for any mix of one-le
 });
 
 test('a slab is not overwritten until it is sent, and is then reused by any connection', () => {
-  const [writer, other] = [new FrameWriter(), new FrameWriter()];
+  const writer = new FrameWriter();
+  const other = new FrameWriter();
   const written = (code: number, writer: FrameWriter) => {
     const command = { code, language: 0, version: 0, opaque: 1, flag: 0, remark: null, extFields: null, body: null };
     writer.write({ ...command, serializeType: SerializeType.JSON });

@@ -118,7 +118,8 @@ test('a checkpoint syncs the directories of new queues', async (t) => {
 });
 
 test('directory syncs for many new queues are spread over several event loop turns', async (t) => {
-  let [inTurn, most] = [0, 0];
+  let inTurn = 0;
+  let most = 0;
   const disk: Disk = {
     ...systemDisk,
     syncDirectory(path) {

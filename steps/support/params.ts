@@ -62,7 +62,8 @@ parameterExamples.set('area', areaExamples);
 defineWords('place', serversByPosition);
 
 const wordsOf = (names: readonly FaultName[]) => Object.fromEntries(names.map((name) => [faults[name].what, name]));
-const [faultWords, failpointWords] = [wordsOf([...faultNames, ...specialFaultNames]), wordsOf(failpointFaultNames)];
+const faultWords = wordsOf([...faultNames, ...specialFaultNames]);
+const failpointWords = wordsOf(failpointFaultNames);
 const oneFailpoint = Object.keys(failpointWords).slice(0, 4);
 defineWords('fault', ofAnyNumber({ ...faultWords, ...failpointWords }), [...Object.keys(faultWords), oneFailpoint[0]!]);
 defineWords('failpoint', ofAnyNumber(failpointWords), oneFailpoint);

@@ -173,7 +173,8 @@ export class HostedCluster implements Omit<Operations, 'start'> {
   async cut(first: string, second: string): Promise<void> {
     const { uncut } = this.#parts;
     if (uncut !== null) throw new SetupError(`Links cannot be cut: ${uncut}`);
-    const [here, there] = [await this.#serversAt(first), await this.#serversAt(second)];
+    const here = await this.#serversAt(first);
+    const there = await this.#serversAt(second);
     const links = this.#links.filter(({ from, to }) => {
       const joins = (a: readonly PlannedServer[], b: readonly PlannedServer[]) =>
         a.some(({ name }) => name === from) && b.some(({ name }) => name === to);

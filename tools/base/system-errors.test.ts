@@ -8,7 +8,8 @@ import { resultsFolder } from './paths/user-folder.ts';
 const failed = (code: string, file?: string) => Object.assign(new Error(code), { code, syscall: 'open', path: file });
 
 test('a system error becomes one sentence with the path and how to choose another folder', () => {
-  const [result, state] = [path.join(resultsFolder(), 'run'), path.join(stateRoot(), 'cluster')];
+  const result = path.join(resultsFolder(), 'run');
+  const state = path.join(stateRoot(), 'cluster');
   assert.equal(
     systemErrorText(failed('ENOSPC', result)),
     `The disk of ${result} is full: free some space, or choose another folder with --output.`,

@@ -71,7 +71,8 @@ const start = (root: string, env: Record<string, string> = {}, ...args: string[]
  */
 async function heldNpm(root: string) {
   const folder = path.join(root, 'held');
-  const [started, gate] = [path.join(folder, 'started'), path.join(folder, 'gate')];
+  const started = path.join(folder, 'started');
+  const gate = path.join(folder, 'gate');
   const { stdout: npm } = await execa('which', ['npm']);
   const wait = `until [ -e '${gate}' ]; do [ -e '${started}' ] || exit 1; sleep 0.1; done`;
   mkdirSync(folder);

@@ -31,7 +31,8 @@ function oneOf(hosts: readonly string[]): HostMatcher | null {
 function rangeOfHosts(pattern: string): HostMatcher | null {
   const parts = partsOf(pattern);
   const first = parts.findIndex(isRange);
-  const [isV4, isV6] = [parts.length === 4, parts.length === 8];
+  const isV4 = parts.length === 4;
+  const isV6 = parts.length === 8;
   if (first === 0 || !(isV4 || (isV6 && parts.slice(first).every(isRange)))) return null;
   const [radix, max] = isV4 ? [10, 255] : [16, 0xffff];
   const ranges = parts.map((part) => {

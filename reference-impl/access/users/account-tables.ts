@@ -17,7 +17,8 @@ export class AccountTables {
 
   /** @param folder `<storePathRootDir>/config`. Throws STORE_CORRUPT. */
   constructor(folder: string, disk: Disk) {
-    const [users, acls] = [join(folder, 'users'), join(folder, 'acls')];
+    const users = join(folder, 'users');
+    const acls = join(folder, 'acls');
     this.#users = new KeyValueFolder(users, disk);
     this.#userOf = readAll(this.#users, users, readStoredUser);
     this.#acls = new KeyValueFolder(acls, disk);

@@ -42,7 +42,8 @@ function fits(
  * argument order, so it relies on V8 and Java using the same sort algorithm (TimSort).
  */
 function comparePlaces(a: PolicyEntry, b: PolicyEntry): number {
-  const [left, right] = [a.resource, b.resource];
+  const left = a.resource;
+  const right = b.resource;
   if (left.resourceType !== right.resourceType) {
     if (right.resourceType === 'Any') return -1;
     if (left.resourceType === 'Any') return 1;

@@ -51,7 +51,8 @@ function userIn(key: string, value: string, nameField: string, passwordField: st
   if (value.trim() === '') return [];
   try {
     const fields = fieldsOf(parseFastjson(value), key);
-    const [username, password] = [textField(fields, nameField), textField(fields, passwordField)];
+    const username = textField(fields, nameField);
+    const password = textField(fields, passwordField);
     if (username?.trim() && password?.trim()) return [{ username, password, userType: 'Super', userStatus: 'enable' }];
   } catch (thrown) {
     throw new SwitchlabError('CONFIG_FILE_UNREADABLE', `${key}: ${errorText(thrown)}`);

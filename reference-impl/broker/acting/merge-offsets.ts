@@ -31,7 +31,8 @@ export async function mergeOffsetsFromSlaves(broker: Broker): Promise<void> {
 function advance({ offsets }: Broker, table: unknown): void {
   for (const [key, queues] of Object.entries((table ?? {}) as Record<string, Record<string, unknown>>)) {
     const at = key.indexOf('@');
-    const [topic, group] = [key.slice(0, at), key.slice(at + 1)];
+    const topic = key.slice(0, at);
+    const group = key.slice(at + 1);
     for (const [id, offset] of Object.entries(queues)) {
       const queueId = Number(id);
       if (Number(offset) > offsets.query(group, topic, queueId)) offsets.commit(group, topic, queueId, Number(offset));

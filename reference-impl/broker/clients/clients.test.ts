@@ -15,7 +15,8 @@ import { readHeartbeat } from './heartbeat.ts';
 for (const release of ['old', 'new'] as const) {
   test(`${release}: group members are notified when another member joins or leaves`, async () => {
     await using lab = await startTestBroker(release);
-    const [a, b] = [testConsumer(lab, release), testConsumer(lab, release)];
+    const a = testConsumer(lab, release);
+    const b = testConsumer(lab, release);
     const answer = await a.beat(heartbeatBody('a', ['T'], 1));
     assert.deepEqual(Object.keys(answer.extFields ?? {}).length, release === 'old' ? 0 : 2);
     assert.deepEqual(await members(lab), ['a']);
@@ -48,7 +49,8 @@ for (const release of ['old', 'new'] as const) {
 
   test(`${release}: consumers are notified of joins, unregistrations and changes to the group's topics`, async () => {
     await using lab = await startTestBroker(release);
-    const [a, b] = [testConsumer(lab, release), testConsumer(lab, release)];
+    const a = testConsumer(lab, release);
+    const b = testConsumer(lab, release);
     const heard = async (what: string, times: number, request: () => Promise<unknown>) => {
       a.seen.notified = 0;
       await request();

@@ -60,7 +60,8 @@ for (const [version, release] of [
       assert.equal(answer.code, recorded.code, `${name}, ${description}: ${answer.remark}`);
       assert.equal(answer.remark, recorded.remark, name);
       if (recorded.body === null) continue;
-      const [ours, theirs] = [bodyOf(answer), bodyOf(recorded)];
+      const ours = bodyOf(answer);
+      const theirs = bodyOf(recorded);
       if (request.code === RequestCode.GET_BROKER_CONSUME_STATS)
         assert.deepEqual(Object.keys(ours).toSorted(), Object.keys(theirs).toSorted());
       else assert.deepEqual(shape(ours), shape(theirs), name);

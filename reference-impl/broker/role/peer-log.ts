@@ -47,7 +47,8 @@ export async function openPeerLog(client: Pick<RemotingClient, 'invoke'>, peer: 
 }
 
 function requireIdentity(fields: Fields, { address, clusterName, brokerName, brokerId, holdsAddress }: Peer): void {
-  const [cluster, name] = [textField(fields, 'clusterName'), textField(fields, 'brokerName')];
+  const cluster = textField(fields, 'clusterName');
+  const name = textField(fields, 'brokerName');
   if (cluster !== clusterName || name !== brokerName)
     throw new Error(`the broker at ${address} belongs to ${cluster}/${name}, not to ${clusterName}/${brokerName}`);
   const stated = numberField(fields, 'brokerId', -1);

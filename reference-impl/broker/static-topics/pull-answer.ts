@@ -18,7 +18,8 @@ export function logicalPullResponse(
   const { extFields } = answer;
   if (!extFields?.nextBeginOffset) return answer;
   const { decided, leader } = queue;
-  const [minOffset, maxOffset] = [Number(extFields.minOffset), Number(extFields.maxOffset)];
+  const minOffset = Number(extFields.minOffset);
+  const maxOffset = Number(extFields.maxOffset);
   const isLater = item === leader && item !== decided[0];
   const isEnd = answer.code !== ResponseCode.SUCCESS && queueOffset >= maxOffset && !isLater;
   const next = isEnd ? decided[decided.indexOf(item) + 1] : undefined;
@@ -31,7 +32,8 @@ export function logicalPullResponse(
       extFields: logicalFields(extFields, queue, next, begin, begin, begin),
     };
   }
-  const [min, max] = [toLogical(item, minOffset), toLogical(item, maxOffset)];
+  const min = toLogical(item, minOffset);
+  const max = toLogical(item, maxOffset);
   const begin = toLogical(item, Number(extFields.nextBeginOffset));
   return {
     ...answer,

@@ -81,7 +81,8 @@ export interface UnsafeStoreChange {
 /** The differences that make it unsafe to open, with the settings `after`, a store that was written with `before`. */
 export function unsafeStoreChanges(before: Values, after: Values): UnsafeStoreChange[] {
   return Object.entries(storeChanges).flatMap(([key, [hazard, isUnsafe]]) => {
-    const [from, to] = [before(key).trim(), after(key).trim()];
+    const from = before(key).trim();
+    const to = after(key).trim();
     return from !== to && isUnsafe(from, to, after) ? [{ key, from, to, hazard }] : [];
   });
 }

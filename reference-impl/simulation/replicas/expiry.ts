@@ -25,7 +25,8 @@ export class SimulatedExpiry {
     const { store } = replica;
     const segment = store?.oldFiles.firstSegment() ?? null;
     if (store === null || segment === null || store.confirmOffset < segment.endOffset + marginBytes) return false;
-    const [from, to] = [segment.endOffset - segmentBytes, segment.endOffset + marginBytes];
+    const from = segment.endOffset - segmentBytes;
+    const to = segment.endOffset + marginBytes;
     const bytes = replica.logBytes(from, to, false);
     if (bytes === null || !replicas.every((replica) => replica.logBytes(from, to, true)?.equals(bytes))) return false;
     this.#segments[from / segmentBytes] = Buffer.from(bytes.subarray(0, segmentBytes));

@@ -123,7 +123,8 @@ test('truncation removes whole batches, and their queue offsets are reused', asy
 });
 
 test("a slave that learns a topic's queue type late ends up with the same queue files as its master", async (t) => {
-  const [masterRoot, slaveRoot] = [temporaryFolder(t), temporaryFolder(t)];
+  const masterRoot = temporaryFolder(t);
+  const slaveRoot = temporaryFolder(t);
   const master = await open(masterRoot);
   fill(master, [0, ...mixed]);
   let isKnown = false;

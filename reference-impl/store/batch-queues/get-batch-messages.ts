@@ -21,7 +21,9 @@ export function getBatchMessages(
   const { maxTransferBytesOnMessageInDisk: diskBytes, maxTransferBytesOnMessageInMemory: memoryBytesMax } = limits;
   const reader = new RecordReader(log, isKept);
   const records: Buffer[] = [];
-  let [bytes, messages, next] = [0, 0, offset];
+  let bytes = 0;
+  let messages = 0;
+  let next = offset;
   let status: GetMessageStatus = 'NO_MATCHED_MESSAGE';
   let lastPhysicalOffset = log.maxOffset;
   const examinedEnd = offset + Math.max(limits.maxFilterMessageSize, maxMsgNums * batchUnitSize) / batchUnitSize;

@@ -7,11 +7,13 @@ import { testMessage, storeOptions, temporaryFolder } from '../store.fixture.ts'
 test('reads from disk return the right messages, and retained records are not overwritten by later reads', async (t) => {
   const sizes = { mappedFileSizeCommitLog: 5_000_000, mappedFileSizeConsumeQueue: 6000 };
   const options = storeOptions(temporaryFolder(t), sizes);
-  const [queues, perQueue] = [3, 1000];
+  const queues = 3;
+  const perQueue = 1000;
   const bodyOf = (queueId: number, offset: number) => Buffer.alloc(4000, `${queueId} ${offset} `);
   const written = await openStore(options);
   for (let i = 0; i < queues * perQueue; i++) {
-    const [queueId, offset] = [i % queues, Math.floor(i / queues)];
+    const queueId = i % queues;
+    const offset = Math.floor(i / queues);
     assert.equal(typeof written.append(testMessage({ queueId, body: bodyOf(queueId, offset) })), 'object');
   }
   await written.close();

@@ -59,9 +59,13 @@ export class ReadAhead {
    * from there.
    */
   next(offset: number, size: number): { readonly from: number; readonly to: number } {
-    let [end, bytes] = [0, 0];
+    let end = 0;
+    let bytes = 0;
     for (const { startOffset, endOffset } of this.#windows) {
-      if (startOffset <= offset && endOffset > end) [end, bytes] = [endOffset, endOffset - startOffset];
+      if (startOffset <= offset && endOffset > end) {
+        end = endOffset;
+        bytes = endOffset - startOffset;
+      }
     }
     const goesOn = offset < end + bytes;
     const from = goesOn ? Math.min(offset, end) : offset;

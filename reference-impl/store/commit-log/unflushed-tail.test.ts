@@ -27,7 +27,8 @@ async function writtenStore(t: TestContext, overrides: Partial<StoreOptions> = {
 test('only a power loss puts unflushed data in doubt, and the doubt survives restarts until the log is restored', async (t) => {
   const { root, store, endOffset } = await writtenStore(t);
   assert.deepEqual([store.safeOffset, store.flushedOffset], [endOffset, 0]);
-  const [killed, powerless] = [crashCopyOf(t, root), crashCopyOf(t, root)];
+  const killed = crashCopyOf(t, root);
+  const powerless = crashCopyOf(t, root);
   await store.close();
   assert.equal(await mayBeLostIn('second', root), false);
   assert.equal(await mayBeLostIn('first', killed), false);

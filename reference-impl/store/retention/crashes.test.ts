@@ -64,7 +64,8 @@ class Mortal {
 
   #append(): void {
     for (let left = this.#random.int(20); left >= 0; left--) {
-      const [topic, queueId] = [`T${this.#random.int(3)}`, this.#random.int(2)];
+      const topic = `T${this.#random.int(3)}`;
+      const queueId = this.#random.int(2);
       const body = Buffer.alloc(1 + this.#random.int(400), 1);
       const key = `k${++this.#keys}`;
       const properties = `KEYS\u0001${key}\u0002`;

@@ -162,7 +162,8 @@ class Expansion {
 }
 
 function extentOf(members: ReadonlyMap<unknown, Extent>): Extent {
-  let [values, depth] = [1, 1];
+  let values = 1;
+  let depth = 1;
   for (const member of members.values()) {
     values += member.values;
     depth = Math.max(depth, member.depth + 1);

@@ -28,7 +28,8 @@ export function didYouMean(typed: string, names: readonly string[]): string {
 
 /** The difference from 0 (equal) to 1 (nothing in common). A path also matches by its last component. */
 function differenceOf(typed: string, name: string): number {
-  const [lowerTyped, whole] = [typed.toLowerCase(), name.toLowerCase()];
+  const lowerTyped = typed.toLowerCase();
+  const whole = name.toLowerCase();
   const last = whole.slice(whole.lastIndexOf('/') + 1);
   return Math.min(
     ...[whole, last].map((text) => Math.min(editDistanceRatio(lowerTyped, text), partOff(lowerTyped, text))),

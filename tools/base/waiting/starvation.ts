@@ -75,8 +75,13 @@ class Starvation {
 
   /** Reports an idle machine until the returned function is called. Load has no effect on simulated time. */
   suspend(): () => void {
-    [this.#isSuspended, this.#samples.length] = [true, 0];
-    return () => void ([this.#isSuspended, this.#lastMs, this.#computedMs] = [false, performance.now(), computedMs()]);
+    this.#isSuspended = true;
+    this.#samples.length = 0;
+    return () => {
+      this.#isSuspended = false;
+      this.#lastMs = performance.now();
+      this.#computedMs = computedMs();
+    };
   }
 
   #sample(): void {
@@ -86,7 +91,8 @@ class Starvation {
     const computed = computedMs();
     const stalled = { cpu: stalledMs('cpu'), io: stalledMs('io') };
     const share = (of: 'cpu' | 'io') => {
-      const [before, now] = [this.#stalled[of], stalled[of]];
+      const before = this.#stalled[of];
+      const now = stalled[of];
       return before === null || now === null ? null : Math.min(1, (now - before) / passedMs);
     };
     const atMs = Date.now();
@@ -100,7 +106,10 @@ class Starvation {
       startDelayMs: this.#startDelayMs,
     });
     if (this.#samples.length > samplesMax) this.#samples.shift();
-    [this.#lastMs, this.#computedMs, this.#stalled, this.#startDelayMs] = [nowMs, computed, stalled, 0];
+    this.#lastMs = nowMs;
+    this.#computedMs = computed;
+    this.#stalled = stalled;
+    this.#startDelayMs = 0;
   }
 }
 

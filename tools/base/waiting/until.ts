@@ -83,11 +83,16 @@ export async function until<T>(
     try {
       const seen = await within(begun(poll), Math.max(pollMinMs, deadline.leftMs()));
       if (evaluate(what, accept, seen)) return seen;
-      [last, rejected, isCutOff] = [rawText(seen), { seen }, false];
+      last = rawText(seen);
+      rejected = { seen };
+      isCutOff = false;
     } catch (thrown) {
       if (isFinal(thrown)) throw thrown;
       isCutOff = thrown instanceof Late;
-      if (!isCutOff) [last, rejected] = [errorText(thrown), null];
+      if (!isCutOff) {
+        last = errorText(thrown);
+        rejected = null;
+      }
     }
     const pollMs = fixedPollMs ?? Math.min(150, 50 + deadline.waitedMs / 10);
     if (deadline.leftMs() <= pollMs && last === null && allowedMs < unseenDeadlineMs) {

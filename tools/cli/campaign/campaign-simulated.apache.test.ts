@@ -37,7 +37,8 @@ const loneMaster = {
 describe('campaign --simulated', { skip: await skipWithoutSimulator() }, () => {
   test('a known loss fails only if it is not expected, and its patch removes it', async () => {
     await using folder = await temporaryFolder();
-    const [schedule, expected] = [`${folder.path}/schedule.json`, `${folder.path}/known-failing.txt`];
+    const schedule = `${folder.path}/schedule.json`;
+    const expected = `${folder.path}/known-failing.txt`;
     writeFileSync(schedule, JSON.stringify(loneMaster));
     writeFileSync(expected, '');
     for (const [args, code, text] of [

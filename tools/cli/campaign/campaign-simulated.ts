@@ -126,7 +126,9 @@ export async function runSimulated(
   const isProtected = user === undefined && (faults === 'ordinary' || patchedIssues([target], changes).length > 0);
   const space = spaceOf(target, build, given, isProtected, faults);
   const setup = { build, ...issuesOf(target, changes), stop: interrupted, interrupted };
-  const [commands, journal, screen] = [commandsFor(options), new CampaignJournal(folder), screenOf(process.stdout)];
+  const commands = commandsFor(options);
+  const journal = new CampaignJournal(folder);
+  const screen = screenOf(process.stdout);
   const aboutBuilds = baseline === undefined ? [] : buildLines(buildDigest(target.jars!), baseline);
   for (const note of [...(user?.notes ?? []), ...build.notes, ...aboutBuilds]) screen.say(note);
   if (replay !== undefined)

@@ -12,7 +12,9 @@ import {
 export function commandsToTry(name: ClusterName, { processes }: LocalCluster): string[] {
   const servers = processes.flatMap((process) => process.servers);
   const first = (role: LocalServer['role']) => servers.find((server) => server.role === role);
-  const [namesrv, controller, broker] = [first('namesrv'), first('controller'), first('broker')];
+  const namesrv = first('namesrv');
+  const controller = first('controller');
+  const broker = first('broker');
   // With access control, the commands find their account in the cluster's folder.
   const home = existsSync(toolsFile(clusterFolder(name))) ? `ROCKETMQ_HOME=${shellQuoted(clusterFolder(name))} ` : '';
   const admin = (args: string) => home + switchlabCommand('mqadmin', args);

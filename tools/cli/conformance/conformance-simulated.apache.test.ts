@@ -33,7 +33,8 @@ const scenario = (title: string, fault: string) => `
 describe('conformance --simulated', { skip: await skipWithoutSimulator() }, () => {
   test("judges a user's scenarios, and gives equal ones the same history", async () => {
     await using folder = await temporaryFolder();
-    const [feature, out] = [`${folder.path}/own.feature`, `${folder.path}/out`];
+    const feature = `${folder.path}/own.feature`;
+    const out = `${folder.path}/out`;
     const faults = ['the master loses power', 'every replica is killed', 'the master loses power'];
     writeFileSync(feature, `Feature: Own${faults.map((fault, i) => scenario(`number ${i}`, fault)).join('\n')}`);
     const { exitCode, stdout, all } = await conformance(out, feature, '--simulated', '--no-endings', '--name', 'own');

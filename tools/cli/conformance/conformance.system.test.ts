@@ -120,7 +120,8 @@ test("a run whose name is in use fails, and leaves the other run's folder untouc
 
 test('--fail-on needs known conditions, and new needs a baseline', async () => {
   const start = (...args: string[]) => startCommand(['tools/cli/conformance.ts', 'five-failovers', ...args]);
-  const [unknown, alone] = [await start('--fail-on', 'worse'), await start('--fail-on', 'new')];
+  const unknown = await start('--fail-on', 'worse');
+  const alone = await start('--fail-on', 'new');
   assert.deepEqual([unknown.exitCode, alone.exitCode], [3, 3]);
   assert.match(unknown.stderr, /Use new, loss or new,loss/);
   assert.match(alone.stderr, /has no published results\. Name an earlier run with --baseline/);

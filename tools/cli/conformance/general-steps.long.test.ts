@@ -64,7 +64,8 @@ const ofMode: Readonly<Record<Layout['roles'], string>> = {
 
 async function run({ roles, replicas }: Layout, scenarios: Readonly<Record<string, string>>) {
   await using folder = await temporaryFolder();
-  const [hosts, configs] = [Object.keys(replicas), Object.values(replicas)];
+  const hosts = Object.keys(replicas);
+  const configs = Object.values(replicas);
   const config = roles === 'elected' ? { allAckInSyncStateSet: true } : {};
   const topology = {
     namesrvs: [{ release: 'new', controller: roles === 'elected', host: 'n' }],

@@ -11,12 +11,10 @@ const logs = path.join('golden/logs/5.5.0');
 
 test('explain prints causes and the timeline as text or JSON, with the known issues of the given release', async () => {
   const of = (version: string) => run(logs, '--version', version);
-  const [text, json, ofSameRelease, other] = [
-    await run(logs),
-    await run(logs, '--json'),
-    await of('5.5.0'),
-    await of('5.3.3'),
-  ];
+  const text = await run(logs);
+  const json = await run(logs, '--json');
+  const ofSameRelease = await of('5.5.0');
+  const other = await of('5.3.3');
   assert.match(text.stdout, /^broker-a had 2 failovers, /m);
   assert.match(text.stdout, /^Likely cause: Slaves never copy consumer offsets/);
   assert.doesNotMatch(other.stdout, /Slaves never copy consumer offsets/);

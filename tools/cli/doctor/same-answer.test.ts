@@ -10,7 +10,8 @@ import type { StoredStep } from '../../operate/upgrade/follow/observe/expected-s
 import { checkRequirement } from '../../operate/upgrade/follow/decide/step-conditions.ts';
 import { renderSnapshot } from '../../operate/watch/render-snapshot.ts';
 
-const [servers, groups] = [[addressOf(0)], ['broker-a']];
+const servers = [addressOf(0)];
+const groups = ['broker-a'];
 
 for (const [title, now, isWell] of [
   ['a healthy master is online and in sync', healthySnapshot(), true],

@@ -121,7 +121,8 @@ function lineOf(args: readonly string[], firstWord: number, taken: readonly Take
   const words = args.slice(firstWord).filter((arg) => !arg.startsWith('-'));
   if (open.length > 0 && (open.length > 1 || words.length !== 1)) return '…';
   const whole = taken.filter(({ isOpen }) => !isOpen);
-  const [before, behind] = [args.slice(0, firstWord), args.slice(firstWord)];
+  const before = args.slice(0, firstWord);
+  const behind = args.slice(firstWord);
   return [
     ...before,
     ...open.map(({ text }) => text),

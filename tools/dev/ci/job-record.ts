@@ -39,7 +39,8 @@ export class JobRecord {
   }
 
   async add(part: TestPart, job: Job, attempt: FinishedJob): Promise<void> {
-    const [key, now] = [keyOf(part, job, this.tree), await treeOf(this.#root)];
+    const key = keyOf(part, job, this.tree);
+    const now = await treeOf(this.#root);
     if (now === null || keyOf(part, job, now) !== key) return void this.unrecorded++;
     const file = path.join(this.#folder, `${key}-${Date.now()}-${randomUUID()}`);
     mkdirSync(this.#folder, { recursive: true });

@@ -14,7 +14,8 @@ const heapLimit = '-Xmx10g';
 
 /** The folder with the jars, which are fetched and patched if necessary. */
 export async function jarsOf(configuration: Configuration): Promise<string> {
-  const [target, patches] = [parseOneTarget(configuration.release), patchesOf(configuration)];
+  const target = parseOneTarget(configuration.release);
+  const patches = patchesOf(configuration);
   await target.prepare();
   if (patches.length === 0) return target.jars!;
   return path.join(await buildWithPatches(target.jars!, patches), 'lib');
@@ -29,7 +30,8 @@ export async function simulatorOf(configuration: Configuration): Promise<Simulat
 
 /** The simulator's engine needs fastjson2, which 5.2.0 neither has nor uses. */
 async function withEngineLibrary(configuration: Configuration): Promise<string> {
-  const [lib, library] = [await jarsOf(configuration), 'fastjson2-*.jar'];
+  const lib = await jarsOf(configuration);
+  const library = 'fastjson2-*.jar';
   if (filesIn(lib, library).length > 0) return lib;
   const folder = await cacheFolder('simulator', `lib-${configuration.release}`);
   for (const jar of [...filesIn(lib, '*.jar'), ...filesIn(await jarsOf(configurations.pair), library)]) {

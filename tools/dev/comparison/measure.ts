@@ -45,7 +45,8 @@ async function measureEvents(
   method: Method,
   { minutes, only, events: wanted, parallel, records: folder }: Options,
 ): Promise<void> {
-  const [file, isSimulated] = [path.join(folder, 'events.ndjson'), method === 'simulated'];
+  const file = path.join(folder, 'events.ndjson');
+  const isSimulated = method === 'simulated';
   const names = only ?? configurationNames;
   const records = [...recordedEvents(file)];
   const endMs = Date.now() + minutes * 60_000;

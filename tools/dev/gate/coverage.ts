@@ -21,11 +21,13 @@ if (report === undefined) throw new Error('Usage: coverage.ts AGENT_JAR CLI_JAR 
 preferMemoryForScratch();
 await using folder = await temporaryFolder();
 const run = execa({ cwd: folder.path });
-const [target, jars] = [parseOneTarget(release), path.join(folder.path, 'lib')];
+const target = parseOneTarget(release);
+const jars = path.join(folder.path, 'lib');
 await target.prepare();
 cpSync(target.jars!, jars, { recursive: true, dereference: true });
 for (const [module, name] of Object.entries(packages)) {
-  const [jar, classes] = [`lib/rocketmq-${module}-${release}.jar`, `org/apache/rocketmq/${name}`];
+  const jar = `lib/rocketmq-${module}-${release}.jar`;
+  const classes = `org/apache/rocketmq/${name}`;
   await run('jar', ['xf', jar, classes]);
   await run('java', ['-jar', cli!, 'instrument', classes, '--dest', `counting/${classes}`]);
   await run('jar', ['uf', jar, '-C', 'counting', classes]);

@@ -24,7 +24,8 @@ const bytesMax = 2_000_000;
 const output = path.join(projectRoot, 'golden/scenarios');
 
 function shuffled(ids: readonly string[]): string[] {
-  const [order, random] = [ids.toSorted(), seededRandom(seed)];
+  const order = ids.toSorted();
+  const random = seededRandom(seed);
   for (let i = order.length - 1; i > 0; i--) {
     const j = random.int(i + 1);
     [order[i], order[j]] = [order[j]!, order[i]!];

@@ -31,7 +31,8 @@ export function deriveEdits(before: readonly Line[], after: readonly string[], f
       const place = from * (after.length + 1) + to;
       if (visited[place]! & bits[kind]) continue;
       visited[place]! |= bits[kind];
-      const [old, wanted] = [before[from], after[to]];
+      const old = before[from];
+      const wanted = after[to];
       if (old === undefined && wanted === undefined) return editsOf(step, before, after);
       const add = (extra: number, next: Step) => (byCost[cost + extra] ??= []).push(next);
       if (old?.isDeleted) add(0, { kind: 'keep', from: from + 1, to, previous: step });
@@ -51,7 +52,8 @@ export function deriveEdits(before: readonly Line[], after: readonly string[], f
 }
 
 function editsOf(last: Step, before: readonly Line[], after: readonly string[]): Edits {
-  const [deleted, inserted] = [new Set<number>(), new Map<number, string[]>()];
+  const deleted = new Set<number>();
+  const inserted = new Map<number, string[]>();
   for (let step: Step | undefined = last; step !== undefined; step = step.previous) {
     if (step.kind === 'keep') continue;
     const number = before.slice(0, step.from).findLast((line) => line.number !== undefined)!.number!;

@@ -23,7 +23,8 @@ export function directivesByFile(patch: string): Map<string, string> {
 }
 
 export function parseEdits(directives: string): Edits {
-  const [deleted, inserted] = [new Set<number>(), new Map<number, string[]>()];
+  const deleted = new Set<number>();
+  const inserted = new Map<number, string[]>();
   let block: string[] = [];
   for (const line of splitLines(directives)) {
     const [word, first, last] = line.split(' ');

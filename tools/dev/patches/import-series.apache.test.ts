@@ -15,7 +15,8 @@ const skip = await skipWithout('java', 'javac', 'mvn');
 
 test('the exported series is imported unchanged, and gives the sources of git after a rebase', { skip }, async () => {
   await using folder = await temporaryFolder();
-  const [checkout, fixes] = [path.join(folder.path, 'checkout'), path.join(folder.path, 'fixes')];
+  const checkout = path.join(folder.path, 'checkout');
+  const fixes = path.join(folder.path, 'fixes');
   cpSync(path.join(projectRoot, 'matrix/fixes'), fixes, { recursive: true });
   for (const module of new Set(sourcePatches().flatMap(({ modules }) => modules))) {
     const cwd = path.join(checkout, module, 'src/main/java');

@@ -49,7 +49,8 @@ export function importSeries(checkout: string, base: string, folder: string): Re
 }
 
 function readSeries(checkout: string, base: string, present: Files): Files {
-  const [imported, sources] = [new Map<string, string>(), new Map<string, Source>()];
+  const imported = new Map<string, string>();
+  const sources = new Map<string, Source>();
   let previous = '';
   for (const commit of commitsAfter(checkout, base)) {
     const patch = patchOf(commit, present);

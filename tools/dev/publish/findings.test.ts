@@ -9,7 +9,8 @@ import { causePages } from './cause-pages.ts';
 import { bugsTable } from './gravest-bugs.ts';
 
 const read = (file: string) => readFileSync(path.join(projectRoot, file), 'utf8');
-const [english, chinese] = [read('README.md'), read('README.zh-CN.md')];
+const english = read('README.md');
+const chinese = read('README.zh-CN.md');
 
 test('the READMEs and the analysis name no winner, give the hazards, and cite the table', () => {
   for (const text of [english, chinese, read('docs/analysis.md'), read('docs/analysis.zh-CN.md')]) {

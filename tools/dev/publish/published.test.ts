@@ -101,7 +101,8 @@ test('a failure is unchanged only if it is the same failure, and fixed only if i
 });
 
 test('a known issue is not new if a bug that the build has fixed ended every run of the baseline', () => {
-  const [hiding, hidden] = ['lone-master-acknowledges', 'lone-master-gives-out-unconfirmed'];
+  const hiding = 'lone-master-acknowledges';
+  const hidden = 'lone-master-gives-out-unconfirmed';
   const before = { verdict: 'deviates', issues: [hiding] } as const;
   const now = row({ verdict: 'deviates', issues: [hidden] });
   assert.equal(changeOf(standingOf(before), now, [hidden]), 'unchanged');

@@ -55,7 +55,8 @@ export function resultsPage(
     .filter((cause) => [...cause.failures, ...cause.earlier].flat().length > 0)
     .sort((a, b) => b.failures[0]!.length - a.failures[0]!.length);
   const releases = published.map(({ runs }) => buildName(runs[0]!));
-  const [losing, others] = [causes.filter(losesData), causes.filter((cause) => !losesData(cause))];
+  const losing = causes.filter(losesData);
+  const others = causes.filter((cause) => !losesData(cause));
   const rowOf = (cause: Cause) => [linkTo(cause.issue), ...countsOf(cause, published), `\`${scenarioOf(cause)}\``];
   const table = (some: readonly Cause[]) =>
     markdownTable(['Cause', ...releases, 'Scenario'], some.map(rowOf)).join('\n');

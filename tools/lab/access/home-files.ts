@@ -47,7 +47,8 @@ function linkAll(from: string, to: string): void {
     if (entry.isSymbolicLink()) rmSync(path.join(to, entry.name));
   if (!existsSync(from)) return;
   for (const name of readdirSync(from)) {
-    const [original, copy] = [path.join(from, name), path.join(to, name)];
+    const original = path.join(from, name);
+    const copy = path.join(to, name);
     if (accounts.includes(name) || (existsSync(copy) && !isLogging(name))) continue;
     if (isLogging(name)) writeFileSync(copy, withoutSecrets(readFileSync(original, 'utf8')));
     else symlinkSync(original, copy);

@@ -85,7 +85,8 @@ function twinOf(
   );
 }
 
-const [dledgerSuccess, termsMax] = [200, 100];
+const dledgerSuccess = 200;
+const termsMax = 100;
 
 /** Asks the leader of a DLedger group to hand over. The request must name the term, which no response reveals, so each is tried. */
 async function transferLeadership(trial: Trial, next: PlannedServer): Promise<void> {

@@ -8,7 +8,8 @@ import { injectFault } from './faults/faults.ts';
 
 /** Restarts each slave, elects one of them if controllers can, and restarts the former master. Each action waits until the group is in sync. */
 export async function restartOneByOne(trial: Trial): Promise<void> {
-  const [master, slaves] = [await trial.master(), await trial.slaves()];
+  const master = await trial.master();
+  const slaves = await trial.slaves();
   const restart = async (server: PlannedServer) => {
     await injectFault(trial, server, 'terminated', false);
     await trial.cluster.mend(server);

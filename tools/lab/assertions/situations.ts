@@ -32,7 +32,8 @@ export async function assumeInSyncStateSet(trial: Trial, { name }: PlannedServer
 
 /** Reads the files, so the replicas may be down. */
 export function assumeLongerLog(trial: Trial, longer: PlannedServer, shorter: PlannedServer): void {
-  const [more, fewer] = [storedKeys(trial, longer), storedKeys(trial, shorter)];
+  const more = storedKeys(trial, longer);
+  const fewer = storedKeys(trial, shorter);
   if (more === null || fewer === null) throw new Unsupported('The commit logs of this target cannot be read.');
   assertSituation(!more.isSubsetOf(fewer), `${shorter.name} had every message of ${longer.name}`);
 }

@@ -15,7 +15,8 @@ import { allowedValues, type MetadataChange } from '../judge/tables.ts';
 import { judgeProbe } from '../judge/probes.ts';
 
 const group = 'broker-a';
-const [first, second] = ['broker-a-0', 'broker-a-1'] as const;
+const first = 'broker-a-0';
+const second = 'broker-a-1';
 const listed = (atMs: number, master: string | null, ...slaves: string[]): Timed => ({
   kind: 'route' as const,
   atMs,

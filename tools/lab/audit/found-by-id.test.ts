@@ -14,7 +14,8 @@ test('messages on both sides of a commit log file boundary are found at their re
   const client = { namesrvAddrs: [], release: 'new' as const, log: silentLog, addressBook: directDial };
   await using operator = createOperator(client);
   const { address } = broker;
-  const [topic, brokerName] = ['T', 'broker-a'];
+  const topic = 'T';
+  const brokerName = 'broker-a';
   await operator.createTopic(address, { topicName: topic, readQueueNums: 1, writeQueueNums: 1, perm: 6 });
   for (let i = 0; i < 20; i++)
     await operator.send(address, 'PG', { topic, brokerName, queueId: 0 }, contentsOf(`7-new-${i}`, 10_000));

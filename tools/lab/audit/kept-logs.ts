@@ -30,7 +30,8 @@ export class DiscardedLogDetector {
 
   replaced(owners: readonly LogOwner[]): Probe {
     const again = owners.flatMap(({ name, commitLog }) => {
-      const [before, now] = [this.#first.get(name), firstFileOf(commitLog)];
+      const before = this.#first.get(name);
+      const now = firstFileOf(commitLog);
       const isReplaced = before !== undefined && now?.file === before.file && now.identity !== before.identity;
       return isReplaced ? [{ broker: name, file: path.basename(now.file) }] : [];
     });

@@ -23,7 +23,8 @@ test('a violation is a known issue only with the release, the fields and the log
   const reported: string[] = [];
   const findingsOf = (target: Target) =>
     new KnownFindings({ brokers: [target], evidenceFolder: scratch.path, onIssue: ({ id }) => reported.push(id) });
-  const [slave, master] = [staleOffset('slave'), staleOffset('master')];
+  const slave = staleOffset('slave');
+  const master = staleOffset('master');
   const affected = findingsOf(apacheTarget('5.5.0'));
   assert.deepEqual(affected.sift([slave]), [slave]);
   writeFileSync(path.join(scratch.path, 'broker-a-1.log'), 'ERROR SyncConsumerOffset Exception');

@@ -21,7 +21,8 @@ export class KnownLosses {
   readonly #evidenceFolder: string;
 
   constructor(issues: readonly KnownIssue[], evidenceFolder: string) {
-    [this.#issues, this.#evidenceFolder] = [issues, evidenceFolder];
+    this.#issues = issues;
+    this.#evidenceFolder = evidenceFolder;
   }
 
   /**

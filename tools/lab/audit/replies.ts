@@ -19,7 +19,8 @@ const triesMost = 5;
 export async function lostReplies(group: WatchedGroup, address: string): Promise<Violation[]> {
   const options = group.clientOptions('new');
   await using resources = new AsyncDisposableStack();
-  const [former, present] = [createRemotingClient(options), createRemotingClient(options)];
+  const former = createRemotingClient(options);
+  const present = createRemotingClient(options);
   resources.defer(() => present.close());
   present.handle(RequestCode.PUSH_REPLY_MESSAGE_TO_CLIENT, () => ({ code: ResponseCode.SUCCESS }));
   for (const client of [former, present])

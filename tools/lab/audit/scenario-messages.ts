@@ -75,7 +75,8 @@ export class ScenarioMessages {
       logs.includes(null) || logStartsMayDiffer(this.#trial)
         ? null
         : new Set(logs.flatMap((keys) => Array.from(keys!)));
-    const [sent, group] = [traffic.ledger.attempts, groupEvidence(this.#trial, this.#tolerance)];
+    const sent = traffic.ledger.attempts;
+    const group = groupEvidence(this.#trial, this.#tolerance);
     const check = (keys: ReadonlySet<string> | null) =>
       history.record({
         ...arrivalsOf(sent, keys && keyRows(keys)),

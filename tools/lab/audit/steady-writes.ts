@@ -38,7 +38,8 @@ export class SteadyWrites implements Disposable {
   /** Stops sending. Returns a violation for acknowledged messages that the settings protect and the master does not have. */
   async lost(): Promise<readonly Violation[]> {
     this[Symbol.dispose]();
-    const [trial, sent] = [this.#trial, this.#acknowledged];
+    const trial = this.#trial;
+    const sent = this.#acknowledged;
     trial.with(EndingMessages).unchecked.delete(this);
     if (sent.length === 0) return [];
     let reads = 0;

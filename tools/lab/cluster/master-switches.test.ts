@@ -44,7 +44,8 @@ test("a fault of the master, a controller or their links, or an operator's reque
 });
 
 test('a lasting fault explains every failover until it ends', () => {
-  const [frozen, thawed] = [signal('broker-a-0', 'SIGSTOP'), signal('broker-a-0', 'SIGCONT')];
+  const frozen = signal('broker-a-0', 'SIGSTOP');
+  const thawed = signal('broker-a-0', 'SIGCONT');
   assert.deepEqual(unasked(record(0, 1), frozen, record(1, 2), record(2, 3)), []);
   assert.deepEqual(unasked(record(0, 1), frozen, record(1, 2), thawed, record(2, 3), record(1, 4)), [4]);
 });

@@ -194,7 +194,8 @@ export class Poller implements AsyncDisposable {
 
   /** Adds the event to the history if it differs from this server's previous one. */
   #record(server: ObservedServer, event: TimelineEvent & { readonly group: string }): void {
-    const [key, text] = [`${server.name} ${event.group}`, JSON.stringify(event)];
+    const key = `${server.name} ${event.group}`;
+    const text = JSON.stringify(event);
     if (this.#stop.signal.aborted || this.#last.get(key) === text) return;
     this.#last.set(key, text);
     this.#observed.timeline.note(event);

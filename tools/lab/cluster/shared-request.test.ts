@@ -14,7 +14,8 @@ test('a failed request does not fail the callers that wait for the next one', as
   const request = new SharedRequest(() =>
     ++sent === 1 ? Promise.reject(new Error('refused')) : Promise.resolve(sent),
   );
-  const [first, second] = [request.response(), request.response()];
+  const first = request.response();
+  const second = request.response();
   await assert.rejects(first, /refused/);
   assert.equal(await second, 2);
 });

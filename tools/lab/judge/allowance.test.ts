@@ -47,7 +47,8 @@ function classOf(
   return violations[0]?.origins![0]!.traits!.includes('copy-discarded') ? `${name}, discarded` : name;
 }
 
-const [powerLoss, kill] = [fault(first, 'power-loss'), [...fault(first, 'killed'), failover]];
+const powerLoss = fault(first, 'power-loss');
+const kill = [...fault(first, 'killed'), failover];
 
 test('a power loss allows a loss only if every in-sync copy lost power', () => {
   assert.equal(classOf(95_000, [...powerLoss, failover], allAck), 'lost');

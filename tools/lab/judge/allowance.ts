@@ -32,7 +32,8 @@ export class Allowances {
   constructor(group: GroupEvidence, stretch = 1, survivors: readonly SendReceipt[] = []) {
     this.#survivors = survivors;
     const { history, name, durability, tolerance } = group;
-    [this.#group, this.#stretch] = [group, stretch];
+    this.#group = group;
+    this.#stretch = stretch;
     this.#terms = masterTerms(history, name);
     const ofSettings = durability === undefined ? [] : droppedCopies(history, durability, stretch);
     const tolerated = this.#tolerated(ofSettings);

@@ -37,7 +37,9 @@ export function classify(
     return isCopy ? -Infinity : (foundMs.get(key) ?? -Infinity);
   };
   const fates = new Map<string, Fate>();
-  const [absent, awaited, settles]: [Sighting[], string[], string[]] = [[], [], []];
+  const absent: Sighting[] = [];
+  const awaited: string[] = [];
+  const settles: string[] = [];
   for (const sighting of sightings) {
     const { key, state, send, skippedBy } = sighting;
     fates.set(key, { class: state === 'found' || state === 'deleted' ? state : 'unchecked' });

@@ -14,7 +14,8 @@ const commitMarginMs = 1_800;
 
 /** @param stretch the factor by which load delayed replication and flushes */
 export function droppedCopies(history: readonly Timed[], durability: Durability, stretch = 1): Allowance[] {
-  const [terms, outages] = [masterTerms(history, durability.group), faultPeriods(history)];
+  const terms = masterTerms(history, durability.group);
+  const outages = faultPeriods(history);
   const lagMs = durability.lagMs * stretch;
   const duties = new ReplicaDuties(history, { ...durability, lagMs });
   return [
@@ -33,7 +34,8 @@ interface Failover {
 
 /** The messages of a replaced master that its successor did not have to hold. */
 function truncated({ term, later, history }: Failover, duties: ReplicaDuties, lagMs: number): Allowance[] {
-  const [{ broker }, { broker: successor, seenMs: atMs }] = [term, later[0]!];
+  const { broker } = term;
+  const { broker: successor, seenMs: atMs } = later[0]!;
   const failover = { event: 'failover', atMs, broker } as const;
   const afterMs = duties.heldUntilMs(successor, failover);
   if (afterMs === Infinity) return [];

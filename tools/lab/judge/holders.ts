@@ -38,11 +38,9 @@ export class Holders {
         ...durability,
         lagMs: tolerance.of === 'tail' ? Infinity : durability.lagMs * stretch,
       });
-    [this.#records, this.#terms, this.#faults] = [
-      recordsOf(history, name),
-      masterTerms(history, name),
-      faultPeriods(history),
-    ];
+    this.#records = recordsOf(history, name);
+    this.#terms = masterTerms(history, name);
+    this.#faults = faultPeriods(history);
     this.#erased = exposed.filter(({ event }) => event !== 'failover');
     const unclean = this.#terms.filter(
       ({ broker, seenMs }) => (this.#duties?.outsiderSinceMs(broker, seenMs) ?? Infinity) !== Infinity,

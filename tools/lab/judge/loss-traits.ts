@@ -37,7 +37,9 @@ function traitsAmong(
   group: GroupEvidence,
 ): (send: SendReceipt, keptUntilMs: number) => LossTrait[] {
   const { history, name, brokers } = group;
-  const [terms, records, faults] = [masterTerms(history, name), recordsOf(history, name), faultPeriods(history)];
+  const terms = masterTerms(history, name);
+  const records = recordsOf(history, name);
+  const faults = faultPeriods(history);
   const bySettings = new Allowances({ ...group, tolerance: { of: 'settings' } }, 1, survivors);
   const termOf = (send: SendReceipt) => {
     const broker = storedBy(send, brokers) ?? terms.findLast(({ seenMs }) => seenMs <= send.sentMs)?.broker;
@@ -52,7 +54,8 @@ function traitsAmong(
   const spans = new Map<string, [number, number]>();
   const spanOf = (place: string): [number, number] => spans.get(place) ?? [Infinity, -Infinity];
   for (const send of survivors) {
-    const [{ log, queue, next }, offset] = [termOf(send), physicalOffsetOf(send)];
+    const { log, queue, next } = termOf(send);
+    const offset = physicalOffsetOf(send);
     // A message that survives its master's replacement belongs to a later term, which the lab had not seen yet.
     if (offset === Infinity || send.answeredMs > (next?.seenMs ?? Infinity)) continue;
     for (const place of [log, queue])
@@ -69,7 +72,9 @@ function traitsAmong(
         atMs < event.atMs + aftermathMs,
     );
   return (send, keptUntilMs) => {
-    const [{ log, queue, next }, offset, { answeredMs }] = [termOf(send), physicalOffsetOf(send), send];
+    const { log, queue, next } = termOf(send);
+    const offset = physicalOffsetOf(send);
+    const { answeredMs } = send;
     const has: Partial<Record<LossTrait, boolean>> = {
       tail: offset > spanOf(log)[1],
       edge: offset < spanOf(queue)[0] || offset > spanOf(queue)[1],

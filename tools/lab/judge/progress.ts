@@ -93,7 +93,8 @@ function owedIn(period: SteadyPeriod, records: Records, reading: Judged): Obliga
 function ofSlaves(period: SteadyPeriod, records: Records, { rejoinMs, stretch }: ProgressEvidence): Obligation[] {
   // A slave asks a NameServer for its master's address.
   if (!hasRoutes(period)) return [];
-  const [{ fromMs, untilMs }, allowedMs] = [period, rejoinMs * stretch];
+  const { fromMs, untilMs } = period;
+  const allowedMs = rejoinMs * stretch;
   const seen = recordsDuring(records, fromMs, untilMs);
   return reliable(period, 'broker').flatMap((subject): Obligation | [] => {
     const isMember = ({ inSync }: RecordEvent) => inSync.includes(subject);
@@ -124,7 +125,9 @@ function ofClients(period: SteadyPeriod, ledMs: number, progress: ProgressEviden
 const confirmedAfterMs = 5_000;
 
 function hasStall(demands: readonly number[], successes: readonly number[], allowedMs: number): boolean {
-  let [next, sinceMs, lateMs] = [0, Infinity, Infinity];
+  let next = 0;
+  let sinceMs = Infinity;
+  let lateMs = Infinity;
   for (const ms of demands) {
     for (; (successes[next] ?? Infinity) <= ms; next++) sinceMs = lateMs = Infinity;
     sinceMs = Math.min(sinceMs, ms);

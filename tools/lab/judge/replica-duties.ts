@@ -16,8 +16,10 @@ export class ReplicaDuties {
   readonly #known = new Map<string, number>();
 
   constructor(history: readonly Timed[], durability: Durability) {
-    [this.#history, this.#durability] = [history, durability];
-    [this.#records, this.#faults] = [recordsOf(history, durability.group), faultPeriods(history)];
+    this.#history = history;
+    this.#durability = durability;
+    this.#records = recordsOf(history, durability.group);
+    this.#faults = faultPeriods(history);
   }
 
   /** @param replica one that was elected, or could have been */

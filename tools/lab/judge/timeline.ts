@@ -21,12 +21,14 @@ export function judgeTimeline(reading: TimelineReading): Judgement {
   const { group, events, servers, epochsSinceMs, allowsUnclean, progress } = reading;
   const replicas = servers.filter(({ role }) => role === 'broker').map(({ name }) => name);
   const recent = events.filter(({ atMs }) => atMs >= epochsSinceMs);
-  const [masters, records] = [masterObservations(recent, group), recordsOf(recent, group)];
+  const masters = masterObservations(recent, group);
+  const records = recordsOf(recent, group);
   const earlier = masterObservations(
     events.filter(({ atMs }) => atMs < epochsSinceMs),
     group,
   );
-  const [obligations, handovers] = [obligationsOf(reading), handoversIn(reading, replicas)];
+  const obligations = obligationsOf(reading);
+  const handovers = handoversIn(reading, replicas);
   const hasElection = new Set(records.flatMap(({ master }) => master ?? [])).size > 1;
   return {
     fates: new Map(),

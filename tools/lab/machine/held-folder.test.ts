@@ -109,7 +109,8 @@ test('a folder with the progress of a follow command is not replaced', async () 
 
 test('results that are an input of the command are kept, even through a symlink', async () => {
   await using parent = await temporaryFolder();
-  const [folder, link] = [path.join(parent.path, 'run'), path.join(parent.path, 'link')];
+  const folder = path.join(parent.path, 'run');
+  const link = path.join(parent.path, 'link');
   await run(folder, { 'new-conf/a.conf': 'x' });
   symlinkSync(folder, link);
   await assertRefused(folder, /holds an input of this command/, [path.join(link, 'new-conf')]);
@@ -142,7 +143,8 @@ test('a folder in use cannot be taken or emptied, nor can its parent', async () 
 
 test("a campaign resumes next to the user's notes, but not in another command's results", async () => {
   await using parent = await temporaryFolder();
-  const [campaign, other] = [path.join(parent.path, 'campaign'), path.join(parent.path, 'other')];
+  const campaign = path.join(parent.path, 'campaign');
+  const other = path.join(parent.path, 'other');
   put(campaign, { ...unmarked.campaign, 'NOTES.txt': 'mine' });
   await using _held = await holdCampaign(campaign);
   await assert.rejects(holdCampaign(campaign), /is in use/);

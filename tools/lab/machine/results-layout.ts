@@ -99,7 +99,8 @@ export function looksLikeResult(folder: string, name: string): boolean {
   if (typicalNames.test(resultName)) return true;
   // A full disk leaves empty files.
   if (fixedNames.test(resultName)) return beginnings[resultName]?.test(beginningOf(file)) !== false || isEmpty(file);
-  const [stem, extension] = [file.replace(/\.\w+$/, ''), path.extname(file)];
+  const stem = file.replace(/\.\w+$/, '');
+  const extension = path.extname(file);
   if (/^hosts\/[^/]+\.(?:md|html)$/.test(resultName)) return page.test(beginningOf(`${stem}.html`));
   if (resultName.includes('/') || !['.conf', '.log'].includes(extension)) return false;
   // A server's configuration or log is recognized by the temporary home folder that the lab gives every server.

@@ -25,7 +25,8 @@ test('data ranges consist of whole blocks, and adjacent blocks are merged', () =
 for (const size of [16, 64].map((count) => count * mebibyte))
   test(`a copy of a sparse file of ${size} bytes keeps its content, size, modification time and holes`, async () => {
     await using folder = await temporaryFolder();
-    const [from, to] = [path.join(folder.path, 'from'), path.join(folder.path, 'deep/down/to')];
+    const from = path.join(folder.path, 'from');
+    const to = path.join(folder.path, 'deep/down/to');
     const data = randomBytes(3 * mebibyte + 123);
     writeFileSync(from, data);
     truncateSync(from, size);

@@ -21,9 +21,11 @@ export interface StartedServer extends Omit<SpawnedProcess, 'kill'> {
 const freezeMs = 50;
 
 export async function spawnServer(request: SpawnRequest): Promise<StartedServer> {
-  const [registry, startMs] = [await processRegistry(), performance.now()];
+  const registry = await processRegistry();
+  const startMs = performance.now();
   const child = await spawn(request);
-  const [{ pid }, hasGroup] = [child, request.detached];
+  const { pid } = child;
+  const hasGroup = request.detached;
   starvation.started(performance.now() - startMs);
   registry.add(pid, hasGroup);
   const signal: StartedServer['signal'] = (name, whom) =>

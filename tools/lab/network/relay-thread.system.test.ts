@@ -12,7 +12,8 @@ const open = (listen: number, upstream: number) =>
   openRelayOnThread({ listen: `127.0.0.1:${listen}`, upstream: `127.0.0.1:${upstream}`, dialler: {}, server: {} });
 
 test('a relay forwards frames while the thread that opened it is blocked', async () => {
-  const [listen, upstream] = [await reservePort(), await reservePort()];
+  const listen = await reservePort();
+  const upstream = await reservePort();
   await using _ = await open(listen, upstream);
   const frame = remotingProbeRequest(RequestCode.GET_ROUTEINFO_BY_TOPIC).toString('hex');
   const bothEnds = `const net = require('node:net');
@@ -25,7 +26,8 @@ test('a relay forwards frames while the thread that opened it is blocked', async
 });
 
 test('a port in use is inconclusive, and disposal frees the port', async () => {
-  const [listen, upstream] = [await reservePort(), await reservePort()];
+  const listen = await reservePort();
+  const upstream = await reservePort();
   {
     await using _ = await open(listen, upstream);
     await assert.rejects(open(listen, upstream), { name: 'Inconclusive', message: /EADDRINUSE/ });

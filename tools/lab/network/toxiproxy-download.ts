@@ -66,7 +66,8 @@ function addressOf(mirror: string, name: string): Address {
   if (url === null || !/^https?:$/.test(url.protocol))
     throw new Error('TOXIPROXY_MIRROR is not a URL that begins with http:// or https://');
   const user = [url.username, url.password].map(decodeURIComponent).join(':');
-  [url.username, url.password] = ['', ''];
+  url.username = '';
+  url.password = '';
   return { url: url.href, headers: user === ':' ? {} : { authorization: `Basic ${btoa(user)}` } };
 }
 

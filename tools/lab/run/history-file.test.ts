@@ -32,7 +32,8 @@ async function roundTrip(count: number): Promise<number> {
       group,
     };
   });
-  const [writer, file] = [new HistoryWriter(folder.path), path.join(folder.path, historyFile)];
+  const writer = new HistoryWriter(folder.path);
+  const file = path.join(folder.path, historyFile);
   for (const reading of readings) writer.append(reading);
   appendFileSync(file, gzipSync('{"the lab was killed while it wrote this line":1}\n').subarray(0, 30));
   assert.deepEqual(readHistory(folder.path).readings, readings);

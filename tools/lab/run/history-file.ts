@@ -52,7 +52,8 @@ export class HistoryWriter {
         this.#indexes.set(json, this.#indexes.size);
         added.push(json);
       }
-      const [index, last] = [this.#indexes.get(json)!, ranges.at(-1)];
+      const index = this.#indexes.get(json)!;
+      const last = ranges.at(-1);
       if (last !== undefined && last[0] + last[1] === index) last[1]++;
       else ranges.push([index, 1]);
     }

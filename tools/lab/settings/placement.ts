@@ -68,7 +68,8 @@ export class Placement {
 
   /** Swaps the hosts and sites of two processes of the same kind. Placement is only simulated, so the servers are unaffected. */
   swap(oneServer: string, otherServer: string): void {
-    const [first, second] = [this.of(oneServer), this.of(otherServer)];
+    const first = this.of(oneServer);
+    const second = this.of(otherServer);
     this.#processes.set(oneServer, { ...second, name: oneServer });
     this.#processes.set(otherServer, { ...first, name: otherServer });
   }

@@ -30,7 +30,8 @@ export async function clientArchiveOptions(
   await withLock(`${archive}-lock`, async () => {
     if (existsSync(archive)) return;
     await using folder = await temporaryFolder();
-    const [list, scratch] = [path.join(folder.path, 'classes'), `${archive}.new`];
+    const list = path.join(folder.path, 'classes');
+    const scratch = `${archive}.new`;
     const run = (...args: string[]) =>
       execa('java', args, { cwd: folder.path, stdio: 'ignore', timeout: jvmMs, reject: false });
     await run(`-XX:DumpLoadedClassList=${list}`, ...(await training(folder.path)));

@@ -43,7 +43,8 @@ export async function unpackedDistribution(archive: string): Promise<string> {
   const hash = createHash('sha256');
   await pipeline(createReadStream(archive), hash);
   const folder = await cacheFolder('distributions', hash.digest('hex').slice(0, 16));
-  const [scratch, unpacked] = [path.join(folder, 'unpacking'), path.join(folder, 'unpacked')];
+  const scratch = path.join(folder, 'unpacking');
+  const unpacked = path.join(folder, 'unpacked');
   await withLock(folder, async () => {
     if (existsSync(unpacked)) return;
     await removeOwnedAsync(scratch, 'private');

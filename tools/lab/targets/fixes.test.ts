@@ -39,7 +39,8 @@ test('a fix that does not exist, or that would change nothing, is rejected', () 
 });
 
 test('"patches" selects the whole series and no rules, and only where the series applies', () => {
-  const [target, fixes] = [parseTargets('apache:5.5.1').new, select('patches', 'apache:5.5.1')];
+  const target = parseTargets('apache:5.5.1').new;
+  const fixes = select('patches', 'apache:5.5.1');
   assert.deepEqual(fixFilesFor(target, fixes), []);
   assert.equal(seriesOf(target, { fixes }), seriesDigest());
   assert.notEqual(seriesOf(target, { fixes: [since54] }), seriesDigest());
@@ -47,7 +48,8 @@ test('"patches" selects the whole series and no rules, and only where the series
 });
 
 test('the whole series rules out the issues of its patches, also simulated ones, and can be published', () => {
-  const [target, fixes] = [parseTargets('apache:5.5.1').new, select('patches', 'apache:5.5.1')];
+  const target = parseTargets('apache:5.5.1').new;
+  const fixes = select('patches', 'apache:5.5.1');
   const patches = patchedIssues([target], { fixes });
   const build = { release: '5.5.1', fixes, patches, series: seriesOf(target, { fixes }) };
   assert.deepEqual([fixFilesFor(target, fixes), hasRules(build), isSuperseded(build)], [[], false, false]);
@@ -77,7 +79,8 @@ test('every issue with rules has an analysis', () => {
 test('an old release beside 5.5.1 gets no rules with "patches", and otherwise those that match its code', () => {
   const targets = 'apache:5.5.1,apache:4.9.7';
   const rulesAfter = (asked: string | true) => fixFilesFor(parseTargets(targets).old, select(asked, targets));
-  const [matching, other] = ['oversized-message-acknowledged', 'sent-back-message-not-replicated'];
+  const matching = 'oversized-message-acknowledged';
+  const other = 'sent-back-message-not-replicated';
   assert.deepEqual(['patches', select('patches', targets).join(), other].flatMap(rulesAfter), []);
   assert.deepEqual(rulesAfter(matching), [fixFile(matching)]);
   assert.deepEqual(

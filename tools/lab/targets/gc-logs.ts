@@ -12,7 +12,8 @@ const gcLogName = /^rmq_\w+?_gc_(?:pid)?(\d+)_/;
  */
 export function unlinkGcLog(configFile: string, folder = '/dev/shm'): void {
   for (const name of ifPossible(() => readdirSync(folder)) ?? []) {
-    const [pid, file] = [gcLogName.exec(name)?.[1], path.join(folder, name)];
+    const pid = gcLogName.exec(name)?.[1];
+    const file = path.join(folder, name);
     if (pid !== undefined && hasArgument(pid, configFile) && hasOpen(pid, file)) ifPossible(() => rmSync(file));
   }
 }

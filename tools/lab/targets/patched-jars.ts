@@ -12,7 +12,8 @@ const directoryEntry = /PK\cA\cB[^]{42}META-INF\/switchlab\/(fixes|series)\/([a-
 
 /** What the jars in a folder say about their patches. Jars of different series have no digest. */
 export function patchesIn(lib: string): Pick<Target, 'patches' | 'series'> {
-  const [ofBroker, ofController] = [readJars(lib, '{store,broker}'), readJars(lib, 'controller')];
+  const ofBroker = readJars(lib, '{store,broker}');
+  const ofController = readJars(lib, 'controller');
   const patches = [...new Set([...ofBroker, ...ofController].flatMap(({ fixes }) => fixes))].sort();
   // `patch.sh` writes the controller's jar only if a patch changes it.
   const written = changesController(patches) ? [...ofBroker, ...ofController] : ofBroker;

@@ -37,7 +37,8 @@ export async function buildWithPatches(lib: string, patches: readonly SourcePatc
     hash.update(readFileSync(path.join(projectRoot, file)));
   const folder = await cacheFolder('patched', `${fixedRelease}-${hash.digest('hex').slice(0, 12)}`);
   await withLock(folder, async () => {
-    const [built, unfinished] = [path.join(folder, 'lib'), path.join(folder, 'lib.new')];
+    const built = path.join(folder, 'lib');
+    const unfinished = path.join(folder, 'lib.new');
     if (existsSync(built)) return;
     if (isOffline())
       throw new SetupError(`--fixes needs the sources of ${fixedRelease} from Maven: run it once without --offline.`);

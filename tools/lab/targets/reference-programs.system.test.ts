@@ -33,7 +33,8 @@ test('each program is bundled into one self-contained file, which is reused whil
 
 test('bundles of other source versions are deleted after a day', (t) => {
   const inUse = path.dirname(bundled().broker);
-  const [young, old] = [`${inUse}-young`, `${inUse}-old`];
+  const young = `${inUse}-young`;
+  const old = `${inUse}-old`;
   t.after(() => rmSync(young, { recursive: true, force: true }));
   mkdirSync(young, { recursive: true });
   mkdirSync(old, { recursive: true });

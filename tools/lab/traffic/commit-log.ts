@@ -133,8 +133,12 @@ function lastRecord(folder: string) {
   if (last === undefined) return null;
   const bytes = readFileSync(last.file);
   const view = viewOf(bytes);
-  let [at, next] = [0, recordSizeAt(view, 0, bytes.length)];
-  while (last.startOffset + next < end) [at, next] = [next, next + recordSizeAt(view, next, bytes.length - next)];
+  let at = 0;
+  let next = recordSizeAt(view, 0, bytes.length);
+  while (last.startOffset + next < end) {
+    at = next;
+    next = next + recordSizeAt(view, next, bytes.length - next);
+  }
   return { file: last.file, bytes, view, at, next };
 }
 

@@ -11,7 +11,8 @@ test('a next offset that does not advance is recorded, unless the broker became 
   await using master = await startTestBroker('new');
   await using slave = await startTestBroker('new', { brokerRole: 'SLAVE', brokerId: 1, slaveReadEnable: true });
   await using operator = createOperator({ namesrvAddrs: [], release: 'new', log: silentLog, addressBook: directDial });
-  const [topic, brokerName] = ['T', 'broker-a'];
+  const topic = 'T';
+  const brokerName = 'broker-a';
   for (const { address } of [master, slave])
     await operator.createTopic(address, { topicName: topic, readQueueNums: 1, writeQueueNums: 1, perm: 6 });
   await operator.send(master.address, 'PG', { topic, brokerName, queueId: 0 }, contentsOf('7-new-0'));

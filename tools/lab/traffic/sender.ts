@@ -91,7 +91,8 @@ export class Sender implements AsyncDisposable {
     );
     const { outcome, end } = await this.#request(order, messages);
     const { kind, code, remark, brokerName, queueId, queueOffset, offsetMsgId } = outcome;
-    const [answeredMs, ids] = [Date.now(), offsetMsgId?.split(',')];
+    const answeredMs = Date.now();
+    const ids = offsetMsgId?.split(',');
     const rows = keys.map((key, i) => ({
       producer: this.#options.name,
       key,

@@ -22,7 +22,8 @@ export class DirectSender implements AsyncDisposable {
     queue: Pick<Destination, 'topic' | 'queueId'>,
     order: Omit<SendOrder, 'to'>,
   ): Promise<SentRequest> {
-    const [{ cluster }, { release }] = [this.#trial, server.target];
+    const { cluster } = this.#trial;
+    const { release } = server.target;
     const sender = (this.#senders[release] ??= new Sender({
       client: clientOptions(cluster, cluster.addresses('namesrv'), release),
       name: 'direct',

@@ -34,7 +34,8 @@ export class BrokerReader {
   #sendRate: { readonly value: number; readonly atMs: number } | null = null;
 
   constructor(client: ReadOnlyClient, detail: PollDetail) {
-    [this.#client, this.#detail] = [client, detail];
+    this.#client = client;
+    this.#detail = detail;
   }
 
   /** The first phase of a poll. The settings name the other servers of the cluster. */
@@ -119,7 +120,8 @@ export class BrokerReader {
     const tables = copied?.tables ?? null;
     const settled = settledTables(tables, this.#previous?.tables ?? tables);
     if (broker.brokerId !== 0) return { tables, settled, unread: null };
-    const [what, cost] = ['the lag of its consumer groups', costOfLag(broker, copied?.queueOffsets)];
+    const what = 'the lag of its consumer groups';
+    const cost = costOfLag(broker, copied?.queueOffsets);
     const unread =
       cost === null
         ? await poll.request(what, () => fetchConsumerLag(remoting, broker.address))

@@ -8,7 +8,8 @@ import { readOnlyRequests } from './requests.ts';
 
 async function site(t: TestContext, options: Partial<ReadOnlyClientOptions> = {}) {
   const reached: number[] = [];
-  let [open, openMost] = [0, 0];
+  let open = 0;
+  let openMost = 0;
   const log = silentLog;
   const server = createRemotingServer({ release: 'new', log, bindAddress: '127.0.0.1', port: 0 });
   for (const code of Object.values(RequestCode))

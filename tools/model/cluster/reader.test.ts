@@ -132,7 +132,8 @@ test('a stalled TLS handshake times out and does not block shutdown', async (t) 
   });
   const access = { account: null, tls: toolTls(new Map([['tls.enable', 'true']]), 'new'), answerMs: 500 };
   const namesrvAddrs = [`127.0.0.1:${(server.address() as AddressInfo).port}`];
-  const [client, probe] = [new ReadOnlyClient(access), new Probe('Orders', namesrvAddrs, access)];
+  const client = new ReadOnlyClient(access);
+  const probe = new Probe('Orders', namesrvAddrs, access);
   const { namesrvs } = await readerOf(client, namesrvAddrs[0]!).poll();
   assert.equal(namesrvs[0]!.unreachable?.kind, 'timeout');
   await assert.rejects(probe.findTopic());

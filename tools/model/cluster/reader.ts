@@ -90,7 +90,8 @@ export class ClusterReader {
 
   /** NameServers list brokers, and the settings of brokers name more NameServers. */
   async #discover(found: ServerAddressSet): Promise<{ namesrvs: NamesrvSnapshot[]; brokers: BrokerSnapshot[] }> {
-    const [polled, brokers] = [[] as NamesrvSnapshot[], [] as BrokerSnapshot[]];
+    const polled = [] as NamesrvSnapshot[];
+    const brokers = [] as BrokerSnapshot[];
     const seen = new ServerAddressSet();
     const unseen = (addresses: readonly string[]) =>
       seen.add(addresses.filter((address) => !this.#aliases.has(address)));

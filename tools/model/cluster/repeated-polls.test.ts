@@ -45,7 +45,9 @@ test('a NameServer that the user and the brokers address differently appears onc
 });
 
 test('a replaced replica is dropped from the snapshot, and reappears if its address is listed again', async (t) => {
-  const [namesrv, master, replaced] = [await fakeServer(t), await fakeServer(t), await fakeServer(t)];
+  const namesrv = await fakeServer(t);
+  const master = await fakeServer(t);
+  const replaced = await fakeServer(t);
   const controller = await fakeServer(t, leaderAnswers({ 'broker-a': [master.address, 1] }));
   const settings = { enableControllerMode: 'true', controllerAddr: controller.address };
   for (const broker of [master, replaced])

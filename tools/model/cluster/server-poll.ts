@@ -16,7 +16,9 @@ export class ServerPoll {
   #isBusy = false;
 
   constructor(client: ReadOnlyClient, role: ServerRole, address: string) {
-    [this.#client, this.role, this.address] = [client, role, address];
+    this.#client = client;
+    this.role = role;
+    this.address = address;
   }
 
   get server(): Omit<ServerSnapshot, 'settings'> {

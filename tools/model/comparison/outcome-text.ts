@@ -39,7 +39,9 @@ export function adviceAfterDledger(release: string | undefined): string {
 }
 
 function lossText(simulated: readonly Outcome[], real: readonly Outcome[]): string {
-  const [ofSimulated, ofReal, both] = [tallyOf(simulated), tallyOf(real), tallyOf([...simulated, ...real])];
+  const ofSimulated = tallyOf(simulated);
+  const ofReal = tallyOf(real);
+  const both = tallyOf([...simulated, ...real]);
   if (both.events === 0) return t`Losses not measured.`;
   const counts = countsText(ofSimulated, ofReal);
   const largest = Math.max(...[...simulated, ...real].map(ordinaryLost));

@@ -68,7 +68,8 @@ export const { read: recordedCosts, schema: costRecordSchema } = recordFile(
 
 /** The records of today's conditions, fault model, code and settings. */
 export function currentEvents(name: ConfigurationName, method: Method, all = recordedEvents()): EventRecord[] {
-  const [setup, { faultModel }] = [setupOf(configurations[name]), methods[method]];
+  const setup = setupOf(configurations[name]);
+  const { faultModel } = methods[method];
   return all.filter(
     (event) => event.setup === setup && event.conditions === conditions && event.faultModel === faultModel,
   );

@@ -14,7 +14,8 @@ export function acknowledgementsOf(broker: ConfFile, size: number): Acknowledgem
   if (inDLedgerMode(broker)) return exactly(Math.floor(size / 2) + 1);
   if (!inControllerMode(broker) && broker.text('brokerRole') !== 'SYNC_MASTER') return exactly(1);
   if (broker.release === 'old') return exactly(2);
-  const [awaited, minimum] = [broker.number('inSyncReplicas'), broker.number('minInSyncReplicas')];
+  const awaited = broker.number('inSyncReplicas');
+  const minimum = broker.number('minInSyncReplicas');
   if (inControllerMode(broker))
     return broker.flag('allAckInSyncStateSet')
       ? { awaited: size, needed: minimum }

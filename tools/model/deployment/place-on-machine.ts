@@ -21,7 +21,8 @@ export function mountAbove(folder: string, mounts: readonly Mount[]): Mount | un
 }
 
 export function isBelow(inner: string, outer: string): boolean {
-  const [innerPath, folder] = [normalizedPath(inner), normalizedPath(outer)];
+  const innerPath = normalizedPath(inner);
+  const folder = normalizedPath(outer);
   return innerPath === folder || innerPath.startsWith(folder === '/' ? '/' : `${folder}/`);
 }
 

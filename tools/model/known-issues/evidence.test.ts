@@ -69,7 +69,8 @@ test('a scenario that another issue ended neither reproduces an issue nor passes
 test('runs accumulate, a run that is recorded again replaces itself, and a bad line is named', async (t) => {
   const folder = await dir({ unsafeCleanup: true });
   t.after(() => folder.cleanup());
-  const [first, second] = [runOn('5.3.3', credited('a')), { ...runOn('5.3.3'), started: '2026-01-02T00:00:00Z' }];
+  const first = runOn('5.3.3', credited('a'));
+  const second = { ...runOn('5.3.3'), started: '2026-01-02T00:00:00Z' };
   const resumed = { ...second, results: [credited('b')] };
   for (const run of [first, second, resumed]) recordRun(run, folder.path);
   assert.deepEqual(recordedRuns(folder.path), [first, resumed]);

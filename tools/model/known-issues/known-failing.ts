@@ -32,7 +32,8 @@ export function readKnownFailing(file: string): KnownFailing {
   const lines: Record<string, number> = {};
   const text = decodeText(bytes);
   for (const [index, line] of text.split(/\r\n?|\n/).entries()) {
-    const [id, place] = [line.replace(/#.*/, '').trim(), `${file}:${index + 1}`];
+    const id = line.replace(/#.*/, '').trim();
+    const place = `${file}:${index + 1}`;
     if (id === '') continue;
     // The line is not quoted, because a file that was named by mistake can hold secrets.
     if (!ids.includes(id))

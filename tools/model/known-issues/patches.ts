@@ -71,7 +71,8 @@ function readPatch(file: string): SourcePatch {
   const [subject = '', invariant = ''] = text.split('\n\n').map((lines) => lines.replaceAll('\n', ' '));
   const all = (pattern: RegExp) => [...new Set(text.match(pattern))];
   const { name } = path.parse(file);
-  const [modules, fixes] = [all(/(?<=^@file )\w+/gm), all(/(?<=^Fixes: ).+/gm)];
+  const modules = all(/(?<=^@file )\w+/gm);
+  const fixes = all(/(?<=^Fixes: ).+/gm);
   const code = text.slice(text.search(/^@file /m));
   return { file, name, number: Number.parseInt(name, 10), subject, invariant, code, modules, fixes };
 }

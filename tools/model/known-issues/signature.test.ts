@@ -53,7 +53,8 @@ function issuesFor(thrown: unknown): string[] {
 }
 
 test("an issue must explain every violation, and some issues apply only before the audit's ending", async () => {
-  const [lone, unconfirmed] = ['lone-master-acknowledges', 'lone-master-gives-out-unconfirmed'];
+  const lone = 'lone-master-acknowledges';
+  const unconfirmed = 'lone-master-gives-out-unconfirmed';
   assert.deepEqual(issuesFor(await violated('given-out-stays', 'one-value-per-place')), [lone, unconfirmed]);
   assert.deepEqual(issuesFor(await violated('given-out-stays', 'exactly-once')), []);
   const inPhase = inAuditPhase('all servers restart', () => violate([violation('given-out-stays', '', [])]));

@@ -18,7 +18,8 @@ import { parseTargets } from '../../lab/targets/targets.ts';
 import { drainAs } from '../../lab/traffic/drain.ts';
 import type { BrokerMode } from './procedure.ts';
 
-const [group, topic] = ['broker-a', 'orders'];
+const group = 'broker-a';
+const topic = 'orders';
 const firstRelease = '4.9.7';
 const expiredAgeMs = 100 * 3_600_000;
 const fileBytes = 64 * 1024;
@@ -147,11 +148,13 @@ export class FilledGroup implements AsyncDisposable {
 
   /** Sends single messages until the master's checkpoint covers all earlier files. */
   async advanceCheckpoint(): Promise<void> {
-    const [filledMs, master] = [Date.now(), await this.master()];
+    const filledMs = Date.now();
+    const master = await this.master();
     const checkpointMs = async () => {
       await this.send(1);
       const checkpoint = readFileSync(path.join(this.store(master), 'checkpoint'));
-      const [log, queues] = [Number(checkpoint.readBigInt64BE(0)), Number(checkpoint.readBigInt64BE(8))];
+      const log = Number(checkpoint.readBigInt64BE(0));
+      const queues = Number(checkpoint.readBigInt64BE(8));
       return this.mode === 'dledger' ? queues : Math.min(log, queues);
     };
     await until('the checkpoint advances', checkpointMs, (ms) => ms > filledMs + checkpointMarginMs, waiting);

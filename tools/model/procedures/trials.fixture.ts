@@ -109,7 +109,8 @@ export const trials: Readonly<Record<ProcedureId, readonly ProcedureTrial[]>> = 
  * cannot be elected.
  */
 async function registerWithNewId({ group, server, store, scratch }: RepairSubject): Promise<Record<string, string>> {
-  const [file, former] = [path.join(store, 'brokerIdentity'), path.join(scratch, 'brokerIdentity')];
+  const file = path.join(store, 'brokerIdentity');
+  const former = path.join(scratch, 'brokerIdentity');
   renameSync(file, former);
   const process = group.cluster.process(server);
   await process.start();

@@ -27,10 +27,8 @@ export const halfTopic = 'RMQ_SYS_TRANS_HALF_TOPIC';
 const topics = ['TopicA', 'TopicB', 'Ünicode', '%RETRY%GroupA', 'SCHEDULE_TOPIC_XXXX', halfTopic];
 /** A topic that is used only by the first records, so that its queues can expire completely. */
 const earlyTopic = 'Early';
-const [v4, v6] = [
-  { ip: Buffer.from([127, 0, 0, 1]), port: 10911 },
-  { ip: Buffer.alloc(16, 1), port: 10911 },
-];
+const v4 = { ip: Buffer.from([127, 0, 0, 1]), port: 10911 };
+const v6 = { ip: Buffer.alloc(16, 1), port: 10911 };
 
 /**
  * Writes a random DLedger store. It has any segment size, and may have a plain prefix, expired segments, empty leader

@@ -34,7 +34,8 @@ export function choiceText({ choice, plans }: GroupPlan, groupSize: number): str
 
 function differenceText(log: MemberLog, { winner, common }: LogChoice, isHere: boolean): string[] {
   const shared = common.get(log.id)!;
-  const [memberEnd, end] = [lastIndex(log), lastIndex(winner)];
+  const memberEnd = lastIndex(log);
+  const end = lastIndex(winner);
   const lines = [];
   if (memberEnd > shared) {
     lines.push(

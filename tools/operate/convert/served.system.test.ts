@@ -54,7 +54,8 @@ for (const group of testVariants(['4.9.7-killed', '5.3.3-clean'])) {
   test(`${group}: the converted stores serve every acknowledged message in controller mode, also after a failover`, async (t) => {
     const folder = temporaryFolder(t);
     await using running = new AsyncDisposableStack();
-    const [namesrv, controller] = [await reservePort(), await reservePort()];
+    const namesrv = await reservePort();
+    const controller = await reservePort();
     const namesrvAddr = `127.0.0.1:${namesrv}`;
     const sizes = {
       mappedFileSizeCommitLog: 32768,

@@ -45,7 +45,8 @@ function isNewer(root: string, rival: string, name: string): boolean {
     const { timestamp = 0, counter = 0 } = (readTable(store, name)?.dataVersion ?? {}) as Record<string, number>;
     return { timestamp, counter };
   };
-  const [rootVersion, others] = [version(root), version(path.dirname(path.dirname(rival)))];
+  const rootVersion = version(root);
+  const others = version(path.dirname(path.dirname(rival)));
   return (
     rootVersion.timestamp > others.timestamp ||
     (rootVersion.timestamp === others.timestamp && rootVersion.counter > others.counter)

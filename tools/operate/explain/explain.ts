@@ -67,7 +67,8 @@ export async function explain(paths: readonly string[], version: string | null =
   const causes = await Promise.all(ranking.causes.map((cause) => withAdvice(cause, state.scope)));
   const used = new Set(causes.flatMap((cause) => cause.findings));
   const unused = state.findings.filter((finding) => finding.follows === null && !used.has(finding));
-  const [errors, warnings] = [unexplained.ERROR.ranked(), unexplained.WARN.ranked()];
+  const errors = unexplained.ERROR.ranked();
+  const warnings = unexplained.WARN.ranked();
   const traces = findTraces(evidence, timeline, state.scope.release);
   const symptoms = [...causes, ...ranking.notices].flatMap((root) => root.consequences.concat(root));
   const shown = new Set([...symptoms.flatMap(issuesBehind), ...traces.map(({ issue }) => issue)]);

@@ -30,7 +30,8 @@ export async function assertDrillFindsLoss(target: string): Promise<void> {
   );
   const access = { account: null, tls: null };
   await using client = new ReadOnlyClient(access);
-  const [events, end] = [[] as WatchEvent[], new AbortController()];
+  const events = [] as WatchEvent[];
+  const end = new AbortController();
   const watching = watch({
     client,
     access,

@@ -55,11 +55,13 @@ function leadersOf({ controllers }: Snapshot): string[] {
 }
 
 function leaderEvents(earlier: Snapshot, later: Snapshot): Untimed[] {
-  const [before, now] = [leadersOf(earlier), leadersOf(later)];
+  const before = leadersOf(earlier);
+  const now = leadersOf(later);
   const fresh = now.filter((address) => !before.includes(address));
   const gone = before.filter((address) => !now.includes(address));
   return Array.from({ length: Math.max(fresh.length, gone.length) }, (_, i): Untimed => {
-    const [leader, former] = [fresh[i] ?? null, gone[i] ?? null];
+    const leader = fresh[i] ?? null;
+    const former = gone[i] ?? null;
     const ended = now.length === 0 ? 'no leader' : `${former} is no longer the leader`;
     const text = leader === null ? ended : `${leader} is the leader${former === null ? '' : `; previously ${former}`}`;
     return { event: 'leader', about: 'controllers', text, facts: { leader, former } };
@@ -75,7 +77,8 @@ function groupEvents(before: BrokerGroup | undefined, now: BrokerGroup): Untimed
 }
 
 function masterEvents(before: BrokerGroup | undefined, now: BrokerGroup): Untimed[] {
-  const [former, master] = [before?.master?.address ?? null, now.master?.address ?? null];
+  const former = before?.master?.address ?? null;
+  const master = now.master?.address ?? null;
   const epoch = now.record?.masterEpoch ?? null;
   // While no controller reports, the epoch is unknown, which is not a change.
   const isNewEpoch = epoch !== null && (before?.record?.masterEpoch ?? epoch) !== epoch;

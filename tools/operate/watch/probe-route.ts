@@ -35,7 +35,8 @@ export class ProbeRoute {
   readonly #dropped = new Set<string>();
 
   constructor(namesrv: Pick<NamesrvCalls, 'topicRoute'>, topic: string) {
-    [this.#namesrv, this.#topic] = [namesrv, topic];
+    this.#namesrv = namesrv;
+    this.#topic = topic;
   }
 
   /**

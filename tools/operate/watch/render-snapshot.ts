@@ -20,7 +20,8 @@ export interface ScreenSize {
 
 const heading = ['GROUP', 'BROKER', 'ROLE', 'BEHIND', 'SENDS/S'];
 /** The columns that may be shortened (broker, then group), and their minimum width. */
-const [nameColumns, nameMin] = [[1, 0], 16];
+const nameColumns = [1, 0];
+const nameMin = 16;
 
 /** Renders a snapshot as lines that fit the screen. Brokers that do not fit are summarized as a count. */
 export function renderSnapshot(now: Snapshot, { columns, rows }: ScreenSize): string[] {

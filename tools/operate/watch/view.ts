@@ -19,7 +19,9 @@ const usualSize = { columns: 80, rows: 24 };
 const eventRows = 5;
 
 const otherScreen = { begin: '\u001B[?1049h\u001B[?25l', end: '\u001B[?25h\u001B[?1049l' };
-const [home, clearLine, clearBelow] = ['\u001B[H', '\u001B[K', '\u001B[J'];
+const home = '\u001B[H';
+const clearLine = '\u001B[K';
+const clearBelow = '\u001B[J';
 
 /**
  * Returns a full-screen view with the cluster at the top and the latest events below. It uses the alternate screen, so

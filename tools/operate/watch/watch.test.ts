@@ -22,7 +22,8 @@ import { watchSummary, EventTally } from './summary.ts';
 import { lineView as printed, screenView } from './view.ts';
 import { watch } from './watch.ts';
 
-const [masterAddress, slaveAddress] = ['10.0.1.1:10911', '10.0.1.2:10911'] as const;
+const masterAddress = '10.0.1.1:10911';
+const slaveAddress = '10.0.1.2:10911';
 const endingAt = (offset: number) => ({ logEnd: { offset, sinceMs: 0, atMs: 0 } });
 const broker = (address: string, facts: Partial<BrokerSnapshot> = {}) =>
   replica(0, { address, sendsPerSecond: 812.4, ...endingAt(3_000_000), ...facts });
@@ -225,7 +226,8 @@ test('control characters from servers are escaped in all output', () => {
 });
 
 test('a thousand repeated failovers and outages are summarized in a few lines', () => {
-  const [tally, outages] = [new EventTally(), new OutageTracker()];
+  const tally = new EventTally();
+  const outages = new OutageTracker();
   const now = snapshot({ master: slaveAddress, epoch: 7 });
   for (let i = 0; i < 1000; i++) {
     tally.add(eventsBetween(snapshot(), now));
@@ -243,7 +245,8 @@ test('a thousand repeated failovers and outages are summarized in a few lines', 
 test('stopping watch does not wait for an unresponsive server', async (t) => {
   const { address, answers, reached } = await fakeServer(t);
   answers.set(RequestCode.GET_BROKER_CLUSTER_INFO, clusterInfo({}));
-  const [client, end] = [clientFor(t, { answerMs: 600_000 }), new AbortController()];
+  const client = clientFor(t, { answerMs: 600_000 });
+  const end = new AbortController();
   const show = () => answers.set(RequestCode.GET_BROKER_CLUSTER_INFO, null);
   const over = watch({
     client,

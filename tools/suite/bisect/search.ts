@@ -64,7 +64,8 @@ export function bisectSummary(releases: readonly string[], answers: ReleaseAnswe
 
 function answerOfAll(releases: readonly string[], answers: ReleaseAnswers): string {
   const known = releases.filter((release) => ['passes', 'fails'].includes(answers.get(release) ?? 'none'));
-  const [first, last] = [known[0], known.at(-1)];
+  const first = known[0];
+  const last = known.at(-1);
   if (first === undefined) return 'It is not known in which releases the scenario fails.';
   const changes = changesOf(releases, answers);
   const isBadFirst = answers.get(first) === 'fails';

@@ -7,7 +7,8 @@ import type { ReleaseAnswer } from './search.ts';
 const step = (status: string) => ({ status }) as StepResult;
 
 test('a known issue counts as a failure, and an unexpected pass counts as a pass', () => {
-  const [whole, broken] = [[step('PASSED')], [step('PASSED'), step('FAILED')]];
+  const whole = [step('PASSED')];
+  const broken = [step('PASSED'), step('FAILED')];
   const answers = (steps: readonly StepResult[], verdicts: readonly Verdict[]) =>
     verdicts.map((verdict) => answerOf({ verdict, steps }));
   assert.deepEqual(answers(broken, ['deviates', 'fail', 'inconclusive', 'unsupported']), [
@@ -30,11 +31,9 @@ const run = (answer: ReleaseAnswer, verdict: Verdict, reason: string | null = nu
 });
 
 test('among several runs of a release, a failure decides, and otherwise a pass', () => {
-  const [passed, open, failed] = [
-    run('passes', 'pass'),
-    run('none', 'inconclusive', 'busy'),
-    run('fails', 'fail', 'lost'),
-  ];
+  const passed = run('passes', 'pass');
+  const open = run('none', 'inconclusive', 'busy');
+  const failed = run('fails', 'fail', 'lost');
   assert.equal(decidingRun({ release: '5.3.3', plays: [passed, open, failed] }), failed);
   assert.equal(decidingRun({ release: '5.3.3', plays: [open, passed, open] }), passed);
   assert.equal(decidingRun({ release: '5.3.3', plays: [open] }), open);

@@ -73,7 +73,8 @@ export async function runCampaign({
     return found;
   };
   const isRare = ({ cause, scenario }: ScheduleRun) => {
-    const [{ verdict }, missing] = [scenario, hasUnexplainedMissing(scenario)];
+    const { verdict } = scenario;
+    const missing = hasUnexplainedMissing(scenario);
     const alike = journal.entries.filter(
       (entry) => entry.verdict === verdict && entry.cause?.text === cause?.text && (entry.missing ?? false) === missing,
     );
@@ -104,7 +105,8 @@ export async function runCampaign({
           lastBatch = schedules.length;
           const runs = await run(schedules, `again “${finding.cause}”`, { parallel: places });
           for (const { schedule, scenario, cause, progress } of runs) {
-            const [{ verdict }, { startedMs, endedMs }] = [scenario, progress];
+            const { verdict } = scenario;
+            const { startedMs, endedMs } = progress;
             journal.addRerun({
               of: finding.folder,
               schedule,

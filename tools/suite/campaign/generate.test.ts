@@ -133,7 +133,8 @@ test('a given group and given settings are used unchanged', () => {
 test('the schedules generated from a fixed seed do not change', () => {
   const history: { schedule: Schedule; cause: { text: string } | null }[] = [];
   for (let round = 0; round < 15; round++) {
-    const [weigh, random] = [weighBy(history), seededRandom(1000 + round)];
+    const weigh = weighBy(history);
+    const random = seededRandom(1000 + round);
     for (let i = 0; i < 12; i++) {
       const cause = history.length % 7 === 0 ? { text: String(history.length % 3) } : null;
       history.push({ schedule: generateSchedule(random, weigh), cause });

@@ -33,7 +33,9 @@ export function progressOf(
   const skips = observations.filter(({ what }) => what === skippedStep);
   const isDecided = verdict !== 'inconclusive' && verdict !== 'unsupported';
   const cases: CaseResult[] = [];
-  let [faults, unchecked, isComplete] = [0, 0, true];
+  let faults = 0;
+  let unchecked = 0;
+  let isComplete = true;
   const kinds: string[][] = [[]];
   const injected = () => kinds.filter(({ length }) => length > 0);
   for (const [i, action] of actions.entries()) {
@@ -64,7 +66,8 @@ export function progressOf(
       };
     }
     if (action.kind !== 'check') continue;
-    [faults, unchecked] = [faults + unchecked, 0];
+    faults = faults + unchecked;
+    unchecked = 0;
     kinds.push([]);
     if (action.ends === undefined) continue;
     cases.push({ id: action.ends, result: isComplete ? 'passed' : 'skipped' });
@@ -111,7 +114,8 @@ export function progressLines(
 
 /** The time during which any schedule ran, which leaves out the breaks of a resumed campaign. */
 export function busyMs(entries: readonly Period[]): number {
-  let [totalMs, untilMs] = [0, 0];
+  let totalMs = 0;
+  let untilMs = 0;
   for (const { startedMs, endedMs } of entries.toSorted((a, b) => a.startedMs - b.startedMs)) {
     totalMs += Math.max(0, endedMs - Math.max(startedMs, untilMs));
     untilMs = Math.max(untilMs, endedMs);

@@ -39,7 +39,8 @@ export function publishableSimulation({
   if (origins.length < entries.length) throw refusal({ run }, 'its journal is too old to say what it tested');
   // A campaign resumes only with the same build, files and faults.
   const { target, series, faults, conf, profile } = origins[0]!;
-  const [release, mode] = [/^apache:([\d.]+)$/.exec(target)?.[1], modes.find((mode) => modeFolders[mode] === conf)];
+  const release = /^apache:([\d.]+)$/.exec(target)?.[1];
+  const mode = modes.find((mode) => modeFolders[mode] === conf);
   if (release === undefined) throw refusal({ run }, 'it must test a release from Maven');
   const build = series === undefined ? { release } : { release, patches: [], series };
   if (isSuperseded(build)) throw refusal({ run }, 'its patches are not the whole current series');

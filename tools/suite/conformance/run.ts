@@ -89,8 +89,10 @@ export async function runConformance(request: ConformanceRequest, surroundings: 
   await assertValidRequest({ ...request, features: paths }, targets, tags);
   const selected = await selectScenarios(paths, tags);
   const assess = assessorOf(targets, request);
-  const [patches, buildIssues] = [patchedIssues(targets.all, request), buildIssuesOf(targets, request)];
-  const [series, { distributionOf }] = [seriesOf(targets.new, request), targets.new];
+  const patches = patchedIssues(targets.all, request);
+  const buildIssues = buildIssuesOf(targets, request);
+  const series = seriesOf(targets.new, request);
+  const { distributionOf } = targets.new;
   const buildDigest = distributionDigest(targets.new);
   const baseline = baselineResults(request, targets);
   const targetHash = hashOfTargets(request, targets);

@@ -122,7 +122,8 @@ function cellsOf(result: ProgramResult | null): string[] {
     if (!interruption.hasResumed) return `over ${secondsText(Math.min(watchedMs, interruption.stoppedMs), 0)}`;
     return interruption.stoppedMs < gapMs ? `under ${secondsText(gapMs, 0)}` : secondsText(interruption.stoppedMs, 0);
   };
-  const [overall, worst] = [stopText(consuming), stopText(worstQueue)];
+  const overall = stopText(consuming);
+  const worst = stopText(worstQueue);
   const stops = [stopText(sending), overall === worst ? overall : `${overall}, worst queue ${worst}`];
   return [...(messages === undefined ? countHeadings.map(() => 'unknown') : countCells(messages)), ...stops];
 }

@@ -130,10 +130,8 @@ test('the worst queue is the last one to resume', async () => {
 test('--max-outage limits the stop over all queues, and --max-queue-outage that of the worst', async () => {
   await using folder = await temporaryFolder();
   const place = restore(readRecording('program-spring-retries'), folder.path);
-  const [{ traffic, period }, recorded] = [
-    readHistory(place).readings[0] as ProgramEvidence,
-    readProgramResult(place)!,
-  ];
+  const { traffic, period } = readHistory(place).readings[0] as ProgramEvidence;
+  const recorded = readProgramResult(place)!;
   const { faultMs } = period;
   const watch = {
     faultMs,

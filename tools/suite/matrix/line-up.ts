@@ -82,7 +82,8 @@ const isReference = (candidate: Identified) => candidate.target === referenceLin
 
 function pairOf(old: string, young: string): LineUp {
   if (old === 'reference:old' && young === 'reference:new') return referenceLineUp;
-  const [from, to] = [parseOneTarget(old), parseOneTarget(young)];
+  const from = parseOneTarget(old);
+  const to = parseOneTarget(young);
   const name = `${from.name} + ${to.name}`;
   if (from.release === 'old') return lineUp(name, `${young},${old}`);
   const obstacle = whyNotInOneCluster(from, to);

@@ -57,7 +57,8 @@ test('each stock client adds a line-up for the reference and for every pair, and
 });
 
 test('two cells have the same key only if the same targets run in them', () => {
-  const [first, second] = [keys(pair('apache:4.9.7', 'apache:5.3.3')), keys(pair('apache:4.9.7', 'apache:5.5.0'))];
+  const first = keys(pair('apache:4.9.7', 'apache:5.3.3'));
+  const second = keys(pair('apache:4.9.7', 'apache:5.5.0'));
   const same = [...first]
     .filter(([requirement, key]) => second.get(requirement) === key)
     .map(([requirement]) => requirement);

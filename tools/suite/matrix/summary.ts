@@ -79,12 +79,10 @@ function summaryOf(matrix: Matrix): string {
 function countsText(matrix: Matrix): string {
   const cells = allCells(matrix).map(({ cell }) => cell);
   const count = (verdict: Verdict) => cells.filter((cell) => cell.verdict === verdict).length;
-  const [fail, open, known, unsupported] = [
-    count('fail'),
-    count('inconclusive'),
-    count('deviates'),
-    count('unsupported'),
-  ];
+  const fail = count('fail');
+  const open = count('inconclusive');
+  const known = count('deviates');
+  const unsupported = count('unsupported');
   const tested = cells.filter(({ verdict }) => verdict !== null).length - unsupported;
   const rest = cells.length - tested - unsupported;
   const more = rest === 0 ? '' : ` ${rest} more ${rest === 1 ? 'was' : 'were'} not tested.`;

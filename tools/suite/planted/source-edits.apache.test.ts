@@ -127,7 +127,8 @@ test('the Java reproduction loses messages on 5.5.1, and none with the edit', {
   // The program uses RocketMQ's default ports, so it runs in its own network namespace.
   const run = (classes: string) =>
     execa('unshare', ['-rn', 'sh', '-c', `ip link set lo up && java -cp 'lib/*' LoneMaster.java ${classes}`], options);
-  const [stock, fixed] = [await run(''), await run('fixed')];
+  const stock = await run('');
+  const fixed = await run('fixed');
   console.log(stock.all, fixed.all);
   assert.deepEqual([stock.exitCode, fixed.exitCode], [1, 0]);
 });

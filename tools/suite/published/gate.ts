@@ -5,9 +5,11 @@ import { isDecided } from './standing.ts';
 
 /** The effect of one result on its run: it `fails` the run, leaves its outcome `open`, or `passes`. Compare it with the baseline first. */
 export function gateEffect(result: ScenarioResult, failOn: readonly GateCondition[] = []): 'fails' | 'open' | 'passes' {
-  const [onNew, onLoss] = [failOn.includes('new'), failOn.includes('loss')];
+  const onNew = failOn.includes('new');
+  const onLoss = failOn.includes('loss');
   const { verdict, published } = result;
-  const [change, loss] = [published?.change ?? 'not-compared', lossOf(result).answer];
+  const change = published?.change ?? 'not-compared';
+  const loss = lossOf(result).answer;
   if ((onLoss && loss === 'yes') || (onNew && change === 'new-failure')) return 'fails';
   if (verdict === 'fail' && !(onNew && change === 'unchanged')) return 'fails';
   const wasDecided = isDecided({ verdict: published?.verdict ?? 'unsupported' });

@@ -62,7 +62,8 @@ export function publishableFailovers(report: RunReport, table: MeasuredTable): F
     const { name, verdict, knownIssues, commit, messages } = scenario;
     const row = table.rows.find(({ failure }) => failure === name);
     if (!(name in measuredFailures) || row === undefined) return [];
-    const [failed, isMissing] = [failedChecksOf(scenario), row.loss !== 'yes' && hasUnexplainedMissing(scenario)];
+    const failed = failedChecksOf(scenario);
+    const isMissing = row.loss !== 'yes' && hasUnexplainedMissing(scenario);
     if (row.loss === 'unknown' && row.writesContinue === 'unknown' && !isMissing && verdict !== 'fail') return [];
     return {
       release,

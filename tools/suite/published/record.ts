@@ -22,7 +22,8 @@ export function compactResult(result: ScenarioResult, key = result.id ?? ''): Re
   const issuesOf = (isAudit: boolean) =>
     new Set(steps.flatMap(({ kind, credit }) => ((kind === 'Hook') === isAudit ? (credit?.issues ?? []) : [])));
   const inAudit = [...issuesOf(true).difference(issuesOf(false))];
-  const [{ answer, parts }, ending] = [lossOf(result), endingOf(result)];
+  const { answer, parts } = lossOf(result);
+  const ending = endingOf(result);
   const isExplained = verdict === 'pass' || verdict === 'deviates';
   return {
     scenario: key,

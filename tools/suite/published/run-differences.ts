@@ -51,7 +51,8 @@ export function compareRuns(a: RunReport, b: RunReport): RunComparison {
     throw new SetupError(
       `Only ${(a.simulated ? a : b).run} was simulated. Compare two real runs, or two simulated ones.`,
     );
-  const [before, after] = [new Map(withStableKeys(a.scenarios)), new Map(withStableKeys(b.scenarios))];
+  const before = new Map(withStableKeys(a.scenarios));
+  const after = new Map(withStableKeys(b.scenarios));
   const nameOf = (key: string) => {
     const { uri, name } = after.get(key) ?? before.get(key)!;
     return key.startsWith(`${uri}: `) ? key : `${uri}: ${name}`;
@@ -91,7 +92,8 @@ function verdictChange(scenario: string, a?: ScenarioResult, b?: ScenarioResult)
 }
 
 function lossChange(scenario: string, a: ScenarioResult, b: ScenarioResult): RunDifference<string>[] {
-  const [before, after] = [lossOf(a).parts, lossOf(b).parts];
+  const before = lossOf(a).parts;
+  const after = lossOf(b).parts;
   if (after.every((part) => isLossAmong(part, before))) return [];
   return [{ scenario, what: 'lost', from: lossText(before) || 'none', to: lossText(after) }];
 }
@@ -158,7 +160,8 @@ function labelOf(what: string): string {
 /** Detects an unchanged verdict with a different cause: another step, another violated check or another known issue. */
 function failureChange(scenario: string, a: ScenarioResult, b: ScenarioResult): RunDifference<string>[] {
   if (a.verdict !== b.verdict) return [];
-  const [at, atNow] = [stepOfFailure(a), stepOfFailure(b)];
+  const at = stepOfFailure(a);
+  const atNow = stepOfFailure(b);
   if (isSameStep(at, atNow) && rulesOf(a) === rulesOf(b)) return [];
   const text = (result: ScenarioResult, step: string) =>
     [step === '' ? '' : `at "${step}"`, rulesOf(result)].filter((part) => part !== '').join(', ');
@@ -176,9 +179,11 @@ function rulesOf({ broken, deviation }: ScenarioResult): string {
 
 function observedChanges(scenario: string, a: ScenarioResult, b: ScenarioResult): RunDifference<string>[] {
   const last = ({ observations }: ScenarioResult) => new Map(observations.map(({ what, value }) => [what, value]));
-  const [before, after] = [last(a), last(b)];
+  const before = last(a);
+  const after = last(b);
   return [...new Set([...before.keys(), ...after.keys()])].flatMap((what) => {
-    const [from, to] = [before.get(what), after.get(what)];
+    const from = before.get(what);
+    const to = after.get(what);
     // The list of faults repeats other observations, and older reports lack it.
     if (from === to || what === auditNotes.faults) return [];
     const areMeasured = typeof from === 'number' && typeof to === 'number' && Math.min(from, to) >= countsBelow;

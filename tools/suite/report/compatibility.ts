@@ -67,7 +67,8 @@ function observedWords(scenario: ScenarioResult): string | null {
   const online = last('online');
   if (online === undefined) return null;
   if (online === false) return inWords(false, false, false);
-  const [traffic, switches] = [last('traffic'), last('switches')];
+  const traffic = last('traffic');
+  const switches = last('switches');
   return traffic === undefined || switches === undefined ? null : inWords(true, traffic === true, switches === true);
 }
 

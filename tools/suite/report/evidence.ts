@@ -75,7 +75,9 @@ export function withEvidence(result: ScenarioResult, runFolder: string, isRerun 
 function ledgerSummary(attempts: readonly SendAttempt[], delivered: number): LedgerSummary | null {
   if (attempts.length === 0) return null;
   const count = (outcome: string) => attempts.filter((row) => row.outcome === outcome).length;
-  const [acknowledged, refused, unknown] = [count('SEND_OK'), count('refused'), count('unknown')];
+  const acknowledged = count('SEND_OK');
+  const refused = count('refused');
+  const unknown = count('unknown');
   const stored = attempts.length - acknowledged - refused - unknown;
   return { attempts: attempts.length, acknowledged, stored, refused, unknown, delivered };
 }

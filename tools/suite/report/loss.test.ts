@@ -29,7 +29,8 @@ test('a loss is located by its step, not counting hooks, and one in the audit ma
   const step = failedStepWith([{ ...missing, count: 2 }]);
   const { parts } = lossOf(scenarioWith('x', { ...failedStepWith([missing]), kind: 'Hook' }, step));
   assert.equal(lossText(parts), 'timer messages in the final audit, 2 timer messages in step 1');
-  const [inAudit, inStep] = [parts[0]!, parts[1]!];
+  const inAudit = parts[0]!;
+  const inStep = parts[1]!;
   assert.ok(isLossAmong(inAudit, [inStep]) && isLossAmong(inStep, [inAudit]));
   assert.equal(isLossAmong({ ...inStep, count: 5000 }, parts), false);
   assert.deepEqual(

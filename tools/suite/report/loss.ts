@@ -13,7 +13,8 @@ export type LossPart = Loss['parts'][number];
 type Result = Pick<ScenarioResult, 'verdict' | 'steps' | 'observations' | 'runs' | 'messages'>;
 
 /** The size of a loss varies with timing, so a loss counts as larger only if it exceeds the earlier one by this factor and margin. */
-const [growthFactor, growthMargin] = [3, 10];
+const growthFactor = 3;
+const growthMargin = 10;
 
 /** Groups the parts that can be merged. A part without a count stays apart, because any count could understate it. */
 const mergeable = (parts: readonly LossPart[]) =>

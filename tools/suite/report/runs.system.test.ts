@@ -89,7 +89,8 @@ test('a merged report names every link server that its shards used', () => {
 });
 
 test('merging rejects reports that are not exactly the shards of one run', () => {
-  const [first, second] = [shard(1, 2, results.slice(0, 2)), shard(2, 2, results.slice(2))];
+  const first = shard(1, 2, results.slice(0, 2));
+  const second = shard(2, 2, results.slice(2));
   const refused = (reports: RunReport[], why: RegExp) =>
     assert.throws(
       () => mergeReports(reports, 'x'),
@@ -138,7 +139,8 @@ test('the report command exits with 0 if runs match, 1 on a regression, and 3 on
     writeFileSync(path.join(run, 'report.json'), JSON.stringify(report));
     return run;
   };
-  const [a, worse] = [place('a', fixtureReport(results)), place('worse', fixtureReport(results.slice(1)))];
+  const a = place('a', fixtureReport(results));
+  const worse = place('worse', fixtureReport(results.slice(1)));
   const old = place('old', { ...fixtureReport(results), schema: 1 as 2 });
   assert.equal((await cli('compare', a, path.join(a, 'report.json'))).exitCode, 0);
   assert.equal((await cli('compare', a, worse)).exitCode, 1);

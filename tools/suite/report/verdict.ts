@@ -22,7 +22,8 @@ export function countUnfinished({ scenarios, left = 0, selected = [] }: Results)
 
 /** The verdict of a whole run, consistent with its exit code. */
 export function overallVerdict(results: Results): Verdict {
-  const [{ scenarios }, left] = [results, countUnfinished(results)];
+  const { scenarios } = results;
+  const left = countUnfinished(results);
   const has = (verdict: Verdict) => scenarios.some((scenario) => scenario.verdict === verdict);
   if (has('fail')) return 'fail';
   const isTested = scenarios.some(({ verdict }) => verdict !== 'unsupported');
@@ -31,7 +32,8 @@ export function overallVerdict(results: Results): Verdict {
 
 /** The one-line result: `2 of 226 scenarios failed: acknowledged messages are lost when the master is killed.` */
 export function runSummary(results: Results): string {
-  const [{ scenarios }, left] = [results, countUnfinished(results)];
+  const { scenarios } = results;
+  const left = countUnfinished(results);
   const answer = [...(results.simulated ? ['In simulation:'] : []), answerOf(scenarios), ...lossesOf(scenarios)].join(
     ' ',
   );
@@ -41,7 +43,9 @@ export function runSummary(results: Results): string {
 
 function answerOf(scenarios: readonly ScenarioResult[]): string {
   const count = counter(scenarios);
-  const [fail, inconclusive, unsupported] = [count('fail'), count('inconclusive'), count('unsupported')];
+  const fail = count('fail');
+  const inconclusive = count('inconclusive');
+  const unsupported = count('unsupported');
   const ran = scenarios.length - unsupported;
   const of = counted(ran, 'scenario');
   if (scenarios.length === 0) return 'No scenario ran.';
@@ -78,11 +82,14 @@ function worstSymptom(scenarios: readonly ScenarioResult[]): string {
 
 /** Notes on the messages, on inconclusive, flaky and unsupported scenarios and on the final audits. Empty if there are none. */
 export function runRemarks(results: SelectedResults): string {
-  const [{ scenarios }, without, ofGate] = [results, optionWithoutEndings(results), faultsLeftOutOfGate(results)];
+  const { scenarios } = results;
+  const without = optionWithoutEndings(results);
+  const ofGate = faultsLeftOutOfGate(results);
   const cut = scenarios.filter(
     (scenario) => scenario.verdict === 'deviates' && leftUncheckedText(scenario).length > 0,
   ).length;
-  const [flaky, unsimulated] = [scenarios.filter(isFlaky).length, realOnly(scenarios).length];
+  const flaky = scenarios.filter(isFlaky).length;
+  const unsimulated = realOnly(scenarios).length;
   const [inconclusive, unsupported = 0] = (['inconclusive', 'unsupported'] as const).map(counter(scenarios));
   return [
     ...accountRemarks(scenarios),

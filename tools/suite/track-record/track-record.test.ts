@@ -30,7 +30,8 @@ test("each issue's proof scenario is supported on the release that must reproduc
 });
 
 test('a fix is tested three times with and without it, and only runs with exactly those fixes count', () => {
-  const [id, hiding] = ['waiting-sends-acknowledged-after-truncation', 'lone-master-acknowledges'];
+  const id = 'waiting-sends-acknowledged-after-truncation';
+  const hiding = 'lone-master-acknowledges';
   const run = (verdict: 'pass' | 'inconclusive', ...fixes: string[]): RecordedRun => ({
     release: '5.5.1',
     purpose: 'proof',

@@ -15,7 +15,8 @@ export const copyUser: AdminCommand = {
   ],
   async run(context) {
     const { operator, print } = context;
-    const [from, to] = [requiredValue(context, 'f'), requiredValue(context, 't')];
+    const from = requiredValue(context, 'f');
+    const to = requiredValue(context, 't');
     const names = splitCommaList(optionalValue(context, 'u') ?? '');
     const users = await (names.length === 0
       ? operator.users(from)
@@ -45,7 +46,8 @@ export const copyAcl: AdminCommand = {
   ],
   async run(context) {
     const { operator, print } = context;
-    const [from, to] = [requiredValue(context, 'f'), requiredValue(context, 't')];
+    const from = requiredValue(context, 'f');
+    const to = requiredValue(context, 't');
     const subjects = splitCommaList(optionalValue(context, 's') ?? '');
     const acls = await (subjects.length === 0
       ? operator.acls(from)

@@ -14,7 +14,8 @@ export const deleteAcl: AdminCommand = {
     option('r', 'resources', 'the resources of acl to delete'),
   ],
   run(context) {
-    const [subject, resource] = [requiredValue(context, 's'), optionalValue(context, 'r')];
+    const subject = requiredValue(context, 's');
+    const resource = optionalValue(context, 'r');
     return changeOnSelectedBrokers(context, 'delete acl', (address) =>
       context.operator.deleteAcl(address, subject, resource),
     );

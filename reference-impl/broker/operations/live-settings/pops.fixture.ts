@@ -77,7 +77,8 @@ const comesBack: SettingProbe = async (lab) => {
 
 /** Probe: whether an unacknowledged message is redelivered within 15 seconds. */
 const revived: SettingProbe = async (lab) => {
-  const [group, topic] = [uniqueName('Revived'), uniqueName('Revived')];
+  const group = uniqueName('Revived');
+  const topic = uniqueName('Revived');
   // Run the timer that was scheduled under the previous setting.
   lab.clock.advance(60_000);
   await lab.send(topic);

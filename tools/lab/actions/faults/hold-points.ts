@@ -60,7 +60,8 @@ export async function holdAt(trial: Trial, situation: Situation, point: Failpoin
   const { held, restartsSlave, provoke } = situations[situation];
   const [slave] = await serversOf(trial, 'an electable slave');
   const roles = { master: await trial.master(), slave: slave!, controller: await leadingController(trial) };
-  const [server, fault] = [roles[held], faultNamed(`held@${point.name}`)];
+  const server = roles[held];
+  const fault = faultNamed(`held@${point.name}`);
   if (restartsSlave) {
     const killedMs = Date.now();
     await injectFault(trial, roles.slave, 'killed');

@@ -67,7 +67,8 @@ export class ControllerRequests {
   async apply(request: IdRequest): Promise<void> {
     const isNew = request === 'is requested twice with the same check code';
     const next = await nextId(this.#trial);
-    const [id, registerCode] = [isNew ? next : firstId, checkCode(Date.now())];
+    const id = isNew ? next : firstId;
+    const registerCode = checkCode(Date.now());
     const codes = [await this.#apply(id, registerCode), await this.#apply(id, registerCode)];
     const code = codes.find((code) => code !== ResponseCode.SUCCESS) ?? ResponseCode.SUCCESS;
     const due = isNew ? ResponseCode.SUCCESS : ResponseCode.CONTROLLER_BROKER_ID_INVALID;
@@ -79,7 +80,8 @@ export class ControllerRequests {
   async leaveUncommittedEntry(): Promise<void> {
     const trial = this.#trial;
     await trial.with(ControllerRecord).rememberBeforeFault();
-    const [leader, followers] = [await leadingController(trial), await followingControllers(trial)];
+    const leader = await leadingController(trial);
+    const followers = await followingControllers(trial);
     const request = await this.#applyRequest(await nextId(trial), checkCode(Date.now()));
     await Promise.all(followers.map((server) => injectFault(trial, server, 'killed')));
     const { length } = raftLogOf(trial.cluster.configOf(leader));

@@ -20,7 +20,8 @@ export class TimelineCheck {
   #judgedUntilMs = 0;
 
   constructor(watch: () => WatchedGroup, options: TimelineOptions = {}) {
-    [this.#watch, this.#options] = [watch, options];
+    this.#watch = watch;
+    this.#options = options;
   }
 
   /** Judges all elections, epochs and consumer offsets, and the progress that no earlier call has judged. */

@@ -138,7 +138,8 @@ export function timelineServer({
 }
 
 function trafficOf(group: WatchedGroup, sinceMs: number): Pick<TimelineReading, 'progress' | 'offsets'> {
-  const [{ name, roles, observer, activities, deadlines }, replicas] = [group, replicasOf(group)];
+  const { name, roles, observer, activities, deadlines } = group;
+  const replicas = replicasOf(group);
   const others = new Set(
     observer.history.flatMap((event) => (event.kind === 'route' && event.group !== name ? event.group : [])),
   );

@@ -35,7 +35,8 @@ export async function assertNothingLost(trial: Trial, tolerance: Tolerance, isLa
 export async function assertMessagesKept(trial: Trial, tolerance = noLoss): Promise<void> {
   const { traffic } = trial;
   await traffic.stopProducing();
-  const [mayMiss, stoppedMs] = [new Allowances(groupEvidence(trial, tolerance)).periods.length > 0, Date.now()];
+  const mayMiss = new Allowances(groupEvidence(trial, tolerance)).periods.length > 0;
+  const stoppedMs = Date.now();
   const undelivered = mayMiss
     ? undefined
     : await traffic.awaitDelivered({ unlessLost: true }).catch((thrown: unknown) => thrown);

@@ -15,7 +15,8 @@ test('the key lookup check covers the newest message, and skips messages that we
   const client = { namesrvAddrs: [], release: 'new' as const, log: silentLog, addressBook: directDial };
   await using operator = createOperator(client);
   const { address } = broker;
-  const [topic, group] = ['T', 'broker-a'];
+  const topic = 'T';
+  const group = 'broker-a';
   await operator.createTopic(address, { topicName: topic, readQueueNums: 1, writeQueueNums: 1, perm: 6 });
   for (let i = 0; i < 5; i++)
     await operator.send(address, 'PG', { topic, brokerName: group, queueId: 0 }, contentsOf(`7-new-${i}`));

@@ -81,7 +81,8 @@ export class OutageMeter {
       trial.cluster.assertNoUnexpectedExit();
       await delay(pollMs);
     }
-    const [clients, watchedMs] = [look(), Date.now() - faultMs];
+    const clients = look();
+    const watchedMs = Date.now() - faultMs;
     this.#keep({
       watchedMs,
       wasOverloaded: this.#noteOverloadSince(faultMs),

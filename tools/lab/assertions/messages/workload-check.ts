@@ -75,7 +75,8 @@ export class WorkloadCheck implements MessageSource, AsyncDisposable {
       },
       create,
     );
-    [this.#workload, this.hasUnchecked] = [workload, true];
+    this.#workload = workload;
+    this.hasUnchecked = true;
     this.#trial.addClients(workload);
     this.#trial.history.require('nothing-invented', 'contents');
     cluster.beforeFault.add(() => workload.burst());
@@ -163,11 +164,13 @@ export class WorkloadCheck implements MessageSource, AsyncDisposable {
 
   /** The returned function reads everything from a master once, and then only its new messages. */
   #reader(untilMs: number, fields?: FailureFields, tolerance?: Tolerance): () => Promise<WorkloadReading> {
-    const [trial, { workload }] = [this.#trial, this];
+    const trial = this.#trial;
+    const { workload } = this;
     let last: { readonly name: string; readonly queues: readonly ServedQueue[] } | undefined;
     return async () => {
       const { name, address } = await newestMaster(trial);
-      const [readMs, sends] = [Date.now(), [...this.earlierSends, ...workload.sends]];
+      const readMs = Date.now();
+      const sends = [...this.earlierSends, ...workload.sends];
       const queues = await readQueues(
         trial.operator,
         { brokerName: trial.group, address },
@@ -175,7 +178,8 @@ export class WorkloadCheck implements MessageSource, AsyncDisposable {
         last?.name === name ? last.queues : [],
       );
       if ((await standingOf(trial, name)) !== 'confirmed') throw new NotYet(`${name} is not confirmed as master.`);
-      [last, this.#lastMaster] = [{ name, queues }, name];
+      last = { name, queues };
+      this.#lastMaster = name;
       const others = await Promise.all(
         neighbours(trial).map((server) =>
           readQueues(

@@ -6,9 +6,11 @@ import { awaitOffsetsOnSlaves } from './consumer-offsets.ts';
 import { subscriptionGroupDefaults } from './copied-tables.ts';
 
 const consumerGroup = 'GID_set_back';
-const [queueId, otherQueueId] = [0, 1];
+const queueId = 0;
+const otherQueueId = 1;
 /** The group's offset before and after the reset. */
-const [readTo, setTo] = [2, 1];
+const readTo = 2;
+const setTo = 1;
 
 /** Resets the offset of an idle consumer group, as an operator would, and checks that replicas keep the reset. */
 export class OffsetReset {

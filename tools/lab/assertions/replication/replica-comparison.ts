@@ -128,7 +128,9 @@ class ReplicaComparison {
   #learners: readonly string[] = [];
 
   constructor(group: WatchedGroup, topics: readonly string[], after: string) {
-    [this.#group, this.#topics, this.#after] = [group, topics, after];
+    this.#group = group;
+    this.#topics = topics;
+    this.#after = after;
   }
 
   get logEnd(): number {
@@ -150,7 +152,8 @@ class ReplicaComparison {
     // A slave that joins again with the same short log is not catching up, and may never stay in sync until the deadline.
     const seen = JSON.stringify(violations.filter(({ check }) => check === 'replica-log'));
     if (this.#hasLeft && seen !== '[]' && seen === this.#lastSeen) return true;
-    [this.#lastSeen, this.#hasLeft] = [seen, false];
+    this.#lastSeen = seen;
+    this.#hasLeft = false;
     const isDamage = ({ id, fields }: Violation) => id !== 'behind' && !this.#learners.includes(fields!.process!);
     const isDamaged = violations.some(isDamage);
     this.#confirmed = isDamaged ? this.#confirmed + 1 : 0;

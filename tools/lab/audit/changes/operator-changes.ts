@@ -63,7 +63,9 @@ export class OperatorChanges {
     const { address } = await observer.master(group);
     const kept = this.#latest.map(async ({ entry, value }) => (await this.#read(entry, address)) === value);
     if (this.#unmade === null && (await Promise.all(kept)).every(Boolean)) return;
-    [this.#changes, this.#making, this.#unmade] = [[], null, null];
+    this.#changes = [];
+    this.#making = null;
+    this.#unmade = null;
     await this.begin();
   }
 
@@ -119,7 +121,8 @@ export class OperatorChanges {
     await this.#making;
     const { observer, group, offsetFlushMs } = this.#group;
     const master = (await observer.master(group).catch(() => null))?.name ?? null;
-    const [changes, readMs] = [[...this.#changes], Date.now()];
+    const changes = [...this.#changes];
+    const readMs = Date.now();
     const values: TableValue[] = [];
     for (const [entry, made] of Map.groupBy(changes, (change) => change.entry))
       for (const { name, address } of this.#running)

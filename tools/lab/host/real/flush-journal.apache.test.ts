@@ -21,7 +21,8 @@ const writeTerm = (text: string) => `io.openmessaging.storage.dledger.utils.IOUt
 
 /** Runs Java statements in the folder, with the journal's rules, and returns their output. */
 async function run(folder: string, statements: string): Promise<string> {
-  const [{ lib }, agent] = [await installApache('5.5.1', 'new'), await bytemanJar()];
+  const { lib } = await installApache('5.5.1', 'new');
+  const agent = await bytemanJar();
   const program = `public class Writes { public static void main(String[] args) throws Exception { ${statements} } }`;
   writeFileSync(path.join(folder, 'Writes.java'), program);
   writeFileSync(path.join(folder, 'journal.btm'), journalRules('5.5.1', folder, failpoints).join('\n'));

@@ -85,9 +85,13 @@ export function discardUnflushed(folder: string, stoppedMs: number): void {
 
 /** The position up to which each file is on disk. Files without a recent append are complete, and are omitted. */
 function durableEnds(journal: string, writtenBackMs: number): [string, number][] {
-  const [flushed, dirty, stale] = [new Map<string, number>(), new Map<string, number>(), new Map<string, number>()];
+  const flushed = new Map<string, number>();
+  const dirty = new Map<string, number>();
+  const stale = new Map<string, number>();
   for (const line of journal.matchAll(/^(?:created|(?:dirty (\d+) )?(\d+)) (.+)\n/gm)) {
-    const [atMs, position, file] = [line[1], Number(line[2]), line[3]!];
+    const atMs = line[1];
+    const position = Number(line[2]);
+    const file = line[3]!;
     if (line[2] === undefined) stale.delete(file);
     else if (atMs === undefined) {
       // A queue's truncation begins at position 0, and leaves the flushed entries on disk.

@@ -22,7 +22,8 @@ const ownVariable = 'SWITCHLAB_FAULTS';
 
 export function realInternals(server: RealServer): Internals {
   const { name, env } = server;
-  const [faultsFolder, orders] = [env[ownVariable], env[failpointsVariable]];
+  const faultsFolder = env[ownVariable];
+  const orders = env[failpointsVariable];
   const internals: Internals = {
     giveOrder: (point, order) => giveOrder(server, point, order),
     withdrawOrder: (point, order) => withdrawOrder(server, point.name, order),

@@ -107,8 +107,10 @@ export async function buildSimulator(target: Target): Promise<SimulatorBuild> {
 
 /** Adds classes that use the engine. They are not rewritten, so they must not have monitors, mutable static fields or the clocks of `System`. */
 export async function withProgram(build: SimulatorBuild, sources: readonly string[]): Promise<SimulatorBuild> {
-  const [jdk, digest] = [findJdk(), digestOf(sources, build.digest)];
-  const [base, classPath] = [await buildBase(jdk), build.options[build.options.lastIndexOf('-cp') + 1]!];
+  const jdk = findJdk();
+  const digest = digestOf(sources, build.digest);
+  const base = await buildBase(jdk);
+  const classPath = build.options[build.options.lastIndexOf('-cp') + 1]!;
   const folder = await cached(digest, async (into) => {
     const run = toolRunner(jdk, `A program does not compile with ${build.release}`);
     await run('javac', [...withKernel(base), '-cp', pathOf(...build.jars, classPath), '-d', into, ...sources]);
@@ -118,7 +120,8 @@ export async function withProgram(build: SimulatorBuild, sources: readonly strin
 
 /** The part that depends only on the JDK. */
 async function buildBase(jdk: string): Promise<string> {
-  const [kernel, rewriter] = [javaSources('kernel'), javaSources('rewriter')];
+  const kernel = javaSources('kernel');
+  const rewriter = javaSources('rewriter');
   return await cached(digestOf([path.join(jdk, 'release'), ...kernel, ...rewriter]), async (into) => {
     const run = toolRunner(jdk, `The JDK in ${jdk} does not fit the simulator`);
     const strict = ['-Xlint:all', '-Werror'];
@@ -185,7 +188,8 @@ function digestOf(files: readonly string[], ...texts: string[]): string {
 
 async function cached(digest: string, build: (into: string) => Promise<void>): Promise<string> {
   const folder = await cacheFolder('simulator', digest);
-  const [built, unfinished] = [path.join(folder, 'built'), path.join(folder, 'unfinished')];
+  const built = path.join(folder, 'built');
+  const unfinished = path.join(folder, 'unfinished');
   await withLock(folder, async () => {
     if (existsSync(built)) return;
     removeOwned(unfinished, 'private');

@@ -81,7 +81,8 @@ test('a delay resolves with its value, and an aborted one rejects and leaves no 
 });
 
 test('the wall clock follows the simulation, and real time returns afterwards', () => {
-  const [real, beforeMs] = [setTimeout, Date.now()];
+  const real = setTimeout;
+  const beforeMs = Date.now();
   inSimulatedTime((runUntil) => {
     runUntil(1234);
     assert.equal(Date.now(), epochMs + 1234);

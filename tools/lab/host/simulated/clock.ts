@@ -73,7 +73,9 @@ class SimulatedTimer {
   readonly #timing: Timing;
 
   constructor(clock: SimulatedClock, action: () => void, timing: Timing) {
-    [this.#clock, this.#action, this.#timing] = [clock, action, timing];
+    this.#clock = clock;
+    this.#action = action;
+    this.#timing = timing;
     this.refresh();
   }
 

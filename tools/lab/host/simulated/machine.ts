@@ -43,7 +43,8 @@ export class SimulatedMachine implements Internals {
   #spawnedMs = 0;
 
   constructor(name: string, options: MachineOptions) {
-    [this.#name, this.#options] = [name, options];
+    this.#name = name;
+    this.#options = options;
     options.simulation.on('exit', ({ server, status }) => server === name && this.#exit.resolve(status));
     options.simulation.on('held', ({ server, place }) => server === name && this.#reached.add(place));
   }

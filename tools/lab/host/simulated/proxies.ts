@@ -21,7 +21,8 @@ export class SimulatedProxies {
   readonly #rules = new Map<string, LinkRule>();
 
   constructor(simulation: Simulation, slicedBytesPerSecond: number) {
-    [this.#simulation, this.#slicedBytesPerSecond] = [simulation, slicedBytesPerSecond];
+    this.#simulation = simulation;
+    this.#slicedBytesPerSecond = slicedBytesPerSecond;
   }
 
   /** The lab's connection to a proxy has the faults of that proxy's link. */

@@ -44,7 +44,8 @@ export class SimulatedHost implements Host, AsyncDisposable {
     seed: number,
     { survivesOneIn = 0, slicedBytesPerSecond = 1_000_000, timerGrid }: Hardware = {},
   ) {
-    [this.#simulator, this.#survivesOneIn] = [simulator, survivesOneIn];
+    this.#simulator = simulator;
+    this.#survivesOneIn = survivesOneIn;
     this.simulation = new Simulation(simulator, seed, timerGrid);
     this.proxies = new SimulatedProxies(this.simulation, slicedBytesPerSecond);
     const { requireReal } = this;

@@ -69,7 +69,9 @@ describe('the simulator', { skip: await skipWithoutSimulator() }, () => {
 
   test('keeps monitors exclusive, and lets the seed alone decide the order and the random numbers', async () => {
     const withSeed = (seed: number) => run(simulator, (tell) => tell('a', probe('threads'), 9_000), seed);
-    const [first, other, again] = [await withSeed(1), await withSeed(2), await withSeed(1)];
+    const first = await withSeed(1);
+    const other = await withSeed(2);
+    const again = await withSeed(1);
     assert.deepEqual([first[0], first.length], ['true 18', 2]);
     assert.notEqual(first[1]!.split(']')[0], other[1]!.split(']')[0]);
     assert.deepEqual(again, first);

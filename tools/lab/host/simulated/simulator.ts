@@ -94,7 +94,9 @@ export class Simulator implements AsyncDisposable {
 
   private constructor(build: SimulatorBuild, folder: Folder, stepMs: number) {
     const { java, options } = build;
-    [this.build, this.#folder, this.#stepMs] = [build, folder, stepMs];
+    this.build = build;
+    this.#folder = folder;
+    this.#stepMs = stepMs;
     writeFileSync(path.join(folder.path, hostsFile), `127.0.0.1 localhost ${hostname()}\n`);
     // The environment is empty, because variables such as NAMESRV_ADDR and JAVA_TOOL_OPTIONS would change a seed's history.
     const child = spawn(java, [...jvmOptions, ...options, 'switchlab.engine.Engine'], { cwd: folder.path, env: {} });

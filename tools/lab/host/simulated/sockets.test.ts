@@ -14,7 +14,8 @@ const host = '127.0.0.1';
 
 /** Connects the lab's sockets to each other, in place of the engine. The two ends of a connection have opposite ids. */
 function simulatedNetwork(): Network {
-  const [engine, isOpen] = [new EventEmitter(), new Map<number, boolean>()];
+  const engine = new EventEmitter();
+  const isOpen = new Map<number, boolean>();
   function carryOut(command: Command): void {
     if (command.do === 'listen') isOpen.set(command.port, command.isOpen);
     if (command.do === 'write') engine.emit('received', { socket: -command.socket, data: command.data });

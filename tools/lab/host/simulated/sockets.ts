@@ -19,7 +19,8 @@ export function installSockets(
   freePort: () => number,
   refuse: () => never,
 ): () => void {
-  const [sockets, listeners] = [new Map<number, SimulatedSocket>(), new Map<number, EventEmitter>()];
+  const sockets = new Map<number, SimulatedSocket>();
+  const listeners = new Map<number, EventEmitter>();
   let lastId = 0;
 
   function create(id: number): SimulatedSocket {
@@ -82,7 +83,8 @@ class SimulatedSocket extends Duplex {
 
   constructor(simulation: Simulation, id: number) {
     super({ allowHalfOpen: false });
-    [this.#simulation, this.#id] = [simulation, id];
+    this.#simulation = simulation;
+    this.#id = id;
   }
 
   get readyState(): string {
@@ -90,7 +92,8 @@ class SimulatedSocket extends Duplex {
   }
 
   open(localPort: number, remotePort: number): void {
-    [this.localPort, this.remotePort] = [localPort, remotePort];
+    this.localPort = localPort;
+    this.remotePort = remotePort;
     this.emit('connect');
   }
 

@@ -18,7 +18,8 @@ export interface ProcessEvidence {
 type Part = Pick<ViolatedInvariant, 'origins' | 'fields'>;
 
 /** How long before and after the first affected message an issue's line may be logged. */
-const [earlierMs, laterMs] = [1_000, 5_000];
+const earlierMs = 1_000;
+const laterMs = 5_000;
 
 /**
  * Whether the issue's mode and settings were in effect. If the failure names the brokers that stored the affected

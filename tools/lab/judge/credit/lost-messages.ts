@@ -64,7 +64,8 @@ function hasTiming(
   processes: readonly ProcessEvidence[],
 ): (message: LostMessage) => boolean {
   const timesOf = lineTimesOf(origin, processes);
-  const [wasSentIn, wasAcknowledgedIn] = [covers(sent, timesOf), covers(acknowledged, timesOf)];
+  const wasSentIn = covers(sent, timesOf);
+  const wasAcknowledgedIn = covers(acknowledged, timesOf);
   const lines = inFlightAt.map(timesOf);
   return ({ send }) => {
     const { sentMs, answeredMs } = send!;

@@ -63,7 +63,8 @@ test('each simulated issue is known or unconfirmed, names real checks, and needs
 });
 
 test('a log that is too long for a sign leaves the violation unexplained', () => {
-  const [pattern, log] = ['^(?:(?!over)[^])*dropped', 'x'.repeat(40e6)];
+  const pattern = '^(?:(?!over)[^])*dropped';
+  const log = 'x'.repeat(40e6);
   assert.throws(() => new RegExp(pattern).test(log), RangeError);
   const sign = { failure: [{ check: [loss.check] }], log: [pattern], loses: { atMost: 2 } };
   assert.deepEqual(creditSimulated([loss], [{ id: 'one', signs: [sign] }], [server('a', log)]).unexplained, [loss]);

@@ -90,7 +90,10 @@ export function alterationOf(key: string, message: Stored): Alteration {
   const { properties, body, bornTimestamp } = message;
   const number = numberOf(key);
   const read = (name: keyof typeof patterns) => propertyOf(properties, patterns[name]);
-  const [length, born, colour, rank] = [read('length'), read('born'), read('colour'), read('rank')];
+  const length = read('length');
+  const born = read('born');
+  const colour = read('colour');
+  const rank = read('rank');
   const found = [
     difference('keys', keysOf(key, number), read('keys')),
     difference('tags', tagOf(key), read('tags')),

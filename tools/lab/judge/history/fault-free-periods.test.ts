@@ -2,7 +2,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { faultFreePeriods } from './fault-free-periods.ts';
 
-const [first, second] = ['broker-a-0', 'broker-a-1'] as const;
+const first = 'broker-a-0';
+const second = 'broker-a-1';
 const link = [first, second] as const;
 const route = { kind: 'route' as const, namesrv: 'namesrv-0', group: 'broker-a', master: first };
 

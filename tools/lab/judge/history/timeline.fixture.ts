@@ -1,6 +1,7 @@
 import type { Timed } from './events.ts';
 
-export const [first, second] = ['broker-a-0', 'broker-a-1'] as const;
+export const first = 'broker-a-0';
+export const second = 'broker-a-1';
 export const allAck = { allAckInSyncStateSet: true };
 export const unclean = { enableElectUncleanMaster: true };
 

@@ -88,7 +88,8 @@ function progressDue(
   rows: readonly ConsumerProgress[],
   calm: readonly FaultFreePeriod[],
 ): Omit<Handover, 'found'> | null {
-  const [fromMs, lastMs] = [rows[0]!.atMs, rows.at(-1)!.atMs];
+  const fromMs = rows[0]!.atMs;
+  const lastMs = rows.at(-1)!.atMs;
   const within = calm.map((time) => ({
     fromMs: Math.max(time.fromMs, fromMs),
     untilMs: Math.min(time.untilMs, lastMs),

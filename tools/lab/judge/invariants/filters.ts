@@ -18,7 +18,8 @@ export const sqlFilter: Filter = {
   expression:
     "rank BETWEEN 3 AND 5 AND colour IS NOT NULL OR rank IN ('0', '9') AND TAGS = 'TagA' OR rank > 6 AND rank <= 8 AND colour IS NULL",
   wants(key) {
-    const [rank, colour] = [rankOf(key), colourOf(key)];
+    const rank = rankOf(key);
+    const colour = colourOf(key);
     if (rank >= 3 && rank <= 5) return colour !== undefined;
     if (rank === 0 || rank === 9) return tagOf(key) === 'TagA';
     return rank > 6 && colour === undefined;

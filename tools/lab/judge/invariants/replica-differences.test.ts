@@ -75,7 +75,8 @@ test('a longer log is a difference, and one kind of difference does not hide ano
 });
 
 test('an entry without a message is attributed to the broker that has it', () => {
-  const [whole, damaged] = [queue(10), queue(10, null)];
+  const whole = queue(10);
+  const damaged = queue(10, null);
   assert.equal(queueDifferences(damaged, whole, damaged, 0)[0]!.isOfMaster, true);
   assert.equal(queueDifferences(whole, damaged, whole, 0)[0]!.isOfMaster, undefined);
 });
@@ -86,7 +87,8 @@ test('a queue whose entries have moved down differs, although it serves every me
 });
 
 test('messages that arrive between two reads do not hide that entries have moved down', () => {
-  const [before, after] = [queue(null, null, 60, 70), queue(null, null, 60, 70, 80)];
+  const before = queue(null, null, 60, 70);
+  const after = queue(null, null, 60, 70, 80);
   assert.equal(queueDifferences(before, [{ ...after[0]!, maxOffset: 4 }], after, 50)[0]?.id, 'differs');
 });
 

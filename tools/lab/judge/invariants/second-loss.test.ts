@@ -3,7 +3,8 @@ import { test } from 'node:test';
 import type { Delivery, ReplicaLog } from '../history/ledger.ts';
 import { secondLoss } from './second-loss.ts';
 
-const [master, joined] = ['127.0.0.1:1', '127.0.0.1:2'];
+const master = '127.0.0.1:1';
+const joined = '127.0.0.1:2';
 const keys = ['before-0', 'before-1', 'after-0', 'after-1'];
 const confirmed = keys.map(
   (key, i) => ({ key, brokerName: 'a', address: master, physicalOffset: 100 * i }) as Delivery,

@@ -55,7 +55,8 @@ function checked(sends: SendAttempt[], readings: Partial<MessagesReading>[], has
   return { found, lost, unchecked, violations, ...(duplicated !== undefined && { duplicated }) };
 }
 
-const [first, second] = [sent('quiet', 0), sent('quiet', 1)];
+const first = sent('quiet', 0);
+const second = sent('quiet', 1);
 
 test('a message that an earlier check found is lost if it disappears, unless its file has expired', () => {
   const deliveries = stored(first, second);
@@ -75,7 +76,8 @@ test('on an overloaded machine, a message is lost if its queue has passed it, an
 });
 
 test('a missing timer message is told apart by what the timer did', () => {
-  const [early, late] = [sent('timer', 0, { dueMs: 2_000 }), sent('timer', 1, { dueMs: 3_000 })];
+  const early = sent('timer', 0, { dueMs: 2_000 });
+  const late = sent('timer', 1, { dueMs: 3_000 });
   const ids = [
     {},
     { stored: stored(late) },

@@ -132,7 +132,8 @@ function unacknowledged(
  */
 function isStuck(ofQueue: readonly TappedDelivery[], progressMs: number, { traffic, period }: Observed): boolean {
   if (!isOverdue(progressMs, period, clientRecoveryMs)) return false;
-  const [first, last] = [ofQueue[0]!, ofQueue.at(-1)!];
+  const first = ofQueue[0]!;
+  const last = ofQueue.at(-1)!;
   const firstCommitMs = committedMs(first, traffic);
   const oldest = ofQueue.find((delivery) => delivery.broker === last.broker && !isCommitted(delivery, traffic));
   if (oldest === undefined) return false;
@@ -151,7 +152,8 @@ function isCommitted(delivery: TappedDelivery, traffic: Traffic): boolean {
 function committedMs(delivery: TappedDelivery, traffic: Traffic): number | undefined {
   const { commits = [] } = queueOf(delivery, traffic) ?? {};
   // A busy queue has about as many commits as messages, so a binary search skips those before the delivery.
-  let [from, until] = [0, commits.length];
+  let from = 0;
+  let until = commits.length;
   while (from < until) {
     const middle = (from + until) >> 1;
     if (commits[middle]![0] < delivery.atMs) from = middle + 1;

@@ -20,10 +20,8 @@ test("a missing message is the server's fault only if a broker answered SEND_OK"
     send('again', { names: ['resent'], sentMs: 20 }),
     send('retried', { sentMs: 250 }),
   ];
-  const [log, deliveries] = [
-    queue('resent again kept displaced dropped retried retried'),
-    queue('resent again kept lost dropped retried retried'),
-  ];
+  const log = queue('resent again kept displaced dropped retried retried');
+  const deliveries = queue('resent again kept lost dropped retried retried');
   assert.deepEqual(found({ events, sends, log, deliveries }), {
     failed: 'failed',
     lostByServer: 'lost',
@@ -120,7 +118,8 @@ test('only a message that was acknowledged before the other was sent can be out 
 
 test('a key or field that equals the id of another message does not make a correct program look faulty', () => {
   const ids = Array.from({ length: 40 }, (_, i) => String(i + 1));
-  const [all, audits] = [ids.join(' '), ids.map((id) => `audit-${id}`)];
+  const all = ids.join(' ');
+  const audits = ids.map((id) => `audit-${id}`);
   const sends = [
     ...ids.map((id, i) =>
       send(id, { sentMs: 10 * i, names: [String((i % 5) + 1), id], fields: { '.next': ids.at(i - 1)! } }),
@@ -179,7 +178,8 @@ test('a group that goes on does not hide the stop of another', () => {
 });
 
 test('a listener that prints no events is neither blamed nor said to have processed its messages', () => {
-  const [ofG, ofH] = [queue('a b'), queue('a b', { group: 'H' })];
+  const ofG = queue('a b');
+  const ofH = queue('a b', { group: 'H' });
   const run = (processed: string) => ({
     sends: sendsOf('a b'),
     log: ofG,
@@ -228,12 +228,10 @@ test('a failed send is matched with its retry by keys or body, unless other mess
     const { abandoned, untraceable } = judged({ sends, log: queue('s0 s1') }).lists;
     return [abandoned.length, untraceable.length];
   };
-  const [order, newBody, newKey, other] = [
-    [1, 7],
-    [2, 7],
-    [1, 8],
-    [3, 9],
-  ] as const;
+  const order = [1, 7] as const;
+  const newBody = [2, 7] as const;
+  const newKey = [1, 8] as const;
+  const other = [3, 9] as const;
   assert.deepEqual(run([order], [newBody]), [0, 0]);
   assert.deepEqual(run([order], [newKey]), [0, 0]);
   assert.deepEqual(run([order, order], [other]), [1, 0]);

@@ -125,10 +125,8 @@ function topicsOf(
 ): TopicResult[] {
   const names = new Set([...messages, ...traffic.subscriptions].map(({ topic }) => topic));
   return [...names].sort().map((topic) => {
-    const [sent, owed] = [
-      messages.filter((message) => message.topic === topic),
-      receipts.filter((receipt) => receipt.message.topic === topic),
-    ];
+    const sent = messages.filter((message) => message.topic === topic);
+    const owed = receipts.filter((receipt) => receipt.message.topic === topic);
     const groupOf = ({ group }: { readonly group: string }) => ({
       group,
       delivered: owed.filter(({ subscription, deliveries }) => subscription.group === group && deliveries.length > 0)

@@ -66,10 +66,8 @@ export function judgeProgram(evidence: ProgramEvidence): Judgement & { readonly 
   const causeOf = truncationOf(periods, evidence.traffic.deliveries);
   const affected = fates.receipts.filter(({ state }) => state === 'retryLost' || state === 'displaced');
   const unexcused = keysOf(affected.filter((receipt) => causeOf(receipt) === undefined).map(({ message }) => message));
-  const [lostRetries, displaced] = [
-    lists.lostRetries.filter((key) => unexcused.has(key)),
-    lists.displaced.filter((key) => unexcused.has(key)),
-  ];
+  const lostRetries = lists.lostRetries.filter((key) => unexcused.has(key));
+  const displaced = lists.displaced.filter((key) => unexcused.has(key));
   const acknowledged = keysOf(messages.filter(({ isAcknowledged }) => isAcknowledged));
   const classed = (keys: readonly string[], fate: Fate) =>
     keys.filter((key) => acknowledged.has(key)).map((key) => [key, fate] as const);

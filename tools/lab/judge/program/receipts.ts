@@ -127,7 +127,8 @@ function overtakenKeys(messages: readonly Message[], deliveries: readonly Tapped
       .filter((message) => message.isAcknowledged && (message.dueMs ?? message.decisions) === undefined)
       .map((message) => [message.key, message]),
   );
-  const [newestMs, overtaken] = [new Map<number, number>(), new Set<string>()];
+  const newestMs = new Map<number, number>();
+  const overtaken = new Set<string>();
   for (const { key, queueId, isLate } of deliveries) {
     const message = awaited.get(key);
     if (message === undefined) continue;

@@ -45,7 +45,8 @@ export function sendingFaults(
   const named = new Set([...byId.values()].flat());
   const hasUnnamed = messages.some((message) => message.isExpected && !message.isFed && !named.has(message));
   const isUnclear = (id: string) => !byId.has(id) && (hasUnnamed || events.processed.has(id));
-  const [unclear, unconfirmed] = [gone.find(isUnclear), gone.filter((id) => !isUnclear(id))];
+  const unclear = gone.find(isUnclear);
+  const unconfirmed = gone.filter((id) => !isUnclear(id));
   const isResent = (id: string) => {
     const early = sendsOf(id).filter(({ sentMs, dueMs }) => sentMs < period.faultMs && dueMs === undefined);
     const byContent = Map.groupBy(early, ({ topic, tags, bodyCrc }) => `${topic} ${tags} ${bodyCrc}`);

@@ -37,7 +37,10 @@ export class Settling {
           isAcknowledged && storage === 'undecided' && decidedMs <= period.endMs,
       );
     const open = [abandoned, undecided, unconfirmed, skipped, displaced].map(({ length }) => length);
-    if (open.join() !== this.#open) [this.#open, this.#changedMs] = [open.join(), period.readMs];
+    if (open.join() !== this.#open) {
+      this.#open = open.join();
+      this.#changedMs = period.readMs;
+    }
     if (isAwaited || last?.storage === 'missing') return false;
     return open.every((count) => count === 0) || period.readMs - this.#changedMs >= quietMs;
   }

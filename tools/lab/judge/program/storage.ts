@@ -32,7 +32,8 @@ export function messagesOf({ traffic, log, unread, period }: Observed): Message[
   return Array.from(
     Map.groupBy(traffic.sends, ({ key }) => key),
     ([key, sends]) => {
-      const [last, copies] = [sends.at(-1)!, copiesOf.get(key) ?? []];
+      const last = sends.at(-1)!;
+      const copies = copiesOf.get(key) ?? [];
       const inPeriod = sends.filter(({ answeredMs }) => answeredMs <= period.endMs);
       return {
         ...last,

@@ -113,7 +113,8 @@ export interface Traffic {
   readonly delaysMs?: readonly number[];
 }
 
-export const [retryPrefix, deadLetterPrefix] = ['%RETRY%', '%DLQ%'];
+export const retryPrefix = '%RETRY%';
+export const deadLetterPrefix = '%DLQ%';
 
 export function queueName(group: string, { topic, queueId }: Omit<Place, 'queueOffset'>): string {
   return `${group} ${topic} ${queueId}`;

@@ -87,7 +87,8 @@ export class Direction {
    */
   #join(): void {
     for (let i = this.#stages.length - 1; i >= 0; i--) {
-      const [stage, after] = [this.#stages[i]!, this.#after(i)];
+      const stage = this.#stages[i]!;
+      const after = this.#after(i);
       after.onRoom = () => stage.continueTo(after);
       stage.continueTo(after);
     }

@@ -56,7 +56,8 @@ export class Proxies {
     const { listen, upstream, enabled } = parseProxy(body, proxy);
     if (listen !== proxy.listen || upstream !== proxy.upstream) {
       proxy.stop();
-      [proxy.listen, proxy.upstream] = [listen, upstream];
+      proxy.listen = listen;
+      proxy.upstream = upstream;
     }
     if (enabled && !proxy.enabled) await start(proxy);
     if (!enabled) proxy.stop();

@@ -86,7 +86,8 @@ export class ClientProbes implements MessageSource, AsyncDisposable {
   /** Observes the clients until all work with fresh routes and locks, or have had the time to. */
   async measure(): Promise<void> {
     const trial = this.#trial;
-    const [faultMs, meter] = [lastFaultMs(trial), trial.with(OutageMeter)];
+    const faultMs = lastFaultMs(trial);
+    const meter = trial.with(OutageMeter);
     const changedMs = faultMs + Math.max(routeExpiryMs(trial), meter.resumedAfterMs ?? 0);
     const earliestMs = Math.max(faultMs + noticedAfterMs(trial), changedMs + staleMs + clientSteadyMs);
     const look = () =>
@@ -196,7 +197,9 @@ export class ClientProbes implements MessageSource, AsyncDisposable {
 
   /** Looks on the masters for a producer's messages, or for those that a consumer has skipped. */
   async #judge(kind: ClientKind, skipped: readonly string[]): Promise<{ lost: number; skipped: number }> {
-    const [trial, topic, { sends }] = [this.#trial, topicOf(kind), clientKinds[kind]];
+    const trial = this.#trial;
+    const topic = topicOf(kind);
+    const { sends } = clientKinds[kind];
     // The keys of every consumer count from 0. Their rows name no broker, so no setting allows their loss.
     const rowsOf = (keys: Iterable<string>) => keyRows(Array.from(keys, (key) => (sends ? key : `${topic}-${key}`)));
     const sent = sends ? this.#sends.filter((send) => send.topic === topic) : rowsOf(skipped);

@@ -54,7 +54,8 @@ async function fill(
   count: number,
   propertiesOf: (n: number) => Record<string, string>,
 ): Promise<void> {
-  const [address, queue] = [addressOf(await trial.master()), { topic, brokerName: trial.group, queueId: 0 }];
+  const address = addressOf(await trial.master());
+  const queue = { topic, brokerName: trial.group, queueId: 0 };
   const send = async (n: number) => {
     const message = {
       keys: String(n),

@@ -46,12 +46,14 @@ export function startFeeds(
     sendMsgTimeout: 3_000,
     pollNameServerInterval: 250,
   });
-  let [count, round] = [0, 0];
+  let count = 0;
+  let round = 0;
   const send = async ({ topic, tag, body }: Feed, turn: number) => {
     const subscribed = subscriptions.tagsOf(topic);
     const queues = subscribed.length === 0 ? [] : await producer.publishQueues(topic);
     if (queues.length === 0) return;
-    const [n, tags] = [++count, tag ?? subscribed[turn % subscribed.length]];
+    const n = ++count;
+    const tags = tag ?? subscribed[turn % subscribed.length];
     await producer.send(queues[turn % queues.length]!, { body: body(n), keys: `feed-${n}`, tags });
   };
   const timer = setInterval(() => {

@@ -40,7 +40,8 @@ export class ProgramTopics {
   async open(detours: AddressMap, resources: AsyncDisposableStack): Promise<AddressMap> {
     const relays: Record<string, string> = {};
     for (const { ports } of this.#trial.cluster.plan.servers.filter(({ role }) => role === 'namesrv')) {
-      const [listen, hold] = [`127.0.0.1:${await reservePort()}`, (frame: RemotingCommand) => this.#prepare(frame)];
+      const listen = `127.0.0.1:${await reservePort()}`;
+      const hold = (frame: RemotingCommand) => this.#prepare(frame);
       resources.use(await openRelay({ listen, upstream: ports[0].listens, dialler: detours, server: {}, hold }));
       relays[ports[0].announced] = listen;
     }

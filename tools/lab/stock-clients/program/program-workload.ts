@@ -42,7 +42,9 @@ import type { Activity } from '../../traffic/activity.ts';
 import { GroupCheck } from '../../assertions/group/group-check.ts';
 
 /** The timeouts for a program's first request, then for its first message, and then for its consumers to be assigned queues. */
-const [connectMs, startMs, consumerStartMs] = [120_000, 60_000, 45_000];
+const connectMs = 120_000;
+const startMs = 60_000;
+const consumerStartMs = 45_000;
 /** The time allowed for a message that is in flight, or that a consumer has just received. */
 const settleMs = 3_000;
 
@@ -108,14 +110,17 @@ export class ProgramWorkload implements AsyncDisposable {
    * master after the failure detection time, and is consumed if the program has a consumer.
    */
   async measure(): Promise<void> {
-    const [trial, { tap, history }, faultMs] = [this.#trial, this.#program, this.#failedMs];
+    const trial = this.#trial;
+    const { tap, history } = this.#program;
+    const faultMs = this.#failedMs;
     const noticedMs = Date.now() + noticedAfterMs(trial);
     // The group is judged first, so that a program is not blamed for giving up on one that never fails over.
     await trial.with(GroupCheck).outlastFaults();
     assertNoViolations(trial.with(GroupCheck).timelineSoFar(), trial.options.evidenceFolder);
     const look = () => {
       const watch = { faultMs, noticedMs, endMs: Date.now(), master: this.#master };
-      const [traffic, processedMs] = [tap.traffic(), Array.from(history.processed.values(), ([firstMs]) => firstMs!)];
+      const traffic = tap.traffic();
+      const processedMs = Array.from(history.processed.values(), ([firstMs]) => firstMs!);
       return {
         sending: sendingInterruption(traffic, watch),
         ...consumingInterruptions(traffic, processedMs, watch),
@@ -124,7 +129,8 @@ export class ProgramWorkload implements AsyncDisposable {
     const hasResumed = () =>
       Date.now() > noticedMs && Object.values(look()).every((interruption) => interruption?.hasResumed !== false);
     await this.#awaits(hasResumed, recoveredAfterMs(trial) + clientRecoveryMs, 500);
-    const [endMs, term] = [Date.now(), masterTerms(trial.cluster.observer.history, trial.group).at(-1)];
+    const endMs = Date.now();
+    const term = masterTerms(trial.cluster.observer.history, trial.group).at(-1);
     const first = tap.producers.sends.find(({ broker, isFed }) => broker === term?.broker && !isFed);
     this.#keep({
       watchedMs: endMs - faultMs,
@@ -150,7 +156,8 @@ export class ProgramWorkload implements AsyncDisposable {
 
   /** Call this when the group is healthy again. Throws for a loss that the settings forbid, and for the program's own faults. */
   async check(): Promise<void> {
-    const [trial, sinceMs] = [this.#trial, Date.now()];
+    const trial = this.#trial;
+    const sinceMs = Date.now();
     const { name: master } = await trial.listedMaster();
     const isProducer = sendsSteadily(this.#program.tap.producers.sends, this.#failedMs);
     const isFresh = ({ broker, isFed }: TappedSend) => broker === master && !(isProducer && isFed);
@@ -229,8 +236,11 @@ export class ProgramWorkload implements AsyncDisposable {
 
   /** Polls the master until the outcome of each message is final or the program's time is up, and saves the evidence. */
   async #settledEvidence(): Promise<ProgramEvidence> {
-    const [trial, { history: events, tap }] = [this.#trial, this.#program];
-    const [faultMs, endMs, settling] = [this.#failedMs, Date.now(), new Settling()];
+    const trial = this.#trial;
+    const { history: events, tap } = this.#program;
+    const faultMs = this.#failedMs;
+    const endMs = Date.now();
+    const settling = new Settling();
     await this.#awaits(() => false, settleMs);
     await this.#program.stopLoad();
     let observed!: Observed;

@@ -57,7 +57,9 @@ export class RunningProgram implements AsyncDisposable {
 
   async start(program: UserProgram): Promise<void> {
     const { command, usesGrpc, load, feeds } = program;
-    const [trial, { cluster }, resources] = [this.#trial, this.#trial, this.#resources];
+    const trial = this.#trial;
+    const { cluster } = this.#trial;
+    const resources = this.#resources;
     const brokers = cluster.plan.servers.filter(({ role }) => role === 'broker');
     const detours = await this.tap.open(brokers, resources);
     const namesrvs = Object.values(await this.topics.open(detours, resources));

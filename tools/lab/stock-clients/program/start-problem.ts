@@ -16,7 +16,8 @@ export function startProblem(program: UserProgram, traffic: Traffic, hasConnecte
   const { sends, subscriptions } = traffic;
   const topics = [...new Set(subscriptions.map(({ topic }) => oneLine(topic)))];
   const consumes = topics.length === 0 ? '' : ` It consumes ${listText(topics)}.`;
-  const [unused, last] = [unusedFeeds(program, traffic), sends.findLast(({ isFed }) => !isFed)];
+  const unused = unusedFeeds(program, traffic);
+  const last = sends.findLast(({ isFed }) => !isFed);
   const addLoad = 'If it sends when it is called, name a command that calls it with --load.';
   if (!hasConnected)
     return `did not contact the lab's NameServers. It must take their addresses from NAMESRV_ADDR, or from Spring's rocketmq.name-server. A gRPC client needs --grpc.${program.load === undefined ? ` ${addLoad}` : ''}`;

@@ -22,7 +22,8 @@ for (const isBrief of [false, true])
   });
 
 test('each kind is sent at its rate', () => {
-  const [random, seconds] = [seededRandom(1), 500];
+  const random = seededRandom(1);
+  const seconds = 500;
   const sent = Array.from({ length: seconds * 100 }, () => kindsOfTick(kinds, random, 10)).flat();
   for (const kind of kinds) {
     const expected = messageKinds[kind].perSecond * seconds;

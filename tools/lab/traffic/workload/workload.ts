@@ -165,7 +165,8 @@ export class Workload implements AsyncDisposable {
   }
 
   protected async startConsumers(operator: Operator): Promise<void> {
-    const [{ client }, { resources, kinds, ledger }] = [this.options, this];
+    const { client } = this.options;
+    const { resources, kinds, ledger } = this;
     for (const kind of kinds) {
       const { topic, queues } = messageKinds[kind];
       const pace = {

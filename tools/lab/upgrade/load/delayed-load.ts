@@ -50,7 +50,10 @@ export class DelayedLoad implements AsyncDisposable {
   #running: PendingTraffic | null = null;
 
   constructor(site: Site, plan: UpgradePlan, seed: number, evidenceFolder: string) {
-    [this.#site, this.#plan, this.#seed, this.#evidenceFolder] = [site, plan, seed, evidenceFolder];
+    this.#site = site;
+    this.#plan = plan;
+    this.#seed = seed;
+    this.#evidenceFolder = evidenceFolder;
     this.#consumer = new RetryingConsumer(site, retryLevelOf(plan));
   }
 
@@ -97,7 +100,8 @@ export class DelayedLoad implements AsyncDisposable {
     history: HistoryRecorder,
     group: GroupEvidence,
   ): Promise<DelayedCheck> {
-    const [{ received, retries }, { receipts }] = [this.#consumer, this];
+    const { received, retries } = this.#consumer;
+    const { receipts } = this;
     this.#consumer.isHeld = false;
     const longestMs = Math.max(...levelsMs, 1000 * Number.parseInt(defaultLevels[retryLevelOf(this.#plan) - 1]!, 10));
     const consumed = () => Promise.resolve([...received.values()]);

@@ -42,7 +42,9 @@ export class ProductionLoad implements AsyncDisposable {
   readonly #choice: WorkloadChoice;
 
   private constructor(options: ProductionLoadOptions, choice: WorkloadChoice, workload: Workload) {
-    [this.#options, this.#choice, this.workload] = [options, choice, workload];
+    this.#options = options;
+    this.#choice = choice;
+    this.workload = workload;
   }
 
   /** Creates the topics and consumer groups on the masters, and starts with the senders paused. */
@@ -114,7 +116,9 @@ export class ProductionLoad implements AsyncDisposable {
   }
 
   async #read(groups: readonly string[]): Promise<Omit<MessagesReading, 'atMs' | 'wait'>> {
-    const [{ site, plan }, { sends, deliveries, topics }, readMs] = [this.#options, this.workload, Date.now()];
+    const { site, plan } = this.#options;
+    const { sends, deliveries, topics } = this.workload;
+    const readMs = Date.now();
     const queuesOf = async (brokerName: string) =>
       await readQueues(site.operator, { brokerName, address: (await site.servingMaster(brokerName)).address }, topics);
     const stored = (await Promise.all(groups.map(queuesOf))).flat().flatMap(({ messages }) => messages);

@@ -189,7 +189,8 @@ export class UpgradeLoad implements Load, AsyncDisposable {
       confirmed: owed,
       deadline,
     });
-    const [group, unserved] = [this.#group, unreadable(attempts, whole)];
+    const group = this.#group;
+    const unserved = unreadable(attempts, whole);
     const reading = {
       type: 'messages',
       sends: attempts,

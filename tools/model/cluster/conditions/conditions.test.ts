@@ -15,7 +15,8 @@ import {
 } from '../snapshot.fixture.ts';
 import type { ReplicasInfo, Snapshot } from '../snapshot.ts';
 
-const [master, slave] = [addressOf(0), addressOf(1)];
+const master = addressOf(0);
+const slave = addressOf(1);
 const now = 90_000;
 const endingAt = (offset: number, atMs = now, sinceMs = atMs) => ({ logEnd: { offset, atMs, sinceMs } });
 const brokers = (...facts: Parameters<typeof replica>[1][]) => ({ brokers: facts.map((fact, i) => replica(i, fact)) });

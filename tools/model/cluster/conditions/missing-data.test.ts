@@ -174,7 +174,8 @@ function lossesOf(now: Snapshot, scope: ConditionScope, unreachable: Unreachable
 }
 
 test('missing data and unreachable servers never turn an answer into yes', () => {
-  const [held, turned] = [new Set<string>(), new Map<string, string>()];
+  const held = new Set<string>();
+  const turned = new Map<string, string>();
   const cases = fc.tuple(complete, scopes, fc.constantFrom(...unreachables), fc.nat());
   for (const [whole, wholeScope, unreachable, pick] of fc.sample(cases, { seed: 1, numRuns: 200 })) {
     const first = lossesOf(whole, wholeScope, unreachable);

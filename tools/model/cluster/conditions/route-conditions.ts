@@ -89,7 +89,8 @@ export function sameRoutes(now: Snapshot): ConditionAnswer {
 }
 
 function sameRoute(first: Route, other: Route): ConditionAnswer {
-  const [ours, theirs] = [comparedLines(first.data!), comparedLines(other.data!)];
+  const ours = comparedLines(first.data!);
+  const theirs = comparedLines(other.data!);
   const at = ours.findIndex((line, i) => line !== theirs[i]);
   if (at < 0) return yes;
   const field = (lines: readonly string[]) => lines[at]!.replaceAll(/[",]/g, '').trim();

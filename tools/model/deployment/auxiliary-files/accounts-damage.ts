@@ -28,12 +28,14 @@ const unquoted = '\u001F';
 /** Finds an illegal tab. SnakeYAML accepts a tab as whitespace only after a plain scalar. */
 function strayTab(text: string): Damage | null {
   let passed = '';
-  let [before, last] = ['', ''];
+  let before = '';
+  let last = '';
   for (const token of text.includes('\t') ? new Lexer().lex(text) : []) {
     if (/^ *\t\s*$/.test(token) && before !== unquoted)
       return { line: linesOf(passed), why: 'a tab, where only spaces are allowed' };
     passed += token;
-    [before, last] = [last, token];
+    before = last;
+    last = token;
   }
   return null;
 }

@@ -5,7 +5,8 @@ import { createCertificate } from '../../../../reference-impl/tls/x509.ts';
 import { certificateFaults } from './certificates.ts';
 
 const authority = createCertificate('authority');
-const [server, client] = [createCertificate('server', authority), createCertificate('client', authority)];
+const server = createCertificate('server', authority);
+const client = createCertificate('client', authority);
 const files = {
   'ca.pem': authority.certPem,
   'server.pem': server.certPem,

@@ -35,7 +35,8 @@ function settingsOf(pairs: readonly PropertyLine[]) {
 /** Reads a file that the TLS settings name. If it was copied from another machine, it may be next to or near them. */
 function textBeside(file: string, named: string, around: FileAccess): string | null {
   const folder = path.dirname(file);
-  const [name, within] = [path.basename(named), path.basename(path.dirname(named))];
+  const name = path.basename(named);
+  const within = path.basename(path.dirname(named));
   const places = [
     named,
     path.join(folder, name),

@@ -19,7 +19,8 @@ export function nameInConfFolder(image: string, file: string): string | null {
 
 /** The settings of `file` in Apache's image, located at the `line` that names it; null if it is not a known sample. */
 export function sampleSettings(image: string, file: string, line: number): PlacedLine[] | null {
-  const [wanted, release] = [nameInConfFolder(image, file), releaseOfImage(image)];
+  const wanted = nameInConfFolder(image, file);
+  const release = releaseOfImage(image);
   const sample = samples.find(([name, since]) => name === wanted && gte(valid(release) ?? since, since));
   if (sample === undefined) return null;
   return Object.entries(sample[2]).map(([key, value]) => ({ key, value: String(value), line }));

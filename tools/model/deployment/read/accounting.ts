@@ -53,7 +53,8 @@ export function remainderOf(
   const confNames = new Set(files.flatMap((file) => (file.within == null ? path.basename(file.path) : [])));
 
   const verdictOn = (file: string): Verdict => {
-    const [name, place] = [path.basename(file), input.place(file)];
+    const name = path.basename(file);
+    const place = input.place(file);
     const isScript = isScriptName(name);
     if (isScript ? followed.has(place) : used.has(place)) return { as: 'source' };
     const kind = byExtension.find(([pattern]) => pattern.test(name))?.[1];

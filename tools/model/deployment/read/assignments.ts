@@ -48,7 +48,8 @@ function select(option: string, text: string, files: readonly Named[], takes: { 
   const equals = text.lastIndexOf('=');
   if (equals < 0 && takes.all) return { value: text, chosen: files, width: 2 };
   if (equals < 1 || equals === text.length - 1) throw new SetupError(`${option} ${text}: expected file=value.`);
-  const [name, value] = [text.slice(0, equals), text.slice(equals + 1)];
+  const name = text.slice(0, equals);
+  const value = text.slice(equals + 1);
   if (takes.roles && roles.some((role) => role === name)) {
     return { value, chosen: files.filter(({ role }) => role === name), width: 1 };
   }

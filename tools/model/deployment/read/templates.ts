@@ -20,7 +20,8 @@ export function unfilledTemplates(
 ): ConfFile[] {
   const given = versions.find((version) => valid(version) !== null);
   return [...new Set(leftOut.map(({ path }) => path))].filter(isTemplateName).flatMap((path) => {
-    const [text, settings] = [input.text(path) ?? '', input.settings(path) ?? []];
+    const text = input.text(path) ?? '';
+    const settings = input.settings(path) ?? [];
     const inTags = linesInTags(text);
     const pairs = settings
       .filter(({ key, line }) => /^\w+$/.test(key) && !hasExpression(key) && !inTags.has(line))

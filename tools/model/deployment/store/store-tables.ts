@@ -29,7 +29,8 @@ export interface DamagedTable {
 export function readTables(store: string): DamagedTable[] {
   return Object.entries(tables).flatMap(([name, since]): DamagedTable[] => {
     const file = path.join(store, 'config', name);
-    const [main, copy] = [contentOf(file), contentOf(`${file}.bak`)];
+    const main = contentOf(file);
+    const copy = contentOf(`${file}.bak`);
     if (main === 'whole' || (main === 'absent' && copy === 'absent')) return [];
     const why = typeof main === 'string' ? `it is ${main}` : main.why;
     if (copy === 'whole') return [{ name, since, takes: 'copy', why }];

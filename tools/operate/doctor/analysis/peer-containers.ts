@@ -36,7 +36,8 @@ export function peersWithoutContainer(files: readonly ConfFile[], workloads: rea
 }
 
 function memberOf(file: ConfFile): Member[] {
-  const [entry, workload] = [ownMember(file), file.facts.workload];
+  const entry = ownMember(file);
+  const workload = file.facts.workload;
   if (entry === null || workload?.docker === undefined || workload.onHostNetwork) return [];
   const { docker } = workload;
   const hasOpenName = docker.names.length === 0 || docker.names.some((name) => name.includes('$'));

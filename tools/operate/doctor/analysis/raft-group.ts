@@ -16,7 +16,8 @@ export function raftGroupInconsistencies(files: readonly ConfFile[]): Diagnostic
   const keys = raftKeys(first);
   const diagnostics = others.flatMap((file) => {
     const found: Diagnostic[] = [];
-    const [group, usual] = [file.text(keys.group), first.text(keys.group)];
+    const group = file.text(keys.group);
+    const usual = first.text(keys.group);
     if (group !== '' && usual !== '' && group !== usual) {
       found.push(
         diagnosticAt(
@@ -101,7 +102,8 @@ function misplaced(files: readonly ConfFile[]): Diagnostic[] {
   const byHost = Map.groupBy(files, statedHost);
   const byId = Map.groupBy(files, (file) => ownMember(file)?.id);
   const members = files.flatMap((file) => {
-    const [selfMember, host] = [ownMember(file), statedHost(file)];
+    const selfMember = ownMember(file);
+    const host = statedHost(file);
     const isClear = selfMember !== null && host !== null && isIpAddress(host) && isIpAddress(selfMember.host);
     // Duplicate addresses and ids are reported separately.
     if (!isClear || byHost.get(host)!.length > 1 || byId.get(selfMember.id)!.length > 1) return [];

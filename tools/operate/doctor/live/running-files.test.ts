@@ -30,7 +30,8 @@ test('the live settings of the production sample yield no findings', () => {
     namesrvs: read('namesrv').map((settings, i) => namesrvWith([], { address: `10.0.0.${i + 1}:9876`, settings })),
     controllers: read('controller').map((settings, i) => controllerAt(i, { settings })),
     brokers: read('broker').map((settings) => {
-      const [brokerName, host] = [settings.get('brokerName')!, settings.get('brokerIP1')!];
+      const brokerName = settings.get('brokerName')!;
+      const host = settings.get('brokerIP1')!;
       return replica(0, { address: `${host}:${settings.get('listenPort') ?? 10911}`, brokerName, settings });
     }),
   });

@@ -34,7 +34,8 @@ for (const [what, pattern] of Object.entries(places))
   test(`extra slashes and dots in the path of ${what} change no finding`, async () => {
     const respelled = (text: string) =>
       text.replaceAll(pattern, (matched) => `${matched.replace(/\/(?=[^/]*$)/, '/.//')}/`);
-    const [expected, actual] = [new Map<string, string[]>(), new Map<string, string[]>()];
+    const expected = new Map<string, string[]>();
+    const actual = new Map<string, string[]>();
     for (const [folder, files] of examples) {
       if (Object.values(files).every((text) => respelled(text) === text)) continue;
       expected.set(folder, await findingsIn(files));

@@ -112,7 +112,8 @@ export class Courses {
   }
 
   #hasStopped({ until, tolerated = 0 }: LogLineSignature, { process, atMs, lastMs, count }: Episode): boolean {
-    const [lengthMs, sinceMs] = [lastMs! - atMs!, this.#endMs - lastMs!];
+    const lengthMs = lastMs! - atMs!;
+    const sinceMs = this.#endMs - lastMs!;
     if (sinceMs >= quietMs || count <= tolerated) return true;
     // If the signature has an `until` line, the process's own restart is no proof of recovery: the fault may have recurred.
     const lastRecoveryMs = this.#disturbances.lastRecoveryMs(until === undefined ? null : process);

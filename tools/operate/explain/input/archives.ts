@@ -50,7 +50,9 @@ function tarMember({ name, type, pax }: Header, content: Bytes): ArchiveMember {
 
 /** A sparse file in pax format begins with a count and that many pairs of numbers, one per line, padded to a block. */
 async function* withoutSparseMap(content: Bytes): AsyncGenerator<Buffer> {
-  let [count, lines, position] = [0, 0, 0];
+  let count = 0;
+  let lines = 0;
+  let position = 0;
   const isInMap = () => lines <= 2 * count || position % tarBlockBytes !== 0;
   for await (const chunk of content) {
     let at = 0;

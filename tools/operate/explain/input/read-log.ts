@@ -90,7 +90,8 @@ export class LogReader {
   #readLines(text: string): void {
     const plain = plainText(text);
     const found = this.#matcher.find(plain);
-    let [start, next] = [0, 0];
+    let start = 0;
+    let next = 0;
     for (let end = plain.indexOf('\n'); end >= 0; start = end + 1, end = plain.indexOf('\n', start)) {
       const first = next;
       while (next < found.length && found[next]!.at < end) next++;

@@ -12,8 +12,10 @@ import type { Certainty } from '../diagnosis/causes.ts';
 
 export function incidentResult(incident: Incident, isVerbose: boolean): CommandResult {
   const { causes, groups, missingLogs, recognizedFiles, version } = incident;
-  const [outages, quiet] = [groups.filter(hasOutage), groups.filter((group) => !hasOutage(group))];
-  const [events, cause] = [outages.map(groupSummary), causeLines(incident)];
+  const outages = groups.filter(hasOutage);
+  const quiet = groups.filter((group) => !hasOutage(group));
+  const events = outages.map(groupSummary);
+  const cause = causeLines(incident);
   // A failover is a fact, and comes before guesses.
   const answers = causes[0]?.certainty === 'likely' ? [...cause, ...events] : [...events, ...cause];
   const none = recognizedFiles === 0 ? 'The input has no log lines.' : 'No line matches a known cause.';

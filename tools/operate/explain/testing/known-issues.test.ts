@@ -54,10 +54,8 @@ for (const issue of knownIssues().filter(
 }
 
 test('a file that nothing reads and that stays is not blamed on a slow read', async () => {
-  const [before, after] = [
-    await caseText('files-that-are-never-deleted', '5.3.3'),
-    await caseText('files-that-are-never-deleted', '5.5.1'),
-  ];
+  const before = await caseText('files-that-are-never-deleted', '5.3.3');
+  const after = await caseText('files-that-are-never-deleted', '5.5.1');
   assert.match(before, /^Likely cause: On Java 9 and later.* Java 8.*--add-opens.*jdk\.internal\.ref/);
   assert.match(after, /^Likely cause: .*cannot unmap.*sun\.nio\.ch/);
   assert.doesNotMatch(before + after, /slow read|No action/);

@@ -95,7 +95,8 @@ test('settings that a server logged rule out a cause, as those in a file do', as
 });
 
 test('a failed start is an earlier problem only after a later start has succeeded', async () => {
-  const [begin, failure] = ['10:00:00 INFO rocketmqHome=/opt/mq', '10:00:01 ERROR Failed to create SSLContext'];
+  const begin = '10:00:00 INFO rocketmqHome=/opt/mq';
+  const failure = '10:00:01 ERROR Failed to create SSLContext';
   const success = 'INFO The broker[a, 10.0.0.1:10911] boot success. serializeType=JSON and name server is ns:9876';
   assert.deepEqual(verdicts(await explainText(logOf(begin, failure, `10:00:05 ${success}`))), ['tls-context: likely']);
   const again = [begin, failure, '11:00:00 INFO rocketmqHome=/opt/mq', `11:00:05 ${success}`];

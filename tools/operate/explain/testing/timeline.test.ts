@@ -96,7 +96,8 @@ test('a leader change in a DLedger group is reported as a failover', async () =>
 
 for (const release of ['4.9.7', '4.9.7-dledger'])
   test(`IPv6 addresses give the same timeline as IPv4 addresses for ${release}`, async () => {
-    const [plain, ipv6] = ['127.0.0.1:', '[fd00:0:0:0:0:0:0:1]:'];
+    const plain = '127.0.0.1:';
+    const ipv6 = '[fd00:0:0:0:0:0:0:1]:';
     await using other = await changed((file, text) => writeFileSync(file, text.replaceAll(plain, ipv6)), release);
     const before = await answers(path.join(golden, release));
     assert.deepEqual(

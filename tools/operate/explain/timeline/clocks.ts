@@ -19,7 +19,8 @@ const roundingMs = 1500;
 export function detectClockSkews({ facts }: LogEvidence): ClockSkew[] {
   const turnOf = ({ words }: LogEvent) => `${words.group} ${words.epoch} ${words.address}`;
   const sorted = (name: LogEvent['what']) => facts.filter(({ what }) => what === name).sort((a, b) => a.atMs - b.atMs);
-  const [elections, leaders] = [Map.groupBy(sorted('elected'), turnOf), sorted('leads')];
+  const elections = Map.groupBy(sorted('elected'), turnOf);
+  const leaders = sorted('leads');
   const apartMs = new Map<string, number[]>();
   for (const fact of facts) {
     const { what, source, atMs } = fact;

@@ -251,7 +251,8 @@ function dledgerReason(logs: ClusterLogs, group: string, fromMs: number, toMs: n
       .membersOf(group)
       .flatMap((broker) => lastUpTo(logs.ownOf(what, broker), toMs + relatedEventsMs) ?? [])
       .find(({ atMs }) => atMs >= fromMs);
-  const [transfer, timeout] = [latest('handsOver'), latest('leaderSilent')];
+  const transfer = latest('handsOver');
+  const timeout = latest('leaderSilent');
   if (transfer !== undefined) {
     const why = `the leader handed over to ${transfer.words.member}, the preferredLeaderId`;
     return { cause: 'asked', why, places: [transfer.place] };

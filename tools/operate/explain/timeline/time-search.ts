@@ -9,7 +9,8 @@ interface Timed {
  * satisfy it too.
  */
 export function firstIndex<T>(items: readonly T[], isReached: (item: T) => boolean): number {
-  let [low, high] = [0, items.length];
+  let low = 0;
+  let high = items.length;
   while (low < high) {
     const middle = (low + high) >> 1;
     if (isReached(items[middle]!)) high = middle;

@@ -27,8 +27,11 @@ function keyAt(source: string, start: number): string {
   let depth = 0;
   for (let i = start; depth > 0 || source[i] !== '`'; i++)
     if (depth > 0) depth += Number(source[i] === '{') - Number(source[i] === '}');
-    else if (source.startsWith('${', i)) [key, depth, i] = [`${key}{${values++}}`, 1, i + 1];
-    else key += source[i];
+    else if (source.startsWith('${', i)) {
+      key = `${key}{${values++}}`;
+      depth = 1;
+      i = i + 1;
+    } else key += source[i];
   return key;
 }
 

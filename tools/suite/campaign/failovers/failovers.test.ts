@@ -114,7 +114,8 @@ test('a cell counts each checked event of its own line once, whether published o
   const origin = { target: 'apache:5.5.1', profile: 'documented', seed: 1 };
   const build = { release: '5.5.1' };
   const cluster = (started: string) => ({ started, origin, events: measure(7, { verdict: 'inconclusive' }) });
-  const [ofA, ofB] = [failoversOf(cluster('a'), build), failoversOf(cluster('b'), build)];
+  const ofA = failoversOf(cluster('a'), build);
+  const ofB = failoversOf(cluster('b'), build);
   const foreign = [{ release: '5.3.3' }, { layout: 'three' as const }, { fixes: ['x'] }, { longLived: undefined }];
   const published = [...ofA, ...ofB, ...foreign.map((fields) => Object.assign({}, ofB[0]!, fields))];
   const lacking = (hasTypedTopics: boolean) =>

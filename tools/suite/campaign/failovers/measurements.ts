@@ -30,7 +30,8 @@ export function measurementsOf(
   timeline: readonly Timed[],
 ): Measurement[] {
   const happened = periodsOf(events, scenario).filter((period) => within(period, timeline).some(isFault));
-  const [failed, allowed = 'unknown' as const] = [failedChecksOf(scenario), scenario.messages?.allowed];
+  const failed = failedChecksOf(scenario);
+  const { allowed = 'unknown' as const } = scenario.messages ?? {};
   const isMissing = lossOf(scenario).answer !== 'yes' && hasUnexplainedMissing(scenario);
   return happened.map((period, i) => {
     const isLast = i === happened.length - 1;

@@ -25,7 +25,8 @@ export async function compareSchedule(
   const schedule = playedPart(judged.run!);
   const name = `seed ${schedule.seed}`;
   const scheduleFor = (attempt: number) => (attempt === 0 ? schedule : { ...schedule, seed: seedOf(name, attempt) });
-  const [cases, cache] = [new Map([[name, cellCase(name, { scheduleFor }, commands)]]), new RunCache()];
+  const cases = new Map([[name, cellCase(name, { scheduleFor }, commands)]]);
+  const cache = new RunCache();
   cache.set(name, 0, observationOfRun(judged));
   const baseline = new BuildRuns({ cases, runners: [runners.baseline], cache: new RunCache() });
   const builds = { build: new BuildRuns({ cases, runners: [runners.build], cache }), baseline };

@@ -17,7 +17,8 @@ const stock: Behavior = (cell, random) => ({
 });
 
 async function buildOf(behavior: Behavior, seed: number): Promise<ObservedBuild> {
-  const [cache, random] = [new RunCache(), seededRandom(seed)];
+  const cache = new RunCache();
+  const random = seededRandom(seed);
   const observe: ObservedBuild['observe'] = async (names, attempts) => {
     for (const name of names)
       for (const attempt of attempts)

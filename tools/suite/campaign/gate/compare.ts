@@ -126,7 +126,8 @@ async function lookAt(
   builds: Builds,
   stop: AbortSignal,
 ): Promise<Difference | undefined> {
-  const [{ cases, symptom }, attempts] = [suspect, Array.from({ length: seeds }, (_, i) => i + 1)];
+  const { cases, symptom } = suspect;
+  const attempts = Array.from({ length: seeds }, (_, i) => i + 1);
   await builds.build.observe(cases, attempts, stop);
   if (stop.aborted) return undefined;
   if (!cases.some((name) => countsOf(builds.build, name, symptom, attempts).some(Boolean)))

@@ -64,13 +64,13 @@ const record = (second: number, master: string | null, ...inSync: string[]): Tim
   atMs: second * 1000,
 });
 const ofSlave = (second: number, what: string): Timed => ({ kind: 'process', process: 'b', what, atMs: second * 1000 });
-const [fault, shrunk, restarted, grown] = [
-  ofSlave(0, 'paused'),
-  record(5, 'a', 'a'),
-  ofSlave(6, 'serves'),
-  record(7, 'a', 'a', 'b'),
-];
-const [failedOver, rejoined, leaderless] = [record(5, 'b', 'b'), record(7, 'b', 'a', 'b'), record(5, null, 'a')];
+const fault = ofSlave(0, 'paused');
+const shrunk = record(5, 'a', 'a');
+const restarted = ofSlave(6, 'serves');
+const grown = record(7, 'a', 'a', 'b');
+const failedOver = record(5, 'b', 'b');
+const rejoined = record(7, 'b', 'a', 'b');
+const leaderless = record(5, null, 'a');
 
 /** The state's first action is at second 0, and one action follows every minute. */
 function isReached(state: string, { events = [], slaveLogEnd = 100 }: Course): boolean {

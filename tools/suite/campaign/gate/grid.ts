@@ -77,7 +77,8 @@ export function seedOf(name: string, attempt: number): number {
 }
 
 function cellOf(layout: string, state: string, event: string, isQuickStart: boolean): [string, Cell] {
-  const [name, { actions, isReached, hasOutsider = false }] = [[layout, state, event].join(' / '), states[state]!];
+  const name = [layout, state, event].join(' / ');
+  const { actions, isReached, hasOutsider = false } = states[state]!;
   const scheduleFor = (attempt: number): SimulatedSchedule => {
     const seed = seedOf(name, attempt);
     // Otherwise each fault would always meet the servers' periodic tasks in one phase, which a harmless change can shift.
@@ -104,7 +105,8 @@ function cellOf(layout: string, state: string, event: string, isQuickStart: bool
 }
 
 function momentOf({ played, timeline }: SimulatedRun, eventIndex: number): Moment {
-  const [fromMs, { atMs: untilMs, logEnds = {} }] = [played[1]!.atMs, played[eventIndex]!];
+  const fromMs = played[1]!.atMs;
+  const { atMs: untilMs, logEnds = {} } = played[eventIndex]!;
   const before = timeline.filter((event) => event.kind === 'record').findLast(({ atMs }) => atMs < fromMs)!;
   const since = timeline.filter(({ atMs }) => atMs >= fromMs && atMs < untilMs);
   return {

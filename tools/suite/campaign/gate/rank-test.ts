@@ -9,7 +9,8 @@ export interface Samples {
  * within their own case, and the sums of the cases are added, as in van Elteren's test.
  */
 export function chanceOfRanks(cases: readonly Samples[]): number {
-  let [chances, observed] = [[1], 0];
+  let chances = [1];
+  let observed = 0;
   for (const { build, baseline } of cases) {
     const all = [...build, ...baseline];
     // Twice the mean rank of equal counts, which is an integer.

@@ -31,11 +31,9 @@ export const wait = (seconds: number): Operation => ({ kind: 'wait', ms: seconds
 export const command = (text: string): Operation => ({ kind: 'command', command: text });
 export const recovery: Operation = { kind: 'recovery', who: allFaultedServers };
 const once = (at: string, seconds = 0.5): Action => ({ ...wait(seconds), at });
-const [elected, left, joined] = [
-  'another replica is elected',
-  'a replica leaves the SyncStateSet',
-  'a replica joins the SyncStateSet',
-];
+const elected = 'another replica is elected';
+const left = 'a replica leaves the SyncStateSet';
+const joined = 'a replica joins the SyncStateSet';
 const emptied = storeParts
   .filter((part) => part !== 'configuration')
   .map((part) => ({ part, how: 'missing' as const }));

@@ -65,7 +65,8 @@ const factor = 2;
 
 /** Whether a difference in size or in frequency is large enough to matter, if it is no accident. One large loss must not hide many small ones. */
 export function isFarWorse(symptom: string, cases: readonly Samples[]): boolean {
-  const [build, baseline] = [cases.flatMap((samples) => samples.build), cases.flatMap((samples) => samples.baseline)];
+  const build = cases.flatMap((samples) => samples.build);
+  const baseline = cases.flatMap((samples) => samples.baseline);
   const exceeds = (measure: (count: number) => number, margin = 0) =>
     sumOf(build.map(measure)) * baseline.length >
     (factor * sumOf(baseline.map(measure)) + margin * baseline.length) * build.length;

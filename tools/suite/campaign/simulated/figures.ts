@@ -3,7 +3,9 @@ import type { Outcome, SimulatedFigures } from '../../../model/known-issues/simu
 import type { JournalEntry } from '../journal.ts';
 
 export function simulatedFigures(entries: readonly JournalEntry[]): SimulatedFigures {
-  let [checks, run, longestRun] = [0, 0, 0];
+  let checks = 0;
+  let run = 0;
+  let longestRun = 0;
   for (const { injected = [], verdict } of entries) {
     checks += injected.length;
     run = verdict === 'pass' ? run + injected.length : 0;

@@ -184,7 +184,8 @@ function drawSequence(
   const oneIn = (count: number) => random.int(count) === 0;
   const sometimes = (count: number, ...operations: Operation[]) => (oneIn(count) ? operations.map(atOnce) : []);
   const wait = (): Operation => ({ kind: 'wait', ms: 1 + random.int(pick(random, boundsMs)) });
-  const [hasHolds, isIdle] = [oneIn(3) && mayHold, oneIn(3)];
+  const hasHolds = oneIn(3) && mayHold;
+  const isIdle = oneIn(3);
   const triggers = [...(roles === 'elected' ? roleEvents : []), ...(hasHolds ? times(4, heldThread) : [])];
   const steps = Array.from({ length: 1 + random.int(5) }, (_, i) => [
     ...(i > 0 ? sometimes(2, { kind: 'recovery', who: pick(random, [allFaultedServers, 'it']) }, wait()) : []),

@@ -79,7 +79,8 @@ class Search {
       const latest = await this.#runNext(runner, ofBaseline);
       if (count % replayedEvery === 1) await this.#replay(runner, previous!);
       previous = latest;
-      const [finding, nowMs] = [journal.next, Date.now()];
+      const finding = journal.next;
+      const nowMs = Date.now();
       if (!shrinks || finding === undefined || shrinkingMs > shrinkingShare * (nowMs - beganMs)) continue;
       await shrinkFinding(finding, { journal, runner, commands });
       shrinkingMs += Date.now() - nowMs;
@@ -145,7 +146,8 @@ class Search {
       },
     );
     this.#options.baseline!.onLosses(comparison.losses);
-    const [[worst], [open]] = [comparison.worse, comparison.undecided];
+    const [worst] = comparison.worse;
+    const [open] = comparison.undecided;
     if (worst === undefined)
       return {
         ...judged,

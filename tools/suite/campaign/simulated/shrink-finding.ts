@@ -21,7 +21,8 @@ interface Shrinking {
 export async function shrinkFinding(finding: CampaignFinding, { journal, runner, commands }: Shrinking): Promise<void> {
   let smallest = finding.schedule as SimulatedSchedule;
   const rerun = async (candidate: Schedule, seed: number) => {
-    const [schedule, startedMs] = [{ ...(candidate as SimulatedSchedule), seed }, Date.now()];
+    const schedule = { ...(candidate as SimulatedSchedule), seed };
+    const startedMs = Date.now();
     const { run, verdict, cause, error } = await runner.run(schedule);
     const isSame = isDeepStrictEqual(cause?.key, finding.key);
     journal.addRerun({ of: finding.folder, schedule, verdict, cause, error, isSame, startedMs, endedMs: Date.now() });

@@ -93,7 +93,8 @@ async function runOn(
   }
   const played: PlayedAction[] = [];
   const violations = await playAll(group, schedule, played);
-  const [{ fates, trial }, sends] = [group, [...group.workload.sends]];
+  const { fates, trial } = group;
+  const sends = [...group.workload.sends];
   const allowed = [...fates.values()].flatMap((fate) => (fate.class === 'allowed' ? fate.by : []));
   return {
     violations,

@@ -24,7 +24,8 @@ export function drawSingleFaults(random: Random, cluster: ClusterFactors): Omit<
 }
 
 function drawRound(random: Random): Action[] {
-  const [role, fault] = [pick(random, ['master', 'master', 'slave']), pick(random, faults)];
+  const role = pick(random, ['master', 'master', 'slave']);
+  const fault = pick(random, faults);
   const isBrief = random.int(2) === 0;
   // The workload slows down some time after a burst, which would spare the modes that recover slowly.
   const fullRate: Action = { kind: 'command', command: burst, at: null };

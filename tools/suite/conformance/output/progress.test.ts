@@ -102,7 +102,8 @@ test('a log names the current step once, and an overdue scenario does not raise 
 });
 
 test('a status line in a log stays short, however many scenarios run', () => {
-  let [nowMs, line] = [0, ''];
+  let nowMs = 0;
+  let line = '';
   const screen = logScreen(
     (text) => (line = text),
     () => (nowMs += 60_000),

@@ -109,7 +109,8 @@ export class RunProgress implements Disposable {
   }
 
   #show(): void {
-    const [running, left] = [[...this.#running.values()], this.#waiting.size + this.#running.size];
+    const running = [...this.#running.values()];
+    const left = this.#waiting.size + this.#running.size;
     if (left === 0) return;
     const all = left + this.#through.length;
     const failed = this.#through.filter(({ result }) => result.verdict === 'fail').length;

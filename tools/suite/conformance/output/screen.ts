@@ -31,7 +31,8 @@ export function logScreen(print: (line: string) => void, now = () => Date.now())
     say: print,
     status(text, running, step) {
       if (now() - toldMs < logEveryMs || (step !== undefined && step === toldStep)) return;
-      [toldMs, toldStep] = [now(), step];
+      toldMs = now();
+      toldStep = step;
       const [oldest] = running;
       const which = running.length === 1 ? 'now' : `oldest of ${running.length} running`;
       print(shortened(oldest === undefined ? text : `${text}; ${which}: ${oldest}`, logLineLengthMax));

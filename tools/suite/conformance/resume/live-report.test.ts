@@ -10,7 +10,8 @@ for (const [writeMs, pauseMs] of [
   test(`a report that took ${writeMs} ms to write is rewritten after ${pauseMs} ms`, (t) => {
     const { timers } = t.mock;
     timers.enable({ apis: ['setTimeout'] });
-    let [nowMs, writes] = [0, 0];
+    let nowMs = 0;
+    let writes = 0;
     t.mock.method(Date, 'now', () => nowMs);
     using live = new LiveReport(() => {
       writes++;

@@ -7,7 +7,8 @@ import { loadStepsWithoutRun } from '../steps/step-list.ts';
 
 /** The hashes that a published run would record today. It loads the steps into this process. */
 export async function currentHashes(): Promise<CurrentHashes> {
-  const [library, scenarios] = [await loadStepsWithoutRun(), builtInScenarios()];
+  const library = await loadStepsWithoutRun();
+  const scenarios = builtInScenarios();
   const traits = scenarios.map((scenario) => traitsOf(scenario, library));
   const hashesWith = (profile: string) =>
     new Map(described(scenarios, traits, readProfile(profile)).map(({ id, hash }) => [id!, hash]));

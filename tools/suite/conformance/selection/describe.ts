@@ -31,7 +31,9 @@ export function described(
   traits: readonly (readonly PlacedStep[])[],
   profile: Profile,
 ): DescribedScenario[] {
-  const [topologyOf, planOf, filesOf] = [once(readTopology), once(hashedPlan), once(hashOfFiles)];
+  const topologyOf = once(readTopology);
+  const planOf = once(hashedPlan);
+  const filesOf = once(hashOfFiles);
   return scenarios.map((scenario, i) => {
     const scenarioTraits = traits[i]!;
     const parts = scenarioTraits.find((trait) => trait.topology !== undefined)?.topology;

@@ -33,7 +33,8 @@ export function droppedLinesOf(
   return sectionsOf(feature, selected).flatMap((section): DroppedLine[] => {
     const described = section.description.split('\n').map((line) => line.trim());
     const text = described.find((line, i) => {
-      const [hasKeyword, rest] = [beginsStep(line), line.replace(/^[^\s:]*:?\s*/, '')];
+      const hasKeyword = beginsStep(line);
+      const rest = line.replace(/^[^\s:]*:?\s*/, '');
       // Prose can wrap so that a line begins with a keyword. Except on a scenario's first line, the text must therefore also match a step.
       if ('steps' in section) return (hasKeyword && i === 0) || isStep(rest) || isStep(line);
       return (hasKeyword && isStep(rest)) || (isTitle(line) && described.slice(i + 1).some(beginsStep));

@@ -24,7 +24,8 @@ const antonyms = [
 
 /** Whether one sentence negates the other, or replaces a word by its antonym. */
 export function areOpposite(first: string, second: string): boolean {
-  const [a, b] = [wordsOf(first), wordsOf(second)];
+  const a = wordsOf(first);
+  const b = wordsOf(second);
   const surplus = (pattern: RegExp) =>
     a.filter((word) => pattern.test(word)).length - b.filter((word) => pattern.test(word)).length;
   const undoes = (words: string[], others: string[]) =>

@@ -56,7 +56,8 @@ export type Assessor = (results: readonly ScenarioResult[], runFolder: string, i
  * the same failure of the new one.
  */
 function mixedReleases(targets: Targets, setupFile: string): TargetRelease[] {
-  const [tested, guests] = [targetReleases(targets), guestReleases(targets)];
+  const tested = targetReleases(targets);
+  const guests = guestReleases(targets);
   if (!existsSync(setupFile)) return [...tested, ...guests];
   const { servers } = JSON.parse(readFileSync(setupFile, 'utf8')) as { servers: { name: string; target: string }[] };
   const ran =

@@ -36,7 +36,8 @@ export async function confirmFailures(
     if (some.length > 0) for (const result of await play(some)) second.set(locationKey(result), result);
   };
   await runAgain(once.filter(({ verdict }) => verdict === 'inconclusive').slice(0, openMost));
-  const [first, others] = [failed.slice(0, firstOnes), failed.slice(firstOnes, most)];
+  const first = failed.slice(0, firstOnes);
+  const others = failed.slice(firstOnes, most);
   await runAgain(first);
   const isBroken = first.every((result) => second.get(locationKey(result))?.verdict === 'fail');
   if (!isBroken) await runAgain(others);

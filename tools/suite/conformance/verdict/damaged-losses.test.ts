@@ -32,7 +32,8 @@ after(() => folder[Symbol.asyncDispose]());
 function recorded(name: string) {
   const recording = readRecording(name);
   const place = restore(recording, path.join(folder.path, name));
-  const [history, processes] = [readHistory(place), readProcesses(place)];
+  const history = readHistory(place);
+  const processes = readProcesses(place);
   const issues = knownIssues().map((issue) => Object.assign({ mustShow: false, isPresumed: false }, issue));
   const judged = (change: (reading: Reading) => Reading | Reading[]) => {
     const result = withMessageVerdict(recording.result, { ...history, readings: history.readings.flatMap(change) });

@@ -185,7 +185,8 @@ test('a result lists the checks that had evidence, and is inconclusive without a
   const { run } = stored;
   const requiring = (check: Check) =>
     judged(run, [{ type: 'required', atMs: 0, checks: [check] }, ...run.record.readings]);
-  const [proved, unproved] = [requiring('retry-delivered'), requiring('replica-log')];
+  const proved = requiring('retry-delivered');
+  const unproved = requiring('replica-log');
   assert.deepEqual([proved.verdict, proved.checks!.includes('retry-delivered')], ['pass', true]);
   assert.deepEqual(
     [unproved.verdict, unproved.failure],

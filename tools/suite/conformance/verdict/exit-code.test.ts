@@ -95,7 +95,8 @@ const gate = (before: readonly ScenarioResult[], now: readonly ScenarioResult[])
 };
 
 test('a gate has no answer if it cannot run a scenario that the baseline decided', () => {
-  const [other, unsupported] = [scenarioWith('other'), { ...passed, verdict: 'unsupported' } as const];
+  const other = scenarioWith('other');
+  const unsupported = { ...passed, verdict: 'unsupported' } as const;
   assert.equal(gate([other, passed], [other, unsupported]), 2);
   assert.equal(gate([other, unsupported], [other, unsupported]), 0);
 });

@@ -9,7 +9,8 @@ import { countUnfinished } from '../../report/verdict.ts';
 type Results = Pick<RunReport, 'scenarios' | 'left' | 'failOn' | 'selected'>;
 
 export function exitCodeOf(report: Results): number {
-  const [{ scenarios }, left] = [report, countUnfinished(report)];
+  const { scenarios } = report;
+  const left = countUnfinished(report);
   // A shard may be empty.
   if (scenarios.length === 0) return left > 0 ? 2 : 0;
   const { failing, open } = judge(report);

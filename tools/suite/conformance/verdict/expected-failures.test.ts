@@ -13,7 +13,8 @@ import { simulatedIssues } from '../../../model/known-issues/simulated-issues.ts
 import type { ScenarioResult } from '../../report/types.ts';
 import { buildIssuesOf, knownFailingText, outdatedLines } from './expected-failures.ts';
 
-const [lone, promoted] = ['lone-master-acknowledges', 'promoted-slave-reuses-queue-offsets'];
+const lone = 'lone-master-acknowledges';
+const promoted = 'promoted-slave-reuses-queue-offsets';
 const targets = parseTargets('apache:5.5.1');
 
 async function read(content: string | Buffer): Promise<KnownFailing> {

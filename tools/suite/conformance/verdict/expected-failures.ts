@@ -37,7 +37,8 @@ export function buildIssuesOf({ all }: Targets, changes: CodeChanges): string[] 
 /** Also lists the issues that depend on timing or on an ending, so that the file holds for other seeds. */
 export function knownFailingText(report: Results): string {
   const { scenarios, buildIssues = [] } = report;
-  const [shown, gone] = [shownIn(report), goneIn(report)];
+  const shown = shownIn(report);
+  const gone = goneIn(report);
   const canShow = ({ audit, shows = [] }: KnownIssue) =>
     audit !== undefined ||
     shows.some(

@@ -25,7 +25,8 @@ const folder = await temporaryFolder();
 after(() => folder[Symbol.asyncDispose]());
 
 function replayedOn(target: string, name: string) {
-  const [recording, runFolder] = [{ ...readRecording(name), target }, path.join(folder.path, name)];
+  const recording = { ...readRecording(name), target };
+  const runFolder = path.join(folder.path, name);
   const place = restore(recording, runFolder);
   const { readings: checks } = readHistory(place);
   // A recording has the timeline only inside its checks.

@@ -20,7 +20,8 @@ const exitCodes = (result: ScenarioResult) =>
   [undefined, ['loss'] as const].map((failOn) => exitCodeOf({ scenarios: [result], failOn }));
 
 function replayed(name: string) {
-  const [recording, runFolder] = [readRecording(name), path.join(folder.path, name)];
+  const recording = readRecording(name);
+  const runFolder = path.join(folder.path, name);
   const place = restore(recording, runFolder);
   return { recording, runFolder, place, result: replay(recording, runFolder) };
 }

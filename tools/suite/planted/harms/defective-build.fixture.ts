@@ -33,7 +33,8 @@ export async function defectiveBuild(
   version = '5.5.1',
 ): Promise<string> {
   const home = writeDistribution(folder, { version: '', roles: everyRole, runserver: javaRunserverScript });
-  const [{ lib }, changed] = [await installApache('5.5.1', 'new'), `rocketmq-${jar}-5.5.1.jar`];
+  const { lib } = await installApache('5.5.1', 'new');
+  const changed = `rocketmq-${jar}-5.5.1.jar`;
   const placeOf = (name: string) => path.join(home, 'lib', name.replace('-5.5.1.jar', `-${version}.jar`));
   for (const name of readdirSync(lib)) if (name !== changed) symlinkSync(path.join(lib, name), placeOf(name));
   cpSync(path.join(lib, changed), placeOf(changed), { dereference: true });

@@ -131,11 +131,9 @@ function ofRehearsal({ histories }: HealthyRun): Outcome {
 }
 
 function ofSearch(run: HealthyRun, scratch: string): Outcome {
-  const [{ scenario, failed }, journal, schedule] = [
-    judged(run),
-    new CampaignJournal(scratch),
-    scheduleOfCases([lastingCase]),
-  ];
+  const { scenario, failed } = judged(run);
+  const journal = new CampaignJournal(scratch);
+  const schedule = scheduleOfCases([lastingCase]);
   const progress = { ...progressOf(schedule, scenario), startedMs: 0, endedMs: 0 };
   const runs = [
     { schedule, scenario, cause: causeOf(scenario), progress, report: fixtureReport([scenario]), runFolder: scratch },

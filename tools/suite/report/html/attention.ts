@@ -14,7 +14,10 @@ export function renderAttention(report: RunReport): Html {
     report.scenarios
       .filter((scenario) => scenario.verdict === verdict)
       .sort((a, b) => severityRank(a) - severityRank(b));
-  const [failed, open, known, left] = [of('fail'), of('inconclusive'), of('deviates'), realOnly(report.scenarios)];
+  const failed = of('fail');
+  const open = of('inconclusive');
+  const known = of('deviates');
+  const left = realOnly(report.scenarios);
   const lacking = of('unsupported').filter((result) => !left.includes(result));
   const { losses = [], others = [] } = Object.groupBy(known, (result) => (mayHaveLost(result) ? 'losses' : 'others'));
   const parts = [

@@ -21,7 +21,8 @@ export function renderStatements(report: RunReport): Html {
     sections
       .filter((section) => isOfGuide(section) === isGuide)
       .map((section) => renderSection(section, report.scenarios));
-  const [summary, others] = [guideSummary(report), render(false)];
+  const summary = guideSummary(report);
+  const others = render(false);
   const cards = (summary?.exceptions ?? []).map(renderException);
   return html`<section aria-labelledby="requirements"><h2 id="requirements">${summary?.headline ?? 'Statements on the subjects of this run'}</h2>${render(true)}${cards}${others.length === 0 ? '' : html`<h3>Other sources</h3>${others}`}</section>`;
 }

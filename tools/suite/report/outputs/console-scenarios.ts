@@ -82,7 +82,8 @@ function byReason(title: string, results: readonly ScenarioResult[]): string[] {
 /** The steps, with the reason below the one that decided the verdict. */
 function stepsBlock(scenario: ScenarioResult): string {
   const { name, requirements, uri, line, steps } = scenario;
-  const [decisive, failed] = [failedStep(scenario), failedSteps(steps)];
+  const decisive = failedStep(scenario);
+  const failed = failedSteps(steps);
   const reason = [reasonOf(scenario), ...remarksOn(scenario)].map((text) => `      ${text}`);
   const signOf = (step: StepResult) =>
     failed.includes(step) ? (step.verdict === 'inconclusive' ? '?' : '✗') : step.status === 'PASSED' ? '✓' : '-';

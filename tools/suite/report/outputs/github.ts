@@ -14,10 +14,8 @@ export function renderStepSummary(report: RunReport): string {
   const { scenarios, shard, profile, seed } = report;
   const part = shard === null ? '' : `Shard ${shard.index} of ${shard.of}. `;
   const of = (verdict: Verdict) => scenarios.filter((scenario) => scenario.verdict === verdict);
-  const [bad, expected] = [
-    [...of('fail'), ...of('inconclusive')],
-    [...of('deviates'), ...of('unsupported')],
-  ];
+  const bad = [...of('fail'), ...of('inconclusive')];
+  const expected = [...of('deviates'), ...of('unsupported')];
   return [
     `### ${markdownText(runSummary(report))}`,
     '',

@@ -120,7 +120,8 @@ function writeOutages(attempts: readonly SendAttempt[]): WriteOutage[] {
   const endUnresolved = () => {
     if (acknowledgedMs !== null && failedMs !== null && failedMs - acknowledgedMs >= outageLeastMs)
       outages.push({ atMs: failedMs, text: `writes still fail after ${secondsText(failedMs - acknowledgedMs)}` });
-    [acknowledgedMs, failedMs] = [null, null];
+    acknowledgedMs = null;
+    failedMs = null;
   };
   for (const attempt of attempts.toSorted((a, b) => timeOf(a) - timeOf(b))) {
     const atMs = timeOf(attempt);
@@ -137,7 +138,8 @@ function writeOutages(attempts: readonly SendAttempt[]): WriteOutage[] {
         text: `writes resume after ${secondsText(gapMs)}`,
         ...(failedMs === null && { waitedMs: gapMs }),
       });
-    [acknowledgedMs, failedMs] = [atMs, null];
+    acknowledgedMs = atMs;
+    failedMs = null;
   }
   endUnresolved();
   return outages;

@@ -34,7 +34,8 @@ export function notTestedIn(report: RunReport): string[] {
   const { scenarios, shard, simulated } = report;
   const notes = scenarios.flatMap(({ observations }) => observations);
   const unread = notes.filter(({ value }) => value === auditNotes.unreadMessages).length;
-  const [unfinished, unsimulated] = [countUnfinished(report), realOnly(scenarios).length];
+  const unfinished = countUnfinished(report);
+  const unsimulated = realOnly(scenarios).length;
   const unsupported = scenarios.filter(({ verdict }) => verdict === 'unsupported').length - unsimulated;
   const cut = scenarios.filter((scenario) => leftUncheckedText(scenario).length > 0).length;
   const option = optionWithoutEndings(report);

@@ -28,11 +28,13 @@ export class ConsumerTap {
     const { consumerGroup: group = '', topic = '', subscription: subString, expressionType } = fields;
     this.subscriptions.add(group, { topic, subString, expressionType });
     if ((Number(fields.sysFlag) & flagCommitOffset) !== 0) this.commit(fields);
-    const [queue, from] = [this.#queueOf(fields), Number(fields.queueOffset)];
+    const queue = this.#queueOf(fields);
+    const from = Number(fields.queueOffset);
     queue.position = from;
     this.#latestPulls.set(queue, fields);
     return (response) => {
-      const [last, until] = [queue.passed.at(-1), Number(response.extFields?.nextBeginOffset)];
+      const last = queue.passed.at(-1);
+      const until = Number(response.extFields?.nextBeginOffset);
       if (until > from && last?.[1] === from) last[1] = until;
       else if (until > from) queue.passed.push([from, until]);
       this.#deliver(response, { group, broker, isLate: this.#latestPulls.get(queue) !== fields });
@@ -50,7 +52,8 @@ export class ConsumerTap {
   }
 
   commit(fields: ExtFields): void {
-    const [queue, offset] = [this.#queueOf(fields), Number(fields.commitOffset)];
+    const queue = this.#queueOf(fields);
+    const offset = Number(fields.commitOffset);
     if (offset !== queue.committed) (queue.commits ??= []).push([Date.now(), offset]);
     queue.committed = offset;
   }
@@ -70,7 +73,8 @@ export class ConsumerTap {
   }
 
   changeInvisibleTime(fields: ExtFields): OnResponse | void {
-    const [delivery, change] = [this.#popped(fields), fromNow(fields.invisibleTime)];
+    const delivery = this.#popped(fields);
+    const change = fromNow(fields.invisibleTime);
     if (delivery === undefined) return;
     delivery.invisible = [...delivery.invisible!, change];
     return ({ code }) => {

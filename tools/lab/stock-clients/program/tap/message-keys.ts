@@ -58,10 +58,8 @@ export class MessageKeys {
     return copies.map((copy) => {
       const keys = this.#candidates(copy);
       // Messages that nothing tells apart are interchangeable, so each takes one place.
-      const [places, place] = [
-        listIn(placesOfEquals, `${copy.topic} ${keys[0]}`),
-        `${copy.queueId} ${copy.queueOffset}`,
-      ];
+      const places = listIn(placesOfEquals, `${copy.topic} ${keys[0]}`);
+      const place = `${copy.queueId} ${copy.queueOffset}`;
       if (!places.includes(place)) places.push(place);
       const { fingerprint, ...rest } = copy;
       if (this.#returned.has(birthOf(fingerprint))) Object.assign(rest, { contents: undefined });
@@ -100,7 +98,8 @@ export function fingerprintOf(
 
 export function rawCopyOf(message: StoredMessage): RawCopy {
   const { topic, queueId, queueOffset, reconsumeTimes, bornTimestamp, properties } = message;
-  const [decoded, fingerprint] = [decodeProperties(properties), fingerprintOf(message, bornTimestamp)];
+  const decoded = decodeProperties(properties);
+  const fingerprint = fingerprintOf(message, bornTimestamp);
   return {
     topic,
     queueId,

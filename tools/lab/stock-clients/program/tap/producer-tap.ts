@@ -45,13 +45,16 @@ export class ProducerTap {
 
   send({ body, flag, language }: RemotingCommand, header: SendMessageHeader, broker: string): OnResponse {
     const { topic, batch, properties, queueId, sysFlag, bornTimestamp, producerGroup } = header;
-    const [sentMs, isFed, bytes] = [Date.now(), producerGroup === feedGroup, body ?? Buffer.alloc(0)];
+    const sentMs = Date.now();
+    const isFed = producerGroup === feedGroup;
+    const bytes = body ?? Buffer.alloc(0);
     if (!isFed) this.language = languageName(language);
     const ofRequest = decodeProperties(properties);
     const sends = Array.from(
       batch ? decodeBatch(bytes) : [{ flag: header.flag, properties, body: bytes }],
       (message) => {
-        const [given, fingerprint] = [decodeProperties(message.properties), fingerprintOf(message, bornTimestamp)];
+        const given = decodeProperties(message.properties);
+        const fingerprint = fingerprintOf(message, bornTimestamp);
         const isTransactional = given.get('TRAN_MSG') === 'true';
         // A property of a batch can replace that of its messages.
         const kept = [...given].filter(([name, value]) => (ofRequest.get(name) ?? value) === value);

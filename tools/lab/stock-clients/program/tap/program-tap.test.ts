@@ -20,7 +20,8 @@ function connection() {
     (flag: number) =>
     (code: number, extFields: object, body: Uint8Array | null = null) =>
       see({ flag, opaque: 1, remark: null, code, extFields, body } as RemotingCommand);
-  const [ask, answer] = [frame(0), frame(1)];
+  const ask = frame(0);
+  const answer = frame(1);
   const send = (fields: object, body: Uint8Array = same) =>
     ask(RequestCode.SEND_MESSAGE_V2, { a: 'PG', b: 'T', e: '2', f: '0', g: '1', h: '0', ...fields }, body);
   const keysAt = (properties: string, bornTimestamp: number, ...offsets: number[]) => {

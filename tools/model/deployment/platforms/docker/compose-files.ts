@@ -35,7 +35,8 @@ export function groupComposeFiles(
 ): ComposeGrouping {
   const find = (names: readonly string[]) =>
     names.flatMap((name) => files.filter((file) => path.basename(file.path) === name))[0];
-  const [main, override] = [find(mainNames), find(overrideNames)];
+  const main = find(mainNames);
+  const override = find(overrideNames);
   const { folder } = files[0]!;
   const folderCalls = composeCallsIn(folder, folder, around);
   const calls = folderCalls.length > 0 ? folderCalls : composeCallsIn(path.join(folder, '..'), folder, around);

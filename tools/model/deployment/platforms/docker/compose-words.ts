@@ -15,8 +15,11 @@ export function splitComposeWords(text: string): ComposeWords {
     if (next === '\\' && quote !== "'") word = (word ?? '') + (text[++at] ?? '');
     else if (next === quote) quote = null;
     else if (quote !== null) word += next;
-    else if (next === '"' || next === "'") [quote, word] = [next, word ?? ''];
-    else if (/[;&|<>]/.test(next)) return { words: word === null ? words : [...words, word], dropped: text.slice(at) };
+    else if (next === '"' || next === "'") {
+      quote = next;
+      word = word ?? '';
+    } else if (/[;&|<>]/.test(next))
+      return { words: word === null ? words : [...words, word], dropped: text.slice(at) };
     else if (!/\s/.test(next)) word = (word ?? '') + next;
     else if (word !== null) {
       words.push(word);

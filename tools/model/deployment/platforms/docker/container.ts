@@ -76,7 +76,8 @@ export function publishedPorts(text: string, place: FileLocation): PublishedPort
   // With one colon the first part is the port of the host.
   const host = from ?? address;
   if (protocol !== 'tcp') return [];
-  const [published, target] = [range(host), range(to)];
+  const published = range(host);
+  const target = range(to);
   if (published === null || target === null) return null;
   const boundTo = from === undefined ? null : address.replaceAll(/[[\]]/g, '') || null;
   return target.flatMap((port, i) => {

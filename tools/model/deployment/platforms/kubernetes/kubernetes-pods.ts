@@ -116,7 +116,9 @@ export function variablesOf(
     );
   });
   const declared = container.at('env').items.map((item): Variable => {
-    const [name, value, from] = [item.at('name').text ?? '', item.at('value'), item.at('valueFrom')];
+    const name = item.at('name').text ?? '';
+    const value = item.at('value');
+    const from = item.at('valueFrom');
     if (value.exists) return { name, value: value.text, path: resource.path, line: value.line };
     if (!from.exists) return { name, value: '', path: resource.path, line: item.line };
     const isPodName = from.at('fieldRef', 'fieldPath').text === 'metadata.name';

@@ -70,7 +70,8 @@ export function publishedPorts(
 ): PublishedPort[] {
   const containerPorts = container.at('ports').items;
   const onHost = containerPorts.flatMap((port) => {
-    const [published, target] = [port.at('hostPort').number, port.at('containerPort').number];
+    const published = port.at('hostPort').number;
+    const target = port.at('containerPort').number;
     return published === null || target === null
       ? []
       : [{ published, target, path: file, line: port.at('hostPort').line }];

@@ -67,7 +67,8 @@ function mountedMaps(mount: YamlTree, pods: PodTemplate, maps: ConfigMaps): Moun
   if (volume === undefined) return [];
   const subPath = mount.at('subPath').text ?? mount.at('subPathExpr').text;
   return [volume, ...volume.at('projected', 'sources').items].flatMap((source) => {
-    const [config, secret] = [source.at('configMap'), source.at('secret')];
+    const config = source.at('configMap');
+    const secret = source.at('secret');
     const used = config.exists ? config : secret;
     const name = used.at('name').text ?? used.at('secretName').text;
     const map = maps.find(name, config.exists ? 'ConfigMap' : 'Secret', pods.resource);

@@ -22,7 +22,8 @@ export function mayPatchCount({ tree }: KubernetesResource, { name }: Kubernetes
 export function replacedReleases({ path: file, tree }: KubernetesResource, workloads: readonly Workload[]): LeftOut[] {
   const images = workloads.flatMap(({ pods }) => pods?.image ?? []);
   return tree.at('images').items.flatMap((item) => {
-    const [name, tag] = [item.at('name').text, item.at('newTag').text];
+    const name = item.at('name').text;
+    const tag = item.at('newTag').text;
     const isReplaced = (image: string) =>
       `${image}:`.startsWith(`${name}:`) && releaseOfImage(image) !== releaseOfImage(`${name}:${tag}`);
     if (tag === null || !images.some(isReplaced)) return [];

@@ -34,7 +34,8 @@ export function rewritesIn(commands: readonly ShellCommand[]): Rewrite[] {
     const opaque = pipeline.some(isOpaque);
     if (names.length === 0 && !opaque) return [];
     const words = pipeline.flatMap((command) => (isInert(command) || isStart(command) ? [] : wordsIn(command)));
-    const [isLiteral, isSubstitution] = [pipeline.every(isPrinter), pipeline.every(substitutes)];
+    const isLiteral = pipeline.every(isPrinter);
+    const isSubstitution = pipeline.every(substitutes);
     return [{ line: pipeline[0]!.line, names, words, isLiteral, isSubstitution, isOpaque: opaque }];
   });
 }

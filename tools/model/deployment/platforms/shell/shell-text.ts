@@ -128,7 +128,9 @@ class ShellReader {
           : [{ text: string.word.text, isUnresolved: string.word.isUnresolved, line: this.#commandLine }],
       isPiped: this.#isPiped,
     });
-    [this.#words, this.#redirects, this.#isPiped] = [[], [], false];
+    this.#words = [];
+    this.#redirects = [];
+    this.#isPiped = false;
   }
 
   #newLine(): void {

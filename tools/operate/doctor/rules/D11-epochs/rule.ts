@@ -37,7 +37,8 @@ function stale(deployment: Deployment) {
   });
 }
 
-const [key, root] = ['storePathEpochFile', 'storePathRootDir'] as const;
+const key = 'storePathEpochFile';
+const root = 'storePathRootDir';
 
 function unread(broker: ConfFile): Diagnostic[] {
   const damage = broker.facts.store?.epochDamage ?? null;

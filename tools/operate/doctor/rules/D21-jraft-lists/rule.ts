@@ -13,7 +13,8 @@ function findProblems(file: ConfFile) {
   const semicolon = [raft, rpc].find((key) => file.text(key).includes(';'));
   if (semicolon !== undefined)
     return [diagnosticAt('separator', file, semicolon, `semicolons in ${semicolon} = ${file.text(semicolon)}`, ';')];
-  const [members, addresses] = [commaList(file.text(raft)), commaList(file.text(rpc))];
+  const members = commaList(file.text(raft));
+  const addresses = commaList(file.text(rpc));
   if (members.length !== addresses.length) {
     return [
       diagnosticAt('length', file, rpc, `${raft} has ${members.length} entries, but ${rpc} has ${addresses.length}`),

@@ -1,6 +1,7 @@
 import { type RuleTestCase, fixedBroker, namesrv } from '../../testing/cluster.fixture.ts';
 
-const [single, both] = ['10.0.0.8:9876', '10.0.0.8:9876;10.0.0.9:9876'];
+const single = '10.0.0.8:9876';
+const both = '10.0.0.8:9876;10.0.0.9:9876';
 const masters = (lists: readonly string[]) =>
   lists.map((namesrvAddr, i) =>
     fixedBroker(0, { brokerName: `broker-${i}`, brokerIP1: `10.0.1.${i + 1}`, namesrvAddr }),

@@ -7,7 +7,8 @@ function findProblems({ role, environment, pods, docker, path }: Workload): Diag
   if (role !== 'broker' || limit === null) return [];
   // By default, Docker allows a container as much swap as memory.
   const exceeds = (bytes: number) => (docker === undefined ? bytes >= limit.bytes : bytes > limit.bytes);
-  const [initial, maximum] = [heapSizeIn(environment, 'initial'), heapSizeIn(environment, 'maximum')];
+  const initial = heapSizeIn(environment, 'initial');
+  const maximum = heapSizeIn(environment, 'maximum');
   const isAtStart = initial !== null && exceeds(initial.bytes);
   const heap = maximum ?? initial;
   if (heap === null || !exceeds(heap.bytes)) return [];

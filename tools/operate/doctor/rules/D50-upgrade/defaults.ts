@@ -18,7 +18,8 @@ export function changedDefaults(file: ConfFile, from: string, cores = 8): Change
   return [...file.keys.values()].flatMap((now) => {
     const old = keyAt(file.reader, from, now.key);
     if (old === undefined || !now.isRead || reportedElsewhere.test(now.key)) return [];
-    const [before, after] = [textOf(old, from), textOf(now, file.version)];
+    const before = textOf(old, from);
+    const after = textOf(now, file.version);
     return before === after ? [] : [{ key: now.key, before, after }];
   });
 }

@@ -9,7 +9,8 @@ import { counted } from '../../../../base/text/units.ts';
 const ofSystem = /^(rmq_sys_|RMQ_SYS_|CID_RMQ_SYS_|%LMQ%)|@(CID_RMQ_SYS_|%LMQ%)/;
 
 function lackedBy(slave: BrokerSnapshot, master: BrokerSnapshot, kind: keyof ReplicatedTables): string[] {
-  const [slaveTable, masters] = [slave.tables?.[kind], master.settled?.[kind]];
+  const slaveTable = slave.tables?.[kind];
+  const masters = master.settled?.[kind];
   if (slaveTable === undefined || masters === undefined) return [];
   return [...masters].filter((name) => !slaveTable.has(name) && !ofSystem.test(name));
 }

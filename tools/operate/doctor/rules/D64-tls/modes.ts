@@ -22,7 +22,8 @@ type Option = Pick<PlacedLine, 'key' | 'value' | 'line' | 'path'>;
 /** Derives a process's TLS settings from its JVM options. The last occurrence of an option wins. */
 function speaker(name: string, isBroker: boolean, where: FileLocation, options: readonly Option[]): Speaker {
   const find = (wanted: string) => options.findLast(({ key }) => key === wanted);
-  const [mode, enable] = [find('tls.server.mode'), find('tls.enable')];
+  const mode = find('tls.server.mode');
+  const enable = find('tls.enable');
   const known = mode?.value === 'disabled' || mode?.value === 'enforcing' ? mode.value : 'permissive';
   const usesTls = enable === undefined ? known === 'enforcing' : isOn(enable.value);
   const wording = mode ?? enable;

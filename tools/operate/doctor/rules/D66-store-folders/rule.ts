@@ -4,7 +4,8 @@ import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
 import { defaultStoreOf, mayBeDefaultStore } from '../../../../model/deployment/home-folder.ts';
 
-const [root, log] = ['storePathRootDir', 'storePathCommitLog'] as const;
+const root = 'storePathRootDir';
+const log = 'storePathCommitLog';
 /** The first release whose commit log defaults to a folder below storePathRootDir. */
 const logFollowsSince = '4.9.4';
 
@@ -34,7 +35,8 @@ function storedLog(broker: ConfFile): Diagnostic[] {
   const { store } = broker.facts;
   if (store === undefined) return [];
   const { mappedFileSizeCommitLog: segments, mappedFileSizeConsumeQueue: queues } = store.sizes;
-  const [place, rootFolder] = [normal(broker.text(log)), normal(broker.text(root))];
+  const place = normal(broker.text(log));
+  const rootFolder = normal(broker.text(root));
   const isInside = place === '.' || place.startsWith(`${rootFolder}/`);
   if (segments !== undefined && !isInside)
     return [

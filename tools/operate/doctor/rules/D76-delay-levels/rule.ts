@@ -38,7 +38,8 @@ function differing({ replicas, name }: ConfiguredGroup): Diagnostic[] {
   const longest = readable.toSorted((a, b) => levels(b).length - levels(a).length)[0];
   const other = readable.find((broker) => levels(broker).join(' ') !== levels(longest!).join(' '));
   if (longest === undefined || other === undefined) return [];
-  const [most, fewer] = [levels(longest), levels(other)];
+  const most = levels(longest);
+  const fewer = levels(other);
   const text =
     most.length === fewer.length
       ? `the replicas of ${name} have different delay levels: ${other.text(key).trim()} here`

@@ -2,7 +2,8 @@ import { broker, type RuleTestCase, controller, fixedBroker } from '../../testin
 import { ConfFile } from '../../../../model/deployment/conf-file.ts';
 
 const noAddress = { brokerIP1: null, brokerIP2: null };
-const [a, b] = [{ brokerName: 'broker-a' }, { brokerName: 'broker-b' }];
+const a = { brokerName: 'broker-a' };
+const b = { brokerName: 'broker-b' };
 
 function copies(replicas: number, { facts }: ConfFile): ConfFile {
   const place = { path: 'mq.yaml', line: 1, kind: 'kubernetes', name: 'mq', role: 'broker' } as const;

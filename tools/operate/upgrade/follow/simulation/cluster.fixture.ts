@@ -198,7 +198,10 @@ export class ModelCluster {
   #electController(): void {
     const hosts = this.servers.filter((server) => this.isUp(server) && server.hostsController);
     // Running controllers have their records in memory.
-    if (this.#isRecordDeleted && hosts.length === 0) [this.records, this.#isRecordDeleted] = [new Map(), false];
+    if (this.#isRecordDeleted && hosts.length === 0) {
+      this.records = new Map();
+      this.#isRecordDeleted = false;
+    }
     if (this.isLeaderless || !this.hasQuorum(hosts)) this.leader = null;
     // The loss of a leader is noticed in one tick, and the next one is elected in another.
     else if (this.leader === null) this.leader = hosts.at(-1)!;

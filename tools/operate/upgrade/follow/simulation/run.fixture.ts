@@ -109,7 +109,10 @@ export class SimulatedRun {
       if (isDue()) return;
       if (this.tracker.isLeftToOperator && isAnswered)
         this.startFollow(progressAfter(this.tracker.progress, this.site.script.length));
-      if (this.tracker.done !== best) [best, sinceTick] = [this.tracker.done, this.cluster.tick];
+      if (this.tracker.done !== best) {
+        best = this.tracker.done;
+        sinceTick = this.cluster.tick;
+      }
       assert.ok(
         this.cluster.tick - sinceTick < stallTicks && this.cluster.tick < ticksMax,
         'the upgrade does not get on',

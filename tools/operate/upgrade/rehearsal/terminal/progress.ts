@@ -67,7 +67,10 @@ export class RehearsalProgress implements Disposable {
   begin(activity: string, phase?: RehearsalPhase): void {
     const sinceMs = Date.now();
     const index = this.#phases.findIndex(([name]) => name === phase);
-    if (index > 0) [this.#phases, this.#phaseMs] = [this.#phases.slice(index), null];
+    if (index > 0) {
+      this.#phases = this.#phases.slice(index);
+      this.#phaseMs = null;
+    }
     if (index >= 0) this.#phaseMs ??= sinceMs;
     this.pause();
     this.#timer = setInterval(() => {

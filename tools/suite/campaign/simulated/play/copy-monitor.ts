@@ -29,7 +29,8 @@ export function monitorCopies(simulation: Simulation, replicas: readonly Replica
 function hasRecordAt(logFolder: string, offset: number): boolean {
   const file = path.join(logFolder, String(offset - (offset % fileBytes)).padStart(20, '0'));
   if (!existsSync(file)) return false;
-  const [descriptor, header] = [openSync(file, 'r'), Buffer.alloc(offsetField + 8)];
+  const descriptor = openSync(file, 'r');
+  const header = Buffer.alloc(offsetField + 8);
   readSync(descriptor, header, 0, header.length, offset % fileBytes);
   closeSync(descriptor);
   return header.readInt32BE() > 0 && Number(header.readBigInt64BE(offsetField)) === offset;

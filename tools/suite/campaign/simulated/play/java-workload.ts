@@ -50,8 +50,12 @@ export class JavaWorkload extends Workload {
   }
 
   override async send(kind: MessageKind, bodyBytes?: number): Promise<void> {
-    const [{ simulation, brokerName }, { random }, { topic, queues }] = [this.#java, this, messageKinds[kind]];
-    const [id, sentMs, queueId] = [++this.#lastId, Date.now(), random.int(queues)];
+    const { simulation, brokerName } = this.#java;
+    const { random } = this;
+    const { topic, queues } = messageKinds[kind];
+    const id = ++this.#lastId;
+    const sentMs = Date.now();
+    const queueId = random.int(queues);
     const { count, hold, decision, awaitsCheck } = drawSend(kind, random, sentMs);
     const keys = this.nextKeys(kind, count);
     const messages = keys.map((key) => messageOf(key, bodyBytes, hold?.properties));
@@ -107,11 +111,9 @@ export class JavaWorkload extends Workload {
 
   /** Every replica gets the groups first, as in a cluster with a history. */
   protected override async startConsumers(operator: Operator): Promise<void> {
-    const [{ simulation, brokerName, hasRetries }, { brokers, client }, popGroup] = [
-      this.#java,
-      this.options,
-      consumerGroupFor('pop'),
-    ];
+    const { simulation, brokerName, hasRetries } = this.#java;
+    const { brokers, client } = this.options;
+    const popGroup = consumerGroupFor('pop');
     for (const address of brokers) {
       await operator.createTopic(address, {
         topicName: `%RETRY%${pushGroup}`,

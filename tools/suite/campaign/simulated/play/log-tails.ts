@@ -88,7 +88,8 @@ function recordsOf(replica: ReplicaFiles, fromOffset: number) {
     .filter(({ startOffset, size }) => startOffset + size > fromOffset)
     .flatMap(({ file }) => decodeRecords(readFileSync(file)).map(inflated))
     .map((message) => {
-      const [key, offset] = [keyOf(message), message.physicalOffset];
+      const key = keyOf(message);
+      const offset = message.physicalOffset;
       return {
         key,
         offset,

@@ -46,7 +46,9 @@ export class Player {
   #lastFaulted: readonly PlannedServer[] = [];
 
   constructor(group: SearchedGroup) {
-    [this.#group, this.#trial, this.#random] = [group, group.trial, seededRandom(group.trial.options.seed)];
+    this.#group = group;
+    this.#trial = group.trial;
+    this.#random = seededRandom(group.trial.options.seed);
     group.host.simulation.on('held', () => this.#onHeld?.());
   }
 
@@ -94,7 +96,8 @@ export class Player {
   }
 
   async #serversOf(who: string): Promise<readonly PlannedServer[]> {
-    const [group, trial] = [this.#group, this.#trial];
+    const group = this.#group;
+    const trial = this.#trial;
     if (who === 'it') return this.#lastFaulted;
     if (who === 'the master') await patiently(() => isAlive(trial, group.master));
     const { replicas, controllers, cluster } = trial;
@@ -120,7 +123,8 @@ export class Player {
     const { cluster } = trial;
     const named = new Set((await Promise.all(who.map((phrase) => this.#serversOf(phrase)))).flat());
     const servers = [...named].filter((server) => isAlive(trial, server) && !trial.faults.has(server, fault));
-    const [first, point] = [firstOf(servers), failpoints.find(({ name }) => heldAt(name) === fault)];
+    const first = firstOf(servers);
+    const point = failpoints.find(({ name }) => heldAt(name) === fault);
     this.#lastFaulted = servers;
     const clear = () => settled(servers.map((server) => within(cluster.clear(server, fault), servingMs)));
     if (point !== undefined) {
@@ -141,7 +145,9 @@ export class Player {
   }
 
   async #command(text: string): Promise<void> {
-    const [group, trial, part] = [this.#group, this.#trial, storeParts.find((part) => snapshotOf(part) === text)];
+    const group = this.#group;
+    const trial = this.#trial;
+    const part = storeParts.find((part) => snapshotOf(part) === text);
     if (part !== undefined) return await trial.with(StoreDamages).snapshot(part);
     if (text === plannedSwitch || text === outsiderElection) return await this.#elect(text === plannedSwitch);
     if (text === forcedElection) return await causeElection(trial);
@@ -154,7 +160,8 @@ export class Player {
   }
 
   async #elect(isMember: boolean): Promise<void> {
-    const [{ master, record, workload }, trial] = [this.#group, this.#trial];
+    const { master, record, workload } = this.#group;
+    const trial = this.#trial;
     const fits = (server: PlannedServer) =>
       server !== master &&
       !isOn(trial.cluster.configOf(server).asyncLearner) &&

@@ -55,7 +55,9 @@ export class SearchedGroup implements AsyncDisposable {
   #missingCopies: readonly MissingCopies[] = [];
 
   private constructor(host: SimulatedHost, trial: Trial) {
-    [this.host, this.trial, this.#deadlines] = [host, trial, trial.options.profile.deadlines];
+    this.host = host;
+    this.trial = trial;
+    this.#deadlines = trial.options.profile.deadlines;
     trial.cluster.overlapsFaults = true;
     trial.history.onJudgement.add(({ fates, violations }) => {
       for (const [key, fate] of fates) if (fate.class !== 'unchecked') this.fates.set(key, fate);
@@ -65,7 +67,8 @@ export class SearchedGroup implements AsyncDisposable {
 
   /** Starts the servers. */
   static async start(host: SimulatedHost, release: string, schedule: SimulatedSchedule): Promise<SearchedGroup> {
-    const [profile, deadlineMs] = [readProfile(schedule.profile), schedule.recoveryMs ?? recoveryMs];
+    const profile = readProfile(schedule.profile);
+    const deadlineMs = schedule.recoveryMs ?? recoveryMs;
     const trial = await Trial.start({
       host,
       topology: topologyOf(schedule),
@@ -222,7 +225,8 @@ export class SearchedGroup implements AsyncDisposable {
   }
 
   #watchLogs(): void {
-    const [{ trial, host }, tails] = [this, this.#tails];
+    const { trial, host } = this;
+    const tails = this.#tails;
     const { cluster } = trial;
     const filesOf = (server: PlannedServer): ReplicaFiles => {
       const { storePathRootDir, dLegerSelfId } = cluster.configOf(server);
