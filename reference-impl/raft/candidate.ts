@@ -23,7 +23,7 @@ export class Candidate {
    * votes.
    */
   #mustIncreaseTerm = false;
-  #hurries = false;
+  #retriesSoon = false;
 
   constructor(options: RaftOptions, member: MemberState, log: RaftLog, outbox: Outbox) {
     this.#options = options;
@@ -34,7 +34,7 @@ export class Candidate {
 
   increaseTermNext(): void {
     this.#mustIncreaseTerm = true;
-    this.#hurries = false;
+    this.#retriesSoon = false;
   }
 
   /**
@@ -42,7 +42,7 @@ export class Candidate {
    */
   takeLeadership(): void {
     this.#mustIncreaseTerm = true;
-    this.#hurries = true;
+    this.#retriesSoon = true;
   }
 
   /** Called on becoming a follower, so that the next election starts in the current term. */
@@ -54,7 +54,7 @@ export class Candidate {
   /** Abandons the current vote round. Late responses to it are ignored. */
   abandon(): void {
     this.#round = null;
-    this.#hurries = false;
+    this.#retriesSoon = false;
   }
 
   /** Advances the election timers. Returns true if the election is won. */
@@ -130,7 +130,7 @@ export class Candidate {
 
   #intervalMs(): number {
     const { minVoteIntervalMs, maxVoteIntervalMs } = this.#options.timings;
-    if (this.#hurries) return this.#options.random.int(minVoteIntervalMs / 3);
+    if (this.#retriesSoon) return this.#options.random.int(minVoteIntervalMs / 3);
     return minVoteIntervalMs + this.#options.random.int(maxVoteIntervalMs - minVoteIntervalMs);
   }
 }

@@ -18,21 +18,21 @@ const ofRoutes: Readonly<Record<string, Between<RouteEvent>>> = {
   'NameServers list another slave': (before, after) => after.slaves.some((name) => !before.slaves.includes(name)),
 };
 
-interface Eve {
+interface PrecedingState {
   readonly isNow: (trial: Trial) => Promise<boolean>;
   /** The event that follows this state. If that has occurred, the state passed too quickly to be polled. */
   readonly before: string;
 }
 
 /** Transient states that precede an event, detected by polling the servers. */
-const eves: Readonly<Record<string, Eve>> = {
+const precedingStates: Readonly<Record<string, PrecedingState>> = {
   'an election begins': { isNow: hasNoLivingMaster, before: 'another replica is elected' },
   'a slave is nearly in sync': { isNow: isNearlyInSync, before: 'a replica joins the SyncStateSet' },
 };
 
 /** The values of `{event}` in the step "the scenario waits until {event}". */
 export const awaitableEvents: readonly string[] = [
-  ...Object.keys(eves),
+  ...Object.keys(precedingStates),
   ...Object.keys(ofRecords),
   ...Object.keys(ofRoutes),
 ];
@@ -42,16 +42,16 @@ export const awaitableEvents: readonly string[] = [
  */
 export async function awaitEvent(trial: Trial, what: string, sinceMs: number): Promise<void> {
   const { observer } = trial.cluster;
-  const eve = eves[what];
+  const preceding = precedingStates[what];
   let isNow = false;
   const look = () => {
     // Do not await these polls, so that a paused server does not delay the responses of the others.
     void observer.pollAll();
-    void eve?.isNow(trial).then(
+    void preceding?.isNow(trial).then(
       (is) => (isNow ||= is),
       () => undefined,
     );
-    return isNow || hasEventOccurred(observer.history, trial.group, eve?.before ?? what, sinceMs);
+    return isNow || hasEventOccurred(observer.history, trial.group, preceding?.before ?? what, sinceMs);
   };
   try {
     await until(what, look, (isThere) => isThere, { ...trial.within('switch'), pollMs: 20 });

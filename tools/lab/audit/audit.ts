@@ -111,8 +111,8 @@ export class Audit {
     this.#assertNone(all.filter((violation) => isGrave(violation) && !this.#reported.has(violation.text)));
   }
 
-  get sifted(): KnownFindings['sifted'] {
-    return this.#known.sifted;
+  get explainedViolations(): KnownFindings['explainedViolations'] {
+    return this.#known.explainedViolations;
   }
 
   get knownLosses(): KnownLosses {
@@ -164,7 +164,7 @@ export class Audit {
 
   #assertNone(violations: readonly Violation[], after?: Ending, overload?: Inconclusive): void {
     for (const { text } of violations) this.#reported.add(text);
-    const left = this.#known.sift(violations, after);
+    const left = this.#known.withoutKnownIssues(violations, after);
     if (left.length > 0 && !this.knownLosses.absorb(left))
       assertNoViolations(left, this.#trial.options.evidenceFolder, overload);
   }

@@ -26,10 +26,10 @@ test('a violation is a known issue only with the release, the fields and the log
   const slave = staleOffset('slave');
   const master = staleOffset('master');
   const affected = findingsOf(apacheTarget('5.5.0'));
-  assert.deepEqual(affected.sift([slave]), [slave]);
+  assert.deepEqual(affected.withoutKnownIssues([slave]), [slave]);
   writeFileSync(path.join(scratch.path, 'broker-a-1.log'), 'ERROR SyncConsumerOffset Exception');
-  assert.deepEqual(affected.sift([slave, master, slave]), [master]);
-  assert.deepEqual(findingsOf(apacheTarget('5.5.1')).sift([slave]), [slave]);
+  assert.deepEqual(affected.withoutKnownIssues([slave, master, slave]), [master]);
+  assert.deepEqual(findingsOf(apacheTarget('5.5.1')).withoutKnownIssues([slave]), [slave]);
   assert.deepEqual(reported, ['consumer-offsets-not-copied']);
 });
 

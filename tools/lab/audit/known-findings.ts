@@ -17,7 +17,7 @@ import { KnownLosses } from './known-losses.ts';
 import type { Observe } from '../trial/trial.ts';
 import { auditNotes } from './notes.ts';
 
-export type SiftedViolation = Pick<Violation, 'check' | 'id' | 'count'>;
+export type ExplainedViolation = Pick<Violation, 'check' | 'id' | 'count'>;
 
 export interface KnownFindingsOptions {
   /** The target of each broker, before and after an upgrade. */
@@ -34,8 +34,8 @@ export interface KnownFindingsOptions {
  */
 export class KnownFindings {
   readonly losses: KnownLosses;
-  /** What `sift` has taken out. A comparison of builds counts these violations too. */
-  readonly sifted: SiftedViolation[] = [];
+  /** What `withoutKnownIssues` has taken out. A comparison of builds counts these violations too. */
+  readonly explainedViolations: ExplainedViolation[] = [];
   readonly #options: KnownFindingsOptions;
   readonly #issues: readonly KnownIssue[];
   readonly #reported = new Set<KnownIssue>();
@@ -73,12 +73,12 @@ export class KnownFindings {
   }
 
   /** Like `unexplained`, and reports the issues that explain the others. */
-  sift(violations: readonly Violation[], after?: Ending): Violation[] {
+  withoutKnownIssues(violations: readonly Violation[], after?: Ending): Violation[] {
     return violations.filter((violation) => {
       const issue = this.#issueOf(violation, after);
       if (issue === undefined) return true;
       const { check, id, count } = violation;
-      this.sifted.push({ check, id, count });
+      this.explainedViolations.push({ check, id, count });
       if (!this.#reported.has(issue)) this.#options.onIssue?.(issue);
       this.#reported.add(issue);
       return false;

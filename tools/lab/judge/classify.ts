@@ -6,7 +6,7 @@ import { type Violation, countedViolation, keysOf, type SendReceipt, repeatedRow
 import type { Wait, GroupEvidence } from './history/reading.ts';
 import { lossTraits } from './loss-traits.ts';
 import { withLossContext, withOrigins } from './origins.ts';
-import { type Sighting, nothingEarlier } from './sighting.ts';
+import { type MessageStatus, nothingEarlier } from './message-status.ts';
 
 const losses = {
   message: { check: 'no-acknowledged-loss', what: 'acknowledged messages are lost' },
@@ -25,27 +25,27 @@ interface Circumstances {
 }
 
 export function classify(
-  sightings: readonly Sighting[],
+  statuses: readonly MessageStatus[],
   { group, wait, fields }: Circumstances,
   { reported, foundMs } = nothingEarlier,
 ): Judgement {
-  const survivors = survivorsAmong(sightings);
+  const survivors = survivorsAmong(statuses);
   const [allowances, underLoad] =
     group === undefined ? [] : [new Allowances(group, 1, survivors), new Allowances(group, group.stretch, survivors)];
-  const keptUntilMs = ({ key, isIntact, isCopy }: Sighting) => {
+  const keptUntilMs = ({ key, isIntact, isCopy }: MessageStatus) => {
     if (isIntact) return Infinity;
     return isCopy ? -Infinity : (foundMs.get(key) ?? -Infinity);
   };
   const fates = new Map<string, Fate>();
-  const absent: Sighting[] = [];
+  const absent: MessageStatus[] = [];
   const awaited: string[] = [];
   const settles: string[] = [];
-  for (const sighting of sightings) {
-    const { key, state, send, skippedBy } = sighting;
+  for (const status of statuses) {
+    const { key, state, send, skippedBy } = status;
     fates.set(key, { class: state === 'found' || state === 'deleted' ? state : 'unchecked' });
     if (state === 'unread') awaited.push(key);
     if (state === 'found' || state === 'deleted' || state === 'unread' || reported.has(key)) continue;
-    const allowedBy = (some?: Allowances) => send && some?.fateOf(send, keptUntilMs(sighting));
+    const allowedBy = (some?: Allowances) => send && some?.fateOf(send, keptUntilMs(status));
     const allowed: Fate | undefined = skippedBy ? { class: 'allowed', by: skippedBy } : allowedBy(allowances);
     if (allowed === undefined && state !== 'gone') awaited.push(key);
     if (allowed === undefined && state === 'missing' && wait === 'none') continue;
@@ -54,15 +54,15 @@ export function classify(
       fates.set(key, allowed);
       continue;
     }
-    absent.push(sighting);
+    absent.push(status);
     // Load can make a loss uncertain, but never allowed.
     if ((state === 'gone' || (state === 'missing' && wait === 'full')) && !allowedBy(underLoad))
       fates.set(key, { class: 'lost' });
   }
-  const isLost = ({ key }: Sighting) => fates.get(key)!.class === 'lost';
+  const isLost = ({ key }: MessageStatus) => fates.get(key)!.class === 'lost';
   const groups = Map.groupBy(
     absent.sort((a, b) => Number(isLost(b)) - Number(isLost(a))),
-    (sighting) => [sighting.kind, sighting.id, isLost(sighting)].join(),
+    (status) => [status.kind, status.id, isLost(status)].join(),
   );
   const violations = Array.from(groups.values(), (same) => {
     const violation = lossViolation(same, isLost(same[0]!), fields);
@@ -74,21 +74,21 @@ export function classify(
       group,
     );
   });
-  const decided = sightings.filter(({ key }) => !['unchecked', 'deleted'].includes(fates.get(key)!.class));
+  const decided = statuses.filter(({ key }) => !['unchecked', 'deleted'].includes(fates.get(key)!.class));
   const checked = Array.from(new Set(decided.map(({ kind }) => kind)), (kind) => losses[kind].check);
   return { fates, violations, checked, awaited, settles };
 }
 
 /** The sends that survived. Of a message that was acknowledged twice, either may be lost. */
-function survivorsAmong(sightings: readonly Sighting[]): SendReceipt[] {
-  if (sightings.every(({ state }) => state === 'found' || state === 'deleted')) return [];
-  const repeated = keysOf(repeatedRows(sightings));
-  return sightings.flatMap(({ key, state, send, isIntact }) =>
+function survivorsAmong(statuses: readonly MessageStatus[]): SendReceipt[] {
+  if (statuses.every(({ state }) => state === 'found' || state === 'deleted')) return [];
+  const repeated = keysOf(repeatedRows(statuses));
+  return statuses.flatMap(({ key, state, send, isIntact }) =>
     state === 'found' && isIntact !== false && !repeated.has(key) ? (send ?? []) : [],
   );
 }
 
-function lossViolation(same: readonly Sighting[], isCertain: boolean, fields?: FailureFields): Violation {
+function lossViolation(same: readonly MessageStatus[], isCertain: boolean, fields?: FailureFields): Violation {
   const { kind, id } = same[0]!;
   const { check, what, ...ofKind } = losses[kind];
   return countedViolation(

@@ -5,17 +5,17 @@ import { faultPeriods } from './history/fault-periods.ts';
 import { type SendReceipt, physicalOffsetOf, storedBy } from './history/ledger.ts';
 import { wasInSync, masterTerms, recordsOf, termAt } from './history/master-terms.ts';
 import type { GroupEvidence } from './history/reading.ts';
-import type { Sighting } from './sighting.ts';
+import type { MessageStatus } from './message-status.ts';
 
 /** How long after a fault a master may still be without its slaves and controllers. */
 const aftermathMs = 5_000;
 
 /** @param lost each must have its send. */
 export function lossTraits(
-  lost: readonly Sighting[],
+  lost: readonly MessageStatus[],
   survivors: readonly SendReceipt[],
   group: GroupEvidence,
-  keptUntilMs: (sighting: Sighting) => number,
+  keptUntilMs: (status: MessageStatus) => number,
 ): Map<string, LossTrait[]> {
   const ofGroups = Map.groupBy(lost, ({ send }) => send!.brokerName);
   return new Map(

@@ -12,12 +12,12 @@ export const stockGroup = offered.group;
  */
 export async function createStockTopic(trial: Trial): Promise<void> {
   const { operator, options, replicas } = trial;
-  const heirs = options.topology.brokers[0]!.roles === 'fixed' ? [] : replicas;
+  const successors = options.topology.brokers[0]!.roles === 'fixed' ? [] : replicas;
   const { topicName } = stockTopic;
   const master = addressOf(await trial.master());
   await operator.createTopic(master, stockTopic);
   const look = async () => {
-    for (const replica of heirs) await operator.topicStats(addressOf(replica), topicName);
+    for (const replica of successors) await operator.topicStats(addressOf(replica), topicName);
     return await trial.routes(topicName);
   };
   const known = (routes: Awaited<ReturnType<typeof look>>) => routes.every((route) => route.master === master);

@@ -41,7 +41,7 @@ export function explainMissedObjective(trial: Trial, thrown: unknown): unknown {
 /** A generated scenario cuts its waits short on purpose. */
 function isExplainable(trial: Trial, thrown: unknown): boolean {
   const { kind, id } = failureDetails(thrown);
-  return (kind === 'timeout' || id === masterAgain) && !trial.hurries && mayComeFromFault(thrown);
+  return (kind === 'timeout' || id === masterAgain) && !trial.hasShortDeadlines && mayComeFromFault(thrown);
 }
 
 function withSyncStateSet(thrown: unknown, { mode, successor, syncStateSet }: ElectionFacts): unknown {

@@ -85,7 +85,7 @@ export class SiteAudit {
 
   /** The violations that no known issue of the two releases explains. */
   unexplained(violations: readonly Violation[]): Violation[] {
-    return this.#known.sift(violations);
+    return this.#known.withoutKnownIssues(violations);
   }
 
   /** A step does not record that the process it started serves, and the audit takes a process without that record for a fault. */
@@ -106,7 +106,7 @@ export class SiteAudit {
   }
 
   #note(violations: readonly Violation[]): void {
-    for (const violation of this.#known.sift(violations)) this.#found.set(violation.text, violation);
+    for (const violation of this.#known.withoutKnownIssues(violations)) this.#found.set(violation.text, violation);
   }
 
   get #running(): AuditedGroup[] {

@@ -35,8 +35,8 @@ export const observationMediaType = 'application/x.switchlab.observation+json';
 export const failureMediaType = 'application/x.switchlab.failure+json';
 /** Each `SetAsideLoss` of the final audit is attached as JSON under this type. */
 export const setAsideMediaType = 'application/x.switchlab.set-aside+json';
-/** The attachment with a scenario's `SiftedViolation`s. */
-export const siftedMediaType = 'application/x.switchlab.sifted+json';
+/** The attachment with a scenario's `ExplainedViolation`s. */
+export const siftedMediaType = 'application/x.switchlab.explainedViolations+json';
 
 /** An error as Cucumber reports it. */
 export interface ThrownError {

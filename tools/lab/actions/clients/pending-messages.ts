@@ -338,9 +338,9 @@ export class PendingMessages implements MessageSource, AsyncDisposable {
     const { release, name } = master.target;
     if (since5 !== undefined && release === 'old')
       throw new Unsupported(`${name} has no ${since5}: they were added in 5.0.`);
-    const heirs = isElected ? await this.#trial.slaves() : [];
+    const successors = isElected ? await this.#trial.slaves() : [];
     for (const topicName of [topic, ...(comesAgainIn === undefined ? [] : [comesAgainIn(topic)])])
-      for (const server of [master, ...heirs])
+      for (const server of [master, ...successors])
         await operator.createTopic(addressOf(server), { topicName, readQueueNums: 2, writeQueueNums: 2, perm: 6 });
     const isRouted = (routes: readonly GroupView[]) => routes.every((route) => route.master !== null);
     await until(`${topic} has a route`, () => this.#trial.routes(topic), isRouted, this.#trial.within('online'));

@@ -84,12 +84,13 @@ export async function recoverServers(trial: Trial, who: string, way: RecoveryVar
   await trial.with(LostServers).end(servers);
   if (way.change !== undefined) await end(trial, servers);
   // Check first, because the restarted broker's registration would hide a stale entry.
-  if (!trial.hurries && servers.some((server) => server.role === 'broker' && !isAlive(trial, server)))
+  if (!trial.hasShortDeadlines && servers.some((server) => server.role === 'broker' && !isAlive(trial, server)))
     await assertNoStaleRoutes(trial);
   await mendAll(trial, servers, way);
   // Wait until the old master can be elected again, in case the next step takes down the new one. Campaigns skip the
   // wait on purpose.
-  if (who === 'the old master' && way === plainRecovery && trial.isElected && !trial.hurries) await awaitJoined(trial);
+  if (who === 'the old master' && way === plainRecovery && trial.isElected && !trial.hasShortDeadlines)
+    await awaitJoined(trial);
 }
 
 export async function restartServers(trial: Trial, who: string, way: RecoveryVariant): Promise<void> {

@@ -45,11 +45,11 @@ export class ControllerRecord {
 
   /**
    * Saves the record before a fault, which may follow other faults. Waits only briefly for the running replicas to be
-   * in sync. Keeps the previous record if no controller responds, or if the trial `hurries`.
+   * in sync. Keeps the previous record if no controller responds, or if the trial has short deadlines.
    */
   async rememberBeforeFault(): Promise<void> {
-    const { cluster, isElected, running, hurries } = this.#trial;
-    if (hurries || !isElected || cluster.running('controller').length === 0) return;
+    const { cluster, isElected, running, hasShortDeadlines } = this.#trial;
+    if (hasShortDeadlines || !isElected || cluster.running('controller').length === 0) return;
     this.#masterBefore = (await this.#askMaster().catch(() => null)) ?? this.#masterBefore;
     const followers = running.filter((server) => this.#trial.electable.includes(server));
     const isSettled = (info: ReplicasInfoResponse) => info.inSyncReplicas.length >= followers.length;

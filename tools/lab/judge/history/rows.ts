@@ -1,5 +1,5 @@
 // What the rows of sends and deliveries tell about their messages.
-import type { DeliveryKind } from '../sighting.ts';
+import type { DeliveryKind } from '../message-status.ts';
 import type { Delivery, Send, SendAttempt, SendKind, SendReceipt, Served } from './ledger.ts';
 
 const deliveryKinds: Readonly<Record<SendKind, DeliveryKind>> = {

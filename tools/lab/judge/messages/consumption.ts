@@ -8,7 +8,7 @@ import { masterTerms } from '../history/master-terms.ts';
 import type { MessagesInput } from '../history/messages-reading.ts';
 import type { GroupEvidence } from '../history/reading.ts';
 import { hasPlace, isAcknowledged, isReceipt } from '../history/rows.ts';
-import type { Earlier, Sighting } from '../sighting.ts';
+import type { Earlier, MessageStatus } from '../message-status.ts';
 import type { MasterRead } from './master-read.ts';
 
 /** Decides whether the stored messages have reached their consumers. */
@@ -49,17 +49,17 @@ export class Consumption {
 
   /**
    * What the reading shows of a stored message.
-   * @param found its sighting if no consumer lacks it
+   * @param found its status if no consumer lacks it
    * @param id for a POP or retried message that was not delivered
    */
-  sightingOf(send: Send, found: Sighting, id: string | undefined): Sighting {
+  statusOf(send: Send, found: MessageStatus, id: string | undefined): MessageStatus {
     const { key } = send;
     if (this.has(key)) return found;
     if (send.kind === 'pop') return { ...found, id, state: 'missing', isIntact: true };
     if (!this.#isOwed(send) || !this.#blamesConsumers) return found;
     const sentBackMs = this.#sentBackMs.get(key);
     if (sentBackMs !== undefined) {
-      const missing: Sighting = { ...found, kind: 'retry', id, state: 'missing' };
+      const missing: MessageStatus = { ...found, kind: 'retry', id, state: 'missing' };
       const retry = this.#erasedRetryOf(send, sentBackMs);
       return retry === undefined ? { ...missing, isIntact: true } : { ...missing, send: retry, isCopy: true };
     }

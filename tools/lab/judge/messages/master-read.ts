@@ -1,7 +1,7 @@
 import { physicalOffsetOf, type Send, type Served } from '../history/ledger.ts';
 import { type MessagesInput, tolerates } from '../history/messages-reading.ts';
 import { hasPlace } from '../history/rows.ts';
-import type { Earlier } from '../sighting.ts';
+import type { Earlier } from '../message-status.ts';
 
 type Row = Send | Served;
 

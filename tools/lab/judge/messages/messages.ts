@@ -11,10 +11,10 @@ import { duplicatedKeys } from '../invariants/duplicates.ts';
 import { withoutRevocable } from '../invariants/revoked.ts';
 import { openTransactions } from '../invariants/transactions.ts';
 import { withOrigins } from '../origins.ts';
-import { type Earlier, nothingEarlier } from '../sighting.ts';
+import { type Earlier, nothingEarlier } from '../message-status.ts';
 import { Consumption } from './consumption.ts';
 import { MasterRead } from './master-read.ts';
-import { sightingsOf } from './sightings.ts';
+import { statusesOf } from './statuses.ts';
 
 /** The checks that examine only what was read. An incomplete read, or a read from the wrong broker, cannot make them fail. */
 const inAnyRead: ReadonlySet<string> = new Set(['contents', 'nothing-invented', 'filter-position']);
@@ -33,7 +33,7 @@ export function judgeMessages(reading: MessagesInput, earlier: Earlier = nothing
 
   const isWhole = wrong.length === 0 && unreadable(required.sends, required.stored).length === 0;
   const consumption = new Consumption(reading, read, earlier, isWhole);
-  const classes = classify(sightingsOf(reading, read, consumption, earlier), reading, earlier);
+  const classes = classify(statusesOf(reading, read, consumption, earlier), reading, earlier);
 
   // Brokers do not check transactions or redeliver in order, so a message with follow-ups keeps its whole deadline.
   const overtaken = followUps === undefined ? [] : classes.violations.flatMap(({ keys = [] }) => keys);

@@ -56,9 +56,9 @@ export class ProgramTopics {
   /** Whether every replica that may become master has the topics. Slaves copy them only every 10 s. */
   async areReplicated(): Promise<boolean> {
     const { operator, options, replicas } = this.#trial;
-    const heirs = options.topology.brokers[0]!.roles === 'fixed' ? [] : replicas;
+    const successors = options.topology.brokers[0]!.roles === 'fixed' ? [] : replicas;
     const tables = await Promise.all(
-      heirs.map((successor) => operator.topicConfigs(addressOf(successor)).catch(ignoreUnlessLabBug)),
+      successors.map((successor) => operator.topicConfigs(addressOf(successor)).catch(ignoreUnlessLabBug)),
     );
     return tables.every((table) => [...this.#created].every((topic) => table?.[topic] !== undefined));
   }

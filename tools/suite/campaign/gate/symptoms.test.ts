@@ -24,7 +24,7 @@ test('a clean run has no symptoms', () => {
 
 test('losses count even if they match a known issue, or the settings allow them', () => {
   const loss = (count?: number) => ({ check: 'no-acknowledged-loss', count });
-  const run = runWith({ violations: [loss(3), loss()], sifted: [loss(10)], allowed: 7 });
+  const run = runWith({ violations: [loss(3), loss()], explainedViolations: [loss(10)], allowed: 7 });
   assert.deepEqual(observationOfRun({ run, knownIssues: ['lone-master-acknowledges'] }), {
     symptoms: { 'no-acknowledged-loss': 14, 'messages lost as the settings allow': 7 },
     resembles: ['lone-master-acknowledges'],
@@ -71,9 +71,9 @@ test('a run that crashed or missed its state is a symptom, and not a clean run',
   });
 });
 
-const scenarioWith = (fields: object, sifted: readonly { check: 'replies' }[] = []) =>
+const scenarioWith = (fields: object, explainedViolations: readonly { check: 'replies' }[] = []) =>
   observationOfScenario({ verdict: 'pass', steps: [], observations: [], ...fields } as unknown as ScenarioResult, {
-    sifted,
+    explainedViolations,
     repeated: {},
     trace: { digest: '', executed: '' },
   });

@@ -16,7 +16,7 @@ import type { RepeatCounts } from '../simulated/repeats.ts';
 import type { JudgedRun } from '../simulated/runner.ts';
 import { writeStopsOf } from '../simulated/write-stops.ts';
 import { type Samples, sumOf } from './rank-test.ts';
-import type { SiftedViolation } from '../../../lab/audit/known-findings.ts';
+import type { ExplainedViolation } from '../../../lab/audit/known-findings.ts';
 
 export interface Observation {
   readonly symptoms: Readonly<Record<string, number>>;
@@ -91,13 +91,13 @@ export function observationOfRun(
 ): Observation {
   if (run === undefined || run.startFailure !== undefined)
     return { ...observationOf([], [], error), hasError: true, ...(trace && { trace }) };
-  const { violations, sifted = [], allowed, repeated, brokenPromises, schedule, played, sends } = run;
+  const { violations, explainedViolations = [], allowed, repeated, brokenPromises, schedule, played, sends } = run;
   const stopsMs = writeStopsOf(schedule.actions, played, sends).map(
     ([, ms]) => ms ?? schedule.recoveryMs ?? recoveryMs,
   );
   const returned = cause?.key?.fields?.like;
   const counts: Count[] = [
-    ...[...violations, ...sifted].flatMap(countsOf),
+    ...[...violations, ...explainedViolations].flatMap(countsOf),
     ...Object.entries(brokenPromises),
     [allowedLoss, allowed],
     ...repeatCounts(repeated),
@@ -109,7 +109,11 @@ export function observationOfRun(
 
 export function observationOfScenario(
   result: ScenarioResult,
-  { sifted, repeated, trace }: { sifted: readonly SiftedViolation[]; repeated: RepeatCounts; trace: RunTrace },
+  {
+    explainedViolations,
+    repeated,
+    trace,
+  }: { explainedViolations: readonly ExplainedViolation[]; repeated: RepeatCounts; trace: RunTrace },
 ): Observation {
   const { verdict, steps, messages, observations, knownIssues = [] } = result;
   const valuesOf = (note: string) => observations.flatMap(({ what, value }) => (what === note ? [value] : []));
@@ -118,7 +122,7 @@ export function observationOfScenario(
   const ofAudit = valuesOf(auditNotes.knownIssue).map(String);
   const counts: Count[] = [
     ...countsOfSteps(steps),
-    ...sifted.flatMap(countsOf),
+    ...explainedViolations.flatMap(countsOf),
     [allowedLoss, messages?.allowed ?? 0],
     ...repeatCounts(repeated),
     [outage, Math.round(Math.max(0, ...awayMs) / 1000)],

@@ -5,7 +5,7 @@ import { nullStream } from '../../conformance/runner/silent.ts';
 import { cucumberEnvironment, loadSteps, runConfigurationOf } from '../../conformance/runner/step-library.ts';
 import { MessageStream } from '../../report/messages.ts';
 import { type ScenarioResult, siftedMediaType } from '../../report/types.ts';
-import type { SiftedViolation } from '../../../lab/audit/known-findings.ts';
+import type { ExplainedViolation } from '../../../lab/audit/known-findings.ts';
 
 export interface ScenarioOrder {
   /** As `file:line`. */
@@ -17,7 +17,7 @@ export interface ScenarioOrder {
 export interface ScenarioRun {
   /** Known issues are not applied yet. */
   readonly result: ScenarioResult;
-  readonly sifted: readonly SiftedViolation[];
+  readonly explainedViolations: readonly ExplainedViolation[];
 }
 
 /** Runs one scenario in this thread, which saves the start of a runner and a JVM. Throws `SimulatorError`. */
@@ -33,17 +33,17 @@ export async function simulateScenario(simulator: Simulator, { place, settings }
   } satisfies ScenarioSettings as unknown as typeof configuration.runtime.worldParameters;
   const stream = new MessageStream();
   let result: ScenarioResult | undefined;
-  let sifted: SiftedViolation[] = [];
+  let explainedViolations: ExplainedViolation[] = [];
   await runCucumber(
     { ...configuration, runtime: { ...configuration.runtime, worldParameters }, support: await loadSteps() },
     { ...cucumberEnvironment, stdout: nullStream() },
     (envelope) => {
       stream.add(envelope);
       if (envelope.attachment?.mediaType === siftedMediaType)
-        sifted = JSON.parse(envelope.attachment.body) as SiftedViolation[];
+        explainedViolations = JSON.parse(envelope.attachment.body) as ExplainedViolation[];
       if (envelope.testCaseFinished) result = stream.resultOf(envelope.testCaseFinished.testCaseStartedId);
     },
   );
   if (ofThread.failure !== undefined) throw ofThread.failure;
-  return { result: { ...result!, savesChecks: true }, sifted };
+  return { result: { ...result!, savesChecks: true }, explainedViolations };
 }

@@ -12,7 +12,7 @@ import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
 import { ignoreUnlessLabBug } from '../../../base/errors.ts';
 import { type Hardware, SimulatedHost } from '../../../lab/host/simulated/simulated-host.ts';
 import { SearchedGroup } from './play/searched-group.ts';
-import type { SiftedViolation } from '../../../lab/audit/known-findings.ts';
+import type { ExplainedViolation } from '../../../lab/audit/known-findings.ts';
 import { Audit } from '../../../lab/audit/audit.ts';
 
 export interface PlayedAction {
@@ -33,7 +33,7 @@ export interface SimulatedRun {
   /** Those of the first check that failed, which ends the run unless it `outlastsDamage`. */
   readonly violations: readonly Violation[];
   /** Those that the final audit took for known issues. */
-  readonly sifted?: readonly SiftedViolation[];
+  readonly explainedViolations?: readonly ExplainedViolation[];
   readonly played: readonly PlayedAction[];
   readonly timeline: readonly Timed[];
   readonly sends: readonly SendAttempt[];
@@ -98,7 +98,7 @@ async function runOn(
   const allowed = [...fates.values()].flatMap((fate) => (fate.class === 'allowed' ? fate.by : []));
   return {
     violations,
-    sifted: trial.with(Audit).sifted,
+    explainedViolations: trial.with(Audit).explainedViolations,
     played,
     timeline: [...trial.cluster.timeline.events],
     sends,

@@ -78,9 +78,9 @@ export class StoryRun implements AsyncDisposable {
     const subjects = await this.#resolveSubjects();
     await this.#tryAll('holds', stage, subjects);
     // What is false stays false, so there is no need to wait long.
-    this.#world.trial.hurries = true;
+    this.#world.trial.hasShortDeadlines = true;
     await this.#tryAll('fails', stage, subjects);
-    this.#world.trial.hurries = false;
+    this.#world.trial.hasShortDeadlines = false;
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

@@ -61,7 +61,7 @@ export class Player {
     // A server that has exited by itself is reported by the next check.
     const done = isLasting
       ? this.#trial.with(GroupCheck).outlastFaults()
-      : this.#group.hurrying(() => this.#carryOut(action));
+      : this.#group.withShortDeadlines(() => this.#carryOut(action));
     return (await done.catch(ignoreUnlessLabBug)) !== null;
   }
 
@@ -91,7 +91,8 @@ export class Player {
   }
 
   async #awaitEvent(what: string): Promise<void> {
-    if (what !== heldThread) await this.#group.hurrying(() => awaitEvent(this.#trial, what, this.#lastActionMs));
+    if (what !== heldThread)
+      await this.#group.withShortDeadlines(() => awaitEvent(this.#trial, what, this.#lastActionMs));
     else await within(new Promise<void>((resolve) => (this.#onHeld = resolve)), patienceMs).catch(ignoreUnlessLabBug);
   }
 

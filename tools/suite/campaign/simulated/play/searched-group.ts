@@ -159,7 +159,7 @@ export class SearchedGroup implements AsyncDisposable {
   }
 
   /** Runs an action with short deadlines, because it may wait for something that only a later action brings back. */
-  async hurrying<T>(action: () => Promise<T>): Promise<T> {
+  async withShortDeadlines<T>(action: () => Promise<T>): Promise<T> {
     const usual = { ...this.#deadlines };
     Object.assign(this.#deadlines, { online: patienceMs, switch: patienceMs });
     return await action().finally(() => Object.assign(this.#deadlines, usual));

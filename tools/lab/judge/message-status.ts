@@ -7,7 +7,7 @@ import type { LossEvent } from './account.ts';
 export type DeliveryKind = Exclude<LossKind, 'queue' | 'unconfirmed'>;
 
 /** What a reading shows of one acknowledged message. */
-export interface Sighting {
+export interface MessageStatus {
   readonly key: string;
   readonly kind: DeliveryKind;
   /**

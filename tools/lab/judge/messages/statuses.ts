@@ -3,17 +3,17 @@ import { redeliveryMs } from '../deadlines.ts';
 import { keysOf, type Send } from '../history/ledger.ts';
 import { type MessagesInput, tolerates } from '../history/messages-reading.ts';
 import { deliveryKindOf, isAcknowledged, isHeld, isReceipt, isRolledBack } from '../history/rows.ts';
-import type { Earlier, Sighting } from '../sighting.ts';
+import type { Earlier, MessageStatus } from '../message-status.ts';
 import type { Consumption } from './consumption.ts';
 import { overtakenIn, progressOf } from './held-messages.ts';
 import { type MasterRead, queueOf } from './master-read.ts';
 
-export function sightingsOf(
+export function statusesOf(
   reading: MessagesInput,
   read: MasterRead,
   consumption: Consumption,
   earlier: Earlier,
-): Sighting[] {
+): MessageStatus[] {
   const { sends, stored, standing, sacrificed, truncated, logKeys, marks, untilMs } = reading;
   const progress = progressOf(reading);
   const isOvertaken = overtakenIn(reading, progress);
@@ -25,16 +25,16 @@ export function sightingsOf(
     return isGone ? 'skipped' : 'stalled';
   }
 
-  function missingState(send: Send, isGone: boolean): Sighting['state'] {
+  function missingState(send: Send, isGone: boolean): MessageStatus['state'] {
     if (isGone || marks?.isOvertaken) return 'gone';
     return read.isInDoubt(send) ? 'unserved' : 'missing';
   }
 
-  function sightingOf(send: Send): Sighting {
+  function statusOf(send: Send): MessageStatus {
     const { key } = send;
     const kind = deliveryKindOf(send);
     const receipt = isReceipt(send) && !send.isProtected ? send : undefined;
-    const found: Sighting = { key, kind, send: receipt, state: 'found' };
+    const found: MessageStatus = { key, kind, send: receipt, state: 'found' };
     if (stored === null || standing === 'replaced') return { ...found, state: 'unread' };
     if (isRolledBack(send)) return { ...found, state: 'deleted' };
 
@@ -44,7 +44,7 @@ export function sightingsOf(
       if (followed.arrivedMs !== undefined) return { ...found, isIntact };
       return { ...found, isIntact, state: followed.isRecalled ? 'deleted' : missingState(send, isOvertaken(send)) };
     }
-    if (read.has(send)) return consumption.sightingOf(send, found, causeOf(send, false));
+    if (read.has(send)) return consumption.statusOf(send, found, causeOf(send, false));
     if (tolerates(reading, 'drained-stores') && consumption.has(key)) return found;
     if (sacrificed?.has(key) || read.isDeleted(send)) return { ...found, state: 'deleted' };
     if (kind === 'message' || kind === 'pop')
@@ -53,23 +53,23 @@ export function sightingsOf(
     return { ...found, id: causeOf(send, isGone), state: missingState(send, isGone) };
   }
 
-  function withLog(sighting: Sighting, send: Send): Sighting {
-    if (!logKeys?.has(send.key)) return sighting;
-    if (sighting.isCopy) return { ...sighting, traits: ['in-log'] };
+  function withLog(status: MessageStatus, send: Send): MessageStatus {
+    if (!logKeys?.has(send.key)) return status;
+    if (status.isCopy) return { ...status, traits: ['in-log'] };
     // A held message is written again when it is due, and an allowed loss can cost that record alone.
     const isIntact = read.has(send) || (!isHeld(send) && !read.mayBeLeftOver(send));
-    return { ...sighting, ...(isReceipt(send) && { send }), traits: ['in-log'], ...(isIntact && { isIntact }) };
+    return { ...status, ...(isReceipt(send) && { send }), traits: ['in-log'], ...(isIntact && { isIntact }) };
   }
 
   const due = sends.filter((send) => isAcknowledged(send) && dueMsOf(send, read, consumption) < (untilMs ?? Infinity));
   const isQueueEmpty = emptyQueuesIn(reading);
-  const sightings = due.map((send): Sighting => {
-    const sighting = withLog(sightingOf(send), send);
-    if (sighting.state === 'found' || !isQueueEmpty(send)) return sighting;
-    return Object.assign(sighting, { traits: [...(sighting.traits ?? []), 'empty-queue'] });
+  const statuses = due.map((send): MessageStatus => {
+    const status = withLog(statusOf(send), send);
+    if (status.state === 'found' || !isQueueEmpty(send)) return status;
+    return Object.assign(status, { traits: [...(status.traits ?? []), 'empty-queue'] });
   });
   // After a reported loss, a consumer that is ahead of its queue is a consequence.
-  return sightings.filter(({ id }) => !(earlier.hasLoss && id === 'consumer-ahead'));
+  return statuses.filter(({ id }) => !(earlier.hasLoss && id === 'consumer-ahead'));
 }
 
 /** A transaction check or a POP redelivery takes longer than most faults, so a reading between faults leaves out younger ones. */
