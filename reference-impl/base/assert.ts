@@ -3,7 +3,9 @@ export class AssertionFailure extends Error {
   override name = 'AssertionFailure';
 }
 
-/** Throws `AssertionFailure` unless `condition` holds. For bugs only: refuse or throw a `SwitchlabError` for bad input. */
+/**
+ * Throws `AssertionFailure` unless `condition` holds. For bugs only: refuse or throw a `SwitchlabError` for bad input.
+ */
 export function assert(condition: unknown, message: string): asserts condition {
   if (!condition) throw new AssertionFailure(message);
 }

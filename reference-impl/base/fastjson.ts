@@ -8,7 +8,8 @@ import { SwitchlabError } from './errors.ts';
  * Throws BODY_MALFORMED with the position.
  */
 export function parseFastjson(text: string): unknown {
-  // JSON.parse is faster, but would silently round a long or keep a $ref. Its exception for an integer key is expensive.
+  // JSON.parse is faster, but would silently round a long or keep a $ref. Its exception for an integer key is
+  // expensive.
   if (!needsTolerance.test(text)) {
     try {
       return JSON.parse(text);

@@ -1,15 +1,16 @@
 import { createServer } from 'node:net';
 import getPort from 'get-port';
 
-// Below the ephemeral range, so that no outgoing connection takes a port before its server listens, or while it restarts.
+// Below the ephemeral range, so that no outgoing connection takes a port before its server listens, or while it
+// restarts.
 const portsFrom = 30_000;
 const portsCount = 2_700;
 
 /** A broker's three ports fit in a block, so that the range does not fragment. */
 const blockSize = 4;
 
-// get-port binds a port before it checks its own reservations, and a server that starts on it just then fails. Each block is
-// therefore probed once per round, in an order that differs between processes.
+// get-port binds a port before it checks its own reservations, and a server that starts on it just then fails. Each
+// block is therefore probed once per round, in an order that differs between processes.
 const blocks = Array.from({ length: portsCount / blockSize }, (_, block) => ({ block, rank: Math.random() })).sort(
   (a, b) => a.rank - b.rank,
 );
@@ -17,7 +18,10 @@ let probed = 0;
 
 const lockMs = 15_000;
 
-/** Listens on a block's spare port for a while, so that no other test process takes the block before its server has started. */
+/**
+ * Listens on a block's spare port for a while, so that no other test process takes the block before its server has
+ * started.
+ */
 function lock(port: number): Promise<boolean> {
   return new Promise((resolve) => {
     const server = createServer((socket) => socket.destroy()).unref();

@@ -154,7 +154,9 @@ export class Segments {
     for (const folder of this.#folders) this.#files.disk.remove(folder);
   }
 
-  /** Includes the segments from `position` on in the next sync. A killed process may have left them in the page cache. */
+  /**
+   * Includes the segments from `position` on in the next sync. A killed process may have left them in the page cache.
+   */
   markUnsynced(position: number): void {
     for (const segment of this.#all.filter(({ endOffset }) => endOffset > position)) {
       this.#unsynced.add(segment);

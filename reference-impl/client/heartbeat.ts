@@ -29,7 +29,10 @@ export function consumerHeartbeat(beat: ConsumerBeat, release: Release): Request
   return heartbeatOfConsumer(beat, 'CONSUME_ACTIVELY', [subscription], release);
 }
 
-/** The heartbeat of a push consumer that subscribes to some tags of one topic, and unless it broadcasts, to its group's retry topic. */
+/**
+ * The heartbeat of a push consumer that subscribes to some tags of one topic, and unless it broadcasts, to its group's
+ * retry topic.
+ */
 export function pushConsumerHeartbeat(
   beat: Omit<ConsumerBeat, 'expression'> & { readonly tags: readonly string[] },
   release: Release,

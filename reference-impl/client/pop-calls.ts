@@ -10,8 +10,8 @@ import type { RemotingClient } from '../remoting/types.ts';
 import { call, callTimeoutMs, requestOf } from './call.ts';
 import { expectSuccess } from './refused.ts';
 
-// Receipt handle: `<startOffset> <popTime> <invisibleTime> <reviveQid> <retry> <brokerName> <queueId> <queueOffset>`, with
-// retry 0 for the topic itself, 1 and 2 for the two forms of its retry topic.
+// Receipt handle: `<startOffset> <popTime> <invisibleTime> <reviveQid> <retry> <brokerName> <queueId> <queueOffset>`,
+// with retry 0 for the topic itself, 1 and 2 for the two forms of its retry topic.
 
 export interface PopRequest {
   readonly brokerName: string;

@@ -19,7 +19,10 @@ export class RefusedError extends SwitchlabError {
   }
 }
 
-/** Throws `RefusedError` unless the response is a success. The remark of a success is ignored (see docs/development/formats.md). */
+/**
+ * Throws `RefusedError` unless the response is a success. The remark of a success is ignored (see
+ * docs/development/formats.md).
+ */
 export function expectSuccess(address: string, requestCode: number, answer: RemotingCommand): RemotingCommand {
   if (answer.code === ResponseCode.SUCCESS) return answer;
   throw new RefusedError(address, requestCode, answer);

@@ -42,7 +42,8 @@ export interface HalfMessage {
 export interface TransactionProducer extends AsyncDisposable {
   sendHalf(queue: Destination, message: MessageInit): Promise<HalfMessage>;
   /**
-   * Commits or rolls back the transaction at `address`, or on the current master. Unlike Apache's client, waits for the response. Throws
+   * Commits or rolls back the transaction at `address`, or on the current master. Unlike Apache's client, waits for the
+   * response. Throws
    * `RefusedError`, CONSUMER_NO_BROKER if there is no master, and the errors of `RemotingClient.invoke`.
    */
   end(half: HalfMessage, state: Exclude<LocalTransactionState, 'UNKNOW'>, address?: string): Promise<void>;

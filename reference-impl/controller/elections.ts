@@ -125,8 +125,8 @@ export class Elections {
   }
 
   /**
-   * Until its first scan, a freshly started controller may lack the heartbeat of a live master. Electing the broker that
-   * asks would then lose messages if that broker has lost its log.
+   * Until its first scan, a freshly started controller may lack the heartbeat of a live master. Electing the broker
+   * that asks would then lose messages if that broker has lost its log.
    */
   #isTooEarly({ brokerName, brokerId, designateElect }: ElectMasterRequest): boolean {
     if (this.#hasScanned || brokerName === null || designateElect === true) return false;

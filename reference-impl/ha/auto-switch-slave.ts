@@ -177,7 +177,8 @@ export class AutoSwitchSlave {
       return session.link.close('no epoch in common');
     }
     const { minPhyOffset } = this.#store;
-    // A slave that has lost its epochs copies all that it can again. The start of the master's oldest epoch may be deleted, though.
+    // A slave that has lost its epochs copies all that it can again. The start of the master's oldest epoch may be
+    // deleted, though.
     if (
       slaveLog.epochs.length === 0 &&
       cut < maxOffset &&

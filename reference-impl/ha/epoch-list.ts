@@ -65,8 +65,8 @@ const toldMax = 1_000;
 /**
  * Returns the epoch list for a handshake. If the list starts at offset 0, all older epochs are prepended as empty
  * entries. Otherwise a master that replaced or never saw an empty first epoch would share no entry with a slave that
- * knows only that epoch. The reference slave handles this case in `commonPrefixEnd`, but Apache's slave would never rejoin;
- * with the padding, it truncates what it wrote in that epoch.
+ * knows only that epoch. The reference slave handles this case in `commonPrefixEnd`, but Apache's slave would never
+ * rejoin; with the padding, it truncates what it wrote in that epoch.
  */
 export function handshakeEpochs(list: readonly EpochStart[]): readonly EpochStart[] {
   const first = list[0];

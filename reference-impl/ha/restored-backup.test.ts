@@ -16,7 +16,10 @@ test('known fault: a replica whose commit log alone is restored keeps that messa
   assert.deepEqual([master.bytes.includes('old tail'), restored.bytes.includes('old tail')], [false, true]);
 });
 
-/** Backs up a master with a message that its slave lacks, and restores `part` of its store after it has rejoined as a slave. */
+/**
+ * Backs up a master with a message that its slave lacks, and restores `part` of its store after it has rejoined as a
+ * slave.
+ */
 async function restoreAfterFailover(t: TestContext, part: string) {
   const { stage, controller, brokers } = await startReplicaGroup(t, 2);
   const [former, master] = brokers as [AutoSwitchReplica, AutoSwitchReplica];

@@ -1,9 +1,10 @@
 import type { LogHistory } from './epoch-list.ts';
 
 /**
- * Tracks an epoch that a master resumes after a restart that no controller noticed. Its log can be shorter than a replica's
- * although no power loss was recorded, as after a restore from a backup or in a store of Apache's broker. The first
- * handshake with each replica therefore describes the log as it was at the restart, so the replica truncates the rest.
+ * Tracks an epoch that a master resumes after a restart that no controller noticed. Its log can be shorter than a
+ * replica's although no power loss was recorded, as after a restore from a backup or in a store of Apache's broker. The
+ * first handshake with each replica therefore describes the log as it was at the restart, so the replica truncates the
+ * rest.
  */
 export class ResumedEpoch {
   readonly #found: LogHistory;

@@ -94,7 +94,10 @@ export class SlaveDialer {
     });
   }
 
-  /** Asks only after connecting: if the address changes hands in between, the connection has ended with its previous holder. */
+  /**
+   * Asks only after connecting: if the address changes hands in between, the connection has ended with its previous
+   * holder.
+   */
   async #identify(socket: HaSocket, address: string): Promise<void> {
     socket.once('close', () => this.#abandon(socket));
     try {

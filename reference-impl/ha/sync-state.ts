@@ -19,7 +19,10 @@ export interface SyncStateOptions {
 
 /** A joining replica may lag by `haMaxTimeSlaveNotCatchup` divided by this. */
 const joinLagDivisor = 10;
-/** A failed proposal is retried after the join lag, or after this time if that is shorter. Apache RocketMQ does not wait. */
+/**
+ * A failed proposal is retried after the join lag, or after this time if that is shorter. Apache RocketMQ does not
+ * wait.
+ */
 const retryMaxMs = 1500;
 
 interface Replica {
@@ -202,7 +205,8 @@ export class SyncStateTracker {
   nextProposal(nowMs: number): ReadonlySet<number> | null {
     if (this.#inFlight !== null || nowMs < this.#heldUntilMs) return null;
     const wanted = this.#wanted();
-    // An unanswered proposal counts until the set has a new epoch, so it is withdrawn by proposing the agreed set again.
+    // An unanswered proposal counts until the set has a new epoch, so it is withdrawn by proposing the agreed set
+    // again.
     const withdraws = this.#unanswered.some((set) => !set.isSubsetOf(wanted));
     if (!withdraws && sameMembers(wanted, this.#agreed.members)) return null;
     this.#inFlight = wanted;

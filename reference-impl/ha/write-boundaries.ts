@@ -3,9 +3,9 @@ const sizeFieldBytes = 4;
 const nothing = Buffer.alloc(0);
 
 /**
- * Cuts the replicated bytes so that each write ends with a record or with a sector. Otherwise a power loss could keep one
- * write to a sector, lose the next, and keep the following sector. That leaves a few zeros within a record, which recovery
- * cannot detect, because the checksum covers only the body.
+ * Cuts the replicated bytes so that each write ends with a record or with a sector. Otherwise a power loss could keep
+ * one write to a sector, lose the next, and keep the following sector. That leaves a few zeros within a record, which
+ * recovery cannot detect, because the checksum covers only the body.
  */
 export class WriteBoundaries {
   #held: Buffer = nothing;
@@ -16,7 +16,9 @@ export class WriteBoundaries {
     return this.#held.length;
   }
 
-  /** Takes the bytes at `offset`, and passes on those that can be written. The first offset must be that of a record. */
+  /**
+   * Takes the bytes at `offset`, and passes on those that can be written. The first offset must be that of a record.
+   */
   take(offset: number, piece: Buffer, write: (offset: number, bytes: Buffer) => void): void {
     const start = offset - this.#held.length;
     const bytes = this.#held.length === 0 ? piece : Buffer.concat([this.#held, piece]);

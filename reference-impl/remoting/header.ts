@@ -4,8 +4,8 @@ import type { ExtFields } from './types.ts';
 /**
  * The type of a field in a custom header (Java's `CommandCustomHeader`). On the wire every value is a string: `int` and
  * `long` are decimal, and a `boolean` is true only for a case-insensitive "true". Like the Java decoder, `decodeHeader`
- * accepts missing fields (see docs/development/formats.md) and returns null for them; handlers call `required` for the ones they
- * need.
+ * accepts missing fields (see docs/development/formats.md) and returns null for them; handlers call `required` for the
+ * ones they need.
  */
 export type FieldType = 'string' | 'int' | 'long' | 'boolean';
 export type HeaderSchema = Readonly<Record<string, FieldType>>;

@@ -34,7 +34,10 @@ export const groups: Readonly<Record<string, readonly string[]>> = {
   ],
 };
 
-/** Like `awaitGroupOnline`, for a step that may follow faults. If they keep the group offline, that is the scenario's mistake. */
+/**
+ * Like `awaitGroupOnline`, for a step that may follow faults. If they keep the group offline, that is the scenario's
+ * mistake.
+ */
 export async function requireGroupOnline(trial: Trial): Promise<void> {
   const faulty = trial.replicas.filter((replica) => trial.faults.open.includes(replica));
   const asked = trial.isElected ? (['namesrv', 'controller'] as const) : (['namesrv'] as const);

@@ -5,7 +5,10 @@ import { isLoss, isSafetyFailure, violationsIn } from '../../tools/lab/judge/che
 import type { Observe } from '../../tools/lab/trial/trial.ts';
 import { skippedStep } from '../../tools/suite/report/types.ts';
 
-/** Decides which steps of a generated scenario are left out: those that cannot be carried out, and those for which the time is up. */
+/**
+ * Decides which steps of a generated scenario are left out: those that cannot be carried out, and those for which the
+ * time is up.
+ */
 export class OptionalSteps {
   readonly #observe: Observe;
   readonly #cutOffMs: number;

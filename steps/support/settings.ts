@@ -1,4 +1,5 @@
-// The settings of the run. `conformance` passes its own. Under `cucumber-js` there are none, so this file does the runner's setup.
+// The settings of the run. `conformance` passes its own. Under `cucumber-js` there are none, so this file does the
+// runner's setup.
 import path from 'node:path';
 import { threadId } from 'node:worker_threads';
 import { AfterAll, BeforeAll } from '@cucumber/cucumber';

@@ -1,6 +1,8 @@
 import { SetupError } from '../base/errors.ts';
 
-/** The minimum from `engines` in package.json. It is checked at run time, because npm only warns about an older Node.js. */
+/**
+ * The minimum from `engines` in package.json. It is checked at run time, because npm only warns about an older Node.js.
+ */
 export const oldestNode = '22.12';
 
 export function assertNodeVersion(version: string = process.versions.node): void {

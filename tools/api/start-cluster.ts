@@ -39,8 +39,9 @@ const startOptions = optionsOf<StartClusterOptions>({
 });
 
 /**
- * Starts a RocketMQ cluster on free ports of this machine, and resolves when every broker has joined its group. The cluster stops
- * when you call `stop`, at the end of the block that declares it with `await using`, or when this process exits for any reason.
+ * Starts a RocketMQ cluster on free ports of this machine, and resolves when every broker has joined its group. The
+ * cluster stops when you call `stop`, at the end of the block that declares it with `await using`, or when this process
+ * exits for any reason.
  */
 export async function startCluster(options: StartClusterOptions = {}): Promise<Cluster> {
   assertNodeVersion();

@@ -27,9 +27,9 @@ export function startCommand(args: readonly string[], options: CommandOptions = 
 }
 
 /**
- * Starts a program that has Switchlab's exit codes, by default in the project's root. The result rejects with `Error` after a crash,
- * which has the exit code of an ordinary result, and with `Inconclusive` after exit code 2, so that the job gets another attempt,
- * unless the report has a failure or missing messages.
+ * Starts a program that has Switchlab's exit codes, by default in the project's root. The result rejects with `Error`
+ * after a crash, which has the exit code of an ordinary result, and with `Inconclusive` after exit code 2, so that the
+ * job gets another attempt, unless the report has a failure or missing messages.
  */
 export function startProgram(program: string, args: readonly string[], options: CommandOptions = {}) {
   const { cwd = projectRoot, env, detached = false, expectsInconclusive = false } = options;

@@ -1,4 +1,5 @@
-// The errors that end a scenario or a command. `tools/suite/report/verdict-of-error.ts` maps their class names to verdicts.
+// The errors that end a scenario or a command. `tools/suite/report/verdict-of-error.ts` maps their class names to
+// verdicts.
 import { AssertionFailure } from '../../reference-impl/base/assert.ts';
 import type { FailureDetails } from './failure.ts';
 
@@ -81,20 +82,26 @@ export class ScenarioError extends LabError {
   }
 }
 
-/** The lab could not carry out the step: a fault had no effect, or a tool broke. This says nothing about the target. Exit code 2. */
+/**
+ * The lab could not carry out the step: a fault had no effect, or a tool broke. This says nothing about the target.
+ * Exit code 2.
+ */
 export class Inconclusive extends LabError {
   override name = 'Inconclusive';
 }
 
 /**
- * The scenario needs what the target lacks, according to `supports` of its target file or the release that introduced the requirement.
- * Or this machine cannot run a client that the scenario needs. The scenario neither passes nor fails.
+ * The scenario needs what the target lacks, according to `supports` of its target file or the release that introduced
+ * the requirement. Or this machine cannot run a client that the scenario needs. The scenario neither passes nor fails.
  */
 export class Unsupported extends LabError {
   override name = 'Unsupported';
 }
 
-/** The run cannot start as requested: a tool is missing, or a name or file is wrong. The message gives the remedy. Exit code 3. */
+/**
+ * The run cannot start as requested: a tool is missing, or a name or file is wrong. The message gives the remedy. Exit
+ * code 3.
+ */
 export class SetupError extends LabError {
   override name = 'SetupError';
 }
@@ -102,7 +109,10 @@ export class SetupError extends LabError {
 /** A run cannot start because of its releases. The same command works with another release. */
 export class UnfitRelease extends SetupError {}
 
-/** A user's client program does not start, or breaks the protocol. Like a mistake in a feature, this says nothing about the target. */
+/**
+ * A user's client program does not start, or breaks the protocol. Like a mistake in a feature, this says nothing about
+ * the target.
+ */
 export class ProgramError extends ScenarioError {
   override name = 'ProgramError';
 }

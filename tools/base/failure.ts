@@ -40,7 +40,9 @@ export interface ViolatedInvariant {
   readonly fields?: FailureFields;
   /** The check is a safety check, but this violation is not certain, or the settings allow it under unusual timing. */
   readonly dependsOnTiming?: true;
-  /** The check has a deadline, but messages that were due later arrived long ago, so load cannot explain this violation. */
+  /**
+   * The check has a deadline, but messages that were due later arrived long ago, so load cannot explain this violation.
+   */
   readonly isOvertaken?: true;
   /** Where and when the affected messages were stored, if the violation is about messages of the ledger. */
   readonly origins?: readonly MessageOrigin[];
@@ -60,7 +62,10 @@ export const lossTraitNames = [
   'tail',
   /** In its queue, the surviving messages of that term are all before it, or all after it. */
   'edge',
-  /** It was acknowledged during a fault, and the next master was in the controllers' SyncStateSet from then until its election. */
+  /**
+   * It was acknowledged during a fault, and the next master was in the controllers' SyncStateSet from then until its
+   * election.
+   */
   'successor-in-sync',
   /** The next master was allowed to lack it, and an in-sync replica truncated its copy. */
   'copy-discarded',
@@ -73,7 +78,9 @@ export const lossTraitNames = [
 ] as const;
 export type LossTrait = (typeof lossTraitNames)[number];
 
-/** Messages that one broker stored during one term as master. Times are those of its responses, in ms since the epoch. */
+/**
+ * Messages that one broker stored during one term as master. Times are those of its responses, in ms since the epoch.
+ */
 export interface MessageOrigin {
   readonly broker: string;
   readonly fromMs: number;

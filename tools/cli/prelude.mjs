@@ -1,5 +1,6 @@
 // Dependency-free entry point of every npm script. Installs missing or stale packages, then runs the script on the Node
-// that `install` returns, or prints the path of that Node. Usage: node prelude.mjs [--print-node] script.ts [arguments…]
+// that `install` returns, or prints the path of that Node. Usage: node prelude.mjs [--print-node] script.ts
+// [arguments…]
 import { spawn } from 'node:child_process';
 import { writeSync } from 'node:fs';
 import { constants } from 'node:os';

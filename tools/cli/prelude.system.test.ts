@@ -16,8 +16,8 @@ import { onlyInFullRun } from '../../reference-impl/base/full-run.fixture.ts';
 const deadline = { deadlineMs: 30_000 };
 
 /**
- * Creates a project with `prelude.mjs` and three dependencies: `words`, which every command needs, the pinned Node.js, and
- * a `linter`.
+ * Creates a project with `prelude.mjs` and three dependencies: `words`, which every command needs, the pinned Node.js,
+ * and a `linter`.
  */
 async function project(t: TestContext): Promise<string> {
   const folder = await temporaryFolder();

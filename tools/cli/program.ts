@@ -26,7 +26,8 @@ export function createProgram(name: string): Command {
 }
 
 /**
- * Arranges the help of a command's options under these headings, in this order. Options that no heading names follow under `More options`.
+ * Arranges the help of a command's options under these headings, in this order. Options that no heading names follow
+ * under `More options`.
  * @param groups the long flags of each heading, separated by spaces
  */
 export function groupOptions(program: Command, groups: Readonly<Record<string, string>>): void {

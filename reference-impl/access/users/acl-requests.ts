@@ -1,4 +1,5 @@
-// AUTH_CREATE_ACL (3006), AUTH_UPDATE_ACL (3007)  ext fields subject; body AclInfo, whose subject wins. Both merge into the ACL
+// AUTH_CREATE_ACL (3006), AUTH_UPDATE_ACL (3007) ext fields subject; body AclInfo, whose subject wins. Both merge into
+// the ACL
 // AUTH_DELETE_ACL (3008)                          ext fields subject, policyType, resource. Without a resource: all rules
 // AUTH_GET_ACL (3009), AUTH_LIST_ACL (3010)       ext fields subject; subjectFilter, resourceFilter, parts of the names
 import { SwitchlabError } from '../../base/errors.ts';

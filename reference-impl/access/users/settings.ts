@@ -28,7 +28,10 @@ export function parseRequestCodes(list: string): ReadonlySet<number> {
   return new Set(codes.map(Number));
 }
 
-/** The users that a broker creates when it starts, from `initAuthenticationUser` and `innerClientAuthenticationCredentials`. */
+/**
+ * The users that a broker creates when it starts, from `initAuthenticationUser` and
+ * `innerClientAuthenticationCredentials`.
+ */
 export function initialUsers(config: BrokerConfig): User[] {
   return [
     userIn('initAuthenticationUser', config.initAuthenticationUser, 'username', 'password'),

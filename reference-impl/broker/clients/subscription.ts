@@ -1,4 +1,5 @@
-// SubscriptionData (heartbeat 34, code 203): classFilterMode bool | codeSet [int] | expressionType | subString | subVersion long
+// SubscriptionData (heartbeat 34, code 203): classFilterMode bool | codeSet [int] | expressionType | subString |
+// subVersion long
 // | tagsSet [text] | topic
 import { javaHashCode } from '../../base/bytes.ts';
 import { booleanField, type Fields, fieldsOf, numberField, textField, textList } from '../../remoting/bodies/fields.ts';

@@ -1,5 +1,6 @@
 // SubscriptionGroupConfig as JSON (config/subscriptionGroup.json, codes 200, 201, 352), keys in alphabetical order.
-// Release 5 adds attributes, consumeMessageOrderly, consumeTimeoutMinute, groupRetryPolicy, groupSysFlag, subscriptionDataSet.
+// Release 5 adds attributes, consumeMessageOrderly, consumeTimeoutMinute, groupRetryPolicy, groupSysFlag,
+// subscriptionDataSet.
 import type { Release } from '../../base/release.ts';
 import { SwitchlabError } from '../../base/errors.ts';
 import { booleanField, type Fields, fieldsOf, numberField, textField } from '../../remoting/bodies/fields.ts';

@@ -1,5 +1,6 @@
-// ConsumeStats (208, 317):  {"consumeTps":double,"offsetTable":{<queue>:{"brokerOffset","consumerOffset","lastTimestamp",
-// "pullOffset" (new)}}}; the keys are MessageQueue objects.
+// ConsumeStats (208, 317):
+// {"consumeTps":double,"offsetTable":{<queue>:{"brokerOffset","consumerOffset","lastTimestamp", "pullOffset" (new)}}};
+// the keys are MessageQueue objects.
 import { JavaDouble } from '../../base/fastjson-writer.ts';
 import type { Broker } from '../broker.ts';
 import type { MessageQueue } from '../clients/queue-locks.ts';

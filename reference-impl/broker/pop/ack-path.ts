@@ -1,4 +1,5 @@
-// BATCH_ACK_MESSAGE (200151), no header; body {"brokerName","acks":[{"c":group,"t":topic,"r":"0"|"1"|"2","so":first offset,
+// BATCH_ACK_MESSAGE (200151), no header; body {"brokerName","acks":[{"c":group,"t":topic,"r":"0"|"1"|"2","so":first
+// offset,
 //   "q":queue,"rq":reviveQid,"pt":ms,"it":ms,"b":Base64 of a bit set: bit n, lowest first, is offset so + n}]}
 import { SwitchlabError } from '../../base/errors.ts';
 import { type Fields, fieldsOf, numberField, parseFields, textField } from '../../remoting/bodies/fields.ts';

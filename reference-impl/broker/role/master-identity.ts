@@ -1,5 +1,5 @@
-// Another broker can take a master's address, as pods do. Neither replication protocol names a group, and every log begins with
-// epoch 1 at offset 0, so a slave asks who is at the address. Apache's brokers answer these requests too.
+// Another broker can take a master's address, as pods do. Neither replication protocol names a group, and every log
+// begins with epoch 1 at offset 0, so a slave asks who is at the address. Apache's brokers answer these requests too.
 import { parseAddress, splitAddresses } from '../../base/address.ts';
 import type { BrokerConfig } from '../../config/broker.ts';
 import { type BrokerData, MASTER_ID } from '../../remoting/bodies/broker-data.ts';
@@ -25,7 +25,10 @@ interface ExpectedMaster {
   readonly isElected?: boolean;
 }
 
-/** Resolves if the broker at the address is the expected one, and belongs to the group in `config`. Otherwise rejects with the reason. */
+/**
+ * Resolves if the broker at the address is the expected one, and belongs to the group in `config`. Otherwise rejects
+ * with the reason.
+ */
 export async function identifyMaster(client: Client, config: BrokerConfig, expected: ExpectedMaster): Promise<void> {
   const { address } = expected;
   const ask = (code: number) => client.invoke(address, { code }, peerTimeoutMs);
@@ -41,8 +44,9 @@ export async function identifyMaster(client: Client, config: BrokerConfig, expec
 }
 
 /**
- * The broker behind the HA address of a slave with a fixed role. `haMasterAddress` may be another name for the master, such as that of
- * a service. The main port is then expected at the same distance from the HA port as the master announces, or else just below it.
+ * The broker behind the HA address of a slave with a fixed role. `haMasterAddress` may be another name for the master,
+ * such as that of a service. The main port is then expected at the same distance from the HA port as the master
+ * announces, or else just below it.
  */
 export function brokerBehind(haAddress: string, announced: AnnouncedMaster | null): ExpectedMaster {
   if (announced?.haAddress === haAddress) return announced;
@@ -63,7 +67,10 @@ function requireSettings(body: Buffer, config: BrokerConfig, { address, haAddres
     throw new Error(`the broker at ${address} replicates at ${announced}, not at ${haAddress}`);
 }
 
-/** Brokers without an account replicate too. They rely on the NameServers, of which one must confirm the address and none dispute it. */
+/**
+ * Brokers without an account replicate too. They rely on the NameServers, of which one must confirm the address and
+ * none dispute it.
+ */
 async function identifyByNamesrvs(client: Client, config: BrokerConfig, address: string): Promise<void> {
   const listings = await Promise.all(
     splitAddresses(config.namesrvAddr).map((namesrv) => groupsListedBy(client, namesrv)),

@@ -19,8 +19,8 @@ export interface Peer {
 }
 
 /**
- * Reads another replica's log with requests that Apache's brokers answer too, in any role. Rejects if it does not respond, or if
- * the response may be from another broker.
+ * Reads another replica's log with requests that Apache's brokers answer too, in any role. Rejects if it does not
+ * respond, or if the response may be from another broker.
  */
 export async function openPeerLog(client: Pick<RemotingClient, 'invoke'>, peer: Peer): Promise<LogSource> {
   const { address } = peer;

@@ -5,8 +5,8 @@ import { openPeerLog } from './peer-log.ts';
 import type { RoleDependencies } from './types.ts';
 
 /**
- * Makes a replica electable again after a power loss, if its group has no other master. With one, the replica only has to
- * catch up as a slave. docs/development/protocol.md has the rules.
+ * Makes a replica electable again after a power loss, if its group has no other master. With one, the replica only has
+ * to catch up as a slave. docs/development/protocol.md has the rules.
  */
 export class PowerLossRecovery {
   readonly #dependencies: RoleDependencies;
@@ -44,8 +44,8 @@ export class PowerLossRecovery {
     if (otherMaster?.isAlive) return false;
     const isUnclean = await calls.electsUncleanMaster();
     if (!isUnclean && (otherMaster !== undefined || !isMember(group, brokerId))) return false;
-    // In its old epoch, this broker would write new records at offsets where a slave has others. The request also proves
-    // that the controller still leads, and so knows the current set.
+    // In its old epoch, this broker would write new records at offsets where a slave has others. The request also
+    // proves that the controller still leads, and so knows the current set.
     if (hasMaster(group) || this.#endedEpoch === 0) {
       if (!(await calls.endMasterEpoch())) return false;
       group = await calls.replicas();
@@ -58,7 +58,9 @@ export class PowerLossRecovery {
     return true;
   }
 
-  /** Opens the logs of the replicas that respond. Rejects if one is missing that may have the only copy of a message. */
+  /**
+   * Opens the logs of the replicas that respond. Rejects if one is missing that may have the only copy of a message.
+   */
   async #openLogs({ replicas }: GroupReplicas, brokerId: number, isUnclean: boolean): Promise<LogSource[]> {
     const { client, config } = this.#dependencies;
     const peers = replicas.filter((replica) => replica.brokerId !== brokerId);

@@ -6,8 +6,8 @@ const timeoutMs = 3000;
 const identified = new WeakSet<Connection>();
 
 /**
- * Sends a slave's request to its master. Each new connection is identified first, because another broker may have taken the address.
- * Rejects like `RemotingClient.invoke` and `identifyMaster`.
+ * Sends a slave's request to its master. Each new connection is identified first, because another broker may have taken
+ * the address. Rejects like `RemotingClient.invoke` and `identifyMaster`.
  */
 export async function askMaster(broker: Broker, address: string, request: RequestInit): Promise<RemotingCommand> {
   const { remotingClient } = broker;

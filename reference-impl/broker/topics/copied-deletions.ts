@@ -1,4 +1,5 @@
-// config/deletedTopics.json, which Apache's broker ignores: {"deletedTopics":{"<topic>":<time of the deletion on the master, in ms>}}
+// config/deletedTopics.json, which Apache's broker ignores: {"deletedTopics":{"<topic>":<time of the deletion on the
+// master, in ms>}}
 import type { ConfigFile } from '../../base/config-file.ts';
 import type { ConfigFolder } from '../config-files/config-folder.ts';
 
@@ -6,8 +7,8 @@ import type { ConfigFolder } from '../config-files/config-folder.ts';
 const messagesLateMs = 3_600_000;
 
 /**
- * The topics whose deletion a slave has copied. Their messages stay in its log, from which it would restore them as master, so the
- * deletions must survive a restart.
+ * The topics whose deletion a slave has copied. Their messages stay in its log, from which it would restore them as
+ * master, so the deletions must survive a restart.
  */
 export class CopiedDeletions {
   readonly #file: ConfigFile;

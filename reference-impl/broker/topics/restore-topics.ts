@@ -41,7 +41,9 @@ export function restoreTopicsFromLog(broker: Broker): void {
   log.warn({ topics: [...queueNums.keys()] }, 'topics or queues that only the log knew of');
 }
 
-/** Whether the topic was deleted after the queue's last readable message. The previous master's clock gave both times. */
+/**
+ * Whether the topic was deleted after the queue's last readable message. The previous master's clock gave both times.
+ */
 function isDeleted({ store, topics }: Broker, { topic, queueId, maxOffset }: KnownQueue): boolean {
   const deletedMs = topics.copiedDeletions.timeOf(topic);
   if (deletedMs === undefined) return false;

@@ -1,6 +1,9 @@
 import type { BrokerConfig } from '../broker.ts';
 
-/** Keys that `mqbroker -m` prints: fields marked `@ImportantField` in 5.3.3. Those that 4.9.7 knows are marked there too. */
+/**
+ * Keys that `mqbroker -m` prints: fields marked `@ImportantField` in 5.3.3. Those that 4.9.7 knows are marked there
+ * too.
+ */
 export const brokerImportantKeys: readonly (keyof BrokerConfig)[] = [
   'namesrvAddr',
   'listenPort',

@@ -6,8 +6,8 @@ import { runSchedule } from './simulation.ts';
 const defectSchedulesMax = 1000;
 
 /**
- * The seed that detects each defect; default 1. A change of the server can alter what a seed does. The test then tries the
- * following seeds, and prints the one to store here.
+ * The seed that detects each defect; default 1. A change of the server can alter what a seed does. The test then tries
+ * the following seeds, and prints the one to store here.
  */
 const firstSeeds: Partial<Record<ReplicaDefectName, number>> = {
   ACKNOWLEDGES_FOR_FORMER_ROLE: 14,

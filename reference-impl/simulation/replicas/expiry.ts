@@ -18,8 +18,8 @@ export class SimulatedExpiry {
   }
 
   /**
-   * Deletes the first segment of `replica` if it is old, and returns whether it did. Real retention times are far longer
-   * than a schedule, so a segment counts as old once all `replicas` have flushed it.
+   * Deletes the first segment of `replica` if it is old, and returns whether it did. Real retention times are far
+   * longer than a schedule, so a segment counts as old once all `replicas` have flushed it.
    */
   expire(replica: WatchedReplica, replicas: readonly WatchedReplica[]): boolean {
     const { store } = replica;

@@ -92,7 +92,9 @@ export class SimulatedReplica {
     return this.#disk.text(this.#config.storePathEpochFile);
   }
 
-  /** Whether the replica has lost power with unflushed data that others relied on, and has not restored its log since. */
+  /**
+   * Whether the replica has lost power with unflushed data that others relied on, and has not restored its log since.
+   */
   get isRecovering(): boolean {
     const bootId = this.#disk.text(`${this.#config.storePathRootDir}/unflushed`);
     return bootId !== null && bootId !== this.#disk.bootId;

@@ -18,7 +18,10 @@ export interface ScheduleCoverage {
   truncations: number;
   cuts: number;
   expiredSegments: number;
-  /** How often the group acknowledged a message while one replica stayed down, and how often it had to wait for that one. */
+  /**
+   * How often the group acknowledged a message while one replica stayed down, and how often it had to wait for that
+   * one.
+   */
   resumedWithOneDown: number;
   waitedForOneDown: number;
   /** `acknowledged`, `refused` and `unknown` count the producers' sends by outcome. */

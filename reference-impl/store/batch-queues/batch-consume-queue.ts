@@ -78,7 +78,10 @@ export class BatchConsumeQueue {
     return again ? 'again' : 'put';
   }
 
-  /** Moves the end of a queue that has never had a record to `queueOffset`, with a unit that points into the deleted log. */
+  /**
+   * Moves the end of a queue that has never had a record to `queueOffset`, with a unit that points into the deleted
+   * log.
+   */
   skipTo(queueOffset: number): boolean {
     if (this.nextOffset > 0) return false;
     this.put({

@@ -1,7 +1,7 @@
 // <root>/unflushed: the boot id of the host, as text. Only a broker in controller mode writes it.
 //
-// The file exists while others may rely on log data that this store has not flushed. If it names an earlier boot, the host
-// has lost power, and that data may be gone. See docs/development/protocol.md.
+// The file exists while others may rely on log data that this store has not flushed. If it names an earlier boot, the
+// host has lost power, and that data may be gone. See docs/development/protocol.md.
 import { dirname, join } from 'node:path';
 import { systemClock } from '../../base/clock.ts';
 import type { Disk } from '../../base/disk.ts';
@@ -14,7 +14,9 @@ import type { Flusher } from './flusher.ts';
 
 const unmarkDelayMs = 1;
 
-/** Decides how much of the written log may be acknowledged or replicated, and records when that includes unflushed data. */
+/**
+ * Decides how much of the written log may be acknowledged or replicated, and records when that includes unflushed data.
+ */
 export class UnflushedTail implements LogTail {
   readonly #options: StoreOptions;
   readonly #disk: Disk;
@@ -68,7 +70,8 @@ export class UnflushedTail implements LogTail {
     this.#isOnlyCopy = isOnlyCopy;
     if (!isOnlyCopy) return;
     this.#flusher.start();
-    // Removing the file blocks, so a new master first announces its role. The flush of its first message would remove it too.
+    // Removing the file blocks, so a new master first announces its role. The flush of its first message would remove
+    // it too.
     (this.#options.clock ?? systemClock).after(unmarkDelayMs, () => this.flushed());
   }
 

@@ -32,7 +32,9 @@ export class IndexFile {
   /** The hash slots in their on-disk format. Null unless this file is being written. */
   #slots: DataView | null = null;
   #dirtyPages = new Uint8Array(0);
-  /** The pages of `#slots` that are still only on disk. Reading all of them at a restart would take 20 MB by default. */
+  /**
+   * The pages of `#slots` that are still only on disk. Reading all of them at a restart would take 20 MB by default.
+   */
   #unreadPages = new Uint8Array(0);
   readonly #tail = Buffer.alloc(tailEntries * entrySize);
   readonly #tailView = viewOf(this.#tail);

@@ -63,8 +63,8 @@ export class Dispatcher {
   }
 
   /**
-   * Dispatches the complete records that end at or before `limit`. Throws I/O errors and failed assertions. After any other
-   * exception, such as a failed allocation, the next call repeats the work, which is idempotent.
+   * Dispatches the complete records that end at or before `limit`. Throws I/O errors and failed assertions. After any
+   * other exception, such as a failed allocation, the next call repeats the work, which is idempotent.
    */
   run(limit: number): void {
     if (this.offset >= limit) return;

@@ -35,7 +35,9 @@ export interface RetentionTarget {
   deleteStaleQueueFiles(): Iterator<boolean>;
   /** Lists the queues that a replica cannot rebuild if its log begins at `logStart`. */
   queueEndsBefore(logStart: number): QueueEnd[];
-  /** Creates the queues of another replica's `queueEndsBefore`, so that their next messages get the same offsets here. */
+  /**
+   * Creates the queues of another replica's `queueEndsBefore`, so that their next messages get the same offsets here.
+   */
   adoptQueueEnds(ends: readonly QueueEnd[]): void;
   /** Deletes the queues that have no messages left in the log and that `mayGo` allows. Returns their number. */
   deleteEmptyQueues(mayGo: (topic: string, queueId: number) => boolean): number;

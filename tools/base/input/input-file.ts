@@ -56,8 +56,8 @@ function readAtMost(file: string, bytesMax: number): Buffer | null {
 }
 
 /**
- * About a tenth of compressed or random bytes are control characters. Zeros are not counted: UTF-16 text has them, and so has a file
- * that a power loss damaged. The doctor has rules for both.
+ * About a tenth of compressed or random bytes are control characters. Zeros are not counted: UTF-16 text has them, and
+ * so has a file that a power loss damaged. The doctor has rules for both.
  */
 function isBinary(bytes: Buffer): boolean {
   if (encodingOf(bytes) !== 'utf-8') return false;

@@ -26,7 +26,10 @@ export interface YamlError {
   readonly why: string;
 }
 
-/** Parses YAML, or returns the first syntax error or exceeded limit. Code may walk the result recursively and follow its aliases. */
+/**
+ * Parses YAML, or returns the first syntax error or exceeded limit. Code may walk the result recursively and follow its
+ * aliases.
+ */
 export function parseWithinLimits(
   text: string,
   lines: LineCounter,

@@ -1,6 +1,9 @@
 import path from 'node:path';
 
-/** The folder that has `tools`, `features`, `matrix` and `configs`: the root of a checkout, `dist` in an installed package. */
+/**
+ * The folder that has `tools`, `features`, `matrix` and `configs`: the root of a checkout, `dist` in an installed
+ * package.
+ */
 export const projectRoot = path.resolve(import.meta.dirname, '../../..');
 
 /** Whether this code runs from the built package, not from a checkout. */

@@ -1,5 +1,5 @@
-// Texts are written in English, and `matrix/translations/<language>.yaml` maps each to its translation. As with gettext,
-// the key is the text before its values are filled in: {0} stands for the first value.
+// Texts are written in English, and `matrix/translations/<language>.yaml` maps each to its translation. As with
+// gettext, the key is the text before its values are filled in: {0} stands for the first value.
 
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { readFileSync } from 'node:fs';

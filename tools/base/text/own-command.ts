@@ -29,7 +29,8 @@ export function shellQuoted(text: string): string {
 }
 
 export function alwaysShellQuoted(text: string): string {
-  // RocketMQ reads files as ISO-8859-1, so a name in UTF-8 or GBK becomes a run of such characters, which does not survive copying.
+  // RocketMQ reads files as ISO-8859-1, so a name in UTF-8 or GBK becomes a run of such characters, which does not
+  // survive copying.
   if (text.search(unprintable) === -1 && !/[\x80-\xff]{2}/.test(text)) return inSingleQuotes(text);
   const body = text.replace(/\n+$/, '');
   const format = body.replaceAll(/^-|[^ -~]|[%'\\`]/gu, (character) =>

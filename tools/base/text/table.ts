@@ -9,7 +9,10 @@ interface TableOptions {
   readonly minWidths?: readonly number[];
 }
 
-/** The lines of a terminal table. Columns are two spaces apart; a heading is an ordinary first row. Colours take no room. */
+/**
+ * The lines of a terminal table. Columns are two spaces apart; a heading is an ordinary first row. Colours take no
+ * room.
+ */
 export function tableLines(
   rows: Rows,
   { isRight = () => false, indent = '', minWidths = [] }: TableOptions = {},

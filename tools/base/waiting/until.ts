@@ -32,7 +32,10 @@ export interface Deadline {
   readonly id?: string;
 }
 
-/** Turns a value that was not accepted into the clause after "Expected that …, but": `the SyncStateSet was {broker-a-0}`. */
+/**
+ * Turns a value that was not accepted into the clause after "Expected that …, but":
+ * `the SyncStateSet was {broker-a-0}`.
+ */
 export type Describe<T> = (seen: T) => string | Description;
 
 /** The clause, with the values by which known issues and campaigns distinguish failures of the same wait. */
@@ -62,9 +65,11 @@ function evaluate<T>(what: string, accept: (seen: T) => boolean, seen: T): boole
 const pollMinMs = 200;
 
 /**
- * Polls until `accept` holds for what was seen, and returns that. A poll that throws counts as not yet, except for errors
- * that no further poll can fix. Throws at the deadline: `ConditionFailure`, or `Inconclusive` on a machine that was too busy.
- * @param what the condition in words, as the failure message begins: `broker-a is online`. Campaigns group failures by it.
+ * Polls until `accept` holds for what was seen, and returns that. A poll that throws counts as not yet, except for
+ * errors that no further poll can fix. Throws at the deadline: `ConditionFailure`, or `Inconclusive` on a machine that
+ * was too busy.
+ * @param what the condition in words, as the failure message begins: `broker-a is online`. Campaigns group failures by
+ * it.
  * @param describe for a value that is not readable as it is
  */
 export async function until<T>(

@@ -122,7 +122,8 @@ export async function runSimulated(
   const baseline = options.failOn && (await untilAborted(prepareBaseline(options, target, interrupted), interrupted));
   await untilAborted(prepareRules([target], { ...changes, labDefect: null }), interrupted);
   const build = await untilAborted(buildSimulator(target), interrupted);
-  // With ordinary faults, a stock release gets the patched build's settings, so that a seed gives both the same schedule.
+  // With ordinary faults, a stock release gets the patched build's settings, so that a seed gives both the same
+  // schedule.
   const isProtected = user === undefined && (faults === 'ordinary' || patchedIssues([target], changes).length > 0);
   const space = spaceOf(target, build, given, isProtected, faults);
   const setup = { build, ...issuesOf(target, changes), stop: interrupted, interrupted };

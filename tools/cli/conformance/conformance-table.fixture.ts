@@ -4,7 +4,10 @@ import { startCommand } from '../../base/command.fixture.ts';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
 import type { ProgramTable } from '../../suite/failures/program-table.ts';
 
-/** Runs `conformance` in a temporary folder of results. Returns its exit code, its output and the text of each file that it wrote. */
+/**
+ * Runs `conformance` in a temporary folder of results. Returns its exit code, its output and the text of each file that
+ * it wrote.
+ */
 export async function runTable(args: readonly string[], env: Readonly<Record<string, string>> = {}) {
   await using output = await temporaryFolder();
   const { exitCode, all } = await startCommand(['tools/cli/conformance.ts', ...args, '--name', 'run'], {

@@ -12,7 +12,8 @@ import type { ViolationResult } from '../../suite/report/statements/violation-re
 
 /**
  * Returns the exit code.
- * @param names empty for all. Violations are then left out if features or tags are given, since each has its own scenarios
+ * @param names empty for all. Violations are then left out if features or tags are given, since each has its own
+ * scenarios
  */
 export async function runMutationTests(names: readonly string[], options: PlantedOptions): Promise<number> {
   const { server, atATime } = plantingIn(options.target);

@@ -12,8 +12,8 @@ export interface CommandResult {
 let runCount = 0;
 
 /**
- * Runs a command's script in this process, which saves loading its modules again: about two seconds. Calls must not overlap. Use a child
- * process to test signals, pipes and anything that starts servers.
+ * Runs a command's script in this process, which saves loading its modules again: about two seconds. Calls must not
+ * overlap. Use a child process to test signals, pipes and anything that starts servers.
  * @param script a file in `tools/cli`
  * @param folder the folder in which the user types the command
  */

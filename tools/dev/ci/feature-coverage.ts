@@ -1,5 +1,5 @@
-// Runs scenarios on Switchlab's own server, and writes c8's page of the server's code that they executed.
-// The arguments are those of `conformance`: `npm run coverage -- --tags @guide`. Without any, it runs the scenarios of `npm start`.
+// Runs scenarios on Switchlab's own server, and writes c8's page of the server's code that they executed. The arguments
+// are those of `conformance`: `npm run coverage -- --tags @guide`. Without any, it runs the scenarios of `npm start`.
 import path from 'node:path';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { displayPath } from '../../base/paths/user-folder.ts';

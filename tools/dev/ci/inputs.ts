@@ -18,7 +18,9 @@ export function isInput(file: string, items: readonly string[], reads: readonly 
   return kind === undefined || reads.includes(kind) || items.includes(file);
 }
 
-/** The tests of `tools/dev` examine or pack the whole project. A slow test that reads a page has its path in its source. */
+/**
+ * The tests of `tools/dev` examine or pack the whole project. A slow test that reads a page has its path in its source.
+ */
 export function kindsReadBy(testFile: string, isUnit: boolean): InputKind[] {
   if (testFile.startsWith('tools/dev/')) return ['pages', 'measurements', 'tests'];
   const source = path.resolve(projectRoot, testFile);

@@ -31,8 +31,8 @@ interface QueuedJob {
 }
 
 /**
- * Starts the jobs without a recorded attempt in order, each as soon as the budget has room for its weight. A failure stops nothing.
- * Undecided jobs get one more attempt at the end, one at a time; a failed job never does.
+ * Starts the jobs without a recorded attempt in order, each as soon as the budget has room for its weight. A failure
+ * stops nothing. Undecided jobs get one more attempt at the end, one at a time; a failed job never does.
  */
 export async function runParts(parts: readonly TestPart[], options: SchedulerOptions): Promise<PartResult[]> {
   const { clusters, interrupted, record, onFinished } = options;

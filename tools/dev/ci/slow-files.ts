@@ -1,6 +1,9 @@
 import { matchesGlob } from 'node:path';
 
-/** The unit and system test files that `npm test` leaves to `test:all`. Unlike long tests, the unit tests among them count for coverage. */
+/**
+ * The unit and system test files that `npm test` leaves to `test:all`. Unlike long tests, the unit tests among them
+ * count for coverage.
+ */
 export const slowFiles: readonly string[] = [
   // Searches with generated input or simulated faults. Each subject also has tests with fixed examples.
   'reference-impl/simulation/*/simulation.system.test.ts',

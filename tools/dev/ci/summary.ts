@@ -12,7 +12,10 @@ export function hasPassed(results: readonly PartResult[]): boolean {
 /** A job of unit tests prints thousands of these lines, which would bury its failures. */
 const passedTest = /^ *✔ .*\n?/gm;
 
-/** Formats a job's result line, followed by its output if the job did not pass. `isVerbose` adds the output of everything that passed. */
+/**
+ * Formats a job's result line, followed by its output if the job did not pass. `isVerbose` adds the output of
+ * everything that passed.
+ */
 export function jobText(
   { title, verdict, seconds, output }: FinishedJob,
   isVerbose: boolean,

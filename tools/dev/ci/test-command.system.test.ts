@@ -9,7 +9,10 @@ import { commandPart, type TestPart } from './part.ts';
 import { testCommand } from './test-command.ts';
 import { treeOf } from './tree.ts';
 
-/** Creates a checkout with one part for each shell script. `run` returns the exit code, followed by the parts that started. */
+/**
+ * Creates a checkout with one part for each shell script. `run` returns the exit code, followed by the parts that
+ * started.
+ */
 async function checkout(t: TestContext, scripts: Readonly<Record<string, string>>) {
   const folder = await temporaryFolder();
   t.after(() => folder[Symbol.asyncDispose]());

@@ -1,6 +1,9 @@
 import { matchesGlob } from 'node:path';
 
-/** A job's share of the machine. A cluster of Switchlab's own server is idle about half of the time, so a core has room for two. */
+/**
+ * A job's share of the machine. A cluster of Switchlab's own server is idle about half of the time, so a core has room
+ * for two.
+ */
 export const weights = { cluster: 1, core: 2, machine: Number.POSITIVE_INFINITY } as const;
 
 /** The test files that need more than one cluster's share. The first matching pattern applies. */

@@ -17,7 +17,10 @@ export interface Job {
   readonly events: readonly EventName[];
 }
 
-/** What the full sample lacks, seed by seed. A seed has each event once, in an order that is the same for all configurations. */
+/**
+ * What the full sample lacks, seed by seed. A seed has each event once, in an order that is the same for all
+ * configurations.
+ */
 export function missingJobs(
   method: Method,
   names: readonly ConfigurationName[],

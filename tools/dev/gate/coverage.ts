@@ -1,5 +1,6 @@
-// Counts the branches of Apache's replication and election code that the grid executes. Usage: docs/development/gate.md.
-// JaCoCo instruments the jars beforehand, because it cannot read the simulator's rewritten classes, which have no stack maps.
+// Counts the branches of Apache's replication and election code that the grid executes. Usage:
+// docs/development/gate.md. JaCoCo instruments the jars beforehand, because it cannot read the simulator's rewritten
+// classes, which have no stack maps.
 import { cpSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { execa } from 'execa';

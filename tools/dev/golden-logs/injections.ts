@@ -5,7 +5,9 @@ export interface GoldenScenario {
   readonly id: string;
   /** The name of the archive. */
   readonly logs: string;
-  /** The scenario's step texts. They are the only record of deliberate configuration mistakes, which `injected` omits. */
+  /**
+   * The scenario's step texts. They are the only record of deliberate configuration mistakes, which `injected` omits.
+   */
   readonly steps: readonly string[];
   readonly injected: readonly Injection[];
 }

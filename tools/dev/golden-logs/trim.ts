@@ -5,15 +5,17 @@ import { SetupError } from '../../base/errors.ts';
 import { maskSecrets } from '../../base/secrets.ts';
 import { localTimeText } from './injections.ts';
 
-/** Of log entries that differ only in their numbers, the first 20 are kept, then one per `intervalMs`, and the last one. */
+/**
+ * Of log entries that differ only in their numbers, the first 20 are kept, then one per `intervalMs`, and the last one.
+ */
 const keptOfKind = 20;
 const intervalMs = 5000;
 const dayMs = 24 * 60 * 60 * 1000;
 const header = /^(\d\d:\d\d:\d\d\.\d{3}) ([A-Z]+ \S+) /;
 
 /**
- * Returns the trimmed log without secrets, and without the paths, name and addresses of this machine. The lab's headers have no date, so they are
- * rewritten in Apache's default layout, with the logger in place of the thread.
+ * Returns the trimmed log without secrets, and without the paths, name and addresses of this machine. The lab's headers
+ * have no date, so they are rewritten in Apache's default layout, with the logger in place of the thread.
  */
 export function publishable(log: string, folder: string, startedMs: number): string {
   // The lab writes the command line of each start into the log.

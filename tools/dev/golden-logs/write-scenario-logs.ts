@@ -1,5 +1,5 @@
-// Writes golden/scenarios from conformance runs: node tools/dev/golden-logs/write-scenario-logs.ts test-results/<run>...
-// Run it on the machine of the runs, whose paths it removes and whose time zone the logs use.
+// Writes golden/scenarios from conformance runs: node tools/dev/golden-logs/write-scenario-logs.ts
+// test-results/<run>... Run it on the machine of the runs, whose paths it removes and whose time zone the logs use.
 import { existsSync, globSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { buffer } from 'node:stream/consumers';
@@ -41,12 +41,16 @@ async function archiveOf(folder: string, startedMs: number): Promise<Buffer> {
       publishable(readFileSync(path.join(folder, name), 'utf8'), folder, startedMs),
     );
   archive.finalize();
-  // Brotli is used because every server start logs the same settings, and the repeats are too far apart for gzip's window.
+  // Brotli is used because every server start logs the same settings, and the repeats are too far apart for gzip's
+  // window.
   const params = { [constants.BROTLI_PARAM_QUALITY]: 9 };
   return brotliCompressSync(await buffer(archive as AsyncIterable<Buffer>), { params });
 }
 
-/** The first attempt of each scenario, with its evidence folder. If several runs include a scenario, the last run is used. */
+/**
+ * The first attempt of each scenario, with its evidence folder. If several runs include a scenario, the last run is
+ * used.
+ */
 function attemptsIn(runs: readonly string[], target: string): Map<string, { folder: string; startedMs: number }> {
   return new Map(
     runs.flatMap((run) => {

@@ -1,4 +1,5 @@
-// The allow list of imports. A component may import itself and the components in its row. One without a row may import nothing.
+// The allow list of imports. A component may import itself and the components in its row. One without a row may import
+// nothing.
 
 const within = (parent: string) => (names: string) => names.split(' ').map((name) => `${parent}/${name}`);
 const server = within('reference-impl');
@@ -139,7 +140,10 @@ export const mayImport: Readonly<Record<string, readonly string[]>> = {
   steps: [...wholeLab.filter((component) => !clients.includes(component)), ...suite('report user-cluster')],
 };
 
-/** The judge does no I/O and reads no clock. From outside its folder it may import types, and only these pure functions and constants. */
+/**
+ * The judge does no I/O and reads no clock. From outside its folder it may import types, and only these pure functions
+ * and constants.
+ */
 export const pureImports: ReadonlySet<string> = new Set(
   `assert counted defaultsOf failureParts HALF_TOPIC hostText isOn javaHashCode lossTraitNames matchesPart matchesViolation oneLine parseDelayLevels
   parseOffsetMsgId PropertyName propertyOf propertyPattern refersTo releaseMayHaveIssue roleOf scheduleTopic secondsText valid

@@ -1,4 +1,5 @@
-// The oxlint rule `switchlab/verb-names`. Code that tests the name of a plan's verb misses every verb that is added later.
+// The oxlint rule `switchlab/verb-names`. Code that tests the name of a plan's verb misses every verb that is added
+// later.
 
 interface Node {
   readonly type: string;

@@ -1,4 +1,5 @@
-// Notices a change of wording without running a command: a recording lists the string literals of the sources that its output has.
+// Notices a change of wording without running a command: a recording lists the string literals of the sources that its
+// output has.
 import { globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { projectRoot } from '../../base/paths/project-root.ts';

@@ -1,5 +1,6 @@
-// recordings/NAME.json is a `Recording`, and NAME.run.br its `StoredRun` as JSON in Brotli. If NAME.sh exists, it runs in place of the
-// page's command: it prepares what the command needs, and calls `eval "$COMMAND"`. Only standard output is recorded.
+// recordings/NAME.json is a `Recording`, and NAME.run.br its `StoredRun` as JSON in Brotli. If NAME.sh exists, it runs
+// in place of the page's command: it prepares what the command needs, and calls `eval "$COMMAND"`. Only standard output
+// is recorded.
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import path from 'node:path';

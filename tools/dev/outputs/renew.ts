@@ -1,5 +1,6 @@
-// Renews the outputs in the pages: `node tools/dev/outputs/renew.ts [NAME…]`. Named examples are run again. Without names, an example that
-// starts servers is run only if it is new, or if its command or wording has changed and its stored results cannot be printed instead.
+// Renews the outputs in the pages: `node tools/dev/outputs/renew.ts [NAME…]`. Named examples are run again. Without
+// names, an example that starts servers is run only if it is new, or if its command or wording has changed and its
+// stored results cannot be printed instead.
 import { SetupError } from '../../base/errors.ts';
 import { allExamples, type Example, excerptOf, showOutput } from './examples.ts';
 import { phrasesIn, productPhrases } from './phrases.ts';

@@ -1,5 +1,6 @@
-// A diff under the rules of the patch format: the lines of earlier patches stay, and new lines go only before a line of the release, or at
-// the end. An ordinary diff breaks those rules whenever it pairs the wrong braces. This is Dijkstra's search of the edit graph.
+// A diff under the rules of the patch format: the lines of earlier patches stay, and new lines go only before a line of
+// the release, or at the end. An ordinary diff breaks those rules whenever it pairs the wrong braces. This is
+// Dijkstra's search of the edit graph.
 import type { Edits, Line } from './edits.ts';
 
 interface Step {
@@ -15,7 +16,8 @@ const costs = { line: 8, knownBlock: 1, block: 2, raggedBlock: 3, deletion: 1, d
 
 /**
  * Returns undefined if the format cannot express the change.
- * @param former the patch's edits before a rebase. Its blocks keep their first lines, so that other patches still fit beside them
+ * @param former the patch's edits before a rebase. Its blocks keep their first lines, so that other patches still fit
+ * beside them
  */
 export function deriveEdits(before: readonly Line[], after: readonly string[], former: Edits): Edits | undefined {
   const knownStarts = new Set(Array.from(former.inserted.values(), ([first]) => first));

@@ -1,4 +1,5 @@
-// Replaces the patches and their tests in `matrix/fixes` with the commits of a checkout. See docs/development/patch-series.md.
+// Replaces the patches and their tests in `matrix/fixes` with the commits of a checkout. See
+// docs/development/patch-series.md.
 import path from 'node:path';
 import { SetupError } from '../../base/errors.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';

@@ -49,7 +49,10 @@ export function checkingScenarios({ id, checks, counterexample }: Statement): De
   );
 }
 
-/** Links from a page to the statement's scenarios in `@guide`, or else to its first one. Line numbers would outdate the page with every edit. */
+/**
+ * Links from a page to the statement's scenarios in `@guide`, or else to its first one. Line numbers would outdate the
+ * page with every edit.
+ */
 export function scenarioLinks(statement: Statement, pageFile: string): string {
   const all = checkingScenarios(statement);
   const ofGuide = all.filter(({ tags }) => tags.includes(guideTag));

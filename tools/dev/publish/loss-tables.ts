@@ -58,7 +58,10 @@ export function findingsTable(all: readonly Failover[], language: PageLanguage =
   return table(failovers, [...rowsOf(present), ...(isMeasured ? [] : [pending])]);
 }
 
-/** The current results of scenarios with an old DLedger group. They start no new server, so the run's own build is irrelevant. */
+/**
+ * The current results of scenarios with an old DLedger group. They start no new server, so the run's own build is
+ * irrelevant.
+ */
 export function dledgerResults(runs: readonly RecordedRun[], hashes: ScenarioHashes): RecordedResult[] {
   const scenarios = builtInScenarios().filter(({ steps }) =>
     steps.some(({ text }) => text.includes('old brokers in a DLedger group')),

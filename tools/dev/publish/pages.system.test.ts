@@ -1,4 +1,5 @@
-// Checks the generated parts of the README and the manual. It loads every step definition, and so needs a process of its own.
+// Checks the generated parts of the README and the manual. It loads every step definition, and so needs a process of
+// its own.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { globSync, readFileSync } from 'node:fs';

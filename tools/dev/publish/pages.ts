@@ -30,7 +30,10 @@ import { violationsPage, violationsPageFile } from './violations-page.ts';
 /** The written pages that have generated tables in both languages. */
 const translatedPages = ['README', 'docs/analysis', 'docs/concepts', 'docs/measurements'];
 
-/** The text of each page that is wholly or partly generated from known issues, procedures, error codes and results, by file. */
+/**
+ * The text of each page that is wholly or partly generated from known issues, procedures, error codes and results, by
+ * file.
+ */
 export function generatedPages(hashes: CurrentHashes): Map<string, string> {
   const published = publishedBuilds(hashes.apache);
   const columns = statementColumns([...publishedBuilds(hashes.reference, referenceRuns()), ...published]);

@@ -1,5 +1,5 @@
-// Records a run or a campaign in `matrix`, and regenerates the pages. For a run of features, or with `--lacking`, prints
-// the ids of the scenarios that lack a current result.
+// Records a run or a campaign in `matrix`, and regenerates the pages. For a run of features, or with `--lacking`,
+// prints the ids of the scenarios that lack a current result.
 //
 //   node tools/dev/publish/publish.ts test-results/<run or campaign>
 //   node tools/dev/publish/publish.ts --lacking <release, or "patched">

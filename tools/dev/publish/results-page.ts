@@ -151,7 +151,9 @@ function countsOf(cause: Cause, published: readonly PublishedBuild[]): string[] 
   });
 }
 
-/** The scenario to cite for an issue: its proof scenario if that failed, and otherwise the one with the worst result. */
+/**
+ * The scenario to cite for an issue: its proof scenario if that failed, and otherwise the one with the worst result.
+ */
 function scenarioOf({ issue: { proof }, failures, earlier }: Cause): string {
   const all = [failures, earlier].flatMap((some) => some.flat().sort((a, b) => rankOf(a) - rankOf(b)));
   const proofResult = proof && all.find(({ scenario }) => refersTo(proof.scenario, scenario));

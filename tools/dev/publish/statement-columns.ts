@@ -75,7 +75,10 @@ function outcomeOf(result: RecordedResult, run: RecordedRun): Outcome {
   };
 }
 
-/** Old results name only the steps that found a loss or an unexplained failure. If they name none, no step is known to have passed. */
+/**
+ * Old results name only the steps that found a loss or an unexplained failure. If they name none, no step is known to
+ * have passed.
+ */
 function inferredProgress({
   steps,
   findings = [],

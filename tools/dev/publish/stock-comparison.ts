@@ -1,4 +1,5 @@
-// Lists where the patched build did worse than its stock release. It counts no improvements, because a pass can be luck.
+// Lists where the patched build did worse than its stock release. It counts no improvements, because a pass can be
+// luck.
 import { markdownTable } from '../../base/text/table.ts';
 import { isResultOf, type RecordedResult } from '../../model/known-issues/recorded-results.ts';
 import { issueLink } from './known-issues-page.ts';

@@ -21,7 +21,10 @@ export function lackingScenarios(release: string, standings: PublishedRelease['s
     );
 }
 
-/** The result of each scenario that tests the release, or undefined if it has none. Some scenarios run only the old release. */
+/**
+ * The result of each scenario that tests the release, or undefined if it has none. Some scenarios run only the old
+ * release.
+ */
 function ownResults({ release, standings }: PublishedRelease): (Standing | undefined)[] {
   const all = scenariosFor(release).map(({ id }) => standings.get(id!));
   return all.filter((result) => result === undefined || isResultOf(release, result));

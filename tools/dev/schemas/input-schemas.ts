@@ -1,4 +1,5 @@
-// The JSON Schemas of the YAML files that users write. They have the structure; rules between fields stay with the readers.
+// The JSON Schemas of the YAML files that users write. They have the structure; rules between fields stay with the
+// readers.
 import { z } from 'zod';
 import { profileFile } from '../../lab/settings/profile.ts';
 import { topologyPart } from '../../lab/settings/topology.ts';

@@ -13,7 +13,9 @@ type GroupEvent = (trial: Trial) => Promise<void>;
 
 const failOver: GroupEvent = (trial) => killInTurn(trial, 1);
 
-/** The events of each history, by its phrase in the step. The last has them in an order in which none undoes another. */
+/**
+ * The events of each history, by its phrase in the step. The last has them in an order in which none undoes another.
+ */
 export const groupHistories: Readonly<Record<string, readonly GroupEvent[]>> = {
   'no fault': [],
   'a restart': [restartAll],
@@ -36,7 +38,9 @@ export async function goThrough(trial: Trial, events: readonly GroupEvent[]): Pr
   await replicateOneMessage(trial);
 }
 
-/** Gives each epoch a message, as in a real cluster. The send waits for no replica, so that it works with any settings. */
+/**
+ * Gives each epoch a message, as in a real cluster. The send waits for no replica, so that it works with any settings.
+ */
 async function replicateOneMessage(trial: Trial): Promise<void> {
   const queue = { topic: topic.topicName, queueId: 0 };
   const order = { keys: [`history-${Date.now()}`], bodyBytes: 100, waitStoreMsgOK: false };

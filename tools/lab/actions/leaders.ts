@@ -30,7 +30,9 @@ export async function moveMasterInto(trial: Trial, phrase: string): Promise<void
   await awaitGroupOnline(trial);
 }
 
-/** Makes a replica master as an operator would: by DLedger's leadership transfer, or by the controllers' electMaster. */
+/**
+ * Makes a replica master as an operator would: by DLedger's leadership transfer, or by the controllers' electMaster.
+ */
 export async function electAsOperator(trial: Trial, next: PlannedServer): Promise<void> {
   if (trial.options.topology.brokers[0]!.roles !== 'dledger') {
     await trial.with(ControllerRecord).moveMaster(next);
@@ -58,8 +60,8 @@ export async function moveLeaderInto(trial: Trial, phrase: string): Promise<void
 }
 
 /**
- * Puts the leader of a Raft group into a host or site. The lab cannot choose the winner of the election, so this function
- * swaps the leader's placement with that of a member there that has the same settings.
+ * Puts the leader of a Raft group into a host or site. The lab cannot choose the winner of the election, so this
+ * function swaps the leader's placement with that of a member there that has the same settings.
  */
 function swapInto(trial: Trial, phrase: string, leader: PlannedServer): void {
   const { name, servers } = areaOf(trial, phrase);
@@ -88,7 +90,10 @@ function twinOf(
 const dledgerSuccess = 200;
 const termsMax = 100;
 
-/** Asks the leader of a DLedger group to hand over. The request must name the term, which no response reveals, so each is tried. */
+/**
+ * Asks the leader of a DLedger group to hand over. The request must name the term, which no response reveals, so each
+ * is tried.
+ */
 async function transferLeadership(trial: Trial, next: PlannedServer): Promise<void> {
   const idOf = ({ member }: PlannedServer) => `n${member!.index}`;
   const transfer = async () => {

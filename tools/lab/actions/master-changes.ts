@@ -67,7 +67,9 @@ export class MasterChanges {
   }
 }
 
-/** Has the controllers elect a member of the SyncStateSet; resolves with its epoch when NameServers list it as master. */
+/**
+ * Has the controllers elect a member of the SyncStateSet; resolves with its epoch when NameServers list it as master.
+ */
 export async function elect(trial: Trial, next: PlannedServer): Promise<number> {
   // Retry, because there may be no leader right after a controller has failed.
   const ask = () => electMaster(trial, next);

@@ -6,7 +6,10 @@ import type { PlannedServer } from '../cluster/plan-servers.ts';
 import type { Trial } from '../trial/trial.ts';
 import { injectFault } from './faults/faults.ts';
 
-/** Restarts each slave, elects one of them if controllers can, and restarts the former master. Each action waits until the group is in sync. */
+/**
+ * Restarts each slave, elects one of them if controllers can, and restarts the former master. Each action waits until
+ * the group is in sync.
+ */
 export async function restartOneByOne(trial: Trial): Promise<void> {
   const master = await trial.master();
   const slaves = await trial.slaves();

@@ -16,8 +16,9 @@ import { Workload } from '../traffic/workload/workload.ts';
 const bursts = 40;
 
 /**
- * Starts the replicas, which must have been held back, on stores that the run's old release has written. Each gets the same store, as
- * after an upgrade in which the slaves had caught up. Their first epoch then begins at the end of the old log.
+ * Starts the replicas, which must have been held back, on stores that the run's old release has written. Each gets the
+ * same store, as after an upgrade in which the slaves had caught up. Their first epoch then begins at the end of the
+ * old log.
  */
 export async function startOnUpgradedStores(trial: Trial): Promise<void> {
   const { cluster, replicas, options, group } = trial;

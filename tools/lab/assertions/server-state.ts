@@ -7,7 +7,8 @@ export type Holds = (trial: Trial, servers: readonly PlannedServer[]) => Promise
 /** What a state declares besides the traits of its step. */
 export interface StateTraits extends StepTraits {
   /**
-   * What it means if a step has stopped a subject. By default the state cannot hold then, so a failure is the scenario's mistake.
+   * What it means if a step has stopped a subject. By default the state cannot hold then, so a failure is the
+   * scenario's mistake.
    * - `allowed`: the state can hold all the same.
    * - `skipped`: the state is about those that run, of which there must be one.
    */

@@ -1,4 +1,5 @@
-// Preconditions that a scenario's steps cannot guarantee. Without one, a pass would say nothing, so the scenario is inconclusive.
+// Preconditions that a scenario's steps cannot guarantee. Without one, a pass would say nothing, so the scenario is
+// inconclusive.
 import { Inconclusive, Unsupported } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';
 import type { PlannedServer } from '../cluster/plan-servers.ts';

@@ -376,9 +376,9 @@ const ofNamesrvs: Readonly<Record<string, ServerState>> = {
 };
 
 /**
- * The states of servers, by their step text in the singular. A row works with every way of naming servers of its role, in every mode,
- * unless it declares otherwise. A state that a snapshot decides is a row of `tools/model/cluster/conditions`, and has only its deadline and
- * its report here.
+ * The states of servers, by their step text in the singular. A row works with every way of naming servers of its role,
+ * in every mode, unless it declares otherwise. A state that a snapshot decides is a row of
+ * `tools/model/cluster/conditions`, and has only its deadline and its report here.
  */
 export const serverStates: Readonly<Record<Role, Readonly<Record<string, ServerState>>>> = {
   broker: ofBrokers,

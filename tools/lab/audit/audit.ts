@@ -36,8 +36,8 @@ import { roleAndFault } from '../cluster/fault-list.ts';
 const slaveAnswerMs = 900;
 
 /**
- * Ends a scenario or a simulated run: applies `GroupAudit` and the checks of its messages, heals the cluster, and makes the final
- * restarts. Recording starts with the first clients, and the checks run after the last step.
+ * Ends a scenario or a simulated run: applies `GroupAudit` and the checks of its messages, heals the cluster, and makes
+ * the final restarts. Recording starts with the first clients, and the checks run after the last step.
  */
 export class Audit {
   readonly #trial: Trial;
@@ -93,8 +93,8 @@ export class Audit {
   }
 
   /**
-   * Runs last, however the scenario ended: checks its acknowledged messages, and the safety of its history. Throws only for a safety
-   * violation or missing messages, because after a failed step anything else may be its consequence.
+   * Runs last, however the scenario ended: checks its acknowledged messages, and the safety of its history. Throws only
+   * for a safety violation or missing messages, because after a failed step anything else may be its consequence.
    */
   async checkSafety(): Promise<void> {
     const found = this.#trial.hasTraffic ? await this.#trial.with(ScenarioMessages).stored() : { violations: [] };
@@ -119,7 +119,10 @@ export class Audit {
     return this.#known.losses;
   }
 
-  /** Checks the messages after a failed step. Returns true if the step met a known loss, after which the full audit can run. */
+  /**
+   * Checks the messages after a failed step. Returns true if the step met a known loss, after which the full audit can
+   * run.
+   */
   async canFollow(failedStep: FailedStep): Promise<boolean> {
     this.knownLosses.failedStep = failedStep;
     if (this.knownLosses.absorb([])) return true;
@@ -127,7 +130,10 @@ export class Audit {
     return this.knownLosses.setAside.length > 0;
   }
 
-  /** For a scenario that turned out to be unsupported after it had sent messages. If the group does not recover, they stay unchecked. */
+  /**
+   * For a scenario that turned out to be unsupported after it had sent messages. If the group does not recover, they
+   * stay unchecked.
+   */
   async checkAbandoned(): Promise<void> {
     if (this.#trial.uncheckedSources.length === 0 || (await this.#heal().catch(ignoreUnlessLabBug)) === null) return;
     this.#assertNone(await this.#remainingLosses(true));
@@ -137,7 +143,10 @@ export class Audit {
     return (await allEnded(this.#trial.uncheckedSources.map((source) => source.checkRemaining(isHealthy)))).flat();
   }
 
-  /** For a scenario that ends without a master or without traffic: brings the servers back if messages cannot be checked otherwise. */
+  /**
+   * For a scenario that ends without a master or without traffic: brings the servers back if messages cannot be checked
+   * otherwise.
+   */
   async #checkAfterRecovery(): Promise<void> {
     const found = this.#trial.hasTraffic ? await this.#trial.with(ScenarioMessages).stored() : { violations: [] };
     this.#assertNone(found?.violations.filter(isGrave) ?? []);
@@ -169,7 +178,9 @@ export class Audit {
       assertNoViolations(left, this.#trial.options.evidenceFolder, overload);
   }
 
-  /** Throws if the master of the healthy group does not serve the scenario's messages, or if there are other violations. */
+  /**
+   * Throws if the master of the healthy group does not serve the scenario's messages, or if there are other violations.
+   */
   async #assertMessagesKept(others: readonly Violation[] = [], after?: Ending): Promise<void> {
     const { address } = await this.#trial.listedMaster();
     if (await this.#checks.hasTopic(address)) {
@@ -183,7 +194,8 @@ export class Audit {
       this.#checks.leavesOut('a restart of all servers, and further failovers');
       return await this.#compareReplicas();
     }
-    // Controllers that lost all of their data never elect a master of this group again, and a removed replica does not come back.
+    // Controllers that lost all of their data never elect a master of this group again, and a removed replica does not
+    // come back.
     if (this.#trial.epochsSinceMs > 0) return this.#skips(assigned, 'the controllers lost all of their data');
     if (this.#isRemoved) return this.#skips(assigned, 'a replica was removed from the group');
     await inAuditPhase('all servers are running again', async () => {

@@ -2,7 +2,9 @@ import { ignoreUnlessLabBug } from '../../base/errors.ts';
 import type { Violation } from '../judge/history/ledger.ts';
 import type { MessageSource } from '../trial/message-source.ts';
 
-/** Keeps track of the messages of endings, because a wait of an ending may fail before it has checked or reported them. */
+/**
+ * Keeps track of the messages of endings, because a wait of an ending may fail before it has checked or reported them.
+ */
 export class EndingMessages implements MessageSource {
   readonly losses: Violation[] = [];
   /** The outstanding check of each sender. It adds what it finds to `losses`. */

@@ -37,8 +37,9 @@ import { checkSlowReader } from './slow-reader.ts';
 type ChangeTiming = Pick<ChangedGroup, 'waitsForSlavesMs' | 'offsetFlushMs'>;
 
 /**
- * The checks with which every run ends for each of its broker groups: a scenario, a matrix cell, a search or a rehearsal. Each returns
- * its violations. The runner decides what a violation means for the run, and which restarts follow.
+ * The checks with which every run ends for each of its broker groups: a scenario, a matrix cell, a search or a
+ * rehearsal. Each returns its violations. The runner decides what a violation means for the run, and which restarts
+ * follow.
  */
 export class GroupAudit {
   readonly changes: OperatorChanges;
@@ -98,7 +99,9 @@ export class GroupAudit {
     return this.#readsRaftLogs() ? await conflictingControllers(this.#watch()) : [];
   }
 
-  /** Checks what operators and clients get from the group: routes, lookups and long polls. It needs a running master. */
+  /**
+   * Checks what operators and clients get from the group: routes, lookups and long polls. It needs a running master.
+   */
   async checkServing(): Promise<Violation[]> {
     const group = this.#watch();
     const { failureReason } = this.changes;
@@ -116,7 +119,8 @@ export class GroupAudit {
   }
 
   /**
-   * Uses the master as applications do, once after each failover or restart. Finds nothing if the group rightly serves no clients.
+   * Uses the master as applications do, once after each failover or restart. Finds nothing if the group rightly serves
+   * no clients.
    * @param hasChanged something else has changed that clients could notice, so even the first master is used
    */
   async checkClients(hasChanged = false): Promise<Violation[]> {
@@ -158,7 +162,10 @@ export class GroupAudit {
     return comparison;
   }
 
-  /** A new master that could not copy the metadata tables lacks the traffic's topic. Some scenarios cause this on purpose. */
+  /**
+   * A new master that could not copy the metadata tables lacks the traffic's topic. Some scenarios cause this on
+   * purpose.
+   */
   async hasTopic(masterAddress: string): Promise<boolean> {
     const { observer, traffic } = this.#watch();
     const isThere = traffic !== null && traffic.topic in (await observer.operator.topicConfigs(masterAddress));

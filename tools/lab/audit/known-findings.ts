@@ -29,8 +29,9 @@ export interface KnownFindingsOptions {
 }
 
 /**
- * Separates violations that are known issues of the brokers' releases from all others. Such an issue would otherwise fail most scenarios
- * and prevent the remaining checks. This is the only part of the audit that depends on the release, and no check can see it.
+ * Separates violations that are known issues of the brokers' releases from all others. Such an issue would otherwise
+ * fail most scenarios and prevent the remaining checks. This is the only part of the audit that depends on the release,
+ * and no check can see it.
  */
 export class KnownFindings {
   readonly losses: KnownLosses;

@@ -26,8 +26,8 @@ export class KnownLosses {
   }
 
   /**
-   * Sets these violations aside if the scenario has a loss, known issues explain all its failures, and none of them leaves a damaged
-   * store. Returns whether the audit can continue.
+   * Sets these violations aside if the scenario has a loss, known issues explain all its failures, and none of them
+   * leaves a damaged store. Returns whether the audit can continue.
    */
   absorb(violations: readonly Violation[]): boolean {
     const added = violations.length === 0 ? [] : [{ atMs: Date.now(), details: violationFailure(violations) }];

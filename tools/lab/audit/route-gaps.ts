@@ -15,7 +15,10 @@ export interface RouteGap {
 const changingMs = 5_000;
 /** Shorter gaps are ignored. The observer polls only four times a second. */
 const noticedMs = 1_000;
-/** Brokers reach NameServers through the lab's relay. If that stalls, their requests time out, and they close the connection that lists them. */
+/**
+ * Brokers reach NameServers through the lab's relay. If that stalls, their requests time out, and they close the
+ * connection that lists them.
+ */
 const relayStallMs = 2_000;
 /** A broker is then listed again with its next registration, which is due every 30 s by default. */
 const registrationMs = 35_000;

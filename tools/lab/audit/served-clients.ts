@@ -8,8 +8,9 @@ import { changedTopic } from './changes/changed-entries.ts';
 const deliveryMs = 3_000;
 
 /**
- * Says why the group owes its clients nothing just now, or returns null if its master has stored and delivered a message. Many
- * scenarios end with a group that rightly refuses or withholds messages, and the checks of progress judge whether it may.
+ * Says why the group owes its clients nothing just now, or returns null if its master has stored and delivered a
+ * message. Many scenarios end with a group that rightly refuses or withholds messages, and the checks of progress judge
+ * whether it may.
  */
 export async function whyClientsAreNotServed(group: WatchedGroup, master: WatchedServer): Promise<string | null> {
   const nowMs = Date.now();

@@ -15,8 +15,8 @@ const queueId = 2;
 const perSecond = 20;
 
 /**
- * Traffic during an ending, when the producers of the scenario have stopped. It goes to the master that was listed last, so that a
- * master that is cut off or has just restarted gets sends, too.
+ * Traffic during an ending, when the producers of the scenario have stopped. It goes to the master that was listed
+ * last, so that a master that is cut off or has just restarted gets sends, too.
  */
 export class SteadyWrites implements Disposable {
   isPaused = false;
@@ -35,7 +35,10 @@ export class SteadyWrites implements Disposable {
     });
   }
 
-  /** Stops sending. Returns a violation for acknowledged messages that the settings protect and the master does not have. */
+  /**
+   * Stops sending. Returns a violation for acknowledged messages that the settings protect and the master does not
+   * have.
+   */
   async lost(): Promise<readonly Violation[]> {
     this[Symbol.dispose]();
     const trial = this.#trial;

@@ -15,8 +15,8 @@ interface StoredQueue {
 export type QueueSpans = ReadonlyMap<string, StoredQueue>;
 
 /**
- * Returns every queue of the master, including system queues and those of `earlier`. Returns none if the replicas' logs may
- * start at different offsets.
+ * Returns every queue of the master, including system queues and those of `earlier`. Returns none if the replicas' logs
+ * may start at different offsets.
  */
 export async function queuesOfMaster(trial: Trial, earlier: QueueSpans = new Map()): Promise<QueueSpans> {
   const { operator } = trial;
@@ -35,7 +35,10 @@ export async function queuesOfMaster(trial: Trial, earlier: QueueSpans = new Map
   return queues;
 }
 
-/** Reports queues that lack messages, and separately those that consumers cannot reach because their topic is gone or smaller. */
+/**
+ * Reports queues that lack messages, and separately those that consumers cannot reach because their topic is gone or
+ * smaller.
+ */
 export function damagedQueues(before: QueueSpans, now: QueueSpans, since: string): Violation[] {
   const shorter = [...before].flatMap(([queue, had]) => {
     const { begin = 0, end = 0 } = now.get(queue) ?? {};

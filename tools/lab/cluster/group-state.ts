@@ -3,7 +3,10 @@ import { electableReplicas, groupOf } from '../../model/cluster/groups.ts';
 import { runsInControllerMode, responds, type Snapshot } from '../../model/cluster/snapshot.ts';
 import type { Observer } from './observer.ts';
 
-/** The summary of a broker group in a snapshot, with brokers by name. `cluster status --json` prints it, so its fields are public. */
+/**
+ * The summary of a broker group in a snapshot, with brokers by name. `cluster status --json` prints it, so its fields
+ * are public.
+ */
 export interface GroupState {
   readonly group: string;
   readonly brokers: readonly string[];

@@ -28,7 +28,10 @@ export class Network {
     this.allLinks = [...serverLinks, ...clientLinks];
   }
 
-  /** The addresses that the clients of a site connect to: their link proxies, or the servers themselves if the run has no link server. */
+  /**
+   * The addresses that the clients of a site connect to: their link proxies, or the servers themselves if the run has
+   * no link server.
+   */
   addressBookOf(site: string): AddressBook {
     const siteLinks = this.#plan.clientLinks.filter(({ from }) => from.site === site);
     const entries = siteLinks.map(

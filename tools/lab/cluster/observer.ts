@@ -27,7 +27,10 @@ export interface ControllerView {
   readonly metadata: ControllerMetadata;
 }
 
-/** The state and the history of a lab cluster. Each asynchronous method answers from requests that were sent after it was called. */
+/**
+ * The state and the history of a lab cluster. Each asynchronous method answers from requests that were sent after it
+ * was called.
+ */
 export class Observer implements AsyncDisposable {
   readonly #observed: ObservedCluster;
   readonly #poller: Poller;

@@ -3,7 +3,10 @@ import { Unsupported } from '../../base/errors.ts';
 import type { Settings } from '../../base/input/settings-file.ts';
 import { inheritedRelease, type Target } from '../targets/target.ts';
 
-/** Parts of RocketMQ that a setting selects. Older releases ignore the setting, and Switchlab's own server refuses to start. */
+/**
+ * Parts of RocketMQ that a setting selects. Older releases ignore the setting, and Switchlab's own server refuses to
+ * start.
+ */
 const optionalParts = [
   { what: 'jRaft controllers', key: 'controllerType', value: /^jRaft$/, since: '5.2.0' },
   { what: 'RocksDB stores', key: 'storeType', value: /^defaultRocksDB$/i, since: '5.1.4' },

@@ -25,7 +25,10 @@ const changingMs = 5_000;
 /** Limits the reading of each stored log, so that a long one is read less often. */
 const logBytesPerMs = 8_000;
 
-/** Sends the observer's requests, over connections that faults never cut, and records changes in their responses in the timeline. */
+/**
+ * Sends the observer's requests, over connections that faults never cut, and records changes in their responses in the
+ * timeline.
+ */
 export class Poller implements AsyncDisposable {
   readonly #observed: ObservedCluster;
   readonly #client: Omit<BaseClientOptions, 'namesrvAddrs'>;
@@ -38,7 +41,10 @@ export class Poller implements AsyncDisposable {
   readonly #first = new Map<string, { readonly pid: number | null; readonly masterEpoch: number | null }>();
   /** The last epoch that each broker reported as a slave, and when. */
   readonly #copied = new Map<string, { readonly epoch: number | null; readonly untilMs: number }>();
-  /** The name of the master that a controller recorded at each address, including addresses that a broker has since left. */
+  /**
+   * The name of the master that a controller recorded at each address, including addresses that a broker has since
+   * left.
+   */
   readonly #mastersByAddress = new Map<string, string>();
   /** When the stored log of each broker may be read again. */
   readonly #nextReadMs = new Map<string, number>();

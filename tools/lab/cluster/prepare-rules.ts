@@ -15,8 +15,8 @@ export interface CodeChanges extends Build {
 }
 
 /**
- * Builds a run's source patches, checks its Byteman rules against the resulting jars, and activates both for all servers
- * that this process or its children start later. Throws `SetupError`.
+ * Builds a run's source patches, checks its Byteman rules against the resulting jars, and activates both for all
+ * servers that this process or its children start later. Throws `SetupError`.
  */
 export async function prepareRules(targets: readonly Target[], changes: CodeChanges): Promise<void> {
   // A JVM with an agent cannot write class-data archives, so the targets are prepared without rules.

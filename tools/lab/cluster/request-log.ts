@@ -1,4 +1,5 @@
-// Records the requests between brokers and controllers on the wire, so that their periods can be measured on any server.
+// Records the requests between brokers and controllers on the wire, so that their periods can be measured on any
+// server.
 import { ScenarioError, Unsupported } from '../../base/errors.ts';
 import type { PortSource } from '../machine/ports.ts';
 import { openRelay } from '../network/relay.ts';

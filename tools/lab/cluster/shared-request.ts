@@ -1,6 +1,7 @@
 /**
- * A repeated request to one server. Each caller gets the response to a request that was sent after its call, so it never sees a state
- * from before its own last action. Callers that arrive while a request is in flight share the next one.
+ * A repeated request to one server. Each caller gets the response to a request that was sent after its call, so it
+ * never sees a state from before its own last action. Callers that arrive while a request is in flight share the next
+ * one.
  */
 export class SharedRequest<T> {
   readonly #send: () => Promise<T>;

@@ -5,9 +5,10 @@ import type { Observer } from './observer.ts';
 import type { PlannedProcess } from './plan.ts';
 
 /**
- * Controllers and NameServers first; then the first broker of each group that is no learner, which becomes its master; then the others.
- * The members of a DLedger group start together, because none can lead alone. Other replicas cannot: the first to
- * register wins the election, and a fixed-role slave that registers before its master finds it only a period later.
+ * Controllers and NameServers first; then the first broker of each group that is no learner, which becomes its master;
+ * then the others. The members of a DLedger group start together, because none can lead alone. Other replicas cannot:
+ * the first to register wins the election, and a fixed-role slave that registers before its master finds it only a
+ * period later.
  */
 export function startWaves(processes: readonly PlannedProcess[]): PlannedProcess[][] {
   const groupOf = ({ servers }: PlannedProcess) => servers[0]!.member?.group.group;

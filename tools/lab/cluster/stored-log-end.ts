@@ -1,5 +1,5 @@
-// Where the log of a broker with fixed roles or DLedger ends, read from its files. The only request that tells makes a 5.x
-// broker scan its whole timer wheel, and on DLedger it omits what is not committed.
+// Where the log of a broker with fixed roles or DLedger ends, read from its files. The only request that tells makes a
+// 5.x broker scan its whole timer wheel, and on DLedger it omits what is not committed.
 import { closeSync, globSync, openSync, readSync } from 'node:fs';
 import path from 'node:path';
 import { viewOf } from '../../../reference-impl/base/bytes.ts';

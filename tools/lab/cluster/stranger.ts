@@ -4,12 +4,15 @@ import { faultyProcess, type FaultyServer } from '../faults/faulty-server.ts';
 import type { Profile } from '../settings/profile.ts';
 import type { PreparedProcess } from './prepared-process.ts';
 
-/** The keys that would tie a stranger to the files, the DLedger group or the NameServers of the broker whose address it takes. */
+/**
+ * The keys that would tie a stranger to the files, the DLedger group or the NameServers of the broker whose address it
+ * takes.
+ */
 const droppedKeys = /^(storePath|dLeger|enableDLegerCommitLog$|namesrvAddr$|haMasterAddress$|asyncLearner$)/;
 
 /**
- * The master of a new group, with an empty store, that listens at a stopped broker's address. It registers with no NameServer and creates no
- * topic, so only the replicas and clients that still use the address meet it.
+ * The master of a new group, with an empty store, that listens at a stopped broker's address. It registers with no
+ * NameServer and creates no topic, so only the replicas and clients that still use the address meet it.
  */
 export class Stranger implements NonNullable<FaultyServer['stranger']>, AsyncDisposable {
   readonly #broker: PreparedProcess;

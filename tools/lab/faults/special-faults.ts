@@ -7,7 +7,10 @@ const whyOnlyOwn =
 
 const readOnlyDisk: Malfunction = { own: { file: 'read-only-disk', value: 1 }, whyOnlyOwn };
 
-/** The faults that random searches, upgrade plans and the release gate leave out, because few servers or clusters can have them. */
+/**
+ * The faults that random searches, upgrade plans and the release gate leave out, because few servers or clusters can
+ * have them.
+ */
 export const specialFaults = {
   'killed-address-taken': {
     what: 'is killed, and the master of another group takes its address',

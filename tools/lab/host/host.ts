@@ -8,8 +8,8 @@ import type { Target } from '../targets/target.ts';
 import type { Targets } from '../targets/targets.ts';
 
 /**
- * Where a cluster runs: in real processes, or in the simulator. The host also provides the clock and the sockets of the lab's thread, through
- * Node's own functions, so that the lab's clients need no second interface.
+ * Where a cluster runs: in real processes, or in the simulator. The host also provides the clock and the sockets of the
+ * lab's thread, through Node's own functions, so that the lab's clients need no second interface.
  */
 export interface Host {
   /** Null if connections are direct, and cannot be cut. */

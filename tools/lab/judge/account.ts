@@ -34,7 +34,10 @@ export interface Judgement {
   readonly duplicates?: ReadonlySet<string>;
   /** A replica that the check needed did not answer. No later check makes up for that. */
   readonly lacksAnswer?: boolean;
-  /** The keys of the protected messages that are missing, and may yet arrive. For a timeline, what has yet to make progress. */
+  /**
+   * The keys of the protected messages that are missing, and may yet arrive. For a timeline, what has yet to make
+   * progress.
+   */
   readonly awaited?: readonly string[];
   /** The keys that it reports, or accepts as lost. */
   readonly settles?: readonly string[];

@@ -10,7 +10,10 @@ import type { GroupEvidence } from './history/reading.ts';
 const third = 'broker-a-2';
 const copyOn = (broker: string) => ({ copies: [{ broker, keys: new Set(['k']) }] });
 
-/** The class of a missing message that the first broker acknowledged at `answeredMs`, and whether a copy of it was discarded. */
+/**
+ * The class of a missing message that the first broker acknowledged at `answeredMs`, and whether a copy of it was
+ * discarded.
+ */
 function classOf(
   answeredMs: number,
   events: readonly Timed[],

@@ -1,5 +1,5 @@
-// Decides whether the loss of a message is allowed: an observed event must have cost its master's copy, and no other replica that had
-// to hold it may have kept it.
+// Decides whether the loss of a message is allowed: an observed event must have cost its master's copy, and no other
+// replica that had to hold it may have kept it.
 import type { LossEvent, Fate } from './account.ts';
 import { type SendReceipt, storedBy, physicalOffsetOf } from './history/ledger.ts';
 import { type MasterTerm, masterTerms } from './history/master-terms.ts';
@@ -27,7 +27,8 @@ export class Allowances {
 
   /**
    * @param stretch assumes that replication and flushes were this many times slower
-   * @param survivors the messages that were found. An event costs only the end of a log, and so none before one of these.
+   * @param survivors the messages that were found. An event costs only the end of a log, and so none before one of
+   * these.
    */
   constructor(group: GroupEvidence, stretch = 1, survivors: readonly SendReceipt[] = []) {
     this.#survivors = survivors;
@@ -51,7 +52,10 @@ export class Allowances {
     return { class: 'allowed', by, survivor: this.#holders.survivor(send, by) };
   }
 
-  /** Whether the next master was allowed to lack the message, while another replica had it and truncated it to follow that master. */
+  /**
+   * Whether the next master was allowed to lack the message, while another replica had it and truncated it to follow
+   * that master.
+   */
   wasDiscarded(send: SendReceipt, keptUntilMs: number): boolean {
     return this.#covering(send, keptUntilMs).some((period) => {
       const keepers = this.#holders.keepers(send, period);

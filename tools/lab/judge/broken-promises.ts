@@ -1,5 +1,5 @@
-// Counts promises that were broken when they were made, even if no message was lost afterwards. The lab sees the SyncStateSet only by polling,
-// so these are counts for a comparison of builds, and no violations.
+// Counts promises that were broken when they were made, even if no message was lost afterwards. The lab sees the
+// SyncStateSet only by polling, so these are counts for a comparison of builds, and no violations.
 import { isOn, type Settings } from '../../base/input/settings-file.ts';
 import type { Timed } from './history/events.ts';
 import { recordsOf, wasInSync } from './history/master-terms.ts';

@@ -3,8 +3,10 @@ import type { FailureDetails, ViolatedInvariant } from '../../base/failure.ts';
 /**
  * The class of every check.
  *
- * - `safety`: the settings forbid a violation under any timing. One observation fails the scenario, whatever the load or a retry shows.
- * - `liveness`: something must happen by a deadline, or holds only while servers meet their timeouts. Overload can cause a violation.
+ * - `safety`: the settings forbid a violation under any timing. One observation fails the scenario, whatever the load
+ * or a retry shows.
+ * - `liveness`: something must happen by a deadline, or holds only while servers meet their timeouts. Overload can
+ * cause a violation.
  *
  * Waits and assertions outside this table are liveness checks.
  */

@@ -1,4 +1,5 @@
-// Puts each acknowledged message of a reading into its class. Every reported loss is derived from these classes, so the two cannot disagree.
+// Puts each acknowledged message of a reading into its class. Every reported loss is derived from these classes, so the
+// two cannot disagree.
 import type { FailureFields } from '../../base/failure.ts';
 import type { Fate, Judgement } from './account.ts';
 import { Allowances } from './allowance.ts';

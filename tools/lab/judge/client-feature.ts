@@ -5,7 +5,9 @@ import { arrivalsOf } from './history/messages-reading.ts';
 import { judgeMessages } from './messages/messages.ts';
 
 export interface FeatureEvent {
-  /** `withdrawn`: rolled back, recalled or filtered out. `failed`: a send that is tried again. `mistake`: the client saw wrong behaviour. */
+  /**
+   * `withdrawn`: rolled back, recalled or filtered out. `failed`: a send that is tried again. `mistake`: the client saw wrong behaviour.
+   */
   readonly event: 'acknowledged' | 'withdrawn' | 'failed' | 'delivered' | 'mistake';
   readonly key: string;
   readonly text?: string;

@@ -1,4 +1,5 @@
-// A truncation frees queue offsets that a consumer has already passed. It then skips the messages that get those offsets.
+// A truncation frees queue offsets that a consumer has already passed. It then skips the messages that get those
+// offsets.
 import { Allowances } from './allowance.ts';
 import type { Delivery } from './history/ledger.ts';
 import type { GroupEvidence } from './history/reading.ts';

@@ -1,5 +1,5 @@
-// The two ways in which a correct replica drops its copy of a message: it had not flushed it when it crashed, or it follows a new master that
-// did not have to hold it. `holders.ts` decides whether the group may then lose the message.
+// The two ways in which a correct replica drops its copy of a message: it had not flushed it when it crashed, or it
+// follows a new master that did not have to hold it. `holders.ts` decides whether the group may then lose the message.
 import { isOn, type Settings } from '../../base/input/settings-file.ts';
 import { type MasterTerm, masterTerms } from './history/master-terms.ts';
 import type { Timed } from './history/events.ts';

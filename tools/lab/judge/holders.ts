@@ -1,7 +1,7 @@
 // The rule behind every allowance: which replicas had to hold a message, and did one of them keep it?
 //
-// A replica had to hold it if `ReplicaDuties` says so, or if it was seen with a copy. It kept it unless it dropped its copy
-// (`dropped-copies.ts`), or the group could not turn to it.
+// A replica had to hold it if `ReplicaDuties` says so, or if it was seen with a copy. It kept it unless it dropped its
+// copy (`dropped-copies.ts`), or the group could not turn to it.
 import type { Allowance, GroupEvidence, LossWindow } from './history/reading.ts';
 import { type FaultPeriod, faultPeriods } from './history/fault-periods.ts';
 import type { LossEvent } from './account.ts';
@@ -86,7 +86,10 @@ export class Holders {
     return name === this.masterAfter(event) || (inSync.includes(name) && !isDown);
   }
 
-  /** The first record after a crash, if the master was still down and had no successor. It shows a shrink that the last poll missed. */
+  /**
+   * The first record after a crash, if the master was still down and had no successor. It shows a shrink that the last
+   * poll missed.
+   */
   #leftBehind(last: Timed<RecordEvent>, { event, broker, atMs }: LossEvent): RecordEvent | undefined {
     if (event === 'failover') return undefined;
     const after = this.#records[this.#records.indexOf(last) + 1];

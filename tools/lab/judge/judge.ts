@@ -24,7 +24,9 @@ export type Reading =
   | RequiredChecks
   | ProgramEvidence;
 
-/** A runner's announcement of checks, made before it takes their readings, so that a check that never ran is noticed. */
+/**
+ * A runner's announcement of checks, made before it takes their readings, so that a check that never ran is noticed.
+ */
 interface RequiredChecks extends BaseReading {
   readonly type: 'required';
   readonly checks: readonly Check[];
@@ -33,7 +35,10 @@ interface RequiredChecks extends BaseReading {
 }
 
 export interface History {
-  /** The keys of the acknowledged messages, as the senders recorded them, so that one that no reading mentions is noticed. */
+  /**
+   * The keys of the acknowledged messages, as the senders recorded them, so that one that no reading mentions is
+   * noticed.
+   */
   readonly acknowledged: ReadonlySet<string>;
   readonly readings: readonly Reading[];
 }

@@ -12,14 +12,21 @@ export interface MessageStatus {
   readonly kind: DeliveryKind;
   /**
    * `unread`: the reading cannot tell. `missing`: it may arrive until the deadline. `gone`: it never will, because a later message has
-   * passed it. `unserved`: it is missing, but no deadline can prove its loss, because a log has it or the master is in doubt.
+   * passed it. `unserved`: it is missing, but no deadline can prove its loss, because a log has it or the master is in
+   * doubt.
    */
   readonly state: 'found' | 'deleted' | 'unread' | 'missing' | 'gone' | 'unserved';
   /** Without it, no loss is allowed. */
   readonly send?: SendReceipt;
-  /** No truncation or power loss has taken it from the master's log, so no allowance covers it. A consumer can have got one that is not. */
+  /**
+   * No truncation or power loss has taken it from the master's log, so no allowance covers it. A consumer can have got
+   * one that is not.
+   */
   readonly isIntact?: boolean;
-  /** It shares its key with the message that it repeats, so a reading that found that key does not show that it survived. */
+  /**
+   * It shares its key with the message that it repeats, so a reading that found that key does not show that it
+   * survived.
+   */
   readonly isCopy?: boolean;
   /** An allowed loss had put its consumer beyond its offset. */
   readonly skippedBy?: LossEvent;

@@ -1,4 +1,5 @@
-// Judges the safety probes of steps and of the final audit. A probe makes requests or reads files of its own, and records what it did not expect.
+// Judges the safety probes of steps and of the final audit. A probe makes requests or reads files of its own, and
+// records what it did not expect.
 import type { BaseReading } from './history/reading.ts';
 import { type Check, checksIf } from './checks.ts';
 import type { Judgement } from './account.ts';

@@ -1,5 +1,5 @@
-// Judges liveness, also while faults last. If a majority of the controllers and enough replicas are healthy, then by a deadline the group
-// has a master, each topic accepts writes, consumers advance, and healthy replicas are in sync.
+// Judges liveness, also while faults last. If a majority of the controllers and enough replicas are healthy, then by a
+// deadline the group has a master, each topic accepts writes, consumers advance, and healthy replicas are in sync.
 import type { Check } from './checks.ts';
 import type { RecordEvent, Timed } from './history/events.ts';
 import { type SteadyPeriod, type TimelineServer, steadyPeriods } from './history/steady-periods.ts';
@@ -121,7 +121,10 @@ function ofClients(period: SteadyPeriod, ledMs: number, progress: ProgressEviden
   ]);
 }
 
-/** After a deadline, demands must go on for this long without a success. A burst after an idle period then has time to be served. */
+/**
+ * After a deadline, demands must go on for this long without a success. A burst after an idle period then has time to
+ * be served.
+ */
 const confirmedAfterMs = 5_000;
 
 function hasStall(demands: readonly number[], successes: readonly number[], allowedMs: number): boolean {

@@ -1,7 +1,10 @@
 // What a group's settings require before a message is acknowledged, or a master elected.
 import { type Settings, isOn } from '../../base/input/settings-file.ts';
 
-/** The least number of replicas, the master included, that have a message when it is acknowledged. @param size of the group */
+/**
+ * The least number of replicas, the master included, that have a message when it is acknowledged.
+ * @param size of the group
+ */
 export function copiesRequired(settings: Settings, size: number): number {
   const { brokerRole, inSyncReplicas = 1, minInSyncReplicas = 1 } = settings;
   if (isOn(settings.enableDLegerCommitLog)) return Math.floor(size / 2) + 1;
@@ -11,7 +14,10 @@ export function copiesRequired(settings: Settings, size: number): number {
   return Number(isFixed(settings) && isOn(settings.enableAutoInSyncReplicas) ? minInSyncReplicas : inSyncReplicas);
 }
 
-/** The number of healthy replicas with which a master acknowledges messages. Release 4 always waits for a slave with `SYNC_MASTER`. */
+/**
+ * The number of healthy replicas with which a master acknowledges messages. Release 4 always waits for a slave with
+ * `SYNC_MASTER`.
+ */
 export function replicasNeeded(settings: Settings, size: number): number {
   const { brokerRole, inSyncReplicas = 1, minInSyncReplicas = 1 } = settings;
   const ofFixed = isFixed(settings) && brokerRole === 'SYNC_MASTER' ? Math.max(2, Number(inSyncReplicas)) : 1;

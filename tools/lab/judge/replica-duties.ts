@@ -1,5 +1,5 @@
-// Which messages a replica had to hold when its master failed. A slave copies a log in order, so the answer is a time: it had to hold all that
-// the master had acknowledged by then.
+// Which messages a replica had to hold when its master failed. A slave copies a log in order, so the answer is a time:
+// it had to hold all that the master had acknowledged by then.
 import { isOn } from '../../base/input/settings-file.ts';
 import type { LossEvent } from './account.ts';
 import type { RecordEvent, Timed } from './history/events.ts';
@@ -35,8 +35,8 @@ export class ReplicaDuties {
   }
 
   /**
-   * When a replica had left the SyncStateSet: Infinity if it was still a member, and -Infinity if it had never been one. Without unclean
-   * elections, whoever is elected has the duties of a member.
+   * When a replica had left the SyncStateSet: Infinity if it was still a member, and -Infinity if it had never been
+   * one. Without unclean elections, whoever is elected has the duties of a member.
    */
   outsiderSinceMs(replica: string, atMs: number): number {
     if (!allowsUncleanElections(this.#durability.controllers)) return Infinity;
@@ -45,7 +45,10 @@ export class ReplicaDuties {
     return lastInSync === -1 ? -Infinity : (before[lastInSync + 1]?.atMs ?? Infinity);
   }
 
-  /** The faults that may have caused a master's failure. The lab observes a failover with a delay, so they may have ended shortly before. */
+  /**
+   * The faults that may have caused a master's failure. The lab observes a failover with a delay, so they may have
+   * ended shortly before.
+   */
   causesOf({ broker, atMs }: LossEvent): FaultPeriod[] {
     return this.#faults.filter(
       ({ servers, fromMs, untilMs }) =>
@@ -53,7 +56,9 @@ export class ReplicaDuties {
     );
   }
 
-  /** A master can remove a lagging slave from the SyncStateSet only through the controllers, so their faults count too. */
+  /**
+   * A master can remove a lagging slave from the SyncStateSet only through the controllers, so their faults count too.
+   */
   #undisturbedUntilMs(replica: string, failure: LossEvent): number {
     const { brokers, lagMs } = this.#durability;
     const failedMs = Math.min(failure.atMs, ...this.causesOf(failure).map(({ fromMs }) => fromMs));
@@ -66,7 +71,10 @@ export class ReplicaDuties {
     return Math.min(failedMs, ...hindering.map(({ fromMs }) => fromMs));
   }
 
-  /** A slave joins a master that is alone only with its whole log, and so has what was acknowledged before the slave came back. */
+  /**
+   * A slave joins a master that is alone only with its whole log, and so has what was acknowledged before the slave
+   * came back.
+   */
   #caughtUpMs(replica: string, { broker, atMs: failedMs }: LossEvent): number {
     const { atMs: joinedMs = -Infinity } =
       this.#records.findLast(

@@ -17,7 +17,10 @@ export interface SlaveReading {
   readonly log: LogComparison;
   /** The end of the master's log after the slave's was read. */
   readonly laterEnd: number;
-  /** Its queues, and then the master's again. They are not read if the logs differ, since their differences would be a consequence. */
+  /**
+   * Its queues, and then the master's again. They are not read if the logs differ, since their differences would be a
+   * consequence.
+   */
   readonly queues?: readonly [own: readonly ServedQueue[], master: readonly ServedQueue[]];
   /** It serves no consumers, so only the entries of its queues are known. */
   readonly isUnreadable?: boolean;

@@ -112,7 +112,10 @@ export function allowedValues(
   return last === -1 ? null : changes.slice(last).map(({ value }) => value);
 }
 
-/** Brokers write consumer offsets periodically and at a clean shutdown. One that is killed loses the changes since its last flush. */
+/**
+ * Brokers write consumer offsets periodically and at a clean shutdown. One that is killed loses the changes since its
+ * last flush.
+ */
 function killedIn(history: readonly Timed[]): string[] {
   return history.flatMap((event) => (event.kind === 'process' && event.what === 'SIGKILL' ? [event.process] : []));
 }

@@ -60,7 +60,10 @@ export function judgeTimeline(reading: TimelineReading): Judgement {
   };
 }
 
-/** A broker that has restarted since it copied an offset may have lost it, and so may one that copied from a restarted master. */
+/**
+ * A broker that has restarted since it copied an offset may have lost it, and so may one that copied from a restarted
+ * master.
+ */
 function handoversIn(
   { group, events, servers, atMs, offsets, progress }: TimelineReading,
   replicas: readonly string[],

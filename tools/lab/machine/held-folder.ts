@@ -24,8 +24,8 @@ export interface HeldFolder extends AsyncDisposable {
 }
 
 /**
- * Creates or takes over a result folder. Throws `SetupError`, and changes nothing, if another process uses it or it holds
- * anything but results.
+ * Creates or takes over a result folder. Throws `SetupError`, and changes nothing, if another process uses it or it
+ * holds anything but results.
  * @param inputs absolute paths of what the command reads
  */
 export async function holdResults(folder: string, inputs: readonly string[] = []): Promise<HeldFolder> {

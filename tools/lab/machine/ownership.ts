@@ -8,8 +8,8 @@ import { displayPath } from '../../base/paths/user-folder.ts';
 import { isWithin, realPath, realPathOfEntry } from '../../base/paths/real-path.ts';
 import { foreignEntry } from './results-contents.ts';
 
-// Switchlab deletes or overwrites only what it can show that it wrote. `whyNotOwned` is that rule, and this file has the only
-// recursive deletes in `tools`; `ownership.test.ts` fails on any other.
+// Switchlab deletes or overwrites only what it can show that it wrote. `whyNotOwned` is that rule, and this file has
+// the only recursive deletes in `tools`; `ownership.test.ts` fails on any other.
 
 /** The evidence that a path is Switchlab's to delete. */
 export type OwnershipProof =
@@ -48,7 +48,10 @@ export function whyNotOwned(target: string, proof: OwnershipProof): string | nul
   return foreign === null ? null : `${shown} holds ${path.relative(folder, foreign)}, which Switchlab did not write`;
 }
 
-/** Deletes a file or a tree, if it exists. Symbolic links are removed, not followed. Throws `SetupError` if it is not ours. */
+/**
+ * Deletes a file or a tree, if it exists. Symbolic links are removed, not followed. Throws `SetupError` if it is not
+ * ours.
+ */
 export function removeOwned(target: string, proof: OwnershipProof): void {
   assertOwned(target, proof);
   rmSync(target, { recursive: true, force: true });
@@ -69,7 +72,9 @@ export function emptyOwned(folder: string, proof: OwnershipProof, kept: readonly
     if (!kept.includes(name)) rmSync(path.join(folder, name), { recursive: true, force: true });
 }
 
-/** Creates a scratch folder that only this user can read. Throws `SetupError` if someone else's files are there already. */
+/**
+ * Creates a scratch folder that only this user can read. Throws `SetupError` if someone else's files are there already.
+ */
 export function createScratch(folder: string): void {
   if (existsSync(folder) && readdirSync(folder).length > 0 && !scratchFolders.has(realPath(folder)))
     throw new SetupError(`${displayPath(folder)} is needed for temporary files and is not empty. Move it away.`);

@@ -27,7 +27,10 @@ export function processStat(pid: number | string): ProcessStat | null {
   };
 }
 
-/** Linux reports a zombie once the main thread has exited, but the process keeps its locks and ports until the last one has. */
+/**
+ * Linux reports a zombie once the main thread has exited, but the process keeps its locks and ports until the last one
+ * has.
+ */
 export function hasExited({ state, isMultithreaded }: ProcessStat): boolean {
   return (state === 'Z' || state === 'X') && !isMultithreaded;
 }

@@ -3,8 +3,8 @@ import path from 'node:path';
 import { textFrom } from './file-part.ts';
 import { markerFile } from './results-marker.ts';
 
-// The files that Switchlab writes into a result folder, in this version and in all earlier ones. A command that writes a new
-// kind of file must add it here, or a second run with the same name is refused.
+// The files that Switchlab writes into a result folder, in this version and in all earlier ones. A command that writes
+// a new kind of file must add it here, or a second run with the same name is refused.
 
 const anyOf = (...patterns: RegExp[]) => new RegExp(`^(?:${patterns.map(({ source }) => source).join('|')})$`, 's');
 

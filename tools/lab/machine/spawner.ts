@@ -34,8 +34,8 @@ export type SpawnerReply = { readonly id: number } & (
 );
 
 /**
- * Starts servers from a small helper process. A fork copies the page tables of its process and stalls all of its threads, and a runner
- * with several worker threads has many hundreds of megabytes.
+ * Starts servers from a small helper process. A fork copies the page tables of its process and stalls all of its
+ * threads, and a runner with several worker threads has many hundreds of megabytes.
  */
 export class Spawner {
   readonly #process: ChildProcess;

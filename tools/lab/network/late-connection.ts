@@ -2,10 +2,16 @@ import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
 import { parseAddress } from '../../../reference-impl/base/address.ts';
 
-/** A server that sees the close together with the request may take the sender for dead, and reject the request for that reason. */
+/**
+ * A server that sees the close together with the request may take the sender for dead, and reject the request for that
+ * reason.
+ */
 const closeDelayMs = 300;
 
-/** One connection whose bytes and close arrive in order, but after those of newer connections, as when TCP retransmits late. */
+/**
+ * One connection whose bytes and close arrive in order, but after those of newer connections, as when TCP retransmits
+ * late.
+ */
 export interface LateConnection {
   /** Whether a connection has carried the request, and is held from there on. */
   readonly isHeld: boolean;

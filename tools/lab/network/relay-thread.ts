@@ -6,15 +6,18 @@ import type { RelayOptions } from './relay.ts';
 
 export interface RelayRequest {
   readonly options: Omit<RelayOptions, 'watch' | 'hold'>;
-  /** The thread posts null once the relay listens, or an error text. After any message, it closes the relay and then the port. */
+  /**
+   * The thread posts null once the relay listens, or an error text. After any message, it closes the relay and then the
+   * port.
+   */
   readonly port: MessagePort;
 }
 
 let thread: Worker | undefined;
 
 /**
- * Opens a relay on a thread that does nothing else. Checking the messages of a long-lived cluster blocks the caller's thread for
- * seconds, in which requests between the servers would time out although no fault was injected.
+ * Opens a relay on a thread that does nothing else. Checking the messages of a long-lived cluster blocks the caller's
+ * thread for seconds, in which requests between the servers would time out although no fault was injected.
  */
 export async function openRelayOnThread(options: RelayRequest['options']): Promise<AsyncDisposable> {
   const { port1: port, port2 } = new MessageChannel();
@@ -33,7 +36,9 @@ export async function openRelayOnThread(options: RelayRequest['options']): Promi
   };
 }
 
-/** An error of the thread is left unhandled, because links that fail silently would look like a failure of the servers. */
+/**
+ * An error of the thread is left unhandled, because links that fail silently would look like a failure of the servers.
+ */
 function startThread(): Worker {
   const worker = new Worker(path.join(import.meta.dirname, `relay-program${moduleExtension}`), {
     execArgv: ['--disable-warning=ExperimentalWarning'],

@@ -1,11 +1,13 @@
-// <evidence folder>/history.ndjson.gz: the readings of a scenario, in order. Each is a gzip member with one line of JSON.
+// <evidence folder>/history.ndjson.gz: the readings of a scenario, in order. Each is a gzip member with one line of
+// JSON.
 //
 //   {"first":0,"rows":[…],"reading":{"type":"messages",…}}    `rows` continues a table that the lines share, at the index `first`
 //   {"$rows":[[first,count],…]}                             an array of objects, as ranges of that table
 //   {"$set":[…]}  {"$map":[[key,value],…]}  {"$number":"Infinity"}  {"$filter":"TAG"}      values that JSON lacks
 //
-// Version 1 is checks.ndjson.gz, whose lines are bare readings without a table. Version 2 has five readings instead of `messages`.
-// Senders record their acknowledgements in *.jsonl files at or below that folder, as rows with `key` and `"outcome":"SEND_OK"`.
+// Version 1 is checks.ndjson.gz, whose lines are bare readings without a table. Version 2 has five readings instead of
+// `messages`. Senders record their acknowledgements in *.jsonl files at or below that folder, as rows with `key` and
+// `"outcome":"SEND_OK"`.
 import path from 'node:path';
 import { appendFileSync, existsSync, globSync, readFileSync } from 'node:fs';
 import { constants, gunzipSync, gzipSync } from 'node:zlib';
@@ -19,7 +21,9 @@ export const oldHistoryFile = 'checks.ndjson.gz';
 
 type Range = [first: number, count: number];
 
-/** Readings repeat most rows of earlier ones. Each row is written once, so that the file grows only with the traffic. */
+/**
+ * Readings repeat most rows of earlier ones. Each row is written once, so that the file grows only with the traffic.
+ */
 export class HistoryWriter {
   readonly #file: string;
   /** The index of each row in the table, by its JSON. */

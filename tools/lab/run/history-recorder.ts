@@ -71,7 +71,9 @@ export class HistoryRecorder {
     return this.#judge.preview({ atMs: Date.now(), wait: 'full', ...polled } as Reading);
   }
 
-  /** Reads until the judge awaits no message, or until the deadline. Records nothing, and throws if no read succeeded. */
+  /**
+   * Reads until the judge awaits no message, or until the deadline. Records nothing, and throws if no read succeeded.
+   */
   async poll<One extends Polled>(
     condition: string,
     read: () => Promise<One>,
@@ -98,7 +100,10 @@ export class HistoryRecorder {
     }
   }
 
-  /** Polls, and records the last reading. Throws the error of the wait if no violation explains it, or if overload may have caused them all. */
+  /**
+   * Polls, and records the last reading. Throws the error of the wait if no violation explains it, or if overload may
+   * have caused them all.
+   */
   async awaitMessages(
     condition: string,
     read: () => Promise<Polled>,

@@ -1,4 +1,5 @@
-// <evidence folder>/log-ends.ndjson: where each broker's commit log ended, whenever the observer asked. Only the report reads it.
+// <evidence folder>/log-ends.ndjson: where each broker's commit log ended, whenever the observer asked. Only the report
+// reads it.
 import { appendFileSync } from 'node:fs';
 
 export const logEndsFile = 'log-ends.ndjson';

@@ -1,4 +1,5 @@
-// Histories of versions 1 and 2 have five readings of messages. Each becomes a `messages` reading with the same evidence.
+// Histories of versions 1 and 2 have five readings of messages. Each becomes a `messages` reading with the same
+// evidence.
 import type { FailureFields } from '../../base/failure.ts';
 import {
   type Delivery,

@@ -1,4 +1,5 @@
-// <evidence folder>/outage.json holds an `Outage`. It is written after the outage is measured, and again after losses are counted.
+// <evidence folder>/outage.json holds an `Outage`. It is written after the outage is measured, and again after losses
+// are counted.
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { ClientKind, ClientRecord } from '../judge/invariants/client-kinds.ts';

@@ -1,4 +1,5 @@
-// <evidence folder>/program.json holds a `ProgramResult`. It is written after the outage is measured, and again with the message counts.
+// <evidence folder>/program.json holds a `ProgramResult`. It is written after the outage is measured, and again with
+// the message counts.
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { MessageCounts, ProgramMessages, ProgramResult } from '../judge/program/result.ts';

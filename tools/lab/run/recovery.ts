@@ -14,7 +14,9 @@ export interface ClientRecovery {
   readonly sendMs: number;
   /** The time until a message stored by another broker was first delivered. */
   readonly deliveryMs: number;
-  /** The client's route polling interval, which limits how soon it can find a new master. Unknown for a user's program. */
+  /**
+   * The client's route polling interval, which limits how soon it can find a new master. Unknown for a user's program.
+   */
   readonly routePollMs?: number;
 }
 

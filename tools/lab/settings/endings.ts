@@ -32,7 +32,10 @@ export function endingChoiceOf(assigned: AssignedEnding | undefined): EndingChoi
   return assigned.awaitsOffsetFlush ? assigned.ending : `${assigned.ending}:no-wait`;
 }
 
-/** All campaign schedules get the same endings, because shrinking reruns a schedule under other titles and must reproduce its result. */
+/**
+ * All campaign schedules get the same endings, because shrinking reruns a schedule under other titles and must
+ * reproduce its result.
+ */
 export const campaignEndings: readonly AssignedEnding[] = [
   { ending: 'succession', awaitsOffsetFlush: false },
   { ending: 'killed', awaitsOffsetFlush: false },

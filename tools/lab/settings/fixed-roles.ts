@@ -7,7 +7,10 @@ export function fixedMasterRole({ config, configs }: TopologyGroup): string {
   return { ...config, ...configs?.[0] }.brokerRole === 'SYNC_MASTER' ? 'SYNC_MASTER' : 'ASYNC_MASTER';
 }
 
-/** Whether a fixed master acknowledges without waiting for a healthy slave. From 5.0 on, `inSyncReplicas` counts the master itself. */
+/**
+ * Whether a fixed master acknowledges without waiting for a healthy slave. From 5.0 on, `inSyncReplicas` counts the
+ * master itself.
+ */
 export function acknowledgesAlone({ brokerRole, inSyncReplicas = 1 }: Settings, release: Release): boolean {
   return brokerRole !== 'SYNC_MASTER' || (release === 'new' && Number(inSyncReplicas) < 2);
 }

@@ -66,7 +66,10 @@ export class Placement {
     return this.#processes.get(process)!;
   }
 
-  /** Swaps the hosts and sites of two processes of the same kind. Placement is only simulated, so the servers are unaffected. */
+  /**
+   * Swaps the hosts and sites of two processes of the same kind. Placement is only simulated, so the servers are
+   * unaffected.
+   */
   swap(oneServer: string, otherServer: string): void {
     const first = this.of(oneServer);
     const second = this.of(otherServer);

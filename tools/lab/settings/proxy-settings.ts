@@ -4,7 +4,9 @@ import { settings } from '../../base/input/settings-file.ts';
 /** Keys that need the user's accounts, certificates or collectors, and the ports, which the lab assigns. */
 const unsuitable = /acl|auth|tls|metric|trace|Port$|useDomain/i;
 
-/** Whether the lab's Proxy takes this key. Text values are left out, because they can be addresses, paths or secrets. */
+/**
+ * Whether the lab's Proxy takes this key. Text values are left out, because they can be addresses, paths or secrets.
+ */
 export function isProxySetting(key: string): boolean {
   const keys = everyKeyOf('proxy');
   return Object.hasOwn(keys, key) && keys[key]!.kind !== 'string' && !unsuitable.test(key);

@@ -11,7 +11,10 @@ import { type Settings, settings } from '../../base/input/settings-file.ts';
 import { printable } from '../../base/text/printable.ts';
 import { type Role, roles } from './role.ts';
 
-/** Marks a key that RocketMQ lacks, such as one of a fork. It is written to the server's file without this prefix, and without a warning. */
+/**
+ * Marks a key that RocketMQ lacks, such as one of a fork. It is written to the server's file without this prefix, and
+ * without a warning.
+ */
 export const ownKeyPrefix = '+';
 
 /** The largest edit distance from a real key at which an unknown key counts as a typo. */
@@ -31,8 +34,8 @@ export function isKeyOfRole(role: Role, key: string): boolean {
 }
 
 /**
- * Returns why a key is refused: it is a near miss of a real key, or belongs to another role. Otherwise returns null, after a warning
- * on standard error if RocketMQ does not have the key.
+ * Returns why a key is refused: it is a near miss of a real key, or belongs to another role. Otherwise returns null,
+ * after a warning on standard error if RocketMQ does not have the key.
  */
 export function checkKey(role: Role, key: string): string | null {
   if (key.startsWith(ownKeyPrefix) || isKeyOfRole(role, key)) return null;
@@ -51,7 +54,10 @@ export function checkKey(role: Role, key: string): string | null {
   return null;
 }
 
-/** Returns why a value is refused, or null. A server silently replaces a value of the wrong type by the default, or by false. */
+/**
+ * Returns why a value is refused, or null. A server silently replaces a value of the wrong type by the default, or by
+ * false.
+ */
 function checkValue(role: Role, key: string, value: string): string | null {
   if (!isKeyOfRole(role, key)) return null;
   const spec = fileKeys[role][key]!;
@@ -97,7 +103,10 @@ export function keyInFile(key: string): string {
   return key.startsWith(ownKeyPrefix) ? key.slice(ownKeyPrefix.length) : key;
 }
 
-/** The settings as they are written for a server. One topology runs on old and new releases, so keys that its releases lack are omitted. */
+/**
+ * The settings as they are written for a server. One topology runs on old and new releases, so keys that its releases
+ * lack are omitted.
+ */
 export function settingsForFile(role: Role, releases: readonly string[], given: Settings): Settings {
   const isTaken = (key: string) =>
     isKeyOfRole(role, key)

@@ -6,8 +6,8 @@ import type { TopologyGroup } from './topology-nodes.ts';
 export type GroupMode = TopologyGroup['roles'];
 
 /**
- * What a step declares about its scenario. Traits are read before the run, to refuse steps that cannot work where they stand, to plan
- * endings and to compute the scenario's hash.
+ * What a step declares about its scenario. Traits are read before the run, to refuse steps that cannot work where they
+ * stand, to plan endings and to compute the scenario's hash.
  */
 export interface StepTraits extends StepRequirements {
   /** The parts of the topology that the step starts: names in `configs/topologies`, or the path of a file. */
@@ -26,7 +26,10 @@ export interface StepTraits extends StepRequirements {
   readonly ends?: readonly string[];
   /** Which process the step ends, and how, for the list of steps. */
   readonly kills?: string;
-  /** The step waits for a master, or for another one. If the scenario's own faults rule that out, the scenario is invalid. */
+  /**
+   * The step waits for a master, or for another one. If the scenario's own faults rule that out, the scenario is
+   * invalid.
+   */
   readonly awaits?: AwaitedMaster;
   /** The step gets its answers from these servers, so the scenario is invalid if it has stopped them. */
   readonly asks?: readonly ('namesrv' | 'controller')[];
@@ -58,8 +61,8 @@ export interface StepRequirements {
 export type ServerCounts = Readonly<Record<Role | 'group', number>>;
 
 /**
- * What a phrase for servers names, as far as that is known before the cluster runs. A `replica` of the group may have either role, and an
- * `outsider` is a broker of another group.
+ * What a phrase for servers names, as far as that is known before the cluster runs. A `replica` of the group may have
+ * either role, and an `outsider` is a broker of another group.
  */
 export type SubjectKind = 'master' | 'slave' | 'replica' | 'all replicas' | 'outsider' | 'controller' | 'namesrv';
 

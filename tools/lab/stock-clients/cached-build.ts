@@ -46,7 +46,9 @@ export async function cachedBuild(
 
 const compileMs = 180_000;
 
-/** Compiles the Java sources of a folder, and those `beside` it, with `cachedBuild`. Returns the folder of the classes. */
+/**
+ * Compiles the Java sources of a folder, and those `beside` it, with `cachedBuild`. Returns the folder of the classes.
+ */
 export async function cachedJavaBuild(
   name: string,
   sourceFolder: string,

@@ -11,8 +11,8 @@ import { archiveOption } from '../targets/class-data-archives.ts';
 const jvmMs = 120_000;
 
 /**
- * Returns the JVM options that load a release's client classes from a class-data archive, which is created once. They apply to a
- * class path that begins with the release's jars. Returns none if this JVM cannot create an archive.
+ * Returns the JVM options that load a release's client classes from a class-data archive, which is created once. They
+ * apply to a class path that begins with the release's jars. Returns none if this JVM cannot create an archive.
  * @param prefix the path of the archive, without its suffix
  * @param training returns the arguments of a JVM that loads the classes and exits
  */

@@ -6,7 +6,10 @@ import { temporaryFolder } from '../machine/folders.ts';
 import { startTimeOf } from '../machine/process-registry.ts';
 import { startProgram } from './client-program.ts';
 
-/** Runs a script that first starts a child process. Waits until the child has exited, and returns the script's error message. */
+/**
+ * Runs a script that first starts a child process. Waits until the child has exited, and returns the script's error
+ * message.
+ */
 async function failureOf(script: string, hangs = false): Promise<string | undefined> {
   await using folder = await temporaryFolder();
   const args = ['-c', `sleep 600 & echo $!; ${script}`];

@@ -77,7 +77,9 @@ export async function prepareJavaClient(version: ClientVersion): Promise<JavaCli
   };
 }
 
-/** Fetches the jars of the remoting client, the gRPC client or both, and returns their class path. Throws `SetupError`. */
+/**
+ * Fetches the jars of the remoting client, the gRPC client or both, and returns their class path. Throws `SetupError`.
+ */
 export async function clientJars(version: ClientVersion | null, hasGrpc: boolean): Promise<string[]> {
   const remoting = version === null ? [] : [(await installClient(version)).lib];
   const grpc = hasGrpc ? [await jarsOfArtifact({ artifact: 'rocketmq-client-java', version: grpcVersion })] : [];

@@ -1,4 +1,5 @@
-// Version 1 of the protocol between the lab and a client program, a user's or a stock one. `docs/reference/programs.md` specifies it.
+// Version 1 of the protocol between the lab and a client program, a user's or a stock one. `docs/reference/programs.md`
+// specifies it.
 //
 //   {"protocol":1}
 //   {"event":"sent","id":"order-1"}            also: acknowledged, failed, processed
@@ -13,8 +14,8 @@ export const idLengthMax = 256;
 const quotedLengthMax = 200;
 
 /**
- * Stock clients read the first, and Spring prefers the others to its configuration files. Each spelling is set, because the user's shell
- * may have set it to a production cluster.
+ * Stock clients read the first, and Spring prefers the others to its configuration files. Each spelling is set, because
+ * the user's shell may have set it to a production cluster.
  */
 const namesrvVariables = [
   'NAMESRV_ADDR',
@@ -58,7 +59,10 @@ export function programEnvironment({
   };
 }
 
-/** Returns a reader for the lines of one program. It throws, with the line and the remedy, if the program breaks the protocol. */
+/**
+ * Returns a reader for the lines of one program. It throws, with the line and the remedy, if the program breaks the
+ * protocol.
+ */
 export function protocolReader(
   onEvent: (event: ProgramEvent) => void,
   masked: (line: string) => string = quotableLine,
@@ -89,8 +93,9 @@ export function protocolReader(
 }
 
 /**
- * Like `protocolReader`, for a user's program, in whose output the protocol is optional and mixed with logs. The reader returns whether a
- * line belongs to the protocol. It refuses a damaged event, because the program would be blamed for the missing one.
+ * Like `protocolReader`, for a user's program, in whose output the protocol is optional and mixed with logs. The reader
+ * returns whether a line belongs to the protocol. It refuses a damaged event, because the program would be blamed for
+ * the missing one.
  */
 export function mixedOutputReader(
   onEvent: (event: ProgramEvent) => void,

@@ -21,7 +21,9 @@ import type { Tolerance } from '../judge/history/reading.ts';
 
 type Clients = Pick<ClientPairOptions, 'client' | 'endpoint' | 'messages' | 'perSecond'>;
 
-/** At this rate, a fault at the halfway point is followed by at least a second of sending, however fast the broker is. */
+/**
+ * At this rate, a fault at the halfway point is followed by at least a second of sending, however fast the broker is.
+ */
 const load = { messages: 10_000, perSecond: 4_000 };
 /** Matches the error of the Java and Go clients when no NameServer knows the topic. */
 const noRoute = /route info/i;

@@ -26,7 +26,9 @@ export function distributionsIn(folder: string): string[] {
     .sort();
 }
 
-/** The distribution that a checkout or an unpacked archive contains; otherwise the folder itself. Throws `SetupError`. */
+/**
+ * The distribution that a checkout or an unpacked archive contains; otherwise the folder itself. Throws `SetupError`.
+ */
 export function distributionOf(folder: string): string {
   const found = distributionsIn(isCheckout(folder) ? path.join(folder, 'distribution/target') : folder);
   if (found.includes(path.join(folder))) return folder;

@@ -1,6 +1,6 @@
 /**
- * Behavior that RocketMQ's documentation does not promise. A check that relies on it runs only on targets that declare it. The text
- * completes "Not checked:" in a report.
+ * Behavior that RocketMQ's documentation does not promise. A check that relies on it runs only on targets that declare
+ * it. The text completes "Not checked:" in a report.
  */
 export const capabilities = {
   'synchronous-metadata': "that in-sync slaves have an operator's change as soon as the master confirms it",

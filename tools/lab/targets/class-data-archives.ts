@@ -5,7 +5,10 @@ import { withLock } from '../machine/lock.ts';
 import type { ApacheInstallation } from './apache-installation.ts';
 import type { StartEveryRole, Target } from './target.ts';
 
-/** A diagnostic option that saves a fifth of the CPU time of a start. The JVM that writes an archive still verifies its classes. */
+/**
+ * A diagnostic option that saves a fifth of the CPU time of a start. The JVM that writes an archive still verifies its
+ * classes.
+ */
 export const withoutVerification = '-XX:-BytecodeVerificationRemote';
 
 /** The option that loads an archive, without its value. */

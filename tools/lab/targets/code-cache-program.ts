@@ -1,8 +1,8 @@
-// Usage: node code-cache-program.cjs BUNDLE [arguments…]
-// Runs a bundled server from a V8 code cache that has all of its functions. Node's own compile cache has only the top level, so each of
-// the thousands of servers in a run would compile the same functions again.
-// Servers use half of their CPU time in their first 1.5 s, and no single function takes over 4 %. A V8 startup snapshot would save only a
-// tenth of a start, and needs modules that Node does not support in snapshots.
+// Usage: node code-cache-program.cjs BUNDLE [arguments…] Runs a bundled server from a V8 code cache that has all of its
+// functions. Node's own compile cache has only the top level, so each of the thousands of servers in a run would
+// compile the same functions again. Servers use half of their CPU time in their first 1.5 s, and no single function
+// takes over 4 %. A V8 startup snapshot would save only a tenth of a start, and needs modules that Node does not
+// support in snapshots.
 import { readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { setFlagsFromString } from 'node:v8';
@@ -39,8 +39,8 @@ function compiled(): Script {
 
 const run = (cached() ?? compiled()).runInThisContext() as (require: NodeJS.Require) => void;
 run(createRequire(filename));
-// Most servers live for seconds, so it does not pay to optimize their warm functions or to shrink their heap when they are idle.
-// Optimizing earlier uses no less CPU time, nor does turning off Maglev and TurboFan, or Sparkplug.
+// Most servers live for seconds, so it does not pay to optimize their warm functions or to shrink their heap when they
+// are idle. Optimizing earlier uses no less CPU time, nor does turning off Maglev and TurboFan, or Sparkplug.
 const flags = '--invocation-count-for-maglev=10000 --invocation-count-for-turbofan=30000 --memory-reducer-gc-count=0';
 // Changed flags invalidate the code cache of Node's own modules, so this waits until they are loaded.
 setImmediate(() => setFlagsFromString(flags));

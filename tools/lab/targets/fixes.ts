@@ -30,7 +30,10 @@ export function ruleIds(): string[] {
     .sort();
 }
 
-/** The rule files by which a target gets these fixes. The ids of `--fixes patches`, which reports and replays spell out, select none. */
+/**
+ * The rule files by which a target gets these fixes. The ids of `--fixes patches`, which reports and replays spell out,
+ * select none.
+ */
 export function fixFilesFor(target: Target, fixes: readonly string[]): string[] {
   if (new Set(fixes).symmetricDifference(new Set(patchedIds())).size === 0) return [];
   return fixes.filter((id) => needsFix(target, id) && patchesFor(target, [id]).length === 0).map(fixFile);
@@ -55,7 +58,8 @@ function hasIssue(target: Target, id: string): boolean {
 
 /**
  * Resolves the value of `--fixes` to ids. Throws `SetupError` for a fix that does not exist or that no target needs.
- * @param asked ids separated by commas, `patches` for all source patches and no rules, or true for all fixes that a target needs
+ * @param asked ids separated by commas, `patches` for all source patches and no rules, or true for all fixes that a
+ * target needs
  */
 export function selectFixes(asked: string | true, targets: readonly Target[]): string[] {
   const all = fixIds();

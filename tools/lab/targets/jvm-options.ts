@@ -7,8 +7,8 @@ import type { LaunchSpec } from './target.ts';
 
 /**
  * Small heaps, because lab processes run for seconds and many share one laptop. Each broker thread that writes messages
- * holds 4 MB of direct memory, and POP consumers keep dozens of threads busy. A heap that starts at its usual size needs
- * no collections to grow, and uses memory only when touched.
+ * holds 4 MB of direct memory, and POP consumers keep dozens of threads busy. A heap that starts at its usual size
+ * needs no collections to grow, and uses memory only when touched.
  */
 const memory = ['-Xms256m', '-XX:MaxDirectMemorySize=1g'];
 
@@ -24,9 +24,9 @@ export const serialCollector = '-XX:+UseSerialGC';
 export const compilerDirectivesOption = '-XX:CompilerDirectivesFile=';
 
 /**
- * The optimizing compiler (C2) costs a short-lived process more than it saves, except in two loops. A 5.x broker compares
- * 38 MB byte by byte at each flush of its timer wheel, which takes 450 ms without C2 and 25 ms with it. A master with POP
- * consumers iterates over a hash table of 32,768 bins every 5 ms, which C2 halved in a microbenchmark.
+ * The optimizing compiler (C2) costs a short-lived process more than it saves, except in two loops. A 5.x broker
+ * compares 38 MB byte by byte at each flush of its timer wheel, which takes 450 ms without C2 and 25 ms with it. A
+ * master with POP consumers iterates over a hash table of 32,768 bins every 5 ms, which C2 halved in a microbenchmark.
  */
 const hotLoopsOnly = [
   {
@@ -46,8 +46,8 @@ const hotLoopsOnly = [
 ];
 
 /**
- * Five times the default compilation thresholds. Compiling otherwise takes a fifth of the processor time, much of it for
- * code that runs only at startup. Profiling must stay enabled: C2 cannot optimize the timer wheel without it.
+ * Five times the default compilation thresholds. Compiling otherwise takes a fifth of the processor time, much of it
+ * for code that runs only at startup. Profiling must stay enabled: C2 cannot optimize the timer wheel without it.
  */
 export const lateCompilation = [
   '-XX:Tier3InvocationThreshold=1000',

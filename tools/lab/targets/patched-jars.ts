@@ -7,7 +7,9 @@ import path from 'node:path';
 import { changesController } from '../../model/known-issues/patches.ts';
 import type { Target } from './target.ts';
 
-/** A ZIP file stores names uncompressed. In its directory, each is followed by an extra field or the next `PK` record. */
+/**
+ * A ZIP file stores names uncompressed. In its directory, each is followed by an extra field or the next `PK` record.
+ */
 const directoryEntry = /PK\cA\cB[^]{42}META-INF\/switchlab\/(fixes|series)\/([a-z\d-]+)/g;
 
 /** What the jars in a folder say about their patches. Jars of different series have no digest. */

@@ -57,13 +57,17 @@ export async function buildWithPatches(lib: string, patches: readonly SourcePatc
   return folder;
 }
 
-/** Selects the build for all servers that this process or its children start later. Null selects the unchanged release. */
+/**
+ * Selects the build for all servers that this process or its children start later. Null selects the unchanged release.
+ */
 export function usePatchedRelease(folder: string | null): void {
   if (folder === null) delete process.env[variable];
   else process.env[variable] = folder;
 }
 
-/** The installation with the jars of the selected build. Class-data archives hold classes, so each build has its own. */
+/**
+ * The installation with the jars of the selected build. Class-data archives hold classes, so each build has its own.
+ */
 export function withPatches(version: string, stock: ApacheInstallation): ApacheInstallation {
   const folder = process.env[variable];
   if (folder === undefined || version !== fixedRelease) return stock;

@@ -26,7 +26,10 @@ export async function resolveTargets(list: string): Promise<string> {
   return settled.join(',');
 }
 
-/** Resolves targets that are only named, never started. A release that Switchlab knows then needs neither Java nor Maven. */
+/**
+ * Resolves targets that are only named, never started. A release that Switchlab knows then needs neither Java nor
+ * Maven.
+ */
 export async function resolveNamedTargets(list: string): Promise<string> {
   const items = splitTargetList(list);
   const known = new Set([...listedReleases(), ...tabledReleases].map((version) => `apache:${version}`));

@@ -14,8 +14,8 @@ const libraries: Readonly<Record<string, string>> = {
 };
 
 /**
- * Unpacks RocksDB's native library from the jars in `lib` into `folder`, unless that exists. A broker that does not find
- * the library on its `java.library.path` unpacks these 13 MB at every start.
+ * Unpacks RocksDB's native library from the jars in `lib` into `folder`, unless that exists. A broker that does not
+ * find the library on its `java.library.path` unpacks these 13 MB at every start.
  */
 export async function unpackRocksdb(lib: string, folder: string): Promise<void> {
   const library = libraries[`${process.platform} ${process.arch}`];

@@ -20,8 +20,8 @@ export type Placeholder = (typeof placeholders)[number];
 export const placeholderPattern = /\{(\w+)\}/g;
 
 /**
- * Reads a target file, whose keys are described in `configs/targets/wrapped-reference.yaml`. Throws `SetupError` with the line and key of each
- * error.
+ * Reads a target file, whose keys are described in `configs/targets/wrapped-reference.yaml`. Throws `SetupError` with
+ * the line and key of each error.
  */
 export function readTargetFile(file: string) {
   return readYaml(file, targetFile(path.dirname(file)), file);

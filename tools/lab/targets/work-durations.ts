@@ -20,7 +20,9 @@ const durations = z.strictObject({
 
 export type WorkDurations = Readonly<z.output<typeof durations>>;
 
-/** The recorded seconds of work that has no built-in scenario. Any other server is assumed to be as fast as Apache's. */
+/**
+ * The recorded seconds of work that has no built-in scenario. Any other server is assumed to be as fast as Apache's.
+ */
 export function readWorkDurations(targets: readonly Pick<Target, 'isReference'>[]): WorkDurations {
   const file = path.join(projectRoot, 'matrix/work-durations.yaml');
   const { own: ofReference, apache } = readYaml(file, z.strictObject({ own: durations, apache: durations }));

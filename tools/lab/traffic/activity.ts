@@ -3,7 +3,9 @@ import type { Flow } from '../judge/history/timeline-reading.ts';
 
 type Send = Pick<SendAttempt, 'topic' | 'brokerName' | 'sentMs' | 'outcome'> & { readonly queueId?: number | null };
 
-/** What some clients have done so far. The checks of a group's progress take it in this form from every kind of traffic. */
+/**
+ * What some clients have done so far. The checks of a group's progress take it in this form from every kind of traffic.
+ */
 export interface Activity {
   readonly sends: readonly Send[];
   readonly deliveries: readonly Delivery[];
@@ -14,7 +16,10 @@ export interface Activity {
   readonly sending: readonly string[];
 }
 
-/** The flow of each topic that the group has ever accepted a message for. @param others the other groups of the cluster */
+/**
+ * The flow of each topic that the group has ever accepted a message for.
+ * @param others the other groups of the cluster
+ */
 export function flowsOf(
   { sends, deliveries, consumed }: Activity,
   others: ReadonlySet<string>,
@@ -48,7 +53,10 @@ export function flowsOf(
   });
 }
 
-/** The queues whose sends failed in a second in which their topic accepted others, so that the topic's flow hides the failures. */
+/**
+ * The queues whose sends failed in a second in which their topic accepted others, so that the topic's flow hides the
+ * failures.
+ */
 function refusingQueues(acknowledged: readonly Send[], failed: readonly Send[]) {
   const secondOf = ({ sentMs }: Send) => Math.floor(sentMs / 1000);
   const timesOf = (sends: readonly Send[]) => sends.map(({ sentMs }) => sentMs);

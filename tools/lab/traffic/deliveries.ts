@@ -30,7 +30,10 @@ export function deliveryOf(message: StoredMessage, from: ReadFrom): Delivery {
   };
 }
 
-/** The message with its body as the application sent it. One that cannot be decompressed becomes empty, which counts as altered. */
+/**
+ * The message with its body as the application sent it. One that cannot be decompressed becomes empty, which counts as
+ * altered.
+ */
 export function inflated(message: StoredMessage): StoredMessage {
   if ((message.sysFlag & SysFlag.COMPRESSED) === 0) return message;
   try {

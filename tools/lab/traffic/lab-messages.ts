@@ -1,6 +1,9 @@
 import { type Contents, derivedContents } from '../judge/history/contents.ts';
 
-/** A message whose contents any reader can verify. @param length the body length in bytes; by default derived from the key */
+/**
+ * A message whose contents any reader can verify.
+ * @param length the body length in bytes; by default derived from the key
+ */
 export function contentsOf(
   key: string,
   length?: number,

@@ -4,7 +4,9 @@ import type { SendAttempt, Delivery, ConsumerProgress } from '../judge/history/l
 import { Tally } from '../judge/invariants/tally.ts';
 import { LineFile } from './line-file.ts';
 
-/** The ledger of one scenario while it runs: rows in memory for the checkers, and as JSON lines in the evidence folder. */
+/**
+ * The ledger of one scenario while it runs: rows in memory for the checkers, and as JSON lines in the evidence folder.
+ */
 export interface Ledger extends AsyncDisposable {
   readonly attempts: readonly SendAttempt[];
   readonly deliveries: readonly Delivery[];

@@ -4,8 +4,8 @@ import { RefusedError } from '../../../reference-impl/client/refused.ts';
 import { type Deadline, until } from '../../base/waiting/until.ts';
 
 /**
- * Resolves when a broker has the topic. A fixed slave of 5.x would copy it only after a minute, so it is created there too. A slave of
- * 4.9 refuses that, and copies it from its master within 10 s.
+ * Resolves when a broker has the topic. A fixed slave of 5.x would copy it only after a minute, so it is created there
+ * too. A slave of 4.9 refuses that, and copies it from its master within 10 s.
  */
 export async function provideTopic(
   operator: Operator,

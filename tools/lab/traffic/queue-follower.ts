@@ -6,8 +6,8 @@ import { type BackgroundLoop, startLoop } from './loops.ts';
 import type { ServingBroker } from './workload/served-queues.ts';
 
 /**
- * Consumes topics message by message from the masters in the first topic's route. A master that has failed a request or has changed may
- * have other offsets, so its queues are read again from the start.
+ * Consumes topics message by message from the masters in the first topic's route. A master that has failed a request or
+ * has changed may have other offsets, so its queues are read again from the start.
  * @param sources with a `consumerGroup`, the offsets are committed
  */
 export function followQueues(

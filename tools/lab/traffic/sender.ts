@@ -65,7 +65,9 @@ export function levelHold(level: number, delayMs = levelsMs[level - 1]!): Hold {
   return { dueMs: Date.now() + delayMs, properties: { [PropertyName.DELAY]: String(level) } };
 }
 
-/** Sends the lab's messages of every kind. It never retries, and reports a failure in the outcome instead of throwing. */
+/**
+ * Sends the lab's messages of every kind. It never retries, and reports a failure in the outcome instead of throwing.
+ */
 export class Sender implements AsyncDisposable {
   readonly #options: SenderOptions & ProducerOptions & typeof senderIntervals;
   readonly #producer: Producer;

@@ -20,7 +20,8 @@ const silencingLinkFaults: ReadonlySet<string> = new Set(['blackholed', 'refused
 const dledgerTimeoutMs = 500;
 
 /**
- * Returns the error to report for a step that waited in vain for a master. If the scenario's faults rule one out, that is a
+ * Returns the error to report for a step that waited in vain for a master. If the scenario's faults rule one out, that
+ * is a
  * `ScenarioError`. Otherwise a missing election is reported with the SyncStateSet.
  */
 export function explainMissingMaster(trial: Trial, awaited: AwaitedMaster, thrown: unknown): unknown {
@@ -30,7 +31,10 @@ export function explainMissingMaster(trial: Trial, awaited: AwaitedMaster, throw
   return facts && awaited === 'failover' ? withSyncStateSet(thrown, facts) : thrown;
 }
 
-/** Like `explainMissingMaster`, for a step that states what a deployment must achieve. It fails whatever the reason, but names it. */
+/**
+ * Like `explainMissingMaster`, for a step that states what a deployment must achieve. It fails whatever the reason, but
+ * names it.
+ */
 export function explainMissedObjective(trial: Trial, thrown: unknown): unknown {
   const facts = isExplainable(trial, thrown) ? electionFacts(trial) : null;
   if (facts === null) return thrown;
@@ -108,7 +112,8 @@ function voters({ mode, controllers, replicas }: Trial, replica: PlannedServer):
 function isStillHeard(trial: Trial, { server, name, atMs }: InjectedFault): boolean {
   const { cluster, mode } = trial;
   const { isOfLinks, isInternal, endsProcess } = faults[name];
-  // Peers notice at once that a process has ended, unless it has lost power. A broker may also give up its role because of a fault inside it.
+  // Peers notice at once that a process has ended, unless it has lost power. A broker may also give up its role because
+  // of a fault inside it.
   if (name !== 'power-loss' && (isInternal || endsProcess)) return false;
   const peers = new Set(voters(trial, server).map((voter) => voter.name));
   const isSilence = (event: Timed) =>

@@ -1,4 +1,5 @@
-// Decides whether a scenario's own faults leave a group without the master that a step waits for. Every reason given here holds for a correct server.
+// Decides whether a scenario's own faults leave a group without the master that a step waits for. Every reason given
+// here holds for a correct server.
 import type { AwaitedMaster, GroupMode } from '../settings/step-traits.ts';
 
 export interface ReplicaFacts {
@@ -7,7 +8,10 @@ export interface ReplicaFacts {
   /** From the controllers, or in DLedger mode from the other replicas. */
   readonly isCutOff: boolean;
   readonly isLearner: boolean;
-  /** A step kept it from replicating until the master failed, or so shortly before that it has not rejoined the SyncStateSet. */
+  /**
+   * A step kept it from replicating until the master failed, or so shortly before that it has not rejoined the
+   * SyncStateSet.
+   */
   readonly wasKeptBehind: boolean;
 }
 

@@ -1,4 +1,5 @@
-// A server that a step has stopped or cut off cannot do what a later step expects of it. That is a mistake in the scenario.
+// A server that a step has stopped or cut off cannot do what a later step expects of it. That is a mistake in the
+// scenario.
 import {
   ConditionFailure,
   failureDetails,
@@ -13,7 +14,9 @@ import { isSafetyFailure } from '../judge/checks.ts';
 import type { StepTraits } from '../settings/step-traits.ts';
 import type { Trial } from './trial.ts';
 
-/** Whether a step has stopped or paused the server, or has not started it yet. False for a server that exited by itself. */
+/**
+ * Whether a step has stopped or paused the server, or has not started it yet. False for a server that exited by itself.
+ */
 export function isTakenDown({ cluster }: Trial, { name }: PlannedServer): boolean {
   const { state, unexpectedExit } = cluster.process(name);
   return state !== 'running' && !unexpectedExit;

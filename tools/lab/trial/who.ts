@@ -197,7 +197,9 @@ export function meansCurrentMaster(who: string): boolean {
   return subjectOf(who).kind === 'master';
 }
 
-/** The target of a fault, for planning endings. Any broker that may be a slave counts as one, unless it has been master. */
+/**
+ * The target of a fault, for planning endings. Any broker that may be a slave counts as one, unless it has been master.
+ */
 export function kindOfServers(who: string): FaultTrait['on'] {
   if (isArea(who)) return 'area';
   const { kind, needs = [] } = subjectOf(who);
@@ -205,7 +207,10 @@ export function kindOfServers(who: string): FaultTrait['on'] {
   return kind === 'master' || kind === 'all replicas' || needs.includes(prerequisites.lostMaster) ? 'master' : 'slave';
 }
 
-/** Resolves a phrase to one or more servers. Throws `ScenarioError` if the cluster has too few, or cannot have the master that it needs. */
+/**
+ * Resolves a phrase to one or more servers. Throws `ScenarioError` if the cluster has too few, or cannot have the
+ * master that it needs.
+ */
 export async function serversOf(trial: Trial, who: string): Promise<Servers> {
   const subject = subjectOf(who);
   let servers: Servers;
@@ -241,7 +246,10 @@ export async function runningServersOf(trial: Trial, who: string): Promise<Serve
   return servers;
 }
 
-/** For a step that ends faults. After "a slave is killed", the phrase "a slave" means that broker, and not one that runs. */
+/**
+ * For a step that ends faults. After "a slave is killed", the phrase "a slave" means that broker, and not one that
+ * runs.
+ */
 export async function returningServersOf(trial: Trial, who: string): Promise<Servers> {
   const faulty = subjectOf(who).findFaulty?.(trial) ?? [];
   return faulty.length > 0 ? faulty : await serversOf(trial, who);

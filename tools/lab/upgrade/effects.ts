@@ -5,7 +5,9 @@ import type { Condition } from './conditions/condition.ts';
 /** The effects that a verb has with any argument. A missing key means that it has none of that kind. */
 export interface VerbEffects {
   readonly process?: 'stops' | 'starts';
-  /** The permission of a running broker. `forbids` and `allows` also change its file, whereas a restart ends `suspends`. */
+  /**
+   * The permission of a running broker. `forbids` and `allows` also change its file, whereas a restart ends `suspends`.
+   */
   readonly writes?: 'forbids' | 'suspends' | 'allows';
   /** Whether a running master appends its own messages, such as delayed ones. */
   readonly appends?: 'freezes' | 'resumes';

@@ -4,7 +4,9 @@ import type { PlanHeader, PlanStart } from './format/plan-header.ts';
 import type { InstructionTemplate } from './instructions/instruction-schema.ts';
 import type { StageSelector, Selection } from './format/selectors.ts';
 
-/** One action on the members that `on` selects. Its verb supplies the instruction, conditions and undo that it lacks. */
+/**
+ * One action on the members that `on` selects. Its verb supplies the instruction, conditions and undo that it lacks.
+ */
 export interface PlanStep extends Selection {
   readonly do: PlanAction;
 
@@ -13,8 +15,9 @@ export interface PlanStep extends Selection {
   /** The step is from a shipped plan, whose commands have tests of their own. */
   readonly isShipped?: boolean;
   /**
-   * The step edits the files of running servers in case they restart unplanned. The plan does not count on it: later steps repeat its
-   * changes while each server is stopped, so that their rollback restores the file before the server starts.
+   * The step edits the files of running servers in case they restart unplanned. The plan does not count on it: later
+   * steps repeat its changes while each server is stopped, so that their rollback restores the file before the server
+   * starts.
    */
   readonly isPrecaution?: true;
   readonly hand?: InstructionTemplate;

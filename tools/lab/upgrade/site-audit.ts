@@ -24,7 +24,10 @@ interface AuditedGroup {
   readonly joins: boolean;
 }
 
-/** Applies `GroupAudit` to each group of a site, as far as the plan promises to keep its stores, and collects the violations. */
+/**
+ * Applies `GroupAudit` to each group of a site, as far as the plan promises to keep its stores, and collects the
+ * violations.
+ */
 export class SiteAudit {
   readonly #site: Site;
   readonly #plan: UpgradePlan;
@@ -88,7 +91,10 @@ export class SiteAudit {
     return this.#known.withoutKnownIssues(violations);
   }
 
-  /** A step does not record that the process it started serves, and the audit takes a process without that record for a fault. */
+  /**
+   * A step does not record that the process it started serves, and the audit takes a process without that record for a
+   * fault.
+   */
   async #recordReadiness(): Promise<void> {
     const running = this.#site.members.map(processOf).filter(({ state }) => state === 'running');
     await Promise.all(running.map((process) => process.waitReady(this.#readyMs).catch(ignoreUnlessLabBug)));

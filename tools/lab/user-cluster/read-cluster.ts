@@ -119,7 +119,8 @@ export function readUserCluster(request: UserClusterRequest): UserCluster {
 }
 
 /**
- * Throws if the file has no setting. This is checked first, because its server would otherwise seem to belong to another cluster.
+ * Throws if the file has no setting. This is checked first, because its server would otherwise seem to belong to
+ * another cluster.
  */
 function assertUnderstood(file: ConfFile): void {
   const { pairs } = file.facts;
@@ -204,7 +205,10 @@ function groupOf(
   };
 }
 
-/** Replaces unsuitable group names with `group-<number>`, because the lab derives file names, host names and roles from them. */
+/**
+ * Replaces unsuitable group names with `group-<number>`, because the lab derives file names, host names and roles from
+ * them.
+ */
 function groupNames(names: readonly string[]): string[] {
   const isUsable = (name: string) =>
     /^(?!namesrv|controller|clients|group-\d)[A-Za-z][\w-]{0,50}$/.test(name) &&

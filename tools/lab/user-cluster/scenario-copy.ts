@@ -13,7 +13,10 @@ import { changesOf, copySettings, isIsolating } from './copy-settings.ts';
 const assigned =
   /Port$|^(enableControllerMode|enableDLegerCommitLog|enableControllerInNamesrv|brokerName|brokerClusterName|brokerIP\d|bindAddress|namesrvAddr|controllerAddr|rocketmqHome)$|^(storePath|controllerDLeger|dLeger(Group|Peers|SelfId)|jRaft(GroupId|ServerId|InitConf|ControllerRPCAddr))|(Store|Config)Path$/;
 
-/** Keys that need the user's certificates, fill the disk, lock out the lab's clients, or move a master against a scenario. */
+/**
+ * Keys that need the user's certificates, fill the disk, lock out the lab's clients, or move a master against a
+ * scenario.
+ */
 const unsuitable =
   /^(metric.*|useTLS|migrateAuthFromV1Enabled|mapp?edFileSize.*|warmMapedFileEnable|autoCreateSubscriptionGroup|startAcceptSendRequestTimeStamp|preferredLeaderId)$/;
 
@@ -24,7 +27,9 @@ const plainText = /^[\w ,;-]*$/;
 /** The keys in which the replicas of a group differ by nature. A start script often fills them in. */
 export const replicaKeys: readonly string[] = ['brokerRole', 'brokerId'];
 
-/** The values are those that the release would read. Throws `SetupError` if one is known only when the server starts. */
+/**
+ * The values are those that the release would read. Throws `SetupError` if one is known only when the server starts.
+ */
 export function scenarioCopy(file: ConfFile, role: Role): Record<string, string> {
   const copy = copySettings(file, (key, value) => {
     if (!isKeyOfRole(role, key)) return isForkSetting(key, value) ? value : null;

@@ -11,7 +11,8 @@ import { fetchConsumerLag } from './unread-messages.ts';
 
 /**
  * How much a poll requests.
- * - `status`: roles, replication and send rates; cheap enough for every second. Settings are requested once per connection.
+ * - `status`: roles, replication and send rates; cheap enough for every second. Settings are requested once per
+ * connection.
  * - `progress`: the settings and log ends of brokers in every poll, and their start times.
  * - `full`: everything, including tables and consumer lag. Nothing is carried over from earlier polls.
  */
@@ -89,7 +90,10 @@ export class BrokerReader {
     return this.#receivedOn[what] !== undefined && this.#receivedOn[what] === this.#client.connectionIdOf(address);
   }
 
-  /** This request costs a 5.x broker up to a second of CPU time. 4.x and DLedger brokers have nothing cheaper, so `follow` sends it to them in every poll. */
+  /**
+   * This request costs a 5.x broker up to a second of CPU time. 4.x and DLedger brokers have nothing cheaper, so
+   * `follow` sends it to them in every poll.
+   */
   async #runtime(poll: ServerPoll, hasLogEnd: boolean): Promise<BrokerSnapshot['runtime']> {
     if (this.#detail === 'status') return null;
     if (this.#detail === 'progress' && hasLogEnd && this.#isCurrent(poll, 'runtime')) return null;

@@ -21,8 +21,8 @@ export interface ReadOnlyClientOptions {
 }
 
 /**
- * The only path to a user's servers. It sends only the requests of `requests.ts`, only to admitted addresses, one at a time to each
- * server, and at a limited rate.
+ * The only path to a user's servers. It sends only the requests of `requests.ts`, only to admitted addresses, one at a
+ * time to each server, and at a limited rate.
  */
 export class ReadOnlyClient implements AsyncDisposable {
   /** The restricted client to pass to the calls in `reference-impl/client`. */

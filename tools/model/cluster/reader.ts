@@ -29,7 +29,10 @@ export interface ReaderOptions {
   readonly controllerAddrs?: readonly string[];
   /** Brokers to poll even if no NameServer lists them. */
   readonly brokers?: readonly Pick<ListedBroker, 'address' | 'brokerName'>[];
-  /** Groups to ask the controllers about even if no NameServer lists them: a broker registers only once its group has a master. */
+  /**
+   * Groups to ask the controllers about even if no NameServer lists them: a broker registers only once its group has a
+   * master.
+   */
   readonly groups?: readonly string[];
   readonly detail: PollDetail;
   /** Receives a line before a server is contacted for the first time. */
@@ -39,7 +42,8 @@ export interface ReaderOptions {
 const plurals = { namesrv: 'NameServers', controller: 'controllers', broker: 'brokers' };
 
 /**
- * Discovers a running cluster from some of its NameServers, and takes snapshots of it with read-only requests. Unless the detail is
+ * Discovers a running cluster from some of its NameServers, and takes snapshots of it with read-only requests. Unless
+ * the detail is
  * `full`, servers stay in the snapshots after the cluster has stopped listing them. Polls must not overlap.
  */
 export class ClusterReader {

@@ -10,8 +10,8 @@ import type { Unreachable } from './unreachable.ts';
 export type { ReplicasInfoResponse as ReplicasInfo } from '../../../reference-impl/client/controller-calls.ts';
 
 /**
- * A running cluster at one time, from the lab's `Observer` or from a `ClusterReader`. Throughout, null means that a value was not
- * requested or not reported; it never stands for zero or for "none".
+ * A running cluster at one time, from the lab's `Observer` or from a `ClusterReader`. Throughout, null means that a
+ * value was not requested or not reported; it never stands for zero or for "none".
  */
 export interface Snapshot {
   /** When the poll began, ms since the epoch. */
@@ -24,8 +24,8 @@ export interface Snapshot {
   /** Requests that running servers rejected or answered with unusable data. */
   readonly unchecked: readonly Unchecked[];
   /**
-   * The doctor's findings in the previous snapshot, keyed by `findingKeysOf`. Others may be transient. Absent in the first
-   * one.
+   * The doctor's findings in the previous snapshot, keyed by `findingKeysOf`. Others may be transient. Absent in the
+   * first one.
    */
   readonly lasting?: ReadonlySet<string>;
 }

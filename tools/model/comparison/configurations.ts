@@ -33,7 +33,8 @@ const table = {
   'pair-async': withSettings(pair, asyncFlush),
   three,
   'three-min-2': withSettings(three, { minInSyncReplicas: '2' }),
-  // Its slaves rewrite the table for each topic that they delete, which takes minutes in every failover with 2,000 topics.
+  // Its slaves rewrite the table for each topic that they delete, which takes minutes in every failover with 2,000
+  // topics.
   'pair-5.3.3': { ...pair, release: '5.3.3', topics: 200 },
   'pair-5.2.0': { ...pair, release: '5.2.0' },
   'pair-patches-1-2-4': { ...pair, patches: [1, 2, 4] },
@@ -60,7 +61,9 @@ export type EventName = (typeof events)[number];
  */
 export const conditions = 'production-1';
 
-/** Where events are made, and how many of each kind a full sample has. A fault model is numbered like the conditions. */
+/**
+ * Where events are made, and how many of each kind a full sample has. A fault model is numbered like the conditions.
+ */
 export const methods = {
   simulated: { faultModel: 'simulated-1', sample: 30 },
   namespaces: { faultModel: 'namespaces-1', sample: 5 },

@@ -1,4 +1,5 @@
-// A fact of a deployment is read from a file or an option, is a default of RocketMQ, or is assumed. This module lists the assumed ones.
+// A fact of a deployment is read from a file or an option, is a default of RocketMQ, or is assumed. This module lists
+// the assumed ones.
 import path from 'node:path';
 import { type ConfFacts, ConfFile, type FactOrigin } from './conf-file.ts';
 import { type Deployment, isHostInferred } from './deployment.ts';
@@ -26,7 +27,9 @@ export function originsOf(deployment: Deployment, file: ConfFile): { version: Fa
   };
 }
 
-/** The assumptions about images, clients, processes, hosts and releases. A running cluster reports these facts itself. */
+/**
+ * The assumptions about images, clients, processes, hosts and releases. A running cluster reports these facts itself.
+ */
 export function assumptionsOf(deployment: Deployment): Assumption[] {
   if (deployment.running !== null) return [];
   const finders = [
@@ -83,7 +86,10 @@ function noOtherServers(deployment: Deployment): Assumption | null {
   };
 }
 
-/** Assumes that a group is complete although it has fewer files than its `totalReplicas`, or one file that nothing is known to start. */
+/**
+ * Assumes that a group is complete although it has fewer files than its `totalReplicas`, or one file that nothing is
+ * known to start.
+ */
 function noOtherReplicas(deployment: Deployment): Assumption | null {
   // NameServers know a group by its name alone, so a slave whose master has another cluster name lacks no file.
   const byName = Map.groupBy(deployment.brokers, (broker) => broker.text('brokerName'));

@@ -46,7 +46,9 @@ export interface ConfFacts {
   /** Set if `host` is the name of a folder. `assumed`: another folder of the path could be the host instead. */
   readonly hostFolder?: 'read' | 'assumed';
   readonly pairs: readonly PlacedLine[];
-  /** Name of the configuration inside of `path`, such as `broker.conf` of a ConfigMap; null when it is the whole file. */
+  /**
+   * Name of the configuration inside of `path`, such as `broker.conf` of a ConfigMap; null when it is the whole file.
+   */
   readonly within?: string | null;
   /** Where the configuration begins in `path`. */
   readonly begins?: number;
@@ -58,13 +60,17 @@ export interface ConfFacts {
   readonly addsNoKey?: boolean;
   /** True if the command that reads the file is unresolved. It may supply what the file lacks. */
   readonly isCompletable?: boolean;
-  /** True for an unfilled template that varies only in its values, so that every file made from it has the same keys. */
+  /**
+   * True for an unfilled template that varies only in its values, so that every file made from it has the same keys.
+   */
   readonly hasFixedKeys?: boolean;
   /** Values of a running server that are not in `pairs`: its file may set them, or they may be defaults. */
   readonly possibleDefaults?: ReadonlyMap<string, string>;
   /** The container that reads the file, if known. */
   readonly workload?: Workload | null;
-  /** The container that generates the real file, if this one only records its settings. Editing this one has no effect. */
+  /**
+   * The container that generates the real file, if this one only records its settings. Editing this one has no effect.
+   */
   readonly generatedBy?: FileLocation;
   /** The script command that starts the process, if known. */
   readonly start?: StartCommand;

@@ -99,7 +99,9 @@ function allControllerSets(deployment: Deployment): ControllerSet[] {
   );
 }
 
-/** The controller groups that may serve a broker group. An unlisted address, such as that of a Service, can lead to any. */
+/**
+ * The controller groups that may serve a broker group. An unlisted address, such as that of a Service, can lead to any.
+ */
 function controllersOf({ replicas }: ConfiguredGroup, all: readonly ControllerSet[]): ServerSet[] {
   const dialled = new Set(replicas.filter(inControllerMode).flatMap(dialledBy));
   const dialledServers = all.filter(({ addresses }) => addresses.some((address) => dialled.has(address)));

@@ -93,7 +93,9 @@ function assignAddresses(deployment: Deployment, free: Set<string>): AddressedNa
   }));
 }
 
-/** The host of the brokers whose files are nearest to a NameServer's, if they agree, and no other NameServer is as near. */
+/**
+ * The host of the brokers whose files are nearest to a NameServer's, if they agree, and no other NameServer is as near.
+ */
 function hostOfFolder(namesrv: ConfFile, { brokers, namesrvs }: Deployment): string | null {
   for (let folder = path.dirname(namesrv.path); ; folder = path.dirname(folder)) {
     const isInside = (file: ConfFile) => !path.relative(folder, file.path).startsWith('..');

@@ -26,7 +26,9 @@ export function isBelow(inner: string, outer: string): boolean {
   return innerPath === folder || innerPath.startsWith(folder === '/' ? '/' : `${folder}/`);
 }
 
-/** The one spelling of a path on a host or in a container: without `.`, `..`, repeated slashes or a slash at the end. */
+/**
+ * The one spelling of a path on a host or in a container: without `.`, `..`, repeated slashes or a slash at the end.
+ */
 export function normalizedPath(written: string): string {
   return path.posix.normalize(written).replace(/(?<=.)\/$/, '');
 }

@@ -5,7 +5,9 @@ import type { Deployment } from './deployment.ts';
 import { atAddress, hostsWithFiles, placedControllers, placedReplicas, podsOf } from './placed-servers.ts';
 import type { DeploymentReading } from './read/read-deployment.ts';
 
-/** Attaches the sites to every file. Throws `SetupError` unless each broker and controller host is in exactly one site. */
+/**
+ * Attaches the sites to every file. Throws `SetupError` unless each broker and controller host is in exactly one site.
+ */
 export function withSites(read: DeploymentReading, patterns: Sites): DeploymentReading {
   if (Object.keys(patterns).length === 0) return read;
   const { deployment, clusters } = read;
@@ -13,7 +15,8 @@ export function withSites(read: DeploymentReading, patterns: Sites): DeploymentR
     ...cluster.groups.flatMap((group) => placedReplicas(cluster, group)),
     ...controllerSets(cluster).flatMap((files) => placedControllers(cluster, files)),
   ]);
-  // No doctor rule needs the sites of NameServers. They are accepted so that the same `--site` values work for `conformance`.
+  // No doctor rule needs the sites of NameServers. They are accepted so that the same `--site` values work for
+  // `conformance`.
   const namesrvs = [
     ...deployment.namesrvs.flatMap((file) => podsOf(deployment, file)),
     ...deployment.brokers
@@ -26,7 +29,10 @@ export function withSites(read: DeploymentReading, patterns: Sites): DeploymentR
   return { ...read, deployment: tell(deployment), clusters: clusters.map(tell) };
 }
 
-/** The files of each controller group. Without controller files, one empty group represents the controllers that the brokers list. */
+/**
+ * The files of each controller group. Without controller files, one empty group represents the controllers that the
+ * brokers list.
+ */
 export function controllerSets({ controllerGroups }: Deployment): readonly (readonly ConfFile[])[] {
   return controllerGroups.length === 0 ? [[]] : controllerGroups;
 }

@@ -1,4 +1,5 @@
-// `applyProperties` converts numbers, booleans and enums. The strings that a server interprets later are normalized here.
+// `applyProperties` converts numbers, booleans and enums. The strings that a server interprets later are normalized
+// here.
 import { normalizedPath } from './place-on-machine.ts';
 
 interface Choice {

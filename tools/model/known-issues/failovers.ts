@@ -45,13 +45,15 @@ const failover = z.strictObject({
   ...buildFields,
   layout: z.enum(Object.keys(layouts) as Layout[]),
   failure: z.enum([...Object.keys(measuredEvents), 'unknown']),
-  /** The number of acknowledged messages that were lost. `some` if they could not be counted, `unknown` if not checked. */
+  /**
+   * The number of acknowledged messages that were lost. `some` if they could not be counted, `unknown` if not checked.
+   */
   lost: z.union([z.int(), z.enum(['some', 'unknown'])]),
   /** Messages were missing that no known issue explains, although no loss was proven. */
   missing: z.literal(true).optional(),
   /**
-   * The number of further messages that were lost as the settings allow. A cluster counts them once, so if it had any, its last
-   * event has the number and the others have `unknown`. Old records lack it.
+   * The number of further messages that were lost as the settings allow. A cluster counts them once, so if it had any,
+   * its last event has the number and the others have `unknown`. Old records lack it.
    */
   allowed: z.union([z.int(), z.literal('unknown')]).optional(),
   /** The longest time without an acknowledgement, in ms. `unending`: writes did not resume while the fault lasted. */
@@ -64,9 +66,14 @@ const failover = z.strictObject({
       hasTypedTopics: z.boolean(),
       /** How many topics of the workload the master lacked afterwards. */
       lostTopics: z.union([z.int(), z.literal('unknown')]),
-      /** How long the SyncStateSet had one member, in ms. `unending`: it still had one when the cluster was given up. */
+      /**
+       * How long the SyncStateSet had one member, in ms. `unending`: it still had one when the cluster was given up.
+       */
       oneCopy: duration,
-      /** The logs or queues of replicas in the SyncStateSet differed afterwards, so the next failover could lose messages. */
+      /**
+       * The logs or queues of replicas in the SyncStateSet differed afterwards, so the next failover could lose
+       * messages.
+       */
       diverged: z.literal(true).optional(),
     })
     .optional(),
@@ -112,7 +119,10 @@ function lossIn(failover: Failover): 'yes' | 'no' | 'unknown' {
     : 'no';
 }
 
-/** Whether missing messages may have been excused. Old checks excused the last seconds before a power loss, and kept no count. */
+/**
+ * Whether missing messages may have been excused. Old checks excused the last seconds before a power loss, and kept no
+ * count.
+ */
 export const mayHideLoss = ({ allowed, failure }: Failover): boolean =>
   allowed === undefined ? failure === 'master loses power' : allowed !== 0;
 
@@ -175,8 +185,9 @@ export interface MeasuredChoice extends FailoverCounts {
 }
 
 /**
- * The stock releases, the least harmful first. A choice that has had a lighter test comes after the others, because that may hide a loss.
- * The advice assumes typed topics, so a release that drops them gets no credit for events without any.
+ * The stock releases, the least harmful first. A choice that has had a lighter test comes after the others, because
+ * that may hide a loss. The advice assumes typed topics, so a release that drops them gets no credit for events without
+ * any.
  */
 export function measuredChoices(all = recordedFailovers()): readonly MeasuredChoice[] {
   return stockChoices(all);
@@ -234,7 +245,10 @@ function hasEveryEvent(line: readonly Failover[]): boolean {
   return [...lackingEvents(timed, 1).values()].every((count) => count === 0);
 }
 
-/** Runs on new clusters had other settings and a lighter load, so they count only until long-lived clusters have had every event. */
+/**
+ * Runs on new clusters had other settings and a lighter load, so they count only until long-lived clusters have had
+ * every event.
+ */
 export function decisive(line: readonly Failover[]): readonly Failover[] {
   return hasEveryEvent(line) ? line.filter(({ longLived }) => longLived !== undefined) : line;
 }

@@ -41,8 +41,9 @@ const releaseRange = z.string().regex(/^((>=|<=)?\d+\.\d+\.\d+( \|\| | |$))+$/, 
 });
 
 /**
- * Regular expression that a log must match. If the failure is about messages, it is the log of each broker that stored them, within
- * seconds of the first. If it is the exit of a process, it is the log of that process. Otherwise any server's log counts.
+ * Regular expression that a log must match. If the failure is about messages, it is the log of each broker that stored
+ * them, within seconds of the first. If it is the exit of a process, it is the log of that process. Otherwise any
+ * server's log counts.
  */
 const log = text.optional();
 
@@ -51,11 +52,13 @@ const shown = z
   .strictObject({
     log,
     /**
-     * Required to explain a loss. The symptom's other failures are consequences of that loss, and are explained only in a scenario
-     * that has it.
+     * Required to explain a loss. The symptom's other failures are consequences of that loss, and are explained only in
+     * a scenario that has it.
      */
     loses: lossMechanism.optional(),
-    /** For messages that were delivered and later disappeared: when the broker that stored them could deliver too early. */
+    /**
+     * For messages that were delivered and later disappeared: when the broker that stored them could deliver too early.
+     */
     delivered: logPeriod.optional(),
     /** Ids of scenarios, or of outlines for all of their rows. */
     scenarios: z.array(text).min(1).optional(),
@@ -97,18 +100,19 @@ const issueFile = z.strictObject({
   /** True if affected clusters hit the issue in normal operation, without any rare timing. */
   always: z.boolean().optional(),
   /**
-   * For a loss that needs no coincidence: the one ordinary failure that is enough, as a clause such as "a master is replaced".
-   * Such a loss comes before all others when releases are compared.
+   * For a loss that needs no coincidence: the one ordinary failure that is enough, as a clause such as "a master is
+   * replaced". Such a loss comes before all others when releases are compared.
    */
   trigger: text.optional(),
   /**
-   * A way of using the cluster that the issue needs, and that configuration files cannot rule out. `trigger` counts only if the input
-   * shows it. Otherwise a warning says that the release has a hazard if `condition`, and names the `effect`.
+   * A way of using the cluster that the issue needs, and that configuration files cannot rule out. `trigger` counts
+   * only if the input shows it. Otherwise a warning says that the release has a hazard if `condition`, and names the
+   * `effect`.
    */
   usage: z.strictObject({ id: z.enum(usages), condition: text, effect: text }).optional(),
   /**
-   * The statements that the issue contradicts besides its `requirement`, the most direct first. A failure that the issue explains counts
-   * against these, whatever the tags of its scenario.
+   * The statements that the issue contradicts besides its `requirement`, the most direct first. A failure that the
+   * issue explains counts against these, whatever the tags of its scenario.
    */
   breaks: z.array(requirement).min(1).optional(),
   role: z.enum(['namesrv', 'controller', 'broker', 'proxy']),
@@ -144,8 +148,8 @@ const issueFile = z.strictObject({
       text,
       settings: z.record(z.string(), scalar).optional(),
       /**
-       * A scenario that provokes the issue with `settings`. The issue counts as prevented only if that scenario's recorded runs on
-       * affected releases passed.
+       * A scenario that provokes the issue with `settings`. The issue counts as prevented only if that scenario's
+       * recorded runs on affected releases passed.
        */
       proof: text.optional(),
       /** Required instead of `proof` if the text names a setting. */
@@ -164,7 +168,9 @@ const issueFile = z.strictObject({
       reproduction: text.optional(),
       /** The range of releases whose code the Byteman rules match. Default: all affected ones. */
       rulesFor: releaseRange.optional(),
-      /** What the Byteman rules leave open or break, or why there is no fix. Patches have `matrix/fixes/limits.yaml`. */
+      /**
+       * What the Byteman rules leave open or break, or why there is no fix. Patches have `matrix/fixes/limits.yaml`.
+       */
       fixLimits: text.optional(),
     })
     .optional(),
@@ -198,11 +204,17 @@ const issueFile = z.strictObject({
   /** How the final audit of every scenario treats the issue. Only for issues of brokers. */
   audit: z
     .strictObject({
-      /** Violations that are reported as this issue. They do not fail the scenario, and the audit continues. Never a loss. */
+      /**
+       * Violations that are reported as this issue. They do not fail the scenario, and the audit continues. Never a
+       * loss.
+       */
       findings: z.array(auditFinding).optional(),
       /** An audit action that triggers the issue and would spoil other checks, and so runs last. */
       postpones: z.enum(['message-types']).optional(),
-      /** A loss leaves a store damaged or a service stuck, so the audit ends there: its other checks would report the consequences. */
+      /**
+       * A loss leaves a store damaged or a service stuck, so the audit ends there: its other checks would report the
+       * consequences.
+       */
       leavesDamage: z.literal(true).optional(),
       /** Endings leave these out, so that the issue's losses cannot hide others. */
       avoids: z.array(z.enum(endingTriggers)).optional(),
@@ -246,7 +258,8 @@ export function releaseMayHaveIssue(
 }
 
 /**
- * The issues of a release to which these fixes are applied. An incompletely fixed issue keeps only its remaining symptoms.
+ * The issues of a release to which these fixes are applied. An incompletely fixed issue keeps only its remaining
+ * symptoms.
  * @param absent the issues that the build does not have at all
  */
 export function issuesDespite(fixes: readonly string[], absent: readonly string[] = []): KnownIssue[] {

@@ -1,4 +1,5 @@
-// Reads the messages of the source patches in `matrix/fixes/series`. `matrix/fixes/apply-edits.awk` defines their format.
+// Reads the messages of the source patches in `matrix/fixes/series`. `matrix/fixes/apply-edits.awk` defines their
+// format.
 import { createHash } from 'node:crypto';
 import { globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
@@ -34,7 +35,10 @@ export function sourcePatches(): readonly SourcePatch[] {
 
 let digest: string | undefined;
 
-/** Identifies a build: the start of the SHA-256 of its patches' code, in order. `patch.sh` writes the same into the jars. */
+/**
+ * Identifies a build: the start of the SHA-256 of its patches' code, in order. `patch.sh` writes the same into the
+ * jars.
+ */
 export function seriesDigest(patches?: readonly SourcePatch[]): string {
   if (patches === undefined) return (digest ??= seriesDigest(sourcePatches()));
   const hash = createHash('sha256');
@@ -52,8 +56,8 @@ export function changesController(issues: readonly string[]): boolean {
 }
 
 /**
- * The patches that remove these issues, as `patch.sh` selects them. Each brings those that it needs. It also brings those that share an
- * issue with it, because a build counts as free of every issue that one of its patches names.
+ * The patches that remove these issues, as `patch.sh` selects them. Each brings those that it needs. It also brings
+ * those that share an issue with it, because a build counts as free of every issue that one of its patches names.
  */
 export function selectPatches(issues: readonly string[]): SourcePatch[] {
   const needs = readFileSync(path.join(projectRoot, 'matrix/fixes/needs.txt'), 'utf8').split('\n');

@@ -1,4 +1,5 @@
-// The files of published records are append-only, with one JSON value per line. A line is a record, or amends an earlier one:
+// The files of published records are append-only, with one JSON value per line. A line is a record, or amends an
+// earlier one:
 //
 //   {"amends":12,"digest":"1a2b3c4d","reason":"…"}                 retracts line 12
 //   {"amends":12,"digest":"1a2b3c4d","reason":"…","set":{…}}       replaces these fields of line 12

@@ -1,6 +1,7 @@
 // matrix/results/<release>.ndjson: the results of scenarios on one Apache release, one JSON value per line. A line with
-// `run` describes a run, and the lines up to the next one are its results. A run that is published again repeats that line.
-// record-lines.ts describes retractions and corrections. reference.ndjson has the same for Switchlab's own server.
+// `run` describes a run, and the lines up to the next one are its results. A run that is published again repeats that
+// line. record-lines.ts describes retractions and corrections. reference.ndjson has the same for Switchlab's own
+// server.
 //
 // The results page, the track record, the evidence of each known issue and the comparison in reports are derived from
 // these files.
@@ -38,7 +39,10 @@ const verdict = z.enum(['pass', 'deviates', 'fail', 'inconclusive', 'unsupported
 const resultLine = z.strictObject({
   /** The id of a scenario. The oldest `proof` runs use the id of an outline for all of its rows. */
   scenario: z.string(),
-  /** The hash of the scenario's steps, files and profile. Old results lack it, as well as `steps`, `ending`, `losses` and `inAudit`. */
+  /**
+   * The hash of the scenario's steps, files and profile. Old results lack it, as well as `steps`, `ending`, `losses`
+   * and `inAudit`.
+   */
   hash: z.string().optional(),
   /** The releases of the servers that ran. If absent, the release in the file's name is assumed to be among them. */
   releases: z.array(z.string()).optional(),
@@ -46,8 +50,8 @@ const resultLine = z.strictObject({
   /** The verdict of the steps, without the final audit. */
   steps: verdict.optional(),
   /**
-   * Unless `steps` is `pass`: how many steps passed before the first that did not, and the numbers of those that failed without an
-   * explanation. Preconditions are not counted. Old results lack it.
+   * Unless `steps` is `pass`: how many steps passed before the first that did not, and the numbers of those that failed
+   * without an explanation. Preconditions are not counted. Old results lack it.
    */
   progress: z.strictObject({ passed: z.int(), failed: z.array(z.int()) }).optional(),
   ending: z.string().optional(),

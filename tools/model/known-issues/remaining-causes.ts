@@ -11,7 +11,10 @@ export function unpatchedCauses(): KnownIssue[] {
   return issuesDespite([], patched).filter(losesInControllerMode);
 }
 
-/** How many of those causes were seen on a server, in any configuration: all of the release, and those that the patches leave. */
+/**
+ * How many of those causes were seen on a server, in any configuration: all of the release, and those that the patches
+ * leave.
+ */
 export function observedCauses(): { readonly stock: number; readonly patched: number } {
   const count = (causes: readonly KnownIssue[]) => causes.filter((cause) => evidenceOf(cause).level !== 'read').length;
   return { stock: count(knownIssues().filter(losesInControllerMode)), patched: count(unpatchedCauses()) };

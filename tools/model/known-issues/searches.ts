@@ -1,4 +1,5 @@
-// matrix/searches.ndjson: what campaigns found on Apache's releases and on the patched build. Each line is one `Search`.
+// matrix/searches.ndjson: what campaigns found on Apache's releases and on the patched build. Each line is one
+// `Search`.
 import path from 'node:path';
 import { z } from 'zod';
 import { projectRoot } from '../../base/paths/project-root.ts';
@@ -19,11 +20,17 @@ const search = z.strictObject({
   faults: z.record(z.string(), z.int()),
   /** The number of further faults whose check was inconclusive. */
   unchecked: z.int(),
-  /** Each check that found protected messages lost: the faults since the check before it, and the known issues or another cause. */
+  /**
+   * Each check that found protected messages lost: the faults since the check before it, and the known issues or
+   * another cause.
+   */
   losses: z.array(
     z.strictObject({ after: z.array(z.string()), issues: z.array(z.string()), unexplained: z.string().optional() }),
   ),
-  /** Each other check that failed or missed messages. Old records lack it, and show such a check only as the end of a clean run. */
+  /**
+   * Each other check that failed or missed messages. Old records lack it, and show such a check only as the end of a
+   * clean run.
+   */
   failures: z
     .array(
       z.strictObject({
@@ -40,8 +47,8 @@ const search = z.strictObject({
   /** What is known of the search from other sources than its journal. */
   note: z.string().optional(),
   /**
-   * The lengths of the runs of consecutive checked faults without a loss, in order. A run also ends where a check failed or
-   * messages were missing, even if no loss was proven.
+   * The lengths of the runs of consecutive checked faults without a loss, in order. A run also ends where a check
+   * failed or messages were missing, even if no loss was proven.
    */
   cleanRuns: z.array(z.int()).min(1),
 });

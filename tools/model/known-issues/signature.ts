@@ -28,12 +28,15 @@ export const signature = violationSignature.extend({
 
 export type Signature = z.output<typeof signature>;
 
-/** A regular expression for a line in the log of the acknowledging broker. `{successor}` is the broker id of the next master. */
+/**
+ * A regular expression for a line in the log of the acknowledging broker. `{successor}` is the broker id of the next
+ * master.
+ */
 const logLine = text;
 
 /**
- * Each period from a line that matches `from` to the next that matches `to`, if no line in it matches `unless`. In `to`, `$` is the end
- * of the log.
+ * Each period from a line that matches `from` to the next that matches `to`, if no line in it matches `unless`. In
+ * `to`, `$` is the end of the log.
  */
 export const logPeriod = z.strictObject({ from: logLine, to: logLine, unless: logLine.optional() });
 
@@ -64,7 +67,10 @@ export const sign = z.strictObject({
   log: z.array(text).min(1),
   /** That server must be the one that the violation names. */
   ofDamaged: z.literal(true).optional(),
-  /** Only the lines since this many checks before the failed one count. Default: all lines, because damage can stay latent. */
+  /**
+   * Only the lines since this many checks before the failed one count. Default: all lines, because damage can stay
+   * latent.
+   */
   checksBack: z.int().positive().optional(),
   /** Settings of that server. `null` means that the key is not set. */
   settings: z.record(text, z.union([text, z.null()])).optional(),

@@ -1,5 +1,5 @@
-// The known issues that a simulated search can recognize. Those in `matrix/known-issues/unconfirmed` have never shown on real processes, so
-// they feed no advice.
+// The known issues that a simulated search can recognize. Those in `matrix/known-issues/unconfirmed` have never shown
+// on real processes, so they feed no advice.
 import { globSync } from 'node:fs';
 import path from 'node:path';
 import { z } from 'zod';

@@ -18,8 +18,8 @@ export type Mode = keyof typeof modeFolders;
 export const modes = Object.keys(modeFolders) as Mode[];
 
 /**
- * What can go wrong in a cluster. `lost`: protected messages are lost. `allowed`: others are. `unrecovered`: the group stayed unwritable, or
- * without a replica. `other`: only another check failed.
+ * What can go wrong in a cluster. `lost`: protected messages are lost. `allowed`: others are. `unrecovered`: the group
+ * stayed unwritable, or without a replica. `other`: only another check failed.
  */
 const outcomes = ['lost', 'allowed', 'diverged', 'unrecovered', 'other', 'unknown'] as const;
 export type Outcome = (typeof outcomes)[number];

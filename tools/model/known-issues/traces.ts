@@ -1,5 +1,5 @@
-// matrix/signatures/evidence/traces.yaml: how a cause of message loss shows in logs. `explain` searches for the steps, and the page of
-// the cause prints the text.
+// matrix/signatures/evidence/traces.yaml: how a cause of message loss shows in logs. `explain` searches for the steps,
+// and the page of the cause prints the text.
 import path from 'node:path';
 import { z } from 'zod';
 import { text } from '../../base/input/settings-file.ts';
@@ -7,13 +7,19 @@ import { readYaml } from '../../base/input/yaml-file.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 
 const step = z.strictObject({
-  /** An id from marks.yaml, `truncated` for a truncation that removed data, or `truncation-undone` if the log has that length again. */
+  /**
+   * An id from marks.yaml, `truncated` for a truncation that removed data, or `truncation-undone` if the log has that
+   * length again.
+   */
   mark: text,
   /** The longest time since the previous step. */
   withinSeconds: z.number().positive().optional(),
   /** Marks that must not lie between the previous step and this one. */
   unless: z.array(text).default([]),
-  /** Ignores a line that follows `mark` without `unless` in between. Unlike an earlier step, this allows logs that begin later. */
+  /**
+   * Ignores a line that follows `mark` without `unless` in between. Unlike an earlier step, this allows logs that begin
+   * later.
+   */
   notAfter: z.strictObject({ mark: text, unless: text }).optional(),
 });
 

@@ -1,4 +1,5 @@
-// Links to Apache's documentation and issue tracker. A link is labelled as a report or a fix only if the issue's file says so.
+// Links to Apache's documentation and issue tracker. A link is labelled as a report or a fix only if the issue's file
+// says so.
 import type { KnownIssue } from './known-issue.ts';
 
 type Links = Pick<KnownIssue, 'references' | 'upstream' | 'introducedBy' | 'fixed' | 'searched'>;

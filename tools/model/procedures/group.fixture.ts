@@ -1,4 +1,5 @@
-// One broker group that begins on RocketMQ 4.9.7, with many commit log files, and a record of every message that it acknowledged.
+// One broker group that begins on RocketMQ 4.9.7, with many commit log files, and a record of every message that it
+// acknowledged.
 import { randomBytes } from 'node:crypto';
 import { cpSync, existsSync, readdirSync, readFileSync, utimesSync } from 'node:fs';
 import path from 'node:path';

@@ -1,5 +1,5 @@
-// Runs the printed commands of every procedure on each mode and release in its `testedOn`, and reads every message afterwards.
-// The stores have a history, and the oldest file expires during each procedure.
+// Runs the printed commands of every procedure on each mode and release in its `testedOn`, and reads every message
+// afterwards. The stores have a history, and the oldest file expires during each procedure.
 import assert from 'node:assert/strict';
 import { mkdtempSync, rmSync } from 'node:fs';
 import path from 'node:path';
@@ -95,7 +95,8 @@ async function repair(
     const scratch = mkdtempSync(path.join(folder, `${trial.id} `));
     const subject = { group, server, store, peer: server === master ? slave : master, scratch };
     const values = await trial.prepare(subject);
-    // Time passes between the operator's preparations and the commands. A stopped master deletes the file after its start.
+    // Time passes between the operator's preparations and the commands. A stopped master deletes the file after its
+    // start.
     group.expireNextFile();
     if (on !== 'master') await group.awaitDeletion(master);
     if (on === 'slave') await group.send(25);

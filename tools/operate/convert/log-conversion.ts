@@ -87,7 +87,8 @@ export class LogConversion {
   }
 
   /**
-   * Converts the rest of the log. Throws `SetupError` for a damaged log, and `VerificationFailure` if verification fails.
+   * Converts the rest of the log. Throws `SetupError` for a damaged log, and `VerificationFailure` if verification
+   * fails.
    * @param onProgress must persist the checkpoint, because source files are deleted afterwards
    * @param onRead periodically receives the offset reached in the old log
    */

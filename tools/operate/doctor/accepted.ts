@@ -1,5 +1,5 @@
-// The file of `--accept` is a YAML list. Each entry has `finding` (rule/case), `reason` and optionally `file`. Those for `rehearse`
-// have `upgrade` in place of a rule.
+// The file of `--accept` is a YAML list. Each entry has `finding` (rule/case), `reason` and optionally `file`. Those
+// for `rehearse` have `upgrade` in place of a rule.
 import path from 'node:path';
 import { z } from 'zod';
 import { SetupError } from '../../base/errors.ts';
@@ -46,7 +46,10 @@ export function readAcceptances(file: string, base: string): Acceptance[] {
   return readYaml(path.resolve(base, file), z.array(entry).nullable(), file) ?? [];
 }
 
-/** Separates the accepted findings, place by place. The consequences of an accepted finding stay open unless they are accepted too. */
+/**
+ * Separates the accepted findings, place by place. The consequences of an accepted finding stay open unless they are
+ * accepted too.
+ */
 export function triage(findings: readonly Finding[], acceptances: readonly Acceptance[], base: string): Triage {
   const open = new Map<Finding | null, Finding>();
   const accepted: AcceptedFinding[] = [];

@@ -4,8 +4,8 @@ import type { Deployment } from '../../model/deployment/deployment.ts';
 import { type RuleCase, type Rule, severities, type Diagnostic } from './rule.ts';
 
 /**
- * Returns a function that finds the assumption on which a diagnostic depends: with another plausible value, its rule reports nothing as
- * severe at that place. Each rule runs at most once on each alternative.
+ * Returns a function that finds the assumption on which a diagnostic depends: with another plausible value, its rule
+ * reports nothing as severe at that place. Each rule runs at most once on each alternative.
  */
 export function assumptionFinder(
   deployment: Deployment,

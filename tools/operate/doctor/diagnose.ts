@@ -172,7 +172,8 @@ function causesByCorrection(
   const malformed = candidates.filter(({ about, lacks }) => about.invalidates === 'lines' && lacks === null);
   const missing = candidates.filter(({ lacks }) => lacks !== null);
   const causeOf = new Map<Finding, Finding>();
-  // Each trial runs all rules again, so malformed lines get separate trials only if correcting all of them removes a finding.
+  // Each trial runs all rules again, so malformed lines get separate trials only if correcting all of them removes a
+  // finding.
   const malformedTrials = removedByCorrecting(malformed).length > 0 ? groupedByMistake(malformed) : [];
   // A finding keeps its first cause, and a malformed line is better evidence than a missing one.
   for (const causes of [...malformedTrials, ...groupedByMistake(missing)]) {
@@ -188,8 +189,8 @@ function causesByCorrection(
 const trialsMax = 8;
 
 /**
- * The findings to correct together in each trial. Replicas often share a mistake, whose consequences disappear only when all of them
- * are corrected. Above `trialsMax` distinct mistakes, all findings of one case share a trial.
+ * The findings to correct together in each trial. Replicas often share a mistake, whose consequences disappear only
+ * when all of them are corrected. Above `trialsMax` distinct mistakes, all findings of one case share a trial.
  */
 function groupedByMistake(findings: readonly Finding[]): Finding[][] {
   const kindOf = ({ rule, caseName }: Finding) => `${rule.id}/${caseName}`;

@@ -84,7 +84,10 @@ export interface Diagnostic {
   readonly places?: readonly FileLocation[];
   /** The setting that the file is missing. Findings that it would resolve count as consequences of this one. */
   readonly lacks?: SuggestedSetting | undefined;
-  /** A part of the key's value that is wrong whatever surrounds it. The finding then holds even if the rest is unresolved. */
+  /**
+   * A part of the key's value that is wrong whatever surrounds it. The finding then holds even if the rest is
+   * unresolved.
+   */
   readonly wrongPart?: { readonly key: string; readonly text: string } | undefined;
 }
 
@@ -106,7 +109,10 @@ export interface KnownRule extends Rule {
 
 type Line = Pick<PlacedLine, 'path' | 'line'>;
 
-/** A diagnostic at the line of `key`, or at the start of the file if it is unset. @param part see `Diagnostic.wrongPart` */
+/**
+ * A diagnostic at the line of `key`, or at the start of the file if it is unset.
+ * @param part see `Diagnostic.wrongPart`
+ */
 export function diagnosticAt(name: string, file: ConfFile, key: string, text: string, part?: string): Diagnostic {
   const { path, line } = file.place(key);
   return { case: name, file: { path }, line, text, ...(part && { wrongPart: { key, text: part } }) };

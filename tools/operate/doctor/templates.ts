@@ -31,7 +31,9 @@ const ofOneLine = new Set([
   'D77',
 ]);
 
-/** Those that combine the lines of one file, or depend on the release. All others need to know which servers there are. */
+/**
+ * Those that combine the lines of one file, or depend on the release. All others need to know which servers there are.
+ */
 const ofOneFile = new Set([
   'D3/port',
   'D3/off',
@@ -70,7 +72,8 @@ const identifyingKeys = new Set(['brokerName', 'brokerClusterName', 'namesrvAddr
 /** The mistakes in the fixed text of templates that could not be filled in. */
 export function diagnoseTemplates(templates: readonly ConfFile[]): Finding[] {
   return templates.flatMap(({ facts }) => {
-    // Findings about a missing key are located at the beginning, which line 0 sets apart from the lines of the template.
+    // Findings about a missing key are located at the beginning, which line 0 sets apart from the lines of the
+    // template.
     const alone = new Deployment([new ConfFile({ ...facts, begins: 0 })]);
     const readsOnlyFixedText = ({ rule }: Finding) =>
       assumedKeysUsedBy(alone, (observed) => rule.check(observed)).every((key) => identifyingKeys.has(key));

@@ -10,7 +10,8 @@ import { knownPartsOf } from '../../model/deployment/text/known-parts.ts';
 
 /**
  * Returns a filter for the diagnostics that hold regardless of unresolved values. One that quotes such a value, or is
- * located at its line, stays only if its rule reports the same with other values, or if the known part of the value is wrong.
+ * located at its line, stays only if its rule reports the same with other values, or if the known part of the value is
+ * wrong.
  */
 export function independentOfUnresolved(deployment: Deployment): (rule: Rule, diagnostic: Diagnostic) => boolean {
   const { files } = deployment;
@@ -37,7 +38,8 @@ export function independentOfUnresolved(deployment: Deployment): (rule: Rule, di
       unresolved.key === wrongPart?.key ? knownPartsOf(unresolved.text) : [],
     );
     if (known.some((part) => part.includes(wrongPart!.text))) return true;
-    // An invented list or number can be as wrong as the unresolved text, so it cannot confirm a finding about its own line.
+    // An invented list or number can be as wrong as the unresolved text, so it cannot confirm a finding about its own
+    // line.
     if (beginnings.has(place) || here.some(({ key }) => !ownAddressKeys.has(key))) return false;
     const quoted = [...quotable.values()].filter((unresolved) => text.includes(unresolved.text));
     const isSame = (other: Diagnostic, value: UnresolvedValue) =>
@@ -55,7 +57,10 @@ interface UnresolvedValue {
   readonly key: string;
   readonly text: string;
   readonly isKnownKey: boolean;
-  /** True for the name of a group in a file that a program edits. Findings quote it only to say which group they concern. */
+  /**
+   * True for the name of a group in a file that a program edits. Findings quote it only to say which group they
+   * concern.
+   */
   readonly isLabel: boolean;
 }
 

@@ -1,5 +1,6 @@
-// `explain` reads logs once (`input`), rebuilds the elections (`timeline`), has the doctor judge settings and tables (`state`),
-// weighs the signatures of `matrix/signatures` against all of that (`diagnosis`), and prints the result (`output`).
+// `explain` reads logs once (`input`), rebuilds the elections (`timeline`), has the doctor judge settings and tables
+// (`state`), weighs the signatures of `matrix/signatures` against all of that (`diagnosis`), and prints the result
+// (`output`).
 import { SetupError } from '../../base/errors.ts';
 import { listText } from '../../base/text/list.ts';
 import { oneLine } from '../../base/text/one-line.ts';

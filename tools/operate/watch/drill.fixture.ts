@@ -47,7 +47,8 @@ export async function assertDrillFindsLoss(target: string): Promise<void> {
   try {
     for await (const _ of cluster.consume('Orders', { group: 'first' })) break;
     await cluster.freeze(slave);
-    // Sleep instead of polling: these sends are not readable without the slave's confirmation, so they cannot be observed.
+    // Sleep instead of polling: these sends are not readable without the slave's confirmation, so they cannot be
+    // observed.
     await delay(5000);
     await cluster.kill(master);
     await cluster.kill(slave);

@@ -12,7 +12,10 @@ export interface AcknowledgedSend {
   readonly atMs: number;
 }
 
-/** The number of sends that are kept, about six hours' worth. `watch` can run for weeks, so older sends are only counted. */
+/**
+ * The number of sends that are kept, about six hours' worth. `watch` can run for weeks, so older sends are only
+ * counted.
+ */
 export const keptSends = 21_600;
 
 /** Numbers the probe's messages to one group, and keeps those that were acknowledged. */

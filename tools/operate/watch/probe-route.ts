@@ -30,7 +30,10 @@ export class ProbeRoute {
   readonly #topic: string;
   #route: TopicRouteData | null = null;
   #request: Promise<void> | null = null;
-  /** The NameServer does not know the topic: it has been deleted, all its brokers are down, or the NameServer has just started. */
+  /**
+   * The NameServer does not know the topic: it has been deleted, all its brokers are down, or the NameServer has just
+   * started.
+   */
   #isWithdrawn = false;
   readonly #dropped = new Set<string>();
 

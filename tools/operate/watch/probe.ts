@@ -36,8 +36,8 @@ interface Stored {
 }
 
 /**
- * Sends a message to each group that has the topic, and reads it back. It is the only code that writes to a user's cluster, and runs
- * only with `--probe`.
+ * Sends a message to each group that has the topic, and reads it back. It is the only code that writes to a user's
+ * cluster, and runs only with `--probe`.
  */
 export class Probe implements AsyncDisposable {
   readonly #operator: Operator;

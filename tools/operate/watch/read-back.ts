@@ -105,7 +105,8 @@ async function readQueue(
   const copies = new Map<number, number>();
   // Read only up to the end offset of the first pull, so that other producers cannot prolong the read.
   const { minOffset, maxOffset } = await access.pull(queueId, fromOffset);
-  // A truncated queue may end below `fromOffset`. Read at least its last message, which may have been sent after the loss.
+  // A truncated queue may end below `fromOffset`. Read at least its last message, which may have been sent after the
+  // loss.
   let offset = Math.max(minOffset, Math.min(fromOffset, maxOffset - 1));
   while (offset < maxOffset) {
     const { messages, nextBeginOffset } = await access.pull(queueId, offset);

@@ -103,7 +103,9 @@ function controllerText(controller: ControllerSnapshot): string {
 /** The width of an event's time, so that continuation lines leave that column empty. */
 const indent = ' '.repeat(9);
 
-/** Wraps a line for the screen. A word that is wider than the screen is split, because the screen cuts off long lines. */
+/**
+ * Wraps a line for the screen. A word that is wider than the screen is split, because the screen cuts off long lines.
+ */
 export function wrapForScreen(line: string, columns: number): string[] {
   const width = Math.max(columns - indent.length, indent.length);
   if (line.length <= width + indent.length) return [line];

@@ -5,7 +5,10 @@ import type { Targets } from '../../lab/targets/targets.ts';
 /** Overrides the lab's JVM options, which are tuned for processes that live for seconds. */
 const serverOptions = ['-XX:TieredStopAtLevel=4', '-Xmx1g'];
 
-/** Adds full JIT compilation and the benchmarks' heap limit to JVM options. If an option is repeated, the last one applies. */
+/**
+ * Adds full JIT compilation and the benchmarks' heap limit to JVM options. If an option is repeated, the last one
+ * applies.
+ */
 function tuned(options: readonly string[]): string[] {
   const limitsCompiler = (option: string) =>
     option.startsWith(compilerDirectivesOption) || lateCompilation.includes(option);

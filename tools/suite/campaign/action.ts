@@ -27,7 +27,10 @@ export type Operation =
   | { readonly kind: 'command'; readonly command: string };
 
 export type Action = Operation & {
-  /** Its trigger: the `{event}` of the step "the scenario waits until {event}". Null: it follows the previous action at once. */
+  /**
+   * Its trigger: the `{event}` of the step "the scenario waits until {event}". Null: it follows the previous action at
+   * once.
+   */
   readonly at: string | null;
 };
 

@@ -18,7 +18,10 @@ export function allowedCounts(losses: Iterable<LossEvent & { readonly count?: nu
   return counts;
 }
 
-/** Lists the allowed losses by the setting that allows them. They fail no check, so no other line of a summary counts them. */
+/**
+ * Lists the allowed losses by the setting that allows them. They fail no check, so no other line of a summary counts
+ * them.
+ */
 export function allowedLossLines(entries: readonly Entry[]): string[] {
   const losses = entries.flatMap(lossesOf).filter(({ count }) => count > 0);
   if (losses.length === 0) return [];

@@ -71,8 +71,8 @@ function labelOf({ kind, wait, message }: FailureDetails): string {
 }
 
 /**
- * The fingerprint of any message, also one of a server: its first sentence, with server names, times, addresses and numbers masked.
- * It looks for no particular words, and is only compared for equality.
+ * The fingerprint of any message, also one of a server: its first sentence, with server names, times, addresses and
+ * numbers masked. It looks for no particular words, and is only compared for equality.
  */
 export function fingerprint(text: string): string {
   return text

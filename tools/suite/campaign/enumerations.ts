@@ -1,4 +1,5 @@
-// The spaces of faults that are small enough to try completely. Each is a cross product, without regard to any known bug.
+// The spaces of faults that are small enough to try completely. Each is a cross product, without regard to any known
+// bug.
 import { type Crossing, crossings } from '../../lab/actions/faults/hold-points.ts';
 import { isArtificial, storeDamages } from '../../lab/actions/faults/store-damage.ts';
 import { failpoints, locationsIn } from '../../lab/faults/failpoint.ts';

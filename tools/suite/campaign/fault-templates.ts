@@ -9,7 +9,10 @@ interface Loss {
   readonly at: string | null;
 }
 
-/** A sequence of related faults. Data loss takes such sequences, and independent random choices would hardly ever produce them. */
+/**
+ * A sequence of related faults. Data loss takes such sequences, and independent random choices would hardly ever
+ * produce them.
+ */
 export interface FaultTemplate {
   readonly replicas: number;
   readonly actions: readonly (Action | Loss)[];

@@ -50,7 +50,10 @@ export interface JournalEntry extends Partial<TimedProgress> {
   /** The same messages, by the event that cost them. Old entries lack this field. */
   readonly allowedAfter?: AllowedCounts;
   readonly origin?: RunOrigin;
-  /** For a simulation: the digests of its build with its options, and of its history. Its schedule has a seed instead of actions. */
+  /**
+   * For a simulation: the digests of its build with its options, and of its history. Its schedule has a seed instead of
+   * actions.
+   */
   readonly simulated?: {
     readonly build: string;
     readonly digest?: string;
@@ -69,7 +72,9 @@ export interface JournalEntry extends Partial<TimedProgress> {
 export interface Rerun
   extends Pick<JournalEntry, 'schedule' | 'verdict' | 'cause' | 'error'>,
     Pick<TimedProgress, 'startedMs' | 'endedMs'> {
-  /** The folder of a finding, or `replay` for a test of the simulator's determinism. Older files also have `baseline`. */
+  /**
+   * The folder of a finding, or `replay` for a test of the simulator's determinism. Older files also have `baseline`.
+   */
   readonly of: string;
   readonly isSame: boolean;
 }
@@ -105,7 +110,10 @@ export interface CampaignFinding {
   readonly shown: number;
   readonly plays: number;
   readonly isExamined: boolean;
-  /** With `--fail-on new`: the counts of both builds, as printed. Such a finding is not shrunk, because that would forget the baseline. */
+  /**
+   * With `--fail-on new`: the counts of both builds, as printed. Such a finding is not shrunk, because that would
+   * forget the baseline.
+   */
   readonly comparison?: readonly string[];
   /** For a flaky finding: the schedules that were rerun and did not reproduce it in most runs. */
   readonly unsteady?: readonly Schedule[];

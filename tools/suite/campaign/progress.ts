@@ -83,7 +83,10 @@ interface Period {
   readonly endedMs: number;
 }
 
-/** The rate of checked faults, and the share of each enumeration that is done. Entries of earlier versions have no progress. */
+/**
+ * The rate of checked faults, and the share of each enumeration that is done. Entries of earlier versions have no
+ * progress.
+ */
 export function progressLines(
   entries: readonly Partial<TimedProgress>[],
   cases: readonly FaultCase[],

@@ -1,4 +1,5 @@
-// Converts the folder of a campaign into published records. Each function throws `SetupError` if readers could not repeat it.
+// Converts the folder of a campaign into published records. Each function throws `SetupError` if readers could not
+// repeat it.
 import { isSameBuild, isSuperseded } from '../../model/known-issues/builds.ts';
 import { dropsTypedTopics, type Failover } from '../../model/known-issues/failovers.ts';
 import type { Search } from '../../model/known-issues/searches.ts';

@@ -28,7 +28,9 @@ export interface Schedule {
   readonly actions: readonly Action[];
 }
 
-/** The last steps of a schedule with traffic. The first one clears the faults. The final audit follows automatically. */
+/**
+ * The last steps of a schedule with traffic. The first one clears the faults. The final audit follows automatically.
+ */
 export const finalAssertions: readonly string[] = [
   'the cluster recovers once all faults are cleared',
   'at most one broker was master in each epoch',

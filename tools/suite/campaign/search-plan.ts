@@ -13,7 +13,9 @@ type History = readonly Pick<JournalEntry, 'cases' | 'knownIssues'>[];
 /** A trigger that has caused a failure is tried this many times less often. */
 const avoidance = 8;
 
-/** Small files roll over and expire within the life of a cluster. Brokers also notice a full disk when they clean up. */
+/**
+ * Small files roll over and expire within the life of a cluster. Brokers also notice a full disk when they clean up.
+ */
 const smallFiles = {
   mappedFileSizeCommitLog: '131072',
   mappedFileSizeConsumeQueue: '6000',
@@ -21,7 +23,9 @@ const smallFiles = {
   cleanResourceInterval: '1000',
 };
 
-/** Profiles shorten these limits, but not the periods at which slaves copy metadata, so some races need the defaults. */
+/**
+ * Profiles shorten these limits, but not the periods at which slaves copy metadata, so some races need the defaults.
+ */
 const defaultLagLimits = { haMaxTimeSlaveNotCatchup: '15000', haHousekeepingInterval: '20000' };
 
 /**
@@ -72,7 +76,10 @@ export function planSchedule(random: Random, cases: readonly FaultCase[], histor
   };
 }
 
-/** The parts of the workload that trigger a known issue which the campaign has seen, and which would end most schedules early. */
+/**
+ * The parts of the workload that trigger a known issue which the campaign has seen, and which would end most schedules
+ * early.
+ */
 export function avoidedParts(random: Random, history: History): WorkloadPart[] {
   const seen = new Set(history.flatMap((entry) => entry.knownIssues ?? []));
   if (seen.size === 0 || random.int(avoidance) === 0) return [];
@@ -80,8 +87,9 @@ export function avoidedParts(random: Random, history: History): WorkloadPart[] {
 }
 
 /**
- * The broker settings that prevent the known issues which the campaign has seen. A patched build has all such settings from the
- * start, because its issues were left unpatched in favour of them, and several of its patches need `allAckInSyncStateSet`.
+ * The broker settings that prevent the known issues which the campaign has seen. A patched build has all such settings
+ * from the start, because its issues were left unpatched in favour of them, and several of its patches need
+ * `allAckInSyncStateSet`.
  */
 export function workaroundSettings(history: History, isPatched: boolean): Schedule['settings'] {
   const seen = new Set(history.flatMap((entry) => entry.knownIssues ?? []));

@@ -60,7 +60,10 @@ interface SharedCopy extends Pick<UserConfigParts, 'settings' | 'controllers'> {
   readonly differing: readonly string[];
 }
 
-/** A schedule has one set of settings for each role: those of `broker` and of the first controller, as far as it `takes` them. */
+/**
+ * A schedule has one set of settings for each role: those of `broker` and of the first controller, as far as it `takes`
+ * them.
+ */
 export function sharedCopy(
   { replicas }: ConfiguredGroup,
   broker: ConfFile,

@@ -7,7 +7,10 @@ interface PastSchedule {
   readonly cause: { readonly text: string } | null;
 }
 
-/** Favours the traits of schedules that failed, and traits that were rare so far. A cause counts once, however often it occurred. */
+/**
+ * Favours the traits of schedules that failed, and traits that were rare so far. A cause counts once, however often it
+ * occurred.
+ */
 export function weighBy(history: readonly PastSchedule[]): TraitWeight {
   const past = history.map(({ schedule, cause }) => ({ traits: traitsOf(schedule), cause: cause?.text ?? null }));
   const known = new Map<Trait, number>();

@@ -6,7 +6,10 @@ import { counted } from '../../base/text/units.ts';
 /** Files that publishing a run changes. They do not affect how scenarios run. */
 const records = ['matrix/results', 'matrix/*.ndjson', 'matrix/violations/*.ndjson', '*.md'];
 
-/** The commit of a checkout, with `-dirty` if a tracked file outside `records` was changed. Null for a package, or without git. */
+/**
+ * The commit of a checkout, with `-dirty` if a tracked file outside `records` was changed. Null for a package, or
+ * without git.
+ */
 export function switchlabCommit(root = projectRoot): string | null {
   if (isPackage) return null;
   const git = (...args: string[]) => execaSync('git', ['--git-dir=.git', ...args], { cwd: root, reject: false });

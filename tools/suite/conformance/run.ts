@@ -59,7 +59,10 @@ interface Surroundings {
   readonly held: AsyncDisposableStack;
   /** The run's folder, if the caller holds it already. */
   readonly folder?: HeldFolder;
-  /** The caller has activated the request's rules. They apply to the whole process, so concurrent runs must not change them. */
+  /**
+   * The caller has activated the request's rules. They apply to the whole process, so concurrent runs must not change
+   * them.
+   */
   readonly hasRules?: boolean;
   readonly cutOffMs?: RunSettings['cutOffMs'];
   /** Continue the run that the request names, instead of replacing it. */

@@ -39,7 +39,9 @@ export interface FailureCase {
   /** The steps that arrange the roles, and the one that causes the failure. */
   readonly given: readonly string[];
   readonly when: string;
-  /** The steps to repeat just before the failure, because another controller can become leader while the clients start. */
+  /**
+   * The steps to repeat just before the failure, because another controller can become leader while the clients start.
+   */
   readonly repeated?: readonly string[];
 }
 
@@ -108,9 +110,9 @@ export function topologyOfGroup(topology: Topology, name: string): Topology {
 }
 
 /**
- * A group with fixed roles relies on other groups while its master is down: producers turn to them, and an acting master forwards
- * messages to them. One of them is therefore run too, preferably with its master on another host. Its slaves are left out, unless a
- * host or site can fail with them.
+ * A group with fixed roles relies on other groups while its master is down: producers turn to them, and an acting
+ * master forwards messages to them. One of them is therefore run too, preferably with its master on another host. Its
+ * slaves are left out, unless a host or site can fail with them.
  */
 function neighbourOf(topology: Topology, tested: TopologyGroup): TopologyGroup[] {
   const others = topology.brokers.filter((broker) => broker !== tested && broker.roles === 'fixed');
@@ -118,7 +120,8 @@ function neighbourOf(topology: Topology, tested: TopologyGroup): TopologyGroup[]
   if (tested.roles !== 'fixed' || other === undefined) return [];
   const failing = placedProcesses({ ...topology, brokers: [tested] }).map(({ host }) => host);
   if (topology.sites !== undefined || other.hosts?.some((host) => failing.includes(host))) return [other];
-  // Without its slaves the master is made asynchronous, which must not cure one that waits for slaves that it never had.
+  // Without its slaves the master is made asynchronous, which must not cure one that waits for slaves that it never
+  // had.
   const { inSyncReplicas = 1 } = { ...other.config, ...other.configs?.[0] };
   if (other.replicas === 1 || Number(inSyncReplicas) > other.replicas) return [other];
   const alone = { brokerRole: 'ASYNC_MASTER', totalReplicas: 1, inSyncReplicas: 1, minInSyncReplicas: 1 };
@@ -216,12 +219,16 @@ function siteCases(processes: readonly PlacedProcess[], roles: Roles, sites: rea
   const lost = used.flatMap((site) => casesOf(site, 'lost', `site ${site} lost`));
   if (sites.length < 2) return lost;
   if (sites.length > 2) return [...lost, ...used.flatMap((site) => casesOf(site, 'isolated', `site ${site} isolated`))];
-  // With two sites, isolating either one is the same failure. Test the worse case, with the leading controller in the minority site.
+  // With two sites, isolating either one is the same failure. Test the worse case, with the leading controller in the
+  // minority site.
   const [smaller] = used.toSorted((a, b) => sideOf(inSite(a)).controllers - sideOf(inSite(b)).controllers);
   return [...lost, ...casesOf(smaller!, 'isolated', `link between ${sites.join(' and ')} cut`)];
 }
 
-/** Unless roles are fixed, any replica can be the master when the failure occurs, so one inside the failed area and one outside are tried. */
+/**
+ * Unless roles are fixed, any replica can be the master when the failure occurs, so one inside the failed area and one
+ * outside are tried.
+ */
 function mastersFor(processes: readonly PlacedProcess[], roles: Roles, hit: readonly PlacedProcess[]): PlacedProcess[] {
   if (roles === 'fixed') return electable(processes).slice(0, 1);
   const outside = electable(processes).filter((replica) => !hit.includes(replica));
@@ -237,7 +244,10 @@ function leaderSteps(processes: readonly PlacedProcess[], hit: readonly PlacedPr
   return areAlike && withRole(hit, 'controller').length > 0 ? [`the leading controller is ${where}`] : [];
 }
 
-/** Returns a key that is equal for equivalent cases. Host names are ignored; site names matter, and are included through the title. */
+/**
+ * Returns a key that is equal for equivalent cases. Host names are ignored; site names matter, and are included through
+ * the title.
+ */
 function signatureOf({ title, area, master, hit, alsoHit }: Draft, processes: readonly PlacedProcess[]): string {
   const stateOf = (placed: PlacedProcess) => [placed.kind, placed === master, hit.includes(placed)].join();
   return JSON.stringify([area?.kind === 'host' ? 'host' : title, alsoHit, processes.map(stateOf).sort()]);

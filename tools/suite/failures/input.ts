@@ -28,7 +28,10 @@ export async function readInputCluster(input: ClusterInput, release: string | nu
   return checked(path, { topology: readTopology(path), notes: [], fixFirst: [] });
 }
 
-/** Removes the cluster's own values of the keys that the profile sets. A mix of both sets of timeouts could time out a healthy server. */
+/**
+ * Removes the cluster's own values of the keys that the profile sets. A mix of both sets of timeouts could time out a
+ * healthy server.
+ */
 export function withProfile(topology: Topology, { keys }: Profile): Topology {
   const without = (config: Settings, set: Settings) =>
     Object.fromEntries(Object.entries(config).filter(([key]) => !Object.hasOwn(set, key)));

@@ -28,7 +28,8 @@ export const programTopology: Topology = {
       roles: 'elected',
       replicas: 2,
       guests: [],
-      // Profiles check transactions as often as every second. A producer still gets the default 450 s to find a new master.
+      // Profiles check transactions as often as every second. A producer still gets the default 450 s to find a new
+      // master.
       config: { allAckInSyncStateSet: true, transactionCheckMax: 450, enablePropertyFilter: true },
     },
   ],

@@ -1,4 +1,5 @@
-// Advice on the setting or placement that causes a bad result in the failure table. It never changes the measured results.
+// Advice on the setting or placement that causes a bad result in the failure table. It never changes the measured
+// results.
 import { isOn } from '../../base/input/settings-file.ts';
 import { counted } from '../../base/text/units.ts';
 import type { Outage } from '../../lab/run/outage.ts';

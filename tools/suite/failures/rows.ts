@@ -20,7 +20,9 @@ export interface FailureRow {
   /** The longest time without an acknowledgement among the clients that can write. Null if there are none. */
   readonly stoppedMs: number | null;
   readonly watchedMs: number | null;
-  /** `stranded`: some messages exist only on the failed servers. `possible`: the settings allow a loss, but none occurred. */
+  /**
+   * `stranded`: some messages exist only on the failed servers. `possible`: the settings allow a loss, but none occurred.
+   */
   readonly loss: 'yes' | 'stranded' | 'possible' | 'no' | 'unknown';
   /** How many messages are lost or stranded, if they were counted. */
   readonly lostMessages: number | null;
@@ -102,7 +104,10 @@ const verdictRemarks: Readonly<Record<Exclude<Verdict, 'pass'>, string>> = {
   unsupported: 'The tested server or this machine does not support the scenario. The report says why.',
 };
 
-/** Returns the table's loss cell. The scenario reports only losses that the settings forbid, so the allowed ones are added here. */
+/**
+ * Returns the table's loss cell. The scenario reports only losses that the settings forbid, so the allowed ones are
+ * added here.
+ */
 function lossCell(failure: FailureCase, result: Result | undefined, outage: Outage | null): FailureRow['loss'] {
   if (result !== undefined && mayHaveLost(result)) return lossOf(result).answer;
   if (lostCount(result, outage) > 0) return 'yes';

@@ -74,10 +74,16 @@ interface Generated {
 }
 
 const planFile = 'failure-plan.json';
-/** The number of parallel clusters of Switchlab's own server. Several fit on a core, because they mostly wait for timeouts. */
+/**
+ * The number of parallel clusters of Switchlab's own server. Several fit on a core, because they mostly wait for
+ * timeouts.
+ */
 const waitingClusters = Math.min(9, 3 * availableParallelism());
 
-/** Writes the scenarios for a user's cluster or program into a new run folder, and returns the request that runs them. Throws `SetupError`. */
+/**
+ * Writes the scenarios for a user's cluster or program into a new run folder, and returns the request that runs them.
+ * Throws `SetupError`.
+ */
 export async function prepareFailureRun(
   asked: ConformanceRequest,
   options: FailureOptions,
@@ -91,7 +97,8 @@ export async function prepareFailureRun(
       ? await ofCluster(topology, targets, input!.path, options)
       : ofProgram(topology, program.command, options);
   const isOwnServer = targets.all.every(({ isReference }) => isReference);
-  // Limit parallel runs: an Apache cluster with three controllers has at least seven JVMs, and a program may listen on a fixed port.
+  // Limit parallel runs: an Apache cluster with three controllers has at least seven JVMs, and a program may listen on
+  // a fixed port.
   const parallel = program !== null ? 1 : isOwnServer ? waitingClusters : Math.ceil(availableParallelism() / 2);
   const request: ConformanceRequest = {
     ...asked,
@@ -264,7 +271,10 @@ function tableOf(plan: FailurePlan, report: RunReport, runFolder: string) {
   return { values, view: viewOfFailures(values), isMeasured };
 }
 
-/** Counts the messages from the saved evidence, as the scenario's verdict does. Only a run without evidence keeps its stored counts. */
+/**
+ * Counts the messages from the saved evidence, as the scenario's verdict does. Only a run without evidence keeps its
+ * stored counts.
+ */
 function judgedProgramResult(folder: string): ProgramResult | null {
   const result = readProgramResult(folder);
   const evidence = readHistory(folder).readings.findLast((check) => check.type === 'program-traffic');

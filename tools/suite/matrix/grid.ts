@@ -1,4 +1,5 @@
-// The layout that the page and the terminal share: a column for each line-up, and a row for each combination of servers.
+// The layout that the page and the terminal share: a column for each line-up, and a row for each combination of
+// servers.
 import { withTitles } from '../report/text/report-name.ts';
 import { tableOf } from './line-up.ts';
 import type { MatrixCell, MatrixLineUp } from './result.ts';

@@ -39,7 +39,9 @@ export interface MatrixRun {
   readonly warn: (line: string) => void;
 }
 
-/** Runs the missing cells of every line-up, those of the named releases first, and writes the matrix after each line-up. */
+/**
+ * Runs the missing cells of every line-up, those of the named releases first, and writes the matrix after each line-up.
+ */
 export async function runMatrix(options: MatrixRun): Promise<Matrix> {
   const { run, folder, planned, startedMs, seed, shard, budget, cache, interrupted, say, warn } = options;
   const start = startingPoint(planned, (key) => (options.readsCache ? cache.find(key) : null), { shard, budget });

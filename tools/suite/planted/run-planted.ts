@@ -45,8 +45,8 @@ export function plantingIn(target: string): { readonly server: PlantedServer; re
 }
 
 /**
- * Runs features on a server that has the defect, with the checks that an Apache release gets. Throws `SetupError` when they could not be
- * run.
+ * Runs features on a server that has the defect, with the checks that an Apache release gets. Throws `SetupError` when
+ * they could not be run.
  */
 export async function runPlanted(defect: PlantedDefect, options: PlantedOptions): Promise<PlantedResult> {
   const startedMs = Date.now();

@@ -1,4 +1,5 @@
-// Tests the source patches in `matrix/fixes/series` on one distribution, which `patch.sh` patches as it does for a user.
+// Tests the source patches in `matrix/fixes/series` on one distribution, which `patch.sh` patches as it does for a
+// user.
 import assert from 'node:assert/strict';
 import { cpSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import path from 'node:path';

@@ -16,7 +16,10 @@ import {
   standingsOf,
 } from './standing.ts';
 
-/** How much timing can change a loss that a known issue or the settings explain. Published runs of one scenario differ up to 90 times. */
+/**
+ * How much timing can change a loss that a known issue or the settings explain. Published runs of one scenario differ
+ * up to 90 times.
+ */
 const timingFactor = 100;
 /** A baseline without an allowed loss counts as having this one, because such a loss needs messages in flight. */
 const allowedLeast = 10;
@@ -96,9 +99,11 @@ export function changeOf(
     return 'new-failure';
   // Old reports do not name their known issues.
   if (now.verdict === 'deviates' && now.issues === undefined && !earlier.some(hasFailed)) return 'new-failure';
-  // Ignore the known issues of the final audit, which vary with the ending and with timing. The audit's losses are compared below.
+  // Ignore the known issues of the final audit, which vary with the ending and with timing. The audit's losses are
+  // compared below.
   const isNew = issuesInSteps(now).some((id) => earlier.every(({ issues }) => !issues?.includes(id)));
-  // A bug that this build has fixed ended the baseline's steps, and so hid the known issues of later ones. Losses still count.
+  // A bug that this build has fixed ended the baseline's steps, and so hid the known issues of later ones. Losses still
+  // count.
   const wasHidden = earlier.every((earlierResult) =>
     issuesInSteps(earlierResult).some((id) => buildIssues?.includes(id) === false),
   );

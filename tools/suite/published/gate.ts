@@ -3,7 +3,10 @@ import type { ScenarioResult } from '../report/types.ts';
 import type { GateCondition } from '../report/verdicts.ts';
 import { isDecided } from './standing.ts';
 
-/** The effect of one result on its run: it `fails` the run, leaves its outcome `open`, or `passes`. Compare it with the baseline first. */
+/**
+ * The effect of one result on its run: it `fails` the run, leaves its outcome `open`, or `passes`. Compare it with the
+ * baseline first.
+ */
 export function gateEffect(result: ScenarioResult, failOn: readonly GateCondition[] = []): 'fails' | 'open' | 'passes' {
   const onNew = failOn.includes('new');
   const onLoss = failOn.includes('loss');

@@ -29,7 +29,9 @@ export interface PublishedRelease {
 }
 
 export interface PublishedBuild extends PublishedRelease {
-  /** The results of scenarios that have been edited since, or whose text is unknown. They remain as evidence of causes. */
+  /**
+   * The results of scenarios that have been edited since, or whose text is unknown. They remain as evidence of causes.
+   */
   readonly earlier: readonly RecordedResult[];
 }
 
@@ -52,14 +54,19 @@ export function rankOf(result: Outcome): number {
   return tier * verdicts.length + verdictRank(result.verdict);
 }
 
-/** Whether messages were missing that no known issue explains, although no loss was proven. Old results lack `missing`. */
+/**
+ * Whether messages were missing that no known issue explains, although no loss was proven. Old results lack `missing`.
+ */
 export const missedMessages = ({ missing, verdict, loss, losses }: Outcome): boolean =>
   missing ?? (verdict !== 'deviates' && loss === 'unknown' && losses !== undefined);
 
 export const hasFailed = ({ verdict, loss }: Outcome) => verdict === 'fail' || verdict === 'deviates' || loss === 'yes';
 export const isDecided = (result: Outcome) => result.verdict === 'pass' || hasFailed(result);
 
-/** The baselines of `--fail-on new`, newest first. They have every result, because `changeOf` selects by the hash of the compared one. */
+/**
+ * The baselines of `--fail-on new`, newest first. They have every result, because `changeOf` selects by the hash of the
+ * compared one.
+ */
 export function publishedReleases(runs = recordedRuns()): PublishedRelease[] {
   const ofSuite = runs.filter(({ purpose }) => purpose === 'suite');
   return [...Map.groupBy(ofSuite, ({ release }) => release)].map(([release, releaseRuns]) => ({

@@ -59,7 +59,9 @@ function objectionsToTrial(trial: SettingTrial): string[] {
   ].filter((objection) => objection !== false);
 }
 
-/** Returns the reasons, if any, why the scenario in `avoid.proof` fails to prove that the workaround prevents the issue. */
+/**
+ * Returns the reasons, if any, why the scenario in `avoid.proof` fails to prove that the workaround prevents the issue.
+ */
 function objectionsTo(issue: KnownIssue): string[] {
   const { id, role, avoid, proof } = issue;
   const [trial] = scenariosWithId(avoid!.proof!) as [DefinedScenario];

@@ -10,7 +10,8 @@ import type { FailureDetails } from '../../base/failure.ts';
 type Failed = Pick<ScenarioResult, 'failure' | 'failureDetails'>;
 
 /**
- * The steps and hooks that did not pass, most serious first: lost messages, other safety violations, server exits, then the rest in order.
+ * The steps and hooks that did not pass, most serious first: lost messages, other safety violations, server exits, then
+ * the rest in order.
  */
 export function failedSteps(steps: readonly StepResult[]): StepResult[] {
   const rank = (step: StepResult) => {
@@ -31,7 +32,10 @@ export function failureFieldsOf({ status, message, failureDetails }: StepResult)
   return { failure, ...(failureDetails && { failureDetails }) };
 }
 
-/** Whether known issues explain a failed step. An inconclusive step is never explained, because its failure is not certain. */
+/**
+ * Whether known issues explain a failed step. An inconclusive step is never explained, because its failure is not
+ * certain.
+ */
 export function isExplained({ verdict = 'fail', credit }: StepResult): boolean {
   return verdict === 'fail' && credit?.isComplete === true;
 }
@@ -41,7 +45,8 @@ export function verdictOfSteps({ verdict, steps }: Pick<ScenarioResult, 'verdict
   const scenarioSteps = steps.filter(({ kind }) => kind !== 'Hook');
   const failed = failedSteps(scenarioSteps);
   if (failed.length > 0) return failed.every(isExplained) ? 'deviates' : verdict;
-  // The steps count as passed only if all of them ran and the failure came from the audit. Otherwise the scenario's verdict applies.
+  // The steps count as passed only if all of them ran and the failure came from the audit. Otherwise the scenario's
+  // verdict applies.
   const isOfAudit =
     failedSteps(steps).length > 0 &&
     scenarioSteps.length > 0 &&
@@ -49,7 +54,10 @@ export function verdictOfSteps({ verdict, steps }: Pick<ScenarioResult, 'verdict
   return isOfAudit ? 'pass' : verdict;
 }
 
-/** Whether a run ended with a safety violation, a loss, a wrong value or an unexpected server exit. Such a failure counts even if a rerun passes. */
+/**
+ * Whether a run ended with a safety violation, a loss, a wrong value or an unexpected server exit. Such a failure
+ * counts even if a rerun passes.
+ */
 export function isProvenFailure(run: Failed & Pick<ScenarioResult, 'verdict'>): boolean {
   if (run.verdict !== 'fail') return false;
   const details = detailsOf(run);

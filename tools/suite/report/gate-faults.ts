@@ -27,7 +27,9 @@ const exclusions: readonly Exclusion[] = [
   },
 ];
 
-/** Pairs that are no faults of their own: a NameServer connects to nobody, and the kinds of connection are a broker's. */
+/**
+ * Pairs that are no faults of their own: a NameServer connects to nobody, and the kinds of connection are a broker's.
+ */
 const meaningless: readonly Omit<Exclusion, 'why'>[] = [
   { roles: ['namesrv'], faults: ['no-controllers', 'no-answers', 'no-brokers'] },
   { roles: others, faults: connectionFaultNames },

@@ -47,7 +47,8 @@ function affectedRelease(issue: KnownIssue, tested: readonly TargetRelease[]): T
 }
 
 /**
- * A scenario whose failures are all explained by issues of its releases `deviates`. If some are not, those decide its verdict.
+ * A scenario whose failures are all explained by issues of its releases `deviates`. If some are not, those decide its
+ * verdict.
  * @param processesOf the settings and logs of a scenario's servers
  */
 export function applyKnownIssues(

@@ -1,4 +1,5 @@
-// Decides whether a scenario lost messages. Reports, retries, `--resume`, `--cluster`, comparisons and publishing all use this module.
+// Decides whether a scenario lost messages. Reports, retries, `--resume`, `--cluster`, comparisons and publishing all
+// use this module.
 import { deliveryWait } from '../../base/retry-rule.ts';
 import { counted } from '../../base/text/units.ts';
 import { auditNotes } from '../../lab/audit/notes.ts';
@@ -12,7 +13,10 @@ import { wasOverloaded } from './verdict-of-error.ts';
 export type LossPart = Loss['parts'][number];
 type Result = Pick<ScenarioResult, 'verdict' | 'steps' | 'observations' | 'runs' | 'messages'>;
 
-/** The size of a loss varies with timing, so a loss counts as larger only if it exceeds the earlier one by this factor and margin. */
+/**
+ * The size of a loss varies with timing, so a loss counts as larger only if it exceeds the earlier one by this factor
+ * and margin.
+ */
 const growthFactor = 3;
 const growthMargin = 10;
 
@@ -20,7 +24,10 @@ const growthMargin = 10;
 const mergeable = (parts: readonly LossPart[]) =>
   Map.groupBy(parts, ({ kind, step, ending, count }) => [kind, step, ending, count === undefined].join()).values();
 
-/** The loss of messages that the settings protect. If the scenario ran twice, a loss in either run counts, and the larger of two. */
+/**
+ * The loss of messages that the settings protect. If the scenario ran twice, a loss in either run counts, and the
+ * larger of two.
+ */
 export function lossOf(result: Result): Loss {
   const all = [lossOfRun(result), ...(result.runs ?? []).flatMap(({ loss }) => loss ?? [])];
   const certain = all.filter(({ answer }) => answer === 'yes');

@@ -1,4 +1,5 @@
-// Applies the verdict on a history to the result of its scenario, so that the result does not depend on what the steps threw.
+// Applies the verdict on a history to the result of its scenario, so that the result does not depend on what the steps
+// threw.
 import type { ViolatedInvariant, SingleFailure } from '../../base/failure.ts';
 import { isLoss, violationsIn, isSafetyViolation, isGrave } from '../../lab/judge/checks.ts';
 import { type Violation, exampleRows } from '../../lab/judge/history/ledger.ts';
@@ -17,8 +18,9 @@ import { matchesViolation } from '../../model/known-issues/signature.ts';
 const clockSkewMs = 100;
 
 /**
- * Adds the account of the messages to a result. A violation that no step reported fails the step of its check. The result is
- * inconclusive if the counts do not add up, or if it would pass with unchecked messages or without evidence for a required check.
+ * Adds the account of the messages to a result. A violation that no step reported fails the step of its check. The
+ * result is inconclusive if the counts do not add up, or if it would pass with unchecked messages or without evidence
+ * for a required check.
  */
 export function withMessageVerdict(result: ScenarioResult, history: History): ScenarioResult {
   if (history.acknowledged.size + history.readings.length === 0 && result.messages === undefined) return result;
@@ -53,10 +55,16 @@ export function withMessageVerdict(result: ScenarioResult, history: History): Sc
   };
 }
 
-/** The readings about a group rather than its messages. Each covers the whole run so far, and so repeats earlier violations. */
+/**
+ * The readings about a group rather than its messages. Each covers the whole run so far, and so repeats earlier
+ * violations.
+ */
 const ofGroup: ReadonlySet<Reading['type']> = new Set(['timeline', 'tables', 'probe', 'replicas']);
 
-/** Leaves out what is known of the group already: from a failed step, from a known issue that the audit noted, or from another reading. */
+/**
+ * Leaves out what is known of the group already: from a failed step, from a known issue that the audit noted, or from
+ * another reading.
+ */
 function newFindings(
   { steps, observations }: ScenarioResult,
   findings: HistoryVerdict['findings'],
@@ -114,7 +122,10 @@ function withFindings(steps: readonly StepResult[], findings: HistoryVerdict['fi
   });
 }
 
-/** Replaces the losses that a step reported by those of the history, which are then all that known issues can be credited with. */
+/**
+ * Replaces the losses that a step reported by those of the history, which are then all that known issues can be
+ * credited with.
+ */
 function withJudgedLosses(step: StepResult, losses: readonly Violation[]): StepResult {
   const details = detailsOfStep(step);
   const surplus = (name: string) => lostCount(losses, name) - lostCount(violationsIn(details), name);

@@ -180,7 +180,8 @@ export class MessageStream {
       steps.push(failedWith(auditStep(atMs), details, 'fail'));
     const failed = failedSteps(steps);
     const realStartMs = toMs(started.timestamp);
-    // The first hook of a simulated scenario sets the clock back. Its evidence has simulated times, and only its duration is real.
+    // The first hook of a simulated scenario sets the clock back. Its evidence has simulated times, and only its
+    // duration is real.
     const startedMs = Math.min(realStartMs, steps[0]?.endedMs ?? Infinity);
     const endedMs = this.#finishedMs.get(started.id);
     const { failureDetails: _notRun, ...scenario } = this.#notRun(testCase);
@@ -273,7 +274,10 @@ function push<T>(map: Map<string, T[]>, key: string, value: T): void {
   else map.set(key, [value]);
 }
 
-/** Reads a Cucumber `message` file (NDJSON) into one result per pickle, in order of start; those that were not run come last. */
+/**
+ * Reads a Cucumber `message` file (NDJSON) into one result per pickle, in order of start; those that were not run come
+ * last.
+ */
 export function readScenarioResults(file: string): ScenarioResult[] {
   const stream = new MessageStream();
   for (const envelope of readLines<MessageEnvelope>(file)) stream.add(envelope);

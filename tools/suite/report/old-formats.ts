@@ -1,5 +1,5 @@
-// Released versions stored some facts only as sentences. This file reads them back, and is the only one that matches Switchlab's own
-// wording. The patterns describe stored data, so they never change with today's messages.
+// Released versions stored some facts only as sentences. This file reads them back, and is the only one that matches
+// Switchlab's own wording. The patterns describe stored data, so they never change with today's messages.
 import { type FailureDetails, failoverText } from '../../base/failure.ts';
 import type { FaultName } from '../../lab/faults/faults.ts';
 import type { Timed } from '../../lab/judge/history/events.ts';

@@ -30,7 +30,10 @@ export function verdictOfError(error: ThrownError | undefined): Verdict {
   return verdictsByClass[type] ?? (type === 'Error' && ofConnection.test(message) ? 'fail' : 'inconclusive');
 }
 
-/** The verdict of one failed step. Overload excuses only lateness: never a safety violation, a wrong value or the exit of a server. */
+/**
+ * The verdict of one failed step. Overload excuses only lateness: never a safety violation, a wrong value or the exit
+ * of a server.
+ */
 export function verdictOfFailure(
   error: ThrownError | undefined,
   details: FailureDetails | undefined,

@@ -80,7 +80,10 @@ function worstSymptom(scenarios: readonly ScenarioResult[]): string {
   return `${symptoms.size === 1 ? ': ' : ', the most serious one because '}${first}`;
 }
 
-/** Notes on the messages, on inconclusive, flaky and unsupported scenarios and on the final audits. Empty if there are none. */
+/**
+ * Notes on the messages, on inconclusive, flaky and unsupported scenarios and on the final audits. Empty if there are
+ * none.
+ */
 export function runRemarks(results: SelectedResults): string {
   const { scenarios } = results;
   const without = optionWithoutEndings(results);

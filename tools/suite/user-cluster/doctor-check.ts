@@ -11,7 +11,9 @@ import { placeText } from '../../operate/doctor/place-text.ts';
 /** The rules and cases about what the copy keeps, so that a run shows the effect. Any other error prevents a run. */
 const keptInCopy = new Set(['D17', 'D18', 'D19', 'D22', 'D61', 'D76', 'D81', 'D86', 'D93/alone']);
 
-/** Returns the doctor's errors that leave the results valid. Throws `SetupError` with those that the copy would repair. */
+/**
+ * Returns the doctor's errors that leave the results valid. Throws `SetupError` with those that the copy would repair.
+ */
 export function examineBeforeCopy(request: UserClusterRequest): string[] {
   const { deployment, clusters } = readUserFiles(request);
   const findings = diagnose(...clusters);

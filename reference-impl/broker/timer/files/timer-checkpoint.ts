@@ -63,8 +63,8 @@ export function readTimerCheckpoint(disk: Disk, path: string): TimerCheckpoint |
 }
 
 /**
- * Writes the checkpoint to a temporary file. Sync it, and then call `commitTimerCheckpoint`, so that a crash leaves either
- * the old checkpoint or the new one.
+ * Writes the checkpoint to a temporary file. Sync it, and then call `commitTimerCheckpoint`, so that a crash leaves
+ * either the old checkpoint or the new one.
  */
 export function writeTimerCheckpoint(disk: Disk, path: string, check: TimerCheckpoint): DiskFile {
   const file = disk.open(`${path}.tmp`, 'w+');

@@ -66,7 +66,9 @@ export class TimerFiles {
     });
   }
 
-  /** New units will take the positions of the lost ones, so neither the wheel nor the checkpoint may still cover those. */
+  /**
+   * New units will take the positions of the lost ones, so neither the wheel nor the checkpoint may still cover those.
+   */
   #forgetLostUnits(wheelPath: string): void {
     const { disk } = this.#options;
     this.units.syncNow();

@@ -1,4 +1,5 @@
-// CHANGE_MESSAGE_INVISIBLETIME (200053), consumer -> broker: restarts a popped message's invisible time. Release 5 only.
+// CHANGE_MESSAGE_INVISIBLETIME (200053), consumer -> broker: restarts a popped message's invisible time. Release 5
+// only.
 //   request  ext as ACK_MESSAGE, and invisibleTime! ms
 //   response ext popTime!, invisibleTime!, reviveQid!: the parts of the new receipt handle
 // Source: ChangeInvisibleTimeRequestHeader and ChangeInvisibleTimeResponseHeader, 5.3.3.

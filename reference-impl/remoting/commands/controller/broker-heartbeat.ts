@@ -1,4 +1,5 @@
-// BROKER_HEARTBEAT (904), broker -> every reachable controller, oneway; also broker -> release 5 NameServer (acting master).
+// BROKER_HEARTBEAT (904), broker -> every reachable controller, oneway; also broker -> release 5 NameServer (acting
+// master).
 //   request  ext clusterName!, brokerAddr!, brokerName!, brokerId (controller id), epoch (last of the epoch file, -1: none),
 //                maxOffset, confirmOffset, heartbeatTimeoutMills ms, electionPriority (smaller is preferred),
 //                asyncLearner (a Switchlab extension that Apache RocketMQ neither sends nor reads)

@@ -1,5 +1,5 @@
-// SEND_MESSAGE (10), SEND_MESSAGE_V2 (310), SEND_BATCH_MESSAGE (320, V2 names), producer -> broker. Body: the message, or a
-// batch (message/batch.ts).
+// SEND_MESSAGE (10), SEND_MESSAGE_V2 (310), SEND_BATCH_MESSAGE (320, V2 names), producer -> broker. Body: the message,
+// or a batch (message/batch.ts).
 //   V2 a producerGroup! b topic! c defaultTopic! d defaultTopicQueueNums! e queueId! f sysFlag! g bornTimestamp! h flag!
 //      i properties? j reconsumeTimes? k unitMode? l maxReconsumeTimes? m batch? n bname?        V1 has the long names
 //   response ext msgId!, queueId!, queueOffset!, MSG_REGION!, TRACE_ON!; release 5: transactionId?

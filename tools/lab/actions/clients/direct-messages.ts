@@ -51,7 +51,9 @@ function endText({ kind, code, remark }: SendOutcome): string {
   return `ended with ${kind}${code ? `, code ${code}` : ''}${remark ? `: ${remark}` : '.'}`;
 }
 
-/** Messages that a scenario sends to a broker of its choice, whatever the routes say. Their queue gets no other traffic. */
+/**
+ * Messages that a scenario sends to a broker of its choice, whatever the routes say. Their queue gets no other traffic.
+ */
 export class DirectMessages implements MessageSource {
   hasUnchecked = false;
   readonly #trial: Trial;
@@ -83,8 +85,8 @@ export class DirectMessages implements MessageSource {
   }
 
   /**
-   * Sends single messages, and then batches, until one of each has this outcome. An acknowledgement fails at once if the
-   * send should have timed out, because no delay explains it.
+   * Sends single messages, and then batches, until one of each has this outcome. An acknowledgement fails at once if
+   * the send should have timed out, because no delay explains it.
    */
   async awaitOutcome(server: PlannedServer, wanted: ExpectedOutcome['kind']): Promise<void> {
     for (const [what, batch] of Object.entries(singleAndBatch)) {
@@ -155,7 +157,9 @@ export class DirectMessages implements MessageSource {
       this.#assertOrder(server, await this.#readableKeys(server));
   }
 
-  /** Like `assertDeliveredBy`, but a missing message does not count as lost, because another broker may yet deliver it. */
+  /**
+   * Like `assertDeliveredBy`, but a missing message does not count as lost, because another broker may yet deliver it.
+   */
   async awaitDeliveredBy(server: PlannedServer, deadlineMs: number): Promise<void> {
     this.#assertSent(this.#acknowledged);
     const missing = (found: ReadonlySet<string>) => this.#acknowledged.filter(({ key }) => !found.has(key));

@@ -9,7 +9,10 @@ const sendMsgTimeout = 30_000;
 /** The limit of sends in flight. It is high enough for the producer to keep sending until its first send times out. */
 const window = 2_000;
 
-/** A producer with a long send timeout, so that it receives responses that a fault has delayed. The ledger records its sends. */
+/**
+ * A producer with a long send timeout, so that it receives responses that a fault has delayed. The ledger records its
+ * sends.
+ */
 export class PatientProducer {
   readonly #trial: Trial;
   #producer: BackgroundProducer | null = null;

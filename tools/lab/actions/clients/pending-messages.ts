@@ -232,7 +232,10 @@ export const campaignPendingSteps: Readonly<Record<string, string>> = Object.fro
   kinds.filter(({ least }) => least === undefined).map(({ begins, ends }) => [begins, ends]),
 );
 
-/** The first `Given` step that has the same check as this `Given` or `Then` step. It names the prerequisite of that check. */
+/**
+ * The first `Given` step that has the same check as this `Given` or `Then` step. It names the prerequisite of that
+ * check.
+ */
 export function pendingPrerequisite(text: string): string {
   const check = kinds.find(({ begins, ends }) => begins === text || ends === text)!.ends;
   return kinds.find(({ ends }) => ends === check)!.begins;

@@ -46,7 +46,8 @@ const invisibleTime = 2_000;
 /**
  * A POP consumer pops and acknowledges one message. Once the slaves have copied that progress, it pops a second one,
  * and acknowledges it only when it is redelivered.
- * @param awaitsFault the second message is popped only once the next fault has begun, and this function does not wait for that
+ * @param awaitsFault the second message is popped only once the next fault has begun, and this function does not wait
+ * for that
  */
 export async function startForgetfulPopConsumer(
   options: PendingOptions,

@@ -11,8 +11,8 @@ const name = 'sliced';
 const sends = 100;
 
 /**
- * Sends messages over connections to NameServers and brokers that deliver their data in small pieces. The sends are in the ledger of the
- * trial. Throws `ConditionFailure` when one of them is not acknowledged.
+ * Sends messages over connections to NameServers and brokers that deliver their data in small pieces. The sends are in
+ * the ledger of the trial. Throws `ConditionFailure` when one of them is not acknowledged.
  */
 export async function sendInPieces(trial: Trial): Promise<void> {
   const { cluster, traffic } = trial;

@@ -16,7 +16,10 @@ export const lostTopicsNote = 'lost topics';
 
 const isTimeout = (thrown: unknown) => failureDetails(thrown).kind === 'timeout';
 
-/** Clears all faults, and checks the messages of the producers that measure outages. They then continue, for the next failover. */
+/**
+ * Clears all faults, and checks the messages of the producers that measure outages. They then continue, for the next
+ * failover.
+ */
 export async function checkFailover(trial: Trial): Promise<void> {
   try {
     await recoverGroup(trial);
@@ -35,8 +38,8 @@ export async function checkFailover(trial: Trial): Promise<void> {
 }
 
 /**
- * Awaits an operation that waits for the group. If that times out, the following steps are skipped, so this function measures the outage
- * and counts the lost topics of a scenario that has the traffic for it.
+ * Awaits an operation that waits for the group. If that times out, the following steps are skipped, so this function
+ * measures the outage and counts the lost topics of a scenario that has the traffic for it.
  */
 export async function measureOnTimeout(trial: Trial, operation: Promise<void>): Promise<void> {
   try {

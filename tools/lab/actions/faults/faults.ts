@@ -29,7 +29,8 @@ export async function injectFaultIntoAll(
   fault: FaultName,
 ): Promise<readonly PlannedServer[]> {
   await trial.with(ControllerRecord).rememberBeforeFault();
-  // Topics are not in the DLedger log, so wait until the followers have copied them. Even a stopped follower can return as leader.
+  // Topics are not in the DLedger log, so wait until the followers have copied them. Even a stopped follower can return
+  // as leader.
   const hasDledgerTraffic = trial.hasTraffic && trial.options.topology.brokers[0]!.roles === 'dledger';
   if (hasDledgerTraffic && (trial.faults.all.length === 0 || words.some(meansCurrentMaster)))
     await awaitTopicOnReplicas(trial);

@@ -106,7 +106,9 @@ async function demoteWithTail(trial: Trial, { master, slave }: Roles): Promise<v
   }
 }
 
-/** An operator elects another member of the SyncStateSet. If there is none, the master misses its heartbeats instead. */
+/**
+ * An operator elects another member of the SyncStateSet. If there is none, the master misses its heartbeats instead.
+ */
 export async function causeElection(trial: Trial): Promise<void> {
   const { cluster, replicas } = trial;
   const record = await trial.record().catch(ignoreUnlessLabBug);

@@ -16,8 +16,9 @@ export function interruptLastCopy(trial: Trial, server: PlannedServer): void {
 }
 
 /**
- * Waits until a slave's log ends within the properties of a tagged direct message, which must be the master's last. Throws
- * `Inconclusive` if the slave has most of them by then, because it could copy the rest before the next step takes effect.
+ * Waits until a slave's log ends within the properties of a tagged direct message, which must be the master's last.
+ * Throws `Inconclusive` if the slave has most of them by then, because it could copy the rest before the next step
+ * takes effect.
  */
 export async function awaitPartialCopy(trial: Trial, slave: PlannedServer): Promise<void> {
   const servers = [await trial.master(), slave];

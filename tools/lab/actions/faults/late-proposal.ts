@@ -28,7 +28,10 @@ export class LateProposal {
     }
   }
 
-  /** Kills at once: the ordinary step first waits for the set to settle, and the master would repeat its proposal meanwhile. */
+  /**
+   * Kills at once: the ordinary step first waits for the set to settle, and the master would repeat its proposal
+   * meanwhile.
+   */
   async killSender(master: PlannedServer): Promise<void> {
     const trial = this.#trial;
     await until('the master sends a proposal', () => this.#isHeld(), Boolean, trial.within('online'));

@@ -3,7 +3,10 @@ import { ControllerRecord } from '../../assertions/controllers/controller-record
 import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import type { Trial } from '../../trial/trial.ts';
 
-/** Starts a broker whose first connections to the master carry nothing, so that it copies its first bytes on a later one. */
+/**
+ * Starts a broker whose first connections to the master carry nothing, so that it copies its first bytes on a later
+ * one.
+ */
 export async function startWithLostConnection(trial: Trial, broker: PlannedServer): Promise<void> {
   await trial.with(ControllerRecord).rememberBeforeFault();
   const link = trial.cluster.link(broker.name, (await trial.master()).name);

@@ -8,7 +8,10 @@ import { siteArea } from '../../trial/areas.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { serversOf } from '../../trial/who.ts';
 
-/** The prerequisite of the step that restores the network. A fault of a server, such as "is disconnected", ends when it comes back. */
+/**
+ * The prerequisite of the step that restores the network. A fault of a server, such as "is disconnected", ends when it
+ * comes back.
+ */
 export const networkCut = 'the network from the master to the slave is cut';
 
 type Servers = readonly PlannedServer[];
@@ -96,7 +99,10 @@ export class Partition {
     this.#betweenSites.clear();
   }
 
-  /** Blocks one direction of traffic: upstream on the link that the sender opened, and downstream on the one that the receiver opened. */
+  /**
+   * Blocks one direction of traffic: upstream on the link that the sender opened, and downstream on the one that the
+   * receiver opened.
+   */
   #hold(sender: PlannedServer, receiver: PlannedServer): void {
     this.#add(sender, receiver, 'upstream');
     this.#add(receiver, sender, 'downstream');

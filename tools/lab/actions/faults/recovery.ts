@@ -157,7 +157,10 @@ async function loseStore(trial: Trial, server: PlannedServer, kept: readonly str
   trial.wiped.add(server.name);
 }
 
-/** Throws if the step would delete the last copy of acknowledged messages, for whose loss the server would then be blamed. */
+/**
+ * Throws if the step would delete the last copy of acknowledged messages, for whose loss the server would then be
+ * blamed.
+ */
 function announceLossOfLog(trial: Trial, { name }: PlannedServer): void {
   const withLog = replicasOf(watchedGroup(trial)).filter(({ logFolders, dledgerFolder }) =>
     logFolders.concat(dledgerFolder ?? []).some(existsSync),

@@ -3,7 +3,10 @@ import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import type { Link } from '../../network/link.ts';
 import type { Trial } from '../../trial/trial.ts';
 
-/** Brokers whose attempts to connect to a controller fail. A cut network differs: the lab's proxy still accepts the connection. */
+/**
+ * Brokers whose attempts to connect to a controller fail. A cut network differs: the lab's proxy still accepts the
+ * connection.
+ */
 export class RefusedConnections {
   readonly #trial: Trial;
   readonly #links: Link[] = [];

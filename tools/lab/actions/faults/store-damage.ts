@@ -48,9 +48,9 @@ export function damageText(damages: readonly StoreDamage[]): string {
 }
 
 /**
- * Whether neither an ordinary event nor an operator would leave a store like this. An operator or a new disk can remove any part,
- * and a power loss or a snapshot can roll a part back, but no one event does both. Nor does one roll the queues back behind the
- * checkpoint that is written after them, or the epoch file behind the log of a later epoch.
+ * Whether neither an ordinary event nor an operator would leave a store like this. An operator or a new disk can remove
+ * any part, and a power loss or a snapshot can roll a part back, but no one event does both. Nor does one roll the
+ * queues back behind the checkpoint that is written after them, or the epoch file behind the log of a later epoch.
  */
 export function isArtificial(damages: readonly StoreDamage[]): boolean {
   const older = damages.filter(({ how }) => how === 'older').map(({ part }) => part);

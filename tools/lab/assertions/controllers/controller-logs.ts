@@ -13,12 +13,15 @@ import {
 import { committedLogOf, firstConflict, firstDifference, raftLogOf } from './raft-logs.ts';
 import { probeOf } from '../../judge/probes.ts';
 
-/** DLedger can rewrite a committed entry when it truncates after it, so a conflict counts only if a later read repeats it. */
+/**
+ * DLedger can rewrite a committed entry when it truncates after it, so a conflict counts only if a later read repeats
+ * it.
+ */
 const rereadMs = 200;
 
 /**
- * Finds running controllers of one group whose logs conflict or do not converge. A later leader would then decide from a
- * different history.
+ * Finds running controllers of one group whose logs conflict or do not converge. A later leader would then decide from
+ * a different history.
  */
 export async function divergentControllers(watched: WatchedGroup): Promise<Violation[]> {
   const groups = runningGroups(watched);
@@ -51,7 +54,9 @@ export async function divergentControllers(watched: WatchedGroup): Promise<Viola
   }
 }
 
-/** Finds running controllers that have committed different entries at one index. No delay or partition can cause that. */
+/**
+ * Finds running controllers that have committed different entries at one index. No delay or partition can cause that.
+ */
 export async function conflictingControllers(watched: WatchedGroup): Promise<Violation[]> {
   // Raft's guarantee ends when a member loses its log.
   if (controllersOf(watched).some(({ isWiped }) => isWiped)) return [];

@@ -53,7 +53,9 @@ export async function assertOneVotePerTerm(trial: Trial, server: PlannedServer):
   }
 }
 
-/** Avoids the last leader. Its followers have voted for it, and may repeat that vote as long as they stay in its term. */
+/**
+ * Avoids the last leader. Its followers have voted for it, and may repeat that vote as long as they stay in its term.
+ */
 function controllerToImpersonate({ cluster, controllers }: Trial): PlannedServer {
   // A paused controller still has its port.
   const stopped = controllers.filter(({ name }) => !['running', 'paused'].includes(cluster.process(name).state));

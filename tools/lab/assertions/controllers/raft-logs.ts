@@ -1,5 +1,5 @@
-// Unit of a DLedger index file, 32 bytes, big-endian:  0 magic = 1 i32 | 4 pos i64 | 12 size i32 | 16 index i64 | 24 term i64
-// The entry at `pos` in the data files has a header of 44 bytes, then the length of its body and the body.
+// Unit of a DLedger index file, 32 bytes, big-endian: 0 magic = 1 i32 | 4 pos i64 | 12 size i32 | 16 index i64 | 24
+// term i64 The entry at `pos` in the data files has a header of 44 bytes, then the length of its body and the body.
 import { createHash } from 'node:crypto';
 import { closeSync, globSync, openSync, readFileSync, readSync } from 'node:fs';
 import path from 'node:path';

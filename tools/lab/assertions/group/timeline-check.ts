@@ -45,8 +45,8 @@ export class TimelineCheck {
   }
 
   /**
-   * Leaves the current faults in place until the group has made the progress that it owes, or has missed a deadline. The next call of
-   * `timeline` reports that. The result needs evidence for each kind of progress that was owed.
+   * Leaves the current faults in place until the group has made the progress that it owes, or has missed a deadline.
+   * The next call of `timeline` reports that. The result needs evidence for each kind of progress that was owed.
    */
   async outlastFaults(): Promise<void> {
     for (const startedMs = Date.now(); ; await delay(pollMs)) {

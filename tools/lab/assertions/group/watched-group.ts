@@ -36,7 +36,10 @@ export interface WatchedServer extends Pick<TimelineServer, 'name' | 'process' |
   readonly isWiped?: boolean;
 }
 
-/** A running broker group, as the checks that all runners share need it. It describes one moment, so create it for each check. */
+/**
+ * A running broker group, as the checks that all runners share need it. It describes one moment, so create it for each
+ * check.
+ */
 export interface WatchedGroup {
   readonly name: string;
   readonly roles: TimelineReading['roles'];

@@ -11,8 +11,8 @@ import { allEnded } from '../../../base/waiting/all-ended.ts';
 
 /**
  * Asserts that no kind of traffic has lost a message.
- * @param isLastStep if false, the workload continues afterwards. Other traffic cannot continue after its check, and so is
- * left to its own steps and the final audit.
+ * @param isLastStep if false, the workload continues afterwards. Other traffic cannot continue after its check, and so
+ * is left to its own steps and the final audit.
  */
 export async function assertNothingLost(trial: Trial, tolerance: Tolerance, isLastStep: boolean): Promise<void> {
   const workload = trial.with(WorkloadCheck);

@@ -16,7 +16,10 @@ export interface LedgerResult extends CheckResult {
   readonly overload?: Inconclusive;
 }
 
-/** Compares a trial's ledger with the messages on its brokers. Remembers what it has checked, so that the final audit can skip that. */
+/**
+ * Compares a trial's ledger with the messages on its brokers. Remembers what it has checked, so that the final audit
+ * can skip that.
+ */
 export class LedgerCheck {
   #lastRead = { atMs: -Infinity, sends: 0 };
   readonly #trial: Trial;
@@ -31,7 +34,10 @@ export class LedgerCheck {
     return this.#checkedState === this.#state;
   }
 
-  /** When the master was last read, unless there have been sends since. A message that it had has survived all earlier events. */
+  /**
+   * When the master was last read, unless there have been sends since. A message that it had has survived all earlier
+   * events.
+   */
   get readMs(): number {
     return this.#lastRead.sends === this.#trial.traffic.ledger.attempts.length ? this.#lastRead.atMs : -Infinity;
   }
@@ -46,7 +52,10 @@ export class LedgerCheck {
     return { ...this.evaluate({ ...full, deliveredUntilMs }), overload };
   }
 
-  /** Like `checkAll`, for a group that has recovered. Unless a loss is allowed, the consumer must also get every message. */
+  /**
+   * Like `checkAll`, for a group that has recovered. Unless a loss is allowed, the consumer must also get every
+   * message.
+   */
   async checkDelivered(): Promise<LedgerResult> {
     const { traffic } = this.#trial;
     await traffic.stopProducing();

@@ -22,7 +22,8 @@ export interface MasterAnswer {
 }
 
 /**
- * The master that the NameServers list or, if they still list a replaced one, its successor. Throws `NotYet` while there is none, or it is not running.
+ * The master that the NameServers list or, if they still list a replaced one, its successor. Throws `NotYet` while
+ * there is none, or it is not running.
  */
 export async function newestMaster(trial: Trial): Promise<{ readonly name: string; readonly address: string }> {
   const { cluster, group } = trial;
@@ -32,7 +33,10 @@ export async function newestMaster(trial: Trial): Promise<{ readonly name: strin
   return name === listed.name ? listed : { name, address: cluster.addressOf(cluster.server(name)) };
 }
 
-/** Reads all messages of the traffic's topic from the master; none if it lacks the topic. Call it after the producers have stopped. */
+/**
+ * Reads all messages of the traffic's topic from the master; none if it lacks the topic. Call it after the producers
+ * have stopped.
+ */
 export async function readMaster(trial: Trial): Promise<MasterAnswer> {
   const { cluster, operator, traffic, group } = trial;
   const { name, address } = await newestMaster(trial);
@@ -49,7 +53,10 @@ export async function readMaster(trial: Trial): Promise<MasterAnswer> {
   return { name, address, readable, logKeys, standing: await standingOf(trial, name) };
 }
 
-/** Whether a broker is still the master. A replaced one can lack its successor's messages, or have those that its successor lost. */
+/**
+ * Whether a broker is still the master. A replaced one can lack its successor's messages, or have those that its
+ * successor lost.
+ */
 export async function standingOf(trial: Trial, name: string): Promise<MasterStanding> {
   const { cluster, group, controllers, isElected } = trial;
   if (!isElected) return 'confirmed';
@@ -66,7 +73,10 @@ function lastElected({ cluster, group, isElected, epochsSinceMs }: Trial): strin
   return isElected ? masterTerms(history, group).at(-1)?.broker : undefined;
 }
 
-/** The message keys in a broker's commit log files. Null if the files may be incomplete (transient store pool) or are in DLedger format. */
+/**
+ * The message keys in a broker's commit log files. Null if the files may be incomplete (transient store pool) or are in
+ * DLedger format.
+ */
 export function storedKeys(
   trial: Trial,
   server: PlannedServer,

@@ -38,7 +38,9 @@ export interface LedgerReading extends Omit<MessagesReading, 'atMs'> {
   readonly stored: readonly Delivery[];
 }
 
-/** Compares the ledger with what a master served, without querying any server. Call it after the traffic has stopped. */
+/**
+ * Compares the ledger with what a master served, without querying any server. Call it after the traffic has stopped.
+ */
 export function ledgerReading(trial: Trial, master: MasterAnswer, tolerance: Tolerance): LedgerReading {
   const { cluster, isElected, replicas, traffic } = trial;
   return {
@@ -55,7 +57,9 @@ export function ledgerReading(trial: Trial, master: MasterAnswer, tolerance: Tol
   };
 }
 
-/** Adds the consumer offsets, what filters return from the master at `address`, and the logs of the in-sync replicas. */
+/**
+ * Adds the consumer offsets, what filters return from the master at `address`, and the logs of the in-sync replicas.
+ */
 export async function fullEvidence(trial: Trial, reading: LedgerReading, address: string): Promise<LedgerReading> {
   const { traffic, operator, group } = trial;
   const filteredNow = await traffic.filteredBy({ operator, brokerName: group, brokerId: MASTER_ID, address });

@@ -28,7 +28,10 @@ import { GroupCheck } from '../group/group-check.ts';
 /** `window` is large enough that sends waiting for an unresponsive master never fill it and block new sends. */
 const pace: Pace = { rate: 20, window: 128, pollNameServerInterval: 250, tickMs: 100 };
 const pollMs = 500;
-/** A rolling restart can outlast the deadline of its last fault. A single sample would then mistake a brief gap for a lasting stop. */
+/**
+ * A rolling restart can outlast the deadline of its last fault. A single sample would then mistake a brief gap for a
+ * lasting stop.
+ */
 const observedLeastMs = 5 * steadyMs;
 
 /** The observation for each site: how long its clients could not write, in ms, or false if they still cannot. */
@@ -62,7 +65,10 @@ export class OutageMeter {
     this.#seriesMs = Date.now();
   }
 
-  /** Measures the outage. The observation lasts from the last fault until `noticedAfterMs`, and gives up after `recoveredAfterMs`. */
+  /**
+   * Measures the outage. The observation lasts from the last fault until `noticedAfterMs`, and gives up after
+   * `recoveredAfterMs`.
+   */
   async measure(): Promise<void> {
     const trial = this.#trial;
     const lastMs = lastFaultMs(trial);

@@ -11,7 +11,10 @@ const registrationMs = 120_000;
 /** The interval at which NameServers of 4.9 look for silent brokers. Later ones are quicker. */
 const namesrvScanMs = 10_000;
 
-/** The time after a fault by which an unresponsive master is declared dead, or a master has given up an unresponsive slave. */
+/**
+ * The time after a fault by which an unresponsive master is declared dead, or a master has given up an unresponsive
+ * slave.
+ */
 export function noticedAfterMs(trial: Trial): number {
   const ms = (key: Parameters<typeof brokerIntervalMs>[1]) => brokerIntervalMs(trial, key);
   const byRoles = {
@@ -28,7 +31,8 @@ export function noticedAfterMs(trial: Trial): number {
 
 /**
  * The time after a fault by which the cluster must have recovered. In the worst case, the controllers elect a new
- * leader, and the brokers must find it and poll it for their roles. Without controllers, the brokers must register again.
+ * leader, and the brokers must find it and poll it for their roles. Without controllers, the brokers must register
+ * again.
  */
 export function recoveredAfterMs(trial: Trial): number {
   const learnedMs = trial.isElected

@@ -17,7 +17,10 @@ import { checkTopic } from './topic-check.ts';
 import type { Tolerance } from '../../judge/history/reading.ts';
 
 const topic = 'SwitchlabSharedTopic';
-/** The window holds all sends that wait for a silent group until they time out, so those do not delay sends to other groups. */
+/**
+ * The window holds all sends that wait for a silent group until they time out, so those do not delay sends to other
+ * groups.
+ */
 const pace = { rate: 20, window: 128 };
 
 /** What the controllers and NameServers say about a group. A fault in another group must not change it. */
@@ -29,7 +32,10 @@ interface GroupRoles {
   readonly masters: readonly (string | null)[];
 }
 
-/** Traffic on a topic that every group of a cluster in controller mode serves. The trial's own traffic reaches only its group. */
+/**
+ * Traffic on a topic that every group of a cluster in controller mode serves. The trial's own traffic reaches only its
+ * group.
+ */
 export class SharedTopic implements MessageSource, AsyncDisposable {
   hasUnchecked = false;
   readonly #trial: Trial;
@@ -62,7 +68,10 @@ export class SharedTopic implements MessageSource, AsyncDisposable {
     this.hasUnchecked = true;
   }
 
-  /** Asserts that the other groups have the roles and routes that they had at the start, and still store and deliver messages. */
+  /**
+   * Asserts that the other groups have the roles and routes that they had at the start, and still store and deliver
+   * messages.
+   */
   async assertOthersUnaffected(): Promise<void> {
     if (this.#started === null)
       throw new ScenarioError('This step needs an earlier one: add "And traffic on a topic that every group serves".');

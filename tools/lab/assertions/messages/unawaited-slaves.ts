@@ -5,8 +5,8 @@ import type { Trial } from '../../trial/trial.ts';
 import { durabilityOf } from './durability.ts';
 
 /**
- * Runs a check which expects that a faulty slave holds up sends. If it fails although the settings tell the master to wait for no slave,
- * the scenario is wrong, and not the server.
+ * Runs a check which expects that a faulty slave holds up sends. If it fails although the settings tell the master to
+ * wait for no slave, the scenario is wrong, and not the server.
  */
 export async function expectingAwaitedSlave(trial: Trial, check: () => Promise<unknown>): Promise<void> {
   try {

@@ -213,7 +213,10 @@ export class WorkloadCheck implements MessageSource, AsyncDisposable {
   }
 }
 
-/** With fixed roles, the masters of the other groups. They get the topics too, because an acting master forwards messages to them. */
+/**
+ * With fixed roles, the masters of the other groups. They get the topics too, because an acting master forwards
+ * messages to them.
+ */
 function neighbours({ cluster, options }: Trial): PlannedServer[] {
   const { brokers } = options.topology;
   return brokers.every(({ roles }) => roles === 'fixed')

@@ -9,8 +9,8 @@ import { logFolder } from '../replication/replica-logs.ts';
 const topics = [messageKinds.timer.topic, messageKinds.delayed.topic];
 
 /**
- * Watches the replicas' log files during faults for due messages that were written to their topic. If such a message is lost, the
- * timer did its work and a truncation undid it, which is another bug than a timer that skips it.
+ * Watches the replicas' log files during faults for due messages that were written to their topic. If such a message is
+ * lost, the timer did its work and a truncation undid it, which is another bug than a timer that skips it.
  */
 export class WrittenDeliveries implements AsyncDisposable {
   readonly #keys = new Set<string>();

@@ -8,7 +8,10 @@ import { tableCopyDeadline } from '../replication/replica-logs.ts';
 /** The audit deletes a topic too, whose name must differ. */
 export const deletedTopic = 'SwitchlabRetired';
 
-/** A topic that an operator deletes, as `mqadmin deleteTopic` does. It is not the traffic's, whose messages must all be found. */
+/**
+ * A topic that an operator deletes, as `mqadmin deleteTopic` does. It is not the traffic's, whose messages must all be
+ * found.
+ */
 export class DeletedTopic {
   readonly #trial: Trial;
 

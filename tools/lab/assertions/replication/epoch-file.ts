@@ -1,4 +1,5 @@
-// The epoch file of a broker: a line with the number of entries, one with their checksum, then `<epoch>-<start offset>` for each.
+// The epoch file of a broker: a line with the number of entries, one with their checksum, then `<epoch>-<start offset>`
+// for each.
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { until } from '../../../base/waiting/until.ts';

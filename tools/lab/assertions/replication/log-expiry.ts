@@ -11,7 +11,10 @@ export const everyHour = Array.from({ length: 24 }, (_, hour) => String(hour).pa
 const keptMs = 3 * longTimerMs;
 const longAgo = new Date('2020-01-01');
 
-/** Lets commit log files expire within minutes, if the brokers delete files at any hour. `fileReservedTime` counts hours, so the lab changes the files' times instead. */
+/**
+ * Lets commit log files expire within minutes, if the brokers delete files at any hour. `fileReservedTime` counts
+ * hours, so the lab changes the files' times instead.
+ */
 export class LogExpiry {
   /** The brokers may have deleted everything below this offset. */
   expiredBelow = 0;
@@ -22,7 +25,10 @@ export class LogExpiry {
     this.#trial = trial;
   }
 
-  /** Call this when the messages that were due at `atMs` have been checked, and every replica has the log up to `logEnd`. */
+  /**
+   * Call this when the messages that were due at `atMs` have been checked, and every replica has the log up to
+   * `logEnd`.
+   */
   noteChecked(atMs: number, logEnd: number): void {
     const { cluster, replicas } = this.#trial;
     if (replicas.some((server) => cluster.configOf(server).deleteWhen !== everyHour)) return;

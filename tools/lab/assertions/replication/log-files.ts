@@ -58,7 +58,10 @@ export async function assertMasterCoversLogEnd(trial: Trial, server: PlannedServ
   if (minOffset > maxOffset) throw new ConditionFailure(text);
 }
 
-/** Waits until a replica's log is as long as the master's is now. Unlike a comparison of epochs, this works in every mode. */
+/**
+ * Waits until a replica's log is as long as the master's is now. Unlike a comparison of epochs, this works in every
+ * mode.
+ */
 export async function awaitCopiedLog(trial: Trial, server: PlannedServer): Promise<void> {
   const { maxOffset: wanted } = await answered(trial, await trial.master());
   await until(

@@ -12,7 +12,8 @@ import { drainBroker } from '../../traffic/drain.ts';
 import type { Trial } from '../../trial/trial.ts';
 
 /**
- * Reads the logs of the replicas in a trial's SyncStateSet. Empty without a majority of controllers, and null if the reads failed.
+ * Reads the logs of the replicas in a trial's SyncStateSet. Empty without a majority of controllers, and null if the
+ * reads failed.
  * @param confirmed the acknowledged messages that the master serves
  */
 export async function inSyncReplicaLogs(

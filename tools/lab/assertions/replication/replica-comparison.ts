@@ -24,7 +24,10 @@ import { stateOf } from '../../cluster/group-state.ts';
 import { watchedGroup } from '../group/group-check.ts';
 import type { EpochLists } from '../../judge/invariants/epochs.ts';
 
-/** A broker advances its offsets just before it writes, so a difference counts only if this many comparisons in a row show it. */
+/**
+ * A broker advances its offsets just before it writes, so a difference counts only if this many comparisons in a row
+ * show it.
+ */
 const confirmations = 4;
 
 /**
@@ -56,8 +59,8 @@ export async function assertReplicasAgree(trial: Trial, after: string): Promise<
 }
 
 /**
- * Compares the logs, queues and epochs of the slaves with those of their master. In controller mode, these are the slaves in the
- * SyncStateSet. `obstacle` says why nothing was compared.
+ * Compares the logs, queues and epochs of the slaves with those of their master. In controller mode, these are the
+ * slaves in the SyncStateSet. `obstacle` says why nothing was compared.
  * @param after the faults that preceded the comparison
  */
 export async function compareReplicas(
@@ -149,7 +152,8 @@ class ReplicaComparison {
       throw thrown;
     });
     const { violations } = judgeReplicas(this.reading);
-    // A slave that joins again with the same short log is not catching up, and may never stay in sync until the deadline.
+    // A slave that joins again with the same short log is not catching up, and may never stay in sync until the
+    // deadline.
     const seen = JSON.stringify(violations.filter(({ check }) => check === 'replica-log'));
     if (this.#hasLeft && seen !== '[]' && seen === this.#lastSeen) return true;
     this.#lastSeen = seen;

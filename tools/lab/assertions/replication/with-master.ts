@@ -1,4 +1,5 @@
-// The states that compare replicas. Each includes the master, so that no replica is compared only with itself or with another that is just as wrong.
+// The states that compare replicas. Each includes the master, so that no replica is compared only with itself or with
+// another that is just as wrong.
 import { Inconclusive } from '../../../base/errors.ts';
 import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import { isTakenDown, takenDownError } from '../../trial/taken-down.ts';
@@ -31,7 +32,10 @@ export async function awaitMastersLog(trial: Trial, subjects: Servers): Promise<
   for (const slave of subjects) if (slave !== master) await awaitCopiedLog(trial, slave);
 }
 
-/** Stops the producers, and waits for the subjects' logs. In controller mode, it compares those of all replicas that have no fault. */
+/**
+ * Stops the producers, and waits for the subjects' logs. In controller mode, it compares those of all replicas that
+ * have no fault.
+ */
 export async function assertCaughtUp(trial: Trial, subjects: Servers): Promise<void> {
   if (!trial.isElected) {
     await trial.traffic.stopProducing();

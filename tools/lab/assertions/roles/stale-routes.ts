@@ -61,7 +61,10 @@ async function staleNow(watched: WatchedGroup, deletedTopics: readonly string[])
   });
 }
 
-/** Over a broken link a NameServer learns neither of a new id nor of a closed connection, and a host without power closes none. */
+/**
+ * Over a broken link a NameServer learns neither of a new id nor of a closed connection, and a host without power
+ * closes none.
+ */
 function expectedOf(group: WatchedGroup, server: WatchedServer, namesrv: string, id: number | null): ExpectedBroker {
   const { name, address, state, isPowerless = false } = server;
   const isLinked = !group.brokenLinks.some(({ from, to }) => from === name && to === namesrv);

@@ -3,7 +3,10 @@ import type { Trial } from '../../trial/trial.ts';
 import { awaitFailover } from './masters.ts';
 import { syncStateSetNames } from './sync-state-set.ts';
 
-/** Waits for a failover if the SyncStateSet has another running member. Used when the master fails while the set is changing. */
+/**
+ * Waits for a failover if the SyncStateSet has another running member. Used when the master fails while the set is
+ * changing.
+ */
 export async function awaitFailoverIfPossible(trial: Trial): Promise<void> {
   const { server: lost } = trial.faults.lostMaster;
   const members = await until(

@@ -107,7 +107,10 @@ export async function assertStayOutsideSet(trial: Trial, servers: Servers): Prom
   );
 }
 
-/** A short absence can fall between two polls, so any change of the set counts, unless only other replicas were seen to leave it. */
+/**
+ * A short absence can fall between two polls, so any change of the set counts, unless only other replicas were seen to
+ * leave it.
+ */
 export async function assertLeftSetMeanwhile(trial: Trial, servers: Servers): Promise<void> {
   const earlierRecord = trial.with(ControllerRecord).before;
   await new TrialCondition(trial, 'SyncStateSet changed', [], { earlierRecord }).until(

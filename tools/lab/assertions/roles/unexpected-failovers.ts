@@ -5,7 +5,10 @@ import { starvation } from '../../../base/waiting/starvation.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { failoverText } from '../../../base/failure.ts';
 
-/** CPU starvation this long before a failover may have caused it through missed heartbeats, even with the slowest profile. */
+/**
+ * CPU starvation this long before a failover may have caused it through missed heartbeats, even with the slowest
+ * profile.
+ */
 const causeMs = 20_000;
 
 /**

@@ -8,7 +8,9 @@ import { RequestCode } from '../../../../reference-impl/remoting/codes.ts';
 import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
 import type { ApplicationServers } from './servers.ts';
 
-/** Every kind of request in a capture of Apache's producer and push consumer, as `fixture/OrdinaryUse.java` prints it. */
+/**
+ * Every kind of request in a capture of Apache's producer and push consumer, as `fixture/OrdinaryUse.java` prints it.
+ */
 export const ordinaryRequests: ReadonlySet<string> = new Set([
   ...[
     RequestCode.GET_ROUTEINFO_BY_TOPIC,

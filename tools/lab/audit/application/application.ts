@@ -1,4 +1,5 @@
-// The life of an application on one master. It has its own topic and consumer group, so it knows the right response to each request.
+// The life of an application on one master. It has its own topic and consumer group, so it knows the right response to
+// each request.
 import type { StoredMessage } from '../../../../reference-impl/message/types.ts';
 import { parseDelayLevels } from '../../../../reference-impl/store/queues/delay-levels.ts';
 import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
@@ -160,7 +161,10 @@ class Application {
     for (const [i, message] of wanted.entries()) expectFields(received[i]!, message);
   }
 
-  /** A busy consumer commits with its pulls, not with its periodic commits. The last pull then waits for the next message. */
+  /**
+   * A busy consumer commits with its pulls, not with its periodic commits. The last pull then waits for the next
+   * message.
+   */
   async #waitForMessage(consumer: ApplicationConsumer): Promise<void> {
     const queueId = 0;
     const from = this.#committed.get(queueId)!;
@@ -178,7 +182,10 @@ class Application {
     if (messages.length > 0) this.#expectMessages(queueId, end, messages);
   }
 
-  /** Makes a change of the group's members, and waits until the broker has told `observer`, which then divides the queues again. */
+  /**
+   * Makes a change of the group's members, and waits until the broker has told `observer`, which then divides the
+   * queues again.
+   */
   async #changeMembers<Result>(observer: ApplicationConsumer, change: () => Promise<Result>): Promise<Result> {
     const before = observer.notifications;
     const result = await change();

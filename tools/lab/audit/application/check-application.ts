@@ -7,8 +7,8 @@ import { runApplication } from './application.ts';
 import { WrongResponse } from './expectations.ts';
 
 /**
- * Runs the application on the group's master. A wrong response counts at once. A refusal or a delay can be a passing state, so it
- * counts only if a second run meets one too.
+ * Runs the application on the group's master. A wrong response counts at once. A refusal or a delay can be a passing
+ * state, so it counts only if a second run meets one too.
  * @param nextName returns a name that no topic or consumer group has yet
  */
 export async function checkApplication(

@@ -17,7 +17,10 @@ export const subscribedTags = ['Paid', 'Shipped'];
 /** As in Apache's push consumer. */
 const suspendTimeoutMillis = 15_000;
 
-/** Makes the requests of one process with Apache's `DefaultMQPushConsumer`. Disposal is a crash: it only closes the connections. */
+/**
+ * Makes the requests of one process with Apache's `DefaultMQPushConsumer`. Disposal is a crash: it only closes the
+ * connections.
+ */
 export class ApplicationConsumer implements AsyncDisposable {
   readonly clientId: string;
   /** How often the broker has said that the group's members have changed. */
@@ -74,7 +77,10 @@ export class ApplicationConsumer implements AsyncDisposable {
     }
   }
 
-  /** Waits for messages, with the subscription of the heartbeat. Like Apache's consumer, it commits the offset at which it reads. */
+  /**
+   * Waits for messages, with the subscription of the heartbeat. Like Apache's consumer, it commits the offset at which
+   * it reads.
+   */
   async pull(topic: string, queueId: number, queueOffset: number): Promise<PullResult> {
     const { masterAddress, consumerGroup } = this.#servers;
     const place = { consumerGroup, topic, queueId, queueOffset, commitOffset: queueOffset };
@@ -93,7 +99,10 @@ export class ApplicationConsumer implements AsyncDisposable {
     await this.#client.invokeOneway(masterAddress, request, callTimeoutMs);
   }
 
-  /** Reports a failed message. The broker delivers it again, or makes it a dead letter. The defaults are those of Apache's consumer. */
+  /**
+   * Reports a failed message. The broker delivers it again, or makes it a dead letter. The defaults are those of
+   * Apache's consumer.
+   */
   async sendBack(message: StoredMessage, { delayLevel = 0, maxReconsumeTimes = 16 } = {}): Promise<void> {
     const { physicalOffset, topic } = message;
     const { masterAddress, consumerGroup } = this.#servers;

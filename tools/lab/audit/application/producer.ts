@@ -22,7 +22,9 @@ interface Draft {
   readonly message: Parameters<typeof sendRequest>[1];
 }
 
-/** Makes the requests of Apache's `DefaultMQProducer`. It is the only producer of its topic, and so knows every offset. */
+/**
+ * Makes the requests of Apache's `DefaultMQProducer`. It is the only producer of its topic, and so knows every offset.
+ */
 export class ApplicationProducer implements AsyncDisposable {
   readonly #servers: ApplicationServers;
   readonly #client: RemotingClient;

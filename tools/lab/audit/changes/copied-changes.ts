@@ -9,8 +9,9 @@ import type { OperatorChanges } from './operator-changes.ts';
 const pollMs = 250;
 
 /**
- * Waits until the slaves have copied the operator's changes, so that any of them can become master. Returns what they still lack.
- * Slaves with fixed roles are not waited for: they never take over, and those of release 4 copy only once a minute.
+ * Waits until the slaves have copied the operator's changes, so that any of them can become master. Returns what they
+ * still lack. Slaves with fixed roles are not waited for: they never take over, and those of release 4 copy only once a
+ * minute.
  */
 export async function uncopiedChanges(
   group: WatchedGroup,

@@ -32,8 +32,8 @@ function body(folder: string, { name }: Failpoint, location: JavaLocation): stri
   const has = (order: FailpointOrder) => `${file(orderFile(folder, name, order))}.exists()`;
   const deletions = 'new java.nio.file.WatchEvent$Kind[] { java.nio.file.StandardWatchEventKinds.ENTRY_DELETE }';
   const failure = location.returns ? `return ${location.returns}` : `throw new ${location.throws}("failpoint ${name}")`;
-  // Rules cannot loop, so a held thread waits for its order file to be deleted. It checks the file again after it starts
-  // watching, to avoid a race.
+  // Rules cannot loop, so a held thread waits for its order file to be deleted. It checks the file again after it
+  // starts watching, to avoid a race.
   return `BIND active:boolean = ${file(activeFile(folder, name))}.exists() && (${location.if});
   fails:boolean = active && ${has('fail')};
   events = ${deletions};

@@ -4,7 +4,8 @@
 //                              also `created <file>` and `truncated <file>`
 //   <first offset>.truncated   the flushed bytes of a commit log file before its last truncation
 //
-// The JVM appends a line when it creates, appends to, flushes, loads or truncates a file. A file's last position applies.
+// The JVM appends a line when it creates, appends to, flushes, loads or truncates a file. A file's last position
+// applies.
 import { closeSync, existsSync, openSync, readFileSync, statSync, truncateSync, writeSync } from 'node:fs';
 import path from 'node:path';
 import { gte } from 'semver';

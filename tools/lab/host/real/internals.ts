@@ -1,4 +1,5 @@
-// Switchlab's own server reacts to files in its folder (`reference-impl/base/lab-faults.ts`), and a JVM to failpoint orders.
+// Switchlab's own server reacts to files in its folder (`reference-impl/base/lab-faults.ts`), and a JVM to failpoint
+// orders.
 import { existsSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { Unsupported } from '../../../base/errors.ts';

@@ -9,7 +9,8 @@ import { realInternals } from './internals.ts';
 /** @param toxiproxyUrl the API address of the link server. With null, connections are direct. */
 export function realHost(toxiproxyUrl: string | null = null): Host {
   return {
-    // A proxy's name includes its address, which is unique on this machine, because many clusters can share the link server.
+    // A proxy's name includes its address, which is unique on this machine, because many clusters can share the link
+    // server.
     createProxy:
       toxiproxyUrl === null
         ? null

@@ -1,4 +1,5 @@
-// A journal of the text files that a JVM replaces without forcing them, such as the epoch file. In the folder of failpoint orders:
+// A journal of the text files that a JVM replaces without forcing them, such as the epoch file. In the folder of
+// failpoint orders:
 //   rewritten.log    `before <mtime> <hash> <file>` and `after <mtime> <file>` around each write; an absent file has mtime 0.
 //                    `synced`: all earlier writes are on disk
 //   versions/<hash>  the contents of a file before a write
@@ -48,7 +49,10 @@ interface Rewrites {
   onDisk?: string | null;
 }
 
-/** Returns each file to its contents at `writtenBackMs`. It leaves no file empty or half written, although a real disk can. */
+/**
+ * Returns each file to its contents at `writtenBackMs`. It leaves no file empty or half written, although a real disk
+ * can.
+ */
 export function undoRewrites(folder: string, writtenBackMs: number): void {
   if (!existsSync(journalIn(folder))) return;
   const journal = readFileSync(journalIn(folder), 'utf8')

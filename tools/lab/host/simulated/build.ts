@@ -44,7 +44,9 @@ export function javaSources(part = '*'): string[] {
     .map((file) => path.join(cwd, file));
 }
 
-/** Throws `SetupError` unless the target runs Apache's classes of release 5 or later, and its fixes are source patches. */
+/**
+ * Throws `SetupError` unless the target runs Apache's classes of release 5 or later, and its fixes are source patches.
+ */
 export function assertSimulatable(target: Target, fixes: readonly string[] = []): void {
   if (!('jars' in target) || inheritedRelease(target) === null || target.release === 'old')
     throw new SetupError(
@@ -105,7 +107,10 @@ export async function buildSimulator(target: Target): Promise<SimulatorBuild> {
   };
 }
 
-/** Adds classes that use the engine. They are not rewritten, so they must not have monitors, mutable static fields or the clocks of `System`. */
+/**
+ * Adds classes that use the engine. They are not rewritten, so they must not have monitors, mutable static fields or
+ * the clocks of `System`.
+ */
 export async function withProgram(build: SimulatorBuild, sources: readonly string[]): Promise<SimulatorBuild> {
   const jdk = findJdk();
   const digest = digestOf(sources, build.digest);

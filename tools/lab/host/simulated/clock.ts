@@ -4,7 +4,10 @@ import { replace } from './replace.ts';
 /** The wall clock at the start of every simulation. It is in the past, so that real files count as new. */
 export const epochMs = Date.UTC(2025, 0, 1);
 
-/** A timer expires at the next multiple of what this returns for its delay, so that many timers share a step of the simulator. */
+/**
+ * A timer expires at the next multiple of what this returns for its delay, so that many timers share a step of the
+ * simulator.
+ */
 export type TimerGrid = (delayMs: number) => number;
 
 const fineGrid: TimerGrid = (delayMs) => [50, 25, 10, 5].find((ms) => ms <= delayMs) ?? 1;

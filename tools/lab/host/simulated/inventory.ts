@@ -1,4 +1,5 @@
-// A build's inventory has one row on each line: kind, name and fingerprint, separated by tabs. `java/rewriter/Inventory.java` writes it.
+// A build's inventory has one row on each line: kind, name and fingerprint, separated by tabs.
+// `java/rewriter/Inventory.java` writes it.
 //
 //   class   package.Class                     what the class declares
 //   method  package.Class.method(descriptor)  the method's flags and instructions
@@ -31,8 +32,8 @@ export interface RunTrace {
 }
 
 /**
- * For each row, how often the run entered the method, up to 15. A class that the JVM had loaded counts once, and so does a method that it had
- * run for a class initializer, even in an earlier run.
+ * For each row, how often the run entered the method, up to 15. A class that the JVM had loaded counts once, and so
+ * does a method that it had run for a class initializer, even in an earlier run.
  */
 export function executionCounts({ executed }: RunTrace): Uint8Array {
   return executed === '' ? new Uint8Array() : inflateSync(Buffer.from(executed, 'base64'));

@@ -1,5 +1,5 @@
-// The lab and the simulator's JVM take turns: a `Step` on standard input, then a `StepResult` on standard output, each one line of JSON.
-// Simulated time passes only during a step. `java/engine/Engine.java` is the other side.
+// The lab and the simulator's JVM take turns: a `Step` on standard input, then a `StepResult` on standard output, each
+// one line of JSON. Simulated time passes only during a step. `java/engine/Engine.java` is the other side.
 import type { OutcomeKind, TransactionDecision } from '../../judge/history/ledger.ts';
 
 export interface Step {
@@ -19,7 +19,10 @@ export interface StepResult {
   readonly executed?: string;
 }
 
-/** Selects the traffic from one machine to another. `port` is the listening port, at either end. An absent field matches all. */
+/**
+ * Selects the traffic from one machine to another. `port` is the listening port, at either end. An absent field matches
+ * all.
+ */
 export interface Links {
   readonly from?: string;
   readonly to?: string;

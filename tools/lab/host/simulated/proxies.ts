@@ -1,4 +1,5 @@
-// Gives Toxiproxy's toxics their meaning on the simulated network, so that `network/link.ts` defines each fault for both hosts.
+// Gives Toxiproxy's toxics their meaning on the simulated network, so that `network/link.ts` defines each fault for
+// both hosts.
 import type { Bandwidth, Latency, Slicer, ToxicAttributeTypes, ToxicType } from 'toxiproxy-node-client';
 import { parseAddress } from '../../../../reference-impl/base/address.ts';
 import { assert } from '../../../../reference-impl/base/assert.ts';
@@ -13,7 +14,10 @@ interface Route {
   readonly port: number;
 }
 
-/** No simulated proxy carries bytes: servers connect directly, and each toxic is a rule for the traffic that its proxy would carry. */
+/**
+ * No simulated proxy carries bytes: servers connect directly, and each toxic is a rule for the traffic that its proxy
+ * would carry.
+ */
 export class SimulatedProxies {
   readonly #simulation: Simulation;
   readonly #slicedBytesPerSecond: number;

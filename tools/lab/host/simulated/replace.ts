@@ -1,6 +1,9 @@
 import { syncBuiltinESMExports } from 'node:module';
 
-/** Replaces properties of a global object or of one of Node's modules, in this thread. Returns the function that restores them. */
+/**
+ * Replaces properties of a global object or of one of Node's modules, in this thread. Returns the function that
+ * restores them.
+ */
 export function replace<Owner extends object>(
   owner: Owner,
   properties: { [Key in keyof Owner]?: unknown },

@@ -18,7 +18,9 @@ import type { TimerGrid } from './clock.ts';
 
 /** The defaults are like the real host. A search chooses values that vary more, and cost less. */
 export interface Hardware {
-  /** A kernel may write a file back early, so one changed file in this many survives a power loss. With 0, none does. */
+  /**
+   * A kernel may write a file back early, so one changed file in this many survives a power loss. With 0, none does.
+   */
   readonly survivesOneIn?: number;
   /** The rate of a link that splits packets. */
   readonly slicedBytesPerSecond?: number;
@@ -28,7 +30,10 @@ export interface Hardware {
 /** A broker needs four consecutive ports. */
 const ports = { first: 10_000, apart: 10 };
 
-/** Runs one cluster in a simulator. A thread can have one at a time, because it replaces the thread's clock and sockets until disposal. */
+/**
+ * Runs one cluster in a simulator. A thread can have one at a time, because it replaces the thread's clock and sockets
+ * until disposal.
+ */
 export class SimulatedHost implements Host, AsyncDisposable {
   readonly simulation: Simulation;
   readonly proxies: SimulatedProxies;

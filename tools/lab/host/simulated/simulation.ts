@@ -14,8 +14,8 @@ const longestStepMs = 1_000;
 const unfinishedWork = /^(Immediate|FSReq|CloseReq)/;
 
 /**
- * One run of a simulator from a seed. Until disposal, it owns the clock and the random numbers of this thread. Time passes only when
- * all of the lab's code waits, so a seed gives the same history on any machine.
+ * One run of a simulator from a seed. Until disposal, it owns the clock and the random numbers of this thread. Time
+ * passes only when all of the lab's code waits, so a seed gives the same history on any machine.
  */
 export class Simulation implements AsyncDisposable {
   /** Once it is set, time passes without any server, so that the lab's waits still end. */
@@ -44,7 +44,10 @@ export class Simulation implements AsyncDisposable {
     return this.#simulator.folder;
   }
 
-  /** Covers the scheduling and every event so far, except the bytes on the lab's sockets, which contain its pid and paths. */
+  /**
+   * Covers the scheduling and every event so far, except the bytes on the lab's sockets, which contain its pid and
+   * paths.
+   */
   get digest(): string {
     return this.#hash.copy().digest('hex').slice(0, 16);
   }

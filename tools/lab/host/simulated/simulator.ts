@@ -62,7 +62,9 @@ const jvmOptions = [
   }).map(([key, value]) => `-D${key}=${value}`),
 ];
 
-/** Adds the C2 compiler if the simulator will run long enough to gain from it. Histories do not depend on the compiler. */
+/**
+ * Adds the C2 compiler if the simulator will run long enough to gain from it. Histories do not depend on the compiler.
+ */
 export function tunedFor(seconds: number, build: SimulatorBuild): SimulatorBuild {
   const optimizing = ['-XX:TieredStopAtLevel=4', '-XX:Tier3DelayOn=1', '-XX:CICompilerCount=2'];
   return seconds < optimizedFromSeconds ? build : { ...build, options: [...build.options, ...optimizing] };
@@ -76,7 +78,10 @@ export function preferMemoryForScratch(): void {
   if (bavail * bsize > 1e9) process.env.TMPDIR = memory;
 }
 
-/** A thread that runs both schedules and scenarios puts its simulator here, because Cucumber passes only data to the steps. */
+/**
+ * A thread that runs both schedules and scenarios puts its simulator here, because Cucumber passes only data to the
+ * steps.
+ */
 export const ofThread: { simulator?: Simulator; failure?: SimulatorError } = {};
 
 /** A JVM that runs one simulation after another. It cannot be used after an error. */
@@ -98,7 +103,8 @@ export class Simulator implements AsyncDisposable {
     this.#folder = folder;
     this.#stepMs = stepMs;
     writeFileSync(path.join(folder.path, hostsFile), `127.0.0.1 localhost ${hostname()}\n`);
-    // The environment is empty, because variables such as NAMESRV_ADDR and JAVA_TOOL_OPTIONS would change a seed's history.
+    // The environment is empty, because variables such as NAMESRV_ADDR and JAVA_TOOL_OPTIONS would change a seed's
+    // history.
     const child = spawn(java, [...jvmOptions, ...options, 'switchlab.engine.Engine'], { cwd: folder.path, env: {} });
     this.#child = child;
     child.on('error', ({ message }) => this.#fail(`could not be started: ${message}`));

@@ -12,7 +12,10 @@ type Accept = (socket: SimulatedSocket) => void;
 const loopback = '127.0.0.1';
 const portOf = (place: Place) => (typeof place === 'number' ? place : place.port);
 
-/** Returns the function that restores real sockets. @param refuse is called for a socket that would lock a folder or port of the real machine */
+/**
+ * Returns the function that restores real sockets.
+ * @param refuse is called for a socket that would lock a folder or port of the real machine
+ */
 export function installSockets(
   simulation: Simulation,
   proxies: SimulatedProxies,

@@ -1,6 +1,8 @@
 // The times of lines in a server's log.
 
-/** Bounds on the time at which a line was logged, in ms since the epoch. They differ if the log has only whole seconds. */
+/**
+ * Bounds on the time at which a line was logged, in ms since the epoch. They differ if the log has only whole seconds.
+ */
 export interface LineTime {
   readonly earliestMs: number;
   readonly latestMs: number;

@@ -13,7 +13,10 @@ export interface LostMessage {
 /** How long after a log line the change that it announces may take effect, or a response may arrive. */
 const lagMs = 100;
 
-/** Lists the messages of a loss. Empty if the violation does not identify them, in which case no known issue can explain the loss. */
+/**
+ * Lists the messages of a loss. Empty if the violation does not identify them, in which case no known issue can explain
+ * the loss.
+ */
 export function lostMessagesOf({ origins, keys = [] }: Pick<ViolatedInvariant, 'origins' | 'keys'>): LostMessage[] {
   if (origins === undefined) return keys.map((key) => ({ key }));
   return origins.flatMap((origin) => {

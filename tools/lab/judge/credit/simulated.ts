@@ -1,4 +1,5 @@
-// Attributes the violations of a simulation to issues. No scenario has arranged their triggers, so each needs proof from a log.
+// Attributes the violations of a simulation to issues. No scenario has arranged their triggers, so each needs proof
+// from a log.
 import { matchesViolation, type SimulatedSign } from '../../../model/known-issues/signature.ts';
 import type { SimulatedIssue } from '../../../model/known-issues/simulated-issues.ts';
 import { isLoss } from '../checks.ts';

@@ -74,7 +74,10 @@ export interface SendAttempt {
   readonly address?: string | null;
   /** No event excuses its loss. */
   readonly isProtected?: true;
-  /** Sent through the Proxy, which does not say which broker stored it. Only its time decides whether its loss is allowed. */
+  /**
+   * Sent through the Proxy, which does not say which broker stored it. Only its time decides whether its loss is
+   * allowed.
+   */
   readonly isProxied?: true;
 }
 
@@ -147,7 +150,9 @@ export interface Delivery extends Alteration {
   readonly times?: number;
 }
 
-/** A delivery, as far as its reader knows it. One that was found in a log file, or by a stock client, has only its key. */
+/**
+ * A delivery, as far as its reader knows it. One that was found in a log file, or by a stock client, has only its key.
+ */
 export type Served = Pick<Delivery, 'key'> & Partial<Delivery>;
 
 /** A consumer group's offset in one queue, as one broker stores it. */

@@ -51,7 +51,10 @@ export function termAt(terms: readonly MasterTerm[], broker: string | undefined,
   return terms.findLastIndex((term) => term.broker === broker && term.seenMs <= atMs);
 }
 
-/** Every reported pair of master and epoch: from each controller separately, even a partitioned one, and from each replica about itself. */
+/**
+ * Every reported pair of master and epoch: from each controller separately, even a partitioned one, and from each
+ * replica about itself.
+ */
 export function masterObservations(history: readonly Timed[], group: string): MasterObservation[] {
   return history.flatMap((event) => observationOf(event, group));
 }

@@ -9,7 +9,10 @@ import type { BaseReading, GroupEvidence, MasterStanding, Wait } from './reading
 export type Tolerated =
   /** The read may include messages that `sends` does not list. */
   | 'unlisted-sends'
-  /** A timer, delayed or committed message may be stored again. Brokers save their progress with these only periodically. */
+  /**
+   * A timer, delayed or committed message may be stored again. Brokers save their progress with these only
+   * periodically.
+   */
   | 'repeats'
   /** The same, but only once the group has had a fault, an exit or a change of master. */
   | 'repeats-after-faults'
@@ -19,7 +22,9 @@ export type Tolerated =
   | 'slow-queues'
   /** The group may be unhealthy, so a message in the master's log need not be served yet. */
   | 'unserved'
-  /** A plan discards the stores once they are consumed, so a message that a consumer has processed need not be served. */
+  /**
+   * A plan discards the stores once they are consumed, so a message that a consumer has processed need not be served.
+   */
   | 'drained-stores';
 
 /** The rows that the invariants examine. */
@@ -29,7 +34,9 @@ export interface Messages {
   readonly stored: readonly Served[];
   /** What consumers received during the run. */
   readonly deliveries?: readonly Served[];
-  /** In the order in which the clients saw them. If present, they decide whether a POP or retried message has arrived. */
+  /**
+   * In the order in which the clients saw them. If present, they decide whether a POP or retried message has arrived.
+   */
   readonly followUps?: readonly FollowUp[];
   readonly tolerates?: readonly Tolerated[];
   /** Without it, no loss is allowed. */
@@ -37,8 +44,8 @@ export interface Messages {
   /** When the read of `stored` began. */
   readonly readMs?: number;
   /**
-   * Only for traffic that continues from one reading to the next: messages that are acknowledged or due after this time are left
-   * to a later one. Infinity for the last.
+   * Only for traffic that continues from one reading to the next: messages that are acknowledged or due after this time
+   * are left to a later one. Infinity for the last.
    */
   readonly untilMs?: number;
   readonly transactionTimeOutMs?: number;
@@ -62,7 +69,9 @@ export interface MessagesReading extends BaseReading, Omit<Messages, 'stored'> {
   /** Null if nothing could be read. */
   readonly stored: readonly Served[] | null;
   readonly wait: Wait;
-  /** What the broker was after the read, if that was examined. Only a `confirmed` one proves a loss before the deadline. */
+  /**
+   * What the broker was after the read, if that was examined. Only a `confirmed` one proves a loss before the deadline.
+   */
   readonly standing?: MasterStanding;
   /** The keys in the commit log, if it was read. */
   readonly logKeys?: ReadonlySet<string>;

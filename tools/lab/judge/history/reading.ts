@@ -1,5 +1,5 @@
-// A history consists of readings. Each holds what the lab had observed when a check ended, and what the step asked for, but no conclusion.
-// docs/development/history.md describes them.
+// A history consists of readings. Each holds what the lab had observed when a check ended, and what the step asked for,
+// but no conclusion. docs/development/history.md describes them.
 import type { Settings } from '../../../base/input/settings-file.ts';
 import type { LossEvent } from '../account.ts';
 import type { Timed } from './events.ts';
@@ -12,15 +12,21 @@ export interface BaseReading {
 }
 
 /**
- * How the wait for missing messages ended. `full`: they had their time. `overloaded`: the deadline passed on an overloaded machine.
+ * How the wait for missing messages ended. `full`: they had their time. `overloaded`: the deadline passed on an
+ * overloaded machine.
  * `none`: the group was not known to be healthy, so no deadline applied.
  */
 export type Wait = 'full' | 'overloaded' | 'none';
 
-/** What a broker was after it had been read: `confirmed` as master, `replaced` by another, or `listed` without either. */
+/**
+ * What a broker was after it had been read: `confirmed` as master, `replaced` by another, or `listed` without either.
+ */
 export type MasterStanding = 'confirmed' | 'listed' | 'replaced';
 
-/** The settings that decide what a group may lose. Each server has one entry for its file, and one for each change at run time. */
+/**
+ * The settings that decide what a group may lose. Each server has one entry for its file, and one for each change at
+ * run time.
+ */
 export interface Durability {
   readonly group: string;
   /** Keyed by replica name. */

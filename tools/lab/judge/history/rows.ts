@@ -20,7 +20,10 @@ export function deliveryKindOf({ kind = 'ordinary' }: Send): DeliveryKind {
   return deliveryKinds[kind];
 }
 
-/** Whether a broker holds the message back, and stores it in its topic later. Its acknowledgement names no place in that topic. */
+/**
+ * Whether a broker holds the message back, and stores it in its topic later. Its acknowledgement names no place in that
+ * topic.
+ */
 export function isHeld(send: Send): boolean {
   const kind = deliveryKindOf(send);
   return kind === 'timer' || kind === 'scheduled' || kind === 'transaction';
@@ -47,7 +50,9 @@ export function hasPlace(row: Served): row is Delivery {
   return row.queueOffset !== undefined;
 }
 
-/** Whether the row tells which record of the log it was read from, so that two copies of a message can be told apart. */
+/**
+ * Whether the row tells which record of the log it was read from, so that two copies of a message can be told apart.
+ */
 export function isRecord({ queueOffset, physicalOffset }: Served): boolean {
   return queueOffset !== undefined || physicalOffset !== undefined;
 }

@@ -19,7 +19,9 @@ export interface TimelineServer {
   readonly isUnreliable?: boolean;
 }
 
-/** `silent`: paused, or cut off from the other servers. `impaired`: starting, stopping, or with a fault that leaves it half working. */
+/**
+ * `silent`: paused, or cut off from the other servers. `impaired`: starting, stopping, or with a fault that leaves it half working.
+ */
 type Health = 'healthy' | 'stopped' | 'silent' | 'impaired';
 
 export interface SteadyPeriod {
@@ -30,8 +32,8 @@ export interface SteadyPeriod {
 }
 
 /**
- * The periods in which each server was either healthy or wholly unavailable, and the healthy ones could reach each other. RocketMQ
- * promises no progress with a half-working server, such as a master with a full disk.
+ * The periods in which each server was either healthy or wholly unavailable, and the healthy ones could reach each
+ * other. RocketMQ promises no progress with a half-working server, such as a master with a full disk.
  */
 export function steadyPeriods(
   events: readonly Timed[],

@@ -95,7 +95,9 @@ function rowsWithListedSends(messages: Messages): readonly Served[] {
   return stored.filter(({ storedMs = 0 }) => storedMs + inFlightMs * (group?.stretch ?? 1) < readMs);
 }
 
-/** Messages without an acknowledgement that a consumer got under settings that protect them, and that are not readable. */
+/**
+ * Messages without an acknowledgement that a consumer got under settings that protect them, and that are not readable.
+ */
 export function missingDeliveries(messages: Messages, mayLose: readonly LossWindow[]): Delivery[] {
   const { sends, deliveries = [], stored, givesOutSafely } = messages;
   if (!givesOutSafely) return [];

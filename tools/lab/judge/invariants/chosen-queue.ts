@@ -3,7 +3,9 @@ import { queueName, type Violation, violationsOf } from '../history/ledger.ts';
 import type { Messages } from '../history/messages-reading.ts';
 import { hasPlace } from '../history/rows.ts';
 
-/** Checks that a timer or transactional message lands in the queue that its producer chose, as ordered messages require. */
+/**
+ * Checks that a timer or transactional message lands in the queue that its producer chose, as ordered messages require.
+ */
 export function inChosenQueue({ sends, stored }: Messages): Violation[] {
   const choices = sends.filter(({ chosenQueueId }) => chosenQueueId !== undefined);
   const [first] = choices;

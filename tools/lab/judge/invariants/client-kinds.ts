@@ -59,8 +59,8 @@ export function clientRecord(events: readonly ClientEvent[], faultMs: number, en
 }
 
 /**
- * The keys that a consumer lacks, although it had a later one by `passedMs`. Its keys count from 0, and it has received the messages
- * whose acknowledgement failed.
+ * The keys that a consumer lacks, although it had a later one by `passedMs`. Its keys count from 0, and it has received
+ * the messages whose acknowledgement failed.
  */
 export function skippedKeys(events: readonly ClientEvent[], passedMs = Infinity): string[] {
   const received = new Set(events.map(({ key }) => key));

@@ -67,7 +67,10 @@ export function offsetsWithinQueues(queues: readonly { consumerOffset: number; b
   return beyond.length === 0 ? [] : [violation('no-skip', 'consumer offsets are past the end of their queue', beyond)];
 }
 
-/** Whether any new master was required to have an offset. If not, `checkConsumerOffsets` passes without checking anything. */
+/**
+ * Whether any new master was required to have an offset. If not, `checkConsumerOffsets` passes without checking
+ * anything.
+ */
 export function hasRequiredOffsets(rows: readonly ConsumerProgress[], calm: readonly FaultFreePeriod[]): boolean {
   return requiredOffsets(rows, calm).length > 0;
 }

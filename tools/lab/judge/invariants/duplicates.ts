@@ -5,8 +5,8 @@ import type { GroupEvidence } from '../history/reading.ts';
 import { deliveryKindOf, isHeld, isRecord } from '../history/rows.ts';
 
 /**
- * Checks that a message is stored at most once per attempt that was not refused. An attempt without a response allows one
- * more copy but requires none. The check has one name for each kind of message, by which known issues match it.
+ * Checks that a message is stored at most once per attempt that was not refused. An attempt without a response allows
+ * one more copy but requires none. The check has one name for each kind of message, by which known issues match it.
  */
 export function storedOnce(messages: Messages): Violation[] {
   const { sends, stored, followUps } = messages;
@@ -40,7 +40,9 @@ export function duplicatedKeys(stored: readonly Served[]): Set<string> {
   return new Set([...copiesIn(stored)].filter(([, copies]) => copies.length > 1).map(([key]) => key));
 }
 
-/** The records of each message in the logs. A record counts once, however often and from whichever replica it was read. */
+/**
+ * The records of each message in the logs. A record counts once, however often and from whichever replica it was read.
+ */
 function copiesIn(stored: readonly Served[]): Map<string, Served[]> {
   const copies = groupBy(stored.filter(isRecord), ({ key }) => key);
   for (const [key, rows] of copies)

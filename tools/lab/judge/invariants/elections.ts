@@ -87,8 +87,8 @@ export function flappingMaster(history: readonly Timed[], group: string): Violat
 }
 
 /**
- * The records of elections whose winner was not in the SyncStateSet. An election changes the set once, so a larger step of its epoch
- * means that the lab has missed a set, which the winner may have joined.
+ * The records of elections whose winner was not in the SyncStateSet. An election changes the set once, so a larger step
+ * of its epoch means that the lab has missed a set, which the winner may have joined.
  */
 export function uncleanElections(
   records: readonly Timed<RecordEvent>[],

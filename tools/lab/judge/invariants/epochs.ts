@@ -1,5 +1,5 @@
-// Compares the epoch lists of replicas. Each byte of two equal logs must belong to the same epoch in both, or a later failover
-// truncates one at the wrong offset.
+// Compares the epoch lists of replicas. Each byte of two equal logs must belong to the same epoch in both, or a later
+// failover truncates one at the wrong offset.
 import { assert } from '../../../../reference-impl/base/assert.ts';
 import { type ReplicaEpochs, type Violation, violation } from '../history/ledger.ts';
 import type { ReplicaDifference } from './replica-differences.ts';
@@ -27,8 +27,8 @@ export function epochDifferences(lists: EpochLists, expiredBelow: number): Repli
 }
 
 /**
- * Checks that, after healing, the replicas also have the same log end and the same empty epochs. A replica that lacks the
- * beginning of the log may have only a suffix of the list.
+ * Checks that, after healing, the replicas also have the same log end and the same empty epochs. A replica that lacks
+ * the beginning of the log may have only a suffix of the list.
  * @param master the address of the master, if it is known
  */
 export function epochsEqual(replicas: readonly ReplicaEpochs[], master?: string): Violation[] {
@@ -60,7 +60,10 @@ function epochAt(epochs: Epochs, offset: number): number | undefined {
   return epochs.findLast(({ startOffset }) => startOffset <= offset)?.epoch;
 }
 
-/** A slave that is copying an older epoch learns of the newest one only with its first message, so it may lack an empty one. */
+/**
+ * A slave that is copying an older epoch learns of the newest one only with its first message, so it may lack an empty
+ * one.
+ */
 function epochsKnownTo(replica: ReplicaEpochs, { epochs, maxOffset }: ReplicaEpochs): Epochs {
   const endsEmpty = (list: Epochs) => list.at(-1)?.startOffset === maxOffset;
   const mayLackLast = replica.epochs.length < epochs.length && endsEmpty(epochs) && !endsEmpty(replica.epochs);

@@ -1,13 +1,15 @@
 import type { FaultFreePeriod } from './consumer-offsets.ts';
 
-/** A broker first writes the consumer offsets this long after its start, whatever `flushConsumerOffsetInterval` says. */
+/**
+ * A broker first writes the consumer offsets this long after its start, whatever `flushConsumerOffsetInterval` says.
+ */
 const firstFlushMs = 10_000;
 /** Time for the periodic task to be scheduled and to write the file. */
 const slackMs = 1_000;
 
 /**
- * When the brokers must have written a consumer offset to disk: after a whole flush interval without a fault. `Infinity` if there is no
- * such interval.
+ * When the brokers must have written a consumer offset to disk: after a whole flush interval without a fault.
+ * `Infinity` if there is no such interval.
  */
 export function flushedByMs(calm: readonly FaultFreePeriod[], changedMs: number, intervalMs: number): number {
   for (const { fromMs, untilMs } of calm) {

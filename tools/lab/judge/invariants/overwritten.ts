@@ -4,7 +4,9 @@ type Place = Pick<SendAttempt, 'brokerName' | 'queueId' | 'queueOffset'>;
 
 const placeOf = ({ brokerName, queueId, queueOffset }: Place) => `${brokerName} ${queueId} ${queueOffset}`;
 
-/** Keys of acknowledged messages whose queue offset has since returned another message. Waiting for these is pointless. */
+/**
+ * Keys of acknowledged messages whose queue offset has since returned another message. Waiting for these is pointless.
+ */
 export function overwrittenKeys(attempts: readonly SendAttempt[], deliveries: readonly Delivery[]): Set<string> {
   const latest = new Map(deliveries.map((delivery) => [placeOf(delivery), delivery]));
   const acknowledged = new Map(

@@ -11,7 +11,10 @@ export interface ServedQueue {
   readonly minOffset: number;
   readonly maxOffset: number;
   readonly messages: readonly QueueEntry[];
-  /** Instead of the messages of a slave that serves none: the commit log offsets in its entries. Older histories lack them. */
+  /**
+   * Instead of the messages of a slave that serves none: the commit log offsets in its entries. Older histories lack
+   * them.
+   */
   readonly physicalOffsets?: readonly number[];
 }
 
@@ -101,7 +104,8 @@ export function queueDifferences(
     // A replica that rebuilds a queue cannot know where it ended if all its messages have expired.
     const hasExpired =
       servedEnd(copy) >= copy.maxOffset && copy.messages.every(({ physicalOffset }) => physicalOffset < expiredBelow);
-    // A broker appends an entry with offset 0 at any position, without the check that makes it drop other misplaced entries.
+    // A broker appends an entry with offset 0 at any position, without the check that makes it drop other misplaced
+    // entries.
     const isZeroMisplaced = kept[0]?.queueOffset === 0 && (wanted.minOffset > 0 || messages[0] !== kept[0]);
     if (expiredBelow > 0 && isZeroMisplaced && copy.maxOffset < maxOffset)
       return [{ check: 'replica-queues', id: 'restarted', text: `has started ${name} again at offset 0` }];

@@ -17,8 +17,8 @@ export interface ClientRun {
 const triesPerCall = 3;
 
 /**
- * Returns the violations of a run, except losses, which `judgeMessages` finds. If no master was lost, every send must succeed and every message must arrive exactly
- * once.
+ * Returns the violations of a run, except losses, which `judgeMessages` finds. If no master was lost, every send must
+ * succeed and every message must arrive exactly once.
  */
 export function checkClientRun({ attempts, deliveries, log, lostAtMs }: ClientRun): Violation[] {
   const undisturbed = lostAtMs === null;

@@ -13,8 +13,8 @@ export function storedDespiteRollback({ sends, stored }: Messages): Send[] {
 }
 
 /**
- * Checks that no transaction check comes before `transactionTimeOut`. The local transaction may still be running then, and
- * the producer might roll it back.
+ * Checks that no transaction check comes before `transactionTimeOut`. The local transaction may still be running then,
+ * and the producer might roll it back.
  */
 export function askedInTime({ stored, followUps = [], transactionTimeOutMs = 0 }: Messages): Violation[] {
   const checks = followUps.filter(({ what }) => what === 'asked');

@@ -85,14 +85,16 @@ export class Consumption {
   }
 
   /**
-   * A consumer skips the messages that reuse the offsets of lost ones, so deliveries count only if nothing else is wrong.
-   * Continuing traffic outlasts allowed losses, and so is judged offset by offset.
+   * A consumer skips the messages that reuse the offsets of lost ones, so deliveries count only if nothing else is
+   * wrong. Continuing traffic outlasts allowed losses, and so is judged offset by offset.
    */
   get #blamesConsumers(): boolean {
     return this.#isWhole || this.#reading.untilMs !== undefined;
   }
 
-  /** A reading between faults does not wait for consumers. It requires what an earlier one has found, except retries. */
+  /**
+   * A reading between faults does not wait for consumers. It requires what an earlier one has found, except retries.
+   */
   #isOwed({ key, sentMs = 0, answeredMs = 0 }: Send): boolean {
     const { consumedSinceMs = 0, deliveredUntilMs = -Infinity, untilMs = -Infinity } = this.#reading;
     if (sentMs < consumedSinceMs) return false;
@@ -101,7 +103,10 @@ export class Consumption {
     return !this.#sentBackMs.has(key) && storedMs + redeliveryMs < untilMs;
   }
 
-  /** A retry is a new message with its own place in a log. Undefined if nothing shows that it was stored and then erased. */
+  /**
+   * A retry is a new message with its own place in a log. Undefined if nothing shows that it was stored and then
+   * erased.
+   */
   #erasedRetryOf(original: Send, atMs: number): SendReceipt | undefined {
     const { retried, erasedRetries, group } = this.#reading;
     if (!isReceipt(original) || retried?.has(original.key) !== false) return undefined;

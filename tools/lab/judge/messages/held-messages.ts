@@ -56,7 +56,10 @@ export function overtakenIn(reading: MessagesInput, progress: ReadonlyMap<string
   return ({ key }) => (progress.get(key)?.dueMs ?? Infinity) < passedMs;
 }
 
-/** Where several brokers and services deliver, only a message that was sent later to the same queue shows their progress. */
+/**
+ * Where several brokers and services deliver, only a message that was sent later to the same queue shows their
+ * progress.
+ */
 function overtakenInQueue({ sends, stored, readMs = 0 }: MessagesInput): (send: Send) => boolean {
   const old = keysOf((stored ?? []).filter(({ storedMs = Infinity }) => storedMs + overtakenMs < readMs));
   const arrived = sends.filter(({ key, dueMs }) => dueMs !== undefined && old.has(key));

@@ -16,7 +16,10 @@ import { Consumption } from './consumption.ts';
 import { MasterRead } from './master-read.ts';
 import { statusesOf } from './statuses.ts';
 
-/** The checks that examine only what was read. An incomplete read, or a read from the wrong broker, cannot make them fail. */
+/**
+ * The checks that examine only what was read. An incomplete read, or a read from the wrong broker, cannot make them
+ * fail.
+ */
 const inAnyRead: ReadonlySet<string> = new Set(['contents', 'nothing-invented', 'filter-position']);
 
 export function judgeMessages(reading: MessagesInput, earlier: Earlier = nothingEarlier): Judgement {
@@ -97,7 +100,10 @@ function withOptional(messages: Messages, isOptional: (row: Send | Served) => bo
   };
 }
 
-/** The keys of messages that were never acknowledged, reached a consumer, and are gone. A later check must not blame its own fault. */
+/**
+ * The keys of messages that were never acknowledged, reached a consumer, and are gone. A later check must not blame its
+ * own fault.
+ */
 function vanishedDeliveries(reading: MessagesInput): string[] {
   const { sends, stored, deliveries = [], standing } = reading;
   if (standing !== 'confirmed' || tolerates(reading, 'revoked-deliveries')) return [];

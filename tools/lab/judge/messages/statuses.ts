@@ -72,7 +72,10 @@ export function statusesOf(
   return statuses.filter(({ id }) => !(earlier.hasLoss && id === 'consumer-ahead'));
 }
 
-/** A transaction check or a POP redelivery takes longer than most faults, so a reading between faults leaves out younger ones. */
+/**
+ * A transaction check or a POP redelivery takes longer than most faults, so a reading between faults leaves out younger
+ * ones.
+ */
 function dueMsOf(send: Send, read: MasterRead, consumption: Consumption): number {
   const { kind, key, answeredMs = 0, dueMs = 0 } = send;
   const isUndecided = kind === 'transactional' && !read.has(send);

@@ -13,13 +13,15 @@ import type { Observed } from './evidence.ts';
 import type { Message } from './storage.ts';
 
 /**
- * - `committed`: the group has committed an offset beyond it, or has acknowledged it. `uncommitted`: not yet. `stuck`: not by the deadline.
+ * - `committed`: the group has committed an offset beyond it, or has acknowledged it. `uncommitted`: not yet. `stuck`:
+ * not by the deadline.
  * - `late`: only in responses that the consumer may have discarded.
  * - `received`: the group commits nothing to the brokers, as with broadcasting.
  * - `retrying`, `retryDue`: the group rejected it, and its retry is due after the period, or within it.
  * - `retryOverdue`, `popOverdue`: it did not come back by the deadline.
  * - `deadLetter`, `retryLost`: the group sent it back, and the master has given up, or lacks the retry.
- * - `backlog`, `stalled`, `displaced`: its retry is in the retry topic, and undelivered. `Receipt` describes these states.
+ * - `backlog`, `stalled`, `displaced`: its retry is in the retry topic, and undelivered. `Receipt` describes these
+ * states.
  */
 export interface Delivered {
   readonly state:
@@ -41,11 +43,16 @@ export interface Delivered {
   readonly dueMs?: number;
 }
 
-/** The defaults of `messageDelayLevel` and of the Java client's `popInvisibleTime`, for evidence that lacks these times. */
+/**
+ * The defaults of `messageDelayLevel` and of the Java client's `popInvisibleTime`, for evidence that lacks these times.
+ */
 const defaultDelaysMs = parseDelayLevels('1s 5s 10s 30s 1m 2m 3m 4m 5m 6m 7m 8m 9m 10m 20m 30m 1h 2h');
 const defaultInvisibleMs = 60_000;
 
-/** When a group last received or committed one of these deliveries. Its deadlines run from then, so a slow consumer misses none. */
+/**
+ * When a group last received or committed one of these deliveries. Its deadlines run from then, so a slow consumer
+ * misses none.
+ */
 export function lastProgressMs(deliveries: readonly TappedDelivery[], traffic: Traffic): number {
   return deliveries.reduce(
     (latest, delivery) => Math.max(latest, committedMs(delivery, traffic) ?? delivery.atMs),
@@ -120,15 +127,16 @@ function unacknowledged(
 ): Delivered {
   const { fromMs: changedMs, untilMs: dueMs } = invisible.at(-1)!;
   if (isOverdue(Math.max(dueMs, progressMs), period, clientRecoveryMs)) return { state: 'popOverdue' };
-  // A consumer rejects a message by changing its invisible time. A late or repeated change asks for more time to process it.
+  // A consumer rejects a message by changing its invisible time. A late or repeated change asks for more time to
+  // process it.
   const isRejected = invisible.length === 2 && changedMs < (atMs + invisible[0]!.untilMs) / 2;
   if (!isRejected) return { state: 'uncommitted', dueMs };
   return { state: dueMs > period.endMs ? 'retrying' : 'retryDue', dueMs };
 }
 
 /**
- * Whether a group has stopped committing in one queue. Some consumers commit only after a number of messages or minutes, so the queue must
- * also have gone on delivering for twice as long as its first commit took.
+ * Whether a group has stopped committing in one queue. Some consumers commit only after a number of messages or
+ * minutes, so the queue must also have gone on delivering for twice as long as its first commit took.
  */
 function isStuck(ofQueue: readonly TappedDelivery[], progressMs: number, { traffic, period }: Observed): boolean {
   if (!isOverdue(progressMs, period, clientRecoveryMs)) return false;

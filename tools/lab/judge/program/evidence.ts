@@ -3,7 +3,9 @@ import type { Copy, Traffic } from './traffic.ts';
 import type { BaseReading, GroupEvidence } from '../history/reading.ts';
 
 export interface ProgramLimits {
-  /** The most duplicates allowed. If absent, the only violation is resending an acknowledged message before the failure. */
+  /**
+   * The most duplicates allowed. If absent, the only violation is resending an acknowledged message before the failure.
+   */
   duplicates?: number;
   outageMs?: number;
   queueOutageMs?: number;
@@ -24,7 +26,10 @@ export interface Observed {
 export interface ProgramEvidence extends Observed, BaseReading {
   readonly type: 'program-traffic';
   readonly group: GroupEvidence;
-  /** Every replica has `allAckInSyncStateSet=true`, or the group has no controllers. Consumers then get nothing that a failover discards. */
+  /**
+   * Every replica has `allAckInSyncStateSet=true`, or the group has no controllers. Consumers then get nothing that a
+   * failover discards.
+   */
   readonly waitsForAll: boolean;
   /** The machine was overloaded between `endMs` and `readMs`. */
   readonly wasOverloaded?: boolean;

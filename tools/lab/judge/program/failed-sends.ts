@@ -9,7 +9,8 @@ export function failedSends(messages: readonly Message[], endMs: number) {
     .filter((sent) => !hasFailed(sent))
     .flatMap((sent) => marksOf(sent).map((mark) => ({ mark, sent })));
   const succeeded = Map.groupBy(marked, ({ mark }) => mark);
-  // A mark that several acknowledged messages share, such as a customer's key or a constant body, identifies none of them.
+  // A mark that several acknowledged messages share, such as a customer's key or a constant body, identifies none of
+  // them.
   const shared = new Set(
     [...succeeded]
       .filter(([, all]) => all.filter(({ sent }) => sent.outcome === 'SEND_OK').length > 1)

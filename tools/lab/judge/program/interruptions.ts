@@ -42,7 +42,8 @@ export function sendingInterruption({ sends }: Traffic, watch: Watch): Interrupt
 }
 
 /**
- * The interruption of consuming as a whole, and the worst one among the steady subscriptions and queues, which the others would hide.
+ * The interruption of consuming as a whole, and the worst one among the steady subscriptions and queues, which the
+ * others would hide.
  * @param processedMs when the program first reported each message as processed
  */
 export function consumingInterruptions(
@@ -61,7 +62,8 @@ export function consumingInterruptions(
   const timesOf = (delivered: readonly TappedDelivery[]) => delivered.map(({ atMs }) => atMs);
   const isSteady = (times: readonly number[]) => longestGapMs(times, faultMs - steadyMs, faultMs) < steadyMs / 2;
   const topics = Map.groupBy(firsts, ({ group, topic }) => `${group} ${topic}`);
-  // A producer may choose other queues after the failure, so a queue counts only if it has a fresh message for the group.
+  // A producer may choose other queues after the failure, so a queue counts only if it has a fresh message for the
+  // group.
   const written = new Set(
     subscriptions.flatMap(({ group, filtered }) =>
       freshSends.filter(({ key }) => !filtered.has(key)).map((send) => queueName(group, send)),

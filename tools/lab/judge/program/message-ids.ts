@@ -5,7 +5,9 @@ type Message = Named & { readonly topic?: string };
 export interface MessageIds {
   /** Undefined if the message has no id that the program has reported. */
   readonly idOf: (message: Message) => string | undefined;
-  /** The reported ids in a message of which the lab cannot tell which is its own. Undefined if there is no such message. */
+  /**
+   * The reported ids in a message of which the lab cannot tell which is its own. Undefined if there is no such message.
+   */
   readonly ambiguous: readonly string[] | undefined;
 }
 
@@ -13,8 +15,8 @@ export interface MessageIds {
 const repeatsMax = 4;
 
 /**
- * Decides which key or field of a message is its id. Another one can equal the id of another message, as a customer number can equal an
- * order number. The ids are then in the position that has the most different ones.
+ * Decides which key or field of a message is its id. Another one can equal the id of another message, as a customer
+ * number can equal an order number. The ids are then in the position that has the most different ones.
  */
 export function messageIds(
   reported: ReadonlySet<string>,

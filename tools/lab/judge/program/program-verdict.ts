@@ -111,7 +111,10 @@ export function judgeProgram(evidence: ProgramEvidence): Judgement & { readonly 
   };
 }
 
-/** Messages that are stored more often than the program sent them, or that it never sent, and ordinary ones that the master serves in another order than it acknowledged them. */
+/**
+ * Messages that are stored more often than the program sent them, or that it never sent, and ordinary ones that the
+ * master serves in another order than it acknowledged them.
+ */
 function wronglyStored(evidence: ProgramEvidence, { messages }: Fates): Violation[] {
   const { group } = evidence;
   const { sends } = evidence.traffic;

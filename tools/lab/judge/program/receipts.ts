@@ -61,7 +61,10 @@ export function receiptsOf(messages: readonly Message[], observed: Observed): Re
   });
 }
 
-/** A program that uses the protocol with the lab's topic must consume that topic, so a consumer that never starts is noticed. */
+/**
+ * A program that uses the protocol with the lab's topic must consume that topic, so a consumer that never starts is
+ * noticed.
+ */
 function subscriptionsOf({ events, traffic: { subscriptions } }: Observed): readonly Subscription[] {
   const { topic, group } = offered;
   if (!events.isAnnounced || subscriptions.some((subscription) => subscription.topic === topic)) return subscriptions;

@@ -6,7 +6,9 @@ import { messageIds } from './message-ids.ts';
 import type { Receipt } from './receipts.ts';
 import { hasFailed, type Message } from './storage.ts';
 
-/** How long a program may show no progress before it counts as finished. Stock clients commit their offsets every 5 s. */
+/**
+ * How long a program may show no progress before it counts as finished. Stock clients commit their offsets every 5 s.
+ */
 export const quietMs = 8_000;
 
 /** The messages of each id that the program has reported. Empty if there is a doubt. */
@@ -92,7 +94,8 @@ export function processingOf(
   // The lab's own messages have a known id only once they are processed.
   const nameOf = ({ message }: Receipt) => idOf.get(message) ?? (message.isFed ? message.key : '');
   const timesOf = (id: string) => events.processed.get(id)?.length ?? 0;
-  // An event does not name its listener, and only some may report. An id counts if another one with the same listeners was reported.
+  // An event does not name its listener, and only some may report. An id counts if another one with the same listeners
+  // was reported.
   const listenersOf = (idReceipts: readonly Receipt[]) =>
     [...new Set(idReceipts.map(({ subscription: { group, topic } }) => `${group} ${topic}`))].join();
   const named = [...Map.groupBy(receipts, nameOf)].filter(([id]) => id !== '');
@@ -110,7 +113,8 @@ export function processingOf(
         idReceipts.every((receipt) => holds(receipt) || receipt.state === 'notStored') &&
         idReceipts.some(({ message }) => message.storage === 'stored'),
     );
-  // A program can commit first and work in the background. It has dropped a message only when it has finished the others.
+  // A program can commit first and work in the background. It has dropped a message only when it has finished the
+  // others.
   const workedMs = groups.reduce(
     (latest, [id]) => Math.max(latest, events.processed.get(id)?.[0] ?? latest),
     -Infinity,

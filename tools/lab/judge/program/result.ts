@@ -6,15 +6,21 @@ export interface Interruption {
 }
 
 export interface MessageCounts {
-  /** Messages that the program reported as acknowledged or, without such reports, that a broker answered with SEND_OK. */
+  /**
+   * Messages that the program reported as acknowledged or, without such reports, that a broker answered with SEND_OK.
+   */
   readonly acknowledged: number;
   /** Messages that the program reported as failed. */
   readonly failed: number;
   /** Messages that the program sent, that no broker answered with SEND_OK, and that the master does not have. */
   readonly unacknowledged: number;
-  /** The different messages in `unacknowledged` whose keys or body no later send has stored. One-way sends do not count. */
+  /**
+   * The different messages in `unacknowledged` whose keys or body no later send has stored. One-way sends do not count.
+   */
   readonly abandoned: number;
-  /** The part of `unacknowledged` whose retry cannot be recognized, because other messages have the same keys and body. */
+  /**
+   * The part of `unacknowledged` whose retry cannot be recognized, because other messages have the same keys and body.
+   */
   readonly untraceable: number;
   /** Messages that were stored or delivered with a different body, tag, keys or properties. */
   readonly altered: number;
@@ -22,7 +28,10 @@ export interface MessageCounts {
   readonly lostByServer: number;
   /** Messages that a broker took back for a retry, for which the master has no retry. */
   readonly lostRetries: number;
-  /** Messages that the program reported as acknowledged, that no broker answered with SEND_OK, and that the master does not have. */
+  /**
+   * Messages that the program reported as acknowledged, that no broker answered with SEND_OK, and that the master does
+   * not have.
+   */
   readonly unconfirmed: number;
   /** The part of `unconfirmed` that a broker answered with a status such as FLUSH_SLAVE_TIMEOUT. */
   readonly unreplicated: number;
@@ -54,7 +63,10 @@ export interface MessageCounts {
   readonly early: number;
   /** Messages that are in their topic although their transaction was rolled back. */
   readonly rolledBack: number;
-  /** Messages that were processed or, where the program does not report that, delivered more than once. Retries do not count. */
+  /**
+   * Messages that were processed or, where the program does not report that, delivered more than once. Retries do not
+   * count.
+   */
   readonly duplicates: number;
   /** The part of `duplicates` that the master has stored more than once. */
   readonly storedTwice: number;
@@ -96,7 +108,10 @@ export function countedDoubt(kind: CountedDoubt, count: number): Doubt[] {
 }
 
 export interface ProgramMessages extends MessageCounts {
-  /** The setting that allows all losses in `lostByServer`. Null if there are none, or if the settings forbid any of them. */
+  /**
+   * The setting that allows all losses in `lostByServer`. Null if there are none, or if the settings forbid any of
+   * them.
+   */
   readonly allowedBy: 'allAckInSyncStateSet' | 'enableElectUncleanMaster' | 'transientStorePoolEnable' | null;
   readonly reportsSends: boolean;
   readonly topics: readonly TopicResult[];

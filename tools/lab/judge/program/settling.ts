@@ -26,7 +26,8 @@ export class Settling {
       skipped,
       displaced,
     } = lists;
-    // A master serves its log in order, so if it has the last message, an earlier one that is missing will never appear.
+    // A master serves its log in order, so if it has the last message, an earlier one that is missing will never
+    // appear.
     const last = messages.findLast(({ isAcknowledged, broker }) => isAcknowledged && broker === master);
     const isAwaited =
       doubts.some(({ kind }) => awaitedDoubts.has(kind)) ||

@@ -1,5 +1,5 @@
-// The record of what passed between a program and the brokers. The commit logs cannot tell whose fault a loss is: an isolated master
-// also stores and delivers messages that it never acknowledges, and truncates them later.
+// The record of what passed between a program and the brokers. The commit logs cannot tell whose fault a loss is: an
+// isolated master also stores and delivers messages that it never acknowledges, and truncates them later.
 import type { SendAttempt } from '../history/ledger.ts';
 
 export type SendResponse = Pick<
@@ -72,7 +72,10 @@ export interface DeliveryFacts {
   sentBackMs?: number;
   /** For a POP consumer, whether it has acknowledged the message. */
   isAcknowledged?: boolean;
-  /** For a POP consumer, how long it asked the broker to hide the message: with the POP, and with each change that was not refused. */
+  /**
+   * For a POP consumer, how long it asked the broker to hide the message: with the POP, and with each change that was
+   * not refused.
+   */
   invisible?: readonly { readonly fromMs: number; readonly untilMs: number }[];
 }
 
@@ -97,7 +100,9 @@ export interface Subscription {
   /** How many consumers each get every message. More than one only with broadcasting. */
   readonly receivers: number;
   readonly isOrderly: boolean;
-  /** Its heartbeat declares a push consumer that does not broadcast. Such a consumer commits its offsets to the brokers. */
+  /**
+   * Its heartbeat declares a push consumer that does not broadcast. Such a consumer commits its offsets to the brokers.
+   */
   readonly isClusteredPush?: boolean;
   /** The keys of the messages that its filter rejects. */
   readonly filtered: ReadonlySet<string>;

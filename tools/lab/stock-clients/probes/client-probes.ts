@@ -48,8 +48,8 @@ const spareSeconds = 600;
 const pollMs = 500;
 
 /**
- * Measures what a failure does to each kind of client. Whether a client turns to a slave, keeps a lock or gets through the Proxy
- * depends on its own code, so these are Apache's clients.
+ * Measures what a failure does to each kind of client. Whether a client turns to a slave, keeps a lock or gets through
+ * the Proxy depends on its own code, so these are Apache's clients.
  */
 export class ClientProbes implements MessageSource, AsyncDisposable {
   readonly #trial: Trial;

@@ -13,7 +13,9 @@ export interface ProbeProgram {
 
 const source = (name: string) => path.join(import.meta.dirname, name);
 
-/** Fetches Apache's clients for brokers of this target, and compiles `Probes.java`. Throws like `prepareStockClient`. */
+/**
+ * Fetches Apache's clients for brokers of this target, and compiles `Probes.java`. Throws like `prepareStockClient`.
+ */
 export async function prepareProbeProgram({ release }: Target, hasGrpc: boolean): Promise<ProbeProgram> {
   const version = release === 'old' ? '4.9.7' : '5.3.3';
   return await prepareWithTools("Apache's client", javaTools, async () => {

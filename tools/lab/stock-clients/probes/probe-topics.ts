@@ -1,5 +1,5 @@
-// The topics of the stock clients. Nothing can be sent while a group has no master, so the consumers get their messages in advance:
-// a backlog, and timer messages of which one is due every second.
+// The topics of the stock clients. Nothing can be sent while a group has no master, so the consumers get their messages
+// in advance: a backlog, and timer messages of which one is due every second.
 import pMap from 'p-map';
 import { until } from '../../../base/waiting/until.ts';
 import { type ClientKind, clientKinds } from '../../judge/invariants/client-kinds.ts';
@@ -18,7 +18,10 @@ export function topicOf(kind: ClientKind): string {
   return clientKinds[kind].sends || kind === 'timer' ? `Probe-${kind}` : backlogTopic;
 }
 
-/** Creates the topics, with messages for `seconds`. Only the group under test has the backlog; the other topics are on every group. */
+/**
+ * Creates the topics, with messages for `seconds`. Only the group under test has the backlog; the other topics are on
+ * every group.
+ */
 export async function createProbeTopics(trial: Trial, kinds: readonly ClientKind[], seconds: number): Promise<void> {
   const { operator, cluster, options, group } = trial;
   const topics = new Set([backlogTopic, ...kinds.map(topicOf)]);

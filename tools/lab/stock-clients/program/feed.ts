@@ -21,7 +21,10 @@ export interface Feed {
 const intervalMs = 50;
 const bodyBytesMax = 128 * 1024;
 
-/** Reads `topic[:tag]=body` or `topic[:tag]=@file`. In a text, `{n}` stands for the number of the message. Throws `SetupError`. */
+/**
+ * Reads `topic[:tag]=body` or `topic[:tag]=@file`. In a text, `{n}` stands for the number of the message. Throws
+ * `SetupError`.
+ */
 export function parseFeed(text: string): Feed {
   const [, topic, tag, given] = /^([\w%|-]{1,127})(?::([^=]+))?=(.+)$/s.exec(text) ?? [];
   if (topic === undefined || given === undefined)
@@ -34,7 +37,9 @@ export function parseFeed(text: string): Feed {
   };
 }
 
-/** Sends each feed's messages from the time when the program subscribes to its topic. The tap records their outcomes. */
+/**
+ * Sends each feed's messages from the time when the program subscribes to its topic. The tap records their outcomes.
+ */
 export function startFeeds(
   feeds: readonly Feed[],
   subscriptions: Subscriptions,

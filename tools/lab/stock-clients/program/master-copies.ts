@@ -29,7 +29,8 @@ export async function readMasterCopies(
   ];
   const configs = await operator.topicConfigs(address);
   const read = async (topic: string) => {
-    // A new master can lack a recent topic whose messages it has, and release 4 creates dead-letter topics as write-only.
+    // A new master can lack a recent topic whose messages it has, and release 4 creates dead-letter topics as
+    // write-only.
     if (!holding.has(topic) && ((configs[topic]?.perm ?? 0) & permRead) === 0) await createTopic(trial, address, topic);
     return await drainAs(holding.has(topic) ? heldCopyOf : rawCopyOf, operator, {
       topic,

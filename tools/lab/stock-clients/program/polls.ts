@@ -3,7 +3,10 @@ import { LoadAwareDeadline } from '../../../base/waiting/load-aware-deadline.ts'
 
 export type Condition = () => boolean | Promise<boolean>;
 
-/** Polls a condition, and returns whether it held by the deadline. A timeout does not throw, because callers report it as a measurement. */
+/**
+ * Polls a condition, and returns whether it held by the deadline. A timeout does not throw, because callers report it
+ * as a measurement.
+ */
 export async function polls(holds: Condition, deadlineMs: number, everyMs = 250): Promise<boolean> {
   const deadline = new LoadAwareDeadline(deadlineMs);
   for (;;) {

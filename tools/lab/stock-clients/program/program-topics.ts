@@ -13,14 +13,14 @@ import { polls } from './polls.ts';
 import { deadLetterPrefix, isApplicationTopic, retryPrefix } from '../../judge/program/traffic.ts';
 
 /**
- * A stock client has 3 s for its connection and its first route together, and a timeout ends a Spring service. If it gets no route
- * instead, it only asks again later.
+ * A stock client has 3 s for its connection and its first route together, and a timeout ends a Spring service. If it
+ * gets no route instead, it only asks again later.
  */
 const holdMs = 1_000;
 
 /**
- * Creates each topic when a program first asks for its route, and delays that request until the route exists. The program then finds its
- * topics as it does in production, without waiting for its next route refresh.
+ * Creates each topic when a program first asks for its route, and delays that request until the route exists. The
+ * program then finds its topics as it does in production, without waiting for its next route refresh.
  */
 export class ProgramTopics {
   /** Whether any client has sent a request to a NameServer. */
@@ -69,7 +69,8 @@ export class ProgramTopics {
     if (code !== RequestCode.GET_ROUTEINFO_BY_TOPIC || (flag & flagResponse) !== 0) return undefined;
     if (!isApplicationTopic(topic) && !topic.startsWith(retryPrefix)) return undefined;
     if (!this.#creations.has(topic)) {
-      // After a failure, as while there is no master, the client gets the NameServer's own answer, and its next request tries again.
+      // After a failure, as while there is no master, the client gets the NameServer's own answer, and its next request
+      // tries again.
       const creation = this.#create(topic).catch(() => this.#creations.delete(topic));
       this.#creations.set(topic, Promise.race([creation, delay(holdMs, null, { ref: false })]));
     }

@@ -41,7 +41,10 @@ import { judgeProgram, programAttempts } from '../../judge/program/program-verdi
 import type { Activity } from '../../traffic/activity.ts';
 import { GroupCheck } from '../../assertions/group/group-check.ts';
 
-/** The timeouts for a program's first request, then for its first message, and then for its consumers to be assigned queues. */
+/**
+ * The timeouts for a program's first request, then for its first message, and then for its consumers to be assigned
+ * queues.
+ */
 const connectMs = 120_000;
 const startMs = 60_000;
 const consumerStartMs = 45_000;
@@ -67,7 +70,10 @@ export class ProgramWorkload implements AsyncDisposable {
     this.#program = new RunningProgram(trial);
   }
 
-  /** Starts the program, and waits until it sends and consumes. A program that does not start makes the scenario invalid. */
+  /**
+   * Starts the program, and waits until it sends and consumes. A program that does not start makes the scenario
+   * invalid.
+   */
   async begin(client: string | null): Promise<void> {
     if (startFailure !== null) throw startFailure;
     await awaitGroupOnline(this.#trial);
@@ -79,7 +85,8 @@ export class ProgramWorkload implements AsyncDisposable {
       this.#completedSince(sinceMs).some(counts) && unusedFeeds(this.#given, tap.traffic()).length === 0;
     await this.#require(() => topics.hasClient, connectMs);
     await this.#require(flows(0), startMs);
-    // The messages of this period show what the program does in a healthy cluster. It starts again with each late consumer.
+    // The messages of this period show what the program does in a healthy cluster. It starts again with each late
+    // consumer.
     let unreadyMs = Date.now();
     const isSteady = async () => {
       if (!this.#consumersHaveBegun()) unreadyMs = Date.now();
@@ -92,7 +99,9 @@ export class ProgramWorkload implements AsyncDisposable {
     this.#faultMs = Date.now();
   }
 
-  /** Only the sends that reached the master of their time, because the group cannot help a client with a stale route. */
+  /**
+   * Only the sends that reached the master of their time, because the group cannot help a client with a stale route.
+   */
   get activity(): Activity {
     const { cluster, group: brokerName } = this.#trial;
     const terms = masterTerms(cluster.observer.history, brokerName);
@@ -141,7 +150,10 @@ export class ProgramWorkload implements AsyncDisposable {
     });
   }
 
-  /** Records how long the program takes to find the new master by itself. If it does not, `check` says so after checking the messages. */
+  /**
+   * Records how long the program takes to find the new master by itself. If it does not, `check` says so after checking
+   * the messages.
+   */
   async awaitRecovery(lost: InjectedFault): Promise<void> {
     this.#mustResume = true;
     await this.measure();
@@ -154,7 +166,10 @@ export class ProgramWorkload implements AsyncDisposable {
     );
   }
 
-  /** Call this when the group is healthy again. Throws for a loss that the settings forbid, and for the program's own faults. */
+  /**
+   * Call this when the group is healthy again. Throws for a loss that the settings forbid, and for the program's own
+   * faults.
+   */
   async check(): Promise<void> {
     const trial = this.#trial;
     const sinceMs = Date.now();
@@ -234,7 +249,9 @@ export class ProgramWorkload implements AsyncDisposable {
     );
   }
 
-  /** Polls the master until the outcome of each message is final or the program's time is up, and saves the evidence. */
+  /**
+   * Polls the master until the outcome of each message is final or the program's time is up, and saves the evidence.
+   */
   async #settledEvidence(): Promise<ProgramEvidence> {
     const trial = this.#trial;
     const { history: events, tap } = this.#program;

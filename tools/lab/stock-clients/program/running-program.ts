@@ -20,7 +20,10 @@ import { ProgramTopics } from './program-topics.ts';
 import { ProgramTap } from './tap/program-tap.ts';
 import { clientNameOf, type UserProgram } from './user-program.ts';
 
-/** Repeats the command in $1, unless the shell cannot parse it or find its program. Other failures are normal while a service starts. */
+/**
+ * Repeats the command in $1, unless the shell cannot parse it or find its program. Other failures are normal while a
+ * service starts.
+ */
 const loadLoop = `sh -n -c "$1" || exit
 n=0
 while :; do
@@ -34,7 +37,10 @@ done`;
 /** The record of more messages might not fit into the one string in which it is saved. */
 const sendsMax = 300_000;
 
-/** Runs a user's program and its load against a trial's cluster, and records its events and its traffic with the brokers. */
+/**
+ * Runs a user's program and its load against a trial's cluster, and records its events and its traffic with the
+ * brokers.
+ */
 export class RunningProgram implements AsyncDisposable {
   readonly history = new ProgramHistory();
   readonly tap: ProgramTap;
@@ -109,8 +115,8 @@ export class RunningProgram implements AsyncDisposable {
   }
 
   /**
-   * Throws if the program or its load has ended. If the program exits by itself after the fault, the scenario fails. Any other exit is a
-   * usage error.
+   * Throws if the program or its load has ended. If the program exits by itself after the fault, the scenario fails.
+   * Any other exit is a usage error.
    */
   assertRunning(isAfterFault: boolean): void {
     const { exit } = this;
@@ -141,7 +147,9 @@ export class RunningProgram implements AsyncDisposable {
   }
 }
 
-/** The last output of a JVM that failed to start is mostly frames, which hide the exceptions. `program.log` has them. */
+/**
+ * The last output of a JVM that failed to start is mostly frames, which hide the exceptions. `program.log` has them.
+ */
 function withoutStackFrames(output: string): string {
   return output.replaceAll(/^\s+(?:at |\.\.\. \d+ ).*\n?/gm, '');
 }

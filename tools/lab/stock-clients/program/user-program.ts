@@ -1,5 +1,5 @@
-// A user's program is named like a stock client: `program:<shell command>`, or `grpc-program:<shell command>` if it needs the Proxy.
-// ` #--load <shell command>` and ` #--feed <message>` can follow.
+// A user's program is named like a stock client: `program:<shell command>`, or `grpc-program:<shell command>` if it
+// needs the Proxy. ` #--load <shell command>` and ` #--feed <message>` can follow.
 
 export interface UserProgram {
   readonly command: string;

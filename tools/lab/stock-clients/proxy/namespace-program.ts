@@ -1,5 +1,5 @@
-// The first process of a network namespace. Its argument is a `NamespaceOrder` as JSON. It prints `ready` once the program that it
-// has started accepts connections, and exits with it.
+// The first process of a network namespace. Its argument is a `NamespaceOrder` as JSON. It prints `ready` once the
+// program that it has started accepts connections, and exits with it.
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { connect } from 'node:net';

@@ -1,5 +1,5 @@
-// Runs a server that listens on all interfaces in a network namespace that has only loopback. Unix sockets are not confined to a
-// namespace, so they carry its connections in and out, with the same port numbers on both sides.
+// Runs a server that listens on all interfaces in a network namespace that has only loopback. Unix sockets are not
+// confined to a namespace, so they carry its connections in and out, with the same port numbers on both sides.
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { execa } from 'execa';
@@ -72,7 +72,9 @@ export async function startIsolated({
   return resources.move();
 }
 
-/** Like `startIsolated`, but starts the server once more if it exits before it is ready. Each attempt has its own log. */
+/**
+ * Like `startIsolated`, but starts the server once more if it exits before it is ready. Each attempt has its own log.
+ */
 export async function startWithRetry(run: IsolatedRun, onRetry: () => void): Promise<AsyncDisposable> {
   try {
     return await startIsolated(run);

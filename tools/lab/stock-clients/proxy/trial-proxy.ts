@@ -48,7 +48,10 @@ export async function plannedProxy(
   };
 }
 
-/** Starts the Proxy with one retry, because it exits if a broker is slow to create its system topic, as happens on a busy machine. */
+/**
+ * Starts the Proxy with one retry, because it exits if a broker is slow to create its system topic, as happens on a
+ * busy machine.
+ */
 export async function startProxy(trial: Trial, run: IsolatedRun): Promise<AsyncDisposable> {
   const text = `the Proxy exited during startup and is started again: see ${path.basename(run.logFile)}`;
   return await startWithRetry(run, () => trial.observe('restarted', true, text));

@@ -19,7 +19,10 @@ export interface WorkloadChoice {
   readonly parts: readonly WorkloadPart[];
   /** The parts that the lab had to leave out, each with the setting or plan that is the reason. */
   readonly unusable: Readonly<Partial<Record<WorkloadPart, string>>>;
-  /** The id of a known issue that typed topics trigger on this release. Absent if there is none, or the user has left them out. */
+  /**
+   * The id of a known issue that typed topics trigger on this release. Absent if there is none, or the user has left
+   * them out.
+   */
   readonly typedTopicsIssue?: string;
 }
 

@@ -6,7 +6,9 @@ import type { TransactionDecision } from '../../judge/history/ledger.ts';
 
 const batchSize = 3;
 const shortTimerMs = { least: 500, more: 3_000 };
-/** Long timers outlast a fault or two. They fall due together at this interval, so that the log can be idle in between. */
+/**
+ * Long timers outlast a fault or two. They fall due together at this interval, so that the log can be idle in between.
+ */
 export const longTimerMs = 20_000;
 
 export interface DrawnSend {

@@ -1,4 +1,5 @@
-// The production workload: what the applications of a typical cluster send. Campaigns, `--cluster` and rehearsals share it.
+// The production workload: what the applications of a typical cluster send. Campaigns, `--cluster` and rehearsals share
+// it.
 import type { Release } from '../../../../reference-impl/base/release.ts';
 import { SetupError } from '../../../base/errors.ts';
 import { didYouMean } from '../../../base/text/nearest.ts';
@@ -65,8 +66,8 @@ export const consumerNameFor = (kind: MessageKind) => `workload_${kind}`;
 export const consumerGroupFor = (kind: MessageKind) => consumerGroupOf(consumerNameFor(kind));
 
 /**
- * Apache's `TransactionalOpBatchService` keeps a core busy whenever its last write is older than this interval, as on every former
- * master. With these values it records each ended transaction at once, and sleeps in between.
+ * Apache's `TransactionalOpBatchService` keeps a core busy whenever its last write is older than this interval, as on
+ * every former master. With these values it records each ended transaction at once, and sleeps in between.
  */
 export const unbatchedTransactions = { transactionOpBatchInterval: '3600000', transactionOpMsgMaxSize: '1' };
 

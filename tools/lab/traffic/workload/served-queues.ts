@@ -15,8 +15,8 @@ export interface ServingBroker {
 }
 
 /**
- * Reads the queues of these topics from one broker. A topic that it lacks has none, and a damaged queue ends at its first
- * undecodable or missing response. Throws if the broker does not respond.
+ * Reads the queues of these topics from one broker. A topic that it lacks has none, and a damaged queue ends at its
+ * first undecodable or missing response. Throws if the broker does not respond.
  * @param earlier an earlier read from this broker, to which only the new messages are added
  */
 export async function readQueues(
@@ -89,7 +89,10 @@ async function spansOf(operator: Operator, address: string, topic: string): Retu
   });
 }
 
-/** From a message that has just expired, a broker skips to the queue's next file, and so over messages that it still has. */
+/**
+ * From a message that has just expired, a broker skips to the queue's next file, and so over messages that it still
+ * has.
+ */
 async function* readWithoutSkips(
   operator: Operator,
   address: string,
@@ -111,7 +114,10 @@ function entryOf(message: StoredMessage, broker: ServingBroker): QueueEntry {
   return entry;
 }
 
-/** Apache's broker may fail or never answer a pull of an entry that points into other data, although it answers a pull at the queue's end. */
+/**
+ * Apache's broker may fail or never answer a pull of an entry that points into other data, although it answers a pull
+ * at the queue's end.
+ */
 async function isDamage(thrown: unknown, operator: Operator, address: string, range: QueueRange): Promise<boolean> {
   const codeOf = (error: unknown) =>
     refusalCode(error) === ResponseCode.SYSTEM_ERROR ? 'failed' : error instanceof SwitchlabError ? error.code : '';

@@ -25,7 +25,10 @@ export interface WorkloadOptions extends WorkloadTopics {
   readonly evidenceFolder: string;
   /** Sends no long timers and leaves no transaction undecided, so that a check need not wait for them. */
   readonly isBrief?: boolean;
-  /** How the pull consumers keep their offsets. By default, the last messages before an idle period can stay uncommitted. */
+  /**
+   * How the pull consumers keep their offsets. By default, the last messages before an idle period can stay
+   * uncommitted.
+   */
   readonly offsets?: Pick<BackgroundConsumerOptions, 'followsBroker' | 'commitInterval'>;
 }
 
@@ -109,7 +112,9 @@ export class Workload implements AsyncDisposable {
     this.#isIdle = false;
   }
 
-  /** Sends messages of every kind at once, so that some are in flight when it resolves. Does nothing in an idle period. */
+  /**
+   * Sends messages of every kind at once, so that some are in flight when it resolves. Does nothing in an idle period.
+   */
   async burst(): Promise<void> {
     this.#send(burstOf(this.kinds));
     await delay(this.inFlightMs);

@@ -46,7 +46,9 @@ const harm = z.strictObject({
   counted: z.enum(['acknowledged messages', 'nothing']).describe('How a report measures the damage.'),
 });
 
-/** One of some words, as the alternative to a mapping. The first schema keeps a mapping's errors from naming the words. */
+/**
+ * One of some words, as the alternative to a mapping. The first schema keeps a mapping's errors from naming the words.
+ */
 const word = <W extends string>(words: readonly W[]) =>
   z
     .string()

@@ -69,7 +69,9 @@ export function stagesOf(plan: WrittenPlan, source: PlanSource): PlanStage[] {
   return [...stages, ...looseStages(loose)];
 }
 
-/** Consecutive steps on brokers run for one group after the other. Steps that name their servers run once, as written. */
+/**
+ * Consecutive steps on brokers run for one group after the other. Steps that name their servers run once, as written.
+ */
 function looseStages(steps: readonly PlanStep[]): PlanStage[] {
   const repeats = ({ on, groups }: PlanStep) => rolesOn(on)[0] === 'broker' && groups === undefined;
   const continues = ([first]: readonly PlanStep[], step: PlanStep) =>

@@ -1,5 +1,5 @@
-// A server closes its ports before it has flushed its store, and `mqshutdown` and `kill` only send a signal. A second process
-// recovers the store before it takes the lock, so every stop has to wait for the exit.
+// A server closes its ports before it has flushed its store, and `mqshutdown` and `kill` only send a signal. A second
+// process recovers the store before it takes the lock, so every stop has to wait for the exit.
 import type { Role } from '../../settings/role.ts';
 
 const waitSecondsMax = 600;

@@ -85,7 +85,9 @@ export const instructionPartSchema = z.discriminatedUnion('kind', [
   editPart,
   settingsPart,
   manualPart,
-  /** Writes a copy of a file next to it, with changes that a later step installs; or checks that the copy is current. */
+  /**
+   * Writes a copy of a file next to it, with changes that a later step installs; or checks that the copy is current.
+   */
   z.strictObject({
     kind: z.literal('copy'),
     task: z.enum(['write', 'check']),

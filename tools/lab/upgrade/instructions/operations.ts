@@ -91,8 +91,8 @@ export function withoutStartFile(server: HostServer): PlatformOperations {
 }
 
 /**
- * Stops one server, and waits for its exit. `mqshutdown` stops every server of a role on the host, so it is used only if there is just
- * one. It fails for a broker with a Proxy although it stops it, so the wait ignores its exit code.
+ * Stops one server, and waits for its exit. `mqshutdown` stops every server of a role on the host, so it is used only
+ * if there is just one. It fails for a broker with a Proxy although it stops it, so the wait ignores its exit code.
  */
 export function shutdownParts({ host, role, address, neighbours }: HostServer, mqshutdown: string): InstructionPart[] {
   if (neighbours.length === 0)

@@ -25,7 +25,9 @@ interface Use {
   readonly part: FileChange;
 }
 
-/** Whether a command can make the changes: the path is known, and no value is masked, needs escaping, or may span lines. */
+/**
+ * Whether a command can make the changes: the path is known, and no value is masked, needs escaping, or may span lines.
+ */
 export function isPlainChange({ pathOnHost, within, changes, prepared }: SettingsEdit): boolean {
   // A rollback removes lines that a command has written.
   const isPlain = ({ key, from, to }: KeyChange) =>

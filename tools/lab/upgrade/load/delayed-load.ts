@@ -39,7 +39,10 @@ export interface DelayedCheck {
   readonly violations: readonly Violation[];
 }
 
-/** Sends delayed messages and retries some, so that masters keep appending to their logs after writes have been forbidden. */
+/**
+ * Sends delayed messages and retries some, so that masters keep appending to their logs after writes have been
+ * forbidden.
+ */
 export class DelayedLoad implements AsyncDisposable {
   readonly #site: Site;
   readonly #plan: UpgradePlan;
@@ -93,7 +96,8 @@ export class DelayedLoad implements AsyncDisposable {
   /**
    * Waits for the acknowledged messages and retries to fall due, and reports those that never arrive. Duplicates are
    * allowed, because a broker saves its progress only periodically.
-   * @param read returns what the masters have in the topic. If the plan drains stores, what was consumed counts instead.
+   * @param read returns what the masters have in the topic. If the plan drains stores, what was consumed counts
+   * instead.
    */
   async check(
     read: () => Promise<readonly Served[]>,

@@ -11,7 +11,10 @@ import type { ServingBroker } from '../../traffic/workload/served-queues.ts';
 import type { Served } from '../../judge/history/ledger.ts';
 
 const pauseMs = 250;
-/** Retries are further apart than the quiet period of `not written`, as in production, where they wait for up to 2 hours. */
+/**
+ * Retries are further apart than the quiet period of `not written`, as in production, where they wait for up to 2
+ * hours.
+ */
 const failureEveryMs = 2_000;
 
 /** Consumes the delayed messages, and sends some of them back to their broker for a retry. */

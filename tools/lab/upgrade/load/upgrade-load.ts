@@ -203,7 +203,8 @@ export class UpgradeLoad implements Load, AsyncDisposable {
       wait: 'full',
       tolerates: ['revoked-deliveries', 'slow-queues'],
     } as const;
-    // A scenario that sacrifices messages expects certain violations and sorts them itself, so its history gets no places.
+    // A scenario that sacrifices messages expects certain violations and sorts them itself, so its history gets no
+    // places.
     const judged = this.history.record(
       sacrificed === undefined
         ? { ...reading, deliveredUntilMs: Infinity }
@@ -242,7 +243,10 @@ export class UpgradeLoad implements Load, AsyncDisposable {
     };
   }
 
-  /** Stops the producers, and checks only that some replica's log has each message. @param isHarmful the plan may lose any */
+  /**
+   * Stops the producers, and checks only that some replica's log has each message.
+   * @param isHarmful the plan may lose any
+   */
   async checkLogs(isHarmful: boolean): Promise<Violation[]> {
     await this.off();
     const served = keyRows(new Set(this.#options.site.brokers.flatMap((member) => Array.from(keysStoredBy(member)))));
@@ -311,7 +315,9 @@ export class UpgradeLoad implements Load, AsyncDisposable {
     return (await Promise.all(logs)).flat();
   }
 
-  /** Waits until the consumer has received these messages or stops making progress, and returns how many are missing. */
+  /**
+   * Waits until the consumer has received these messages or stops making progress, and returns how many are missing.
+   */
   async #undelivered(served: readonly Delivery[]): Promise<number> {
     let last = { missing: -1, sinceMs: 0 };
     const poll = () => {

@@ -8,7 +8,9 @@ import type { MemberState } from '../state/member-state.ts';
 import { isOn } from '../../../base/input/settings-file.ts';
 import { replicasNeeded } from '../script/synchronous-replication.ts';
 
-/** A rule about the state after the last step. Its warning names the member's last step with the effects that caused it. */
+/**
+ * A rule about the state after the last step. Its warning names the member's last step with the effects that caused it.
+ */
 interface EndRule extends OrderRule {
   isCause(effects: Effects, member: MemberState): boolean;
 }

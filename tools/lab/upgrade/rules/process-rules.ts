@@ -80,7 +80,10 @@ export const startAfterKill: OrderRule = {
   },
 };
 
-/** What it takes for one of the remaining replicas to be elected. Null if one will be, or if no order of the steps could help. */
+/**
+ * What it takes for one of the remaining replicas to be elected. Null if one will be, or if no order of the steps could
+ * help.
+ */
 function successionRemedy(group: string, remaining: readonly SiteMember[], state: PlannedState): string | null {
   const { isRecorded, master } = state.group(group);
   if (remaining.length === 0)

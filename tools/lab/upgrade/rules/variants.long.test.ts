@@ -1,5 +1,5 @@
-// Deletes each step of the guide's upgrade paths, and swaps it with the next. The run alone decides whether a variant does
-// harm: by its steps, its messages, and whether the cluster ends upgraded and able to fail over.
+// Deletes each step of the guide's upgrade paths, and swaps it with the next. The run alone decides whether a variant
+// does harm: by its steps, its messages, and whether the cluster ends upgraded and able to fail over.
 
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';

@@ -18,7 +18,10 @@ interface Broker {
 
 /** The plain_acl.yml of each broker on both releases. */
 export class AccountFiles {
-  /** The file of the release that a broker is not set up to run. Absent while both are equal, as the preparation leaves them. */
+  /**
+   * The file of the release that a broker is not set up to run. Absent while both are equal, as the preparation leaves
+   * them.
+   */
   readonly #inactive = new Map<Broker, string>();
   #added: Account | null = null;
 

@@ -110,7 +110,10 @@ export class PlanRunner {
     return this.#done.find(({ noReturn }) => noReturn !== null)?.noReturn ?? null;
   }
 
-  /** Rolls back every started step, in reverse order. Throws `ConditionFailure` if that fails, or does not restore the servers. */
+  /**
+   * Rolls back every started step, in reverse order. Throws `ConditionFailure` if that fails, or does not restore the
+   * servers.
+   */
   async rollBack(): Promise<void> {
     if (this.noReturn !== null) throw new ConditionFailure(`Rollback is not possible: ${this.noReturn}`);
     for (let step = this.#done.at(-1); step !== undefined; step = this.#done.at(-1)) {
@@ -359,7 +362,8 @@ export class PlanRunner {
       steps,
       harms: [...this.#harms],
       gaps: writeGaps(load.attempts, this.#times),
-      // The last step of a completed plan may have retired its group. After an incomplete run, a group may still be down.
+      // The last step of a completed plan may have retired its group. After an incomplete run, a group may still be
+      // down.
       downtimes: downtimes(
         load.attempts,
         this.#startedMs,

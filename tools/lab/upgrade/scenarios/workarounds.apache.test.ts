@@ -1,4 +1,5 @@
-// Scenarios leave out the steps that avoid a known issue, so this test shows that those steps work where they are needed.
+// Scenarios leave out the steps that avoid a known issue, so this test shows that those steps work where they are
+// needed.
 import path from 'node:path';
 import { test } from 'node:test';
 import { prepareTargets } from '../../cluster/prepare-targets.ts';

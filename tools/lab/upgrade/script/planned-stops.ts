@@ -35,7 +35,10 @@ export function refusedOnPurpose(
   ).length;
 }
 
-/** Whether a group accepts no writes until a later step. A pause that ends by itself, such as an election, does not count. */
+/**
+ * Whether a group accepts no writes until a later step. A pause that ends by itself, such as an election, does not
+ * count.
+ */
 export function stopsWrites(step: ScriptStep, masters: Masters): boolean {
   const { effects, closes = [], sends } = step;
   if (effects.writes === 'forbids' || closes.length > 0) return true;

@@ -299,8 +299,8 @@ function appliesTo(member: SiteMember, step: PlanStep, state: PlannedState): boo
 }
 
 /**
- * Expands an action into steps: none if it has no members, and for `keep synchronous` and `configure` one per distinct set
- * of missing settings.
+ * Expands an action into steps: none if it has no members, and for `keep synchronous` and `configure` one per distinct
+ * set of missing settings.
  */
 function resolved(
   action: PlanAction,

@@ -33,7 +33,9 @@ export interface ScriptStep {
   /** Why rollback is impossible from this step on, or null. */
   readonly noReturn: string | null;
   readonly harm: PlanHarm | null;
-  /** The groups that acknowledge writes before the step and not after it, and the reverse. The rollback swaps the two. */
+  /**
+   * The groups that acknowledge writes before the step and not after it, and the reverse. The rollback swaps the two.
+   */
   readonly closes?: readonly string[];
   readonly opens?: readonly string[];
   /** What producers get from the members' groups after the step. */
@@ -61,5 +63,8 @@ export type Masters = ReadonlyMap<string, SiteMember> & {
   readonly leader?: SiteMember | undefined;
 };
 
-/** What a producer gets from a group. `unconfirmed` is the SLAVE_NOT_AVAILABLE of a 4.x master, which stores the message. */
+/**
+ * What a producer gets from a group. `unconfirmed` is the SLAVE_NOT_AVAILABLE of a 4.x master, which stores the
+ * message.
+ */
 export type Sends = 'acknowledged' | 'unconfirmed' | 'refused';

@@ -52,7 +52,9 @@ export function scriptOf(plan: UpgradePlan, site: Site, masters: Masters): Scrip
   return builder.finish();
 }
 
-/** Marks each step that switches servers to the release that they already have, from the start or from an included plan. */
+/**
+ * Marks each step that switches servers to the release that they already have, from the start or from an included plan.
+ */
 function withRepeatedUpgrades<S extends { readonly step: PlanStep; readonly selected: readonly SiteMember[] }>(
   steps: readonly S[],
   keepsRelease: boolean,

@@ -78,7 +78,9 @@ export function synchronousSettings(before: GroupSettings, after: GroupSettings)
   return { allAckInSyncStateSet: true, ...(minimum > 1 ? { minInSyncReplicas: minimum } : {}) };
 }
 
-/** The replication settings among `wanted` with which a group in controller mode still accepts writes after a failover. */
+/**
+ * The replication settings among `wanted` with which a group in controller mode still accepts writes after a failover.
+ */
 export function affordableSettings(
   { allAckInSyncStateSet, minInSyncReplicas }: Settings,
   replicas: readonly Settings[],
@@ -91,7 +93,9 @@ export function affordableSettings(
   };
 }
 
-/** The `minInSyncReplicas` without which a release loses messages despite `allAckInSyncStateSet`; null if it needs none. */
+/**
+ * The `minInSyncReplicas` without which a release loses messages despite `allAckInSyncStateSet`; null if it needs none.
+ */
 export function minimumInSync({ rocketmq }: Target): { readonly replicas: number; readonly issue: KnownIssue } | null {
   if (rocketmq === null) return null;
   const issue = knownIssues().find(

@@ -185,7 +185,9 @@ export class PlannedState {
     );
   }
 
-  /** Whether a step has taken a running controller off the peer list of another. As leader, that one never contacts it. */
+  /**
+   * Whether a step has taken a running controller off the peer list of another. As leader, that one never contacts it.
+   */
   get hasUnlistedController(): boolean {
     const running = this.runningControllers;
     const peersIn = ({ settings }: Setup) => String(settings.controllerDLegerPeers ?? '');

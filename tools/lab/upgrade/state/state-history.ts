@@ -7,7 +7,10 @@ interface Version {
   readonly state: MemberState;
 }
 
-/** The state of each process after each step. Only changes are kept, so it grows with the plan and not with steps times servers. */
+/**
+ * The state of each process after each step. Only changes are kept, so it grows with the plan and not with steps times
+ * servers.
+ */
 export class StateHistory {
   readonly #versions = new Map<SiteMember, Version[]>();
 

@@ -1,5 +1,6 @@
-// The files that controller mode adds to a store. Other modes neither read nor update them. If a group enters controller
-// mode again with them, a slave truncates its log to the end of an old epoch, and deletes all of it if that has expired.
+// The files that controller mode adds to a store. Other modes neither read nor update them. If a group enters
+// controller mode again with them, a slave truncates its log to the end of an old epoch, and deletes all of it if that
+// has expired.
 
 import { existsSync } from 'node:fs';
 import { rename } from 'node:fs/promises';

@@ -3,7 +3,10 @@ import { type Deadline, until } from '../../../base/waiting/until.ts';
 import { processOf } from '../site.ts';
 import type { UpgradeTrial } from '../upgrade-trial.ts';
 
-/** Starts a stopped replica of each group, and asserts that it makes no use of its log: it exits, or reports an empty one. */
+/**
+ * Starts a stopped replica of each group, and asserts that it makes no use of its log: it exits, or reports an empty
+ * one.
+ */
 export async function assertLogIsUnread(
   { site, load, runner }: UpgradeTrial,
   formerRole: 'master' | 'follower',

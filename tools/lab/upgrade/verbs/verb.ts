@@ -22,11 +22,17 @@ export interface Verb<V extends PlanVerb = PlanVerb> {
   readonly effects: VerbEffects;
   argumentEffects?(of: VerbArguments[V]): ArgumentEffects;
   readonly isForBrokers?: true;
-  /** The instruction changes a server's files only through its `settings` and `edit` parts, so later changes can be prepared. */
+  /**
+   * The instruction changes a server's files only through its `settings` and `edit` parts, so later changes can be
+   * prepared.
+   */
   readonly hasKnownEdits?: true;
   /** The time that an operator needs on one host, including typing and reading the output. */
   readonly manualSeconds?: readonly [least: number, most: number];
-  /** Carries the step out on one server of the lab, and describes what it did. The runner does a step that waits or converts. */
+  /**
+   * Carries the step out on one server of the lab, and describes what it did. The runner does a step that waits or
+   * converts.
+   */
   run?(member: SiteMember, context: ActionContext<V>): Promise<string> | string;
   /** The settings that a broker lacks. The step becomes a `set` of these. */
   missingSettings?(member: SiteMember, of: VerbArguments[V], state: PlannedState): Settings;

@@ -4,7 +4,8 @@ import type { FileAccess } from './reader.ts';
 /**
  * Finds the local files that correspond to a path on another machine. Users copy files with or without their parent
  * folders, so the file with the longest matching path suffix wins, and among those the one that shares the longest
- * folder with `reader`, because users keep the files of a host together. A variable in the name can match several files.
+ * folder with `reader`, because users keep the files of a host together. A variable in the name can match several
+ * files.
  * @param reader the file that contains the path
  */
 export function localFilesForPath(asked: string, reader: string, around: FileAccess): string[] {

@@ -1,4 +1,5 @@
-// The settings of the sample files in the distribution's `conf` folder. None of them changed between its first release and 5.3.3.
+// The settings of the sample files in the distribution's `conf` folder. None of them changed between its first release
+// and 5.3.3.
 import path from 'node:path';
 import { gte, valid } from 'semver';
 import { releaseOfImage } from './image.ts';

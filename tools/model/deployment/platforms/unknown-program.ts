@@ -19,7 +19,8 @@ export function unknownProgramIn(unknown: UnknownContainer): LeftOut[] {
   const { path, line, name, image, words, paths, replicas, sources } = unknown;
   const commands = commandsOfWords(words, line);
   const isOpen = commands.some((command) => isOpaque(command) || mayStartServer(command));
-  // The entry point of a non-Apache image may start a server, so its command alone does not prove that it runs something else.
+  // The entry point of a non-Apache image may start a server, so its command alone does not prove that it runs
+  // something else.
   const isOther = words.length > 0 && (isApacheImageOrMirror(image) || commands.every(isInert));
   const mayRun = suggestsServer(image, name, [...words, ...paths]) || image.startsWith('$');
   if (!mayRun || (isOther && !isOpen)) return [];
@@ -28,7 +29,10 @@ export function unknownProgramIn(unknown: UnknownContainer): LeftOut[] {
   return [{ path, line, why, isUnresolved: true, ...(mayHaveStore(unknown, commands) && { container }) }];
 }
 
-/** Whether a container may run a broker or a controller, judged by its script if that was given, and otherwise by its name. */
+/**
+ * Whether a container may run a broker or a controller, judged by its script if that was given, and otherwise by its
+ * name.
+ */
 function mayHaveStore({ name, image, words, scriptAt }: UnknownContainer, commands: readonly ShellCommand[]): boolean {
   const role = roleByName(name);
   const isPlausible = role === 'broker' || role === 'controller' || (role === null && isRocketMqImage(image));

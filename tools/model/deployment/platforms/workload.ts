@@ -23,7 +23,9 @@ export interface PlacedLine extends PropertyLine {
 export interface FoundConf {
   /** The file that the user edits. The line numbers in `pairs` refer to it. */
   readonly path: string;
-  /** Name of the configuration inside of `path`, such as `broker.conf` of a ConfigMap; null when it is the whole file. */
+  /**
+   * Name of the configuration inside of `path`, such as `broker.conf` of a ConfigMap; null when it is the whole file.
+   */
   readonly within: string | null;
   /** The start of the configuration in `path`, where findings about missing keys are reported. Default: 1. */
   readonly line?: number;

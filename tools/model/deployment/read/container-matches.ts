@@ -18,8 +18,8 @@ export interface Instance {
 }
 
 /**
- * Matches files by the name of their container, and the others by their settings. An ambiguous match is left out, because the
- * runbook would stop the wrong server.
+ * Matches files by the name of their container, and the others by their settings. An ambiguous match is left out,
+ * because the runbook would stop the wrong server.
  */
 export function matchContainers(files: readonly ConfFile[], instances: readonly Instance[]): Map<Instance, ConfFile> {
   const candidates = (file: ConfFile, among: readonly Instance[]) => {
@@ -50,7 +50,9 @@ export function isNamedAfter(file: ConfFile, { name, workload }: Instance): bool
   );
 }
 
-/** Whether the identity in `file` is one that the container may have. A value that cannot be filled in excludes nothing. */
+/**
+ * Whether the identity in `file` is one that the container may have. A value that cannot be filled in excludes nothing.
+ */
 function fits(file: ConfFile, { name, workload, declared }: Instance): boolean {
   if (file.role !== workload.role) return false;
   const variables = workload.environment.map(({ key, value, line, isUnresolved }) => ({

@@ -1,4 +1,5 @@
-// Implements --hosts-by-folder. A host's folder may lie below those of sites or roles, and may hold a copy of the host's own folders.
+// Implements --hosts-by-folder. A host's folder may lie below those of sites or roles, and may hold a copy of the
+// host's own folders.
 import path from 'node:path';
 import type { ConfFacts, ConfFile } from '../conf-file.ts';
 import { roleByName } from '../platforms/image.ts';
@@ -30,7 +31,8 @@ export function folderHosts(files: readonly string[], given: readonly string[]):
     String,
   );
   const isRepeated = (name: string) => parents.get(name)!.size > 1;
-  // A name tells no hosts apart if each of several numbered folders holds nothing else, as in mq-0/2026-12 and mq-1/2026-12.
+  // A name tells no hosts apart if each of several numbered folders holds nothing else, as in mq-0/2026-12 and
+  // mq-1/2026-12.
   const fillsParents = (name: string) =>
     [...parents.get(name)!].every(
       (parent) => /\d/.test(path.basename(parent)) && timesParent.get(parent)!.length === 1,
@@ -39,7 +41,8 @@ export function folderHosts(files: readonly string[], given: readonly string[]):
   const isWithinHost = (name: string) =>
     (isRepeated(name) && fillsParents(name)) ||
     [isRepeated(name), namesPurpose(name), !/\d/.test(name)].filter(Boolean).length > 1;
-  // One host can appear under several roles or groups. Under other folders, such as sites, a name can stand for several hosts.
+  // One host can appear under several roles or groups. Under other folders, such as sites, a name can stand for several
+  // hosts.
   const isListedByPurpose = (name: string) =>
     [...parents.get(name)!].every((parent) => namesPurpose(path.basename(parent)));
   return new Map(

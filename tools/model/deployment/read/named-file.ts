@@ -102,7 +102,10 @@ function fromFacts(given: Assignment | null): Pick<ConfFacts, 'from' | 'versionG
   return { from, versionGiven: true };
 }
 
-/** A `--version` above the release that the files name is probably an upgrade, but it may only correct a misleading name. */
+/**
+ * A `--version` above the release that the files name is probably an upgrade, but it may only correct a misleading
+ * name.
+ */
 function impliedFrom(release: string | null, version: string): Pick<ConfFacts, 'from' | 'isFromAssumed'> {
   const from = valid(release);
   return from !== null && lt(from, version) ? { from, isFromAssumed: true } : {};

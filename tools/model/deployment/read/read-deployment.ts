@@ -178,8 +178,8 @@ function withCompletable(files: readonly NamedFile[], unresolved: readonly LeftO
 }
 
 /**
- * For each unresolved item, the innermost folder that contains it and one of `files` that no known command reads. With a folder
- * for each host, a script of one host thus leaves the files of the others certain.
+ * For each unresolved item, the innermost folder that contains it and one of `files` that no known command reads. With
+ * a folder for each host, a script of one host thus leaves the files of the others certain.
  */
 function foldersConcerned(unresolved: readonly LeftOut[], files: readonly NamedFile[]): Set<string> {
   const unread = files.filter((file) => (file.start ?? file.workload) == null);
@@ -187,7 +187,10 @@ function foldersConcerned(unresolved: readonly LeftOut[], files: readonly NamedF
   return new Set(unresolved.flatMap((item) => foldersAround(item.path).find((folder) => folders.has(folder)) ?? []));
 }
 
-/** Gives a file that no known process reads the release of the unread containers that mount it, if they have the same one. */
+/**
+ * Gives a file that no known process reads the release of the unread containers that mount it, if they have the same
+ * one.
+ */
 function withReleaseOfMounts(files: readonly NamedFile[], unresolved: readonly LeftOut[], base: string): NamedFile[] {
   const containers = unresolved.flatMap(({ container }) => container ?? []);
   return files.map((file) => {

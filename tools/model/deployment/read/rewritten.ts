@@ -19,7 +19,8 @@ export function withRewrites(files: readonly NamedFile[], scripts: readonly Scri
       const { workload } = script;
       const search = workload === undefined ? nearest : nearestTemplates;
       const workloadFiles = workload === undefined ? [] : (byWorkload.get(workload) ?? []);
-      // A container's script can change only that container's configuration, or a template that no process reads directly.
+      // A container's script can change only that container's configuration, or a template that no process reads
+      // directly.
       const changed = [
         ...rewrite.names.flatMap((name) => search(name, script.path)),
         ...workloadFiles.filter((file) => rewrite.isOpaque || rewrite.names.some((name) => isNamed(file, name))),
@@ -46,7 +47,8 @@ function rewritten(file: NamedFile, rewrites: readonly PlacedRewrite[]): NamedFi
   const pairs = file.pairs.map((pair) => (isReplaced(pair) ? { ...pair, isUnresolved: true } : pair));
   const isPartial = file.isPartial === true || rewrites.length > 0;
   const keys = keysOfRole[file.role];
-  // A `sed` substitution can add a key only if the command names that key, or if it replaces a line that is not a setting.
+  // A `sed` substitution can add a key only if the command names that key, or if it replaces a line that is not a
+  // setting.
   const addsNoKey =
     file.isPartial !== true &&
     file.rewrittenAt === undefined &&
@@ -61,7 +63,10 @@ const marker = /\$\{?\w|\{\{|__\w+__|@\w+@|<[\w-]+>/;
 
 const names = new WeakMap<NamedFile, readonly string[]>();
 
-/** Whether `written` may refer to the file: by its local name, its name in a ConfigMap, or the path at which its process reads it. */
+/**
+ * Whether `written` may refer to the file: by its local name, its name in a ConfigMap, or the path at which its process
+ * reads it.
+ */
 function isNamed(file: NamedFile, written: string): boolean {
   if (!names.has(file)) {
     const { within, start, workload } = file;

@@ -31,7 +31,10 @@ function savedAmong(files: readonly NamedFile[]): Set<NamedFile> {
   return new Set(alone.filter((file) => file.release != null || isBeside(file)));
 }
 
-/** Gives saved files the only start command of their role, if its own file is missing: every host has a copy of that command. */
+/**
+ * Gives saved files the only start command of their role, if its own file is missing: every host has a copy of that
+ * command.
+ */
 export function joinedWithStarts(found: Found, starts: readonly StartCommand[]): Found {
   const saved = savedAmong(found.files);
   const used = [...Map.groupBy(saved, ({ role }) => role)].flatMap(([role, roleFiles]) => {
@@ -51,8 +54,8 @@ export function joinedWithStarts(found: Found, starts: readonly StartCommand[]):
 }
 
 /**
- * Replaces the generated configuration of each workload whose containers all have a saved file. A copy of the generated file
- * that is named after its pod counts as saved.
+ * Replaces the generated configuration of each workload whose containers all have a saved file. A copy of the generated
+ * file that is named after its pod counts as saved.
  */
 export function joinedWithContainers(found: Found): Found {
   const instances = instancesOf(found);
@@ -168,7 +171,8 @@ function joined(
 }
 
 function inContainer(file: NamedFile, { name, workload, declared }: Instance, isOneOfSeveral: boolean): NamedFile {
-  // A broker reports its container's address by default. That changes with each restart, so the steps must use the name.
+  // A broker reports its container's address by default. That changes with each restart, so the steps must use the
+  // name.
   const isOwnAddress = ({ key, value }: PlacedLine) =>
     ownAddressKeys.has(key) &&
     isIpAddress(value) &&

@@ -12,7 +12,10 @@ import { inferRole } from './roles.ts';
 /** The start of a condition, a loop or an inclusion in Jinja, Terraform, ERB, Go, Mustache, FreeMarker and Velocity. */
 const statement = /\{%|%\{|<%(?!=)|\{\{-? *(?:[#^>]|(?:if|range|with|include|template)\b)|<#|#(?:if|foreach|parse) *\(/;
 
-/** Reads the templates that could not be filled in. They stand for no particular server, but their fixed text can be checked. */
+/**
+ * Reads the templates that could not be filled in. They stand for no particular server, but their fixed text can be
+ * checked.
+ */
 export function unfilledTemplates(
   leftOut: readonly LeftOut[],
   input: InputFiles,
@@ -55,7 +58,10 @@ function linesInTags(text: string): Set<number> {
   return inside;
 }
 
-/** Whether `sed` or the like may replace the value, as in `brokerId=BROKER_ID`. Roles and flush types are in capitals anyway. */
+/**
+ * Whether `sed` or the like may replace the value, as in `brokerId=BROKER_ID`. Roles and flush types are in capitals
+ * anyway.
+ */
 function mayBeMarker(key: string, value: string): boolean {
   return isPlaceholder(key, value) || (/[A-Z]{2}/.test(value) && !/^(A?SYNC|(SLAVE|MASTER)\b)/.test(value));
 }

@@ -38,7 +38,10 @@ export function readTables(store: string): DamagedTable[] {
   });
 }
 
-/** Whether a topic has an attribute, such as a message type. False if the table is unreadable, which `readTables` reports. */
+/**
+ * Whether a topic has an attribute, such as a message type. False if the table is unreadable, which `readTables`
+ * reports.
+ */
 export function hasTopicAttributes(store: string): boolean {
   const file = path.join(store, 'config/topics.json');
   return contentOf(file) === 'whole' && /"attributes"\s*:\s*\{\s*"/.test(readFileSync(file, 'utf8'));

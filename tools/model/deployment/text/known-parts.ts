@@ -14,7 +14,10 @@ const expression = new RegExp(
 
 export const hasExpression = (text: string): boolean => expression.test(text);
 
-/** The literal text around the expressions of an unresolved value. Without an expression, any part of it may be replaced. */
+/**
+ * The literal text around the expressions of an unresolved value. Without an expression, any part of it may be
+ * replaced.
+ */
 export function knownPartsOf(value: string): string[] {
   return hasExpression(value) ? value.split(expression) : [];
 }

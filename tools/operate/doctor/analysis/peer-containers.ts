@@ -17,7 +17,8 @@ interface Member {
 export function peersWithoutContainer(files: readonly ConfFile[], workloads: readonly Workload[]): Diagnostic[] {
   const members = files.flatMap(memberOf);
   const [first] = members;
-  // Skip groups with a duplicate id: that is reported separately, and makes it unclear which entry belongs to which container.
+  // Skip groups with a duplicate id: that is reported separately, and makes it unclear which entry belongs to which
+  // container.
   if (first === undefined || new Set(members.map(({ entry }) => entry.id)).size < members.length) return [];
   const misplaced = members.filter((member) => isMisplaced(member, members, workloads));
   const vacant = members.length === files.length ? vacantEntries(first, members) : [];
@@ -51,13 +52,17 @@ function isMisplaced(member: Member, members: readonly Member[], workloads: read
   if (workloads.some((other) => isNeighbour(member, other) && isNamed(other, entry.host))) return true;
   const near = members.filter((other) => other === member || isNeighbour(member, other.workload));
   if (near.length < 2 || !isUnknownName(entry.host, member, workloads)) return false;
-  // If the port is published, the name may be that of the Docker host. That is unlikely if every member has a different name.
+  // If the port is published, the name may be that of the Docker host. That is unlikely if every member has a different
+  // name.
   const isPublished = docker.hasUnresolvedPorts || workload.ports.some(({ published }) => published === entry.port);
   const hosts = new Set(near.map((other) => other.entry.host));
   return !isPublished || (near.length === membersOf(file).length && hosts.size === near.length);
 }
 
-/** Returns the peer entries that match no container by id or by name, provided that all other entries are container names. */
+/**
+ * Returns the peer entries that match no container by id or by name, provided that all other entries are container
+ * names.
+ */
 function vacantEntries(first: Member, members: readonly Member[]): Peer[] {
   const isByName = members.every(
     (member) =>
@@ -70,7 +75,9 @@ function vacantEntries(first: Member, members: readonly Member[]): Peer[] {
   return membersOf(first.file).filter(({ id, host }) => !claimed.has(id) && isUnknownName(host, first, []));
 }
 
-/** Whether `host` is a name of the container, including the name `<project>-<service>-<number>` that Compose generates. */
+/**
+ * Whether `host` is a name of the container, including the name `<project>-<service>-<number>` that Compose generates.
+ */
 function isNamed({ name, docker }: Workload, host: string): boolean {
   const wanted = normalizedHost(host);
   const stem = /^(.+)[-_]\d+$/.exec(wanted)?.[1] ?? '';

@@ -28,7 +28,8 @@ export function commaSeparatorDiagnostic(broker: ConfFile, key: string, harm: (w
 
 /** Reports an entry of an address list that is not in the form host:port. */
 export function invalidAddressDiagnostic(broker: ConfFile, key: string, entry: string): Diagnostic {
-  // A space between two addresses is wrong whatever the hosts are, unless a template's statement follows, which can remove it.
+  // A space between two addresses is wrong whatever the hosts are, unless a template's statement follows, which can
+  // remove it.
   const wrongPart = /:\d+ +(?![ %]|[{<][%#]|\{\{-)(?=.*:\d)/.exec(entry)?.[0] ?? entry;
   return diagnosticAt('port', broker, key, `"${entry.trim()}" in ${key} is not in the form host:port`, wrongPart);
 }

@@ -3,8 +3,9 @@ import { tabledReleases } from '../../../../reference-impl/config/keys/tabled-re
 import type { Role } from '../../../model/deployment/role.ts';
 
 /**
- * The release as which to read the settings of a server that reports none, as standalone controllers do. The keys narrow it down to a
- * few releases. Of these, one that other servers run is preferred, and otherwise the oldest, from which an upgrade changes the most.
+ * The release as which to read the settings of a server that reports none, as standalone controllers do. The keys
+ * narrow it down to a few releases. Of these, one that other servers run is preferred, and otherwise the oldest, from
+ * which an upgrade changes the most.
  */
 export function assumedRelease(role: Role, settings: ReadonlyMap<string, string>, ofOthers: readonly string[]): string {
   const distances = [...ofOthers, ...tabledReleases].map((release) => {

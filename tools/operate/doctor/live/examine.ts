@@ -79,7 +79,10 @@ export async function examineLiveCluster(options: ExamineOptions): Promise<Exami
   };
 }
 
-/** Brokers of a group without a master do not register, so only the user's files can name such a group and its controllers. */
+/**
+ * Brokers of a group without a master do not register, so only the user's files can name such a group and its
+ * controllers.
+ */
 async function discover({ client, namesrvAddrs, say, kept = [] }: ExamineOptions) {
   const elected = kept.filter((file) => file.role === 'broker' && inControllerMode(file));
   const groups = elected.flatMap((file) => file.given('brokerName')?.value.trim() ?? []);

@@ -7,8 +7,9 @@ const movedKeys = ['storePathCommitLog', 'storePathEpochFile', 'controllerStoreP
 const anyHome = { home: '', cores: 1, hostName: '', address: '', env: {} };
 
 /**
- * Settings of a running server that may be defaults which an upgrade moves. A server reports defaults and configured values alike, and
- * does not report its home directory, so any path that ends like the default may be missing from its file.
+ * Settings of a running server that may be defaults which an upgrade moves. A server reports defaults and configured
+ * values alike, and does not report its home directory, so any path that ends like the default may be missing from its
+ * file.
  */
 export function possibleDefaults(
   role: Role,

@@ -15,7 +15,9 @@ export function unusedText({ finding, file }: Acceptance, list: string): string 
   );
 }
 
-/** The entries that would accept the warnings. Their reasons are empty, so they are refused until someone writes them. */
+/**
+ * The entries that would accept the warnings. Their reasons are empty, so they are refused until someone writes them.
+ */
 export function acceptanceOffer(findings: readonly Finding[]): string[] {
   const ids = new Set(
     findings.filter(({ severity, about }) => severity === 'warning' && !about.hidesFile).map(findingId),

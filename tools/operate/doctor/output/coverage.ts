@@ -30,7 +30,10 @@ export function coverageOf(clusters: readonly Deployment[]): { checked: string[]
   };
 }
 
-/** Known issues are reported only for a release that is known, so the same files can have more findings with `--version`. */
+/**
+ * Known issues are reported only for a release that is known, so the same files can have more findings with
+ * `--version`.
+ */
 export function uncheckedIssues(files: readonly ConfFile[]): string[] {
   return unknownIssues(files).map((clause) => `Not checked: ${clause}.`);
 }

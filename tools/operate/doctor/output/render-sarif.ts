@@ -66,7 +66,10 @@ export function renderSarif(
   return JSON.stringify(log, null, 1);
 }
 
-/** GitHub's code scanning requires a physical location without a scheme other than `file`, so a server gets a relative path. */
+/**
+ * GitHub's code scanning requires a physical location without a scheme other than `file`, so a server gets a relative
+ * path.
+ */
 function locationOf({ path: file, line }: FileLocation): Location {
   if (!isServerAddress(file))
     return { physicalLocation: { artifactLocation: { uri: uriOf(file) }, region: { startLine: line } } };

@@ -2,8 +2,8 @@ import type { Finding } from '../diagnose.ts';
 import { severities } from '../rule.ts';
 
 /**
- * The findings as every format lists them: root causes by severity, each followed by its consequences. The remedy of a summary does not
- * resolve its details, so one that is more severe becomes a root.
+ * The findings as every format lists them: root causes by severity, each followed by its consequences. The remedy of a
+ * summary does not resolve its details, so one that is more severe becomes a root.
  */
 export function inReportOrder(findings: readonly Finding[]): Finding[] {
   const byCause = Map.groupBy(findings.map(detached), ({ follows }) => follows);

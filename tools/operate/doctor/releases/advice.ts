@@ -94,8 +94,8 @@ function dataKeysFor(present: Deployment, from: string, version: string): string
 }
 
 /**
- * The release that the input names as running; null if it names none. The brokers decide, as in a rehearsal: they have the stores,
- * and other servers are often left on an older release.
+ * The release that the input names as running; null if it names none. The brokers decide, as in a rehearsal: they have
+ * the stores, and other servers are often left on an older release.
  */
 export function runningRelease({ brokers, files }: Deployment): string | null {
   return oldestRelease(brokers.length > 0 ? brokers : files);

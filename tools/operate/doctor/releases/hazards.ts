@@ -41,7 +41,10 @@ export function remedyOf(issue: KnownIssue): string {
   return issue.fixed === null ? workaround : `${workaround} The newest release has the fix.`;
 }
 
-/** The issue by which a server admits everybody. It is listed apart, because it ranks first and would hide the threats to the data. */
+/**
+ * The issue by which a server admits everybody. It is listed apart, because it ranks first and would hide the threats
+ * to the data.
+ */
 export const openAccessOf = (release: Release): KnownIssue | undefined =>
   remainingIssues(release).find(({ always, harm }) => always === true && harm === 'exposed');
 

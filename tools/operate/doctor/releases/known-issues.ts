@@ -58,7 +58,10 @@ export function issueCount(deployment: Deployment) {
   return { text, version, worst: harmLevels[named[0]!.issue.harm] };
 }
 
-/** The same deployment, as another release would read it. @param from the release that ran before, unless the files say */
+/**
+ * The same deployment, as another release would read it.
+ * @param from the release that ran before, unless the files say
+ */
 export function asRelease(
   { files, probes, workloads, auxiliaryFiles, running }: Deployment,
   version: string,

@@ -43,7 +43,10 @@ const decidingKeys = [
   ...knownIssues().flatMap(({ hits, avoid }) => Object.keys({ ...hits.settings, ...avoid?.settings })),
 ];
 
-/** A master that waits for the whole SyncStateSet ignores `inSyncReplicas`, which an earlier stage of a plan may have set. */
+/**
+ * A master that waits for the whole SyncStateSet ignores `inSyncReplicas`, which an earlier stage of a plan may have
+ * set.
+ */
 const hasEffect = (file: ConfFile, key: string) =>
   file.keys.has(key) && !(key === 'inSyncReplicas' && file.flag('allAckInSyncStateSet'));
 

@@ -1,11 +1,15 @@
-// How serious the issues of a release are. Their number decides nothing, because it mostly shows how much a release was tested.
+// How serious the issues of a release are. Their number decides nothing, because it mostly shows how much a release was
+// tested.
 import { memoized } from '../../../base/memoized.ts';
 import { isConfirmed, isWorkaroundProven } from '../../../model/known-issues/evidence.ts';
 import { type HarmLevel, hasLastingHarm, isGrave, type KnownIssue } from '../../../model/known-issues/known-issue.ts';
 import { recordedRuns } from '../../../model/known-issues/recorded-results.ts';
 import type { IssueHit } from './known-issues.ts';
 
-/** Issue classes, the most serious first. `1 fault` is a loss after one failure, whatever its timing; `data loss` needs a coincidence. */
+/**
+ * Issue classes, the most serious first. `1 fault` is a loss after one failure, whatever its timing; `data loss` needs
+ * a coincidence.
+ */
 const graveClasses = ['always', '1 fault'] as const;
 const lesserClasses = ['data loss', 'security', 'corruption', 'outage', 'other', 'unseen'] as const;
 const issueClasses = [...graveClasses, ...lesserClasses] as const;

@@ -100,7 +100,9 @@ export function withPreparedMode(deployment: Deployment): Deployment {
   return upgraded.controllerModeBrokers.length > 0 ? upgraded : deployment;
 }
 
-/** The deployment after a migration to controller mode, before a release is chosen: synchronous groups stay synchronous. */
+/**
+ * The deployment after a migration to controller mode, before a release is chosen: synchronous groups stay synchronous.
+ */
 export function asControllerModeDeployment(deployment: Deployment): Deployment {
   const migrated = new Map(
     deployment.groups

@@ -1,5 +1,5 @@
-// Adds a remedy to a cause, taken from its candidates, the doctor's rules or the known issues. The doctor is imported lazily, because
-// loading its rules takes longer than reading a small log.
+// Adds a remedy to a cause, taken from its candidates, the doctor's rules or the known issues. The doctor is imported
+// lazily, because loading its rules takes longer than reading a small log.
 import type { RepairScope } from '../../../model/procedures/instructions.ts';
 import { type Remedy, withProcedures } from '../../../model/procedures/references.ts';
 import type { RootCause } from './causes.ts';
@@ -9,7 +9,10 @@ import { textWithBasis } from '../../../model/known-issues/known-issue.ts';
 
 export interface Diagnosis extends RootCause, Remedy {
   readonly confirm: string;
-  /** The causes among which the reader has to decide; empty if the input decides. `remedy` and `confirm` then join theirs. */
+  /**
+   * The causes among which the reader has to decide; empty if the input decides. `remedy` and `confirm` then join
+   * theirs.
+   */
   readonly options: readonly CauseOption[];
 }
 

@@ -17,7 +17,10 @@ import type { Finding } from '../../doctor/diagnose.ts';
 export interface Verdict {
   /** The remaining causes: those that the input confirms or, if it confirms none, all that it does not rule out. */
   readonly candidates: readonly CauseCandidate[];
-  /** The cause, if the input confirms exactly one. Ruling out all others is not enough, because the list may be incomplete. */
+  /**
+   * The cause, if the input confirms exactly one. Ruling out all others is not enough, because the list may be
+   * incomplete.
+   */
   readonly shown: CauseCandidate | null;
   /** The condition that establishes `shown`. */
   readonly establishedBy: EvidenceCondition | null;

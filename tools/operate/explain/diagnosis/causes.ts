@@ -13,7 +13,8 @@ import { decidedByIssue } from './issue-responses.ts';
 
 /**
  * - `likely`: the input supports one cause.
- * - `possible`: it allows several, does not show the reason, could come from a healthy cluster, or is from an unchecked release or client.
+ * - `possible`: it allows several, does not show the reason, could come from a healthy cluster, or is from an unchecked
+ * release or client.
  * - `ended`: a later line shows that the fault is over.
  */
 export type Certainty = 'likely' | 'possible' | 'ended' | 'harmless';
@@ -143,7 +144,10 @@ function canCause({ match: cause }: Symptom, { match: consequence }: Symptom): b
   return !isOver && consequence.lastMs >= cause.atMs - relatedMs;
 }
 
-/** Many mistakes could make some connection fail, so a finding explains a vague line about an address only if it has that address. */
+/**
+ * Many mistakes could make some connection fail, so a finding explains a vague line about an address only if it has
+ * that address.
+ */
 function findingsOf({ signature: { rules, vague }, match, verdict }: Symptom, all: readonly Finding[]): Finding[] {
   if (verdict.finding !== undefined) return [verdict.finding];
   const address = vague === true ? match.values.address : undefined;
@@ -154,7 +158,9 @@ function findingsOf({ signature: { rules, vague }, match, verdict }: Symptom, al
   return [...new Set(ofAddress.map((finding) => finding.follows ?? finding))];
 }
 
-/** Whether the settings have a mistake that produces the symptom. A vague line of a running process is too weak a link. */
+/**
+ * Whether the settings have a mistake that produces the symptom. A vague line of a running process is too weak a link.
+ */
 function isConfirmed({ signature: { vague, impact }, match }: Symptom, findings: readonly Finding[]): boolean {
   const isLinked = vague !== true || impact === 'start' || match.values.address !== undefined;
   return isLinked && findings.some(({ severity }) => severity === 'error');
@@ -172,7 +178,10 @@ function certaintyOf(symptom: Symptom, findings: readonly Finding[]): Certainty 
   return hasOneReason && match.course === 'open' ? 'likely' : 'possible';
 }
 
-/** Current before ended, confirmed before others, specific before vague; then by impact, known issues first, consequences, recency and frequency. */
+/**
+ * Current before ended, confirmed before others, specific before vague; then by impact, known issues first,
+ * consequences, recency and frequency.
+ */
 function byLikelihood(a: RootCause, b: RootCause): number {
   const keysOf = (root: RootCause) => [
     Number(root.certainty === 'ended'),

@@ -7,9 +7,11 @@ import { Disturbances, settlingMs } from '../timeline/disturbances.ts';
 import type { LogLineSignature } from './signatures.ts';
 
 /**
- * - `side effect`: healthy clusters log it too, it occurred only around starts, stops and elections, and it has stopped.
+ * - `side effect`: healthy clusters log it too, it occurred only around starts, stops and elections, and it has
+ * stopped.
  * - `ended`: a later line of the same process shows that the fault is over.
- * - `settling`: it occurred only around starts, stops and elections, and the logs end too soon to tell whether it stops.
+ * - `settling`: it occurred only around starts, stops and elections, and the logs end too soon to tell whether it
+ * stops.
  * - `brief`: a healthy cluster may log it too, and the input does not show that it lasts.
  * - `open`: nothing shows that it is harmless or has ended.
  */
@@ -43,7 +45,10 @@ const recurringMin = 5;
 const recurringMs = 10_000;
 /** A line counts as repeating if one process logs it in this many separate episodes. */
 const returnsMin = 3;
-/** A broker retries its start every 5 s, so more attempts than this mean that the fault has lasted longer than `settlingMs`. */
+/**
+ * A broker retries its start every 5 s, so more attempts than this mean that the fault has lasted longer than
+ * `settlingMs`.
+ */
 const settlingAttempts = settlingMs / 5000;
 const laterReasonsMax = 5;
 
@@ -62,7 +67,10 @@ export class Courses {
     this.#endMs = [...evidence.activity.values()].reduce((max, { lastMs }) => Math.max(max, lastMs), -Infinity);
   }
 
-  /** Keeps only the episodes with the most serious course, so that the line quoted for a fault does not come from a clean restart. */
+  /**
+   * Keeps only the episodes with the most serious course, so that the line quoted for a fault does not come from a
+   * clean restart.
+   */
   matchOf(signature: LogLineSignature, all: readonly Episode[]): SignatureMatch {
     const byCourse = Map.groupBy(all, (episode) => this.#courseOf(signature, episode));
     const found = (['open', 'settling', 'ended', 'side effect'] as const).find((course) => byCourse.has(course))!;
@@ -87,7 +95,8 @@ export class Courses {
   }
 
   #repeats(signature: LogLineSignature, episodes: readonly Episode[]): boolean {
-    // Healthy clusters log many notices all day, so a notice counts as repeating only if it should be transient but persists.
+    // Healthy clusters log many notices all day, so a notice counts as repeating only if it should be transient but
+    // persists.
     if (signature.impact === 'notice') {
       const undisturbed = episodes.filter(
         ({ atMs, lastMs }) => atMs !== null && !this.#disturbances.covers(atMs, lastMs!),
@@ -103,7 +112,8 @@ export class Courses {
     const { atMs, lastMs } = episode;
     if (atMs === null || lastMs === null || signature.impact === 'notice') return 'open';
     const isEnded = this.#endOf(signature, episode) !== undefined;
-    // A line near a failover is harmless only if healthy clusters log it too, because some such lines are the only sign of lost messages.
+    // A line near a failover is harmless only if healthy clusters log it too, because some such lines are the only sign
+    // of lost messages.
     if (!occursWhenHealthy(signature, episode)) return isEnded ? 'ended' : 'open';
     const isNear = this.#disturbances.covers(atMs, lastMs);
     if (isEnded) return isNear || lastMs - atMs <= settlingMs ? 'side effect' : 'ended';
@@ -115,7 +125,8 @@ export class Courses {
     const lengthMs = lastMs! - atMs!;
     const sinceMs = this.#endMs - lastMs!;
     if (sinceMs >= quietMs || count <= tolerated) return true;
-    // If the signature has an `until` line, the process's own restart is no proof of recovery: the fault may have recurred.
+    // If the signature has an `until` line, the process's own restart is no proof of recovery: the fault may have
+    // recurred.
     const lastRecoveryMs = this.#disturbances.lastRecoveryMs(until === undefined ? null : process);
     const isRecurring = count >= recurringMin && lastMs! - Math.max(atMs!, lastRecoveryMs) >= recurringMs;
     if (isRecurring && sinceMs <= (2 * lengthMs) / (count - 1) + 1000) return false;
@@ -124,7 +135,8 @@ export class Courses {
 
   #endOf({ impact, until }: LogLineSignature, { process, lastMs, lastLine, values }: Episode): MarkLine | undefined {
     if (lastMs === null) return undefined;
-    // A startup fault ends only with a later start. A server that completes the same start despite the fault still has it.
+    // A startup fault ends only with a later start. A server that completes the same start despite the fault still has
+    // it.
     const isStartedAgain = impact === 'start' && (this.#beganMs.get(process) ?? -Infinity) > lastMs;
     const isLater = ({ atMs, place }: MarkLine) =>
       atMs === lastMs && place.file === lastLine?.file ? place.line >= lastLine.line : atMs !== null && atMs >= lastMs;

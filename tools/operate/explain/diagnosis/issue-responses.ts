@@ -1,4 +1,5 @@
-// A known issue records the response with which its scenario fails. That links a logged response to the issue, without a signature.
+// A known issue records the response with which its scenario fails. That links a logged response to the issue, without
+// a signature.
 import type { CertainIssue } from '../state/cluster-state.ts';
 import type { Verdict } from './candidates.ts';
 import type { SignatureMatch } from './course.ts';

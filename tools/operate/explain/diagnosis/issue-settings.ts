@@ -7,8 +7,9 @@ import { issueOf, type LogLineSignature } from './signatures.ts';
 export const settingChanged = 'setting-changed';
 
 /**
- * A switch, as `key=value`, that rules out the signature's known issue; null if there is none. Only a value that each writer of the line
- * logged at its latest start counts, and only for later lines. A configuration file may belong to another server or time.
+ * A switch, as `key=value`, that rules out the signature's known issue; null if there is none. Only a value that each
+ * writer of the line logged at its latest start counts, and only for later lines. A configuration file may belong to
+ * another server or time.
  */
 export function settingAgainst(
   signature: LogLineSignature,
@@ -30,7 +31,10 @@ export function settingAgainst(
   return null;
 }
 
-/** The same for an issue of DLedger, if no broker of the input uses it: the ordinary store logs the same lines for other reasons. */
+/**
+ * The same for an issue of DLedger, if no broker of the input uses it: the ordinary store logs the same lines for other
+ * reasons.
+ */
 export function modeAgainst(signature: LogLineSignature, mode: BrokerMode | null): string | null {
   const needsDledger = signature.issue !== undefined && signature.mode === 'dledger';
   return needsDledger && mode !== null && mode !== 'dledger' ? 'enableDLegerCommitLog=false' : null;

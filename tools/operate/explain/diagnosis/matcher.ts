@@ -37,8 +37,9 @@ function hashAt(bytes: DataView, at: number): number {
 }
 
 /**
- * Finds the fragments of all signatures in one pass. It hashes a sample of the text every few characters, and compares only the
- * fragments that have such a sample near their beginning, so the time hardly depends on the size of the catalogue.
+ * Finds the fragments of all signatures in one pass. It hashes a sample of the text every few characters, and compares
+ * only the fragments that have such a sample near their beginning, so the time hardly depends on the size of the
+ * catalogue.
  */
 export class Matcher {
   /** A bitmap of the keys of `#samples`, small enough for the CPU cache. */
@@ -91,7 +92,10 @@ export class Matcher {
   }
 }
 
-/** The next sample that passes the filter, or -1. This loop sees every byte of the logs, and is fastest in a function of its own. */
+/**
+ * The next sample that passes the filter, or -1. This loop sees every byte of the logs, and is fastest in a function of
+ * its own.
+ */
 function nextSample(bytes: DataView, filter: Uint8Array, from: number): number {
   const last = bytes.byteLength - sampleLength;
   for (let at = from; at <= last; at += stride) {

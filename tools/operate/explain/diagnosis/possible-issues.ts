@@ -2,14 +2,20 @@ import { hasLastingHarm, isGrave, type KnownIssue } from '../../../model/known-i
 import { lossTraces } from '../../../model/known-issues/traces.ts';
 import { signatures } from './signatures.ts';
 
-/** A known issue that the release and the settings allow. Logs can be incomplete, so a missing line does not rule it out. */
+/**
+ * A known issue that the release and the settings allow. Logs can be incomplete, so a missing line does not rule it
+ * out.
+ */
 export interface PossibleIssue {
   readonly issue: KnownIssue;
   /** How to tell whether it occurred. */
   readonly check: string;
 }
 
-/** The issues with lasting harm: first the grave ones, then those that are specific to fewer modes and that a release fixes. */
+/**
+ * The issues with lasting harm: first the grave ones, then those that are specific to fewer modes and that a release
+ * fixes.
+ */
 export function possibleIssues(ofCluster: readonly KnownIssue[]): PossibleIssue[] {
   const rank = (issue: KnownIssue) => (isGrave(issue) ? 0 : issue.hits.modes.length + (issue.fixed === null ? 2 : 0));
   return ofCluster

@@ -1,7 +1,7 @@
 // matrix/signatures/<area>.yaml: the log lines, exceptions and response remarks that show a fault.
-// testing/signatures*.test.ts check their references, and each fragment against the cached jars of 4.9.3, 4.9.7, 5.1.4, 5.3.3, 5.5.0 and 5.5.1.
-// evidence/marks.yaml has lines that show no fault, but end one or tell its causes apart.
-// A line that is an event of the timeline belongs in timeline/event-lines.ts instead.
+// testing/signatures*.test.ts check their references, and each fragment against the cached jars of 4.9.3, 4.9.7, 5.1.4,
+// 5.3.3, 5.5.0 and 5.5.1. evidence/marks.yaml has lines that show no fault, but end one or tell its causes apart. A
+// line that is an event of the timeline belongs in timeline/event-lines.ts instead.
 import { globSync } from 'node:fs';
 import path from 'node:path';
 import { satisfies, validRange } from 'semver';
@@ -32,8 +32,9 @@ const fragment = z.strictObject({
   /** Instead of a class and releases, for text that is not in RocketMQ's jars. */
   origin: z.enum(['java', 'library', 'script', 'client']).optional(),
   /**
-   * Regular expression that the entry, with its stack trace, must match too. Its named groups are values for `cause`. Occurrences
-   * with different values of `address` are judged separately. If there is a group `row`, the line on which the match ends is quoted.
+   * Regular expression that the entry, with its stack trace, must match too. Its named groups are values for `cause`.
+   * Occurrences with different values of `address` are judged separately. If there is a group `row`, the line on which
+   * the match ends is quoted.
    */
   pattern: text.optional(),
 });
@@ -75,7 +76,10 @@ const candidate = z.strictObject({
   remedy: text,
   procedures: procedureReferences.optional(),
   harmless: z.literal(true).optional(),
-  /** True if the cause is that the server which was asked is not running, not reachable or silent. A response rules it out. */
+  /**
+   * True if the cause is that the server which was asked is not running, not reachable or silent. A response rules it
+   * out.
+   */
   unreachable: z.literal(true).optional(),
   /** Any one of these conditions refutes the cause. `because` is printed. */
   ruledOutBy: z.array(condition.extend({ because: text })).default([]),
@@ -118,17 +122,24 @@ const signature = z.strictObject({
   /** The log files that contain the cause, if no signature in `follows` matches. */
   see: z.array(text).default([]),
   /**
-   * Set if the line occurs briefly around a start, a stop or an election. It is then likely only if it lasts. A `notice`
-   * that lasts is no longer harmless.
-   * - `seen`: a healthy cluster in golden/logs or golden/scenarios has logged it, which a test checks. Only such a line can be a harmless side effect.
+   * Set if the line occurs briefly around a start, a stop or an election. It is then likely only if it lasts. A
+   * `notice` that lasts is no longer harmless.
+   * - `seen`: a healthy cluster in golden/logs or golden/scenarios has logged it, which a test checks. Only such a line
+   * can be a harmless side effect.
    * - `expected`: that follows only from the source code.
    */
   transient: z.enum(['seen', 'expected']).optional(),
-  /** Set on a `notice` that a healthy cluster in golden/ has logged, which a test checks. Others are only probably harmless. */
+  /**
+   * Set on a `notice` that a healthy cluster in golden/ has logged, which a test checks. Others are only probably
+   * harmless.
+   */
   seenHealthy: z.literal(true).optional(),
   /** How often every healthy server logs a transient line while it starts. */
   tolerated: z.number().int().positive().optional(),
-  /** The ids of the marks with which the same process shows that the fault is over. Default for `start`: a later start that succeeds. */
+  /**
+   * The ids of the marks with which the same process shows that the fault is over. Default for `start`: a later start
+   * that succeeds.
+   */
   until: z.array(id).optional(),
   /** True if the line shows that something failed but not why. It ranks below other causes, and is never likely. */
   vague: z.literal(true).optional(),

@@ -26,7 +26,8 @@ export function isOverruledByResponse({ signature, match }: Symptom): boolean {
 }
 
 /**
- * Converts a doctor finding in mqadmin output into a symptom. It is marked as vague, so that log lines with a specific reason rank higher.
+ * Converts a doctor finding in mqadmin output into a symptom. It is marked as vague, so that log lines with a specific
+ * reason rank higher.
  */
 export function tableSymptom({ finding: { rule, caseName, severity, text, about }, places }: TableFinding): Symptom {
   const id = `${rule.id}/${caseName}`;

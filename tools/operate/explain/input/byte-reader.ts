@@ -58,7 +58,9 @@ export async function formatOf(reader: ByteReader): Promise<'text' | 'tar' | 'zi
   return otherPacking.test(start.toString('hex', 0, 8)) ? 'unsupported' : 'text';
 }
 
-/** The oldest tar format has no magic number, so a valid checksum counts too. The checksum field is summed as spaces. */
+/**
+ * The oldest tar format has no magic number, so a valid checksum counts too. The checksum field is summed as spaces.
+ */
 function isTarHeader(block: Buffer): boolean {
   if (!block.includes(0)) return false;
   if (block.toString('latin1', 257, 262) === 'ustar') return true;

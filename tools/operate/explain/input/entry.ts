@@ -141,7 +141,8 @@ export class LogEntry {
       if (this.#atMs === episode.lastMs) episode.lastLine = { file: this.#file, line: this.#numbers[0]! };
       episodes.compare(episode, found?.groups ?? {});
       episode.attempts = Math.max(episode.attempts, Number(retryNumber.exec(this.#lines[index]!)?.[1] ?? 0));
-      // A response that reports a failed connection, as that of a proxy can, does not come from the server that is missing.
+      // A response that reports a failed connection, as that of a proxy can, does not come from the server that is
+      // missing.
       this.#recordReasons(episode, reasons, signature.unreachable === true ? index + 1 : index);
       const below = [...matched].flatMap(([{ id }, other]) => (other.index > index ? [id] : []));
       episode.below = episode.below?.filter((id) => below.includes(id)) ?? below;

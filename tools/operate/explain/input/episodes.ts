@@ -13,7 +13,10 @@ export interface Episode extends Occurrences {
   readonly process: string;
   /** Named groups of the signature's pattern, in the earliest entry. */
   values: Readonly<Record<string, string>>;
-  /** The fragment that the earliest entry matched. `release` and `isOtherClient` describe the program that logged that entry. */
+  /**
+   * The fragment that the earliest entry matched. `release` and `isOtherClient` describe the program that logged that
+   * entry.
+   */
   fragment: LogFragment;
   release: string | null;
   isOtherClient: boolean;
@@ -45,7 +48,10 @@ export interface Episode extends Occurrences {
   readonly contradicted: Set<Comparison>;
 }
 
-/** A gap longer than this starts a new episode. It exceeds the servers' slowest periodic check, which runs once a minute. */
+/**
+ * A gap longer than this starts a new episode. It exceeds the servers' slowest periodic check, which runs once a
+ * minute.
+ */
 const pauseMs = 90_000;
 /** Beyond this limit, occurrences are added to existing episodes, so that memory does not grow with the log. */
 const episodesMax = 2000;

@@ -65,7 +65,10 @@ function levelOf(word: string | undefined): Level {
 export const exceptionLine =
   /^(?!\s*at ).{0,200}?\b([a-z]\w{0,40}\.(?:[A-Z][\w$]{0,80})?(?:Exception|Error|Throwable))(?::|\s*$)/;
 
-/** Captures pod, service, two forms of a path, and host. The groups are unnamed, because names would cost an object per line. */
+/**
+ * Captures pod, service, two forms of a path, and host. The groups are unnamed, because names would cost an object per
+ * line.
+ */
 const prefix = new RegExp(
   `^(?:${[
     String.raw`\[pod/([^/\]]+/[^/\]]+)\] ?`, // kubectl logs --prefix
@@ -85,7 +88,10 @@ export interface Unwrapped {
   readonly path?: string | undefined;
 }
 
-/** A line as its process wrote it, without what Docker, Kubernetes, journalctl or grep added. JSON can hold several lines. */
+/**
+ * A line as its process wrote it, without what Docker, Kubernetes, journalctl or grep added. JSON can hold several
+ * lines.
+ */
 export function unwrapped(line: string): Unwrapped {
   if (line.startsWith('{"')) return { text: jsonMessage(line) };
   const found = prefix.exec(line)!;

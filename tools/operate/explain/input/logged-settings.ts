@@ -1,4 +1,5 @@
-// The settings that a server lists when it starts (`INFO main - brokerRole=SLAVE`), and those that `mqadmin getBrokerConfig` prints.
+// The settings that a server lists when it starts (`INFO main - brokerRole=SLAVE`), and those that
+// `mqadmin getBrokerConfig` prints.
 import { everyKeyOf } from '../../../../reference-impl/config/keys-at.ts';
 import { type Role, roles } from '../../../model/deployment/role.ts';
 import { detachedCopy } from './quote.ts';

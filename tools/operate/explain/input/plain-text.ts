@@ -16,8 +16,8 @@ const substitutes: readonly (readonly [RegExp, string])[] = [
 const anySubstitute = new RegExp(substitutes.map(([{ source }]) => source).join('|'));
 
 /**
- * Matches a logged setting, in which a stray character comes from the configuration, and a JSON line, which a replaced quote
- * would break. The message in a JSON line is converted after parsing.
+ * Matches a logged setting, in which a stray character comes from the configuration, and a JSON line, which a replaced
+ * quote would break. The message in a JSON line is converted after parsing.
  */
 const verbatim = /^(?:[ -~]{1,200} - )?\w+ *=|^\{"/;
 

@@ -21,7 +21,9 @@ export const lineMax = 256 * 1024;
  */
 const streamsMax = 2000;
 const none: readonly FragmentOccurrence[] = [];
-/** Matches a stack frame or a class name in a message, but not a main class or provider in a script or configuration. */
+/**
+ * Matches a stack frame or a class name in a message, but not a main class or provider in a script or configuration.
+ */
 const traceOfRocketMq = /(?:\bat |")org\.apache\.rocketmq\.[\w.$<>]+\(/;
 /** A mark can be a single word, such as the name of a setting, which any document may contain. */
 const isOfLog = ({ hit }: FragmentOccurrence) => hit.signatures.length > 0 || hit.text.includes(' ');

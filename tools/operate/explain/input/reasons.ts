@@ -22,7 +22,10 @@ const lostConnection =
 /** DLedger signals the refusals of its protocol, such as of an unknown index, by exceptions with these codes. */
 const raftRefusal = /DLedgerException: \[code=4\d\d,name=(?!DISK)/;
 
-/** Whether a line has an exception that no start or stop of a server explains. In a response, only the server's own text counts. */
+/**
+ * Whether a line has an exception that no start or stop of a server explains. In a response, only the server's own text
+ * counts.
+ */
 export function hasUnexpectedException(line: string): boolean {
   const lastResponse = line.split(responseText).at(-1)!;
   return (
@@ -32,7 +35,10 @@ export function hasUnexpectedException(line: string): boolean {
   );
 }
 
-/** Normalizes a line, so that lines that differ only in addresses, offsets and times are equal. Response codes are preserved. */
+/**
+ * Normalizes a line, so that lines that differ only in addresses, offsets and times are equal. Response codes are
+ * preserved.
+ */
 export function reasonKind(line: string): string {
   return line
     .slice(0, 300)
@@ -49,7 +55,9 @@ export function releaseIn(entry: string): string | null {
   return jarName.exec(entry)?.[1] ?? null;
 }
 
-/** The Go client's log format, source files of other languages in a trace, and the packages of the Java client for gRPC. */
+/**
+ * The Go client's log format, source files of other languages in a trace, and the packages of the Java client for gRPC.
+ */
 const otherClient =
   /\blevel=\w+ msg=|\w\.(?:go|cpp|cc|rs|js):\d|\w\.py", line \d|\w\.cs:line \d|\borg\.apache\.rocketmq\.client\.(?:java|apis)\./;
 

@@ -33,8 +33,8 @@ export class UnexplainedEntries {
   }
 
   /**
-   * The counter for an entry, or null if the table is full. To bound memory, new exceptions are grouped by text at first, by origin
-   * after `kindsMax` kinds, and by site alone after twice as many.
+   * The counter for an entry, or null if the table is full. To bound memory, new exceptions are grouped by text at
+   * first, by origin after `kindsMax` kinds, and by site alone after twice as many.
    */
   counterOf(text: string, origin: Origin | null): Occurrences | null {
     const family = origin && origin.message + origin.site;
@@ -51,7 +51,10 @@ export class UnexplainedEntries {
     return kind.seen;
   }
 
-  /** Most frequent first. Exceptions of one origin whose texts never repeat are one kind, since each may quote another id or name. */
+  /**
+   * Most frequent first. Exceptions of one origin whose texts never repeat are one kind, since each may quote another
+   * id or name.
+   */
   ranked(): Occurrences[] {
     const groups = Map.groupBy(this.#kinds, ([key, { seen, family }]) => (seen.count === 1 ? (family ?? key) : key));
     return Array.from(groups.values(), (group) => group.map(([, { seen }]) => seen))
@@ -72,7 +75,10 @@ function merged(a: Occurrences, b: Occurrences): Occurrences {
 const excerptEntriesMax = 1000;
 const repeatsMin = 3;
 
-/** The unexplained entries without a warning or an exception. Someone who pastes an excerpt full of one such line asks about that line. */
+/**
+ * The unexplained entries without a warning or an exception. Someone who pastes an excerpt full of one such line asks
+ * about that line.
+ */
 export class RoutineEntries {
   readonly #kinds = new UnexplainedEntries(Infinity);
   #count = 0;

@@ -7,9 +7,9 @@ import type { Occurrences } from '../input/quote.ts';
 import { clockTimeText, dateText, type LoggedEvent } from '../timeline/cluster-logs.ts';
 
 /**
- * Builds the output of `--json`. Like the times in the logs, its times have no time zone. `candidates` are the open causes of a
- * symptom, `laterReasons` the exceptions and responses of later entries than the quoted one, and `otherLosses` truncations by
- * unidentified brokers. `traces` has the first occurrence per broker.
+ * Builds the output of `--json`. Like the times in the logs, its times have no time zone. `candidates` are the open
+ * causes of a symptom, `laterReasons` the exceptions and responses of later entries than the quoted one, and
+ * `otherLosses` truncations by unidentified brokers. `traces` has the first occurrence per broker.
  */
 export function incidentJson(incident: Incident) {
   const { causes, notices, groups, clocks, formats } = incident;

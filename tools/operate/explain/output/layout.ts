@@ -44,7 +44,9 @@ export function section(title: string, entries: readonly string[]): string {
   return entries.length === 0 ? '' : [title, ...entries.map((entry) => `  ${entry}`)].join('\n');
 }
 
-/** A line for each file or member that was not read. Members that are not logs share one, since there can be thousands. */
+/**
+ * A line for each file or member that was not read. Members that are not logs share one, since there can be thousands.
+ */
 export function unreadLines({ problems, skipped }: Pick<LogEvidence, 'problems' | 'skipped'>): string[] {
   const more = skipped.length > skippedMax ? ` and ${skipped.length - skippedMax} more, which --json lists` : '';
   const others = `not read, because the name has no .log, .out or .txt: ${skipped.slice(0, skippedMax).join(', ')}${more}`;

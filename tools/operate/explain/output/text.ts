@@ -137,7 +137,10 @@ function notUnderstood(incident: Incident, isVerbose: boolean, isAnswered: boole
   ];
 }
 
-/** Lists the earliest kind of unexplained message, which often causes the others, the most frequent kinds, and repeated exceptions. */
+/**
+ * Lists the earliest kind of unexplained message, which often causes the others, the most frequent kinds, and repeated
+ * exceptions.
+ */
 function unexplained(kinds: readonly Occurrences[], noun: string, repeated: ReadonlySet<Occurrences>): string[] {
   const timeOf = ({ atMs }: Occurrences) => atMs ?? Number.MAX_SAFE_INTEGER;
   const [first] = kinds.toSorted((a, b) => timeOf(a) - timeOf(b) || a.places[0]!.line - b.places[0]!.line);

@@ -35,7 +35,10 @@ export interface ServerSettings {
   readonly valueOf: (key: string) => string | undefined;
 }
 
-/** The doctor is imported only if there is something to judge, because loading its rules takes longer than reading a small log. */
+/**
+ * The doctor is imported only if there is something to judge, because loading its rules takes longer than reading a
+ * small log.
+ */
 export async function clusterState(
   found: FoundFiles,
   evidence: LogEvidence,

@@ -1,4 +1,5 @@
-// Runs the doctor on everything in the input that describes the cluster: configuration files, logged settings, and tables of mqadmin.
+// Runs the doctor on everything in the input that describes the cluster: configuration files, logged settings, and
+// tables of mqadmin.
 import path from 'node:path';
 import { SetupError } from '../../../base/errors.ts';
 import type { ConfFile } from '../../../model/deployment/conf-file.ts';
@@ -75,10 +76,15 @@ function configuredClusters(
   }
 }
 
-/** Rules that logged settings cannot decide: a server never logs the unknown keys that D6 checks, nor the contents of its accounts file. */
+/**
+ * Rules that logged settings cannot decide: a server never logs the unknown keys that D6 checks, nor the contents of
+ * its accounts file.
+ */
 export const undecidable = ['D6', 'D63/no-accounts'];
 
-/** Returns the doctor's findings in the logged settings, except those that depend on information that the logs may lack. */
+/**
+ * Returns the doctor's findings in the logged settings, except those that depend on information that the logs may lack.
+ */
 function loggedFindings(files: readonly ConfFile[], settings: LogEvidence['settings']): Finding[] {
   if (files.length === 0) return [];
   const inLog = (server: string, line: number) => {
@@ -91,7 +97,8 @@ function loggedFindings(files: readonly ConfFile[], settings: LogEvidence['setti
   };
   const isUndecidable = (finding: Finding) =>
     undecidable.includes(finding.rule.id) || undecidable.includes(kindOf(finding));
-  // The logs rarely cover every server, so declare an unresolved start command. The doctor then reports no server as missing.
+  // The logs rarely cover every server, so declare an unresolved start command. The doctor then reports no server as
+  // missing.
   const unresolvedStarts = [{ path: files[0]!.path, line: 1 }];
   const certain = diagnose(new Deployment(files, [], [], [], null, [], unresolvedStarts)).filter(
     ({ assumption, follows, about }) => assumption === null && follows === null && about.harm !== 'release',

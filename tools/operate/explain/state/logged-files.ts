@@ -1,4 +1,5 @@
-// Converts logged settings into configuration files for the doctor's rules, as `doctor --live` does with settings read from servers.
+// Converts logged settings into configuration files for the doctor's rules, as `doctor --live` does with settings read
+// from servers.
 import { keysAt } from '../../../../reference-impl/config/keys-at.ts';
 import { tabledReleases } from '../../../../reference-impl/config/keys/tabled-releases.ts';
 import { emptySnapshot, noBrokerState, type Snapshot } from '../../../model/cluster/snapshot.ts';
@@ -28,7 +29,8 @@ export function loggedFiles(
   { settings, facts }: Pick<LogEvidence, 'settings' | 'facts'>,
   release: string | null,
 ): ConfFile[] {
-  // Since 5.0.0, the logged settings lack the broker's name, cluster and id. The name is taken from the "boot success" line.
+  // Since 5.0.0, the logged settings lack the broker's name, cluster and id. The name is taken from the "boot success"
+  // line.
   const names = new Map(
     facts.flatMap(({ what, process, words }) => (what === 'started' ? [[process, words.group!]] : [])),
   );
@@ -41,7 +43,10 @@ export function loggedFiles(
   });
 }
 
-/** Returns the newest release that has all keys of an excerpt. Null for a complete list, whose keys identify the release exactly. */
+/**
+ * Returns the newest release that has all keys of an excerpt. Null for a complete list, whose keys identify the release
+ * exactly.
+ */
 function releaseOfExcerpt(role: Role, { fields }: LoggedSettings): string | null {
   if (anchors[role]?.every((key) => fields.has(key)) !== false) return null;
   const keys = Array.from(fields.keys(), keyOfField);

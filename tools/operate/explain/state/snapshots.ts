@@ -1,4 +1,5 @@
-// Converts mqadmin output into the `Snapshot` that `doctor --live` would have read. Values that the output lacks stay null.
+// Converts mqadmin output into the `Snapshot` that `doctor --live` would have read. Values that the output lacks stay
+// null.
 import {
   type BrokerSnapshot,
   type ControllerSnapshot,
@@ -77,7 +78,10 @@ function namesrvsOf({ clusterList }: AdminTables, places: Map<string, QuotedLine
   return [{ ...server(namesrvName), role: 'namesrv', groups: new Map(groups) }];
 }
 
-/** Applies one controller's response to all of its peers. Returns nothing if the output was truncated before the leader's address. */
+/**
+ * Applies one controller's response to all of its peers. Returns nothing if the output was truncated before the
+ * leader's address.
+ */
 function controllersOf({ controllers }: AdminTables, places: Map<string, QuotedLine>): ControllerSnapshot[] {
   if (controllers === null || !controllers.values.has('ControllerLeaderAddress')) return [];
   const { values, peers, place } = controllers;

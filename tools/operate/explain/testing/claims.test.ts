@@ -1,5 +1,5 @@
-// Tests the rules that apply to every signature: a response, a number or a repetition can rule a cause out, and no cause is likely
-// on an unchecked release or client.
+// Tests the rules that apply to every signature: a response, a number or a repetition can rule a cause out, and no
+// cause is likely on an unchecked release or client.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { type LogLineSignature, signatures } from '../diagnosis/signatures.ts';

@@ -41,8 +41,8 @@ export function detectClockSkews({ facts }: LogEvidence): ClockSkew[] {
 }
 
 /**
- * A controller logs an election before it is committed. If it has just lost its majority, only the next leader commits it.
- * Returns that change of leader, if it can explain why the broker became master (`turn`) long after the election.
+ * A controller logs an election before it is committed. If it has just lost its majority, only the next leader commits
+ * it. Returns that change of leader, if it can explain why the broker became master (`turn`) long after the election.
  */
 export function leaderThatCommitted(
   leaders: readonly LogEvent[],

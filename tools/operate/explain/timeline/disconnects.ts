@@ -23,7 +23,8 @@ const stoppingMs = 60_000;
 /**
  * Returns the controllers' last loss of contact with a broker in the interval, or null if there was none or the broker
  * had reconnected by `toMs`. A loss just before `toMs` counts in any case, because the controllers act on it at once.
- * @param decidedBy the log source of the controller that acted. What it saw takes precedence, because others may have been cut off.
+ * @param decidedBy the log source of the controller that acted. What it saw takes precedence, because others may have
+ * been cut off.
  */
 export function disconnectOf(
   logs: ClusterLogs,

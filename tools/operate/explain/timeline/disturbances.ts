@@ -21,7 +21,10 @@ interface Span {
   toMs: number;
 }
 
-/** The disturbed periods in a set of logs. Timestamps are not corrected, because `settlingMs` covers ordinary clock skew. */
+/**
+ * The disturbed periods in a set of logs. Timestamps are not corrected, because `settlingMs` covers ordinary clock
+ * skew.
+ */
 export class Disturbances {
   /** Sorted and disjoint. */
   readonly #spans: Span[] = [];

@@ -64,7 +64,10 @@ export const eventLines = {
     has: /brokerName: (?<group>.*), brokerId: (?<id>\d+)$/,
     seen: ['5.3.3', '5.5.0'],
   },
-  /** The controller begins no election for a lost broker, because the broker is not the master or the controller is not the leader. */
+  /**
+   * The controller begins no election for a lost broker, because the broker is not the master or the controller is not
+   * the leader.
+   */
   lossIgnored: {
     begins: 'The broker with brokerId: ',
     has: /brokerId: (?<id>\d+) in broker-set: (?<group>.*) has been inactive$/,

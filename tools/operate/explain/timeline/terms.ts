@@ -103,7 +103,9 @@ function masterBefore(logs: ClusterLogs, group: string, firstEpoch: number): Log
   return [{ master, id, epoch, atMs: fact.atMs, cause: null, why, places: [fact.place] }];
 }
 
-/** What led to the first logged election: the failed attempts before it, and the brokers that were lost when they began. */
+/**
+ * What led to the first logged election: the failed attempts before it, and the brokers that were lost when they began.
+ */
 function preludeOf(logs: ClusterLogs, group: string, election: LogEvent) {
   const failed = logs.of('unelected', { group }).filter((fact) => isBefore(fact, election));
   const attempt = failed[0] ?? election;
@@ -276,7 +278,9 @@ function absenceAt(logs: ClusterLogs, master: LoggedBroker, fromMs: number, elec
     : { cause: absence.cause, why: absence.text, places: absence.places };
 }
 
-/** Whether a master was only cut off from a NameServer: it logged no stop or restart, and stepped down at the election. */
+/**
+ * Whether a master was only cut off from a NameServer: it logged no stop or restart, and stepped down at the election.
+ */
 function keptRunning(
   logs: ClusterLogs,
   master: LoggedBroker,

@@ -15,7 +15,9 @@ export interface GroupTimeline {
   readonly setChanges: readonly LoggedEvent[];
   /** Events in which acknowledged messages may have been lost. */
   readonly losses: readonly LoggedEvent[];
-  /** Addresses of former masters in controller mode whose truncations are unknown, because their `store.log` is missing. */
+  /**
+   * Addresses of former masters in controller mode whose truncations are unknown, because their `store.log` is missing.
+   */
   readonly withoutStoreLog: readonly string[];
 }
 

@@ -47,7 +47,9 @@ class Follower {
     await this.#operator.execute(this.#operator.steps[number - 1]!.hand);
   }
 
-  /** Waits for a warning from `follow`, starts the server that it names, and waits until `follow` offers a step again. */
+  /**
+   * Waits for a warning from `follow`, starts the server that it names, and waits until `follow` offers a step again.
+   */
   async applyRemedy(warning: RegExp): Promise<void> {
     await this.following.says(warning);
     const printed = this.following.lines.findLast((line) => warning.test(line))!;

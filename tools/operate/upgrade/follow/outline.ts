@@ -1,4 +1,5 @@
-// The structure of a runbook, derived from its steps alone: what happens to each server, and which steps belong together.
+// The structure of a runbook, derived from its steps alone: what happens to each server, and which steps belong
+// together.
 import { isDeepStrictEqual } from 'node:util';
 import type { StepsFile } from '../runbook/steps-file.ts';
 import {
@@ -96,7 +97,10 @@ function stepsOn({ name, runs }: StepsFile['servers'][number], all: readonly Sto
   });
 }
 
-/** Splits the steps into sections. A new section begins with each stage, and each time a stage repeats for the next server. */
+/**
+ * Splits the steps into sections. A new section begins with each stage, and each time a stage repeats for the next
+ * server.
+ */
 function sectionsOf(steps: readonly StoredStep[], servers: readonly Server[]): Section[] {
   const sections: StoredStep[][] = [];
   const roleOf = (step: StoredStep) => servers.find(({ name }) => name === step.servers[0])!.role;
@@ -114,8 +118,8 @@ function sectionsOf(steps: readonly StoredStep[], servers: readonly Server[]): S
 }
 
 /**
- * Whether a server is stopped just before `step` and a later step starts it, or is read-only for a stop of its whole group.
- * Replicas that restart in turn while their group is closed each have a section of their own.
+ * Whether a server is stopped just before `step` and a later step starts it, or is read-only for a stop of its whole
+ * group. Replicas that restart in turn while their group is closed each have a section of their own.
  */
 function isInterruptedAt(server: Server, step: StoredStep, servers: readonly Server[]): boolean {
   if (periodAround(server, step, stops, launches) !== null) return true;
@@ -131,7 +135,10 @@ function isInterruptedAt(server: Server, step: StoredStep, servers: readonly Ser
   );
 }
 
-/** The steps of a server that begin a state before `step`, and end it with `step` or later; null if it is not in that state. */
+/**
+ * The steps of a server that begin a state before `step`, and end it with `step` or later; null if it is not in that
+ * state.
+ */
 function periodAround(
   { steps }: Server,
   step: StoredStep,

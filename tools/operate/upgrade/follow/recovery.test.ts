@@ -23,7 +23,10 @@ const stepOf = (verb: string, name: string, { runbook, script } = orders) =>
 const forbid = stepOf('forbid writes', master);
 const stopMaster = stepOf('stop', master);
 
-/** Simulates an operator who follows the instructions until `done` steps are complete. `printed` returns the output after that point. */
+/**
+ * Simulates an operator who follows the instructions until `done` steps are complete. `printed` returns the output
+ * after that point.
+ */
 function after(done: number, site: SimulatedSite = orders) {
   const run = new SimulatedRun(site, referenceOf(site), true);
   run.obeyUntil(() => run.tracker.done >= done && run.transcript.at(-1)!.includes(' > '));

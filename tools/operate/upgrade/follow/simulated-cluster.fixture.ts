@@ -30,8 +30,8 @@ interface Process {
 }
 
 /**
- * A cluster that a test controls step by step, to check the wording and timing of messages. It needs only a `steps.json`.
- * The model in `simulation` checks that the advice is right.
+ * A cluster that a test controls step by step, to check the wording and timing of messages. It needs only a
+ * `steps.json`. The model in `simulation` checks that the advice is right.
  */
 export class SimulatedCluster {
   /** Replicas that are running but have not caught up. */

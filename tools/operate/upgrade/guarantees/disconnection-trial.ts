@@ -187,7 +187,8 @@ async function disconnectMaster(trial: Trial, hasOwnTimeouts: boolean, onProgres
   } finally {
     // This wait can take minutes, in which a running producer would lose more than a real client does.
     await trial.with(GroupCheck).outlastFaults();
-    // The rehearsal's verdict takes the timeline's violations from the history. Ending the trial at one would hide a loss.
+    // The rehearsal's verdict takes the timeline's violations from the history. Ending the trial at one would hide a
+    // loss.
     trial.with(GroupCheck).timeline();
   }
 }

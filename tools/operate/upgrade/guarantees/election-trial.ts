@@ -15,8 +15,8 @@ export interface Election {
 }
 
 /**
- * Kills the master of each group, waits for its successor, and restarts it as a slave. The logs are equal at the kill, so even an
- * asynchronous group must keep every message. Throws `ConditionFailure` if a group does not recover.
+ * Kills the master of each group, waits for its successor, and restarts it as a slave. The logs are equal at the kill,
+ * so even an asynchronous group must keep every message. Throws `ConditionFailure` if a group does not recover.
  */
 export async function runElectionTrial(
   site: Site,

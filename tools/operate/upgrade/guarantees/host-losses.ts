@@ -4,7 +4,9 @@ import { domainsText, effectsText } from '../../doctor/analysis/loss-text.ts';
 import { finalDeploymentOf, type UserFiles } from '../runbook/planned-deployments.ts';
 
 const ofControllers: readonly EffectKind[] = ['no-failover', 'only-controller', 'controller-majority'];
-/** The effects that the layout was meant to prevent. Others, such as the outage of a fixed master, come with the mode. */
+/**
+ * The effects that the layout was meant to prevent. Others, such as the outage of a fixed master, come with the mode.
+ */
 const flaws = new Set<EffectKind>([
   ...ofControllers,
   'all-replicas',

@@ -83,7 +83,9 @@ export function planScopeOf({ start, stages }: UpgradePlan): Record<'left' | 'do
   };
 }
 
-/** Says which servers the steps do not upgrade, so that the user does not mistake a partial upgrade for a complete one. */
+/**
+ * Says which servers the steps do not upgrade, so that the user does not mistake a partial upgrade for a complete one.
+ */
 export function planScopeText({
   members,
   script,

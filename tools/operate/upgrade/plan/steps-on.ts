@@ -3,7 +3,10 @@ import type { SiteMember } from '../../../lab/upgrade/site.ts';
 
 const indexes = new WeakMap<readonly ScriptStep[], ReadonlyMap<SiteMember, readonly ScriptStep[]>>();
 
-/** The steps that act on a member, in order. Each script is indexed once, so that asking for all members takes linear time. */
+/**
+ * The steps that act on a member, in order. Each script is indexed once, so that asking for all members takes linear
+ * time.
+ */
 export function stepsOn(script: readonly ScriptStep[], member: SiteMember): readonly ScriptStep[] {
   if (!indexes.has(script)) {
     const index = new Map<SiteMember, ScriptStep[]>();

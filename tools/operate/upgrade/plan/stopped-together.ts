@@ -2,7 +2,10 @@ import { SetupError } from '../../../base/errors.ts';
 import type { PlannedFiles } from './new-files.ts';
 import type { DeployedServer } from '../site/server.ts';
 
-/** Throws `SetupError` when a step stops a server whose pod or container also runs others: the plan's order could not be kept. */
+/**
+ * Throws `SetupError` when a step stops a server whose pod or container also runs others: the plan's order could not be
+ * kept.
+ */
 export function assertStoppedAlone({ members, script, serverOf }: PlannedFiles): void {
   const servers = members.flatMap((member) => serverOf(member) ?? []);
   const units = Map.groupBy(servers, unitOf);

@@ -66,7 +66,10 @@ export function withWantedSettings(plan: UpgradePlan, upgrade: Upgrade, chosen: 
   return { ...plan, stages: stages.toSpliced(first, 0, { title: 'Configure', for: 'each group', steps: [step] }) };
 }
 
-/** The steps before which a stage can configure its brokers. `keep synchronous` is preferred, because it keeps existing values. */
+/**
+ * The steps before which a stage can configure its brokers. `keep synchronous` is preferred, because it keeps existing
+ * values.
+ */
 function placesIn({ for: selector, steps }: PlanStage): PlanStep[] {
   const synchronous = steps.filter((step) => effectsOf(step.do).files === 'completes');
   if (synchronous.length > 0) return synchronous;

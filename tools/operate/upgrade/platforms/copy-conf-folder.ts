@@ -58,7 +58,8 @@ export function copyConfFolderTasks(
     run('chown', '-R', `--reference=${homes.old}/bin`, homes.new),
     manualWork('copy', rest),
   ];
-  // The start script differs by role, so it is a separate task. The runbook can then show the first one once for all hosts.
+  // The start script differs by role, so it is a separate task. The runbook can then show the first one once for all
+  // hosts.
   const script = [
     manualWork('edit', t`${heap}. To find them, compare both scripts; the other differences come from the release:`),
     { ...run('diff', `${homes.old}/${startScript}`, `${homes.new}/${startScript}`), readOnly: true },

@@ -160,7 +160,8 @@ function composeCommands(server: DeployedServer, call: ComposeCall, { joins }: P
       ...(rest.length > 0 && { followedBy: rest.map((args) => call.argv.concat(args)) }),
     });
   const indexes = Array.from({ length: count }, (_, i) => (count === 1 ? [] : ['--index', String(i + 1)]));
-  // mqshutdown fails for a broker with a proxy although it stops it, and Docker may restart a container that has exited.
+  // mqshutdown fails for a broker with a proxy although it stops it, and Docker may restart a container that has
+  // exited.
   const stop = (inside: string[] | null) =>
     inside === null
       ? compose(['stop', service])

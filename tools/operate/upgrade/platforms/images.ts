@@ -10,7 +10,10 @@ const published =
 
 export const imageIn = ({ pods, docker }: Workload) => pods?.image ?? docker?.image ?? '';
 
-/** The name by which `--image` refers to a container's image. A service that is built without an image name uses its service name. */
+/**
+ * The name by which `--image` refers to a container's image. A service that is built without an image name uses its
+ * service name.
+ */
 export const imageKeyOf = (workload: Workload) => imageIn(workload) || workload.name;
 
 /** Apache's image of a release; null for a build that names no release. */

@@ -36,7 +36,9 @@ export interface PlatformTask {
 export interface UnreadInput {
   /** The open decision: what is unknown, and the option or file that answers it. */
   readonly question: string;
-  /** Its name for `--accept`, if the answer may require a change of the deployment. The steps keep their placeholders. */
+  /**
+   * Its name for `--accept`, if the answer may require a change of the deployment. The steps keep their placeholders.
+   */
   readonly name?: OpenPoint['name'];
   /** What an instruction shows in its place; absent if the whole instruction is left to the operator. */
   readonly placeholder?: string;
@@ -83,7 +85,9 @@ export interface Platform extends PlatformOperations {
   readonly neighbours?: readonly string[];
   /** For a container: how to find out whether it is still there after its stop. Undefined if no command can. */
   readonly remains?: (state: ServerState) => RemainsQuery | undefined;
-  /** Runs a script in the store of a stopped container. Undefined if the files do not show a way to reach its volume. */
+  /**
+   * Runs a script in the store of a stopped container. Undefined if the files do not show a way to reach its volume.
+   */
   readonly inStoppedStore?: (store: string, script: string) => CommandPart | undefined;
   /** The folder of the old release on the host; null if the files do not show it. */
   readonly oldHome?: string | null;

@@ -174,7 +174,10 @@ function lineEdits({ sources }: DeployedServer, replacements: readonly Replaceme
   });
 }
 
-/** Indexes of the lines that a value can span: continuation lines, further items of its list, and the `value` of a `name`. */
+/**
+ * Indexes of the lines that a value can span: continuation lines, further items of its list, and the `value` of a
+ * `name`.
+ */
 function valueLines(lines: readonly string[], first: number): number[] {
   const depth = (i: number) => lines[i]!.search(/\S/);
   const continues = (i: number) =>

@@ -6,8 +6,8 @@ import { othersText } from './file-edits.ts';
 import type { Platform } from './platform.ts';
 
 /**
- * Adds warnings to the platform of a server whose configuration comes from a template or script, or from a file shared with
- * other servers.
+ * Adds warnings to the platform of a server whose configuration comes from a template or script, or from a file shared
+ * with other servers.
  */
 export function withSharedConf(
   platform: Platform,

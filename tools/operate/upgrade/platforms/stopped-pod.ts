@@ -13,8 +13,8 @@ const placeholder = '<nodeSelector>';
 const topicsFile = '/config/topics.json';
 
 /**
- * Runs a script in the store of a pod that is gone, in a temporary pod that mounts its volume for reading. Undefined if the
- * store is neither on a claim nor on a folder of the node that the files show.
+ * Runs a script in the store of a pod that is gone, in a temporary pod that mounts its volume for reading. Undefined if
+ * the store is neither on a claim nor on a folder of the node that the files show.
  */
 export function inStoppedPodStore(
   server: DeployedServer,

@@ -13,7 +13,8 @@ import { roleExitWait } from '../../../lab/upgrade/instructions/exit-wait.ts';
 export function systemdPlatform(server: DeployedServer, given: HostLaunch, context: PlatformContext): Platform {
   const { neighbours, host } = hostServer(server, context);
   const unit = given.unit!;
-  // mqshutdown stops every server of a role on its host. Without ExecStop, systemd signals only the processes of the unit.
+  // mqshutdown stops every server of a role on its host. Without ExecStop, systemd signals only the processes of the
+  // unit.
   const { shutdown } = given.start;
   const stopsAll = (line: string, i: number) =>
     /^\s*ExecStop\s*=.*mqshutdown/.test(line) || (shutdown?.path === unit.path && shutdown.line === i + 1);

@@ -177,7 +177,10 @@ function controllerFile({ role, hasFile, container }: DeployedServer): UnreadInp
   return [{ question }];
 }
 
-/** Reports a default store path under `~`. A shell would expand that to the operator's home folder, which may not be the server's. */
+/**
+ * Reports a default store path under `~`. A shell would expand that to the operator's home folder, which may not be the
+ * server's.
+ */
 function homeFolder(server: DeployedServer, { commandValues }: PlatformContext): UnreadInput[] {
   const { role, file, container, controllerAddress } = server;
   const key = storeKeyOf(role);

@@ -13,7 +13,10 @@ export interface UserPathsOptions {
   readonly evidenceFolder: string;
 }
 
-/** Returns a function that replaces the rehearsal's local addresses and paths in a text with the user's own. An address is marked as a copy, so that no error seems to come from production. */
+/**
+ * Returns a function that replaces the rehearsal's local addresses and paths in a text with the user's own. An address
+ * is marked as a copy, so that no error seems to come from production.
+ */
 export function userPathTranslator({
   servers,
   addresses,

@@ -11,7 +11,9 @@ import { runsOf } from '../../../base/runs.ts';
 import { editsFiles } from '../../../lab/upgrade/effects.ts';
 import type { RunbookStep } from './runbook-steps.ts';
 
-/** One step, or consecutive steps that only change the files of the same servers. Steps keep their numbers for `follow`. */
+/**
+ * One step, or consecutive steps that only change the files of the same servers. Steps keep their numbers for `follow`.
+ */
 export interface RunbookEntry extends RunbookStep {
   readonly lastNumber: number;
 }

@@ -10,7 +10,10 @@ type Copy = Extract<InstructionPart, { kind: 'copy' }>;
 /** Neither systemd nor RocketMQ reads a file with this suffix. */
 const copySuffix = '.next';
 
-/** Returns the commands for a part, each of which requires the success of the previous one; none if it is left to the operator. */
+/**
+ * Returns the commands for a part, each of which requires the success of the previous one; none if it is left to the
+ * operator.
+ */
 export function fileCommands(part: FileChange | Copy): string[] {
   if (part.kind === 'copy') return copyCommands(part);
   const hasCommand =

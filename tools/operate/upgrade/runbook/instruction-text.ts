@@ -43,7 +43,10 @@ export function commandLine(part: Runnable): string {
   return `cd ${shellQuotedPath(folder)} && ${followedBy.length === 0 ? list : `{ ${list}; }`}`;
 }
 
-/** The command does not run if a lookup fails or prints nothing. Its angle brackets put each placeholder in single quotes. */
+/**
+ * The command does not run if a lookup fails or prints nothing. Its angle brackets put each placeholder in single
+ * quotes.
+ */
 function withLookups(line: string, lookups: NonNullable<CommandPart['lookups']>): string {
   const assignments = lookups.map(({ query }, i) => `host${i}=$(${query.map((word) => shellQuoted(word)).join(' ')})`);
   const filled = lookups.reduce((text, { placeholder }, i) => {

@@ -16,7 +16,10 @@ export interface UserFiles extends PlannedFiles, Pick<Upgrade, 'from' | 'to'> {
   readonly proxies?: readonly ConfFile[] | undefined;
 }
 
-/** The user's deployment before the first step and after the last, each interpreted by the releases that run at that time. */
+/**
+ * The user's deployment before the first step and after the last, each interpreted by the releases that run at that
+ * time.
+ */
 export function deploymentsOf(files: UserFiles): Record<'before' | 'after', Deployment> {
   const { members, from, to, script, serverOf, auxiliaryFiles } = files;
   const begins = (member: SiteMember) => script[0]?.states.before(member).target ?? member.prepared.target;
@@ -67,7 +70,9 @@ function movedControllerFiles({ members, script, serverOf, to }: UserFiles): Con
   });
 }
 
-/** `deploymentsOf` for comparing known issues: with the Proxies, and without the added servers before they have joined. */
+/**
+ * `deploymentsOf` for comparing known issues: with the Proxies, and without the added servers before they have joined.
+ */
 export function comparedDeploymentsOf(files: UserFiles): Record<'before' | 'after', Deployment> {
   const { members, serverOf, proxies = [] } = files;
   const { before, after } = deploymentsOf(files);

@@ -29,7 +29,9 @@ import { folderHint, folderText } from './instruction-text.ts';
 export interface PrintedCheck extends Pick<OperatorCheck, 'name' | 'expected' | 'remedy'> {
   /** Where to run it; null for the operator's own terminal. */
   readonly host: string | null;
-  /** The command that prints PASS or FAIL, or else the queries to read. Work by hand if it depends on an open decision. */
+  /**
+   * The command that prints PASS or FAIL, or else the queries to read. Work by hand if it depends on an open decision.
+   */
   readonly commands: readonly InstructionPart[];
   readonly printsResult: boolean;
 }

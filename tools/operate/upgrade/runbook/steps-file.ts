@@ -123,7 +123,10 @@ const content = z.strictObject({
         .optional(),
     }),
   ),
-  /** Work before the first step, before the first rollback, and when no rollback is needed any more. Absent in version 1. */
+  /**
+   * Work before the first step, before the first rollback, and when no rollback is needed any more. Absent in version
+   * 1.
+   */
   preparation: instructions.optional(),
   beforeRollback: instructions.optional(),
   cleanup: instructions.optional(),

@@ -16,7 +16,8 @@ export function assertServersCounted({ files, workloads }: Deployment, leftOut: 
     );
   assertSavedBrokersPlaced(files.filter(({ role }) => role === 'broker'));
   const unread = leftOut.filter(({ container }) => container !== undefined);
-  // Unrecognized containers are acceptable if there is a configuration for each: the topology is then known, and their steps are manual.
+  // Unrecognized containers are acceptable if there is a configuration for each: the topology is then known, and their
+  // steps are manual.
   const unplaced = files.filter(
     ({ role, facts }) => (role === 'broker' || role === 'controller') && facts.workload == null,
   );
@@ -28,7 +29,10 @@ export function assertServersCounted({ files, workloads }: Deployment, leftOut: 
   );
 }
 
-/** A saved broker without a pod contradicts an assumed number of pods. Steps that scale to that number would leave it stopped. */
+/**
+ * A saved broker without a pod contradicts an assumed number of pods. Steps that scale to that number would leave it
+ * stopped.
+ */
 function assertSavedBrokersPlaced(brokers: readonly ConfFile[]): void {
   const assumed = brokers.filter(
     ({ facts: { generatedBy, workload } }) => generatedBy && workload?.pods && workload.otherCount !== undefined,

@@ -6,7 +6,9 @@ import type { DeployedServer } from './server.ts';
 import { splitList } from './namesrvs.ts';
 import { replicationAddressesOf } from '../../../model/deployment/addresses.ts';
 
-/** Maps each address of the user's cluster, normalized by `normalizedAddress`, to its local address in the rehearsal. */
+/**
+ * Maps each address of the user's cluster, normalized by `normalizedAddress`, to its local address in the rehearsal.
+ */
 export type LabAddresses = ReadonlyMap<string, string>;
 
 /**

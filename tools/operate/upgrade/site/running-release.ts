@@ -15,9 +15,9 @@ export interface RunningRelease {
 }
 
 /**
- * Returns Switchlab's own server standing in for the release in the brokers' image tags, start commands or saved files. If they
- * differ, the oldest is used. If none names a release, 4.x is assumed, unless a file enables controller mode, which
- * 4.x lacks.
+ * Returns Switchlab's own server standing in for the release in the brokers' image tags, start commands or saved files.
+ * If they differ, the oldest is used. If none names a release, 4.x is assumed, unless a file enables controller mode,
+ * which 4.x lacks.
  */
 export function runningRelease(brokers: readonly ConfFile[]): RunningRelease {
   const known = brokers.filter(({ facts }) => facts.versionGiven);

@@ -3,7 +3,10 @@ import type { DeployedServer } from './server.ts';
 
 export const isGeneratedFromTemplate = ({ file }: DeployedServer) => isJinjaName(file.path);
 
-/** Returns an id that is equal for servers that read the same configuration. A template gives a different id for each host. */
+/**
+ * Returns an id that is equal for servers that read the same configuration. A template gives a different id for each
+ * host.
+ */
 export function confIdOf({ file: { path, facts }, hasFile, name }: DeployedServer): string {
   return JSON.stringify(hasFile ? [path, facts.within ?? null, facts.begins ?? null] : [name]);
 }

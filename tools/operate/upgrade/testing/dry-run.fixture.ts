@@ -48,7 +48,10 @@ export async function dryRunOf(
   return await dryRun([folder.path], more);
 }
 
-/** Returns the names of the outputs that contain a text, in UTF-8 or UTF-16. The exact copies in `new-conf` do not count. */
+/**
+ * Returns the names of the outputs that contain a text, in UTF-8 or UTF-16. The exact copies in `new-conf` do not
+ * count.
+ */
 export function outputsWith({ printed, written }: DryRun, text: string): string[] {
   const outputs = [['terminal', Buffer.from(printed)] as const, ...written].filter(
     ([name]) => !name.startsWith('new-conf/'),

@@ -2,7 +2,8 @@ import { fc } from '../../../../reference-impl/base/fast-check.fixture.ts';
 import type { Files } from './planned.fixture.ts';
 
 /**
- * A generated deployment of a master and a slave. Each field decides whether the files provide one value that the runbook's commands need.
+ * A generated deployment of a master and a slave. Each field decides whether the files provide one value that the
+ * runbook's commands need.
  */
 export interface GeneratedSite {
   readonly platform: 'compose' | 'docker run' | 'kubernetes' | 'script' | 'configurations';

@@ -4,7 +4,9 @@ import type { Files } from './planned.fixture.ts';
 const unit = (role: string) =>
   `[Service]\nUser=rocketmq\nExecStart=/opt/rocketmq-4.9.7/bin/mq${role} -c /etc/rocketmq/${role}.conf\nExecStop=/opt/rocketmq-4.9.7/bin/mqshutdown ${role}\n`;
 
-/** Two NameServers and two synchronous pairs of 4.9.7 under systemd, and three new controllers. Each folder is a host. */
+/**
+ * Two NameServers and two synchronous pairs of 4.9.7 under systemd, and three new controllers. Each folder is a host.
+ */
 export function nightSite(): Files {
   const files: Record<string, string> = {};
   for (const host of ['ns1', 'ns2']) {

@@ -81,7 +81,8 @@ for (const [how, neighbours] of [
     const child = spawn(process.execPath, args, { argv0: 'java', cwd: folder.path });
     t.after(() => child.kill('SIGKILL'));
     const address = `127.0.0.1:${Number(String(await once(child.stdout, 'data')))}`;
-    // Both scripts are limited to this process, because other tests run brokers too. The exit code is that for a broker with a Proxy.
+    // Both scripts are limited to this process, because other tests run brokers too. The exit code is that for a broker
+    // with a Proxy.
     writeFileSync(path.join(folder.path, 'mqshutdown'), `kill ${child.pid}; exit 255`);
     writeFileSync(path.join(folder.path, 'ps'), `#!/bin/sh\n/bin/ps "$@" | grep -E "^ *(${child.pid}|$PPID) "`, {
       mode: 0o755,

@@ -11,7 +11,10 @@ import { codeBlocksIn, nightSite } from './night-site.fixture.ts';
 
 const skip = process.platform !== 'linux' && 'these commands are for Linux hosts';
 
-/** Shell functions in place of systemd, which prints the files at each start, and of `mqadmin`, which spoils the configuration. */
+/**
+ * Shell functions in place of systemd, which prints the files at each start, and of `mqadmin`, which spoils the
+ * configuration.
+ */
 const standIns = `systemctl() {
   case $1 in
     show) echo "FragmentPath=$PWD/$4.service";;

@@ -7,7 +7,10 @@ import { controllerModeFiles, kubernetesFiles } from './containers.fixture.ts';
 const conf = '/srv/rocketmq/etc/broker-a.properties';
 const rewritten = 'defaultsOfTheRelease';
 
-/** The master's files as the instructions change them. `updateBrokerConfig` rewrites the configuration, as a broker does. */
+/**
+ * The master's files as the instructions change them. `updateBrokerConfig` rewrites the configuration, as a broker
+ * does.
+ */
 class MasterFiles {
   readonly #files = new Map<string, Record<string, string>>();
 

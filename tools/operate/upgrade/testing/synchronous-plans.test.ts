@@ -80,7 +80,8 @@ test('every plan keeps a synchronous group synchronous, and its rollback removes
   for (const plan of plans) {
     const { files, settings, warnings } = await planOn(plan, { replicas: 3, to: '5.5.1' });
     const withoutControllers = plan.start.roles === 'fixed' ? 'inSyncReplicas=2 totalReplicas=3' : '';
-    // A group that first gets the new release with fixed roles keeps those settings. allAckInSyncStateSet overrides them.
+    // A group that first gets the new release with fixed roles keeps those settings. allAckInSyncStateSet overrides
+    // them.
     const withControllers =
       plan.name === 'accounts-to-controller-mode'
         ? 'allAckInSyncStateSet=true inSyncReplicas=2 minInSyncReplicas=2 totalReplicas=3'

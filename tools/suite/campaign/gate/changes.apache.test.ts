@@ -1,4 +1,5 @@
-// Compiles two versions of some classes, and checks what the simulator's inventories and traces say about each kind of change.
+// Compiles two versions of some classes, and checks what the simulator's inventories and traces say about each kind of
+// change.
 import assert from 'node:assert/strict';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';

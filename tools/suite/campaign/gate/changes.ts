@@ -1,4 +1,5 @@
-// What differs between two builds, and which runs of the baseline that can affect. docs/development/gate.md gives the argument.
+// What differs between two builds, and which runs of the baseline that can affect. docs/development/gate.md gives the
+// argument.
 import { executionCounts, type InventoryRow, type RunTrace } from '../../../lab/host/simulated/inventory.ts';
 
 type Traced = { readonly trace?: RunTrace };
@@ -51,8 +52,8 @@ export class Changes {
   }
 
   /**
-   * Sorts runs of the baseline by how unusually often they execute the changed methods. Every cluster promotes a broker once, for example,
-   * but only one that fails over does it again.
+   * Sorts runs of the baseline by how unusually often they execute the changed methods. Every cluster promotes a broker
+   * once, for example, but only one that fails over does it again.
    */
   ranked<Run extends Traced>(runs: readonly Run[]): Run[] {
     const methods = this.#old.filter(({ kind }) => kind === 'method');

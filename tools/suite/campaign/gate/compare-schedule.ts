@@ -33,7 +33,8 @@ export async function compareSchedule(
   await builds.build.observe([name], [0]);
   await baseline.observe([name], [0]);
   const { untested, symptoms } = baseline.observed(name, 0)!;
-  // Most random schedules meet a known issue on both builds. Their runs are not cached, so a new schedule is a better use of the time.
+  // Most random schedules meet a known issue on both builds. Their runs are not cached, so a new schedule is a better
+  // use of the time.
   const looksWorse = Object.entries(cache.get(name, 0)!.symptoms).some(([symptom, count]) =>
     isFarWorse(symptom, [{ build: [count], baseline: [symptoms[symptom] ?? 0] }]),
   );

@@ -1,7 +1,8 @@
 // Decides whether a build is worse than its baseline. It reads no log, and knows no issue.
 //
-// Attempt 0 of each case only chooses the suspects. They are tested on later attempts, whose seeds are new, so that the choice does not bias
-// the test. Its level is divided among the suspects and the looks at them (Bonferroni's correction).
+// Attempt 0 of each case only chooses the suspects. They are tested on later attempts, whose seeds are new, so that the
+// choice does not bias the test. Its level is divided among the suspects and the looks at them (Bonferroni's
+// correction).
 import { chanceOfRanks, type Samples } from './rank-test.ts';
 import { isEqualRun, isFarWorse, isOrdinary, type Observation } from './symptoms.ts';
 
@@ -36,8 +37,9 @@ export interface Comparison {
 }
 
 /**
- * The numbers of seeds after which the suspects are tested, each with the chance above which one is dropped. Dropping cannot cause a false
- * alarm. A symptom that only the build has, in a fifth of its runs so far, stays below these chances.
+ * The numbers of seeds after which the suspects are tested, each with the chance above which one is dropped. Dropping
+ * cannot cause a false alarm. A symptom that only the build has, in a fifth of its runs so far, stays below these
+ * chances.
  */
 const looks = [
   [2, 1],
@@ -59,14 +61,18 @@ interface CompareOptions {
   readonly width?: number;
   /** How often the caller compares, with more cases each time. */
   readonly rounds?: number;
-  /** False if further cases follow. Those so far were chosen by the baseline's runs, which would bias a test of these runs. */
+  /**
+   * False if further cases follow. Those so far were chosen by the baseline's runs, which would bias a test of these
+   * runs.
+   */
   readonly isWhole?: boolean;
   /** Runs of the baseline. Among equally strong suspects, a symptom that few of them have is examined first. */
   readonly usual?: readonly Observation[];
 }
 
 /**
- * Compares cases whose attempt 0 has run on both builds. It examines the strongest suspects first, and ends once one is confirmed.
+ * Compares cases whose attempt 0 has run on both builds. It examines the strongest suspects first, and ends once one is
+ * confirmed.
  * @param level the greatest probability of a false alarm, in all rounds together
  */
 export async function compareBuilds(

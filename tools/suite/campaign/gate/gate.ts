@@ -124,7 +124,10 @@ function identityOf({ release, simulatorDigest, inventory }: SimulatorBuild): st
   return [release, simulatorDigest, hash('sha256', readFileSync(inventory))];
 }
 
-/** Endings avoid the triggers of a build's known issues. The baseline must not be spared what the build gets, nor the build what was patched. */
+/**
+ * Endings avoid the triggers of a build's known issues. The baseline must not be spared what the build gets, nor the
+ * build what was patched.
+ */
 function provokedIssues({ build, baseline }: Builds<GatedBuild>): string[] {
   const fixedSince = knownIssues().filter(
     (issue) =>

@@ -56,9 +56,9 @@ const events: Readonly<Record<string, (hasOutsider: boolean) => Operation[]>> = 
 };
 
 /**
- * The cells by name, in an order that gives any part some of each layout, state and event. The first layout, which is the recommended one,
- * meets every event in every state. The others cost twice as much, and meet one event in each state. Half of the cells of each
- * layout have `quickStartIdentity`.
+ * The cells by name, in an order that gives any part some of each layout, state and event. The first layout, which is
+ * the recommended one, meets every event in every state. The others cost twice as much, and meet one event in each
+ * state. Half of the cells of each layout have `quickStartIdentity`.
  */
 export function gridCells(): Map<string, Cell> {
   const cells = Object.keys(layouts).flatMap((layout, i) =>
@@ -71,7 +71,10 @@ export function gridCells(): Map<string, Cell> {
   return new Map(cells.sort(([a], [b]) => seedOf(a, 0) - seedOf(b, 0)));
 }
 
-/** Each case has its own seeds. Cases that begin alike would otherwise share their accidents, which the test takes for independent. */
+/**
+ * Each case has its own seeds. Cases that begin alike would otherwise share their accidents, which the test takes for
+ * independent.
+ */
 export function seedOf(name: string, attempt: number): number {
   return hash('sha1', `${name} ${attempt}`, 'buffer').readUInt32BE();
 }
@@ -81,7 +84,8 @@ function cellOf(layout: string, state: string, event: string, isQuickStart: bool
   const { actions, isReached, hasOutsider = false } = states[state]!;
   const scheduleFor = (attempt: number): SimulatedSchedule => {
     const seed = seedOf(name, attempt);
-    // Otherwise each fault would always meet the servers' periodic tasks in one phase, which a harmless change can shift.
+    // Otherwise each fault would always meet the servers' periodic tasks in one phase, which a harmless change can
+    // shift.
     const lead: Operation = { kind: 'wait', ms: 2_000 + (seed % 5_000) };
     return {
       ...layouts[layout]!,

@@ -5,8 +5,8 @@ export interface Samples {
 }
 
 /**
- * The probability that equal builds give the tested one such high ranks: the exact one-sided rank-sum test, with ties. Counts are ranked
- * within their own case, and the sums of the cases are added, as in van Elteren's test.
+ * The probability that equal builds give the tested one such high ranks: the exact one-sided rank-sum test, with ties.
+ * Counts are ranked within their own case, and the sums of the cases are added, as in van Elteren's test.
  */
 export function chanceOfRanks(cases: readonly Samples[]): number {
   let chances = [1];

@@ -2,7 +2,10 @@
 import type { Changes } from './changes.ts';
 import { type Builds, compareBuilds, type Comparison, type Difference } from './compare.ts';
 
-/** The number of cases that have run after each round. The first rounds are short, so that a plain regression ends the run early. */
+/**
+ * The number of cases that have run after each round. The first rounds are short, so that a plain regression ends the
+ * run early.
+ */
 const roundEnds = [6, 16, 40, 80, 130, Infinity];
 
 interface RoundOptions {

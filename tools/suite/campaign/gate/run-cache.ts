@@ -1,5 +1,6 @@
-// <cache>/gate/<key>.ndjson has one line for each run of a build: [case, attempt, observation]. A seed decides a simulated run, so it stands
-// until the build or Switchlab changes. The key covers both, so a file of another version is never opened.
+// <cache>/gate/<key>.ndjson has one line for each run of a build: [case, attempt, observation]. A seed decides a
+// simulated run, so it stands until the build or Switchlab changes. The key covers both, so a file of another version
+// is never opened.
 import { appendFileSync, existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { cacheFolder } from '../../../lab/machine/folders.ts';

@@ -1,6 +1,7 @@
-// The states in which the grid's events find a group. They follow the protocol's model (reference-impl/specification/group.pml): where a
-// slave stands in relation to the SyncStateSet, whether a proposal is in flight, and what the epoch lists hold. The last three reach
-// branches of Apache's code that the others leave out (tools/dev/gate/coverage.ts).
+// The states in which the grid's events find a group. They follow the protocol's model
+// (reference-impl/specification/group.pml): where a slave stands in relation to the SyncStateSet, whether a proposal is
+// in flight, and what the epoch lists hold. The last three reach branches of Apache's code that the others leave out
+// (tools/dev/gate/coverage.ts).
 import type { RecordEvent, Timed } from '../../../lab/judge/history/events.ts';
 import { type Action, allFaultedServers, burst, faultOf, idle, type Operation, plannedSwitch } from '../action.ts';
 import { storeParts } from '../../../lab/actions/faults/store-damage.ts';

@@ -63,7 +63,10 @@ const margins: Readonly<Record<string, number>> = {
 /** A harmless change of timing can make a known race somewhat more frequent. */
 const factor = 2;
 
-/** Whether a difference in size or in frequency is large enough to matter, if it is no accident. One large loss must not hide many small ones. */
+/**
+ * Whether a difference in size or in frequency is large enough to matter, if it is no accident. One large loss must not
+ * hide many small ones.
+ */
 export function isFarWorse(symptom: string, cases: readonly Samples[]): boolean {
   const build = cases.flatMap((samples) => samples.build);
   const baseline = cases.flatMap((samples) => samples.baseline);
@@ -76,7 +79,10 @@ export function isFarWorse(symptom: string, cases: readonly Samples[]): boolean 
 /** Whether a correct build has the symptom too. */
 export const isOrdinary = (symptom: string): boolean => symptom in margins;
 
-/** The digest leaves out the bytes that the lab reads, and a build's own list of known issues adds symptoms, so these must agree too. */
+/**
+ * The digest leaves out the bytes that the lab reads, and a build's own list of known issues adds symptoms, so these
+ * must agree too.
+ */
 export function isEqualRun(build: Observation, baseline: Observation): boolean {
   const digest = build.trace?.digest;
   return (
@@ -154,7 +160,10 @@ function countsOfSteps(steps: readonly StepResult[]): Count[] {
   );
 }
 
-/** One bug can violate a check under several ids, so they are pooled. Each also counts alone, or a known issue of one would hide the others. */
+/**
+ * One bug can violate a check under several ids, so they are pooled. Each also counts alone, or a known issue of one
+ * would hide the others.
+ */
 function countsOf({ check, id, count = 1 }: ViolatedInvariant): Count[] {
   return [check, ...(id === undefined ? [] : [`${check} (${id})`])].map((symptom) => [symptom, count]);
 }

@@ -20,7 +20,10 @@ const files = { story: 'story.txt', schedule: 'schedule.json', feature: featureF
 const serverFiles = '{{namesrv,controller,broker-a}-[0-9].{log,conf},clients.log,cluster.json,log-ends.ndjson}';
 const logLinesShown = 8;
 
-/** Replaces the evidence of an earlier run in the folder. Returns the lines that say where it is, and how to repeat the run. */
+/**
+ * Replaces the evidence of an earlier run in the folder. Returns the lines that say where it is, and how to repeat the
+ * run.
+ */
 export function writeEvidence(folder: string, run: SimulatedRun, commands: Commands): string[] {
   const place = (name: string) => path.join(folder, name);
   const lines = (rows: readonly object[]) => rows.map((row) => `${JSON.stringify(row)}\n`).join('');

@@ -40,7 +40,10 @@ export interface SimulatedSpace {
 
 /** A start costs as much as a round, but each check reads all earlier messages again. */
 const rounds = 6;
-/** A wait is shorter than one of these. The longest outlast the profile's timeouts, and the 10 s in which slaves copy metadata. */
+/**
+ * A wait is shorter than one of these. The longest outlast the profile's timeouts, and the 10 s in which slaves copy
+ * metadata.
+ */
 const waitBoundsMs = {
   tuned: [50, 500, 1_500, 3_000, 6_000, 14_000],
   other: [50, 1_000, 3_000, 6_000, 14_000, 25_000],
@@ -96,7 +99,8 @@ export function generateSchedule(seed: number, space: SimulatedSpace): Simulated
   const cluster = withLagLimitFirst({ ...(hasAll ? drawCluster(random) : drawBusyCluster(random)), ...space.given });
   if (space.faults === 'single') return { seed, ...drawSingleFaults(random, cluster) };
   const layout = layouts[cluster.group]!;
-  // Each cluster has only a few kinds of fault. They then meet often, and many clusters lack the trigger of any one known issue.
+  // Each cluster has only a few kinds of fault. They then meet often, and many clusters lack the trigger of any one
+  // known issue.
   const moves = Array.from({ length: 2 + random.int(5) }, () => drawMove(random, layout, space));
   const enumerations = [...Map.groupBy(space.cases, ({ enumeration }) => enumeration).values()];
   const caseShare = layout.roles === 'elected' && enumerations.length > 0 ? pick(random, [0, 0.2, 0.6]) : 0;
@@ -130,7 +134,10 @@ export function generateSchedule(seed: number, space: SimulatedSpace): Simulated
   };
 }
 
-/** By default, a lagging slave leaves the SyncStateSet before its silent connection is closed. `tuned` gives both timeouts one value. */
+/**
+ * By default, a lagging slave leaves the SyncStateSet before its silent connection is closed. `tuned` gives both
+ * timeouts one value.
+ */
 function withLagLimitFirst(cluster: ClusterFactors): ClusterFactors {
   if (cluster.profile !== 'tuned') return cluster;
   return { ...cluster, settings: { haHousekeepingInterval: '6000', ...cluster.settings } };
@@ -205,8 +212,8 @@ function drawSequence(
 }
 
 /**
- * The master changes while a slave lags. That exposes any message that was acknowledged too early, but random sequences rarely have it. It
- * comes first in a schedule, where no known issue has ended the cluster yet.
+ * The master changes while a slave lags. That exposes any message that was acknowledged too early, but random sequences
+ * rarely have it. It comes first in a schedule, where no known issue has ended the cluster yet.
  */
 function drawLaggingFailover(random: Random, { roles }: Layout, boundsMs: readonly number[]): Action[] {
   const leavesSet = roles === 'elected' && random.int(4) === 0;

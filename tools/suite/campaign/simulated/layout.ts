@@ -3,7 +3,10 @@ import { everyHour } from '../../../lab/assertions/replication/log-expiry.ts';
 import type { Topology } from '../../../lab/settings/topology.ts';
 import { layouts, type SimulatedSchedule } from './vocabulary.ts';
 
-/** Small files roll over and expire within minutes, and make starts and power losses cheap. They override a user's settings. */
+/**
+ * Small files roll over and expire within minutes, and make starts and power losses cheap. They override a user's
+ * settings.
+ */
 export const simulatedSizes = {
   mappedFileSizeCommitLog: '131072',
   mappedFileSizeConsumeQueue: '2000',

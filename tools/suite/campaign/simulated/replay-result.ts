@@ -8,7 +8,10 @@ const advice: Readonly<Record<SimulatedVerdict['verdict'], string>> = {
   inconclusive: 'Remove the cause, and replay it again.',
 };
 
-/** What `campaign --replay` ends with. @param pointers the lines of the story that say where the logs are, and how to repeat the run */
+/**
+ * What `campaign --replay` ends with.
+ * @param pointers the lines of the story that say where the logs are, and how to repeat the run
+ */
 export function replayResult(
   { verdict, cause, error }: SimulatedVerdict,
   story: readonly string[],

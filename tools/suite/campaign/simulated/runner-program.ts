@@ -1,4 +1,5 @@
-// The worker thread of a `Runner`. It answers each schedule or scenario with its result and trace, or with the text of the simulator's error. Null ends it.
+// The worker thread of a `Runner`. It answers each schedule or scenario with its result and trace, or with the text of
+// the simulator's error. Null ends it.
 import { on } from 'node:events';
 import { parentPort, workerData } from 'node:worker_threads';
 import type { SimulatorBuild } from '../../../lab/host/simulated/build.ts';

@@ -31,7 +31,10 @@ export interface JudgedRun extends SimulatedVerdict {
 
 type Traced<Result> = Result & { readonly trace: RunTrace };
 
-/** Runs and judges one schedule at a time, and replaces its simulator after an error. A simulation needs a thread of its own, whose clock it replaces. */
+/**
+ * Runs and judges one schedule at a time, and replaces its simulator after an error. A simulation needs a thread of its
+ * own, whose clock it replaces.
+ */
 export class Runner implements AsyncDisposable {
   readonly #setup: SimulatedSetup;
   #thread: { readonly worker: Worker; readonly exited: Promise<unknown> } | undefined;

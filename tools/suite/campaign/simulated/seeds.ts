@@ -8,8 +8,8 @@ import type { SimulatedSchedule } from './vocabulary.ts';
 const candidates = 3;
 
 /**
- * The schedules of a search, which depend only on its seed and shard. It prefers those that combine layouts, settings, workload parts and
- * faults in pairs that no earlier schedule had.
+ * The schedules of a search, which depend only on its seed and shard. It prefers those that combine layouts, settings,
+ * workload parts and faults in pairs that no earlier schedule had.
  */
 export function* schedulesOf(
   seed: number,

@@ -17,7 +17,10 @@ interface Shrinking {
   readonly commands: Commands;
 }
 
-/** Looks for a smaller schedule with the same violation. Each that it finds replaces the finding's evidence, so it may be stopped at any time. */
+/**
+ * Looks for a smaller schedule with the same violation. Each that it finds replaces the finding's evidence, so it may
+ * be stopped at any time.
+ */
 export async function shrinkFinding(finding: CampaignFinding, { journal, runner, commands }: Shrinking): Promise<void> {
   let smallest = finding.schedule as SimulatedSchedule;
   const rerun = async (candidate: Schedule, seed: number) => {

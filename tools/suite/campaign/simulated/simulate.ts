@@ -61,7 +61,10 @@ const hardware: Hardware = {
   timerGrid: (delayMs) => (delayMs < 20 ? 1 : 200),
 };
 
-/** Runs one schedule, and simulates this thread's time meanwhile. Throws `SimulatorError`; the simulator cannot be used afterwards. */
+/**
+ * Runs one schedule, and simulates this thread's time meanwhile. Throws `SimulatorError`; the simulator cannot be used
+ * afterwards.
+ */
 export async function simulate(simulator: Simulator, schedule: SimulatedSchedule): Promise<SimulatedRun> {
   await using host = new SimulatedHost(simulator, schedule.seed, hardware);
   const outcome = await runOn(host, simulator.build.release, schedule);

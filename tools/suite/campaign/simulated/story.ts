@@ -4,7 +4,9 @@ import { type FaultName, faults } from '../../../lab/faults/faults.ts';
 import { isFault, stepText } from '../action.ts';
 import type { PlayedAction, SimulatedRun } from './simulate.ts';
 
-/** What happened from the first action to the verdict. Each line begins with its time, as the servers' logs print it. */
+/**
+ * What happened from the first action to the verdict. Each line begins with its time, as the servers' logs print it.
+ */
 export function storyOf({
   played,
   timeline,

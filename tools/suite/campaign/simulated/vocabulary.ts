@@ -8,7 +8,10 @@ export interface SimulatedSchedule extends Schedule {
   readonly profile: string;
   /** The run continues after replicas have diverged, to see whether messages are then lost. */
   readonly outlastsDamage?: true;
-  /** The final audit also checks an operator's changes and runs its application. That changes the history, so older schedules lack it. */
+  /**
+   * The final audit also checks an operator's changes and runs its application. That changes the history, so older
+   * schedules lack it.
+   */
   readonly hasWholeAudit?: true;
   /** What a connection between two brokers holds before its writer must wait. Default: 4 MiB. */
   readonly socketBufferBytes?: number;
@@ -19,14 +22,17 @@ export interface SimulatedSchedule extends Schedule {
 }
 
 export const profiles = ['documented', 'tuned'];
-/** What Apache's quick-start files for controller mode set. Without them, a broker has the id 0 and a master's role until a controller answers. */
+/**
+ * What Apache's quick-start files for controller mode set. Without them, a broker has the id 0 and a master's role
+ * until a controller answers.
+ */
 export const quickStartIdentity: Readonly<Record<string, string>> = { brokerId: '-1', brokerRole: 'SLAVE' };
 /** The workload fills a buffer of this size within a second, as that of production fills a real one. */
 export const smallBufferBytes = 8_192;
 
 /**
- * The values of `--faults`. `ordinary` holds no thread, changes no stored file and moves no clock. `single` has one fault at a time, and
- * gives every mode of replication the same ones.
+ * The values of `--faults`. `ordinary` holds no thread, changes no stored file and moves no clock. `single` has one
+ * fault at a time, and gives every mode of replication the same ones.
  */
 export const faultSets = ['all', 'ordinary', 'single'] as const;
 export type FaultSet = (typeof faultSets)[number];

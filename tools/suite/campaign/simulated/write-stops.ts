@@ -9,8 +9,8 @@ export type WriteStop = readonly [round: string, ms: number | null];
 type Send = Pick<SendAttempt, 'sentMs' | 'answeredMs' | 'outcome'>;
 
 /**
- * A stop lasts from a send until it or any later send is acknowledged. A round is the faults before a check, and ends with that check.
- * Rounds in which the workload was idle are left out.
+ * A stop lasts from a send until it or any later send is acknowledged. A round is the faults before a check, and ends
+ * with that check. Rounds in which the workload was idle are left out.
  */
 export function writeStopsOf(
   actions: readonly Action[],

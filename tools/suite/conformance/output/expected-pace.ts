@@ -10,7 +10,10 @@ const scenariosPerCore = 2;
 /** Simulated seconds per second. */
 const simulatedSpeed = 8;
 
-/** The recorded seconds that a run is expected to complete per second. More parallelism than the cores can serve adds nothing. */
+/**
+ * The recorded seconds that a run is expected to complete per second. More parallelism than the cores can serve adds
+ * nothing.
+ */
 export function expectedPace(
   scenarios: readonly ExpectedScenario[],
   { places, computing, cores }: Readonly<Record<'places' | 'computing' | 'cores', number>>,

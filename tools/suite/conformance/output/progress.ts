@@ -125,8 +125,8 @@ export class RunProgress implements Disposable {
   }
 
   /**
-   * Estimates from the recorded durations, scaled by the pace of this run. Only a finished scenario changes the pace, so
-   * that an overdue one does not inflate the estimate. Zero if everything that remains is overdue.
+   * Estimates from the recorded durations, scaled by the pace of this run. Only a finished scenario changes the pace,
+   * so that an overdue one does not inflate the estimate. Zero if everything that remains is overdue.
    */
   secondsLeft(): number {
     const left = [

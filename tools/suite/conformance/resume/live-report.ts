@@ -1,5 +1,8 @@
 const minIntervalMs = 5_000;
-/** Caps the interval, so that one slow write, such as on a cold disk cache, does not leave the report out of date for long. */
+/**
+ * Caps the interval, so that one slow write, such as on a cold disk cache, does not leave the report out of date for
+ * long.
+ */
 const maxIntervalMs = 5 * 60_000;
 /** Writing the report takes longer as the run grows, so it is limited to 1/100 of the run's time. */
 const shareOfTime = 100;

@@ -34,7 +34,10 @@ export function resumeCommand(run: string): string {
   return switchlabCommand('conformance', ['--resume', run, ...outputArguments()].map(shellQuoted).join(' '));
 }
 
-/** Identifies the software under test. Switchlab's own server is identified by name only, so editing it does not prevent a resume. */
+/**
+ * Identifies the software under test. Switchlab's own server is identified by name only, so editing it does not prevent
+ * a resume.
+ */
 export function hashOfTargets(request: ConformanceRequest, { all }: Targets): string {
   const files = targetListsOf(request).map(absoluteTargets).flatMap(splitTargetList).filter(isTargetFile);
   const names = all.map(({ name }) => name);

@@ -16,7 +16,10 @@ interface EarlierSelection {
   readonly had: ((scenario: NamedScenario) => boolean) | null;
 }
 
-/** Finds the scenarios of an interrupted run by identity, because their lines may have moved. Throws `SetupError` if one is gone. */
+/**
+ * Finds the scenarios of an interrupted run by identity, because their lines may have moved. Throws `SetupError` if one
+ * is gone.
+ */
 export async function earlierSelection(
   runFolder: string,
   features: readonly string[],

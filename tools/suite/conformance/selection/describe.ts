@@ -18,7 +18,10 @@ export interface DescribedScenario extends DefinedScenario {
   readonly traits: readonly PlacedStep[];
   /** Undefined if no step names a topology, or if it cannot be read. */
   readonly topology: Topology | undefined;
-  /** A hash of the steps with their tables, the files that they name, and the profile. Titles, line numbers and comments are excluded. */
+  /**
+   * A hash of the steps with their tables, the files that they name, and the profile. Titles, line numbers and comments
+   * are excluded.
+   */
   readonly hash: string;
 }
 
@@ -85,7 +88,10 @@ let former: Readonly<Record<string, string>> | undefined;
 const formerHashes = () =>
   (former ??= readYaml(path.join(projectRoot, 'matrix/former-hashes.yaml'), z.record(z.string(), z.string())));
 
-/** Published results of this group had a NameServer of the old release. No scenario with it is about its NameServer, so they stay current. */
+/**
+ * Published results of this group had a NameServer of the old release. No scenario with it is about its NameServer, so
+ * they stay current.
+ */
 function hashedTopology({ steps }: DefinedScenario, topology: Topology | undefined): Topology | undefined {
   if (topology === undefined || !steps.some(({ text }) => text.includes('a group under one controller')))
     return topology;

@@ -11,8 +11,8 @@ import {
 
 /**
  * Converts the user's arguments to Cucumber paths, relative to the project's folder. Each is tried as the user's own
- * file or folder, then as the id of a built-in scenario, then as a tag, such as the name of a setting, then as a path in
- * the project. Line numbers are kept: `my.feature:8`.
+ * file or folder, then as the id of a built-in scenario, then as a tag, such as the name of a setting, then as a path
+ * in the project. Line numbers are kept: `my.feature:8`.
  */
 export function featurePaths(typed: readonly string[]): string[] {
   return typed.flatMap((name) => {

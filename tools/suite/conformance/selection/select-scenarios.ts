@@ -37,7 +37,10 @@ export async function selectScenarios(features: readonly string[], tags: string 
     .filter((scenario) => expression.evaluate([...scenario.tags]));
 }
 
-/** Given a line of a file, Cucumber drops that file's other scenarios, even if the whole file or its folder is named too. */
+/**
+ * Given a line of a file, Cucumber drops that file's other scenarios, even if the whole file or its folder is named
+ * too.
+ */
 async function withoutCoveredLines(features: readonly string[]): Promise<string[]> {
   const whole = features.filter((feature) => !lineNumbers.test(feature));
   if (whole.length === 0 || whole.length === features.length) return [...features];

@@ -1,4 +1,5 @@
-// Follows a scenario from step to step, and finds those that cannot work where they stand. What it cannot know, it allows.
+// Follows a scenario from step to step, and finds those that cannot work where they stand. What it cannot know, it
+// allows.
 import type { Settings } from '../../../base/input/settings-file.ts';
 import { placedProcesses } from '../../../lab/settings/placement.ts';
 import type { Role } from '../../../lab/settings/role.ts';
@@ -15,7 +16,10 @@ import {
 import type { Topology } from '../../../lab/settings/topology.ts';
 import { subjectOf } from '../../../lab/trial/who.ts';
 
-/** A step of a scenario, with its traits. A step of an earlier version becomes one for each current step that replaces it. */
+/**
+ * A step of a scenario, with its traits. A step of an earlier version becomes one for each current step that replaces
+ * it.
+ */
 export interface PlacedStep extends StepTraits {
   readonly text: string;
   /** The text in the feature file. */

@@ -1,4 +1,5 @@
-// The stories in which a cluster is damaged, misconfigured or built with defects, in order to make particular states false.
+// The stories in which a cluster is damaged, misconfigured or built with defects, in order to make particular states
+// false.
 import { modes, patientRaft, startStep, withOneController, withSecondGroup } from './cells.fixture.ts';
 import * as damage from './damage.fixture.ts';
 import * as defects from './defects.fixture.ts';

@@ -1,4 +1,5 @@
-// A cell is one state with one subject in one mode. `cells.system.test.ts` accounts for every cell, and `cells.long.test.ts` runs them.
+// A cell is one state with one subject in one mode. `cells.system.test.ts` accounts for every cell, and
+// `cells.long.test.ts` runs them.
 import { stateTraits } from '../../../lab/assertions/assert-state.ts';
 import { serverStates } from '../../../lab/assertions/states.ts';
 import { roles } from '../../../lab/settings/role.ts';

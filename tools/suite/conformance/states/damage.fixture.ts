@@ -1,4 +1,5 @@
-// Damage that is done to a running cluster without the lab's knowledge, so that no fault of the scenario excuses a failure.
+// Damage that is done to a running cluster without the lab's knowledge, so that no fault of the scenario excuses a
+// failure.
 import assert from 'node:assert/strict';
 import { closeSync, globSync, openSync, readFileSync, writeFileSync, writeSync } from 'node:fs';
 import path from 'node:path';

@@ -1,4 +1,5 @@
-// The stories on which the states are tried. Those for the states that are hard to make false are in `broken-stories.fixture.ts`.
+// The stories on which the states are tried. Those for the states that are hard to make false are in
+// `broken-stories.fixture.ts`.
 import { brokenStories } from './broken-stories.fixture.ts';
 import { modes, patientRaft, startStep } from './cells.fixture.ts';
 import {
@@ -240,7 +241,10 @@ const readOnlyTopic: Story = {
 
 export const stories: readonly Story[] = [copies, failover, slowDisk, readOnlyTopic, ...brokenStories];
 
-/** The states that need a cluster of their own in order to be true, in some mode at least. The built-in features have one for each. */
+/**
+ * The states that need a cluster of their own in order to be true, in some mode at least. The built-in features have
+ * one for each.
+ */
 export const provedByFeatures = [
   'stands in for the master',
   'gets each of these timer messages once',

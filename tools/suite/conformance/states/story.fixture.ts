@@ -1,4 +1,5 @@
-// A story is a cluster on which states are tried. It goes through stages, in which it is known of whom a state is true, and of whom it is false.
+// A story is a cluster on which states are tried. It goes through stages, in which it is known of whom a state is true,
+// and of whom it is false.
 import type { Settings } from '../../../base/input/settings-file.ts';
 import type { GroupMode } from '../../../lab/settings/step-traits.ts';
 import type { Topology } from '../../../lab/settings/topology.ts';

@@ -1,5 +1,5 @@
-// Gherkin reads every line between a title and the first valid keyword as a description. A step or a scenario with a mistyped
-// keyword is therefore dropped without an error, and what remains can pass.
+// Gherkin reads every line between a title and the first valid keyword as a description. A step or a scenario with a
+// mistyped keyword is therefore dropped without an error, and what remains can pass.
 import { dialects } from '@cucumber/gherkin';
 import type { Background, Feature, Rule, Scenario } from '@cucumber/messages';
 
@@ -13,7 +13,8 @@ export interface DroppedLine {
 type Section = Feature | Rule | Background | Scenario;
 
 /**
- * Finds description lines that were probably meant as steps or scenarios (the first in each description), and scenarios without steps.
+ * Finds description lines that were probably meant as steps or scenarios (the first in each description), and scenarios
+ * without steps.
  * @param source the text of the feature file
  * @param isStep whether a text matches a step definition
  * @param selected the ids of the scenarios to check
@@ -35,7 +36,8 @@ export function droppedLinesOf(
     const text = described.find((line, i) => {
       const hasKeyword = beginsStep(line);
       const rest = line.replace(/^[^\s:]*:?\s*/, '');
-      // Prose can wrap so that a line begins with a keyword. Except on a scenario's first line, the text must therefore also match a step.
+      // Prose can wrap so that a line begins with a keyword. Except on a scenario's first line, the text must therefore
+      // also match a step.
       if ('steps' in section) return (hasKeyword && i === 0) || isStep(rest) || isStep(line);
       return (hasKeyword && isStep(rest)) || (isTitle(line) && described.slice(i + 1).some(beginsStep));
     });

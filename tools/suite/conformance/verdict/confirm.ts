@@ -21,9 +21,9 @@ interface Again {
 }
 
 /**
- * Reruns failed and inconclusive scenarios. A proven failure in either run stands; the rerun only tells how often it occurs. A
- * liveness failure that does not repeat is flaky, unless messages were missing. A run that could not be carried out gets the verdict of its rerun. A
- * scenario that has already run twice is not rerun.
+ * Reruns failed and inconclusive scenarios. A proven failure in either run stands; the rerun only tells how often it
+ * occurs. A liveness failure that does not repeat is flaky, unless messages were missing. A run that could not be
+ * carried out gets the verdict of its rerun. A scenario that has already run twice is not rerun.
  */
 export async function confirmFailures(
   results: readonly ScenarioResult[],

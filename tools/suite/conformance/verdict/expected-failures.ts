@@ -20,7 +20,9 @@ export const knownFailingFile = 'known-failing.txt';
 
 type Results = Pick<RunReport, 'scenarios' | 'buildIssues' | 'knownFailing'>;
 
-/** The ids of the issues that any server of a run is taken to have. Undefined if none derives from an Apache release. */
+/**
+ * The ids of the issues that any server of a run is taken to have. Undefined if none derives from an Apache release.
+ */
 export function buildIssuesOf({ all }: Targets, changes: CodeChanges): string[] | undefined {
   const releases = all.flatMap((target) => inheritedRelease(target) ?? []);
   if (releases.length === 0) return undefined;

@@ -1,4 +1,5 @@
-// The known issues of 5.5.1 must explain the losses that they cause, and no others. The logs are those of recorded runs.
+// The known issues of 5.5.1 must explain the losses that they cause, and no others. The logs are those of recorded
+// runs.
 import path from 'node:path';
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';

@@ -1,4 +1,5 @@
-// Injects the loss of a protected message into the recorded Cucumber messages of a real run, and follows it to the exit code.
+// Injects the loss of a protected message into the recorded Cucumber messages of a real run, and follows it to the exit
+// code.
 import assert from 'node:assert/strict';
 import path from 'node:path';
 import { test } from 'node:test';
@@ -61,7 +62,10 @@ const otherFailures: readonly Failure[] = [
   { type: 'Unsupported', details: { kind: 'error', message: 'too old' } },
 ];
 
-/** The simulated evidence for `lone-master-acknowledges`: which broker logs its lines and when, and whether its setting is on. */
+/**
+ * The simulated evidence for `lone-master-acknowledges`: which broker logs its lines and when, and whether its setting
+ * is on.
+ */
 interface Evidence {
   readonly broker: string;
   readonly afterSeconds: number;
@@ -85,7 +89,10 @@ function processes({ broker, afterSeconds, allAck, isDistribution = false }: Evi
   }));
 }
 
-/** The recorded run, with failures in place of some steps of one scenario. Steps are counted from the end: 0 is the final audit. */
+/**
+ * The recorded run, with failures in place of some steps of one scenario. Steps are counted from the end: 0 is the
+ * final audit.
+ */
 function run(
   runId: string,
   failures: ReadonlyMap<number, Failure>,

@@ -1,4 +1,5 @@
-// A correct server may begin a new epoch whenever its master restarts. These scenarios must still decide on such a server.
+// A correct server may begin a new epoch whenever its master restarts. These scenarios must still decide on such a
+// server.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';

@@ -26,7 +26,10 @@ export const noDelayedMessages: Defect = {
   check: 'timer-delivered',
 };
 
-/** Writes a distribution of 5.5.1 in which one method does nothing, and returns its target. @param version in the names of its jars */
+/**
+ * Writes a distribution of 5.5.1 in which one method does nothing, and returns its target.
+ * @param version in the names of its jars
+ */
 export async function defectiveBuild(
   folder: string,
   { jar, type, method }: Omit<Defect, 'check'>,

@@ -114,7 +114,10 @@ function ofFailover(change: EventChange): Harm {
   });
 }
 
-/** The timeline ends with the changed events, and nothing happens for a long time. @param changeFlow gets a time for each second of it */
+/**
+ * The timeline ends with the changed events, and nothing happens for a long time.
+ * @param changeFlow gets a time for each second of it
+ */
 function ofStall(change: EventChange, changeFlow?: (flow: Flow, times: readonly number[]) => Flow | null): Harm {
   return ofEach((reading) => {
     if (reading.type !== 'timeline' || reading.progress === undefined) return null;

@@ -1,4 +1,5 @@
-// Changes recorded readings into those of a server that harms a message. A harm touches only what a reading has observed.
+// Changes recorded readings into those of a server that harms a message. A harm touches only what a reading has
+// observed.
 import type { Reading } from '../../../lab/judge/judge.ts';
 import type { TappedDelivery } from '../../../lab/judge/program/traffic.ts';
 import { clientRecoveryMs } from '../../../lab/judge/deadlines.ts';
@@ -45,7 +46,10 @@ export const duplicated = ofOne('ordinary', (reading, key) =>
   }),
 );
 
-/** A timer or delayed message reaches its topic and its consumer 5 s before it is due. Null if no reading has such times. */
+/**
+ * A timer or delayed message reaches its topic and its consumer 5 s before it is due. Null if no reading has such
+ * times.
+ */
 export const firesEarly: Harm = (readings) => {
   const timers = readings.flatMap(timedTimersOf);
   const { key, dueMs } = timers[Math.floor(timers.length / 5)] ?? {};

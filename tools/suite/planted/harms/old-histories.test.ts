@@ -1,4 +1,5 @@
-// Two recordings are also the test data for histories of commit 15400029. Keep a copy of one before you record it again.
+// Two recordings are also the test data for histories of commit 15400029. Keep a copy of one before you record it
+// again.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
@@ -8,7 +9,9 @@ import { judgeHistory } from '../../../lab/judge/judge.ts';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import { readRun } from './recordings.fixture.ts';
 
-/** The old readings of each, and the acknowledged, found and deleted messages of its histories according to that commit. */
+/**
+ * The old readings of each, and the acknowledged, found and deleted messages of its histories according to that commit.
+ */
 const recordings = {
   scenario: { types: ['stored', 'pending'], counts: [[1589, 1586, 3]] },
   rehearsal: {

@@ -1,4 +1,5 @@
-// fixture/<name>.json.br: a `SavedRun` as JSON, compressed with Brotli. To record some again: node <this file> scenario search
+// fixture/<name>.json.br: a `SavedRun` as JSON, compressed with Brotli. To record some again: node <this file> scenario
+// search
 import path from 'node:path';
 import { globSync, readFileSync, writeFileSync } from 'node:fs';
 import assert from 'node:assert/strict';

@@ -40,8 +40,8 @@ export function scenariosOfStatement(statement: string): DefinedScenario[] {
 
 /**
  * Runs the scenarios of each violation's statement on a server that has the violation, and yields the results batch by
- * batch. A violation counts as detected only if its own statement then does not hold. Throws `SetupError` if a violation
- * no longer applies.
+ * batch. A violation counts as detected only if its own statement then does not hold. Throws `SetupError` if a
+ * violation no longer applies.
  */
 export async function* runViolations(
   violations: readonly Violation[],
@@ -80,7 +80,9 @@ async function runBatch(
   return violations.map((violation) => resultOf(violation, resultsOf(violation)));
 }
 
-/** The scenario that detected the violation last time comes first, and then those whose ids share words with its name. */
+/**
+ * The scenario that detected the violation last time comes first, and then those whose ids share words with its name.
+ */
 function likeliestFirst(violation: Violation, earlier: ViolationResult | undefined): Attempt[] {
   const wordsOf = (name: string) => new Set(name.split(/[/-]/));
   const likelihood = ({ id = '' }: DefinedScenario) =>

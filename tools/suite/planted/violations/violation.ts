@@ -23,7 +23,10 @@ export interface Violation {
   readonly wrongSetting?: WrongSetting;
   /** Why no correct test could observe it. Such a violation is listed, and not run. */
   readonly unobservable?: string;
-  /** The number of its set, if its author had not seen the scenarios. The first results of a set estimate what they miss. */
+  /**
+   * The number of its set, if its author had not seen the scenarios. The first results of a set estimate what they
+   * miss.
+   */
   readonly independentSet?: number;
 }
 

@@ -3,8 +3,9 @@ import { chromium } from 'playwright-core';
 import { findChromium, howToGetChromium } from './chromium.ts';
 
 /**
- * Takes the pictures of the manual: `node tools/suite/report/browser/picture.ts <page.html> <file.png> [last] [first]`. The picture
- * spans from the element `first` (default: the top of the page) to the element `last`, both given as CSS selectors.
+ * Takes the pictures of the manual: `node tools/suite/report/browser/picture.ts <page.html> <file.png> [last] [first]`.
+ * The picture spans from the element `first` (default: the top of the page) to the element `last`, both given as CSS
+ * selectors.
  */
 const [page = '', file = '', last = 'main table', first] = process.argv.slice(2);
 const widthPx = 900;

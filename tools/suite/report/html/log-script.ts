@@ -1,6 +1,6 @@
 /**
- * The part of the page's script that shows a failure's merged log (see `merged-log.ts`), and connects it to the story and the
- * timeline. It creates all text with `textContent`, so a log line never becomes markup.
+ * The part of the page's script that shows a failure's merged log (see `merged-log.ts`), and connects it to the story
+ * and the timeline. It creates all text with `textContent`, so a log line never becomes markup.
  */
 export const logScript = `
 const rowsAtATime = 300;

@@ -10,7 +10,9 @@ import type { FailureViews } from './failure-views.ts';
 import { badge, scenarioAnchor } from './text.ts';
 import { renderTimeline } from './timeline.ts';
 
-/** The page of a small run opens on each scenario: first the stories of the failures, then the narratives of the others. */
+/**
+ * The page of a small run opens on each scenario: first the stories of the failures, then the narratives of the others.
+ */
 export function renderNarratives(report: RunReport, views: FailureViews, runFolder: string): Html {
   if (!isNarrated(report)) return noHtml;
   const failures = Array.from(views, ([scenario, view]) => {

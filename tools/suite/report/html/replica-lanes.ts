@@ -1,4 +1,5 @@
-// A lane for each replica's commit log: its height is the log's end, and each epoch is a layer in the colour of its master.
+// A lane for each replica's commit log: its height is the log's end, and each epoch is a layer in the colour of its
+// master.
 import { type Html, html, noHtml } from '../../../base/text/html.ts';
 import { counted } from '../../../base/text/units.ts';
 import type { Timed } from '../../../lab/judge/history/events.ts';

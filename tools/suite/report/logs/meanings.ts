@@ -1,4 +1,5 @@
-// Says what the lines about roles, SyncStateSets and truncations mean, in the same words for Apache's servers and Switchlab's own.
+// Says what the lines about roles, SyncStateSets and truncations mean, in the same words for Apache's servers and
+// Switchlab's own.
 import type { LogEvent } from '../../../operate/explain/input/evidence.ts';
 import type { EventName } from '../../../operate/explain/timeline/event-lines.ts';
 import { counted } from '../../../base/text/units.ts';

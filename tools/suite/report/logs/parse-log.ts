@@ -14,7 +14,8 @@ type ParsedLine = Pick<Entry, 'atMs' | 'isCoarse' | 'level' | 'text' | 'fields'>
 
 /**
  * Reads the JSON lines of Switchlab's own server, and Java's lines with or without a date, in any time zone.
- * @param startedMs when the process started. Its first line must be within seven minutes of that, which reveals the zone.
+ * @param startedMs when the process started. Its first line must be within seven minutes of that, which reveals the
+ * zone.
  */
 export function parseLog(source: string, file: string, text: string, startedMs: number): Entry[] {
   const clock = new LogClock(startedMs);

@@ -19,7 +19,10 @@ const linesMax = 5;
 const wrapped = (text: string): string => wrapForTerminal(text, process.stdout);
 const nameOf = ({ id, name }: ScenarioResult) => id ?? name;
 
-/** The failed scenarios, then the inconclusive ones. Among each, those that the baseline lacks come first, and then the most serious. */
+/**
+ * The failed scenarios, then the inconclusive ones. Among each, those that the baseline lacks come first, and then the
+ * most serious.
+ */
 export function unexplainedIn({ scenarios }: RunReport): ScenarioResult[] {
   const isOld = ({ published }: ScenarioResult) => Number(published?.change !== 'new-failure');
   return ['fail', 'inconclusive'].flatMap((verdict) =>

@@ -70,7 +70,10 @@ export function runResult(report: RunReport, view: RunView = {}): CommandResult 
   };
 }
 
-/** The verdict on the deployment guide, with the statements that do not hold. Empty if the run covers only a part of the guide. */
+/**
+ * The verdict on the deployment guide, with the statements that do not hold. Empty if the run covers only a part of the
+ * guide.
+ */
 export function guideText(report: RunReport, isVerbose = false): string {
   const summary = guideSummary(report);
   if (summary === null) return '';

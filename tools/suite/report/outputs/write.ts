@@ -34,7 +34,10 @@ export function reportToGitHub(
   if (env.GITHUB_ACTIONS === 'true') for (const line of renderAnnotations(report)) print(line);
 }
 
-/** Reads `report.json` of a run folder, or the file itself. Throws `SetupError` when there is none that this version reads. */
+/**
+ * Reads `report.json` of a run folder, or the file itself. Throws `SetupError` when there is none that this version
+ * reads.
+ */
 export function readReport(place: string): { readonly report: RunReport; readonly folder: string } {
   const file = place.endsWith('.json') ? place : path.join(place, 'report.json');
   if (!existsSync(file))

@@ -18,9 +18,14 @@ export interface Requirement {
   readonly page: string;
   /** Why the requirement has no scenario. If absent, it must have one. */
   readonly none?: string;
-  /** It promises to keep acknowledged messages, so it cannot be said to hold while any scenario has an unexplained loss. */
+  /**
+   * It promises to keep acknowledged messages, so it cannot be said to hold while any scenario has an unexplained loss.
+   */
   readonly forbidsLoss?: true;
-  /** A scenario that specifies intended behaviour which contradicts it. If its first `Then` passes, the statement does not hold. */
+  /**
+   * A scenario that specifies intended behaviour which contradicts it. If its first `Then` passes, the statement does
+   * not hold.
+   */
   readonly counterexample?: { readonly scenario: string; readonly when: string };
 }
 

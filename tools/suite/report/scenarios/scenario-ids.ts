@@ -1,5 +1,6 @@
-// A scenario's id is its tag `@id:<name>`. A row of an outline appends `/` and its cell in the column `id`. Unlike lines and titles, ids
-// do not change when a feature is edited, so known issues, planted defects, durations and results refer to them.
+// A scenario's id is its tag `@id:<name>`. A row of an outline appends `/` and its cell in the column `id`. Unlike
+// lines and titles, ids do not change when a feature is edited, so known issues, planted defects, durations and results
+// refer to them.
 import { globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { AstBuilder, compile, GherkinClassicTokenMatcher, Parser } from '@cucumber/gherkin';

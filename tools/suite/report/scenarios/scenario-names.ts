@@ -15,8 +15,8 @@ export function byFileAndLine(a: NamedScenario, b: NamedScenario): number {
 }
 
 /**
- * Pairs each scenario with a key that survives edits of its feature: its id, or else its file and title. Equal titles are numbered in
- * the order of their lines.
+ * Pairs each scenario with a key that survives edits of its feature: its id, or else its file and title. Equal titles
+ * are numbered in the order of their lines.
  */
 export function withStableKeys<S extends NamedScenario>(
   scenarios: readonly S[],

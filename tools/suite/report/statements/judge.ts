@@ -109,8 +109,8 @@ export function contradictionsOf(statement: Statement, outcomes: readonly Outcom
 }
 
 /**
- * An issue that needs no coincidence comes first, and then the one that showed most often. Each names its own scenario if possible,
- * since that reproduces it most reliably.
+ * An issue that needs no coincidence comes first, and then the one that showed most often. Each names its own scenario
+ * if possible, since that reproduces it most reliably.
  */
 function byIssues(id: string, outcomes: readonly Outcome[]): Contradiction[] {
   const shown = outcomes.flatMap((outcome) =>

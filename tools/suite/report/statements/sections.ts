@@ -33,7 +33,10 @@ export const performs = (step: StepText, check: Check): boolean => idsOfStep(ste
 
 const isInvariant = (name: string) => name in checkClasses;
 
-/** Older results do not list the checks that had evidence, so a check of the judge also needs one of the steps that assert it. */
+/**
+ * Older results do not list the checks that had evidence, so a check of the judge also needs one of the steps that
+ * assert it.
+ */
 export const stepsAssertingIt: Readonly<Record<string, Check>> = {
   'no-acknowledged-loss': ['nothing-lost', 'upgrade-loses-nothing', 'client-loses-nothing', 'direct-delivered'],
   'one-master-per-epoch': ['one-master-in-each-epoch', 'epochs-grow'],

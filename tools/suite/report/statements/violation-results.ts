@@ -1,4 +1,5 @@
-// matrix/violations/results.ndjson: what the scenarios of `@guide` reported on a server with each violation of the guide.
+// matrix/violations/results.ndjson: what the scenarios of `@guide` reported on a server with each violation of the
+// guide.
 import path from 'node:path';
 import { z } from 'zod';
 import { projectRoot } from '../../../base/paths/project-root.ts';

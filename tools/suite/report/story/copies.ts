@@ -18,8 +18,8 @@ export interface Place {
 }
 
 /**
- * Why a replica could not confirm a message. `down`: its process had ended before the send. `stopped`: it ended between the
- * send and the acknowledgement. `leading`: it had been elected before the send.
+ * Why a replica could not confirm a message. `down`: its process had ended before the send. `stopped`: it ended between
+ * the send and the acknowledgement. `leading`: it had been elected before the send.
  */
 export interface Absence {
   readonly is: 'down' | 'stopped' | 'leading';

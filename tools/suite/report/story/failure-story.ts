@@ -1,4 +1,5 @@
-// The story of a failure without a lost message: what the lab did, how the servers reacted, and what was amiss in the end.
+// The story of a failure without a lost message: what the lab did, how the servers reacted, and what was amiss in the
+// end.
 import { faultPeriods } from '../../../lab/judge/history/fault-periods.ts';
 import { impacts } from '../../../operate/explain/diagnosis/signatures.ts';
 import { clusterFaults } from './cluster-faults.ts';

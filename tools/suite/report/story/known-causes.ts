@@ -5,7 +5,9 @@ import type { ScenarioResult } from '../types.ts';
 
 export interface KnownCause {
   readonly issue: KnownIssue;
-  /** `verdict`: the judge credited the failure to the issue. `part`: only some of it. `trace`: the logs have its lines. */
+  /**
+   * `verdict`: the judge credited the failure to the issue. `part`: only some of it. `trace`: the logs have its lines.
+   */
   readonly basis: 'verdict' | 'part' | 'trace';
 }
 

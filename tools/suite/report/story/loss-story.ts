@@ -11,7 +11,9 @@ import type { LostMessage } from './lost-messages.ts';
 import { epochAt, type LogState } from './replica-logs.ts';
 import { inTimeOrder, momentsOf, type Sentence, sentenceOn, type Story, type StorySources } from './story.ts';
 
-/** How many events are told from before the acknowledgement, and from the beginning and the end of the time after it. */
+/**
+ * How many events are told from before the acknowledgement, and from the beginning and the end of the time after it.
+ */
 const told = { before: 3, first: 6, last: 4 };
 
 const absenceWords: Readonly<Record<Absence['is'], string>> = {

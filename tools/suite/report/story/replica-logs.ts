@@ -1,4 +1,5 @@
-// How the commit log of each replica grew and shrank, from the observer's polls and the truncations that the replica logged.
+// How the commit log of each replica grew and shrank, from the observer's polls and the truncations that the replica
+// logged.
 import { type LogEndSample, type LogEpoch, logEndsFile } from '../../../lab/run/log-ends.ts';
 import type { Entry } from '../logs/entry.ts';
 import { labEntry } from '../logs/lab-entries.ts';
@@ -13,7 +14,9 @@ export interface LogState {
   readonly evidence: Entry;
 }
 
-/** The bytes from `toOffset` to `fromOffset` left the log between two states. More may have come and gone between polls. */
+/**
+ * The bytes from `toOffset` to `fromOffset` left the log between two states. More may have come and gone between polls.
+ */
 export interface Truncation {
   readonly before: LogState;
   readonly after: LogState;

@@ -33,7 +33,10 @@ export function isNarrated({ scenarios, table }: Pick<RunReport, 'scenarios' | '
   return table === undefined && scenarios.length <= scenariosMost;
 }
 
-/** The cluster; the faults, new masters and write outages of the steps, with their time in the scenario; then the ending and the messages. */
+/**
+ * The cluster; the faults, new masters and write outages of the steps, with their time in the scenario; then the ending
+ * and the messages.
+ */
 export function narrativeOf(
   {
     steps,
@@ -110,7 +113,10 @@ function withEarlyWaitsJoined(
   return [{ atMs: early[0]!.atMs, text }, ...outages.filter((outage) => !early.includes(outage))];
 }
 
-/** The gaps between acknowledgements in which sends failed or waited. A gap in which the producers had stopped is no outage. */
+/**
+ * The gaps between acknowledgements in which sends failed or waited. A gap in which the producers had stopped is no
+ * outage.
+ */
 function writeOutages(attempts: readonly SendAttempt[]): WriteOutage[] {
   const isAcknowledged = ({ outcome }: SendAttempt) => outcome === 'SEND_OK';
   const timeOf = (attempt: SendAttempt) => (isAcknowledged(attempt) ? attempt.answeredMs : attempt.sentMs);

@@ -1,4 +1,5 @@
-// Makes JSON in any text readable, also in errors of servers and libraries. Nothing here depends on the words around it.
+// Makes JSON in any text readable, also in errors of servers and libraries. Nothing here depends on the words around
+// it.
 
 const jsonStart = /:? (?=\{"|\[[[{"\d])/;
 const token = /"((?:[^"\\]|\\.)*)"(:?)|\[\]|\{\}|\bnull\b|,(?! )|[{}]/g;
@@ -12,7 +13,10 @@ export function withoutData(message: string): readonly [text: string, data: stri
   return at === null ? [message, null] : [message.slice(0, at.index), message.slice(at.index + at[0].length)];
 }
 
-/** JSON for a sentence: `{"master":null,"slaves":["a"]}` becomes `master none, slaves [a]`. It may be truncated, so it is not parsed. */
+/**
+ * JSON for a sentence: `{"master":null,"slaves":["a"]}` becomes `master none, slaves [a]`. It may be truncated, so it
+ * is not parsed.
+ */
 export function readableJson(json: string): string {
   const inner = json.replace(instant, '').replace(/^\{(".*)\}$|^\[(.+)\]$/, '$1$2');
   return inner.replaceAll(token, (all, text?: string, colon?: string) =>

@@ -96,7 +96,10 @@ function whenOf(scenario: ScenarioResult): string {
   return moment === undefined ? '' : ` when ${moment}`;
 }
 
-/** The actions to list below the reason of a failure. Any of them may be its cause. Empty if the reason names the moment. */
+/**
+ * The actions to list below the reason of a failure. Any of them may be its cause. Empty if the reason names the
+ * moment.
+ */
 export function stepsToFailure(scenario: ScenarioResult): string[] {
   return scenario.verdict === 'fail' && whenOf(scenario) === '' ? actionsBeforeFailure(scenario) : [];
 }

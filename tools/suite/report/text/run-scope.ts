@@ -1,4 +1,5 @@
-// The short form of a run's remarks, for its result in the terminal and the headline of its page. `runRemarks` has the long form.
+// The short form of a run's remarks, for its result in the terminal and the headline of its page. `runRemarks` has the
+// long form.
 import { listText } from '../../../base/text/list.ts';
 import { counted } from '../../../base/text/units.ts';
 import { isAvoidedLoss, isLeftOutFault } from '../../../lab/audit/loss-triggers.ts';

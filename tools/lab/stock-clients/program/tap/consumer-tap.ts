@@ -90,7 +90,9 @@ export class ConsumerTap {
     };
   }
 
-  /** A broker delivers a message of a POP retry topic under its original topic, with the queue and offset of the retry. */
+  /**
+   * A broker delivers a message of a POP retry topic under its original topic, with the queue and offset of the retry.
+   */
   #popped({ consumerGroup, topic = '', queueId, offset }: ExtFields): RawDelivery | undefined {
     const isRetry = topic.startsWith(retryPrefix);
     const original = isRetry ? topic.slice(`${retryPrefix}${consumerGroup}_`.length) : topic;

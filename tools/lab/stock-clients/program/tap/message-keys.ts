@@ -1,5 +1,6 @@
-// Recognizes a sent message in the brokers' copies, without help from the program. No single field is enough: bodies can be equal, some
-// clients give the messages of a batch no UNIQ_KEY, and a message object that is sent again keeps its own.
+// Recognizes a sent message in the brokers' copies, without help from the program. No single field is enough: bodies
+// can be equal, some clients give the messages of a batch no UNIQ_KEY, and a message object that is sent again keeps
+// its own.
 import { crc32 } from 'node:zlib';
 import { decodeProperties } from '../../../../../reference-impl/message/properties.ts';
 import type { StoredMessage } from '../../../../../reference-impl/message/types.ts';
@@ -43,7 +44,10 @@ export class MessageKeys {
     if (uniqKey !== undefined) listIn(this.#byUniqKey, uniqKey).push(send);
   }
 
-  /** Notes a message that a consumer has sent to its retry topic. The consumer may have changed it, or compressed it differently. */
+  /**
+   * Notes a message that a consumer has sent to its retry topic. The consumer may have changed it, or compressed it
+   * differently.
+   */
   addReturned(fingerprint: Fingerprint): void {
     this.#returned.add(birthOf(fingerprint));
   }

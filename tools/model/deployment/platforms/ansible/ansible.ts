@@ -17,7 +17,10 @@ interface Template {
   readonly isNamed: boolean;
 }
 
-/** Reads Jinja templates of configurations: one configuration for each host of the inventory, with plain `{{ name }}` filled in. */
+/**
+ * Reads Jinja templates of configurations: one configuration for each host of the inventory, with plain `{{ name }}`
+ * filled in.
+ */
 export const ansibleReader: SourceReader = {
   accepts: isJinjaName,
   read(files, around) {

@@ -51,7 +51,9 @@ export function confOf(container: Container, program: ContainerProgram, around: 
   return { ...before, pairs: before.pairs && [...before.pairs, ...added], isPartial: isPartial || before.isPartial };
 }
 
-/** Whether the container's command may create the file that its image lacks, or replace the sample with a mounted one. */
+/**
+ * Whether the container's command may create the file that its image lacks, or replace the sample with a mounted one.
+ */
 function mayWrite(container: Container, { from, path: asked }: ConfReading): boolean {
   if (from !== 'missing' && (from !== 'image' || !container.mounts.some(({ kind }) => kind === 'file'))) return false;
   return rewritesIn(commandsOfContainer(container)).some(

@@ -81,7 +81,10 @@ export function generatedConfOf(
     : { template, added, line: written?.line ?? resource.line, isPartial: true };
 }
 
-/** The settings of `role` that the mounted scripts in a command write. All are unresolved, because conditions are not evaluated. */
+/**
+ * The settings of `role` that the mounted scripts in a command write. All are unresolved, because conditions are not
+ * evaluated.
+ */
 export function addedByScripts(
   words: readonly string[],
   mounted: readonly MountedText[],

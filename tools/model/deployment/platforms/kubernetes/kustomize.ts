@@ -7,7 +7,9 @@ import type { KubernetesResource } from './manifests.ts';
 
 const patchKeys = ['patches', 'patchesStrategicMerge', 'patchesJson6902'];
 
-/** Whether a patch of the overlay may set the number of the resource's pods. A patch in a file of its own is not read. */
+/**
+ * Whether a patch of the overlay may set the number of the resource's pods. A patch in a file of its own is not read.
+ */
 export function mayPatchCount({ tree }: KubernetesResource, { name }: KubernetesResource): boolean {
   return patchKeys
     .flatMap((key) => tree.at(key).items)

@@ -16,7 +16,8 @@ const boundKeys: ReadonlyMap<string, readonly [string, string]> = new Map([
 export const isAutoscaler = ({ kind }: KubernetesResource) => boundKeys.has(kind);
 
 /**
- * How many pods a resource has. A manifest often omits `replicas` because something else sets it, so the default is only assumed.
+ * How many pods a resource has. A manifest often omits `replicas` because something else sets it, so the default is
+ * only assumed.
  * @param scalers autoscalers and Kustomizations
  */
 export function podCountOf(resource: KubernetesResource, scalers: readonly KubernetesResource[]): PodCount {

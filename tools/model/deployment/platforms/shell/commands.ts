@@ -23,7 +23,8 @@ const programScript =
   /^(run(broker|server)[\w-]*|tools|os|mq(admin|shutdown|broker|brokercontainer|namesrv|controller|proxy))(\.(sh|cmd|numanode\d))?$/;
 
 /**
- * Whether a file is one of the distribution's `bin` scripts. Users' scripts can have the same names, so the licence header is checked too.
+ * Whether a file is one of the distribution's `bin` scripts. Users' scripts can have the same names, so the licence
+ * header is checked too.
  */
 export function isDistributionScript(file: string, text: string): boolean {
   const name = path.basename(file);
@@ -71,7 +72,10 @@ export function isOpaque(command: ShellCommand): boolean {
   return /[$`]/.test(name) || (isScript && !programScript.test(name) && name !== 'docker-entrypoint.sh');
 }
 
-/** Whether a command may start a server in a way that the doctor cannot analyze, such as through `screen`, `xargs` or `java`. */
+/**
+ * Whether a command may start a server in a way that the doctor cannot analyze, such as through `screen`, `xargs` or
+ * `java`.
+ */
 export function mayStartServer(command: ShellCommand): boolean {
   const { words, input } = command;
   // A here-document may be a unit, a manifest or a script for another host.

@@ -33,7 +33,8 @@ function ofWindows(written: string): string {
 }
 
 /**
- * Translates a unit's start commands, Environment and WorkingDirectory to shell. Specifiers such as `%i` become variables.
+ * Translates a unit's start commands, Environment and WorkingDirectory to shell. Specifiers such as `%i` become
+ * variables.
  */
 function ofUnit(): (line: string) => string {
   let isContinued = false;

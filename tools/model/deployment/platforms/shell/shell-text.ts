@@ -78,7 +78,10 @@ class ShellReader {
     return this.#commands;
   }
 
-  /** Reads the list of `NAME=(a b)` as the assignments `NAME[0]=a NAME[1]=b`. If the indexes are uncertain, NAME is unresolved. */
+  /**
+   * Reads the list of `NAME=(a b)` as the assignments `NAME[0]=a NAME[1]=b`. If the indexes are uncertain, NAME is
+   * unresolved.
+   */
   #array(name: string, line: number): ShellLine[] {
     const items: Redirect['word'][] = [];
     this.#skip(1);

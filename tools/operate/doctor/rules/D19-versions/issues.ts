@@ -35,10 +35,16 @@ const usualKeys = {
   proxy: '',
 } as const;
 
-/** Settings that make a cluster safer. An issue that needs one is a gap in that protection, and removing the line is worse. */
+/**
+ * Settings that make a cluster safer. An issue that needs one is a gap in that protection, and removing the line is
+ * worse.
+ */
 const safeguards = new Set(['allAckInSyncStateSet', 'flushDiskType']);
 
-/** The issues that the doctor lists. `releases --all` adds the suspected ones, and lesser ones that no choice of the operator causes. */
+/**
+ * The issues that the doctor lists. `releases --all` adds the suspected ones, and lesser ones that no choice of the
+ * operator causes.
+ */
 const told = knownIssues()
   .filter(isPredictable)
   .filter(
@@ -121,8 +127,8 @@ export function knownIssueDiagnostics(deployment: Deployment): Diagnostic[] {
 }
 
 /**
- * Whether only the release advice names an issue's workaround. A setting that every default broker lacks is a finding only in
- * controller mode, before an upgrade, or if the file configures the feature.
+ * Whether only the release advice names an issue's workaround. A setting that every default broker lacks is a finding
+ * only in controller mode, before an upgrade, or if the file configures the feature.
  */
 function isLeftToAdvice(issue: KnownIssue, file: ConfFile): boolean {
   if (issue.always || issue.avoid?.settings === undefined || !affectsDefaults(issue)) return false;
@@ -187,8 +193,8 @@ export function caseOf({ id, requirement }: KnownIssue): string {
 }
 
 /**
- * An issue is a warning if a setting or one failure causes it, or if it does lasting harm and a release fixes it. A rare accident that
- * any broker can have is only a note; a security hole needs no accident.
+ * An issue is a warning if a setting or one failure causes it, or if it does lasting harm and a release fixes it. A
+ * rare accident that any broker can have is only a note; a security hole needs no accident.
  */
 function severityOf(issue: KnownIssue): Severity {
   const { always, trigger, harm, fixed } = issue;

@@ -40,7 +40,9 @@ function unkept(broker: DockerBroker): Diagnostic[] {
   return [diagnosticAtPlace('missed', meant, text, moveTo(store))];
 }
 
-/** A missing volume is usual in a trial, but an error in a group that replicates synchronously and has no volume at all. */
+/**
+ * A missing volume is usual in a trial, but an error in a group that replicates synchronously and has no volume at all.
+ */
 function unkeptStores(brokers: readonly DockerBroker[], groups: readonly ConfiguredGroup[]): Diagnostic[] {
   const found = new Map(brokers.map((broker) => [broker.broker, unkept(broker)]));
   for (const { replicas } of groups) {

@@ -19,7 +19,9 @@ interface Definition extends Credentials {
 
 const initial = 'initAuthenticationUser';
 
-/** Reports users that the brokers of a group define with different passwords. Neither names nor passwords are quoted. */
+/**
+ * Reports users that the brokers of a group define with different passwords. Neither names nor passwords are quoted.
+ */
 export function conflictingPasswords({ replicas }: ConfiguredGroup, deployment: Deployment): Diagnostic[] {
   const all = [...new Set(replicas)].flatMap((broker) =>
     accessControlOf(broker) === 'users' ? configuredUsers(broker).concat(importedUsers(broker, deployment)) : [],

@@ -3,7 +3,9 @@ import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import { isLoopback } from '../../../../model/deployment/host.ts';
 import type { Diagnostic, Rule } from '../../rule.ts';
 
-/** Each instance of a template unit is stopped by itself. All other servers of one script or unit are stopped together. */
+/**
+ * Each instance of a template unit is stopped by itself. All other servers of one script or unit are stopped together.
+ */
 function stopsWith({ facts: { start } }: ConfFile, other: ConfFile): boolean {
   return start!.path === other.facts.start?.path && !start!.path.endsWith('@.service');
 }

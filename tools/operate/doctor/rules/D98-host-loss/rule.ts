@@ -12,7 +12,9 @@ function keyOf({ kind, file }: LossEffect): string {
   return kind === 'all-namesrvs' ? 'namesrvAddr' : 'brokerName';
 }
 
-/** Whether another finding says the same: that of a group which cannot fail over, or that of D2 about two controllers. */
+/**
+ * Whether another finding says the same: that of a group which cannot fail over, or that of D2 about two controllers.
+ */
 function isRepeated({ kind, file }: LossEffect, { effects }: HostLoss, deployment: Deployment): boolean {
   if (kind !== 'controller-majority') return false;
   const group = deployment.controllerGroups.find((files) => files.includes(file));

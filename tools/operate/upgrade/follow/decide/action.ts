@@ -10,7 +10,10 @@ export type Cause =
   | { readonly kind: 'early' }
   /** These conditions cannot come true before the step is undone. */
   | { readonly kind: 'unmet'; readonly unmet: readonly RequirementResult[] }
-  /** The server was started without these steps, or the steps can no longer be run because a later step has changed the state. */
+  /**
+   * The server was started without these steps, or the steps can no longer be run because a later step has changed the
+   * state.
+   */
   | { readonly kind: 'missed'; readonly steps: readonly StoredStep[] }
   /** The runbook needs another replica as master. */
   | { readonly kind: 'roles'; readonly master: string };
@@ -36,7 +39,10 @@ export type Action =
 
 export interface Run extends OnStep {
   readonly kind: 'run';
-  /** The preconditions that the operator must check by hand, and those that are waived because the point of no return has passed. */
+  /**
+   * The preconditions that the operator must check by hand, and those that are waived because the point of no return
+   * has passed.
+   */
   readonly verify: readonly RequirementResult[];
   /** The servers with messages that their new master lacks. The procedure resync-replica saves those messages first. */
   readonly resync: readonly string[];

@@ -15,7 +15,10 @@ export interface Situation {
   problemsAfter(step: StoredStep): OperatorMessage[];
 }
 
-/** The decision that a step is complete. `results` lists the conditions that do not hold, or that only the operator can verify. */
+/**
+ * The decision that a step is complete. `results` lists the conditions that do not hold, or that only the operator can
+ * verify.
+ */
 export interface Completion {
   readonly kind: 'complete';
   readonly step: StoredStep;

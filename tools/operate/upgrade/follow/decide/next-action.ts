@@ -62,7 +62,10 @@ function awaitClarity(situation: Situation, decision: Decision): Decision | unde
 
 const startOrder = { controller: 0, namesrv: 1, broker: 2 };
 
-/** Starts a server that has stopped unexpectedly. Brokers come last, in runbook order, because they need the other servers. */
+/**
+ * Starts a server that has stopped unexpectedly. Brokers come last, in runbook order, because they need the other
+ * servers.
+ */
 function startFailed({ position, now }: Situation): Decision | undefined {
   const [first] = position.outline.tracks
     .filter((track) => position.runs(track) && isDown(position, track, now))

@@ -31,7 +31,9 @@ export interface Rollback {
   readonly needsDone: boolean;
 }
 
-/** Returns the way back from the recorded position: the section that is under way, and then the others, latest first. */
+/**
+ * Returns the way back from the recorded position: the section that is under way, and then the others, latest first.
+ */
 export function rollbackOf(runbook: StepsFile, progress: Progress): Rollback {
   const outline = new Outline(runbook);
   const position = new Position(outline, progress);

@@ -53,7 +53,8 @@ function change(situation: Situation, step: StoredStep, pending: readonly string
   if (servers.length === 0) return { kind: 'complete', step, results: [] };
   const silent = (names: readonly string[]) => names.filter((name) => !responds(serverNamed(now, name)));
   if (stops(step) && silent(servers).length > 0) return waitFor(situation, step, 'unclear', 'stopped', silent(servers));
-  // Take no server out of service while another one may have failed. `allow writes` needs only its own servers to respond.
+  // Take no server out of service while another one may have failed. `allow writes` needs only its own servers to
+  // respond.
   const others = allowsWrites(step)
     ? servers
     : outline.tracks.flatMap((track) => (position.runs(track) ? track.name : []));
@@ -176,7 +177,8 @@ function verify(situation: Situation, step: StoredStep): Decision {
 }
 
 /**
- * Handles unmet conditions: waits if they can still be met, and otherwise tries to undo a step. Undefined if no condition blocks the step.
+ * Handles unmet conditions: waits if they can still be met, and otherwise tries to undo a step. Undefined if no
+ * condition blocks the step.
  */
 function blockedBy(
   situation: Situation,
@@ -188,7 +190,8 @@ function blockedBy(
   const { outline } = position;
   const section = outline.sectionOf(step);
   const isCommitted = commitOf(position, section) !== undefined;
-  // Past the point of no return, unequal logs no longer block: a slave with a shorter log is resynchronized after it starts.
+  // Past the point of no return, unequal logs no longer block: a slave with a shorter log is resynchronized after it
+  // starts.
   const isWaived = (result: RequirementResult) =>
     (isCommitted && result.condition === 'aligned' && isHopeless(result)) || isStranded(position, section, result);
   const unmet = results.filter((result) => blocks(result) && !isWaived(result));
@@ -196,7 +199,8 @@ function blockedBy(
   if (!unmet.some(isHopeless)) return wait(step, phase, unmet);
   if (!isCommitted && section.some((step) => stops(step) && position.hasRun(step)))
     return undoLast(position, section, { kind: 'unmet', unmet: unmet.filter(isHopeless) });
-  // After a rollback, the controllers keep their earlier record, and may be able to elect only a replica that starts later. Start it now.
+  // After a rollback, the controllers keep their earlier record, and may be able to elect only a replica that starts
+  // later. Start it now.
   const candidates = step.groups.flatMap((group) => stoppedCandidates(now, group)).map(({ name }) => name);
   for (const later of section.filter(starts)) {
     const servers = position.pending(later).filter((name) => candidates.includes(name));
@@ -206,7 +210,9 @@ function blockedBy(
   return wait(step, phase, unmet);
 }
 
-/** Whether a condition depends on a group with a broker that has stopped early and cannot start again before its turn. */
+/**
+ * Whether a condition depends on a group with a broker that has stopped early and cannot start again before its turn.
+ */
 function isStranded(position: Position, current: Section, { condition, step }: RequirementResult): boolean {
   const isAbout = (stop: StoredStep) =>
     stops(stop) && stop.groups.some((group) => step.groups.includes(group)) && stop.number > current.at(-1)!.number;

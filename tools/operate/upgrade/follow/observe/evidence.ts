@@ -40,7 +40,10 @@ export function evidenceOf(step: StoredStep, track: Track, { release, settings }
   return reported.length > 0 && reported.every(({ key, value }) => isSame(settings.get(key), value));
 }
 
-/** Returns the first edit that is already in effect on a running server, although it is planned for a later restart than `start`. */
+/**
+ * Returns the first edit that is already in effect on a running server, although it is planned for a later restart than
+ * `start`.
+ */
 export function earlyEdit(track: Track, start: StoredStep, server: ServerSnapshot): StoredStep | undefined {
   return track.restarts
     .flatMap((restart) => (restart.start.number > start.number ? restart.work : []))
@@ -51,7 +54,10 @@ export function earlyEdit(track: Track, start: StoredStep, server: ServerSnapsho
     );
 }
 
-/** Whether a restart may be undetectable. Apache's controllers report no release, and only brokers are asked for their settings. */
+/**
+ * Whether a restart may be undetectable. Apache's controllers report no release, and only brokers are asked for their
+ * settings.
+ */
 export function leavesNoTrace(track: Track, { work }: Restart): boolean {
   const shows = (step: StoredStep) =>
     canShow(step, track) && (track.role === 'broker' || (track.role === 'namesrv' && switchesRelease(step)));

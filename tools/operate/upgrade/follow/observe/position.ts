@@ -98,7 +98,10 @@ export class Position {
     return this.outline.serversOf(step).filter((name) => !this.hasRun(step, name));
   }
 
-  /** Whether a section has changed the state of a server. Allowed writes do not count, because a restart can allow them too. */
+  /**
+   * Whether a section has changed the state of a server. Allowed writes do not count, because a restart can allow them
+   * too.
+   */
   hasBegun(section: Section): boolean {
     return section.some((step) => changesServerState(step) && !allowsWrites(step) && this.hasRun(step));
   }
@@ -107,7 +110,10 @@ export class Position {
     return section.every((step) => this.isComplete(step));
   }
 
-  /** Whether a step cannot be rolled back. A stop without a rollback counts only after an earlier section has changed the cluster. */
+  /**
+   * Whether a step cannot be rolled back. A stop without a rollback counts only after an earlier section has changed
+   * the cluster.
+   */
   isIrreversible(step: StoredStep): boolean {
     if (step.noReturn === null) return false;
     const isEarlier = (section: Section) => section.at(-1)!.number < step.number;
@@ -125,7 +131,10 @@ export class Position {
     return last === undefined ? runs : launches(last);
   }
 
-  /** Where a broker's commit log ended when it last stopped. Undefined if that was not seen, or a step has replaced the log. */
+  /**
+   * Where a broker's commit log ended when it last stopped. Undefined if that was not seen, or a step has replaced the
+   * log.
+   */
   logEndOf({ name, steps }: Track): number | undefined {
     const stop = steps.findLast((step) => stops(step) && this.hasRun(step, name))?.number ?? 0;
     const isReplaced = steps.some((step) => step.number > stop && replacesLog(step) && this.hasRun(step, name));

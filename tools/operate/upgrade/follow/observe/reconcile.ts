@@ -22,7 +22,9 @@ import {
 import type { Restart, Track } from '../outline.ts';
 import type { Position } from './position.ts';
 
-/** A step that has taken effect on a server since the last poll, or the earliest step that is no longer in effect on it. */
+/**
+ * A step that has taken effect on a server since the last poll, or the earliest step that is no longer in effect on it.
+ */
 export interface Change {
   readonly kind: 'run' | 'undone';
   readonly step: StoredStep;
@@ -54,7 +56,10 @@ export function reconcile(position: Position, now: Snapshot, watched: ReadonlySe
   return [...changes, ...undoLastStarts(position, now)];
 }
 
-/** Whether `follow` has already told the operator to run this start step, in which case no earlier step can have been missed. */
+/**
+ * Whether `follow` has already told the operator to run this start step, in which case no earlier step can have been
+ * missed.
+ */
 const isAnnounced = (position: Position, step: StoredStep) => starts(step) && position.isShown(step);
 
 /**
@@ -78,7 +83,8 @@ export function isDown(position: Position, track: Track, now: Snapshot): boolean
 }
 
 /**
- * Whether a controller that the plan moves is currently embedded in a NameServer. A response at its address then comes from the NameServer.
+ * Whether a controller that the plan moves is currently embedded in a NameServer. A response at its address then comes
+ * from the NameServer.
  */
 function isEmbedded(position: Position, { role, steps }: Track): boolean {
   if (role !== 'controller' || steps.length !== 1) return false;
@@ -171,7 +177,8 @@ function whenRunning(position: Position, track: Track, server: ServerSnapshot, n
   if (reverted !== -1) return rollBack(position, track, restarts[reverted]!);
   const restart = restarts[current];
   if (restart === undefined || position.isComplete(restart.start)) position.logEnds.delete(name);
-  // The operator may stop the server, run a skipped step and restart it between two polls, so the stop is never observed.
+  // The operator may stop the server, run a skipped step and restart it between two polls, so the stop is never
+  // observed.
   const isMadeUp = restart !== undefined && verdicts[current] === 'after' && lacksWork(position, restart, name);
   if (restart !== undefined && (verdicts[current] === 'mixed' || isMadeUp))
     markEvidence(position, track, restart, server);
@@ -186,7 +193,8 @@ function whenRunning(position: Position, track: Track, server: ServerSnapshot, n
   );
   undoStaleStores(position, stop);
   const changes = undoFrom(position, track, stop);
-  // This server started without the edit, so the operator may also have skipped it on the servers that are still stopped.
+  // This server started without the edit, so the operator may also have skipped it on the servers that are still
+  // stopped.
   for (const step of attempted.filter(isEdit))
     for (const other of stoppedAmong(position, step)) {
       position.markMissed(step, other);
@@ -213,7 +221,10 @@ function undoStaleStores(position: Position, within: StoredStep): void {
     for (const name of step.servers.filter(isStale)) position.undo(step, name);
 }
 
-/** Whether a restart without visible changes is the planned one, rather than a recovery from a failure or from an early stop. */
+/**
+ * Whether a restart without visible changes is the planned one, rather than a recovery from a failure or from an early
+ * stop.
+ */
 function isInTurn(position: Position, { stop, start }: Restart, name: string): boolean {
   if (stop === null) return true;
   if (position.isMissed(start, name)) return false;
@@ -251,8 +262,8 @@ function markEvidence(position: Position, track: Track, { work }: Restart, serve
 }
 
 /**
- * Handles a server whose planned restart has been rolled back. A rollback runs in reverse order, so the operator may also have
- * undone later restarts of other servers. Restarts that no poll can detect must be confirmed again.
+ * Handles a server whose planned restart has been rolled back. A rollback runs in reverse order, so the operator may
+ * also have undone later restarts of other servers. Restarts that no poll can detect must be confirmed again.
  */
 function rollBack(position: Position, track: Track, { stop, work }: Restart): Change[] {
   for (const other of position.outline.tracks)

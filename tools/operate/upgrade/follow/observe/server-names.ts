@@ -16,8 +16,8 @@ import { changesProcess } from '../../../../lab/upgrade/effects.ts';
 type Planned = StepsFile['servers'][number];
 
 /**
- * Gives the servers of a snapshot their names in the runbook. Servers on hosts are matched by address. Containers and pods can come back
- * at other addresses, so their brokers are also matched by group and broker id.
+ * Gives the servers of a snapshot their names in the runbook. Servers on hosts are matched by address. Containers and
+ * pods can come back at other addresses, so their brokers are also matched by group and broker id.
  */
 export class ServerNames {
   readonly #runbook: StepsFile;

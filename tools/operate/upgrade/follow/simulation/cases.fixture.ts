@@ -12,7 +12,10 @@ export interface SimulatedCase {
   readonly name: string;
   /** Whether the case needs the operator's answers, or a manual step that is offered on its own. */
   readonly needsTerminal?: boolean;
-  /** Advances the run to the point of the fault, and injects it. The simulated operator then follows the instructions to the end. */
+  /**
+   * Advances the run to the point of the fault, and injects it. The simulated operator then follows the instructions to
+   * the end.
+   */
   inject(run: SimulatedRun): void;
 }
 
@@ -34,7 +37,10 @@ export function casesFor(site: SimulatedSite): SimulatedCase[] {
   ];
 }
 
-/** Whether a later restart of the server reveals that this edit is missing. For other edits, a false confirmation is undetectable. */
+/**
+ * Whether a later restart of the server reveals that this edit is missing. For other edits, a false confirmation is
+ * undetectable.
+ */
 function leavesTrace({ action, members, number }: ScriptStep, { script }: SimulatedSite): boolean {
   const [member] = members;
   if (
@@ -153,7 +159,9 @@ const outageTicks = 15;
 
 function incidents(step: ScriptStep, site: SimulatedSite): SimulatedCase[] {
   const { members, runbook, script } = site;
-  /** Kills servers. Those outside the runbook restart by themselves, because `follow` gives no instructions for them. */
+  /**
+   * Kills servers. Those outside the runbook restart by themselves, because `follow` gives no instructions for them.
+   */
   const kill = (run: SimulatedRun, servers: readonly ModelServer[]) => {
     for (const server of servers.filter(({ process }) => process !== null)) {
       server.process = null;
@@ -182,7 +190,8 @@ function incidents(step: ScriptStep, site: SimulatedSite): SimulatedCase[] {
           run.cluster.server(name).cutOff = failure;
           run.after(outageTicks, () => (run.cluster.server(name).cutOff = null));
         },
-        // A NameServer or controller that is briefly unreachable when its restart is due looks like a restarted container.
+        // A NameServer or controller that is briefly unreachable when its restart is due looks like a restarted
+        // container.
         failure.kind === 'no-route' && member.role !== 'broker' && !leavesTraces(site, { members: [member] }),
       ]);
     }

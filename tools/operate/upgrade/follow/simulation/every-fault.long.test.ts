@@ -1,6 +1,7 @@
-// A simulated operator obeys `follow` on a model of Apache's servers, for every plan. Each run injects one failure or operator mistake
-// at one step. The upgrade must complete with every replica in sync, and no action of `follow` may lose a message or cause a harmful
-// state that the plan avoids. Containers are not modelled, nor are mistakes that no poll can reveal in time.
+// A simulated operator obeys `follow` on a model of Apache's servers, for every plan. Each run injects one failure or
+// operator mistake at one step. The upgrade must complete with every replica in sync, and no action of `follow` may
+// lose a message or cause a harmful state that the plan avoids. Containers are not modelled, nor are mistakes that no
+// poll can reveal in time.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { planNames, readPlan } from '../../../../lab/upgrade/plan-file.ts';

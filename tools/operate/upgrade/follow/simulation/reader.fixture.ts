@@ -14,7 +14,9 @@ import type { ModelServer } from './server.fixture.ts';
 
 const messageBytes = 170;
 
-/** Takes snapshots of the model as `ClusterReader` does. Like that, it knows only what it has seen since it was created. */
+/**
+ * Takes snapshots of the model as `ClusterReader` does. Like that, it knows only what it has seen since it was created.
+ */
 export class ModelReader {
   readonly #cluster: ModelCluster;
   readonly #named: ReadonlySet<string>;

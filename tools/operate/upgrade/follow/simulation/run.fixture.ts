@@ -17,7 +17,9 @@ import { RollbackTracker } from '../back/tracker.ts';
 const stallTicks = 90;
 const ticksMax = 3000;
 
-/** One upgrade of the model, by an operator who obeys the values that `follow` returns and reads none of its messages. */
+/**
+ * One upgrade of the model, by an operator who obeys the values that `follow` returns and reads none of its messages.
+ */
 export class SimulatedRun {
   readonly site: SimulatedSite;
   readonly cluster: ModelCluster;
@@ -238,7 +240,8 @@ export class SimulatedRun {
     const { kind, servers } = action;
     const step = this.site.script[action.step.number - 1]!;
     const isDone = servers.every((name) => this.#done.has(`${step.number} ${name}`));
-    // Without a terminal, `follow` cannot ask whether a step was done. It tells the operator to do it, so the step is run below.
+    // Without a terminal, `follow` cannot ask whether a step was done. It tells the operator to do it, so the step is
+    // run below.
     if (kind === 'ask' && (isDone || this.#isInteractive)) return isDone;
     if (kind === 'start' || kind === 'stop') {
       this.#note(`${kind} ${servers.join()}`);

@@ -43,7 +43,10 @@ export class ModelServer {
   backup: Store | null = null;
   /** True if the broker has appended delayed messages as a fixed-role master on the new release. */
   hasRunUnswitched = false;
-  /** How requests from the operator's machine fail; null if they succeed. Other servers can reach this server either way. */
+  /**
+   * How requests from the operator's machine fail; null if they succeed. Other servers can reach this server either
+   * way.
+   */
   cutOff: Unreachable | null = null;
 
   constructor(member: SiteMember, release: string) {
@@ -70,7 +73,9 @@ export class ModelServer {
     return this.process?.settings.get('brokerRole') === 'SLAVE' && this.process.role === 'master';
   }
 
-  /** Models `updateBrokerConfig` for `brokerRole`. The file is unchanged, because the operator restores it afterwards. */
+  /**
+   * Models `updateBrokerConfig` for `brokerRole`. The file is unchanged, because the operator restores it afterwards.
+   */
   setRole(role: string): void {
     this.process?.settings.set('brokerRole', role);
   }
@@ -103,7 +108,10 @@ export class ModelServer {
     this.process = { release: this.installed, settings, mode, bootTick: tick, ...state };
   }
 
-  /** Models `updateBrokerConfig` for `brokerPermission`, which also writes the value to the file, unless the operator restores that. */
+  /**
+   * Models `updateBrokerConfig` for `brokerPermission`, which also writes the value to the file, unless the operator
+   * restores that.
+   */
   setPermission(value: '4' | '6', tick: number, isKept = true): void {
     if (this.process === null) return;
     if (this.isWritable) this.process.writtenUntilTick = tick + 2;

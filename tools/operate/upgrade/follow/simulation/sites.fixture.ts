@@ -25,7 +25,10 @@ export interface SiteSize {
   readonly replicas: number;
 }
 
-/** A plan applied to one site. The model and the simulated operator use only `members` and `script`; `follow` uses only `runbook`. */
+/**
+ * A plan applied to one site. The model and the simulated operator use only `members` and `script`; `follow` uses only
+ * `runbook`.
+ */
 export interface SimulatedSite {
   readonly plan: UpgradePlan;
   readonly from: string;
@@ -39,7 +42,10 @@ export interface SimulatedSite {
 
 export const nameOf = ({ labels, name }: SiteMember): string => labels.name ?? name;
 
-/** Builds a site from the plan's declared initial state, so that new plans need no code here. Throws if the plan does not fit the size. */
+/**
+ * Builds a site from the plan's declared initial state, so that new plans need no code here. Throws if the plan does
+ * not fit the size.
+ */
 export async function siteFor(named: string | UpgradePlan, size: SiteSize): Promise<SimulatedSite> {
   const plan = typeof named === 'string' ? readPlan(named) : named;
   const files = filesFor(plan, size);

@@ -38,7 +38,9 @@ interface Context {
 type Of<Kind> = Action & { readonly kind: Kind };
 
 const next = (text: string): OperatorMessage => ({ kind: 'next', text });
-/** Marks an instruction to be printed only once, although its list of servers shrinks as the operator works through it. */
+/**
+ * Marks an instruction to be printed only once, although its list of servers shrinks as the operator works through it.
+ */
 const once = (message: OperatorMessage, topic: string): OperatorMessage => ({ ...message, topic, isOnce: true });
 
 /** @param previous the action that precedes this one in the same poll */
@@ -187,7 +189,8 @@ function waitLines(action: Wait, context: Context): OperatorMessage[] {
     ...(phase === 'during' ? [stepLine({ step, servers: step.servers }, undefined, context)] : []),
     ...problems,
     ...(unmet.length === 0 ? [] : [{ kind: 'waits', text: `${prefix}: ${reasonsText(unmet)}.`, topic } as const]),
-    // Omit the general advice for long waits if there is a specific problem, because it could contradict that problem's remedy.
+    // Omit the general advice for long waits if there is a specific problem, because it could contradict that problem's
+    // remedy.
     ...remediesFor(unmet, problems.length > 0 ? 0 : waitedMs, resync),
   ];
 }
@@ -217,7 +220,10 @@ function startLines(name: string, { step, cause }: Of<'start' | 'stop'>, context
   return [...lines, { kind: 'waits', text: state }];
 }
 
-/** Returns the commands that start a server as it last ran: those of its last start step, or of the rollback of its stop. */
+/**
+ * Returns the commands that start a server as it last ran: those of its last start step, or of the rollback of its
+ * stop.
+ */
 function howToStart(name: string, position: Position): string {
   const track = position.outline.track(name);
   const steps = [position.restartOf(track)?.start ?? [], track.steps].flat();

@@ -31,7 +31,8 @@ const repeatMs = 20_000;
 
 export class MessageFilter {
   /**
-   * The messages for the previous snapshot, keyed by topic, with the text and time of their last printing. Null before the first snapshot.
+   * The messages for the previous snapshot, keyed by topic, with the text and time of their last printing. Null before
+   * the first snapshot.
    */
   #printed: Map<string, { readonly text: string; readonly atMs: number }> | null = null;
 
@@ -39,7 +40,10 @@ export class MessageFilter {
     return this.#printed === null;
   }
 
-  /** Filters out the messages that are already printed. A message whose text has changed is printed again after `repeatMs`. */
+  /**
+   * Filters out the messages that are already printed. A message whose text has changed is printed again after
+   * `repeatMs`.
+   */
   unprinted(lines: readonly OperatorMessage[], atMs: number): OperatorMessage[] {
     const before = this.#printed;
     const printed = new Map<string, { readonly text: string; readonly atMs: number }>();

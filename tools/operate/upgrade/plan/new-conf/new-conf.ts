@@ -9,8 +9,8 @@ import { changedLines, type FileChanges, fileChangesOf } from './file-changes.ts
 import { storedText } from './stored-text.ts';
 
 /**
- * Writes copies of the files that a plan changes, in their final state. Copies are exact and never masked, so only their
- * owner can read them. Returns notes that say where the copies are and which files have none.
+ * Writes copies of the files that a plan changes, in their final state. Copies are exact and never masked, so only
+ * their owner can read them. Returns notes that say where the copies are and which files have none.
  */
 export function writeNewConf(files: PlannedFiles, folder: string, shown: (place: string) => string): string[] {
   const servers = files.members.flatMap((member) => files.serverOf(member) ?? []);

@@ -1,4 +1,5 @@
-// The two questions of an operator. The steps and the rollback answer the first; the known issues and the trials the second.
+// The two questions of an operator. The steps and the rollback answer the first; the known issues and the trials the
+// second.
 import { t } from '../../../../base/text/language.ts';
 import { type Exposure, exposureSentences } from '../../guarantees/exposure.ts';
 import type { RehearsalOutcome } from './conclusion.ts';

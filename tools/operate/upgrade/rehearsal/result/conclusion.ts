@@ -11,8 +11,9 @@ export interface Conclusion {
 }
 
 /**
- * With `stalled` and `lossy`, the steps passed, but in a trial after them a new master accepted no writes, or messages were lost.
- * With `weakened`, they passed too, but a trial lost what the settings do not allow. With `deviates`, a check failed through a known issue.
+ * With `stalled` and `lossy`, the steps passed, but in a trial after them a new master accepted no writes, or messages
+ * were lost. With `weakened`, they passed too, but a trial lost what the settings do not allow. With `deviates`, a
+ * check failed through a known issue.
  */
 export type RehearsalOutcome =
   | 'not run'

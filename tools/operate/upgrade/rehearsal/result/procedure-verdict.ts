@@ -104,7 +104,9 @@ function brokenChecks(result: RehearsalResult): { readonly check: string; readon
   return [...ofChecks, ...unreported(result, [...ofChecks, ...ofTrials])];
 }
 
-/** The violations in the history that no part of the result has. Lost and skipped messages have sentences of their own. */
+/**
+ * The violations in the history that no part of the result has. Lost and skipped messages have sentences of their own.
+ */
 function unreported(
   { evidence, messageCheck, wayBack }: RehearsalResult,
   reported: readonly { readonly text: string }[],

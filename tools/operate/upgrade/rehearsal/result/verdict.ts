@@ -20,8 +20,9 @@ export interface RehearsalVerdict {
   /** What the trial failovers have lost, or that they lost nothing. */
   readonly trials: readonly string[];
   /**
-   * 0 if every step succeeded, writes resumed and nothing was lost; otherwise 1, even if the loss was deliberate. 2 without evidence.
-   * A loss in a trial counts only if the old settings did not allow it, and it is not an accepted known issue.
+   * 0 if every step succeeded, writes resumed and nothing was lost; otherwise 1, even if the loss was deliberate. 2
+   * without evidence. A loss in a trial counts only if the old settings did not allow it, and it is not an accepted
+   * known issue.
    */
   readonly exitCode: 0 | 1 | 2;
 }
@@ -60,7 +61,9 @@ export function rehearsalVerdictOf(result: RehearsalResult, accepted: readonly s
   };
 }
 
-/** The failed checks of the trials with a disconnected master. Those that only their histories show cannot be accepted. */
+/**
+ * The failed checks of the trials with a disconnected master. Those that only their histories show cannot be accepted.
+ */
 function unacceptedViolations({ failover, evidence }: RehearsalResult, accepted: readonly string[]) {
   const trials = failover?.disconnected ?? [];
   const counted = new Set(trials.flatMap(({ violations = [] }) => violations.map(({ text }) => text)));

@@ -10,7 +10,10 @@ const users = '/^#UserName/ { listed++ } listed { if ($4 == "enable") users[$1];
 /** \047 stands for a quote. */
 const accounts = String.raw`{ sub(/(^|[ \t])#.*/, ""); gsub(/["\047{},:\r]/, " "); for (i = 1; i < NF; i++) if ($i == "accessKey") accounts[$(i + 1)] }`;
 
-/** Compares the files that the operator has edited with the broker's users. Both have secrets, so only a count is printed. */
+/**
+ * Compares the files that the operator has edited with the broker's users. Both have secrets, so only a count is
+ * printed.
+ */
 export function accountRows(subject: CheckSubject): CheckRow[] {
   return subject.members.map((member) => {
     const home = homeOf(member);

@@ -59,7 +59,9 @@ export function hasSavedOffset(group: string, last: number, subject: CheckSubjec
     .some((replica) => stepsOn(subject.files.script, replica).some((step) => saves(replica, step)));
 }
 
-/** Compares the replicas that are about to stop with the offset that the last `aligned` check of their group has saved. */
+/**
+ * Compares the replicas that are about to stop with the offset that the last `aligned` check of their group has saved.
+ */
 export function stillAlignedRow(group: string, subject: CheckSubject): CheckRow {
   const members = subject.members.filter((member) => member.group === group);
   const names = members.map(({ labels, name }) => labels.name ?? name).join(', ');

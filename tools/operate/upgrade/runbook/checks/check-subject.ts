@@ -94,7 +94,9 @@ export class CheckSubject {
     return (this.#byGroup.get(null) ?? []).filter((member) => this.runs(member));
   }
 
-  /** Undefined if the group elects its master, because the real cluster may have elected another than the plan expects. */
+  /**
+   * Undefined if the group elects its master, because the real cluster may have elected another than the plan expects.
+   */
   fixedMaster(group: string): SiteMember | undefined {
     return this.running(group).find((replica) => isConfiguredMaster(this.stateOf(replica).settings));
   }
@@ -149,8 +151,8 @@ export class CheckSubject {
   }
 
   /**
-   * Asks a replica for its own offsets. `consumerProgress` cannot replace this: it asks only masters, and prints a backlog
-   * of 0 when a request fails, as every request of a 5.x mqadmin to a 4.x broker does.
+   * Asks a replica for its own offsets. `consumerProgress` cannot replace this: it asks only masters, and prints a
+   * backlog of 0 when a request fails, as every request of a 5.x mqadmin to a 4.x broker does.
    */
   consumerOffsets(broker: SiteMember): CommandPart {
     return this.ask(['brokerConsumeStats', '-b', addressOf(broker)]);

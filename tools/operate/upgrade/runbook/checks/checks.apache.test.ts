@@ -1,4 +1,5 @@
-// Runs every mqadmin check of every plan with Apache's mqadmin against Apache's servers, in states where it must and must not hold.
+// Runs every mqadmin check of every plan with Apache's mqadmin against Apache's servers, in states where it must and
+// must not hold.
 import path from 'node:path';
 import { test } from 'node:test';
 import { setTimeout as delay } from 'node:timers/promises';

@@ -1,4 +1,5 @@
-// The check that a server has exited. No query of the server can decide it, because a server closes its ports before it exits.
+// The check that a server has exited. No query of the server can decide it, because a server closes its ports before it
+// exits.
 import path from 'node:path';
 import { t } from '../../../../base/text/language.ts';
 import { processPattern } from '../../../../lab/upgrade/instructions/exit-wait.ts';
@@ -62,7 +63,9 @@ function stateAtStop(member: SiteMember, subject: CheckSubject): ServerState {
   return { isSwitched: subject.stateOf(member).isSwitched, isWholeGroup: !stop.isRolling };
 }
 
-/** Tells a server from others of its role by its configuration file or, if its start files name none, by their number. */
+/**
+ * Tells a server from others of its role by its configuration file or, if its start files name none, by their number.
+ */
 function processTest(member: SiteMember, neighbourNames: readonly string[], subject: CheckSubject): OutputTest {
   const sources = [command(operationsOf(member).host, ['ps', 'axww'], { readOnly: true })];
   const ofRole = `/${processPattern(member.role)}/`;

@@ -1,7 +1,9 @@
 // `mqadmin` prints an error and exits with 0, so its exit code cannot stop a block of commands.
 import type { CommandPart } from '../../../../lab/upgrade/instructions/instruction.ts';
 
-/** Lists only the subcommands whose line proves that all their work is done. Others print one for each server or user. */
+/**
+ * Lists only the subcommands whose line proves that all their work is done. Others print one for each server or user.
+ */
 const successLines: ReadonlyMap<string, string> = new Map([
   ['updateBrokerConfig', 'update broker config success'],
   ['electMaster', '#BrokerMasterAddr'],

@@ -1,5 +1,5 @@
-// Turns queries into one command that prints PASS or FAIL. `mqadmin` exits with 0 after an error, so a test passes only on
-// output that it has seen. It needs a POSIX shell and awk, and no Switchlab.
+// Turns queries into one command that prints PASS or FAIL. `mqadmin` exits with 0 after an error, so a test passes only
+// on output that it has seen. It needs a POSIX shell and awk, and no Switchlab.
 import { shellQuoted } from '../../../../base/text/own-command.ts';
 import { type CommandPart, command } from '../../../../lab/upgrade/instructions/instruction.ts';
 import { commandLine } from '../instruction-text.ts';

@@ -87,7 +87,9 @@ function probeOf(member: SiteMember, subject: CheckSubject): CommandPart {
     : subject.ask(['clusterList', '-n', addressOf(member)]);
 }
 
-/** Fails if the broker reports the release that it should not run. A build need not report the exact number of its own. */
+/**
+ * Fails if the broker reports the release that it should not run. A build need not report the exact number of its own.
+ */
 function releaseTest(broker: SiteMember, subject: CheckSubject): Omit<OutputTest, 'sources'> {
   const { from, to } = subject.files;
   const { target } = subject.stateOf(broker);

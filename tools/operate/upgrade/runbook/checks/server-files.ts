@@ -27,7 +27,10 @@ export function inStore(member: SiteMember, script: string, subject: CheckSubjec
   return part && { ...part, readOnly: true };
 }
 
-/** The awk expression for a file in which a check leaves what a later one needs, because stopped replicas report nothing. */
+/**
+ * The awk expression for a file in which a check leaves what a later one needs, because stopped replicas report
+ * nothing.
+ */
 export const recordFile = (kind: string, group: string): string =>
   `(ENVIRON["HOME"] ${awkString(`/.switchlab-${kind}-${group.replaceAll(/[^\w.-]/g, '_')}`)})`;
 

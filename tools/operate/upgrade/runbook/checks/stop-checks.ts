@@ -1,4 +1,5 @@
-// Checks that the runbook adds before a step. The plan omits them because a rehearsal knows these facts, but an operator must look them up.
+// Checks that the runbook adds before a step. The plan omits them because a rehearsal knows these facts, but an
+// operator must look them up.
 import { t } from '../../../../base/text/language.ts';
 import { changesProcess } from '../../../../lab/upgrade/effects.ts';
 import type { Masters } from '../../../../lab/upgrade/script/script-step.ts';
@@ -43,8 +44,8 @@ function notMaster(subject: CheckSubject, masters: Masters): OperatorCheck[] {
 }
 
 /**
- * Stopped brokers report no offsets, so the stop before a step that needs equal logs is the last chance to compare them.
- * Without a saved offset, the check of that step compares the stores instead.
+ * Stopped brokers report no offsets, so the stop before a step that needs equal logs is the last chance to compare
+ * them. Without a saved offset, the check of that step compares the stores instead.
  */
 function lastComparison(subject: CheckSubject): OperatorCheck[] {
   const { step, files } = subject;
@@ -56,8 +57,8 @@ function lastComparison(subject: CheckSubject): OperatorCheck[] {
 }
 
 /**
- * A producer returns to a reopened group only when it refreshes its routes. If the next group closes before that, its sends fail.
- * Returns the check of each step that has to wait for that.
+ * A producer returns to a reopened group only when it refreshes its routes. If the next group closes before that, its
+ * sends fail. Returns the check of each step that has to wait for that.
  * @param changes the groups that each step closes and opens, in the order in which the steps or their rollbacks run
  */
 export function routeWaits(

@@ -40,7 +40,8 @@ function trialFailover({ members, script, serverOf }: PlannedFiles): Instruction
     ({ length }) => length > 1,
   );
   if (replicas === undefined) return [];
-  // The old master starts first when a group enters controller mode. After a rolling upgrade, any replica can be master.
+  // The old master starts first when a group enters controller mode. After a rolling upgrade, any replica can be
+  // master.
   const configured = replicas.find(({ settings = {} }) => isConfiguredMaster(settings));
   return configured === undefined
     ? replicas.map((replica) => failoverOf(replica, script, t`Do this only on the broker that is the master now. `))

@@ -19,7 +19,10 @@ export function runbookLayoutOf(runbook: Runbook): RunbookBlock[] {
   return [...beforeWindow(runbook), ...windowLayoutOf(runbook, afterWindow(runbook))];
 }
 
-/** What the operator reads and does before and after the maintenance window. @param windowFile the page that has the window */
+/**
+ * What the operator reads and does before and after the maintenance window.
+ * @param windowFile the page that has the window
+ */
 export function mainLayoutOf(runbook: Runbook, windowFile: string): RunbookBlock[] {
   const link: RunbookBlock = { kind: 'link', file: windowFile, text: t`The steps, their checks and their rollback` };
   return [

@@ -8,7 +8,9 @@ export function renderMarkdown(runbook: Runbook): string {
   return pageOf(runbook.title, runbookLayoutOf(runbook));
 }
 
-/** The runbook, its maintenance window and their appendices, by file name. A plain file cannot fold an appendix away. */
+/**
+ * The runbook, its maintenance window and their appendices, by file name. A plain file cannot fold an appendix away.
+ */
 export function renderMarkdownFiles(runbook: Runbook): Map<string, string> {
   const pages = new Map([
     ['runbook.md', mainLayoutOf(runbook, 'window.md')],

@@ -21,7 +21,10 @@ type Outcome = 'met' | 'not met' | 'error';
 /** The expected outcome of each claim in one state of the cluster. */
 type Outcomes = Partial<Record<Claim, Outcome>>;
 
-/** Runs the checks of a runbook against a cluster. The output of each command is cached until the cluster's state changes. */
+/**
+ * Runs the checks of a runbook against a cluster. The output of each command is cached until the cluster's state
+ * changes.
+ */
 export class CheckRunner {
   readonly #cluster: Cluster;
   readonly #checks: readonly PrintedCheck[];

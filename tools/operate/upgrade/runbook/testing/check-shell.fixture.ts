@@ -4,8 +4,8 @@ import type { OperatorCheck } from '../checks/checks.ts';
 import { testLine } from '../checks/output-test.ts';
 
 /**
- * Runs the command of a check in `folder`, which is also the home folder, and whose `bin` comes first on the PATH. It leaves
- * out the pauses. Returns the line that the check prints.
+ * Runs the command of a check in `folder`, which is also the home folder, and whose `bin` comes first on the PATH. It
+ * leaves out the pauses. Returns the line that the check prints.
  */
 export async function resultOf({ name, test }: OperatorCheck, folder: string): Promise<string> {
   assert.ok(test, `${name} has no command`);

@@ -61,7 +61,10 @@ async function responds({ run, release }: CheckContext): Promise<boolean> {
   return field(output, 'brokerVersionDesc') === `V${release.replaceAll('.', '_')}`;
 }
 
-/** Replaces the runbook's minute. It is longer than a send that times out, and than two transaction checks of the tuned profile. */
+/**
+ * Replaces the runbook's minute. It is longer than a send that times out, and than two transaction checks of the tuned
+ * profile.
+ */
 const quietMs = 8000;
 
 async function isNotWritten({ run, master }: CheckContext): Promise<boolean> {

@@ -65,7 +65,9 @@ export function finalIssuesOf(files: UserFiles): KnownIssue[] {
   return [...new Set(issueHitsOf(comparedDeploymentsOf(files).after).map(({ issue }) => issue))];
 }
 
-/** The known issues that can explain a failed check of the audit, which runs on the old release too, after the rollback. */
+/**
+ * The known issues that can explain a failed check of the audit, which runs on the old release too, after the rollback.
+ */
 export function auditedIssuesOf({ from, to }: UserFiles): KnownIssue[] {
   const releases = [from, to].flatMap((target) => inheritedRelease(target) ?? []);
   return knownIssues().filter(

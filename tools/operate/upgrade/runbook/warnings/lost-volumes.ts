@@ -134,7 +134,9 @@ function isComputed({ path: file, line, source }: Mount, { server }: StoreOwner,
   );
 }
 
-/** For a default store: whether the image's home folder is only assumed, and the unseen sources that may set another. */
+/**
+ * For a default store: whether the image's home folder is only assumed, and the unseen sources that may set another.
+ */
 function homeDoubts(folder: string, { store, server: { container, file, role } }: StoreOwner) {
   const key = storeKeyOf(role);
   if (folder !== store || file.given(key) !== undefined) return { isAssumed: false, unseen: [] };

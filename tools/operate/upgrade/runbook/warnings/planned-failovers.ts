@@ -1,5 +1,5 @@
-// A plan that restarts a group's replicas in turn causes a failover itself, and so does its rollback. An issue that needs
-// nothing more is then part of the plan. It is not among the added issues, because the cluster already has it.
+// A plan that restarts a group's replicas in turn causes a failover itself, and so does its rollback. An issue that
+// needs nothing more is then part of the plan. It is not among the added issues, because the cluster already has it.
 import { t, translated } from '../../../../base/text/language.ts';
 import type { ScriptStep } from '../../../../lab/upgrade/script/script.ts';
 import { roleModeOf, type SiteMember } from '../../../../lab/upgrade/site.ts';
@@ -10,7 +10,10 @@ import { issueHitsOf } from '../../../doctor/releases/known-issues.ts';
 import type { OpenPoint } from '../../guarantees/acceptance.ts';
 import { comparedDeploymentsOf, type UserFiles } from '../planned-deployments.ts';
 
-/** Warns about the issues that the steps trigger. Slaves are upgraded first, so an issue that the upgrade fixes is not among them. */
+/**
+ * Warns about the issues that the steps trigger. Slaves are upgraded first, so an issue that the upgrade fixes is not
+ * among them.
+ */
 export function plannedFailoverMessages(files: UserFiles): { dangers: string[]; decisions: OpenPoint[] } {
   const { before, after } = comparedDeploymentsOf(files);
   const present = new Set(triggeredIssues(files, before).map(({ issue }) => issue));

@@ -18,7 +18,10 @@ export const controlPlaneTools = ['etcd', 'kube-apiserver', 'kube-controller-man
 
 const controllers = 'statefulset,deployment,replicaset,garbagecollector,pvc-protection';
 const readyMs = 60_000;
-/** The timeout for one `kubectl` command. The runbook's own timeouts are meant for real pods, and would outlast the test. */
+/**
+ * The timeout for one `kubectl` command. The runbook's own timeouts are meant for real pods, and would outlast the
+ * test.
+ */
 const commandMs = 120_000;
 
 type Surroundings = Pick<UsersFiles, 'scratch' | 'ports' | 'note'>;

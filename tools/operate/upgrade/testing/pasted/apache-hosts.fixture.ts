@@ -1,5 +1,5 @@
-// Two hosts on loopback addresses, each with a NameServer, a master and the other group's slave, and with start scripts as
-// operators write them. Maven has Apache's jars but not its `bin` folder, so the launchers there are written here.
+// Two hosts on loopback addresses, each with a NameServer, a master and the other group's slave, and with start scripts
+// as operators write them. Maven has Apache's jars but not its `bin` folder, so the launchers there are written here.
 import path from 'node:path';
 import { writeFileSync } from 'node:fs';
 import { cpSync } from 'node:fs';
@@ -33,7 +33,9 @@ export interface ApacheHosts extends AsyncDisposable {
   readonly masters: readonly { readonly address: string; readonly commitLog: string }[];
 }
 
-/** Installs both releases on each host, and starts nothing. Disposal kills the servers that the launchers have started. */
+/**
+ * Installs both releases on each host, and starts nothing. Disposal kills the servers that the launchers have started.
+ */
 export async function apacheHosts(root: string): Promise<ApacheHosts> {
   const ports = clusterPorts();
   const pidFile = path.join(root, 'pids');

@@ -61,7 +61,8 @@ export class PlannedServer {
     const { pairs, precautions } = this.at(done);
     const early = precautions === undefined ? [] : [{ ...this.at(done), pairs: { ...pairs, ...precautions } }];
     if (this.at(done).runs) return [...states.slice(since, done + 1), ...early];
-    // A pod's stop step includes its edits, so a pod that a rollback has recreated is in the state from before that step.
+    // A pod's stop step includes its edits, so a pod that a rollback has recreated is in the state from before that
+    // step.
     return states.slice(Math.max(0, since - 1), next + 1);
   }
 
@@ -72,7 +73,8 @@ export class PlannedServer {
    * @param sameConf the states of other servers that read the same configuration
    */
   deviationOf(start: Start, serverStates: readonly State[], sameRelease: readonly Start[], sameConf: readonly Start[]) {
-    // A server may get a release early through another server's step, but must then have the settings planned for that release.
+    // A server may get a release early through another server's step, but must then have the settings planned for that
+    // release.
     const isShared = sameRelease.some(({ version }) => version === start.version);
     const states = [...serverStates, ...(isShared ? this.#states.filter(({ runs }) => runs) : [])];
     const candidates = states.filter(({ version }) => version === start.version);

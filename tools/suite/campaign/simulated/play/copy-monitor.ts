@@ -10,7 +10,10 @@ const fileBytes = Number(simulatedSizes.mappedFileSizeCommitLog);
 /** A record has its own offset in the log at this byte. */
 const offsetField = 28;
 
-/** Looks into every log whenever a client gets an acknowledgement or a message. It only reads files, so the history stays the same. */
+/**
+ * Looks into every log whenever a client gets an acknowledgement or a message. It only reads files, so the history
+ * stays the same.
+ */
 export function monitorCopies(simulation: Simulation, replicas: readonly ReplicaFiles[]): readonly MissingCopies[] {
   const missing: MissingCopies[] = [];
   const look = (when: MissingCopies['when'], atMs: number, offset: number) => {

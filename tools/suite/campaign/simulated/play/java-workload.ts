@@ -134,7 +134,10 @@ export class JavaWorkload extends Workload {
       simulation.tell({ do: 'consume', group: popGroup, topics: [popTopic], isPop: true, brokerName, ...popPace });
   }
 
-  /** The Java client overwrites a new master's offsets before the lab can see them, so a slow consumer of the lab records its own. */
+  /**
+   * The Java client overwrites a new master's offsets before the lab can see them, so a slow consumer of the lab
+   * records its own.
+   */
   async #startOffsetReader(): Promise<void> {
     const consumer = await startBackgroundConsumer({
       client: this.options.client,

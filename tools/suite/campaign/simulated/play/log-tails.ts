@@ -38,14 +38,20 @@ export class LogTails {
     this.noteRetries(replica, records);
   }
 
-  /** A consumer does not learn where its retry is stored. The record in the retry topic is only a later copy of the delayed one. */
+  /**
+   * A consumer does not learn where its retry is stored. The record in the retry topic is only a later copy of the
+   * delayed one.
+   */
   noteRetries(replica: ReplicaFiles, records = recordsOf(replica, this.fromOffset)): void {
     for (const { key, place, offset, message } of records)
       if (message.reconsumeTimes > 0 && !message.topic.startsWith('%RETRY%'))
         this.#retries.set(place, [key, offsetMsgId(hostHex(message.storeHost), offset)]);
   }
 
-  /** What the master's log has, and for which messages it lacks a later record, such as a due timer's or a POP checkpoint. */
+  /**
+   * What the master's log has, and for which messages it lacks a later record, such as a due timer's or a POP
+   * checkpoint.
+   */
   compareWith(
     master: ReplicaFiles,
     sends: readonly SendAttempt[],

@@ -1,5 +1,5 @@
-// Carries out the actions of a schedule with the functions behind the steps of the same names. It finds their servers in the timeline,
-// without a request, so that a fault can follow its trigger at once.
+// Carries out the actions of a schedule with the functions behind the steps of the same names. It finds their servers
+// in the timeline, without a request, so that a fault can follow its trigger at once.
 import { assert } from '../../../../../reference-impl/base/assert.ts';
 import { type Random, seededRandom } from '../../../../../reference-impl/base/random.ts';
 import { failureDetails, ignoreUnlessLabBug, NotYet } from '../../../../base/errors.ts';
@@ -34,7 +34,9 @@ import { patienceMs, type SearchedGroup } from './searched-group.ts';
 
 /** A record has less than this besides its body. */
 const headerBytes = 500;
-/** A broker's start can wait for controllers that a later action brings back, so the schedule goes on after this time. */
+/**
+ * A broker's start can wait for controllers that a later action brings back, so the schedule goes on after this time.
+ */
 const servingMs = 10_000;
 
 export class Player {

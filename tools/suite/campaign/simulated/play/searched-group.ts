@@ -42,7 +42,10 @@ const fixedSlaveMs = 16_000;
 /** A consumer that is ahead of a slave repeats its pulls without a pause, so only latency limits their cost. */
 const toClients = { to: 'clients', delayMs: 20 };
 
-/** The trial of a schedule. It adds what only a simulation can observe, and writes to the servers' logs the notes that known issues refer to. */
+/**
+ * The trial of a schedule. It adds what only a simulation can observe, and writes to the servers' logs the notes that
+ * known issues refer to.
+ */
 export class SearchedGroup implements AsyncDisposable {
   readonly host: SimulatedHost;
   readonly trial: Trial;
