@@ -20,6 +20,7 @@ async function refusedIn(samples: readonly Sample[]): Promise<string[]> {
     'oxlint.config.ts',
     'tools/dev/lint/plugin.ts',
     'tools/dev/lint/layers.ts',
+    'tools/dev/lint/plain-code.ts',
     'tools/dev/lint/verb-names.ts',
   ])
     copyFileSync(path.join(projectRoot, file), path.join(root.path, file));
@@ -31,7 +32,9 @@ async function refusedIn(samples: readonly Sample[]): Promise<string[]> {
     reject: false,
   });
   const { diagnostics } = JSON.parse(stdout) as { diagnostics: { code: string; filename: string }[] };
-  const refused = diagnostics.filter(({ code }) => /no-restricted-|layers|verb-names/.test(code));
+  const refused = diagnostics.filter(({ code }) =>
+    /no-restricted-|layers|verb-names|one-assignment|telling-names/.test(code),
+  );
   return refused.map(({ filename }) => path.dirname(filename)).sort();
 }
 
@@ -57,16 +60,22 @@ const forbidden: readonly Sample[] = [
   ['tools/lab/upgrade/switch', "export function f({ verb }) { switch (verb) { case 'stop': } }"],
   ['tools/operate/upgrade/list', "export const stops = ({ verb }) => ['stop'].includes(verb);"],
   ['tools/operate/upgrade/table', 'export const seconds = ({ verb }) => ({ stop: 5 })[verb];'],
+  ['tools/base/declared', 'export const [low, high] = [1, 2] as const;'],
+  ['tools/base/assigned', 'export function reset(range) { [range.low, range.high] = [0, range.low]; }'],
+  ['tools/base/parameter', 'export const keys = (rows) => rows.map((one) => one.key);'],
+  ['tools/base/renamed', 'export function keyOf({ key: own }) { return own; }'],
 ];
 
 const allowed: readonly Sample[] = [
+  ['tools/base/swap', 'export function swap(row) { [row[0], row[1]] = [row[1]!, row[0]!]; }'],
+  ['tools/base/spread', 'export const [first] = [...new Set([1])];'],
   ['reference-impl/ha', "import '../base/bytes.ts';"],
   ['tools/lab/trial/nested', "import '../../cluster/cluster.ts';"],
   ['tools/lab/upgrade/effects', 'export const effectsOf = (verbs, { verb }) => verbs[verb].effects;'],
   ['tools/operate/other/nested', "import '../own.ts';"],
 ];
 
-test('the linter rejects exactly the imports that the layer table does not allow, and tests of the name of a verb', async () => {
+test('the linter rejects exactly the imports that the layer table does not allow, tests of the name of a verb, and compressed code', async () => {
   assert.deepEqual(await refusedIn([...forbidden, ...allowed]), forbidden.map(([folder]) => folder).sort());
 });
 

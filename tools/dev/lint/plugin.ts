@@ -1,6 +1,7 @@
 // The oxlint rule `switchlab/layers`. It resolves each relative import, which patterns over import strings cannot do.
 import path from 'node:path';
 import { componentOf, mayImport, pureImports } from './layers.ts';
+import { oneAssignment, tellingNames } from './plain-code.ts';
 import { verbNames } from './verb-names.ts';
 
 interface ImportNode {
@@ -46,4 +47,12 @@ function isPure({ importKind, specifiers = [] }: ImportNode): boolean {
   return importKind === 'type' || (specifiers.length > 0 && isListed);
 }
 
-export default { meta: { name: 'switchlab' }, rules: { layers: { create }, 'verb-names': verbNames } };
+export default {
+  meta: { name: 'switchlab' },
+  rules: {
+    layers: { create },
+    'one-assignment': oneAssignment,
+    'telling-names': tellingNames,
+    'verb-names': verbNames,
+  },
+};
