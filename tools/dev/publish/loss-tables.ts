@@ -48,8 +48,8 @@ export function findingsTable(all: readonly Failover[], language: PageLanguage =
   const { failovers, patched, unmeasured } = words[language];
   const pairs = all.filter(isOfPair);
   const rowsOf = (events: readonly Failover[]) =>
-    Array.from(byName(events, language), ([name, own]) => {
-      const { total, losing, diverging, unchecked } = countFailovers(own);
+    Array.from(byName(events, language), ([name, namedEvents]) => {
+      const { total, losing, diverging, unchecked } = countFailovers(namedEvents);
       return [name, total, losing, diverging, unchecked];
     });
   const present = presentBuilds(pairs).flat();
@@ -73,10 +73,16 @@ export function dledgerResults(runs: readonly RecordedRun[], hashes: ScenarioHas
 export function dledgerTable(results: readonly RecordedResult[], language: PageLanguage): string {
   const rows = Array.from(
     Map.groupBy(results, ({ scenario }) => scenario),
-    ([id, own]) => {
-      const losing = own.filter(({ loss }) => loss === 'yes');
+    ([id, scenarioResults]) => {
+      const losing = scenarioResults.filter(({ loss }) => loss === 'yes');
       const unexplained = losing.filter(({ verdict }) => verdict !== 'deviates');
-      return [`\`${id}\``, own.length, losing.length, unexplained.length, own.filter((one) => !isDecided(one)).length];
+      return [
+        `\`${id}\``,
+        scenarioResults.length,
+        losing.length,
+        unexplained.length,
+        scenarioResults.filter((result) => !isDecided(result)).length,
+      ];
     },
   );
   return table(words[language].dledger, rows);

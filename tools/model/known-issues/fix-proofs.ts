@@ -39,9 +39,9 @@ export function hasCurrentPatch({ patches = [], series }: RecordedRun, issue: st
 
 /** The runs of the issue's scenario with its present source patches, by the digest of each build. */
 export function patchOutcomes(issue: KnownIssue, runs = allRecordedRuns()): Map<string, readonly ProofOutcome[]> {
-  const own = runs.filter((run) => hasCurrentPatch(run, issue.id));
+  const issueRuns = runs.filter((run) => hasCurrentPatch(run, issue.id));
   const builds = Array.from(
-    Map.groupBy(own, ({ series }) => series!),
+    Map.groupBy(issueRuns, ({ series }) => series!),
     ([series, ofBuild]) => [series, proofsOf(issue, ofBuild).map(({ outcome }) => outcome)] as const,
   );
   return new Map(builds.filter(([, outcomes]) => outcomes.length > 0));
