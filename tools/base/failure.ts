@@ -50,7 +50,7 @@ export interface ViolatedInvariant {
   readonly deliveredMs?: readonly [first: number, last: number];
   /** For a loss: how many messages or queues are affected. */
   readonly count?: number;
-  /** For a loss without `origins`: the keys of the messages, or the names of the queues. */
+  /** What was lost, if `origins` is absent: the keys of lost messages, or the names of lost queues. */
   readonly keys?: readonly string[];
 }
 

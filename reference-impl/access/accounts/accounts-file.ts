@@ -50,7 +50,8 @@ export function readAccountsFile(path: string, text: string, release: Release): 
   const fields = mapOf(readYaml(path, text, { asValues: release === 'old' }), path);
   refuseUnknown(fields, fileKeys, path, release);
   const globalWhiteRemoteAddresses = textsOf(fields.globalWhiteRemoteAddresses, `${path}, globalWhiteRemoteAddresses`);
-  for (const pattern of globalWhiteRemoteAddresses) requirePattern(pattern, `${path}, globalWhiteRemoteAddresses`);
+  for (const pattern of globalWhiteRemoteAddresses)
+    assertAddressPattern(pattern, `${path}, globalWhiteRemoteAddresses`);
   const accounts = listOf(fields.accounts, `${path}, accounts`).map((account, i) =>
     readAccount(account, i, path, release),
   );
@@ -93,14 +94,14 @@ export function requireValidAccount(account: AccountEntry, where: string): void 
     if (account[name].length > keyLengthTooShort) continue;
     throw illegal(`${where}: ${name} must have more than ${keyLengthTooShort} characters`);
   }
-  requirePattern(account.whiteRemoteAddress ?? '', `${where}: whiteRemoteAddress`);
+  assertAddressPattern(account.whiteRemoteAddress ?? '', `${where}: whiteRemoteAddress`);
   for (const pair of [...(account.topicPerms ?? []), ...(account.groupPerms ?? [])]) {
     if (permissionPair(pair) === null) throw illegal(`${where}: "${pair}" is not of the form name=PUB|SUB`);
   }
 }
 
 /** Throws CONFIG_FILE_UNREADABLE. */
-export function requirePattern(pattern: string, where: string): void {
+export function assertAddressPattern(pattern: string, where: string): void {
   if (compileAddressPattern(pattern) === null)
     throw illegal(`${where}: "${pattern}" is neither an address nor a pattern`);
 }

@@ -11,7 +11,7 @@ import { decodeHeader } from '../../remoting/header.ts';
 import type { ExtFields, RemotingCommand, RequestHandler, ResponseInit } from '../../remoting/types.ts';
 import type { AccessDependencies } from '../access-control.ts';
 import type { Accounts } from './accounts.ts';
-import { type AccountEntry, keyLengthTooShort, requireValidAccount, requirePattern } from './accounts-file.ts';
+import { type AccountEntry, keyLengthTooShort, requireValidAccount, assertAddressPattern } from './accounts-file.ts';
 import { putAccount, putWhiteAddresses, removeAccounts } from './edit.ts';
 import { knownPermission, permissionPair } from './permission.ts';
 
@@ -49,7 +49,7 @@ export function accountRequests(accounts: Accounts, { release, clock, config, br
         if (!isKnown || globalWhiteAddrs === undefined)
           return `The globalWhiteAddresses[${globalWhiteAddrs ?? null}] has been updated failed.`;
         const patterns = partsOf(globalWhiteAddrs, release);
-        for (const pattern of patterns) requirePattern(pattern, 'globalWhiteAddrs');
+        for (const pattern of patterns) assertAddressPattern(pattern, 'globalWhiteAddrs');
         accounts.change(file, () => putWhiteAddresses(patterns), clock.nowMs());
         return null;
       },

@@ -15,7 +15,7 @@ export function statsNameMapper({ enableLmq, enableLmqStats }: BrokerConfig): (n
   return (name) => (isOne && isLightQueue(name) ? LMQ_PREFIX : name);
 }
 
-export function lightTopic(topic: string): TopicConfig | undefined {
+export function lightQueueTopicConfig(topic: string): TopicConfig | undefined {
   return isLightQueue(topic) ? topicConfig(topic, 1) : undefined;
 }
 

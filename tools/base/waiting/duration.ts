@@ -6,7 +6,10 @@ export interface MeasuredDuration {
   /** A clause that has the measured value: `broker-a-1 left the SyncStateSet after 900 ms`. */
   readonly text: string;
   readonly ms: number;
-  /** When the measurement began. Load since then can explain an error that is no larger than its delay. */
+  /**
+   * When the measurement began. The machine's load since then can explain a missed bound, up to the delay that it
+   * caused.
+   */
   readonly sinceMs: number;
 }
 

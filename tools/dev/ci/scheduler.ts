@@ -1,4 +1,4 @@
-import { startWatcher } from '../../lab/machine/watcher.ts';
+import { startCleanupProcess } from '../../lab/machine/watcher.ts';
 import { whatToInstall } from '../../lab/machine/tool-remedies.ts';
 import type { JobRecord } from './job-record.ts';
 import type { Job, TestPart } from './part.ts';
@@ -37,7 +37,7 @@ interface QueuedJob {
 export async function runParts(parts: readonly TestPart[], options: SchedulerOptions): Promise<PartResult[]> {
   const { clusters, interrupted, record, onFinished } = options;
   // The watcher kills leftover processes: if a tool is a wrapper script, its child would survive the signal.
-  await using _watcher = startWatcher([]);
+  await using _watcher = startCleanupProcess([]);
   const missing = await Promise.all(parts.map(({ needs = [] }) => whatToInstall(needs)));
   const queue = parts
     .filter((_, i) => missing[i] === null)

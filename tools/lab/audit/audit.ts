@@ -94,7 +94,7 @@ export class Audit {
 
   /**
    * Runs last, however the scenario ended: checks its acknowledged messages, and the safety of its history. Throws only
-   * for a safety violation or missing messages, because after a failed step anything else may be its consequence.
+   * for a safety violation or missing messages, because other problems may only result from a failed step.
    */
   async checkSafety(): Promise<void> {
     const found = this.#trial.hasTraffic ? await this.#trial.with(ScenarioMessages).stored() : { violations: [] };

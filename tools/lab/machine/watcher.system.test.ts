@@ -14,10 +14,10 @@ const moduleUrl = JSON.stringify(new URL('watcher.ts', import.meta.url));
 async function runner(folder: string, end: string): Promise<number> {
   const program = `
     import { spawn } from 'node:child_process';
-    import { startWatcher } from ${moduleUrl};
+    import { startCleanupProcess } from ${moduleUrl};
     import { registerScratch } from ${JSON.stringify(new URL('ownership.ts', import.meta.url))};
     registerScratch(${JSON.stringify(folder)});
-    const watcher = startWatcher([${JSON.stringify(folder)}]);
+    const watcher = startCleanupProcess([${JSON.stringify(folder)}]);
     // The shell's own child is one that the program never hears of.
     const child = spawn('sh', ['-c', 'sleep 1000; true'], { detached: true, stdio: 'ignore' });
     child.unref();

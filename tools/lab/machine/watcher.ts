@@ -12,7 +12,7 @@ const program = path.join(import.meta.dirname, `watcher-program${moduleExtension
  * Starts a small cleanup process. When this process exits, even by SIGKILL, the watcher kills all its descendants and
  * removes the scratch folders. Call this before starting any process. Disposal triggers the cleanup and waits for it.
  */
-export function startWatcher(folders: readonly string[]): AsyncDisposable {
+export function startCleanupProcess(folders: readonly string[]): AsyncDisposable {
   for (const folder of folders) assertOwned(folder, 'private');
   const run = `${process.pid}-${Date.now()}`;
   const environment = process.env;
@@ -43,5 +43,5 @@ export function startWatcher(folders: readonly string[]): AsyncDisposable {
 export async function watchedScratch(): Promise<AsyncDisposable> {
   const { path: folder } = await temporaryFolder();
   process.env.TMPDIR = folder;
-  return startWatcher([folder]);
+  return startCleanupProcess([folder]);
 }

@@ -58,7 +58,7 @@ function masterFirst(placed: readonly PlacedServer[]): PlacedServer[] {
   return placed.toSorted((a, b) => idOf(a.file!) - idOf(b.file!));
 }
 
-/** The size of the majority follows from `dLegerPeers`, so members without a file are run too. */
+/** Returns every member in `dLegerPeers`, even one without a file, because each counts towards the majority. */
 function everyMember(placed: readonly PlacedServer[]): PlacedServer[] {
   const first = placed[0]!.file!;
   assertResolved(first, 'dLegerPeers');

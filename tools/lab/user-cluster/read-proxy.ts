@@ -4,7 +4,7 @@ import { isProxySetting } from '../settings/proxy-settings.ts';
 import type { Topology } from '../settings/topology.ts';
 import { assertResolved } from './scenario-copy.ts';
 
-export interface UserProxy {
+export interface ProxyConfiguration {
   readonly proxy: NonNullable<Topology['proxy']>;
   readonly omitted: readonly string[];
   readonly notes: readonly string[];
@@ -14,7 +14,7 @@ export interface UserProxy {
 const assigned = /Port$|Addr$|Name$|^proxyMode$/;
 
 /** The Proxy that a user's files configure or start. Null if there is none. */
-export function readProxy({ files, workloads }: Deployment): UserProxy | null {
+export function readProxy({ files, workloads }: Deployment): ProxyConfiguration | null {
   const [file, second] = files.filter(({ role }) => role === 'proxy');
   if (file !== undefined) refuseDamaged([file.facts]);
   const isEmbedded =

@@ -10,7 +10,7 @@ import { mustBeMessage } from '../../base/input/schema-errors.ts';
 import { optional, requirement, text, version } from '../../base/input/settings-file.ts';
 import { readYaml } from '../../base/input/yaml-file.ts';
 import { unknownScope } from '../procedures/instructions.ts';
-import { procedureReferences } from '../procedures/procedure.ts';
+import { procedureReferencesSchema } from '../procedures/procedure.ts';
 import { withProcedures } from '../procedures/references.ts';
 import { type AdviceBasis, basisSentence } from './advice-basis.ts';
 import { logPeriod, lossMechanism, sign, signature, violationSignature } from './signature.ts';
@@ -154,7 +154,7 @@ const issueFile = z.strictObject({
       proof: text.optional(),
       /** Required instead of `proof` if the text names a setting. */
       fromSource: z.literal(true).optional(),
-      procedures: procedureReferences.optional(),
+      procedures: procedureReferencesSchema.optional(),
     })
     .nullable(),
   /** The technical cause, for readers of logs or source code. */

@@ -24,8 +24,8 @@ const stoppedServers = ['master', 'slave', 'controller'] as const;
 export type StoppedServer = (typeof stoppedServers)[number];
 
 /** The procedures that a remedy refers to, each with the condition for using it: `If a replica has more data`. */
-export const procedureReferences = z.partialRecord(z.enum(procedureIds), text);
-export type ProcedureReferences = Readonly<z.output<typeof procedureReferences>>;
+export const procedureReferencesSchema = z.partialRecord(z.enum(procedureIds), text);
+export type ProcedureReferences = Readonly<z.output<typeof procedureReferencesSchema>>;
 
 /** Restricts a part of a procedure to certain modes or releases. Default: all of them. */
 const limits = z.strictObject({

@@ -35,7 +35,7 @@ export type Action = Operation & {
 };
 
 /** The subjects of recoveries that name several servers. */
-export const allFaultedServers = 'they';
+export const faultedServersPronoun = 'they';
 export const killedControllers = 'the killed controllers';
 
 export function faultOf(who: readonly string[], fault: FaultName, durationMs: number | null = null): FaultOperation {
@@ -95,6 +95,6 @@ export function stepText(operation: Operation): string {
     return `${who.join(' and ')} ${who.length > 1 ? `${pluralVerb(what)} together` : what}${period}`;
   }
   const { kind, who } = operation;
-  const recovery = [allFaultedServers, killedControllers].includes(who) ? 'come back' : 'comes back';
+  const recovery = [faultedServersPronoun, killedControllers].includes(who) ? 'come back' : 'comes back';
   return `${who} ${{ restart: 'restarts', upgrade: 'is upgraded', recovery }[kind]}`;
 }

@@ -1,6 +1,6 @@
 import type { Random } from '../../../reference-impl/base/random.ts';
 import type { FaultName } from '../../lab/faults/faults.ts';
-import { type Action, allFaultedServers, faultOf } from './action.ts';
+import { type Action, faultedServersPronoun, faultOf } from './action.ts';
 
 /** Stands for any fault after which other servers take over. */
 interface Loss {
@@ -32,7 +32,7 @@ export const faultTemplates: readonly FaultTemplate[] = [
       loss(['a slave']),
       loss(['the master'], afterTraffic),
       recovery('the slave', electing),
-      recovery(allFaultedServers, elected),
+      recovery(faultedServersPronoun, elected),
     ],
   },
   {
@@ -41,7 +41,7 @@ export const faultTemplates: readonly FaultTemplate[] = [
       loss(['the master']),
       loss(['the new master'], afterTraffic),
       recovery('the master before it', electing),
-      recovery(allFaultedServers, elected),
+      recovery(faultedServersPronoun, elected),
     ],
   },
   // The second election depends on what the controllers have persisted.
@@ -51,18 +51,18 @@ export const faultTemplates: readonly FaultTemplate[] = [
       loss(['the master']),
       { kind: 'restart', who: 'every controller', at: elected },
       loss(['the new master'], afterTraffic),
-      recovery(allFaultedServers, electing),
+      recovery(faultedServersPronoun, electing),
     ],
   },
   // Simulates one machine that hosts both. The master may return before it can be replaced.
-  { replicas: 2, actions: [loss(['the master', 'the leading controller']), recovery(allFaultedServers)] },
+  { replicas: 2, actions: [loss(['the master', 'the leading controller']), recovery(faultedServersPronoun)] },
   // Two replicas continue without the one that the controllers still reach.
   {
     replicas: 3,
     actions: [
       { ...faultOf(['a slave'], 'no-controllers'), at: null },
       { ...faultOf(['the master'], 'no-controllers'), at: null },
-      recovery(allFaultedServers, elected),
+      recovery(faultedServersPronoun, elected),
     ],
   },
 ];

@@ -2,7 +2,14 @@ import type { Random } from '../../../reference-impl/base/random.ts';
 import { campaignPendingSteps } from '../../lab/actions/clients/pending-messages.ts';
 import { failpoints } from '../../lab/faults/failpoint.ts';
 import { connectionFaultNames, type FaultName, faultNamed, faultNames, faults } from '../../lab/faults/faults.ts';
-import { type Action, allFaultedServers, faultOf, killedControllers, type Operation, plannedSwitch } from './action.ts';
+import {
+  type Action,
+  faultedServersPronoun,
+  faultOf,
+  killedControllers,
+  type Operation,
+  plannedSwitch,
+} from './action.ts';
 import { faultTemplates, instantiateTemplate } from './fault-templates.ts';
 import type { Schedule } from './schedule.ts';
 import { durationsMs, operationTrait, settingTrait, type Trait, trait } from './traits.ts';
@@ -120,7 +127,7 @@ const openOnes = (hits: readonly Hit[]) => hits.filter(({ isOpen }) => isOpen);
 
 /** The faults that a recovery ends, by its subject. */
 const returns: Readonly<Record<string, (hits: readonly Hit[]) => readonly Hit[]>> = {
-  [allFaultedServers]: openOnes,
+  [faultedServersPronoun]: openOnes,
   it: (hits) => hits.slice(-1),
   'the old master': (hits) => ofMasters(hits).slice(-1),
   'the master before it': (hits) => ofMasters(hits).slice(-2, -1),

@@ -24,8 +24,8 @@ export interface SearchSpace {
 /** Spaces out the seeds, so that campaigns with different seeds or shards share no schedule. */
 const apart = { seeds: 1_000_003, shards: 100_000_007 };
 /**
- * One schedule in this many is a random sequence: few while enumerated cases are untried, because those are checked
- * much faster.
+ * Every nth schedule is a random sequence. The interval is longer while enumerated cases are untried, because those are
+ * checked much faster.
  */
 const sequenceEvery = { whileUntried: 12, afterwards: 2 };
 /** Each check reads all messages that have not expired, and a finding is shrunk from the whole schedule. */

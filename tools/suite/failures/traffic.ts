@@ -34,7 +34,7 @@ export function parseWithout(lists: readonly string[]): LeftOut[] {
   return lists.flatMap((list) => parseLeftOut(list, clientParts));
 }
 
-/** The kinds that work with a healthy group, except those that the user has left out. */
+/** The kinds of traffic that this group supports, except those that the user has left out. */
 export function wantedTraffic(
   { proxy, brokers }: Topology,
   { release, roles, config, configs = [{}] }: TopologyGroup,

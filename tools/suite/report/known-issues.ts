@@ -13,7 +13,7 @@ export interface TargetRelease {
   readonly role: string;
   readonly version: string;
   readonly original: boolean;
-  /** The release runs only the DLedger groups alongside the tested one, so only its DLedger issues apply. */
+  /** This release runs only DLedger groups beside the group under test, so only its DLedger issues apply. */
   readonly isBeside?: boolean;
 }
 

@@ -76,7 +76,7 @@ export async function compareReplicas(
   const obstacle = await obstacleToComparing(group);
   if (obstacle !== null) return { violations: [], obstacle };
   history.require('replica-log');
-  // Slaves copy topics only every few seconds, and the audit has a check of its own for that.
+  // Leave out the topics that a slave has not copied yet. The audit checks the topic tables separately.
   const running = observer.running('broker').filter((broker) => broker.group === name);
   const tables = await Promise.all(running.map(({ address }) => observer.operator.topicConfigs(address)));
   const used = new Set(activities.flatMap(({ sends }) => sends.map(({ topic }) => topic)));

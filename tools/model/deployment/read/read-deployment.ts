@@ -15,7 +15,7 @@ import { type FileOptions, type NamedFile, withFacts } from './named-file.ts';
 import { foldersAround, withRewrites } from './rewritten.ts';
 import { inferRole } from './roles.ts';
 import { oneLine } from '../../../base/text/one-line.ts';
-import { confIgnoredBy, ConfConsumers } from './unread.ts';
+import { ignoredConfPath, ConfConsumers } from './unread.ts';
 import type { ConfFile } from '../conf-file.ts';
 import { unfilledTemplates } from './templates.ts';
 
@@ -265,6 +265,6 @@ function confFacts({ line, version, ...conf }: FoundConf): NamedFile[] {
 function withIgnored(file: NamedFile, all: readonly NamedFile[]): NamedFile {
   const { start } = file;
   if (start?.reads !== 'nothing') return file;
-  const ignored = confIgnoredBy(start, all);
+  const ignored = ignoredConfPath(start, all);
   return ignored === undefined ? file : { ...file, start: { ...start, ignored } };
 }

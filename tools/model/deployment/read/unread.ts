@@ -59,7 +59,7 @@ export class ConfConsumers {
 }
 
 /** A nearby configuration that the process would read if its command had `-c`. */
-export function confIgnoredBy(
+export function ignoredConfPath(
   start: StartCommand,
   files: readonly { readonly path: string; readonly role: Role; readonly within?: string | null }[],
 ): string | undefined {

@@ -10,7 +10,7 @@ import { text } from '../../../base/input/settings-file.ts';
 import { readYaml } from '../../../base/input/yaml-file.ts';
 import { projectRoot } from '../../../base/paths/project-root.ts';
 import { roles } from '../../../model/deployment/role.ts';
-import { brokerModes, procedureReferences } from '../../../model/procedures/procedure.ts';
+import { brokerModes, procedureReferencesSchema } from '../../../model/procedures/procedure.ts';
 import { type KnownIssue, knownIssues } from '../../../model/known-issues/known-issue.ts';
 
 /** The impact of a fault, worst first. A `notice` needs no action. */
@@ -74,7 +74,7 @@ const candidate = z.strictObject({
   /** How to tell this cause from the others. */
   check: text,
   remedy: text,
-  procedures: procedureReferences.optional(),
+  procedures: procedureReferencesSchema.optional(),
   harmless: z.literal(true).optional(),
   /**
    * True if the cause is that the server which was asked is not running, not reachable or silent. A response rules it
@@ -105,7 +105,7 @@ const signature = z.strictObject({
   /** Default: the remedy of `issue`, or of the first of `rules`. */
   remedy: text.optional(),
   /** Repairs from matrix/procedures.yaml. Changes to a store's files must be given here, not in `remedy`. */
-  procedures: procedureReferences.optional(),
+  procedures: procedureReferencesSchema.optional(),
   /** The only broker mode in which the line is logged. */
   mode: z.enum(brokerModes).optional(),
   confirm: text.optional(),

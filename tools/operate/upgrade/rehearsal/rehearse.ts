@@ -22,7 +22,7 @@ import { reapOrphans } from '../../../lab/machine/process-registry.ts';
 import { type RehearseRequest, resolveRequest } from './request.ts';
 import { runbookOf } from '../runbook/runbook.ts';
 import { planScopeText } from '../plan/fit.ts';
-import { startWatcher } from '../../../lab/machine/watcher.ts';
+import { startCleanupProcess } from '../../../lab/machine/watcher.ts';
 import { userFolder } from '../../../base/paths/user-folder.ts';
 import { dryRunScope, rehearsalScopeOf, rehearsedParts } from './result/scope.ts';
 import { within } from '../../../base/waiting/within.ts';
@@ -85,7 +85,7 @@ async function runRehearsal(
   const { plan, from, to, folder, shown } = settings;
   await reapOrphans();
   createScratch(folder);
-  await using _watcher = startWatcher([folder]);
+  await using _watcher = startCleanupProcess([folder]);
   const { verbose = false } = options;
   const detail = (...lines: readonly string[]) => {
     if (verbose && lines.length > 0) say(`${lines.join('\n')}\n`);

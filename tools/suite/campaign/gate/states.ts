@@ -3,7 +3,7 @@
 // in flight, and what the epoch lists hold. The last three reach branches of Apache's code that the others leave out
 // (tools/dev/gate/coverage.ts).
 import type { RecordEvent, Timed } from '../../../lab/judge/history/events.ts';
-import { type Action, allFaultedServers, burst, faultOf, idle, type Operation, plannedSwitch } from '../action.ts';
+import { type Action, faultedServersPronoun, burst, faultOf, idle, type Operation, plannedSwitch } from '../action.ts';
 import { storeParts } from '../../../lab/actions/faults/store-damage.ts';
 import type { PlayedAction } from '../simulated/simulate.ts';
 
@@ -30,7 +30,7 @@ export const housekeepingMs = 15_000;
 
 export const wait = (seconds: number): Operation => ({ kind: 'wait', ms: seconds * 1000 });
 export const command = (text: string): Operation => ({ kind: 'command', command: text });
-export const recovery: Operation = { kind: 'recovery', who: allFaultedServers };
+export const recovery: Operation = { kind: 'recovery', who: faultedServersPronoun };
 const once = (at: string, seconds = 0.5): Action => ({ ...wait(seconds), at });
 const elected = 'another replica is elected';
 const left = 'a replica leaves the SyncStateSet';

@@ -7,7 +7,7 @@ import type { SimulatorBuild } from '../../../lab/host/simulated/build.ts';
 import { heldAt } from '../../../lab/faults/failpoint-faults.ts';
 import { chooseParts } from '../../../lab/traffic/workload/choose-parts.ts';
 import { dependOnClocks, type WorkloadPart } from '../../../lab/traffic/workload/kinds.ts';
-import { type Action, allFaultedServers, burst, faultOf, idle, type Operation, plannedSwitch } from '../action.ts';
+import { type Action, faultedServersPronoun, burst, faultOf, idle, type Operation, plannedSwitch } from '../action.ts';
 import { enumerateCases, type FaultCase } from '../enumerations.ts';
 import { workaroundSettings } from '../search-plan.ts';
 import { type ClusterFactors, drawBusyCluster, drawCluster, pick, times } from './factors.ts';
@@ -195,7 +195,7 @@ function drawSequence(
   const isIdle = oneIn(3);
   const triggers = [...(roles === 'elected' ? roleEvents : []), ...(hasHolds ? times(4, heldThread) : [])];
   const steps = Array.from({ length: 1 + random.int(5) }, (_, i) => [
-    ...(i > 0 ? sometimes(2, { kind: 'recovery', who: pick(random, [allFaultedServers, 'it']) }, wait()) : []),
+    ...(i > 0 ? sometimes(2, { kind: 'recovery', who: pick(random, [faultedServersPronoun, 'it']) }, wait()) : []),
     ...(i > 0 && isIdle ? sometimes(4, command(burst)) : []),
     // A message that does not fit into a file damages a DLedger log, which only the small files make possible.
     ...(roles === 'dledger' ? [] : sometimes(80, command(largeMessage))),

@@ -11,7 +11,7 @@ import { settingsSchemaOf } from '../../../lab/settings/server-keys.ts';
 import { isSimulatedSetting } from './settings.ts';
 import { heldAt } from '../../../lab/faults/failpoint-faults.ts';
 import { workloadParts } from '../../../lab/traffic/workload/kinds.ts';
-import { allFaultedServers, burst, forcedElection, idle, plannedSwitch, snapshotOf } from '../action.ts';
+import { faultedServersPronoun, burst, forcedElection, idle, plannedSwitch, snapshotOf } from '../action.ts';
 import {
   heldThread,
   layouts,
@@ -57,7 +57,7 @@ const action = z.discriminatedUnion('kind', [
     fault: z.enum([...faultNames, ...points.map(heldAt)]),
     durationMs: ms.nullable().default(null),
   }),
-  actionOf('recovery', { who: z.enum([...who.options, allFaultedServers]) }),
+  actionOf('recovery', { who: z.enum([...who.options, faultedServersPronoun]) }),
   actionOf('damage', {
     who,
     damages: z.array(z.strictObject({ part: z.enum(storeParts), how: z.enum(['missing', 'older']) })),

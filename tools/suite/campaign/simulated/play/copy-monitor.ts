@@ -11,8 +11,8 @@ const fileBytes = Number(simulatedSizes.mappedFileSizeCommitLog);
 const offsetField = 28;
 
 /**
- * Looks into every log whenever a client gets an acknowledgement or a message. It only reads files, so the history
- * stays the same.
+ * Records which replicas lack a message when it is acknowledged or delivered. This only reads files, so it does not
+ * change the run.
  */
 export function monitorCopies(simulation: Simulation, replicas: readonly ReplicaFiles[]): readonly MissingCopies[] {
   const missing: MissingCopies[] = [];

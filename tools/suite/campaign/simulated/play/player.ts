@@ -20,7 +20,7 @@ import { failpoints } from '../../../../lab/faults/failpoint.ts';
 import type { Trial } from '../../../../lab/trial/trial.ts';
 import {
   type Action,
-  allFaultedServers,
+  faultedServersPronoun,
   burst,
   type FaultOperation,
   forcedElection,
@@ -86,7 +86,7 @@ export class Player {
       return await trial.with(StoreDamages).restartWith(firstOf(await this.#serversOf(action.who)), action.damages);
     assert(action.kind === 'recovery', `the action ${action.kind} is not simulated`);
     await settled(
-      (action.who === allFaultedServers ? trial.faults.open : await this.#serversOf(action.who)).map((server) =>
+      (action.who === faultedServersPronoun ? trial.faults.open : await this.#serversOf(action.who)).map((server) =>
         within(trial.cluster.mend(server), servingMs),
       ),
     );
