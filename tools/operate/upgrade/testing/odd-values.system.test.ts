@@ -76,10 +76,12 @@ test('hostile configuration values cannot inject commands or terminal escapes in
   await using empty = await temporaryFolder();
   await using home = await temporaryFolder();
   // The checks run whole. They reach no server, because the folder has no bin/mqadmin.
-  const input = ['sleep() { :; }', ...checks.map((line) => `{ ${line}; } </dev/null`)].join('\n');
+  const functions = String.raw`sleep() { :; }; sh() { printf '%s\0' "$@" >> ~/words; command sh "$@"; }`;
+  const input = [functions, ...checks.map((line) => `{ ${line}; } </dev/null`)].join('\n');
   const { stdout } = await execa('sh', { input, cwd: empty.path, env: { HOME: home.path }, reject: false });
   assert.equal(stdout.match(/^(PASS|FAIL): /gm)?.length, checks.length);
-  const words = new Set((await argumentsOf(commands, empty.path)).flat());
+  const ofChecks = readFileSync(path.join(home.path, 'words'), 'utf8').split('\0');
+  const words = new Set([...(await argumentsOf(commands, empty.path)).flat(), ...ofChecks]);
   assert.deepEqual(readdirSync(empty.path), []);
   const expected = [
     ...values.flatMap((value, group) => [`${group}${value}x`, `/data/${value}x-converted`]),
