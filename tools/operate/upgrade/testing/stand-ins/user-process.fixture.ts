@@ -100,7 +100,7 @@ export class StandInServerProcess {
   /** Runs a script that begins with `cd` in a real shell, in the place that the server has for that folder. */
   runInFolder(script: string): string {
     const local = script.replace(
-      /^cd (\S+)/,
+      /(?<=^\(?)cd (\S+)/,
       (_, folder: string) => `cd ${folder === '~/store' ? this.member.storeFolder : this.#program.place(folder)}`,
     );
     if (local === script) throw new Error(`${this.member.name} cannot run ${script}.`);
