@@ -16,7 +16,7 @@ import { type ConfigMap, namespaceOf, objectsIn, ofKind, type Pod, podOf, type W
 import { publishPod } from './pod-addresses.fixture.ts';
 import { containerOf } from './pod-container.fixture.ts';
 import { PodVolumes } from './pod-volumes.fixture.ts';
-import type { PodServer } from './pod-worker.fixture.ts';
+import { type PodServer, withHostNames } from './pod-worker.fixture.ts';
 import { assertNoBrokerRestarts, installOperator, operatorStatefulSets } from './rocketmq-operator.fixture.ts';
 
 const deadline = { deadlineMs: 60_000 };
@@ -79,7 +79,7 @@ async function serversOf(manifests: readonly string[], volumes: PodVolumes, file
       const ip = `192.0.2.${i + 1}`;
       files.addresses.alias(ip, hosts[i]!);
       const container = new SimulatedContainer(options, files);
-      return [service.name, { workload, index, container, ip, mayStart: joins }];
+      return [service.name, { workload, index, container, ip, host: hosts[i]!, mayStart: joins }];
     }),
   );
 }
@@ -143,7 +143,8 @@ class Cluster implements StandIn {
         (workload) => workload.metadata.name === metadata.name,
       );
       if (now === undefined) return [];
-      return container.restarts(containerOf(podOf({ ...now, kind }, index), volumes), metadata.name);
+      const pod = withHostNames(podOf({ ...now, kind }, index), servers);
+      return container.restarts(containerOf(pod, volumes), metadata.name);
     });
   }
 

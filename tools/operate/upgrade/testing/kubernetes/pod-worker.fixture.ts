@@ -18,6 +18,8 @@ export interface PodServer {
   readonly container: SimulatedContainer;
   /** The address in its pod's status. */
   readonly ip: string;
+  /** The name that the user's files have for that address. */
+  readonly host: string;
   /** Until this is true, its pod stays pending. */
   mayStart: boolean;
 }
@@ -31,6 +33,15 @@ export interface PodSurroundings {
   readonly signal: AbortSignal;
   /** Called when the server of a terminating pod has stopped. It may throw. */
   readonly onStopped: (server: PodServer) => Promise<void>;
+}
+
+/** Replaces the addresses of pods by their names, so that settings can be compared with those of the plan. */
+export function withHostNames(pod: Pod, servers: PodSurroundings['servers']): Pod {
+  const named = [...servers.values()].reduce(
+    (text, { ip, host }) => text.replaceAll(`${ip}:`, `${host}:`),
+    JSON.stringify(pod),
+  );
+  return JSON.parse(named) as Pod;
 }
 
 /** Runs one pod from its creation to its deletion. */
@@ -85,7 +96,7 @@ export class PodWorker {
     if (this.#isTerminating) return;
     await volumes.refresh(plane);
     server.container.remove();
-    await server.container.up(containerOf(this.pod, volumes));
+    await server.container.up(containerOf(withHostNames(this.pod, servers), volumes));
     this.#running = server.container;
     const isEnding = () => this.#isTerminating || this.#isShutdownAsked || !process.isRunning;
     if (spec.containers[0]!.readinessProbe !== undefined) {
