@@ -55,7 +55,7 @@ function listedBy({ brokers }: Deployment, namesrvAddrs: readonly string[]): rea
     if (illegal !== undefined)
       throw new SetupError(`${text} has "${illegal}", which is not a valid address. Use host:port.`);
   }
-  const listed = namesrvAddrs.length > 0 ? namesrvAddrs : lists[0]!.own;
+  const listed = namesrvAddrs.length > 0 ? namesrvAddrs : lists[0]!.addresses;
   const other = lists.find(({ addresses }) => addresses.length > 0 && sortedText(addresses) !== sortedText(listed));
   if (other !== undefined) {
     const whose = namesrvAddrs.length > 0 ? 'the --namesrv option' : `the value in ${brokers[0]!.path}`;
