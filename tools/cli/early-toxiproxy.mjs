@@ -3,7 +3,16 @@
 // Has no dependencies, and runs on Node 18 and later.
 import { spawn } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmdirSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { homedir } from 'node:os';
 import path from 'node:path';
 
@@ -43,7 +52,7 @@ async function fetchToxiproxy(root, signal) {
   if (existsSync(path.join(folder, program))) return;
   const scratch = path.join(folder, `early-${process.pid}`);
   mkdirSync(scratch, { recursive: true });
-  const removeScratch = () => rmSync(scratch, { recursive: true, force: true });
+  const removeScratch = () => removeFlatFolder(scratch);
   process.on('exit', removeScratch);
   try {
     // Go names a program after the last part of its package.
@@ -53,6 +62,12 @@ async function fetchToxiproxy(root, signal) {
   } finally {
     removeScratch();
   }
+}
+
+function removeFlatFolder(folder) {
+  if (!existsSync(folder)) return;
+  for (const name of readdirSync(folder)) rmSync(path.join(folder, name), { force: true });
+  rmdirSync(folder);
 }
 
 function build({ goPackage, version }, folder, signal) {
