@@ -155,10 +155,12 @@ export function symptomsOfSteps(steps: readonly StepResult[]): string[] {
 function countsOfSteps(steps: readonly StepResult[]): Count[] {
   return failedSteps(steps).flatMap((step) =>
     failureParts(detailsOfStep(step)).flatMap(({ check, id, count }): Count[] =>
-      check ? countsOf({ check, id, count }) : [[`failures of ${id ?? `"${step.text}"`}`, count ?? 1]],
+      check ? countsOf({ check, id, count }) : [[`failures of ${id ?? stepName(step)}`, count ?? 1]],
     ),
   );
 }
+
+const stepName = ({ kind, text }: StepResult) => (kind === 'Hook' ? 'the final audit' : `"${text}"`);
 
 /**
  * One bug can violate a check under several ids, so they are pooled. Each also counts alone, or a known issue of one
