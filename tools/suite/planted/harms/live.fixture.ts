@@ -21,6 +21,7 @@ const earlierChecks: Partial<Record<HarmName, readonly string[]>> = {
   'a slave never rejoins': ['group-online'],
   'a retry never arrives': ['application-progress'],
   'a message is invented': ['exactly-once'],
+  'writes stop': ['program-outage'],
   'consumption stops': ['acknowledged-delivered', 'no-skip'],
 };
 
