@@ -1,11 +1,11 @@
-import { appendFileSync, existsSync } from 'node:fs';
+import { appendFileSync } from 'node:fs';
 import { access, readdir } from 'node:fs/promises';
 import path from 'node:path';
 import { assert } from '../../../../reference-impl/base/assert.ts';
 import { ControllerRecord } from '../../assertions/controllers/controller-record.ts';
 import { IdentityFile } from '../../assertions/controllers/identity-file.ts';
 import { watchedGroup } from '../../assertions/group/group-check.ts';
-import { replicasOf } from '../../assertions/group/watched-group.ts';
+import { existingLogFolders, replicasOf } from '../../assertions/group/watched-group.ts';
 import { awaitListedAsMaster } from '../../assertions/roles/masters.ts';
 import { assertLogsConverge, logFolder } from '../../assertions/replication/replica-logs.ts';
 import { assertNoStaleRoutes } from '../../assertions/roles/stale-routes.ts';
@@ -162,9 +162,7 @@ async function loseStore(trial: Trial, server: PlannedServer, kept: readonly str
  * blamed.
  */
 function announceLossOfLog(trial: Trial, { name }: PlannedServer): void {
-  const withLog = replicasOf(watchedGroup(trial)).filter(({ logFolders, dledgerFolder }) =>
-    logFolders.concat(dledgerFolder ?? []).some(existsSync),
-  );
+  const withLog = replicasOf(watchedGroup(trial)).filter((replica) => existingLogFolders(replica).length > 0);
   const isLastCopy = withLog.length === 1 && withLog[0]!.name === name;
   const hasMessages = trial.activities.some(({ sends }) => sends.some(({ outcome }) => outcome === 'SEND_OK'));
   if (isLastCopy && hasMessages)

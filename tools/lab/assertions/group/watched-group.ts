@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import type { Release } from '../../../../reference-impl/base/release.ts';
 import type { BaseClientOptions } from '../../../../reference-impl/client/operator.ts';
 import { until } from '../../../base/waiting/until.ts';
@@ -168,4 +169,8 @@ function trafficOf(group: WatchedGroup, sinceMs: number): Pick<TimelineReading, 
     offsets:
       roles === 'elected' ? activities.flatMap(({ offsets }) => offsets).filter((row) => row.brokerName === name) : [],
   };
+}
+
+export function existingLogFolders({ logFolders, dledgerFolder }: WatchedServer): string[] {
+  return logFolders.concat(dledgerFolder ?? []).filter(existsSync);
 }

@@ -1,4 +1,3 @@
-import { existsSync } from 'node:fs';
 import { refusalCode } from '../../../../reference-impl/client/refused.ts';
 import { ResponseCode } from '../../../../reference-impl/remoting/codes.ts';
 import { Inconclusive, NotYet, ScenarioError } from '../../../base/errors.ts';
@@ -18,7 +17,14 @@ import { WorkloadCheck } from '../messages/workload-check.ts';
 import { awaitGroupOnline } from '../roles/group.ts';
 import { judgeReplicas, type SlaveReading, type ReplicasReading } from '../../judge/replicas.ts';
 import type { Violation } from '../../judge/history/ledger.ts';
-import { isFaultFree, logEndOf, type WatchedGroup, type WatchedServer, replicasOf } from '../group/watched-group.ts';
+import {
+  existingLogFolders,
+  isFaultFree,
+  logEndOf,
+  type WatchedGroup,
+  type WatchedServer,
+  replicasOf,
+} from '../group/watched-group.ts';
 import { mayLackLogStart } from './log-files.ts';
 import { stateOf } from '../../cluster/group-state.ts';
 import { watchedGroup } from '../group/group-check.ts';
@@ -102,13 +108,8 @@ async function obstacleToComparing(group: WatchedGroup): Promise<string | null> 
   const members = group.roles === 'elected' ? (syncStateSet ?? []) : [master, ...slaves];
   if (members.length < 2) return 'the master has no slave that is in sync';
   const hasFiles = (member: string) =>
-    replicas.some((server) => server.name === member && foldersOf(server).length > 0);
+    replicas.some((server) => server.name === member && existingLogFolders(server).length > 0);
   return members.every(hasFiles) ? null : 'a replica has no commit log where its settings say';
-}
-
-/** The existing folders of a replica's log. */
-function foldersOf({ logFolders, dledgerFolder }: WatchedServer): string[] {
-  return logFolders.concat(dledgerFolder ?? []).filter(existsSync);
 }
 
 class ReplicaComparison {
@@ -216,7 +217,7 @@ class ReplicaComparison {
 
   async #logOf(server: WatchedServer): Promise<StoredLog> {
     const maxOffset = await logEndOf(this.#group, server.name);
-    const segments = foldersOf(server).flatMap((folder) => Array.from(segmentsUpTo(folder, maxOffset)));
+    const segments = existingLogFolders(server).flatMap((folder) => Array.from(segmentsUpTo(folder, maxOffset)));
     return { maxOffset, segments };
   }
 
