@@ -2,24 +2,32 @@ import { When } from '@cucumber/cucumber';
 import { awaitPartialCopy, interruptLastCopy } from '../tools/lab/actions/faults/interrupted-copy.ts';
 import { RefusedConnections } from '../tools/lab/actions/faults/refused-connections.ts';
 import { prerequisites } from '../tools/lab/settings/step-traits.ts';
-import { serversOf } from '../tools/lab/trial/who.ts';
-import { after, afterFault, afterTraffic, inControllerMode, ofBrokers, ofReplicas, ofSlaves } from './support/after.ts';
+import { resolveServers } from '../tools/lab/trial/who.ts';
+import {
+  after,
+  afterFault,
+  afterTraffic,
+  inControllerMode,
+  appliesToBrokers,
+  appliesToReplicas,
+  appliesToSlaves,
+} from './support/after.ts';
 import { allOf, declares } from './support/traits.ts';
 import type { SwitchlabWorld } from './support/world.ts';
 
 When(
   'the last message in the log of {who} lacks its properties',
-  allOf(ofReplicas, afterFault),
+  allOf(appliesToReplicas, afterFault),
   async function (this: SwitchlabWorld, who: string) {
-    for (const server of await serversOf(this.trial, who)) interruptLastCopy(this.trial, server);
+    for (const server of await resolveServers(this.trial, who)) interruptLastCopy(this.trial, server);
   },
 );
 
 When(
   '{who} has copied only a part of its properties',
-  allOf(ofSlaves, after('the master is sent 1 direct message')),
+  allOf(appliesToSlaves, after('the master is sent 1 direct message')),
   async function (this: SwitchlabWorld, who: string) {
-    for (const server of await serversOf(this.trial, who)) await awaitPartialCopy(this.trial, server);
+    for (const server of await resolveServers(this.trial, who)) await awaitPartialCopy(this.trial, server);
   },
 );
 
@@ -32,10 +40,10 @@ When(
   declares(
     { gives: ['the controllers refuse connections from a slave', prerequisites.disturbance] },
     inControllerMode,
-    ofBrokers,
+    appliesToBrokers,
   ),
   async function (this: SwitchlabWorld, who: string) {
-    await this.trial.with(RefusedConnections).begin(await serversOf(this.trial, who));
+    await this.trial.with(RefusedConnections).begin(await resolveServers(this.trial, who));
   },
 );
 

@@ -2,12 +2,12 @@ import { Then, When } from '@cucumber/cucumber';
 import { healEverything } from '../tools/lab/actions/faults/heal-everything.ts';
 import { awaitAcknowledgements, awaitEvent } from '../tools/lab/actions/awaited-events.ts';
 import { measureSpeed } from '../tools/lab/actions/clients/sending-speed.ts';
-import { bySettings } from '../tools/lab/assertions/messages/message-evidence.ts';
+import { lossAllowedBySettings } from '../tools/lab/assertions/messages/message-evidence.ts';
 import { assertNothingLost } from '../tools/lab/assertions/messages/acknowledged-messages.ts';
 import { afterMessages, stopsProducers, whileProducing } from './support/after.ts';
 import { allOf } from './support/traits.ts';
 import type { SwitchlabWorld } from './support/world.ts';
-import { GroupCheck } from '../tools/lab/assertions/group/group-check.ts';
+import { GroupTimelineCheck } from '../tools/lab/assertions/group/group-check.ts';
 import { lastingFaultsStep } from '../tools/lab/actions/faults/recovery-check.ts';
 
 When('the scenario waits until {event}', async function (this: SwitchlabWorld, event: string) {
@@ -23,7 +23,7 @@ When(
 );
 
 When(lastingFaultsStep, async function (this: SwitchlabWorld) {
-  await this.trial.with(GroupCheck).outlastFaults();
+  await this.trial.with(GroupTimelineCheck).outlastFaults();
 });
 
 Then('the cluster recovers once all faults are cleared', async function (this: SwitchlabWorld) {
@@ -34,7 +34,7 @@ Then(
   'no message is lost that the settings protect',
   allOf(afterMessages, stopsProducers),
   async function (this: SwitchlabWorld) {
-    await assertNothingLost(this.trial, bySettings, this.laterSentences.length === 0);
+    await assertNothingLost(this.trial, lossAllowedBySettings, this.laterSentences.length === 0);
   },
 );
 

@@ -1,26 +1,26 @@
 import { Given, Then, When } from '@cucumber/cucumber';
-import { StockTools } from '../tools/lab/stock-clients/mqadmin.ts';
+import { MqadminChecker } from '../tools/lab/stock-clients/mqadmin.ts';
 import { ProgramWorkload } from '../tools/lab/stock-clients/program/program-workload.ts';
-import { userProgramOf } from '../tools/lab/stock-clients/program/user-program.ts';
+import { parseUserProgram } from '../tools/lab/stock-clients/program/user-program.ts';
 import { prepareStockClient } from '../tools/lab/stock-clients/stock-client.ts';
 import { StockWorkload } from '../tools/lab/stock-clients/stock-workload.ts';
 import { prerequisites } from '../tools/lab/settings/step-traits.ts';
-import { after, anywhere, givesMessages, inControllerMode } from './support/after.ts';
+import { after, allowedAnywhere, producesMessages, inControllerMode } from './support/after.ts';
 import { allOf, declares } from './support/traits.ts';
 import type { SwitchlabWorld } from './support/world.ts';
 
 const clientAtWork = 'a producer and a consumer of a stock client at work';
 const afterClient = after(clientAtWork, prerequisites.lostMaster);
-const isProgram = ({ stockClient }: SwitchlabWorld) => userProgramOf(stockClient) !== null;
+const isProgram = ({ stockClient }: SwitchlabWorld) => parseUserProgram(stockClient) !== null;
 
-Given('the client {stockClient}', anywhere, async function (this: SwitchlabWorld, client: string) {
+Given('the client {stockClient}', allowedAnywhere, async function (this: SwitchlabWorld, client: string) {
   this.host.requireReal('an external program');
   await prepareStockClient(client);
 });
 
 Given(
   'a producer and a consumer of {stockClient} at work',
-  allOf(declares({ gives: [clientAtWork] }), givesMessages),
+  allOf(declares({ gives: [clientAtWork] }), producesMessages),
   async function (this: SwitchlabWorld, client: string) {
     await this.trial.with(StockWorkload).runHalf(client);
   },
@@ -28,7 +28,7 @@ Given(
 
 When(
   'a producer and a consumer of {stockClient} finish their work',
-  allOf(declares({ gives: [clientAtWork] }), givesMessages),
+  allOf(declares({ gives: [clientAtWork] }), producesMessages),
   async function (this: SwitchlabWorld, client: string) {
     await this.trial.with(StockWorkload).runAll(client);
   },
@@ -36,7 +36,7 @@ When(
 
 Given(
   'the client under test, if any, is at work',
-  allOf(declares({ gives: [clientAtWork] }), givesMessages),
+  allOf(declares({ gives: [clientAtWork] }), producesMessages),
   async function (this: SwitchlabWorld) {
     if (this.stockClient === null) return;
     if (isProgram(this)) await this.trial.with(ProgramWorkload).begin(this.stockClient);
@@ -86,6 +86,6 @@ Then(
   'mqadmin of Apache RocketMQ shows the present roles, epochs and SyncStateSet',
   inControllerMode,
   async function (this: SwitchlabWorld) {
-    await this.trial.with(StockTools).assertOutputMatchesCluster();
+    await this.trial.with(MqadminChecker).assertOutputMatchesCluster();
   },
 );

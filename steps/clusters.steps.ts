@@ -1,25 +1,25 @@
 import { type DataTable, Given, Then, When } from '@cucumber/cucumber';
 import {
-  assertRunsParty,
+  assertRunsImplementation,
   startSlavesOfFirstReplica,
   makeControllerLeader,
-  type MixedClusterParty,
+  type MixedClusterImplementation,
 } from '../tools/lab/actions/mixed-cluster.ts';
-import { giveTopicToSlaves } from '../tools/lab/actions/operator.ts';
+import { createTopicOnSlaves } from '../tools/lab/actions/operator.ts';
 import { StoreHandover } from '../tools/lab/actions/store-handover.ts';
 import { assertOnlySlavesConnected } from '../tools/lab/assertions/replication/connections.ts';
 import { assertOneControllerGroup } from '../tools/lab/assertions/controllers/controllers.ts';
 import { awaitTraffic } from '../tools/lab/assertions/roles/group.ts';
-import { isOn, type Settings } from '../tools/base/input/settings-file.ts';
+import { isSettingTrue, type Settings } from '../tools/base/input/settings-file.ts';
 import type { Role } from '../tools/lab/settings/role.ts';
-import { roleOf } from '../tools/lab/settings/overridden-settings.ts';
-import { controllerMode, prerequisites, type StepTraits } from '../tools/lab/settings/step-traits.ts';
-import { leadingController, serversOf, subjectAt } from '../tools/lab/trial/who.ts';
-import { anywhere, beforeCluster } from './support/after.ts';
+import { roleFromProcessName } from '../tools/lab/settings/overridden-settings.ts';
+import { controllerModeOnly, prerequisites, type StepTraits } from '../tools/lab/settings/step-traits.ts';
+import { leadingController, resolveServers, serverPhraseForName } from '../tools/lab/trial/who.ts';
+import { allowedAnywhere, beforeCluster } from './support/after.ts';
 import { startGroup } from './support/groups.ts';
 import type { SettingParameter } from './support/params.ts';
-import { state } from './support/state.ts';
-import { declares, oneOf, traits } from './support/traits.ts';
+import { arrangeOrCheckStep } from './support/state.ts';
+import { declares, requireWordAmong, traits } from './support/traits.ts';
 import type { SwitchlabWorld } from './support/world.ts';
 
 const fixedRoles = (release: string) =>
@@ -27,14 +27,23 @@ const fixedRoles = (release: string) =>
 const masterRoles = ['SYNC_MASTER', 'ASYNC_MASTER'];
 const withTwoSlaves = ['nameservers/new-without-controller', 'brokers/fixed-role-three'];
 const withDefaults = ['nameservers/new-with-controller', 'brokers/fixed-role'];
-const withSlaveOf = (party: MixedClusterParty) => ['nameservers/new-with-controller', `brokers/${party}-follows`];
+const withSlaveOf = (party: MixedClusterImplementation) => [
+  'nameservers/new-with-controller',
+  `brokers/${party}-follows`,
+];
 const mixedControllers = ['nameservers/two-controllers-and-a-guest', 'brokers/controller-mode'];
-const dledgerStoreOf = (party: MixedClusterParty) => ['nameservers/old', `brokers/dledger-store-of-the-${party}`];
+const dledgerStoreOf = (party: MixedClusterImplementation) => [
+  'nameservers/old',
+  `brokers/dledger-store-of-the-${party}`,
+];
 
-/** The step that starts the cluster chooses the mode, and a setting cannot turn on another. */
+/**
+ * Returns the traits of a step that sets server settings. A setting that enables controller mode or DLedger restricts
+ * the step to that mode: the step that starts the cluster chooses the mode, and a setting cannot switch to another.
+ */
 function settingTraits(role: Role, settings: Settings): StepTraits {
-  if (isOn(settings.enableControllerMode)) return { role, settings, modes: controllerMode };
-  return isOn(settings.enableDLegerCommitLog) ? { role, settings, modes: ['dledger'] } : { role, settings };
+  if (isSettingTrue(settings.enableControllerMode)) return { role, settings, modes: controllerModeOnly };
+  return isSettingTrue(settings.enableDLegerCommitLog) ? { role, settings, modes: ['dledger'] } : { role, settings };
 }
 
 Given(
@@ -77,7 +86,11 @@ for (const [servers, role] of Object.entries({
 Given(
   '{place} with {setting}',
   traits(
-    (name: string, settings: SettingParameter) => ({ settings, role: roleOf(name), least: subjectAt(name).least }),
+    (name: string, settings: SettingParameter) => ({
+      settings,
+      role: roleFromProcessName(name),
+      least: serverPhraseForName(name).least,
+    }),
     beforeCluster,
   ),
   function (this: SwitchlabWorld, name: string, setting: SettingParameter) {
@@ -88,7 +101,7 @@ Given(
 Given(
   '{place} starts later',
   traits(
-    (name: string) => ({ least: subjectAt(name).least }),
+    (name: string) => ({ least: serverPhraseForName(name).least }),
     declares({ gives: [prerequisites.heldBack] }),
     beforeCluster,
   ),
@@ -99,7 +112,7 @@ Given(
 
 Given(
   'brokers {releases} under controllers {releases}',
-  anywhere,
+  allowedAnywhere,
   async function (this: SwitchlabWorld, brokers: string, controllers: string) {
     await this.assertReleases({ broker: brokers, controller: controllers });
   },
@@ -126,8 +139,8 @@ When('a group of 2 {brokers} brokers starts with {nameservers}', ofPair, startPa
 Given(
   'a(n) {word} with a slave, {word} brokers, with traffic',
   traits((brokerRole: string, release: string) => ({
-    ...oneOf(release, ['old', 'new']),
-    ...oneOf(brokerRole, masterRoles),
+    ...requireWordAmong(release, ['old', 'new']),
+    ...requireWordAmong(brokerRole, masterRoles),
     topology: fixedRoles(release),
     settings: { brokerRole },
     hasTraffic: true,
@@ -136,7 +149,7 @@ Given(
     this.configOf = { ...this.configOf, 'broker-a-0': { brokerRole } };
     await startGroup(this, fixedRoles(release));
     if (release === 'old') return;
-    await giveTopicToSlaves(this.trial);
+    await createTopicOnSlaves(this.trial);
     await assertOnlySlavesConnected(this.trial);
   },
 );
@@ -144,7 +157,7 @@ Given(
 Given(
   'a(n) {word} with two slaves, new brokers, with traffic',
   traits((brokerRole: string) => ({
-    ...oneOf(brokerRole, masterRoles),
+    ...requireWordAmong(brokerRole, masterRoles),
     topology: withTwoSlaves,
     settings: { brokerRole },
     hasTraffic: true,
@@ -152,7 +165,7 @@ Given(
   async function (this: SwitchlabWorld, brokerRole: string) {
     this.setOf('broker-a-0', { brokerRole });
     await startGroup(this, withTwoSlaves);
-    await giveTopicToSlaves(this.trial);
+    await createTopicOnSlaves(this.trial);
     await assertOnlySlavesConnected(this.trial);
   },
 );
@@ -170,13 +183,18 @@ When(
 Given(
   'a slave of the {party} and a master of the {party}{traffic}',
   traits(
-    (slave: MixedClusterParty, _master: MixedClusterParty, hasTraffic: boolean) => ({
+    (slave: MixedClusterImplementation, _master: MixedClusterImplementation, hasTraffic: boolean) => ({
       topology: withSlaveOf(slave),
       hasTraffic,
     }),
     declares({ gives: [prerequisites.heldBack] }),
   ),
-  async function (this: SwitchlabWorld, slave: MixedClusterParty, _master: MixedClusterParty, traffic: boolean) {
+  async function (
+    this: SwitchlabWorld,
+    slave: MixedClusterImplementation,
+    _master: MixedClusterImplementation,
+    traffic: boolean,
+  ) {
     await startWithFirstAsMaster(this, withSlaveOf(slave), traffic);
   },
 );
@@ -206,16 +224,16 @@ async function startWithFirstAsMaster(
   if (traffic) await awaitTraffic(world.trial);
 }
 
-Then('{who} run(s) the {party}', async function (this: SwitchlabWorld, who: string, party: MixedClusterParty) {
-  assertRunsParty(this.trial, await serversOf(this.trial, who), party);
+Then('{who} run(s) the {party}', async function (this: SwitchlabWorld, who: string, party: MixedClusterImplementation) {
+  assertRunsImplementation(this.trial, await resolveServers(this.trial, who), party);
 });
 
 Given(
   'a group under two controllers of the implementation under test and one of the second, with traffic',
   traits(() => ({ topology: mixedControllers, hasTraffic: true })),
   async function (this: SwitchlabWorld) {
-    // This controller joins after the other two have committed entries, so one controller of each implementation has
-    // the whole log.
+    // Start this controller only after the other two have committed entries, so that one controller of each
+    // implementation has the whole log.
     const last = 'controller-1';
     this.heldBack = [last];
     await startGroup(this, mixedControllers);
@@ -227,16 +245,16 @@ Given(
 Given(
   'a controller of the {party} leads the others',
   declares({ least: { controller: 2 } }),
-  state<MixedClusterParty>({
+  arrangeOrCheckStep<MixedClusterImplementation>({
     arrange: makeControllerLeader,
-    check: async (trial, party) => assertRunsParty(trial, [await leadingController(trial)], party),
+    check: async (trial, party) => assertRunsImplementation(trial, [await leadingController(trial)], party),
   }),
 );
 
 When(
   'a controller of the {party} takes the lead',
   declares({ least: { controller: 2 }, gives: [prerequisites.disturbance] }),
-  async function (this: SwitchlabWorld, party: MixedClusterParty) {
+  async function (this: SwitchlabWorld, party: MixedClusterImplementation) {
     await makeControllerLeader(this.trial, party);
   },
 );
@@ -252,10 +270,10 @@ const storeOfTheFirst = {
 Given(
   'a DLedger broker of the {party}, with traffic',
   traits(
-    (party: MixedClusterParty) => ({ topology: dledgerStoreOf(party), hasTraffic: true }),
+    (party: MixedClusterImplementation) => ({ topology: dledgerStoreOf(party), hasTraffic: true }),
     declares({ gives: [dledgerBroker] }),
   ),
-  async function (this: SwitchlabWorld, party: MixedClusterParty) {
+  async function (this: SwitchlabWorld, party: MixedClusterImplementation) {
     this.configOf = { ...this.configOf, 'broker-b-0': storeOfTheFirst };
     this.heldBack = ['broker-b-0'];
     await startGroup(this, dledgerStoreOf(party));
@@ -265,7 +283,7 @@ Given(
 When(
   'that broker stops, and a broker of the {party} starts with its store',
   declares({ needs: [dledgerBroker], gives: ['that broker stops, and a broker of the … starts with its store'] }),
-  async function (this: SwitchlabWorld, _party: MixedClusterParty) {
+  async function (this: SwitchlabWorld, _party: MixedClusterImplementation) {
     await this.trial.with(StoreHandover).handOver();
   },
 );

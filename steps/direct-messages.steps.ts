@@ -1,14 +1,14 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { Then, When } from '@cucumber/cucumber';
-import { isOn } from '../tools/base/input/settings-file.ts';
+import { isSettingTrue } from '../tools/base/input/settings-file.ts';
 import { DirectMessages, type ExpectedOutcome } from '../tools/lab/actions/clients/direct-messages.ts';
-import type { DirectKind } from '../tools/lab/actions/clients/direct-kinds.ts';
+import type { DirectMessageKind } from '../tools/lab/actions/clients/direct-kinds.ts';
 import { SentBackMessages } from '../tools/lab/actions/clients/sent-back-messages.ts';
-import { UnreplicatedWrites, unreplicatedWrites } from '../tools/lab/actions/faults/unreplicated-writes.ts';
-import { ArmedFaults, armedFailpoint } from '../tools/lab/actions/faults/failpoints.ts';
+import { UnreplicatedWrites, unreplicatedWritesStep } from '../tools/lab/actions/faults/unreplicated-writes.ts';
+import { ArmedFaults, armFailpointStep } from '../tools/lab/actions/faults/failpoints.ts';
 import { syncStateSetNames } from '../tools/lab/assertions/roles/sync-state-set.ts';
-import { runningServersOf, serversOf } from '../tools/lab/trial/who.ts';
-import { after, anywhere, givesMessages, inControllerMode, ofBrokers } from './support/after.ts';
+import { resolveRunningServers, resolveServers } from '../tools/lab/trial/who.ts';
+import { after, allowedAnywhere, producesMessages, inControllerMode, appliesToBrokers } from './support/after.ts';
 import { allOf, declares, traits } from './support/traits.ts';
 import type { SwitchlabWorld } from './support/world.ts';
 
@@ -16,7 +16,7 @@ const directMessages = 'the master is sent 1 direct message';
 const timerMessages = 'the master is sent 1 direct message with a timer of 5 s';
 const sentBack = 'a consumer sends the next direct message back to the master';
 const afterDirect = after(directMessages);
-const sendsMessages = declares({ gives: [directMessages] }, ofBrokers, givesMessages);
+const sendsMessages = declares({ gives: [directMessages] }, appliesToBrokers, producesMessages);
 const sendsTimers = declares({ gives: [timerMessages] }, sendsMessages);
 
 const ways = { 'is sent': 'send', 'alone stores': 'storeAlone' } as const;
@@ -26,7 +26,7 @@ for (const [verb, way] of Object.entries(ways)) {
     `{who} ${verb} {int} direct message(s)`,
     sendsMessages,
     async function (this: SwitchlabWorld, who: string, count: number) {
-      for (const server of await runningServersOf(this.trial, who))
+      for (const server of await resolveRunningServers(this.trial, who))
         await this.trial.with(DirectMessages)[way](server, { count, kind: 'ordinary' });
     },
   );
@@ -35,7 +35,7 @@ for (const [verb, way] of Object.entries(ways)) {
     `{who} ${verb} {int} direct message(s) with a timer of {int} s`,
     declares({ needsRelease5: true }, sendsTimers),
     async function (this: SwitchlabWorld, who: string, count: number, seconds: number) {
-      for (const server of await runningServersOf(this.trial, who))
+      for (const server of await resolveRunningServers(this.trial, who))
         await this.trial.with(DirectMessages)[way](server, { count, kind: 'timer', dueInMs: seconds * 1000 });
     },
   );
@@ -44,11 +44,11 @@ for (const [verb, way] of Object.entries(ways)) {
 When(
   '{who} is sent {int} direct {messageKind} message(s)',
   traits(
-    (_who: string, _count: number, kind: DirectKind) => (kind === 'timer' ? { needsRelease5: true } : {}),
+    (_who: string, _count: number, kind: DirectMessageKind) => (kind === 'timer' ? { needsRelease5: true } : {}),
     sendsTimers,
   ),
-  async function (this: SwitchlabWorld, who: string, count: number, kind: DirectKind) {
-    for (const server of await runningServersOf(this.trial, who))
+  async function (this: SwitchlabWorld, who: string, count: number, kind: DirectMessageKind) {
+    for (const server of await resolveRunningServers(this.trial, who))
       await this.trial.with(DirectMessages).send(server, { count, kind });
   },
 );
@@ -56,8 +56,8 @@ When(
 Then(
   'a direct {messageKind} message to {who} {sendEnd}',
   sendsTimers,
-  async function (this: SwitchlabWorld, kind: DirectKind, who: string, end: ExpectedOutcome['kind']) {
-    for (const server of await serversOf(this.trial, who))
+  async function (this: SwitchlabWorld, kind: DirectMessageKind, who: string, end: ExpectedOutcome['kind']) {
+    for (const server of await resolveServers(this.trial, who))
       await this.trial.with(DirectMessages).send(server, { count: 1, kind }, { kind: end });
   },
 );
@@ -65,8 +65,8 @@ Then(
 Then(
   'a direct {messageKind} message to {who} is refused with code {int}',
   sendsTimers,
-  async function (this: SwitchlabWorld, kind: DirectKind, who: string, code: number) {
-    for (const server of await serversOf(this.trial, who))
+  async function (this: SwitchlabWorld, kind: DirectMessageKind, who: string, code: number) {
+    for (const server of await resolveServers(this.trial, who))
       await this.trial.with(DirectMessages).send(server, { count: 1, kind }, { kind: 'refused', code });
   },
 );
@@ -75,21 +75,21 @@ When('that timer expires', after(timerMessages), async function (this: Switchlab
   await this.trial.with(DirectMessages).awaitDue();
 });
 
-When('the scenario waits for {int} ms', anywhere, async (ms: number) => {
+When('the scenario waits for {int} ms', allowedAnywhere, async (ms: number) => {
   await delay(ms);
 });
 
-When('the scenario waits for {int} s', anywhere, async (seconds: number) => {
+When('the scenario waits for {int} s', allowedAnywhere, async (seconds: number) => {
   await delay(seconds * 1000);
 });
 
-When('{int} second(s) pass(es)', anywhere, async (seconds: number) => {
+When('{int} second(s) pass(es)', allowedAnywhere, async (seconds: number) => {
   await delay(seconds * 1000);
 });
 
 Then(
   'the log of the master is longer than that of its slave',
-  declares({ gives: [unreplicatedWrites], least: { broker: 2 } }, inControllerMode),
+  declares({ gives: [unreplicatedWritesStep], least: { broker: 2 } }, inControllerMode),
   async function (this: SwitchlabWorld) {
     await this.trial.with(UnreplicatedWrites).awaitMasterAhead();
   },
@@ -97,27 +97,31 @@ Then(
 
 Then(
   '{who} has overwritten what it alone stored',
-  allOf(ofBrokers, afterDirect),
+  allOf(appliesToBrokers, afterDirect),
   async function (this: SwitchlabWorld, who: string) {
-    for (const server of await runningServersOf(this.trial, who))
+    for (const server of await resolveRunningServers(this.trial, who))
       await this.trial.with(DirectMessages).awaitOverwritten(server);
   },
 );
 
 Then(
   '{who} delivers the direct messages',
-  allOf(ofBrokers, afterDirect),
+  allOf(appliesToBrokers, afterDirect),
   async function (this: SwitchlabWorld, who: string) {
     for (const server of await deliveringServers(this, who))
       await this.trial.with(DirectMessages).assertDeliveredBy(server);
   },
 );
 
-/** A broker of another group gets the messages of an acting master only if the server can forward them. */
+/**
+ * Returns the running servers that `who` names, which are expected to deliver the direct messages. A broker of another
+ * group receives an acting master's messages only by forwarding (`enableRemoteEscape`), so in that case the server
+ * under test must support `@remote-escape`.
+ */
 async function deliveringServers(world: SwitchlabWorld, who: string) {
   const { cluster, replicas } = world.trial;
-  const servers = await runningServersOf(world.trial, who);
-  const forwards = replicas.some((replica) => isOn(cluster.configOf(replica).enableRemoteEscape));
+  const servers = await resolveRunningServers(world.trial, who);
+  const forwards = replicas.some((replica) => isSettingTrue(cluster.configOf(replica).enableRemoteEscape));
   if (forwards && servers.some((server) => !replicas.includes(server))) await world.assertSupported(['@remote-escape']);
   return servers;
 }
@@ -130,17 +134,18 @@ const watches = {
 for (const [text, watch] of Object.entries(watches))
   Then(
     `{who} ${text} {int} s`,
-    allOf(ofBrokers, afterDirect),
+    allOf(appliesToBrokers, afterDirect),
     async function (this: SwitchlabWorld, who: string, seconds: number) {
       const servers = await deliveringServers(this, who);
       await Promise.all(servers.map((server) => this.trial.with(DirectMessages)[watch](server, seconds * 1000)));
     },
   );
 
-// A master that begins a new epoch when it restarts is the only member, and may deliver its whole log.
+// This step has two accepted outcomes. A master that begins a new epoch when it restarts is the only member of the
+// SyncStateSet, and may deliver its whole log. Any other master must withhold the latest messages.
 Then(
   'the master is alone in a new epoch, or reaches that failpoint and delivers none of the latest direct messages for {int} s',
-  allOf(inControllerMode, after(armedFailpoint, directMessages)),
+  allOf(inControllerMode, after(armFailpointStep, directMessages)),
   async function (this: SwitchlabWorld, seconds: number) {
     const { trial } = this;
     const { masterEpoch } = await trial.record();
@@ -153,18 +158,18 @@ Then(
 
 When(
   'a consumer sends the next direct message back to {who}',
-  declares({ gives: [sentBack] }, ofBrokers, afterDirect),
+  declares({ gives: [sentBack] }, appliesToBrokers, afterDirect),
   async function (this: SwitchlabWorld, who: string) {
-    for (const server of await runningServersOf(this.trial, who))
+    for (const server of await resolveRunningServers(this.trial, who))
       await this.trial.with(SentBackMessages).sendBackNext(server);
   },
 );
 
 Then(
   '{who} delivers every accepted retry',
-  allOf(ofBrokers, after(sentBack)),
+  allOf(appliesToBrokers, after(sentBack)),
   async function (this: SwitchlabWorld, who: string) {
-    for (const server of await runningServersOf(this.trial, who))
+    for (const server of await resolveRunningServers(this.trial, who))
       await this.trial.with(SentBackMessages).assertRedeliveredBy(server);
   },
 );

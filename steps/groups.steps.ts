@@ -1,6 +1,6 @@
 import { Given, Then } from '@cucumber/cucumber';
 import { SharedTopic } from '../tools/lab/assertions/messages/shared-topic.ts';
-import { after, givesMessages, inControllerMode } from './support/after.ts';
+import { after, producesMessages, inControllerMode } from './support/after.ts';
 import { allOf, declares } from './support/traits.ts';
 import type { SwitchlabWorld } from './support/world.ts';
 
@@ -8,7 +8,7 @@ const sharedTraffic = 'traffic on a topic that every group serves';
 
 Given(
   sharedTraffic,
-  allOf(declares({ least: { group: 2 } }, inControllerMode), givesMessages),
+  allOf(declares({ least: { group: 2 } }, inControllerMode), producesMessages),
   async function (this: SwitchlabWorld) {
     await this.trial.with(SharedTopic).start();
   },

@@ -4,7 +4,7 @@ import { MasterChanges } from '../tools/lab/actions/master-changes.ts';
 import { assertOldMasterStaysUnlisted } from '../tools/lab/actions/operator.ts';
 import { FakeBrokerGroup } from '../tools/lab/actions/protocol/fake-broker-group.ts';
 import { WaitingSends } from '../tools/lab/actions/clients/waiting-sends.ts';
-import { ControllerRecord } from '../tools/lab/assertions/controllers/controller-record.ts';
+import { ControllerRecordCheck } from '../tools/lab/assertions/controllers/controller-record.ts';
 import { assertElectionRefused } from '../tools/lab/assertions/roles/elect-master.ts';
 import { assertStaysOffline } from '../tools/lab/assertions/roles/group.ts';
 import {
@@ -15,20 +15,20 @@ import {
 } from '../tools/lab/assertions/roles/masters.ts';
 import { awaitFailoverIfPossible } from '../tools/lab/assertions/roles/successor.ts';
 import { prerequisites } from '../tools/lab/settings/step-traits.ts';
-import { serverOf } from '../tools/lab/trial/who.ts';
+import { resolveOneServer } from '../tools/lab/trial/who.ts';
 import {
   after,
   afterDisturbance,
   afterLostMaster,
   afterTraffic,
   inControllerMode,
-  ofOneReplica,
+  appliesToOneReplica,
   whileProducing,
-  withControllers,
-  withFailover,
+  needsControllers,
+  needsFailoverMode,
 } from './support/after.ts';
 import { requireGroupOnline } from './support/groups.ts';
-import { allOf, declares, plannedElection, traits } from './support/traits.ts';
+import { allOf, declares, traitsOfPlannedElection, traits } from './support/traits.ts';
 import type { SwitchlabWorld } from './support/world.ts';
 
 const awaitsFailover = declares(
@@ -48,7 +48,7 @@ Then('the group stays offline', async function (this: SwitchlabWorld) {
 
 Then(
   'another replica becomes master and accepts writes',
-  allOf(withFailover, awaitsFailover, whileProducing),
+  allOf(needsFailoverMode, awaitsFailover, whileProducing),
   async function (this: SwitchlabWorld) {
     await awaitFailover(this.trial);
   },
@@ -87,7 +87,7 @@ Then(
   'the same replica is master with a newer epoch',
   allOf(inControllerMode, afterDisturbance),
   async function (this: SwitchlabWorld) {
-    await this.trial.with(ControllerRecord).awaitSameMasterReelected();
+    await this.trial.with(ControllerRecordCheck).awaitSameMasterReelected();
   },
 );
 
@@ -97,7 +97,7 @@ Then('at most one broker was master in each epoch', inControllerMode, function (
 
 Then(
   'the NameServers keep the new master when the old one registers again',
-  allOf(afterLostMaster, withFailover),
+  allOf(afterLostMaster, needsFailoverMode),
   async function (this: SwitchlabWorld) {
     await assertOldMasterStaysUnlisted(this.trial, this.trial.faults.lostMaster.server);
   },
@@ -106,23 +106,23 @@ Then(
 When(
   'an operator elects {who}',
   traits(
-    () => plannedElection('replaced by an operator'),
+    () => traitsOfPlannedElection('replaced by an operator'),
     declares({ gives: ['an operator elects a slave'] }),
-    withFailover,
-    ofOneReplica,
+    needsFailoverMode,
+    appliesToOneReplica,
     declares({ asks: ['controller'] }),
   ),
   async function (this: SwitchlabWorld, who: string) {
-    const server = await serverOf(this.trial, who);
+    const server = await resolveOneServer(this.trial, who);
     await electAsOperator(this.trial, server);
   },
 );
 
 Then(
   'an operator cannot elect {who}',
-  allOf(inControllerMode, ofOneReplica),
+  allOf(inControllerMode, appliesToOneReplica),
   async function (this: SwitchlabWorld, who: string) {
-    const server = await serverOf(this.trial, who);
+    const server = await resolveOneServer(this.trial, who);
     await assertElectionRefused(this.trial, server);
   },
 );
@@ -130,7 +130,7 @@ Then(
 When(
   'the master changes {int} times under traffic',
   traits(
-    () => plannedElection('replaced repeatedly'),
+    () => traitsOfPlannedElection('replaced repeatedly'),
     declares({ gives: [masterChanges], least: { broker: 2 } }),
     inControllerMode,
     whileProducing,
@@ -143,7 +143,7 @@ When(
 When(
   'the master changes {int} times without a message',
   traits(
-    () => plannedElection('replaced repeatedly while idle'),
+    () => traitsOfPlannedElection('replaced repeatedly while idle'),
     declares({ gives: [masterChanges], least: { broker: 2 } }),
     inControllerMode,
   ),
@@ -170,13 +170,16 @@ When(
 
 When(
   'an operator elects the slave, and then the old master again',
-  traits(() => plannedElection('replaced and elected again'), after('sends wait for a slave that receives nothing')),
+  traits(
+    () => traitsOfPlannedElection('replaced and elected again'),
+    after('sends wait for a slave that receives nothing'),
+  ),
   async function (this: SwitchlabWorld) {
     await this.trial.with(WaitingSends).failOverAndBack();
   },
 );
 
-When(secondGroup, withControllers, async function (this: SwitchlabWorld) {
+When(secondGroup, needsControllers, async function (this: SwitchlabWorld) {
   await this.trial.with(FakeBrokerGroup).begin();
 });
 

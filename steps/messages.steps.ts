@@ -1,9 +1,9 @@
 import { Given, Then, When } from '@cucumber/cucumber';
 import { injectFaultIntoAll } from '../tools/lab/actions/faults/faults.ts';
 import { LargeMessages } from '../tools/lab/actions/clients/large-messages.ts';
-import { UnreplicatedWrites, unreplicatedWrites } from '../tools/lab/actions/faults/unreplicated-writes.ts';
+import { UnreplicatedWrites, unreplicatedWritesStep } from '../tools/lab/actions/faults/unreplicated-writes.ts';
 import { deleteOldMessages } from '../tools/lab/actions/operator.ts';
-import { PendingMessages, pendingPrerequisite } from '../tools/lab/actions/clients/pending-messages.ts';
+import { PendingMessages, prerequisiteGivenStep } from '../tools/lab/actions/clients/pending-messages.ts';
 import { PinnedProducer } from '../tools/lab/actions/clients/pinned-producer.ts';
 import { sendInPieces } from '../tools/lab/actions/clients/sliced-producer.ts';
 import { StoreHandover } from '../tools/lab/actions/store-handover.ts';
@@ -13,32 +13,32 @@ import {
   assertOnlyTailLost,
   assertOnlyUnreplicatedLost,
 } from '../tools/lab/assertions/messages/acknowledged-messages.ts';
-import { noLoss } from '../tools/lab/assertions/messages/message-evidence.ts';
-import { expectingAwaitedSlave, expectingOutcome } from '../tools/lab/assertions/messages/unawaited-slaves.ts';
+import { noLossAllowed } from '../tools/lab/assertions/messages/message-evidence.ts';
+import { runCheckNeedingSyncSlave, runSendOutcomeCheck } from '../tools/lab/assertions/messages/unawaited-slaves.ts';
 import * as answers from '../tools/lab/assertions/messages/send-outcomes.ts';
 import { assertNoRoute, awaitTraffic, awaitTrafficOlderThanLag } from '../tools/lab/assertions/roles/group.ts';
 import { awaitTopicOnReplicas } from '../tools/lab/assertions/replication/replica-logs.ts';
 import { awaitLeaveSet } from '../tools/lab/assertions/roles/sync-state-set.ts';
 import type { OutcomeKind } from '../tools/lab/judge/history/ledger.ts';
 import { assertDeliveredWereFlushed, assertUnflushed } from '../tools/lab/assertions/messages/flushed-messages.ts';
-import { givenByTraffic } from '../tools/lab/settings/step-traits.ts';
-import { serverOf } from '../tools/lab/trial/who.ts';
+import { trafficPrerequisites } from '../tools/lab/settings/step-traits.ts';
+import { resolveOneServer } from '../tools/lab/trial/who.ts';
 import {
   after,
   afterFault,
   afterLostMaster,
   afterMessages,
   afterTraffic,
-  givesMessages,
+  producesMessages,
   inControllerMode,
-  ofBrokers,
-  ofSlaves,
+  appliesToBrokers,
+  appliesToSlaves,
   startsProducer,
   stopsProducers,
   whileProducing,
 } from './support/after.ts';
 import { requireGroupOnline } from './support/groups.ts';
-import { allOf, declares, faultOn, oneOf, traits } from './support/traits.ts';
+import { allOf, declares, traitsOfFaultOnRole, requireWordAmong, traits } from './support/traits.ts';
 import type { SwitchlabWorld } from './support/world.ts';
 
 const pinnedProducer = 'a producer that knows only the master';
@@ -52,7 +52,7 @@ const outcomes = [
   'refused',
   'unknown',
 ] satisfies OutcomeKind[];
-const ofOutcome = (outcome: string) => oneOf(outcome, outcomes);
+const ofOutcome = (outcome: string) => requireWordAmong(outcome, outcomes);
 const afterLargeMessages = after('producers that send large messages as fast as they can');
 
 Given(
@@ -68,14 +68,15 @@ Given(
   'producers and consumers start',
   traits(() => ({ hasTraffic: true })),
   async function (this: SwitchlabWorld) {
-    // Starting traffic again would replace the ledger, and the messages in the first ledger would go unchecked.
+    // If traffic has already been started, only restart the producers. Starting it again would replace the ledger of
+    // sent messages, and the messages in the first ledger would go unchecked.
     await (this.trial.hasTraffic ? this.trial.traffic.startProducing() : this.trial.startTraffic());
   },
 );
 
 Given(
   'an old producer and an old consumer at work',
-  declares({ gives: givenByTraffic }),
+  declares({ gives: trafficPrerequisites }),
   async function (this: SwitchlabWorld) {
     await requireGroupOnline(this.trial);
     await this.trial.startTraffic(['old']);
@@ -94,9 +95,9 @@ Given(
 
 Given(
   'a producer that knows only {who}',
-  declares({ gives: [pinnedProducer] }, ofBrokers, startsProducer),
+  declares({ gives: [pinnedProducer] }, appliesToBrokers, startsProducer),
   async function (this: SwitchlabWorld, who: string) {
-    const server = await serverOf(this.trial, who);
+    const server = await resolveOneServer(this.trial, who);
     await this.trial.with(PinnedProducer).pinTo(server);
   },
 );
@@ -108,7 +109,11 @@ Given('producers that send large messages as fast as they can', startsProducer, 
 Given(
   'messages that only the master has',
   declares(
-    { gives: [...faultOn('slave', 'killed').gives!, unreplicatedWrites], kills: 'a slave', least: { broker: 2 } },
+    {
+      gives: [...traitsOfFaultOnRole('slave', 'killed').gives!, unreplicatedWritesStep],
+      kills: 'a slave',
+      least: { broker: 2 },
+    },
     inControllerMode,
     whileProducing,
   ),
@@ -135,7 +140,7 @@ When('the master deletes old messages', async function (this: SwitchlabWorld) {
   await deleteOldMessages(this.trial, await this.trial.master());
 });
 
-Then('producers find no route', declares({ gives: givenByTraffic }), async function (this: SwitchlabWorld) {
+Then('producers find no route', declares({ gives: trafficPrerequisites }), async function (this: SwitchlabWorld) {
   await assertNoRoute(this.trial);
 });
 
@@ -143,7 +148,7 @@ Then(
   'sends {outcome}',
   traits((outcome: OutcomeKind) => (outcome === 'SEND_OK' ? { awaits: 'master' } : ofOutcome(outcome)), whileProducing),
   async function (this: SwitchlabWorld, outcome: OutcomeKind) {
-    await expectingOutcome(this.trial, outcome, answers.awaitSendOutcome);
+    await runSendOutcomeCheck(this.trial, outcome, answers.awaitSendOutcome);
   },
 );
 
@@ -151,7 +156,7 @@ Then(
   'sends keep ending with {word}',
   traits(ofOutcome, whileProducing),
   async function (this: SwitchlabWorld, outcome: OutcomeKind) {
-    await expectingOutcome(this.trial, outcome, answers.assertSendOutcomeStays);
+    await runSendOutcomeCheck(this.trial, outcome, answers.assertSendOutcomeStays);
   },
 );
 
@@ -160,7 +165,7 @@ Then('sends that arrive in small pieces are acknowledged', afterTraffic, async f
 });
 
 Then('no send is acknowledged', whileProducing, async function (this: SwitchlabWorld) {
-  await expectingAwaitedSlave(this.trial, () => answers.assertNoSendAcknowledged(this.trial));
+  await runCheckNeedingSyncSlave(this.trial, () => answers.assertNoSendAcknowledged(this.trial));
 });
 
 Then(
@@ -173,9 +178,9 @@ Then(
 
 Then(
   'sends do not wait for {who}',
-  allOf(afterFault, ofSlaves, whileProducing),
+  allOf(afterFault, appliesToSlaves, whileProducing),
   async function (this: SwitchlabWorld, who: string) {
-    const server = await serverOf(this.trial, who);
+    const server = await resolveOneServer(this.trial, who);
     await answers.assertSendsDoNotWaitFor(this.trial, server);
   },
 );
@@ -202,10 +207,10 @@ Then(
 
 Then(
   'consumers get no message that {who} lacks',
-  allOf(afterFault, inControllerMode, ofSlaves, whileProducing),
+  allOf(afterFault, inControllerMode, appliesToSlaves, whileProducing),
   async function (this: SwitchlabWorld, who: string) {
-    const server = await serverOf(this.trial, who);
-    await answers.assertUndeliveredWhileInSet(this.trial, server);
+    const server = await resolveOneServer(this.trial, who);
+    await answers.assertUndeliveredWhileSlaveInSync(this.trial, server);
   },
 );
 
@@ -234,7 +239,7 @@ Then(
 );
 
 Then('no acknowledged message is lost', allOf(afterMessages, stopsProducers), async function (this: SwitchlabWorld) {
-  await assertNothingLost(this.trial, noLoss, this.laterSentences.length === 0);
+  await assertNothingLost(this.trial, noLossAllowed, this.laterSentences.length === 0);
 });
 
 Then('only messages of the first master are lost', afterLostMaster, async function (this: SwitchlabWorld) {
@@ -292,7 +297,7 @@ Then(
 
 Given(
   '{pending}',
-  traits((begins: string) => ({ gives: [pendingPrerequisite(begins), pendingMessages] }), givesMessages),
+  traits((begins: string) => ({ gives: [prerequisiteGivenStep(begins), pendingMessages] }), producesMessages),
   async function (this: SwitchlabWorld, messages: string) {
     await this.trial.with(PendingMessages).begin(messages);
   },
@@ -300,7 +305,7 @@ Given(
 
 Then(
   '{pendingEnd}',
-  traits((ends: string) => ({ needs: [pendingPrerequisite(ends)] }), after(pendingMessages)),
+  traits((ends: string) => ({ needs: [prerequisiteGivenStep(ends)] }), after(pendingMessages)),
   async function (this: SwitchlabWorld, end: string) {
     await this.trial.with(PendingMessages).end(end);
   },

@@ -2,21 +2,22 @@ import { When } from '@cucumber/cucumber';
 import { joinWithLostResponse } from '../tools/lab/actions/faults/lost-response.ts';
 import {
   freezeLinksBriefly,
-  networkCut,
+  networkCutStep,
   Partition,
   type PartitionShape,
 } from '../tools/lab/actions/faults/partition.ts';
-import { kindOfServers, serverOf } from '../tools/lab/trial/who.ts';
-import { afterFault, inControllerMode, ofSlaves, withControllers } from './support/after.ts';
-import { declares, faultOn, traits } from './support/traits.ts';
+import { faultTargetKind, resolveOneServer } from '../tools/lab/trial/who.ts';
+import { afterFault, inControllerMode, appliesToSlaves, needsControllers } from './support/after.ts';
+import { declares, traitsOfFaultOnRole, traits } from './support/traits.ts';
 import type { SwitchlabWorld } from './support/world.ts';
 
-const cutsNetwork = declares({ gives: [networkCut] });
+const cutsNetwork = declares({ gives: [networkCutStep] });
 
 When(
   'the network from {who} to {who} is cut',
   traits(
-    (from: string, to: string) => faultOn('network', `cut from ${kindOfServers(from)} to ${kindOfServers(to)}`),
+    (from: string, to: string) =>
+      traitsOfFaultOnRole('network', `cut from ${faultTargetKind(from)} to ${faultTargetKind(to)}`),
     cutsNetwork,
   ),
   async function (this: SwitchlabWorld, from: string, to: string) {
@@ -26,7 +27,7 @@ When(
 
 When(
   'controllers and brokers {shape}',
-  traits((shape: PartitionShape) => faultOn('network', shape), cutsNetwork, withControllers),
+  traits((shape: PartitionShape) => traitsOfFaultOnRole('network', shape), cutsNetwork, needsControllers),
   async function (this: SwitchlabWorld, shape: PartitionShape) {
     await this.trial.with(Partition).form(shape);
   },
@@ -34,7 +35,7 @@ When(
 
 When(
   'the network is restored',
-  declares({ needs: [networkCut], instead: 'they come back' }),
+  declares({ needs: [networkCutStep], instead: 'they come back' }),
   async function (this: SwitchlabWorld) {
     await this.trial.with(Partition).heal();
   },
@@ -42,7 +43,7 @@ When(
 
 When(
   'the network to the {peer} is cut for a moment',
-  traits((peer: 'namesrv' | 'controller') => faultOn('network', `cut briefly to ${peer}`)),
+  traits((peer: 'namesrv' | 'controller') => traitsOfFaultOnRole('network', `cut briefly to ${peer}`)),
   async function (this: SwitchlabWorld, peer: 'namesrv' | 'controller') {
     await freezeLinksBriefly(this.trial, peer);
   },
@@ -50,9 +51,9 @@ When(
 
 When(
   '{who} comes back while the master receives nothing from the controllers',
-  traits(() => faultOn('master', 'no-answers'), afterFault, inControllerMode, ofSlaves),
+  traits(() => traitsOfFaultOnRole('master', 'no-answers'), afterFault, inControllerMode, appliesToSlaves),
   async function (this: SwitchlabWorld, who: string) {
-    const slave = await serverOf(this.trial, who);
+    const slave = await resolveOneServer(this.trial, who);
     await joinWithLostResponse(this.trial, slave);
   },
 );

@@ -1,9 +1,9 @@
 import { Given, When } from '@cucumber/cucumber';
-import { metricsSettings } from '../tools/lab/assertions/controllers/controller-metrics.ts';
+import { prometheusExporterSettings } from '../tools/lab/assertions/controllers/controller-metrics.ts';
 import { fillSingleQueue } from '../tools/lab/assertions/replication/copied-queue.ts';
 import { ForwardedTimers } from '../tools/lab/assertions/messages/forwarded-timers.ts';
-import { commitLightOffset } from '../tools/lab/assertions/metadata/light-queue-offset.ts';
-import { ManyTopics } from '../tools/lab/assertions/metadata/many-topics.ts';
+import { commitLightQueueOffset } from '../tools/lab/assertions/metadata/light-queue-offset.ts';
+import { ManyTopicsCopyCheck } from '../tools/lab/assertions/metadata/many-topics.ts';
 import { settingPrerequisite } from '../tools/lab/settings/step-traits.ts';
 import { after, beforeCluster } from './support/after.ts';
 import { declares } from './support/traits.ts';
@@ -13,7 +13,7 @@ When(
   '{int} topics are created',
   declares({ gives: ['100 topics are created'] }),
   async function (this: SwitchlabWorld, count: number) {
-    await this.trial.with(ManyTopics).create(count);
+    await this.trial.with(ManyTopicsCopyCheck).create(count);
   },
 );
 
@@ -39,10 +39,10 @@ When(
   'a consumer group of a light message queue commits an offset',
   declares({ needsRelease5: true, needs: [settingPrerequisite('broker', 'enableLmq')] }),
   async function (this: SwitchlabWorld) {
-    await commitLightOffset(this.trial);
+    await commitLightQueueOffset(this.trial);
   },
 );
 
 Given('a single controller that exports metrics', beforeCluster, async function (this: SwitchlabWorld) {
-  this.set('controller', await metricsSettings());
+  this.set('controller', await prometheusExporterSettings());
 });

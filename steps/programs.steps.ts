@@ -1,11 +1,11 @@
 import { Given, Then } from '@cucumber/cucumber';
 import { ProgramWorkload } from '../tools/lab/stock-clients/program/program-workload.ts';
-import { after, givesMessages } from './support/after.ts';
+import { after, producesMessages } from './support/after.ts';
 import type { SwitchlabWorld } from './support/world.ts';
 
 const atWork = 'the program of --program is at work';
 
-Given(atWork, givesMessages, async function (this: SwitchlabWorld) {
+Given(atWork, producesMessages, async function (this: SwitchlabWorld) {
   await this.trial.with(ProgramWorkload).begin(this.stockClient);
 });
 

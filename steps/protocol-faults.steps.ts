@@ -1,10 +1,10 @@
 import { Then, When } from '@cucumber/cucumber';
-import { LateProposal } from '../tools/lab/actions/faults/late-proposal.ts';
+import { DelayedSyncStateProposal } from '../tools/lab/actions/faults/late-proposal.ts';
 import { awaitWritesOrNoMaster } from '../tools/lab/actions/faults/optional-master.ts';
 import { assertDeliversFrom } from '../tools/lab/assertions/replication/resumed-consumer.ts';
-import { serversOf } from '../tools/lab/trial/who.ts';
-import { after, inControllerMode, ofReplicas, whileProducing } from './support/after.ts';
-import { allOf, declares, faultOf, traits } from './support/traits.ts';
+import { resolveServers } from '../tools/lab/trial/who.ts';
+import { after, inControllerMode, appliesToReplicas, whileProducing } from './support/after.ts';
+import { allOf, declares, traitsOfFaultOnServers, traits } from './support/traits.ts';
 import type { SwitchlabWorld } from './support/world.ts';
 
 const lateProposal = 'the connection that carries the next proposal of the master will be late';
@@ -12,33 +12,41 @@ const lateProposal = 'the connection that carries the next proposal of the maste
 When(
   'the connection that carries the next proposal of {who} will be late',
   traits(
-    (who: string) => faultOf('late-connection', who),
+    (who: string) => traitsOfFaultOnServers('late-connection', who),
     declares({ gives: [lateProposal] }),
     inControllerMode,
-    ofReplicas,
+    appliesToReplicas,
   ),
   async function (this: SwitchlabWorld, who: string) {
-    for (const server of await serversOf(this.trial, who)) await this.trial.with(LateProposal).arm(server);
+    for (const server of await resolveServers(this.trial, who))
+      await this.trial.with(DelayedSyncStateProposal).arm(server);
   },
 );
 
 When(
   '{who} is killed while that proposal is under way',
-  traits((who: string) => faultOf('killed', who), declares({ kills: '{who}' }), ofReplicas, after(lateProposal)),
+  traits(
+    (who: string) => traitsOfFaultOnServers('killed', who),
+    declares({ kills: '{who}' }),
+    appliesToReplicas,
+    after(lateProposal),
+  ),
   async function (this: SwitchlabWorld, who: string) {
-    for (const server of await serversOf(this.trial, who)) await this.trial.with(LateProposal).killSender(server);
+    for (const server of await resolveServers(this.trial, who))
+      await this.trial.with(DelayedSyncStateProposal).killSender(server);
   },
 );
 
 When('the late connection is delivered', after(lateProposal), async function (this: SwitchlabWorld) {
-  await this.trial.with(LateProposal).deliver();
+  await this.trial.with(DelayedSyncStateProposal).deliver();
 });
 
 When(
   '{who} writes {int} KiB, or declines to lead',
-  allOf(inControllerMode, ofReplicas, whileProducing),
+  allOf(inControllerMode, appliesToReplicas, whileProducing),
   async function (this: SwitchlabWorld, who: string, size: number) {
-    for (const server of await serversOf(this.trial, who)) await awaitWritesOrNoMaster(this.trial, server, size * 1024);
+    for (const server of await resolveServers(this.trial, who))
+      await awaitWritesOrNoMaster(this.trial, server, size * 1024);
   },
 );
 

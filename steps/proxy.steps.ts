@@ -1,17 +1,17 @@
 import { Given, Then, When } from '@cucumber/cucumber';
 import { prepareProxyClient, ProxyWorkload } from '../tools/lab/stock-clients/proxy/proxy-workload.ts';
-import { after, anywhere, givesMessages } from './support/after.ts';
+import { after, allowedAnywhere, producesMessages } from './support/after.ts';
 import { declares } from './support/traits.ts';
 import type { SwitchlabWorld } from './support/world.ts';
 
 const atWork = 'a gRPC producer and consumer at work through the Proxy';
 const afterStart = after(atWork);
 
-Given('the Proxy and the gRPC client', anywhere, async function (this: SwitchlabWorld) {
+Given('the Proxy and the gRPC client', allowedAnywhere, async function (this: SwitchlabWorld) {
   await prepareProxyClient();
 });
 
-Given(atWork, givesMessages, async function (this: SwitchlabWorld) {
+Given(atWork, producesMessages, async function (this: SwitchlabWorld) {
   await this.trial.with(ProxyWorkload).runHalf();
 });
 

@@ -1,24 +1,24 @@
 import { When } from '@cucumber/cucumber';
-import { networkCut, Partition } from '../tools/lab/actions/faults/partition.ts';
-import { serversOf } from '../tools/lab/trial/who.ts';
-import { ofSlaves } from './support/after.ts';
-import { declares, faultOn, traits } from './support/traits.ts';
+import { networkCutStep, Partition } from '../tools/lab/actions/faults/partition.ts';
+import { resolveServers } from '../tools/lab/trial/who.ts';
+import { appliesToSlaves } from './support/after.ts';
+import { declares, traitsOfFaultOnRole, traits } from './support/traits.ts';
 import type { SwitchlabWorld } from './support/world.ts';
 
 When(
   'replication to {who} is cut',
   traits(
-    () => faultOn('network', 'replication cut'),
+    () => traitsOfFaultOnRole('network', 'replication cut'),
     declares({
-      gives: [networkCut],
+      gives: [networkCutStep],
       modes: ['elected', 'fixed'],
       instead: 'a slave has stalled replication connections',
     }),
-    ofSlaves,
+    appliesToSlaves,
   ),
   async function (this: SwitchlabWorld, who: string) {
     const master = await this.trial.master();
-    for (const slave of await serversOf(this.trial, who))
+    for (const slave of await resolveServers(this.trial, who))
       await this.trial.with(Partition).cutReplication(master, slave);
   },
 );

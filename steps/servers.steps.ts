@@ -1,12 +1,20 @@
 import { Then, When } from '@cucumber/cucumber';
-import { ArmedFaults, armedFailpoint, startIntoFailpoint } from '../tools/lab/actions/faults/failpoints.ts';
+import { ArmedFaults, armFailpointStep, startWithArmedFailpoint } from '../tools/lab/actions/faults/failpoints.ts';
 import { injectFaultIntoAll, injectFaultFor } from '../tools/lab/actions/faults/faults.ts';
 import { probeHaPort } from '../tools/lab/actions/protocol/health-check.ts';
-import { UnreplicatedWrites, tearLog, unreplicatedWrites } from '../tools/lab/actions/faults/unreplicated-writes.ts';
-import { killInTurn } from '../tools/lab/actions/master-changes.ts';
-import { killBefore, type RegistrationMoment, startTogether } from '../tools/lab/actions/faults/registration.ts';
+import {
+  UnreplicatedWrites,
+  appendHalfMessage,
+  unreplicatedWritesStep,
+} from '../tools/lab/actions/faults/unreplicated-writes.ts';
+import { killMasterRepeatedly } from '../tools/lab/actions/master-changes.ts';
+import {
+  killBeforeRegistrationStage,
+  type RegistrationStage,
+  startReplicasTogether,
+} from '../tools/lab/actions/faults/registration.ts';
 import { recoverServers, restartServers, type RecoveryVariant } from '../tools/lab/actions/faults/recovery.ts';
-import { ControllerRecord } from '../tools/lab/assertions/controllers/controller-record.ts';
+import { ControllerRecordCheck } from '../tools/lab/assertions/controllers/controller-record.ts';
 import { assertState, stateTraits } from '../tools/lab/assertions/assert-state.ts';
 import {
   awaitOnlyInSync,
@@ -15,37 +23,38 @@ import {
 } from '../tools/lab/assertions/roles/sync-state-set.ts';
 import { assertMasterCoversLogEnd } from '../tools/lab/assertions/replication/log-files.ts';
 import { type FaultName, faults } from '../tools/lab/faults/faults.ts';
-import { mergeTraits, prerequisites, type StepTraits, subjects } from '../tools/lab/settings/step-traits.ts';
-import { serverOf, serversOf } from '../tools/lab/trial/who.ts';
+import { mergeTraits, prerequisites, type StepTraits, subjectKindSets } from '../tools/lab/settings/step-traits.ts';
+import { resolveOneServer, resolveServers } from '../tools/lab/trial/who.ts';
 import {
   after,
   afterDisturbance,
   afterLostMaster,
   inControllerMode,
-  ofOneReplica,
-  ofReplicas,
-  ofSlaves,
-  withFailover,
+  appliesToOneReplica,
+  appliesToReplicas,
+  appliesToSlaves,
+  needsFailoverMode,
 } from './support/after.ts';
-import { declares, faultOf, faultOn, traits } from './support/traits.ts';
+import { declares, traitsOfFaultOnServers, traitsOfFaultOnRole, traits } from './support/traits.ts';
 import type { SwitchlabWorld } from './support/world.ts';
 
 function faultTraits(fault: FaultName, ...whos: readonly string[]): StepTraits {
   const { role, what, whyOnlyOwn } = faults[fault];
-  const injected = faultOf(fault, ...whos);
+  const injected = traitsOfFaultOnServers(fault, ...whos);
   const gives = injected.gives!.includes(prerequisites.lostMaster) ? [`the master ${what}`] : [];
-  return mergeTraits(injected, { gives, subjects: role && subjects[role], whyOnlyOwn });
+  return mergeTraits(injected, { gives, subjects: role && subjectKindSets[role], whyOnlyOwn });
 }
 
 const namedFault = (who: string, fault: FaultName) => faultTraits(fault, who);
-const killsByFault = declares({
+const killingFaultsOption = declares({
   kills: '{who}, with "is killed" or "loses power", and at the end of a read-only disk',
 });
 
 function recoveryTraits(who: string, way: RecoveryVariant, fault = way.change?.name): StepTraits {
   return mergeTraits(
-    fault === undefined ? { gives: [prerequisites.disturbance] } : faultOf(fault, who),
-    // The step then waits until that replica has rejoined.
+    fault === undefined ? { gives: [prerequisites.disturbance] } : traitsOfFaultOnServers(fault, who),
+    // For "the old master", the step waits until that replica has rejoined its group, which requires a running
+    // NameServer and controller.
     who === 'the old master' ? { asks: ['namesrv', 'controller'] } : {},
     way.traits ?? {},
   );
@@ -53,7 +62,7 @@ function recoveryTraits(who: string, way: RecoveryVariant, fault = way.change?.n
 
 When(
   '{who} {fault}',
-  traits(namedFault, killsByFault),
+  traits(namedFault, killingFaultsOption),
   async function (this: SwitchlabWorld, who: string, fault: FaultName) {
     await injectFaultIntoAll(this.trial, [who], fault);
   },
@@ -61,7 +70,7 @@ When(
 
 When(
   '{who} and {who} {fault} together{period}',
-  traits((first: string, second: string, fault: FaultName) => faultTraits(fault, first, second), killsByFault),
+  traits((first: string, second: string, fault: FaultName) => faultTraits(fault, first, second), killingFaultsOption),
   async function (this: SwitchlabWorld, first: string, second: string, fault: FaultName, durationMs: number | null) {
     if (durationMs === null) await injectFaultIntoAll(this.trial, [first, second], fault);
     else await injectFaultFor(this.trial, [first, second], fault, durationMs);
@@ -70,7 +79,7 @@ When(
 
 When(
   '{who} {fault} for {int} ms',
-  traits(namedFault, killsByFault),
+  traits(namedFault, killingFaultsOption),
   async function (this: SwitchlabWorld, who: string, fault: FaultName, durationMs: number) {
     await injectFaultFor(this.trial, [who], fault, durationMs);
   },
@@ -78,49 +87,49 @@ When(
 
 When(
   '{who} start(s) and {failpoint}{period}',
-  traits(namedFault, killsByFault),
+  traits(namedFault, killingFaultsOption),
   async function (this: SwitchlabWorld, who: string, fault: FaultName, durationMs: number | null) {
-    await startIntoFailpoint(this.trial, await serversOf(this.trial, who), fault, durationMs);
+    await startWithArmedFailpoint(this.trial, await resolveServers(this.trial, who), fault, durationMs);
   },
 );
 
 When(
   'from now on {who} {failpoint}',
-  traits(namedFault, declares({ gives: [armedFailpoint] }), killsByFault),
+  traits(namedFault, declares({ gives: [armFailpointStep] }), killingFaultsOption),
   async function (this: SwitchlabWorld, who: string, fault: FaultName) {
-    this.trial.with(ArmedFaults).arm(await serversOf(this.trial, who), fault);
+    this.trial.with(ArmedFaults).arm(await resolveServers(this.trial, who), fault);
   },
 );
 
-When('that failpoint is reached', after(armedFailpoint), async function (this: SwitchlabWorld) {
+When('that failpoint is reached', after(armFailpointStep), async function (this: SwitchlabWorld) {
   await this.trial.with(ArmedFaults).awaitLast();
 });
 
 When(
   '{who} is killed before {moment}',
   traits(
-    (who: string) => faultOf('killed while it registers', who),
+    (who: string) => traitsOfFaultOnServers('killed while it registers', who),
     declares({ kills: '{who}' }),
     inControllerMode,
-    ofOneReplica,
+    appliesToOneReplica,
   ),
-  async function (this: SwitchlabWorld, who: string, moment: RegistrationMoment) {
-    const server = await serverOf(this.trial, who);
-    await killBefore(this.trial, server, moment);
+  async function (this: SwitchlabWorld, who: string, moment: RegistrationStage) {
+    const server = await resolveOneServer(this.trial, who);
+    await killBeforeRegistrationStage(this.trial, server, moment);
   },
 );
 
 When(
   '{who} is killed right after it truncated its log',
   traits(
-    (who: string) => faultOf('killed after a truncation', who),
+    (who: string) => traitsOfFaultOnServers('killed after a truncation', who),
     declares({ kills: '{who}' }),
     inControllerMode,
-    ofOneReplica,
-    after(unreplicatedWrites),
+    appliesToOneReplica,
+    after(unreplicatedWritesStep),
   ),
   async function (this: SwitchlabWorld, who: string) {
-    const server = await serverOf(this.trial, who);
+    const server = await resolveOneServer(this.trial, who);
     await this.trial.with(UnreplicatedWrites).killAfterTruncation(server);
   },
 );
@@ -151,7 +160,7 @@ When(
   '{who} start(s)',
   declares({ gives: [prerequisites.disturbance] }),
   async function (this: SwitchlabWorld, who: string) {
-    await this.trial.with(ControllerRecord).rememberBeforeFault();
+    await this.trial.with(ControllerRecordCheck).rememberBeforeFault();
     await recoverServers(this.trial, who, {});
   },
 );
@@ -160,31 +169,31 @@ When(
   '{who} start together',
   declares({ gives: [prerequisites.disturbance] }),
   async function (this: SwitchlabWorld, who: string) {
-    await startTogether(this.trial, await serversOf(this.trial, who));
+    await startReplicasTogether(this.trial, await resolveServers(this.trial, who));
   },
 );
 
 When(
   '{int} masters are killed one after the other, and each comes back',
   traits(
-    () => faultOn('master', 'killed in turn'),
+    () => traitsOfFaultOnRole('master', 'killed in turn'),
     declares({ kills: 'the master', awaits: 'failover', least: { broker: 2 } }),
-    withFailover,
+    needsFailoverMode,
   ),
   async function (this: SwitchlabWorld, times: number) {
-    await killInTurn(this.trial, times);
+    await killMasterRepeatedly(this.trial, times);
   },
 );
 
 When(
   'each replica in turn is killed as master and comes back',
   traits(
-    () => faultOn('master', 'killed in turn'),
+    () => traitsOfFaultOnRole('master', 'killed in turn'),
     declares({ kills: 'the master', awaits: 'failover', least: { broker: 2 } }),
-    withFailover,
+    needsFailoverMode,
   ),
   async function (this: SwitchlabWorld) {
-    await killInTurn(this.trial, this.trial.electable.length);
+    await killMasterRepeatedly(this.trial, this.trial.electable.length);
   },
 );
 
@@ -192,14 +201,14 @@ When(
   'the last message in its log is only half written',
   declares({ modes: ['elected', 'fixed'] }, afterLostMaster),
   function (this: SwitchlabWorld) {
-    tearLog(this.trial, this.trial.faults.lostMaster.server);
+    appendHalfMessage(this.trial, this.trial.faults.lostMaster.server);
   },
 );
 
 When(
   'the master writes {int} KiB',
   declares(
-    { gives: [unreplicatedWrites], instead: 'the scenario waits until 100 more messages are acknowledged' },
+    { gives: [unreplicatedWritesStep], instead: 'the scenario waits until 100 more messages are acknowledged' },
     inControllerMode,
   ),
   async function (this: SwitchlabWorld, size: number) {
@@ -221,9 +230,9 @@ Then('{who} {state}', traits(stateTraits), async function (this: SwitchlabWorld,
 
 Then(
   'only {who} is in the SyncStateSet',
-  declares({ asks: ['controller'] }, inControllerMode, ofReplicas),
+  declares({ asks: ['controller'] }, inControllerMode, appliesToReplicas),
   async function (this: SwitchlabWorld, who: string) {
-    await awaitOnlyInSync(this.trial, await serversOf(this.trial, who));
+    await awaitOnlyInSync(this.trial, await resolveServers(this.trial, who));
   },
 );
 
@@ -245,9 +254,9 @@ Then(
 
 Then(
   'the master still has the messages that {who} lacks',
-  ofSlaves,
+  appliesToSlaves,
   async function (this: SwitchlabWorld, who: string) {
-    const server = await serverOf(this.trial, who);
+    const server = await resolveOneServer(this.trial, who);
     await assertMasterCoversLogEnd(this.trial, server);
   },
 );

@@ -1,21 +1,21 @@
 import { Given, Then, When } from '@cucumber/cucumber';
 import { DirectMessages, type ExpectedOutcome } from '../tools/lab/actions/clients/direct-messages.ts';
 import { startWithLostConnection } from '../tools/lab/actions/faults/lost-first-connection.ts';
-import { goThrough, groupHistories } from '../tools/lab/actions/group-history.ts';
-import { assertAsksEvery } from '../tools/lab/assertions/controllers/recorded-requests.ts';
+import { runGroupEvents, groupEventSequences } from '../tools/lab/actions/group-history.ts';
+import { assertRequestPeriod } from '../tools/lab/assertions/controllers/recorded-requests.ts';
 import { assertLeaveOnePeriodApart, assertLeavesAfter } from '../tools/lab/assertions/roles/removal-times.ts';
-import { serversOf } from '../tools/lab/trial/who.ts';
+import { resolveServers } from '../tools/lab/trial/who.ts';
 import {
   after,
   afterFault,
   afterTraffic,
   beforeCluster,
-  givesMessages,
+  producesMessages,
   inControllerMode,
-  ofReplicas,
-  ofSlaves,
+  appliesToReplicas,
+  appliesToSlaves,
 } from './support/after.ts';
-import { allOf, declares, faultOn, traits } from './support/traits.ts';
+import { allOf, declares, traitsOfFaultOnRole, traits } from './support/traits.ts';
 import type { SwitchlabWorld } from './support/world.ts';
 
 Given('brokers whose files lack {word}', beforeCluster, function (this: SwitchlabWorld, key: string) {
@@ -29,61 +29,66 @@ Given('the requests between brokers and controllers are recorded', beforeCluster
 Given(
   'the group has been through {history}',
   traits(
-    (history: string) => (groupHistories[history]!.length === 0 ? {} : faultOn('master', history)),
+    (history: string) => (groupEventSequences[history]!.length === 0 ? {} : traitsOfFaultOnRole('master', history)),
     declares({ kills: 'every server for a restart, and the master for a failover' }),
     inControllerMode,
   ),
   async function (this: SwitchlabWorld, history: string) {
-    await goThrough(this.trial, groupHistories[history]!);
+    await runGroupEvents(this.trial, groupEventSequences[history]!);
   },
 );
 
 When(
   '{who} starts, and loses its first connection to the master',
-  traits(() => faultOn('network', 'first connection lost'), inControllerMode, ofSlaves),
+  traits(() => traitsOfFaultOnRole('network', 'first connection lost'), inControllerMode, appliesToSlaves),
   async function (this: SwitchlabWorld, who: string) {
-    for (const broker of await serversOf(this.trial, who)) await startWithLostConnection(this.trial, broker);
+    for (const broker of await resolveServers(this.trial, who)) await startWithLostConnection(this.trial, broker);
   },
 );
 
 When(
   'replication to {who} is limited to {int} KB per second',
-  traits(() => faultOn('network', 'replication limited'), ofSlaves),
+  traits(() => traitsOfFaultOnRole('network', 'replication limited'), appliesToSlaves),
   async function (this: SwitchlabWorld, who: string, rate: number) {
     const master = await this.trial.master();
-    for (const slave of await serversOf(this.trial, who))
+    for (const slave of await resolveServers(this.trial, who))
       await this.trial.cluster.link(slave.name, master.name).throttle(rate);
   },
 );
 
 Then(
   '{who} ask(s) the controllers for {question} every {int} ms',
-  allOf(after('the requests between brokers and controllers are recorded'), inControllerMode, ofReplicas),
+  allOf(after('the requests between brokers and controllers are recorded'), inControllerMode, appliesToReplicas),
   async function (this: SwitchlabWorld, who: string, code: number, periodMs: number) {
-    await assertAsksEvery(this.trial, await serversOf(this.trial, who), code, periodMs);
+    await assertRequestPeriod(this.trial, await resolveServers(this.trial, who), code, periodMs);
   },
 );
 
 Then(
   '{who} leave(s) the SyncStateSet {int} ms later',
-  allOf(afterFault, inControllerMode, ofSlaves),
+  allOf(afterFault, inControllerMode, appliesToSlaves),
   async function (this: SwitchlabWorld, who: string, limitMs: number) {
-    for (const slave of await serversOf(this.trial, who)) await assertLeavesAfter(this.trial, slave, limitMs);
+    for (const slave of await resolveServers(this.trial, who)) await assertLeavesAfter(this.trial, slave, limitMs);
   },
 );
 
 Then(
   'two slaves that are paused one after the other leave the SyncStateSet {int} ms apart',
-  traits(() => faultOn('slave', 'paused in turn'), declares({ least: { broker: 3 } }), inControllerMode, afterTraffic),
+  traits(
+    () => traitsOfFaultOnRole('slave', 'paused in turn'),
+    declares({ least: { broker: 3 } }),
+    inControllerMode,
+    afterTraffic,
+  ),
   async function (this: SwitchlabWorld, periodMs: number) {
-    const slaves = await serversOf(this.trial, '2 slaves');
+    const slaves = await resolveServers(this.trial, '2 slaves');
     await assertLeaveOnePeriodApart(this.trial, slaves, periodMs);
   },
 );
 
 Then(
   'each send of a single message or a batch {sendEnd}',
-  allOf(declares({ gives: ['the master is sent 1 direct message'] }), givesMessages),
+  allOf(declares({ gives: ['the master is sent 1 direct message'] }), producesMessages),
   async function (this: SwitchlabWorld, outcome: ExpectedOutcome['kind']) {
     await this.trial.with(DirectMessages).awaitOutcome(await this.trial.master(), outcome);
   },

@@ -2,11 +2,15 @@ import path from 'node:path';
 import { type DataTable, Given, Then, When } from '@cucumber/cucumber';
 import { ScenarioError, SetupError } from '../tools/base/errors.ts';
 import { displayPath } from '../tools/base/paths/user-folder.ts';
-import { siteName, splitHosts } from '../tools/base/sites.ts';
-import { checkFailover, failoverCheckStep, measureOnTimeout } from '../tools/lab/actions/faults/failover-check.ts';
-import { LostServers } from '../tools/lab/actions/faults/lost-servers.ts';
-import { networkCut, Partition } from '../tools/lab/actions/faults/partition.ts';
-import { awaitInArea, moveLeaderInto, moveMasterInto } from '../tools/lab/actions/leaders.ts';
+import { siteNamePattern, splitHosts } from '../tools/base/sites.ts';
+import {
+  checkFailover,
+  failoverCheckStep,
+  measureOutageOnTimeout,
+} from '../tools/lab/actions/faults/failover-check.ts';
+import { MachineFailures } from '../tools/lab/actions/faults/lost-servers.ts';
+import { networkCutStep, Partition } from '../tools/lab/actions/faults/partition.ts';
+import { awaitRoleInArea, moveControllerLeaderIntoArea, moveMasterIntoArea } from '../tools/lab/actions/leaders.ts';
 import { restartOneByOne } from '../tools/lab/actions/rolling-restart.ts';
 import { OutageMeter } from '../tools/lab/assertions/messages/outage-meter.ts';
 import {
@@ -17,25 +21,25 @@ import {
 import { allClientKinds, type ClientKind } from '../tools/lab/judge/invariants/client-kinds.ts';
 import { readTopology } from '../tools/lab/settings/topology.ts';
 import { ClientProbes } from '../tools/lab/stock-clients/probes/client-probes.ts';
-import { withOwnTimeouts } from '../tools/lab/user-cluster/own-timeouts.ts';
+import { profileForClusterTimeouts } from '../tools/lab/user-cluster/own-timeouts.ts';
 import { readCheckedCluster } from '../tools/suite/user-cluster/checked-cluster.ts';
-import { givenByTraffic } from '../tools/lab/settings/step-traits.ts';
+import { trafficPrerequisites } from '../tools/lab/settings/step-traits.ts';
 import {
   after,
   afterLostMaster,
   afterTraffic,
   beforeCluster,
   whileProducing,
-  withControllers,
+  needsControllers,
 } from './support/after.ts';
 import { startGroup } from './support/groups.ts';
-import { state } from './support/state.ts';
+import { arrangeOrCheckStep } from './support/state.ts';
 import { explainMissedObjective } from '../tools/lab/trial/missing-master.ts';
-import { allOf, declares, faultOf, faultOn, traits } from './support/traits.ts';
+import { allOf, declares, traitsOfFaultOnServers, traitsOfFaultOnRole, traits } from './support/traits.ts';
 import type { SwitchlabWorld } from './support/world.ts';
 
 /** Calls `read`, and converts an error in a user's file into a `ScenarioError`, which marks the scenario as invalid. */
-function ofUser<T>(read: () => T): T {
+function readUserFile<T>(read: () => T): T {
   try {
     return read();
   } catch (thrown) {
@@ -58,7 +62,7 @@ Given(
     hasTraffic,
   })),
   async function (this: SwitchlabWorld, name: string, traffic: boolean) {
-    const topology = ofUser(() => readTopology(topologyName(name, this.featureFolder)));
+    const topology = readUserFile(() => readTopology(topologyName(name, this.featureFolder)));
     if (topology.brokers.length === 0 || topology.namesrvs.length === 0)
       throw new ScenarioError(`${name}: a scenario needs a topology with namesrvs and brokers.`);
     if (Object.keys(this.sites).length > 0)
@@ -69,7 +73,7 @@ Given(
 
 Given('the sites', beforeCluster, function (this: SwitchlabWorld, table: DataTable) {
   const rows = table.raw();
-  if (!rows.every((row) => row.length === 2 && siteName.test(row[0]!)))
+  if (!rows.every((row) => row.length === 2 && siteNamePattern.test(row[0]!)))
     throw new ScenarioError('Each row needs a site and its hosts, such as | east | mq-1, mq-2 |.');
   const bySite = [...Map.groupBy(rows, ([site]) => site!)];
   this.sites = Object.fromEntries(
@@ -86,11 +90,12 @@ Given(
   async function (this: SwitchlabWorld, folder: string, traffic: boolean) {
     const request = { base: this.featureFolder, path: folder, sites: this.sites, hosts: [] };
     const read = (release: string | null) => readCheckedCluster({ ...request, release }).catch(throwAsScenarioError);
-    // As in every scenario, controller mode runs on the new release, even if the target names only an old one.
+    // Read the files for the new release first. As in every scenario, a cluster in controller mode runs on the new
+    // release, even if the target names only an old release.
     const onNew = await read(await this.brokerRelease('new'));
     const isElected = onNew.topology.brokers.some(({ roles }) => roles === 'elected');
     const { topology, notes, fixFirst } = isElected ? onNew : await read(await this.brokerRelease());
-    this.profile = withOwnTimeouts(this.profile, topology);
+    this.profile = profileForClusterTimeouts(this.profile, topology);
     await startGroup(this, topology, traffic);
     for (const note of [
       `The servers have the timeouts of ${folder}, not those of the run's profile.`,
@@ -103,35 +108,35 @@ Given(
 
 Given(
   'the master is in/on {area}',
-  state<string>({
-    arrange: (trial, area) => measureOnTimeout(trial, moveMasterInto(trial, area)),
-    check: (trial, area) => awaitInArea(trial, 'the master', area),
+  arrangeOrCheckStep<string>({
+    arrange: (trial, area) => measureOutageOnTimeout(trial, moveMasterIntoArea(trial, area)),
+    check: (trial, area) => awaitRoleInArea(trial, 'the master', area),
   }),
 );
 
 Given(
   'the leading controller is in/on {area}',
-  withControllers,
-  state<string>({
-    arrange: moveLeaderInto,
-    check: (trial, area) => awaitInArea(trial, 'the leading controller', area),
+  needsControllers,
+  arrangeOrCheckStep<string>({
+    arrange: moveControllerLeaderIntoArea,
+    check: (trial, area) => awaitRoleInArea(trial, 'the leading controller', area),
   }),
 );
 
 When(
   '{who} is/are lost',
   traits(
-    (who: string) => faultOf('lost', who),
+    (who: string) => traitsOfFaultOnServers('lost', who),
     declares({ kills: '{who} when it comes back, and pauses it until then' }),
   ),
   async function (this: SwitchlabWorld, who: string) {
-    await this.trial.with(LostServers).lose(who);
+    await this.trial.with(MachineFailures).lose(who);
   },
 );
 
 When(
   'the link between the sites {string} and {string} is cut',
-  traits(() => faultOn('network', 'cut between sites'), declares({ gives: [networkCut] })),
+  traits(() => traitsOfFaultOnRole('network', 'cut between sites'), declares({ gives: [networkCutStep] })),
   async function (this: SwitchlabWorld, first: string, second: string) {
     await this.trial.with(Partition).separate(first, second, null);
   },
@@ -139,7 +144,7 @@ When(
 
 When(
   'the link between the sites {string} and {string} is slowed by {int} ms',
-  traits(() => faultOn('network', 'slow between sites'), declares({ gives: [networkCut] })),
+  traits(() => traitsOfFaultOnRole('network', 'slow between sites'), declares({ gives: [networkCutStep] })),
   async function (this: SwitchlabWorld, first: string, second: string, latencyMs: number) {
     await this.trial.with(Partition).separate(first, second, latencyMs);
   },
@@ -165,7 +170,7 @@ Then(
 
 const measuring = 'producers that measure outages';
 
-Given(measuring, declares({ gives: givenByTraffic }), async function (this: SwitchlabWorld) {
+Given(measuring, declares({ gives: trafficPrerequisites }), async function (this: SwitchlabWorld) {
   await this.trial.with(OutageMeter).startTraffic();
 });
 
@@ -183,9 +188,9 @@ Then(
 
 When(
   'the replicas are restarted one by one',
-  traits(() => faultOf('terminated', 'every replica')),
+  traits(() => traitsOfFaultOnServers('terminated', 'every replica')),
   async function (this: SwitchlabWorld) {
-    await measureOnTimeout(this.trial, restartOneByOne(this.trial));
+    await measureOutageOnTimeout(this.trial, restartOneByOne(this.trial));
   },
 );
 
@@ -202,9 +207,9 @@ const probing = 'stock clients of the kinds {string}';
 
 Given(probing, declares({ gives: [probes] }, after(measuring)), async function (this: SwitchlabWorld, list: string) {
   const kinds = [...new Set(list.trim().split(/[\s,]+/))] as ClientKind[];
-  const stranger = kinds.find((kind) => !allClientKinds.includes(kind));
-  if (stranger !== undefined)
-    throw new ScenarioError(`"${stranger}" is no kind of client. Choose from ${allClientKinds.join(', ')}.`);
+  const unknownKind = kinds.find((kind) => !allClientKinds.includes(kind));
+  if (unknownKind !== undefined)
+    throw new ScenarioError(`"${unknownKind}" is no kind of client. Choose from ${allClientKinds.join(', ')}.`);
   await this.trial.with(ClientProbes).start(kinds);
 });
 

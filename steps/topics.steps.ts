@@ -1,22 +1,22 @@
 import { Given, Then, When } from '@cucumber/cucumber';
-import { CopiedTables } from '../tools/lab/assertions/metadata/copied-tables.ts';
+import { MetadataCopyCheck } from '../tools/lab/assertions/metadata/copied-tables.ts';
 import { ReadOnlyUser } from '../tools/lab/assertions/metadata/read-only-user.ts';
 import { awaitOffsetsCopied, assertCommittedOffsetsKept } from '../tools/lab/assertions/metadata/committed-offsets.ts';
-import { DeletedTopic } from '../tools/lab/assertions/metadata/deleted-topic.ts';
-import { NewTopics } from '../tools/lab/assertions/metadata/new-topics.ts';
-import { after, afterTraffic, withFailover } from './support/after.ts';
+import { TopicDeletionCheck } from '../tools/lab/assertions/metadata/deleted-topic.ts';
+import { NewTopicsFailoverCheck } from '../tools/lab/assertions/metadata/new-topics.ts';
+import { after, afterTraffic, needsFailoverMode } from './support/after.ts';
 import { allOf, declares } from './support/traits.ts';
 import type { SwitchlabWorld } from './support/world.ts';
 
 When('topics and consumer groups are created', async function (this: SwitchlabWorld) {
-  await this.trial.with(CopiedTables).create();
+  await this.trial.with(MetadataCopyCheck).create();
 });
 
 When(
   'topics with a message type and consumer groups are created',
   declares({ gives: ['topics and consumer groups are created'], needsRelease5: true }),
   async function (this: SwitchlabWorld) {
-    await this.trial.with(CopiedTables).create('+message.type=NORMAL');
+    await this.trial.with(MetadataCopyCheck).create('+message.type=NORMAL');
   },
 );
 
@@ -24,7 +24,7 @@ When(
   'more topics and consumer groups are created',
   after('topics and consumer groups are created'),
   async function (this: SwitchlabWorld) {
-    await this.trial.with(CopiedTables).growWhileWatched();
+    await this.trial.with(MetadataCopyCheck).growWhileWatched();
   },
 );
 
@@ -32,12 +32,12 @@ Then(
   'no replica dropped a topic or consumer group meanwhile',
   after('more topics and consumer groups are created'),
   function (this: SwitchlabWorld) {
-    this.trial.with(CopiedTables).assertNeverMissing();
+    this.trial.with(MetadataCopyCheck).assertNeverMissing();
   },
 );
 
 When('topics are created and get a message each', async function (this: SwitchlabWorld) {
-  await this.trial.with(NewTopics).fill();
+  await this.trial.with(NewTopicsFailoverCheck).fill();
 });
 
 Given(
@@ -50,7 +50,7 @@ Given(
 
 Given(
   'a consumer group whose committed offsets the slaves had time to copy',
-  allOf(afterTraffic, withFailover),
+  allOf(afterTraffic, needsFailoverMode),
   async function (this: SwitchlabWorld) {
     await awaitOffsetsCopied(this.trial);
   },
@@ -65,5 +65,5 @@ Then(
 );
 
 When('a topic with messages is deleted', async function (this: SwitchlabWorld) {
-  await this.trial.with(DeletedTopic).createAndDelete();
+  await this.trial.with(TopicDeletionCheck).createAndDelete();
 });

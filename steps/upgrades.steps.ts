@@ -2,13 +2,13 @@ import { Given, Then, When } from '@cucumber/cucumber';
 import { upgradeServers } from '../tools/lab/actions/upgrades.ts';
 import type { SiteShape } from '../tools/lab/upgrade/scenarios/cluster-site.ts';
 import {
-  type UpgradeAction,
-  type UpgradeOutcome,
-  upgradeOutcomes,
+  type UpgradeActionPhrase,
+  type UpgradeOutcomePhrase,
+  upgradeOutcomePhrases,
 } from '../tools/lab/upgrade/scenarios/plan-phrases.ts';
 import { assertReportsBacklog } from '../tools/lab/upgrade/reported-backlog.ts';
 import { assertOutcome, performAction, upgradeOtherGroups } from '../tools/lab/upgrade/scenarios/spelled-plan.ts';
-import { assertLogIsUnread } from '../tools/lab/upgrade/stores/unread-log.ts';
+import { assertOldLogIsIgnored } from '../tools/lab/upgrade/stores/unread-log.ts';
 import { awaitUnusedMetadata, createUnusedMetadata } from '../tools/lab/upgrade/stores/unused-metadata.ts';
 import { after, beforeCluster } from './support/after.ts';
 import { allOf, declares, traits } from './support/traits.ts';
@@ -45,12 +45,12 @@ When('the plan is run, with messages that only the old master has', runsPlan, as
 When(
   'the operator {upgradeAction}',
   declares({ gives: [action] }, runsPlan),
-  async function (this: SwitchlabWorld, action: UpgradeAction) {
+  async function (this: SwitchlabWorld, action: UpgradeActionPhrase) {
     await performAction(this.upgrade, action, this.laterSentences);
   },
 );
 
-for (const outcome of Object.keys(upgradeOutcomes) as UpgradeOutcome[])
+for (const outcome of Object.keys(upgradeOutcomePhrases) as UpgradeOutcomePhrase[])
   Then(outcome, afterAction, function (this: SwitchlabWorld) {
     assertOutcome(this.upgrade, outcome);
   });
@@ -111,7 +111,7 @@ Then(
   'the old master, once started, exits or has an empty commit log',
   afterAction,
   async function (this: SwitchlabWorld) {
-    await assertLogIsUnread(this.upgrade, 'master', { deadlineMs: this.profile.deadlines.online });
+    await assertOldLogIsIgnored(this.upgrade, 'master', { deadlineMs: this.profile.deadlines.online });
   },
 );
 
@@ -119,7 +119,7 @@ Then(
   'a former follower, once started, exits or has an empty commit log',
   afterAction,
   async function (this: SwitchlabWorld) {
-    await assertLogIsUnread(this.upgrade, 'follower', { deadlineMs: this.profile.deadlines.online });
+    await assertOldLogIsIgnored(this.upgrade, 'follower', { deadlineMs: this.profile.deadlines.online });
   },
 );
 

@@ -2,16 +2,16 @@ import { Given, Then, When } from '@cucumber/cucumber';
 import { makeWorkloadIdle } from '../tools/lab/actions/clients/idle-workload.ts';
 import {
   causeElection,
-  type Crossing,
-  holdAt,
-  type Situation,
-  situations,
+  type EventDuringHold,
+  holdAtFailpoint,
+  type FailpointSituation,
+  failpointSituations,
 } from '../tools/lab/actions/faults/hold-points.ts';
 import { RecoveryCheck, recoveryCheckStep } from '../tools/lab/actions/faults/recovery-check.ts';
 import {
   damageText,
   type StoreDamage,
-  StoreDamages,
+  StoreDamageInjector,
   type StorePart,
 } from '../tools/lab/actions/faults/store-damage.ts';
 import { startOnUpgradedStores } from '../tools/lab/actions/upgraded-stores.ts';
@@ -19,19 +19,19 @@ import { awaitGroupOnline } from '../tools/lab/assertions/roles/group.ts';
 import type { Failpoint } from '../tools/lab/faults/failpoint.ts';
 import { readTopology } from '../tools/lab/settings/topology.ts';
 import { WorkloadCheck } from '../tools/lab/assertions/messages/workload-check.ts';
-import { parseLeftOut } from '../tools/lab/traffic/workload/kinds.ts';
-import { serversOf } from '../tools/lab/trial/who.ts';
-import { after, givesMessages, inControllerMode, ofReplicas } from './support/after.ts';
-import { allOf, declares, faultOf, faultOn, traits } from './support/traits.ts';
+import { parseExcludedParts } from '../tools/lab/traffic/workload/kinds.ts';
+import { resolveServers } from '../tools/lab/trial/who.ts';
+import { after, producesMessages, inControllerMode, appliesToReplicas } from './support/after.ts';
+import { allOf, declares, traitsOfFaultOnServers, traitsOfFaultOnRole, traits } from './support/traits.ts';
 import type { SwitchlabWorld } from './support/world.ts';
 
 const afterWorkload = after('the production workload runs');
 
 Given(
   'the production workload runs{without}',
-  allOf(declares({ gives: ['the production workload runs'] }), givesMessages),
+  allOf(declares({ gives: ['the production workload runs'] }), producesMessages),
   async function (this: SwitchlabWorld, without: string | null) {
-    await this.trial.with(WorkloadCheck).start(without === null ? [] : parseLeftOut(without));
+    await this.trial.with(WorkloadCheck).start(without === null ? [] : parseExcludedParts(without));
   },
 );
 
@@ -58,36 +58,37 @@ When('the workload sends a burst', afterWorkload, async function (this: Switchla
 });
 
 When("a snapshot is taken of each replica's {storePart}", async function (this: SwitchlabWorld, part: StorePart) {
-  await this.trial.with(StoreDamages).snapshot(part);
+  await this.trial.with(StoreDamageInjector).snapshot(part);
 });
 
 When(
   '{who} restarts with {damage}',
   traits(
-    (who: string, damages: readonly StoreDamage[]) => faultOf(damageText(damages), who),
+    (who: string, damages: readonly StoreDamage[]) => traitsOfFaultOnServers(damageText(damages), who),
     declares({ kills: '{who}, if a part is older' }),
-    ofReplicas,
+    appliesToReplicas,
   ),
   async function (this: SwitchlabWorld, who: string, damages: readonly StoreDamage[]) {
-    for (const server of await serversOf(this.trial, who))
-      await this.trial.with(StoreDamages).restartWith(server, damages);
+    for (const server of await resolveServers(this.trial, who))
+      await this.trial.with(StoreDamageInjector).restartWith(server, damages);
   },
 );
 
 When(
   '{situation} is held {point}, {crossing}',
   traits(
-    (situation: Situation, { name }: Failpoint) => faultOn(situations[situation].held, `held@${name}`),
+    (situation: FailpointSituation, { name }: Failpoint) =>
+      traitsOfFaultOnRole(failpointSituations[situation].held, `held@${name}`),
     declares({ kills: 'the server, with "until it is killed"' }),
   ),
-  async function (this: SwitchlabWorld, situation: Situation, point: Failpoint, crossing: Crossing) {
-    await holdAt(this.trial, situation, point, crossing);
+  async function (this: SwitchlabWorld, situation: FailpointSituation, point: Failpoint, crossing: EventDuringHold) {
+    await holdAtFailpoint(this.trial, situation, point, crossing);
   },
 );
 
 When(
   'an election is forced',
-  traits(() => faultOn('master', 'replaced by an operator'), inControllerMode),
+  traits(() => traitsOfFaultOnRole('master', 'replaced by an operator'), inControllerMode),
   async function (this: SwitchlabWorld) {
     await causeElection(this.trial);
   },

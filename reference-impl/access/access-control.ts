@@ -17,26 +17,32 @@ export interface AccessControl {
   start(): void;
   /** Stops background work. The guard stays active until the ports are closed. */
   stop(): void;
-  /** Called last at shutdown. Account changes are durable before their response, so there may be nothing to write. */
+  /**
+   * Writes any unsaved state, as the last step of shutdown. Each account change is made durable before its response is
+   * sent, so there may be nothing to write.
+   */
   persist(): void;
 }
 
-/** The store is already open, so its lock keeps other brokers out. */
+/**
+ * What an access control mechanism needs from the broker. The broker's store is already open at this point, so the
+ * store's lock keeps other brokers away from the same files.
+ */
 export interface AccessDependencies {
   readonly release: Release;
   readonly log: Log;
   readonly clock: Clock;
   readonly disk: Disk;
   readonly config: () => Readonly<BrokerConfig>;
-  /** `brokerIP1:listenPort` */
+  /** The broker's address, as `brokerIP1:listenPort`. */
   readonly brokerAddress: string;
   /** Returns the topic of the message at a commit log offset, or null if no message starts there. */
   readonly topicAt: (offset: number) => string | null;
 }
 
 /**
- * The combined guard returns the first refusal, and also refuses a request that makes a guard throw. Null if there are
- * no guards.
+ * Combines the guards of several mechanisms into one, or returns null if none has a guard. The combined guard returns
+ * the first refusal, and also refuses a request that makes a guard throw.
  */
 export function combineGuards(controls: readonly AccessControl[]): RequestGuard | null {
   const guards = controls.flatMap(({ guard }) => guard ?? []);

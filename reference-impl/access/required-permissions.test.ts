@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { ExtFields, RemotingCommand } from '../remoting/types.ts';
-import { trafficPermissions } from './required-permissions.ts';
+import { clientRequestPermissions } from './required-permissions.ts';
 import { RequestCode } from '../remoting/codes.ts';
 
 function asked(code: number, extFields: ExtFields | null, body = ''): string[] | undefined {
   const request = { code, extFields, body: body === '' ? null : Buffer.from(body) } as RemotingCommand;
-  return trafficPermissions(request)?.map(({ type, name, actions }) => `${type}:${name} ${actions.join(' or ')}`);
+  return clientRequestPermissions(request)?.map(({ type, name, actions }) => `${type}:${name} ${actions.join(' or ')}`);
 }
 
 test('a send requires permission for its topic, or for the group if it is a retry topic', () => {

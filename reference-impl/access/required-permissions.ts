@@ -1,5 +1,5 @@
 // The permissions that producer and consumer requests require, shared by ACL 1.0 and 2.0.
-import { type Fields, fieldsOf, parseFields, textField } from '../remoting/bodies/fields.ts';
+import { type BodyFields, fieldsOf, parseFields, textField } from '../remoting/bodies/fields.ts';
 import { RequestCode } from '../remoting/codes.ts';
 import type { ExtFields, RemotingCommand } from '../remoting/types.ts';
 
@@ -7,7 +7,7 @@ export type AclAction = 'Pub' | 'Sub' | 'Create' | 'Update' | 'Delete' | 'Get' |
 
 export interface RequiredPermission {
   readonly type: 'Topic' | 'Group' | 'Cluster';
-  /** Empty if the request omits the name. */
+  /** The name of the topic, group or cluster. Empty if the request omits the name. */
   readonly name: string;
   /** Permission for any one of these actions is sufficient. */
   readonly actions: readonly AclAction[];
@@ -20,7 +20,10 @@ const subOrUpdate: readonly AclAction[] = ['Sub', 'Update'];
 
 const retryPrefix = '%RETRY%';
 
-/** A retry topic maps to its group, whose Sub permission also allows sends. */
+/**
+ * Returns the permission required for `actions` on a topic. A retry topic requires a permission on its consumer group
+ * instead, and Sub on that group also allows sending to the retry topic.
+ */
 export function topicPermission(topic: string | null | undefined, actions: readonly AclAction[]): RequiredPermission {
   if (!topic?.startsWith(retryPrefix)) return { type: 'Topic', name: topic ?? '', actions };
   return groupPermission(topic, actions.includes('Pub') ? sub : actions);
@@ -35,7 +38,11 @@ export function groupPermission(group: string | null | undefined, actions: reado
  * Returns all permissions that a producer or consumer request requires, or null for other requests. Reads the same
  * fields as the handlers. Throws BODY_MALFORMED.
  */
-export function trafficPermissions({ code, extFields, body }: RemotingCommand): readonly RequiredPermission[] | null {
+export function clientRequestPermissions({
+  code,
+  extFields,
+  body,
+}: RemotingCommand): readonly RequiredPermission[] | null {
   const fields: ExtFields = extFields ?? {};
   const { topic, consumerGroup } = fields;
   switch (code) {
@@ -66,14 +73,17 @@ export function trafficPermissions({ code, extFields, body }: RemotingCommand): 
     case RequestCode.UNREGISTER_CLIENT:
       return consumerGroup ? [groupPermission(consumerGroup, sub)] : [];
     case RequestCode.HEART_BEAT:
-      return heartbeatAsked(body);
+      return heartbeatPermissions(body);
     default:
       return null;
   }
 }
 
-/** Only the consumers in a heartbeat require permissions. */
-function heartbeatAsked(body: Buffer | null): RequiredPermission[] {
+/**
+ * Returns the permissions that a heartbeat requires: Sub on the group and the topics of each consumer in it. Producers
+ * require none.
+ */
+function heartbeatPermissions(body: Buffer | null): RequiredPermission[] {
   const asked: RequiredPermission[] = [];
   for (const consumer of membersOf(parseFields(body, 'HeartbeatData').consumerDataSet)) {
     asked.push(groupPermission(textField(consumer, 'groupName'), sub));
@@ -83,6 +93,6 @@ function heartbeatAsked(body: Buffer | null): RequiredPermission[] {
   return asked;
 }
 
-function membersOf(value: unknown): Fields[] {
+function membersOf(value: unknown): BodyFields[] {
   return Array.isArray(value) ? value.map((member) => fieldsOf(member, 'HeartbeatData')) : [];
 }

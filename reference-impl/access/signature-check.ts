@@ -1,19 +1,24 @@
 import { nodeCrypto } from '../base/node-crypto.ts';
 import type { Release } from '../base/release.ts';
-import { signature } from '../remoting/signing.ts';
+import { computeSignature } from '../remoting/signing.ts';
 import type { ExtFields, RemotingCommand } from '../remoting/types.ts';
 
-/** Clients up to this version (4.9.3) add a field to queries after signing them. */
-const addsAfterSigningMax = 399;
-const addedField = '_UNIQUE_KEY_QUERY';
+/**
+ * The version number of 4.9.3. Clients up to this version add the field `_UNIQUE_KEY_QUERY` to a query after they have
+ * signed it.
+ */
+const lastVersionWithUnsignedField = 399;
+const unsignedField = '_UNIQUE_KEY_QUERY';
 
 export function isSignedWith(secretKey: string, request: RemotingCommand, release: Release): boolean {
   const { body, version } = request;
   const extFields = request.extFields ?? {};
   const given = extFields.Signature;
   if (given === undefined) return false;
-  const leavesOut = addedField in extFields && (release === 'old' || version <= addsAfterSigningMax);
-  const made = Buffer.from(signature(leavesOut ? without(extFields, addedField) : extFields, body, secretKey));
+  const leavesOut = unsignedField in extFields && (release === 'old' || version <= lastVersionWithUnsignedField);
+  const made = Buffer.from(
+    computeSignature(leavesOut ? without(extFields, unsignedField) : extFields, body, secretKey),
+  );
   const bytes = Buffer.from(given);
   return bytes.length === made.length && nodeCrypto().timingSafeEqual(bytes, made);
 }

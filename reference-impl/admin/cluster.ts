@@ -8,7 +8,10 @@ export interface ClusterBroker {
   readonly address: string;
 }
 
-/** Sorted by cluster, name and id. A null `clusterName` means all clusters. */
+/**
+ * Lists the brokers of a cluster, or of all clusters if `clusterName` is null. They are sorted by cluster, broker name
+ * and id.
+ */
 export async function clusterBrokers({ operator }: AdminContext, clusterName: string | null): Promise<ClusterBroker[]> {
   const { clusterAddrTable, brokerAddrTable } = await operator.clusterInfo();
   const brokers: ClusterBroker[] = [];
@@ -33,7 +36,7 @@ export async function brokersOfNamedCluster(context: AdminContext, clusterName: 
   return brokers;
 }
 
-/** Throws if there are none, like Apache's mqadmin. */
+/** Lists the broker names of a cluster. Like Apache's mqadmin, it throws if the cluster has no brokers. */
 export async function clusterBrokerNames(context: AdminContext, clusterName: string): Promise<string[]> {
   const brokers = await clusterBrokers(context, clusterName);
   if (brokers.length === 0) throw new Error(`java.lang.Exception: ${unknownClusterText}`);

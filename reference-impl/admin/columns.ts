@@ -5,7 +5,7 @@ export function padCell(value: string | number, width: number): string {
 }
 
 /** Formats as `yyyy-MM-dd HH:mm:ss,SSS` in local time, like `UtilAll.timeMillisToHumanString2`. */
-export function timeText(timestampMs: number): string {
+export function formatLocalTime(timestampMs: number): string {
   const at = new Date(timestampMs);
   const two = (value: number) => String(value).padStart(2, '0');
   const day = `${at.getFullYear()}-${two(at.getMonth() + 1)}-${two(at.getDate())}`;
@@ -14,6 +14,6 @@ export function timeText(timestampMs: number): string {
 }
 
 /** Formats a number like a Java double: integers end in `.0`. */
-export function doubleText(value: number): string {
+export function formatJavaDouble(value: number): string {
   return Number.isInteger(value) ? `${value}.0` : String(value);
 }

@@ -9,7 +9,7 @@ export interface AdminContext {
   /** All configured NameServers, for commands that contact each one. */
   readonly namesrvAddrs: readonly string[];
   readonly options: OptionValues;
-  /** ms since the epoch. */
+  /** The current time, in ms since the epoch. */
   readonly nowMs: number;
   /** Writes to standard output without adding a newline. */
   readonly print: (text: string) => void;
@@ -28,22 +28,25 @@ export interface AdminCommand {
   options(release: Release): readonly OptionSpec[];
   /** Options of Apache's command that are not implemented, and are rejected. */
   readonly notBuilt?: readonly string[];
-  /** At least one of these options is needed; otherwise the command only prints its usage. */
+  /** The command requires at least one of these options. Without any of them, it only prints its usage. */
   readonly anyOf?: readonly string[];
   run(context: AdminContext): Promise<void>;
 }
 
-export function requiredValue({ options }: AdminContext, short: string): string {
+export function requiredOptionValue({ options }: AdminContext, short: string): string {
   return options.get(short)!.trim();
 }
 
-export function optionalValue({ options }: AdminContext, short: string): string | null {
+export function optionValueOrNull({ options }: AdminContext, short: string): string | null {
   return options.get(short)?.trim() ?? null;
 }
 
-/** Throws COMMAND_LINE_INVALID. */
-export function integerValue(context: AdminContext, short: string, fallback?: number): number {
-  const text = optionalValue(context, short) ?? String(fallback);
+/**
+ * Returns the value of an option as an integer, or `fallback` if the option is absent. Throws COMMAND_LINE_INVALID if
+ * the result is not an integer.
+ */
+export function integerOptionValue(context: AdminContext, short: string, fallback?: number): number {
+  const text = optionValueOrNull(context, short) ?? String(fallback);
   if (!/^[+-]?\d{1,19}$/.test(text))
     throw new SwitchlabError('COMMAND_LINE_INVALID', `-${short} ${text}: a whole number is wanted.`);
   return Math.max(-Number.MAX_SAFE_INTEGER, Math.min(Number(text), Number.MAX_SAFE_INTEGER));

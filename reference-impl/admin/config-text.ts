@@ -1,7 +1,7 @@
 import type { ConfigOwner } from '../client/config-calls.ts';
 import { RefusedError } from '../client/refused.ts';
 import { padCell } from './columns.ts';
-import { type AdminContext, requiredValue } from './command.ts';
+import { type AdminContext, requiredOptionValue } from './command.ts';
 
 /**
  * Formats one server's config for the get…Config commands. Keys are in response order, whereas Apache's mqadmin prints
@@ -12,7 +12,10 @@ export function configText(heading: string, config: ReadonlyMap<string, string>)
   return `============${heading}============\n${rows.join('')}`;
 }
 
-/** Sets key -k to value -v on every server, continuing past refusals. Throws the first refusal at the end. */
+/**
+ * Sets the key given by -k to the value given by -v on every server. If a server refuses, the remaining servers are
+ * still updated, and the first refusal is thrown at the end.
+ */
 export async function updateConfigs(
   context: AdminContext,
   owner: ConfigOwner,
@@ -21,7 +24,12 @@ export async function updateConfigs(
   let refused: RefusedError | null = null;
   for (const address of addresses) {
     try {
-      await context.operator.updateConfig(owner, address, requiredValue(context, 'k'), requiredValue(context, 'v'));
+      await context.operator.updateConfig(
+        owner,
+        address,
+        requiredOptionValue(context, 'k'),
+        requiredOptionValue(context, 'v'),
+      );
     } catch (thrown) {
       if (!(thrown instanceof RefusedError)) throw thrown;
       refused ??= thrown;
@@ -31,5 +39,5 @@ export async function updateConfigs(
 }
 
 export function configUpdateText(context: AdminContext, addresses: readonly string[]): string {
-  return `[${addresses.join(', ')}]\n${requiredValue(context, 'k')} : ${requiredValue(context, 'v')}\n`;
+  return `[${addresses.join(', ')}]\n${requiredOptionValue(context, 'k')} : ${requiredOptionValue(context, 'v')}\n`;
 }

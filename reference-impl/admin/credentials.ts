@@ -4,14 +4,14 @@ import type { JavaProperties } from '../base/java-options.ts';
 import type { Release } from '../base/release.ts';
 import { readYaml } from '../base/yaml.ts';
 import type { Account, ClientTls } from '../remoting/types.ts';
-import { clientTls } from '../tls/client-tls.ts';
+import { createClientTls } from '../tls/client-tls.ts';
 import { readTlsSettings } from '../tls/settings.ts';
 
 /**
  * Reads mqadmin's signing account from `conf/tools.yml` in the home folder. Returns null if the file or either key is
  * missing. An unquoted number is parsed as a number in every release. Throws CONFIG_FILE_UNREADABLE.
  */
-export function toolAccount(home: string | undefined): Account | null {
+export function readMqadminAccount(home: string | undefined): Account | null {
   const file = path.join(home ?? '', 'conf', 'tools.yml');
   if (!home || !existsSync(file)) return null;
   const { accessKey, secretKey } = (readYaml(file, readFileSync(file, 'utf8'), { asValues: true }) ?? {}) as Account;
@@ -19,9 +19,12 @@ export function toolAccount(home: string | undefined): Account | null {
   return isText(accessKey) && isText(secretKey) ? { accessKey, secretKey } : null;
 }
 
-/** mqadmin uses TLS only with `tls.enable=true`. Throws CONFIG_FILE_UNREADABLE and TLS_ILLEGAL. */
-export function toolTls(properties: JavaProperties, release: Release): ClientTls | null {
+/**
+ * Returns mqadmin's TLS settings, or null unless the Java property `tls.enable` is true. Throws CONFIG_FILE_UNREADABLE
+ * and TLS_ILLEGAL.
+ */
+export function readMqadminTls(properties: JavaProperties, release: Release): ClientTls | null {
   return properties.get('tls.enable')?.toLowerCase() === 'true'
-    ? clientTls(readTlsSettings(properties, release))
+    ? createClientTls(readTlsSettings(properties, release))
     : null;
 }

@@ -54,11 +54,11 @@ const namedBrokerCodes: ReadonlySet<number> = new Set([
 /** Formats a failure like Apache's mqadmin, without stack frames. Scripts match `CODE:` and the exception names. */
 export function failureText(javaClass: string, thrown: unknown, release: Release): string {
   if (thrown instanceof IllegalArgument) return `java.lang.IllegalArgumentException: ${thrown.message}`;
-  return `org.apache.rocketmq.tools.command.SubCommandException: ${javaClass} command failed\nCaused by: ${causeText(thrown, release)}`;
+  return `org.apache.rocketmq.tools.command.SubCommandException: ${javaClass} command failed\nCaused by: ${formatAsJavaException(thrown, release)}`;
 }
 
 /** Formats an error as the Java exception that Apache's mqadmin would print. */
-export function causeText(thrown: unknown, release: Release): string {
+export function formatAsJavaException(thrown: unknown, release: Release): string {
   if (thrown instanceof RefusedError) {
     const name = clientSideCodes.has(thrown.requestCode) ? 'MQClientException' : 'MQBrokerException';
     const where = namedBrokerCodes.has(thrown.requestCode) ? ` BROKER: ${thrown.address}` : '';

@@ -1,8 +1,11 @@
-import { brokerAddress } from '../client/queues.ts';
+import { brokerAddressInRoute } from '../client/queues.ts';
 import type { AdminContext } from './command.ts';
 
-/** Throws `RefusedError` (TOPIC_NOT_EXIST) if the topic has no route. */
+/**
+ * Returns the addresses of the masters in a topic's route. Throws `RefusedError` (TOPIC_NOT_EXIST) if the topic has no
+ * route.
+ */
 export async function topicMasters({ operator }: AdminContext, topic: string): Promise<string[]> {
   const route = await operator.topicRoute(topic);
-  return route.brokerDatas.flatMap(({ brokerName }) => brokerAddress(route, brokerName, 0) ?? []);
+  return route.brokerDatas.flatMap(({ brokerName }) => brokerAddressInRoute(route, brokerName, 0) ?? []);
 }

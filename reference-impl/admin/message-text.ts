@@ -1,18 +1,18 @@
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { systemDisk } from '../base/disk.ts';
-import { hostText } from '../message/host.ts';
+import { formatHost } from '../message/host.ts';
 import { offsetMsgId, hostHex } from '../message/ids.ts';
 import { decodeProperties, PropertyName } from '../message/properties.ts';
 import type { StoredMessage } from '../message/types.ts';
-import { padCell, timeText } from './columns.ts';
+import { padCell, formatLocalTime } from './columns.ts';
 import type { AdminContext } from './command.ts';
 import { javaHashOrder } from '../base/java-order.ts';
 import { messageTracks } from './message-track.ts';
 
 /** The id that mqadmin shows for a message: its UNIQ_KEY, or else its offset-based id. */
 export function shownMsgId(message: StoredMessage): string {
-  return decodeProperties(message.properties).get(PropertyName.UNIQ_KEY) ?? placeId(message);
+  return decodeProperties(message.properties).get(PropertyName.UNIQ_KEY) ?? offsetBasedId(message);
 }
 
 /**
@@ -31,7 +31,7 @@ export async function printMessage(
   ]);
   const names = javaHashOrder(shown.keys(), context.release === 'new' ? 128 : 16);
   const lines: readonly (readonly [string, string | number])[] = [
-    ['OffsetID:', placeId(message)],
+    ['OffsetID:', offsetBasedId(message)],
     ['Topic:', message.topic],
     ['Tags:', `[${properties.get(PropertyName.TAGS) ?? 'null'}]`],
     ['Keys:', `[${properties.get(PropertyName.KEYS) ?? 'null'}]`],
@@ -39,22 +39,22 @@ export async function printMessage(
     ['Queue Offset:', message.queueOffset],
     ['CommitLog Offset:', message.physicalOffset],
     ['Reconsume Times:', message.reconsumeTimes],
-    ['Born Timestamp:', timeText(message.bornTimestamp)],
-    ['Store Timestamp:', timeText(message.storeTimestamp)],
-    ['Born Host:', hostText(message.bornHost)],
-    ['Store Host:', hostText(message.storeHost)],
+    ['Born Timestamp:', formatLocalTime(message.bornTimestamp)],
+    ['Store Timestamp:', formatLocalTime(message.storeTimestamp)],
+    ['Born Host:', formatHost(message.bornHost)],
+    ['Store Host:', formatHost(message.storeHost)],
     ['System Flag:', message.sysFlag],
     ['Properties:', `{${names.map((name) => `${name}=${shown.get(name)}`).join(', ')}}`],
     ['Message Body Path:', writeBody(message)],
   ];
   for (const [name, value] of lines) context.print(`${padCell(name, -20)} ${value}\n`);
   const tracks = await messageTracks(context, message);
-  // Release 4.9 prints no newline between the tracks.
+  // Each track is one consumer group's state for this message. Release 4.9 prints no newline between the tracks.
   const end = context.release === 'new' ? '\n' : '';
   context.print(tracks.length === 0 ? '\n\nWARN: No Consumer' : `\n\n${tracks.map((track) => track + end).join('')}`);
 }
 
-function placeId({ storeHost, physicalOffset }: StoredMessage): string {
+function offsetBasedId({ storeHost, physicalOffset }: StoredMessage): string {
   return offsetMsgId(hostHex(storeHost), physicalOffset);
 }
 

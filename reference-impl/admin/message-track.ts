@@ -1,11 +1,11 @@
 import type { ConsumerConnection } from '../client/group-calls.ts';
 import { type RefusedError, refusalCode } from '../client/refused.ts';
-import { hostText } from '../message/host.ts';
+import { formatHost } from '../message/host.ts';
 import { decodeProperties, PropertyName } from '../message/properties.ts';
 import type { StoredMessage } from '../message/types.ts';
 import { ResponseCode } from '../remoting/codes.ts';
 import type { AdminContext } from './command.ts';
-import { causeText } from './failure.ts';
+import { formatAsJavaException } from './failure.ts';
 import { topicMasters } from './masters.ts';
 
 type TrackType =
@@ -22,7 +22,9 @@ function trackText(consumerGroup: string, trackType: TrackType, exceptionDesc: s
   return `MessageTrack [consumerGroup=${consumerGroup}, trackType=${trackType}, exceptionDesc=${exceptionDesc}]`;
 }
 
-/** One line per group that consumes the message's topic. */
+/**
+ * Returns a line for each consumer group of the message's topic, which says whether the group has consumed the message.
+ */
 export async function messageTracks(context: AdminContext, message: StoredMessage): Promise<string[]> {
   const [address] = await topicMasters(context, message.topic);
   if (address === undefined) return [];
@@ -47,7 +49,7 @@ async function trackOf(context: AdminContext, message: StoredMessage, group: str
         `CODE:${ResponseCode.CONSUMER_NOT_ONLINE} DESC:${(thrown as RefusedError).remark}`,
       );
     }
-    return trackText(group, 'UNKNOWN', causeText(thrown, context.release));
+    return trackText(group, 'UNKNOWN', formatAsJavaException(thrown, context.release));
   }
 }
 
@@ -67,7 +69,7 @@ async function typeOf(
 
 /** Whether the group's offset on the broker that stored the message is past the message. */
 async function isConsumed(context: AdminContext, message: StoredMessage, group: string): Promise<boolean> {
-  const address = hostText(message.storeHost);
+  const address = formatHost(message.storeHost);
   if (!(await topicMasters(context, message.topic)).includes(address)) return false;
   const { queues } = await context.operator.consumeStats(address, group, message.topic);
   return queues.some(

@@ -2,20 +2,20 @@ import { SwitchlabError } from '../base/errors.ts';
 
 /** A command-line option, modelled on commons-cli. */
 export interface OptionSpec {
-  /** Equal to `long` for an option that has no short name. */
+  /** The option's short name. If the option has none, this equals `long`. */
   readonly short: string;
   readonly long: string;
   readonly description: string;
   readonly hasValue: boolean;
   readonly required: boolean;
-  /** Exactly one option of the group must be given. */
+  /** The name of a group of mutually exclusive options, of which exactly one must be given. */
   readonly group?: string;
 }
 
 /** Option values by short name. A flag's value is ''. */
 export type OptionValues = ReadonlyMap<string, string>;
 
-export function option(short: string, long: string, description: string): OptionSpec {
+export function valueOption(short: string, long: string, description: string): OptionSpec {
   return { short, long, description, hasValue: true, required: false };
 }
 
@@ -24,21 +24,22 @@ export function requiredOption(short: string, long: string, description: string)
 }
 
 export function longOption(long: string, description: string): OptionSpec {
-  return option(long, long, description);
+  return valueOption(long, long, description);
 }
 
-export function switchOption(short: string, long: string, description: string): OptionSpec {
+export function flagOption(short: string, long: string, description: string): OptionSpec {
   return { short, long, description, hasValue: false, required: false };
 }
 
 export const commonOptions: readonly OptionSpec[] = [
-  switchOption('h', 'help', 'Print help'),
-  option('n', 'namesrvAddr', "Name server address list, eg: '192.168.0.1:9876;192.168.0.2:9876'"),
+  flagOption('h', 'help', 'Print help'),
+  valueOption('n', 'namesrvAddr', "Name server address list, eg: '192.168.0.1:9876;192.168.0.2:9876'"),
 ];
 
 /**
- * Reads `-t x`, `-tx`, `--topic x`, `--topic=x` and unambiguous prefixes of long names; words that belong to no option
- * are ignored. Throws COMMAND_LINE_INVALID with the text of commons-cli.
+ * Parses command-line arguments. Accepts `-t x`, `-tx`, `--topic x`, `--topic=x` and unambiguous prefixes of long
+ * names, and ignores words that belong to no option. Throws COMMAND_LINE_INVALID with the message that commons-cli
+ * would give.
  */
 export function parseOptions(specs: readonly OptionSpec[], args: readonly string[]): OptionValues {
   const values = new Map<string, string>();

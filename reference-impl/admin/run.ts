@@ -1,5 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { type AddressBook, directDial, readAddressBook, splitAddresses } from '../base/address.ts';
+import { type AddressBook, directAddressBook, readAddressBook, splitAddresses } from '../base/address.ts';
 import { type Clock, systemClock } from '../base/clock.ts';
 import { SwitchlabError, errorText } from '../base/errors.ts';
 import { javaProperties } from '../base/java-options.ts';
@@ -9,7 +9,7 @@ import { createOperator } from '../client/operator.ts';
 import type { AdminCommand } from './command.ts';
 import { adminCommands } from './commands.ts';
 import { failureText } from './failure.ts';
-import { toolAccount, toolTls } from './credentials.ts';
+import { readMqadminAccount, readMqadminTls } from './credentials.ts';
 import { commonOptions, type OptionSpec, type OptionValues, parseOptions } from './options.ts';
 import { usageText } from './usage.ts';
 
@@ -22,7 +22,7 @@ interface Terminal extends AdminOutput {
   readonly clock: Clock;
 }
 
-interface Ours {
+interface SwitchlabOptions {
   readonly release: Release;
   readonly addressBook: AddressBook;
 }
@@ -38,7 +38,7 @@ export async function runAdmin(
   clock: Clock = systemClock,
 ): Promise<number> {
   try {
-    const { ours, rest } = takeOurOptions(args);
+    const { ours, rest } = extractSwitchlabOptions(args);
     return await dispatch(rest, ours, { ...output, clock });
   } catch (thrown) {
     output.err(`${thrown instanceof SwitchlabError ? thrown.describe() : errorText(thrown)}\n`);
@@ -46,7 +46,7 @@ export async function runAdmin(
   }
 }
 
-async function dispatch(args: readonly string[], ours: Ours, output: Terminal): Promise<number> {
+async function dispatch(args: readonly string[], ours: SwitchlabOptions, output: Terminal): Promise<number> {
   const [first, ...rest] = args;
   const { release } = ours;
   const known = adminCommands.filter((command) => command.releases.includes(release));
@@ -70,8 +70,8 @@ async function dispatch(args: readonly string[], ours: Ours, output: Terminal): 
   const options = parse(specs, rest, release, output, help);
   if (options === null) return 1;
   const { anyOf } = command;
-  const tooLittle = anyOf !== undefined && !anyOf.some((short) => options.has(short));
-  if (options.has('h') || tooLittle) output.out(help);
+  const lacksNeededOption = anyOf !== undefined && !anyOf.some((short) => options.has(short));
+  if (options.has('h') || lacksNeededOption) output.out(help);
   else await execute(command, options, ours, output);
   return 0;
 }
@@ -86,7 +86,7 @@ function parse(
   try {
     return parseOptions(specs, args);
   } catch (thrown) {
-    // Release 4.9 prints only the usage.
+    // For invalid options, release 4.9 prints only the usage, without the error message.
     if (release === 'new') output.err(`${errorText(thrown)}\n`);
     output.out(help);
     return null;
@@ -96,15 +96,15 @@ function parse(
 async function execute(
   command: AdminCommand,
   options: OptionValues,
-  { release, addressBook }: Ours,
+  { release, addressBook }: SwitchlabOptions,
   output: Terminal,
 ): Promise<void> {
   const refused = command.notBuilt?.find((short) => options.has(short));
   if (refused !== undefined)
     throw new SwitchlabError('NOT_BUILT', `mqadmin ${command.name} takes no -${refused} here.`);
   const namesrvAddrs = splitAddresses(options.get('n') ?? process.env.NAMESRV_ADDR ?? '');
-  const account = toolAccount(process.env.ROCKETMQ_HOME);
-  const tls = toolTls(javaProperties(process.env), release);
+  const account = readMqadminAccount(process.env.ROCKETMQ_HOME);
+  const tls = readMqadminTls(javaProperties(process.env), release);
   await using operator = createOperator({ namesrvAddrs, release, log: silentLog, addressBook, account, tls });
   const warn = (thrown: unknown) => output.err(`${errorText(thrown)}\n`);
   const intervalMs = command.repeats ? secondsOf(options.get('i') ?? '0') * 1000 : 0;
@@ -120,16 +120,16 @@ async function execute(
   }
 }
 
-/** Throws COMMAND_LINE_INVALID. */
+/** Parses the value of -i as a number of seconds. Throws COMMAND_LINE_INVALID. */
 function secondsOf(text: string): number {
   if (/^\d{1,9}$/.test(text)) return Number(text);
   throw new SwitchlabError('COMMAND_LINE_INVALID', `-i ${text}: a number of seconds is wanted.`);
 }
 
-function takeOurOptions(args: readonly string[]): { ours: Ours; rest: string[] } {
+function extractSwitchlabOptions(args: readonly string[]): { ours: SwitchlabOptions; rest: string[] } {
   const rest: string[] = [];
   let release: Release = 'new';
-  let addressBook = directDial;
+  let addressBook = directAddressBook;
   for (let at = 0; at < args.length; at++) {
     if (args[at] === '--release') release = asRelease(args[++at]);
     else if (args[at] === '--address-book') addressBook = readAddressBook(args[++at] ?? '');

@@ -3,12 +3,12 @@ import { test } from 'node:test';
 import { silentLog } from '../base/log.ts';
 import { RequestCode } from '../remoting/codes.ts';
 import { createRemotingServer } from '../remoting/server.ts';
-import { serverTls } from '../tls/server-tls.ts';
+import { createServerTls } from '../tls/server-tls.ts';
 import { tlsSettings } from '../tls/tls.fixture.ts';
 import { runAdmin } from './run.ts';
 
 test("mqadmin uses TLS with -Dtls.enable=true, like Apache's mqadmin", async (t) => {
-  const tls = serverTls(tlsSettings({ 'tls.server.mode': 'enforcing' }), silentLog);
+  const tls = createServerTls(tlsSettings({ 'tls.server.mode': 'enforcing' }), silentLog);
   const server = createRemotingServer({ release: 'new', log: silentLog, bindAddress: '127.0.0.1', port: 0, tls });
   server.handle(RequestCode.GET_NAMESRV_CONFIG, () => ({ code: 0, body: Buffer.from('listenPort=9876\n') }));
   await server.start();

@@ -11,7 +11,7 @@ export async function deleteTopicOfCluster(context: AdminContext, topic: string,
 }
 
 /** Silently deletes a topic from all brokers of a cluster, and its routes and order config from the NameServers. */
-export async function eraseTopic(context: AdminContext, topic: string, clusterName: string): Promise<void> {
+export async function deleteTopicSilently(context: AdminContext, topic: string, clusterName: string): Promise<void> {
   const { operator, namesrvAddrs } = context;
   for (const broker of await clusterAddresses(context, clusterName)) await operator.deleteTopic(broker, topic);
   for (const namesrv of namesrvAddrs) await operator.deleteTopicInNamesrv(namesrv, topic, null);

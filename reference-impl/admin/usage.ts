@@ -11,7 +11,10 @@ export function usageText(command: string, specs: readonly OptionSpec[]): string
   return [usage, ...optionLines(sorted)].join('\n');
 }
 
-/** An option group is printed at the position of its first member: `-b <arg> | -c <arg> `. */
+/**
+ * Returns the items of the usage line. A group of mutually exclusive options is printed at the position of its first
+ * member, as in `-b <arg> | -c <arg> `.
+ */
 function usageItems(specs: readonly OptionSpec[]): string[] {
   const items: string[] = [];
   const groupsSeen = new Set<string>();

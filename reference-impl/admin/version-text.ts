@@ -1,5 +1,5 @@
-// MQVersion ordinals since 4.0.0: base + 20 x minor + 2 x patch, base 213 for 4.x and 413 for 5.x; the SNAPSHOT is one
-// less.
+// Since 4.0.0, the MQVersion ordinal of a release is `base + 20 * minor + 2 * patch`. The base is 213 for 4.x and 413
+// for 5.x. The ordinal of a release's SNAPSHOT version is one less.
 const bases = [
   { major: 5, base: 413 },
   { major: 4, base: 213 },

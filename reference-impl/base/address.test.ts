@@ -1,6 +1,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { addressBook, directDial, isParsableAddress, splitAddressesUntrimmed, splitAddresses } from './address.ts';
+import {
+  createAddressBook,
+  directAddressBook,
+  isParsableAddress,
+  splitAddressesUntrimmed,
+  splitAddresses,
+} from './address.ts';
 
 test('servers keep spaces in an address list, and drop only trailing empty items', () => {
   assert.deepEqual(splitAddressesUntrimmed('a:1; b:2 ;c:3;;'), ['a:1', ' b:2 ', 'c:3']);
@@ -17,13 +23,13 @@ test('as in Java, an address may have any host, but its port must be plain digit
 });
 
 test('an address with a space or separator is never dialled, even with an address book', () => {
-  assert.deepEqual(directDial.dial('127.0.0.1:9876'), { host: '127.0.0.1', port: 9876 });
-  const book = addressBook({ 'ns:9876': '127.0.0.1:1' });
+  assert.deepEqual(directAddressBook.dial('127.0.0.1:9876'), { host: '127.0.0.1', port: 9876 });
+  const book = createAddressBook({ 'ns:9876': '127.0.0.1:1' });
   for (const address of [' ns:9876', 'ns:9876 ', 'a:1;b:2'])
     assert.throws(() => book.dial(address), { code: 'ADDRESS_ILLEGAL' });
 });
 
 test('an IPv6 address is dialled without its brackets', () => {
-  assert.deepEqual(directDial.dial('[0:0:0:0:0:0:0:1]:10911'), { host: '0:0:0:0:0:0:0:1', port: 10911 });
-  assert.deepEqual(directDial.dial('::1:10911'), { host: '::1', port: 10911 });
+  assert.deepEqual(directAddressBook.dial('[0:0:0:0:0:0:0:1]:10911'), { host: '0:0:0:0:0:0:0:1', port: 10911 });
+  assert.deepEqual(directAddressBook.dial('::1:10911'), { host: '::1', port: 10911 });
 });

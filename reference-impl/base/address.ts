@@ -6,7 +6,7 @@ export interface Endpoint {
   readonly port: number;
 }
 
-/** Throws ADDRESS_ILLEGAL. */
+/** Parses `host:port`. Throws ADDRESS_ILLEGAL. */
 export function parseAddress(address: string): Endpoint {
   const colon = address.lastIndexOf(':');
   const host = address.slice(0, colon).trim();
@@ -29,7 +29,10 @@ export function splitAddresses(list: string): string[] {
     .filter((item) => item !== '');
 }
 
-/** Splits a `host:port;host:port` list like Apache's servers, which keep spaces and so cannot reach such an address. */
+/**
+ * Splits a `host:port;host:port` list without trimming spaces, like Apache's servers. They therefore cannot reach an
+ * address that has a space next to it.
+ */
 export function splitAddressesUntrimmed(list: string): string[] {
   const trimmed = list.replace(/;+$/, '');
   return trimmed === '' ? [] : trimmed.split(';');
@@ -49,11 +52,14 @@ export interface AddressBook {
   dial(address: string): Endpoint;
 }
 
-/** @param entries maps logical `host:port` to dialled `host:port` */
-export function addressBook(entries: Readonly<Record<string, string>>): AddressBook {
+/**
+ * Creates an address book. An address that has no entry is dialled unchanged.
+ * @param entries maps a logical `host:port` to the `host:port` to dial
+ */
+export function createAddressBook(entries: Readonly<Record<string, string>>): AddressBook {
   return {
     dial(address) {
-      // No such host can exist, so fail without a DNS lookup.
+      // No host name can contain whitespace, `;` or `,`, so fail without a DNS lookup.
       if (/[\s;,]/.test(address)) throw new SwitchlabError('ADDRESS_ILLEGAL', `Nobody can dial "${address}".`);
       const { host, port } = parseAddress(entries[address] ?? address);
       return { host: withoutBrackets(host), port };
@@ -61,7 +67,7 @@ export function addressBook(entries: Readonly<Record<string, string>>): AddressB
   };
 }
 
-export const directDial: AddressBook = addressBook({});
+export const directAddressBook: AddressBook = createAddressBook({});
 
 /** Reads a JSON object that maps logical to dialled addresses. Throws ADDRESS_BOOK_ILLEGAL. */
 export function readAddressBook(file: string): AddressBook {
@@ -73,7 +79,7 @@ export function readAddressBook(file: string): AddressBook {
       parseAddress(String(dialled));
       return [logical, String(dialled)] as const;
     });
-    return addressBook(Object.fromEntries(pairs));
+    return createAddressBook(Object.fromEntries(pairs));
   } catch (thrown) {
     throw new SwitchlabError('ADDRESS_BOOK_ILLEGAL', `Address book ${file}: ${errorText(thrown)}.`, { cause: thrown });
   }

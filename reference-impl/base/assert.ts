@@ -4,7 +4,8 @@ export class AssertionFailure extends Error {
 }
 
 /**
- * Throws `AssertionFailure` unless `condition` holds. For bugs only: refuse or throw a `SwitchlabError` for bad input.
+ * Throws `AssertionFailure` unless `condition` holds. Use it only to detect bugs. For bad input, refuse the request or
+ * throw a `SwitchlabError`.
  */
 export function assert(condition: unknown, message: string): asserts condition {
   if (!condition) throw new AssertionFailure(message);

@@ -1,7 +1,10 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 
-/** Identifies this boot of the operating system. If the system does not tell, every process counts as a new boot. */
+/**
+ * Returns an id for the current boot of the operating system. If the system provides none, the id is unique to this
+ * process, so every new process counts as a new boot.
+ */
 export function systemBootId(): string {
   try {
     return process.platform === 'darwin'

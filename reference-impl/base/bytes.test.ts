@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { fc } from './fast-check.fixture.ts';
-import { javaCrc32, javaHashCode, readInt64, viewOf, writeInt64 } from './bytes.ts';
+import { javaCrc32, javaHashCode, readInt64, dataViewOf, writeInt64 } from './bytes.ts';
 
 test('readInt64 and writeInt64 agree with BigInt for every safe integer', () => {
   const view = new DataView(new ArrayBuffer(8));
@@ -22,6 +22,6 @@ test("javaHashCode and javaCrc32 match Java's results", () => {
 
 test('viewOf covers exactly the bytes of a slice', () => {
   const slice = Buffer.from('0102030405', 'hex').subarray(1, 3);
-  assert.equal(viewOf(slice).getUint16(0), 0x0203);
-  assert.equal(viewOf(slice).byteLength, 2);
+  assert.equal(dataViewOf(slice).getUint16(0), 0x0203);
+  assert.equal(dataViewOf(slice).byteLength, 2);
 });

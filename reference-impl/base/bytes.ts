@@ -7,13 +7,15 @@ export function readInt64(view: DataView, offset: number): number {
   return view.getInt32(offset) * two32 + view.getUint32(offset + 4);
 }
 
-/** Writes a safe integer as big-endian i64. Two 32-bit writes: ten times cheaper than a BigInt. */
+/**
+ * Writes a safe integer as a big-endian i64. It uses two 32-bit writes, which is ten times faster than using a BigInt.
+ */
 export function writeInt64(view: DataView, offset: number, value: number): void {
   view.setInt32(offset, Math.floor(value / two32));
   view.setUint32(offset + 4, value >>> 0);
 }
 
-export function viewOf(bytes: Uint8Array): DataView {
+export function dataViewOf(bytes: Uint8Array): DataView {
   return new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
 }
 

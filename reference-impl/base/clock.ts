@@ -31,7 +31,10 @@ export function everyConfiguredPeriod(
 /** Node's longest timer delay (24.8 days). It treats longer delays as 1 ms. */
 const delayMaxMs = 2147483647;
 
-/** Timers with equal periods up to this share one interval, because a wake-up costs more than their work. */
+/**
+ * Timers that have the same period, of at most this length, share one `setInterval`, because waking up costs more than
+ * the work that they do.
+ */
 const sharedPeriodMaxMs = 250;
 const sharedIntervals = new Map<number, { readonly interval: NodeJS.Timeout; readonly callbacks: Set<() => void> }>();
 
@@ -52,7 +55,7 @@ function joinInterval(periodMs: number, callback: () => void): Timer {
   };
 }
 
-function ownInterval(periodMs: number, callback: () => void): Timer {
+function dedicatedInterval(periodMs: number, callback: () => void): Timer {
   const interval = setInterval(callback, Math.min(periodMs, delayMaxMs)).unref();
   return { cancel: () => clearInterval(interval) };
 }
@@ -67,7 +70,7 @@ export const systemClock: Clock = {
     let interval: Timer | undefined;
     const first = setTimeout(
       () => {
-        interval = (periodMs <= sharedPeriodMaxMs ? joinInterval : ownInterval)(periodMs, callback);
+        interval = (periodMs <= sharedPeriodMaxMs ? joinInterval : dedicatedInterval)(periodMs, callback);
         callback();
       },
       Math.min(firstMs, delayMaxMs),

@@ -1,5 +1,5 @@
 import { type Disk, type DiskFile, systemDisk } from './disk.ts';
-import { replaceDurably } from './durable-file.ts';
+import { replaceFileDurably } from './durable-file.ts';
 import { errorText, SwitchlabError } from './errors.ts';
 import type { Log } from './log.ts';
 import { parseFastjson } from './fastjson.ts';
@@ -25,7 +25,10 @@ export class ConfigFile {
     this.#disk = disk;
   }
 
-  /** False from the time `load` falls back to the `.bak` until the next successful `save`. */
+  /**
+   * Whether the main file is intact. False from the time `load` falls back to the `.bak` file until the next successful
+   * `save`.
+   */
   get isWhole(): boolean {
     return this.#isWhole;
   }
@@ -61,7 +64,7 @@ export class ConfigFile {
       const backsUp = this.#isWhole && this.#durableVersion === this.#version;
       const isFirst = this.#isFirst();
       // The first version has no backup, so write it durably.
-      if (isFirst) replaceDurably(this.#disk, this.path, text);
+      if (isFirst) replaceFileDurably(this.#disk, this.path, text);
       else this.#replace(text, backsUp);
       this.#written = text;
       this.#isWhole = true;
@@ -79,14 +82,20 @@ export class ConfigFile {
     return !this.#disk.exists(this.path) && !this.#disk.exists(`${this.path}.bak`);
   }
 
-  /** Writes and renames, like Apache RocketMQ, so that a process crash leaves the old or the new file intact. */
+  /**
+   * Writes a temporary file and renames it, like Apache RocketMQ, so that a process crash leaves either the old or the
+   * new file intact.
+   */
   #replace(text: string, backsUp: boolean): void {
     this.#disk.writeText(`${this.path}.tmp`, text);
     if (backsUp && this.#disk.exists(this.path)) this.#disk.link(this.path, `${this.path}.bak`);
     this.#disk.rename(`${this.path}.tmp`, this.path);
   }
 
-  /** Runs one sync at a time, so that a frequently changing file does not starve the commit log of disk time. */
+  /**
+   * Syncs the file to disk in the background. Only one sync runs at a time, so that a frequently changing file does not
+   * starve the commit log of disk time.
+   */
   #sync(): void {
     if (this.#syncing) return;
     this.#syncing = true;

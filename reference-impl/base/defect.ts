@@ -1,6 +1,6 @@
 /**
- * Deliberate defects, each of which breaks a documented guarantee to prove that the features detect it. A process
- * enables at most one, and only through `--lab-defect`.
+ * The planted defects. Each one breaks a documented guarantee, to prove that the scenarios detect the violation. A
+ * process enables at most one, and only through `--lab-defect`.
  */
 export const labDefects = {
   OLD_BROKER_SWITCHES: 'An old slave makes itself master when its master is gone.',

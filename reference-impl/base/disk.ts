@@ -66,7 +66,7 @@ export interface Disk {
   syncDirectory(path: string): void;
   /** A value that changes whenever unflushed data may have been lost, and stays the same if only a process ends. */
   bootId(): string;
-  /** Throws STORE_LOCKED. */
+  /** Locks a folder against other processes. Throws STORE_LOCKED if it is already locked. */
   lock(folder: string): Promise<FolderLock>;
 }
 

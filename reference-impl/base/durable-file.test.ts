@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { replaceDurably } from './durable-file.ts';
+import { replaceFileDurably } from './durable-file.ts';
 import { StallableDisk } from './stallable-disk.fixture.ts';
 import { throughPowerFailures } from '../simulation/power-failure.fixture.ts';
 
@@ -12,8 +12,8 @@ test('replaceDurably syncs the new file, renames it, and then syncs the director
   t.after(() => rmSync(folder, { recursive: true }));
   const path = join(folder, 'file');
   const { disk, done } = new StallableDisk();
-  replaceDurably(disk, path, 'one');
-  replaceDurably(disk, path, 'two');
+  replaceFileDurably(disk, path, 'one');
+  replaceFileDurably(disk, path, 'two');
   assert.equal(readFileSync(path, 'utf8'), 'two');
   const once = [`${path}.tmp`, `${path}.tmp -> ${path}`, folder];
   assert.deepEqual(done, [...once, ...once]);
@@ -23,8 +23,8 @@ test('a replaced file and its backup in a new folder survive a power failure', a
   const path = '/home/conf/file';
   await throughPowerFailures(
     ({ disk }) => {
-      replaceDurably(disk, path, 'one');
-      replaceDurably(disk, path, 'two', { backsUp: true });
+      replaceFileDurably(disk, path, 'one');
+      replaceFileDurably(disk, path, 'two', { backsUp: true });
     },
     ({ disk }) => assert.deepEqual([disk.readText(path), disk.readText(`${path}.bak`)], ['two', 'one']),
   );

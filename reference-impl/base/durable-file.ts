@@ -8,7 +8,7 @@ import { writeFully } from './file-io.ts';
  * @param backsUp keep the old content as `<path>.bak`
  * @param isSecret keep the old file's permissions (0600 for a new file). The folder must already exist.
  */
-export function replaceDurably(
+export function replaceFileDurably(
   disk: Disk,
   path: string,
   text: string | Buffer,

@@ -60,7 +60,10 @@ export class SwitchlabError extends Error {
   readonly code: ErrorCode;
   readonly #fields: ErrorFields;
 
-  /** @param text what was wrong and where: name the file, key, address or offset */
+  /**
+   * Creates an error with a registered code.
+   * @param text what was wrong and where; it should name the file, key, address or offset
+   */
   constructor(code: ErrorCode, text: string, options?: { cause?: unknown; fields?: ErrorFields }) {
     super(text, options);
     this.code = code;
@@ -76,7 +79,7 @@ export class SwitchlabError extends Error {
   }
 
   describe(): string {
-    // Messages from Node and RocketMQ lack a final full stop.
+    // Add a final full stop if it is missing, as it is in messages from Node and RocketMQ.
     const text = /[.!?]$/.test(this.message) ? this.message : `${this.message}.`;
     return `${text} ${this.hint} [${this.code}]`;
   }

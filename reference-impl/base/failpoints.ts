@@ -27,8 +27,8 @@ export async function failpointAsync(name: string): Promise<void> {
   for (const ms of waits(path.join(ordersFolder, name))) await delay(ms);
 }
 
-/** Like `failpoint`, for work that its caller repeats: returns true instead of blocking while the work has to wait. */
-export function failpointDefers(name: string): boolean {
+/** A non-blocking form of `failpoint`, for work that the caller retries. Returns true while the work has to wait. */
+export function isDeferredByFailpoint(name: string): boolean {
   if (ordersFolder === null) return false;
   const [delayMs = 0, holdMs] = waits(path.join(ordersFolder, name));
   const sinceMs = deferredSinceMs.get(name) ?? performance.now();
@@ -38,13 +38,19 @@ export function failpointDefers(name: string): boolean {
   return defers;
 }
 
-/** Whether the lab has given an order at this point. It spares a synchronous path the `await` of `failpointAsync`. */
+/**
+ * Whether the lab has ordered a hold, delay or failure at this failpoint. Otherwise synchronous code checks this first,
+ * to avoid the `await` that `failpointAsync` needs.
+ */
 export function failpointIsActive(name: string): boolean {
   const folder = ordersFolder;
   return folder !== null && orders.some((order) => existsSync(path.join(folder, name, order)));
 }
 
-/** Executes a failpoint's order: throws for `fail`, and otherwise yields each time to wait, in ms. */
+/**
+ * Carries out the lab's order at a failpoint. Throws if the order is `fail`; otherwise yields each duration for which
+ * the caller must wait, in ms.
+ */
 function* waits(point: string): Generator<number> {
   const has = (order: string) => existsSync(path.join(point, order));
   const order = orders.find(has);

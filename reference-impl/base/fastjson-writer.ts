@@ -1,9 +1,9 @@
-// fastjson's extensions to JSON: unquoted integer keys, objects as keys, upper-case escapes such as "\u000B", and
-// doubles that always have a fraction. Source: JSON.toJSONString of fastjson 1.2.69 (4.9.7) and 1.2.83 (5.3.3).
+// Writes JSON with fastjson's extensions: unquoted integer keys, objects as keys, upper-case escapes such as "\u000B",
+// and doubles that always have a fraction. Source: JSON.toJSONString of fastjson 1.2.69 (4.9.7) and 1.2.83 (5.3.3).
 import { assert } from './assert.ts';
 import { javaDoubleText } from './java-double.ts';
 
-/** A Java double: written `0.0`, `1.5`, `1.0E10`. */
+/** Marks a number as a Java double, which is written like `0.0`, `1.5` or `1.0E10`. */
 export class JavaDouble {
   readonly value: number;
 

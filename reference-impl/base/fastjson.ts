@@ -8,8 +8,8 @@ import { SwitchlabError } from './errors.ts';
  * Throws BODY_MALFORMED with the position.
  */
 export function parseFastjson(text: string): unknown {
-  // JSON.parse is faster, but would silently round a long or keep a $ref. Its exception for an integer key is
-  // expensive.
+  // Try JSON.parse first, because it is faster. Skip it if the text may contain a long, which it would silently round;
+  // a `$ref`, which it would keep; or an unquoted integer key, for which it would throw an expensive exception.
   if (!needsTolerance.test(text)) {
     try {
       return JSON.parse(text);
@@ -84,7 +84,7 @@ class TolerantReader {
       if (this.#text[this.#position] !== ':') throw this.#malformed('":" was expected');
       this.#position++;
       const value = this.value(depth + 1);
-      // An assignment to __proto__ would set the prototype.
+      // Define a key named `__proto__` explicitly, because assigning to it would set the object's prototype.
       if (key === '__proto__')
         Object.defineProperty(object, key, { value, writable: true, enumerable: true, configurable: true });
       else object[key] = value;
@@ -150,7 +150,7 @@ class TolerantReader {
   #match(pattern: RegExp): string {
     pattern.lastIndex = this.#position;
     const start = this.#position;
-    // Unlike exec, test allocates no result.
+    // Use `test` rather than `exec`, because it allocates no result.
     if (pattern.test(this.#text)) this.#position = pattern.lastIndex;
     return this.#text.slice(start, this.#position);
   }

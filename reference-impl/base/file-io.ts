@@ -1,6 +1,6 @@
 import type { Disk, DiskFile } from './disk.ts';
 
-export function createSparse(disk: Disk, path: string, size: number): DiskFile {
+export function createSparseFile(disk: Disk, path: string, size: number): DiskFile {
   const file = disk.open(path, 'w+');
   try {
     file.resize(size);
@@ -35,7 +35,7 @@ const zeros = new Uint8Array(65536);
  * sequentially, so the scan stops after `zerosEnough` consecutive zero bytes.
  * @returns whether there was any stale data
  */
-export function zeroLeftovers(file: DiskFile, from: number, to: number, zerosEnough: number): boolean {
+export function zeroStaleData(file: DiskFile, from: number, to: number, zerosEnough: number): boolean {
   const bytes = Buffer.allocUnsafe(zeros.length);
   let end = from;
   for (let at = from; at < to && at - end < zerosEnough; at += bytes.length) {

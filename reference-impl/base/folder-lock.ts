@@ -14,10 +14,10 @@ import { SwitchlabError } from './errors.ts';
 const answerMsMax = 500;
 const attemptsMax = 3;
 /** Whether the kernel releases the socket name when its process exits (abstract sockets and named pipes). */
-const isKernelName = process.platform === 'linux' || process.platform === 'win32';
+const isSocketNameFreedOnExit = process.platform === 'linux' || process.platform === 'win32';
 
 export interface FolderLock {
-  /** Idempotent. */
+  /** Releases the lock. Calling it again has no effect. */
   release(): Promise<void>;
 }
 
@@ -63,7 +63,7 @@ async function holdSocket(name: string, lockPath: string): Promise<Server> {
     if (server !== null) return server;
     holder = await askHolder(address);
     // No reply: the holder has just released the lock, or it died and left a stale socket file.
-    if (holder === 'nobody' && !isKernelName) rmSync(address, { force: true });
+    if (holder === 'nobody' && !isSocketNameFreedOnExit) rmSync(address, { force: true });
   }
   throw locked(lockPath, holder);
 }
@@ -74,7 +74,10 @@ function socketAddress(name: string): string {
   return join(tmpdir(), `${name}.sock`);
 }
 
-/** Returns null if another process holds the address. */
+/**
+ * Listens on the lock's socket address, and answers each connection with this process's pid. Returns null if another
+ * process holds the address.
+ */
 function listen(address: string): Promise<Server | null> {
   return new Promise((resolve, reject) => {
     const server = createServer((socket) => {

@@ -1,4 +1,7 @@
-/** Java's `Double.toString` for a finite number: always a fraction, and an exponent outside [1e-3, 1e7). */
+/**
+ * Formats a finite number like Java's `Double.toString`. The result always has a fraction, and has an exponent if the
+ * magnitude is outside [1e-3, 1e7).
+ */
 export function javaDoubleText(value: number): string {
   const magnitude = Math.abs(value);
   if (magnitude === 0 || (magnitude >= 1e-3 && magnitude < 1e7)) {

@@ -2,7 +2,7 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Clock } from './clock.ts';
 import type { Disk, DiskFile } from './disk.ts';
-import { journalWrites, undoUnflushed } from './undo-journal.ts';
+import { enableWriteJournal, undoUnflushedWrites } from './undo-journal.ts';
 
 // Disk and clock faults that the lab injects through files. Each holds a number, and applies while it exists:
 //   slow-disk       extra ms per flush
@@ -12,25 +12,28 @@ import { journalWrites, undoUnflushed } from './undo-journal.ts';
 //   clock           ms by which the clock is ahead
 //   power-losses    how often the host has lost power
 
-/** Polling interval for a clock shift or the end of a stall. */
-const noticeMs = 50;
+/** How often to check whether the lab has shifted the clock or ended a disk stall. */
+const faultPollIntervalMs = 50;
 
 /** Patches `disk` and `clock` to apply the faults that the files in `folder` describe. */
 export function enableLabFaults(folder: string, disk: Disk, clock: Clock): void {
   const numberIn = (name: string) => readNumberFile(path.join(folder, name));
   const bootId = disk.bootId.bind(disk);
   disk.bootId = () => bootId() + '+'.repeat(numberIn('power-losses'));
-  journalWrites(folder, disk);
+  enableWriteJournal(folder, disk);
   slowDown({ extraMs: () => numberIn('slow-disk'), stall: () => numberIn('stalled-disk') }, disk);
   refuseWrites(() => numberIn('read-only-disk') > 0, disk);
   // Ignore the real disk usage, so that it cannot affect a test.
   disk.usedPercent = () => numberIn('full-disk');
-  moveBy(() => numberIn('clock'), clock);
+  shiftClock(() => numberIn('clock'), clock);
 }
 
-/** Leaves the files of a killed server as a power loss would, and gives its host a new boot id. */
+/**
+ * Simulates a power loss for a server that has been killed: undoes its unflushed writes, and gives its host a new boot
+ * id.
+ */
 export function rebootAfterPowerLoss(folder: string): void {
-  undoUnflushed(folder);
+  undoUnflushedWrites(folder);
   const count = path.join(folder, 'power-losses');
   writeFileSync(count, String(readNumberFile(count) + 1));
 }
@@ -59,7 +62,7 @@ function slowFile(file: DiskFile, slowness: Slowness): DiskFile {
   };
   file.datasync = (done) => {
     const ms = slowness.extraMs();
-    if (slowness.stall() > 0) setTimeout(() => file.datasync(done), noticeMs);
+    if (slowness.stall() > 0) setTimeout(() => file.datasync(done), faultPollIntervalMs);
     else if (ms === 0) datasync(done);
     else setTimeout(() => datasync(done), ms);
   };
@@ -94,7 +97,7 @@ function refuseWrites(isReadOnly: () => boolean, disk: Disk): void {
 }
 
 function block(slowness: Slowness): void {
-  while (slowness.stall() > 1) sleepSync(noticeMs);
+  while (slowness.stall() > 1) sleepSync(faultPollIntervalMs);
   sleepSync(slowness.extraMs());
 }
 
@@ -103,13 +106,13 @@ export function sleepSync(ms: number): void {
 }
 
 /** Shifts `clock.nowMs`, but not timers. The offset is cached because the time is read for every message. */
-function moveBy(aheadMs: () => number, clock: Clock): void {
+function shiftClock(aheadMs: () => number, clock: Clock): void {
   const nowMs = clock.nowMs.bind(clock);
   let byMs = 0;
   let readMs = -Infinity;
   clock.nowMs = () => {
     const realMs = nowMs();
-    if (Math.abs(realMs - readMs) >= noticeMs) {
+    if (Math.abs(realMs - readMs) >= faultPollIntervalMs) {
       byMs = aheadMs();
       readMs = realMs;
     }

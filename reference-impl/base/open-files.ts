@@ -1,16 +1,16 @@
 import { dirname } from 'node:path';
 import type { Disk, DiskFile } from './disk.ts';
-import { createSparse } from './file-io.ts';
+import { createSparseFile } from './file-io.ts';
 
 const openFilesMax = 256;
 
 /** An LRU cache of open files. */
-export class OpenFiles {
+export class OpenFileCache {
   readonly disk: Disk;
-  /** Least recently used first. */
+  /** The open files by path, with the least recently used file first. */
   readonly #files = new Map<string, DiskFile>();
   /** Directories whose new entries may not be durable yet. */
-  readonly #grown = new Set<string>();
+  readonly #unsyncedDirectories = new Set<string>();
 
   constructor(disk: Disk) {
     this.disk = disk;
@@ -28,17 +28,17 @@ export class OpenFiles {
   create(path: string, size: number): DiskFile {
     this.close(path);
     this.markDirectoryUnsynced(dirname(path));
-    return this.#remember(path, createSparse(this.disk, path, size));
+    return this.#remember(path, createSparseFile(this.disk, path, size));
   }
 
   /** Marks a directory as needing a sync, for example because a killed process may have created files in it. */
   markDirectoryUnsynced(directory: string): void {
-    this.#grown.add(directory);
+    this.#unsyncedDirectories.add(directory);
   }
 
   takeUnsyncedDirectories(): string[] {
-    const directories = [...this.#grown];
-    this.#grown.clear();
+    const directories = [...this.#unsyncedDirectories];
+    this.#unsyncedDirectories.clear();
     return directories;
   }
 

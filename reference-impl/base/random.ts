@@ -6,7 +6,10 @@ export interface Random {
   int(bound: number): number;
 }
 
-/** @param seed any integer; only its low 32 bits are used */
+/**
+ * Creates a pseudo-random number generator.
+ * @param seed any integer; only its low 32 bits are used
+ */
 export function seededRandom(seed: number): Random {
   let state = seed | 0;
   const next = () => {

@@ -1,4 +1,4 @@
-/** The Apache release that a reference process emulates: `old` is 4.9.7, and `new` is 5.3.3. */
+/** The Apache releases that a reference server can emulate: `old` is 4.9.7, and `new` is 5.3.3. */
 export const releases = ['old', 'new'] as const;
 export type Release = (typeof releases)[number];
 

@@ -4,14 +4,15 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { type Disk, systemDisk } from './disk.ts';
-import { OpenFiles } from './open-files.ts';
-import { Segments } from './segments.ts';
+import { OpenFileCache } from './open-files.ts';
+import { SegmentedLog } from './segments.ts';
 import { throughPowerFailures } from '../simulation/power-failure.fixture.ts';
 
 const segmentSize = 512;
 const folder = '/machine/row';
-const open = (disk: Disk, folders = [folder]) => new Segments({ files: new OpenFiles(disk), folders, segmentSize });
-const startsOf = (segments: Segments) => segments.all.map(({ startOffset }) => startOffset);
+const open = (disk: Disk, folders = [folder]) =>
+  new SegmentedLog({ files: new OpenFileCache(disk), folders, segmentSize });
+const startsOf = (segments: SegmentedLog) => segments.all.map(({ startOffset }) => startOffset);
 
 test('a write can span segments, and truncation leaves zeros', (t) => {
   const root = mkdtempSync(join(tmpdir(), 'segments-'));

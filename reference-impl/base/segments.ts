@@ -1,8 +1,8 @@
 import { dirname, join } from 'node:path';
 import type { Disk, DiskFile } from './disk.ts';
 import { SwitchlabError } from './errors.ts';
-import { datasync, readFully, writeFully, zeroLeftovers } from './file-io.ts';
-import type { OpenFiles } from './open-files.ts';
+import { datasync, readFully, writeFully, zeroStaleData } from './file-io.ts';
+import type { OpenFileCache } from './open-files.ts';
 
 // A byte log stored in segments, like MappedFileQueue: files of equal size, preallocated as sparse zeros. Each is named
 // by the offset of its first byte, in 20 decimal digits.
@@ -15,9 +15,9 @@ export class Segment {
   readonly path: string;
   readonly startOffset: number;
   readonly endOffset: number;
-  readonly #files: OpenFiles;
+  readonly #files: OpenFileCache;
 
-  constructor(files: OpenFiles, path: string, startOffset: number, size: number) {
+  constructor(files: OpenFileCache, path: string, startOffset: number, size: number) {
     this.#files = files;
     this.path = path;
     this.startOffset = startOffset;
@@ -29,10 +29,13 @@ export class Segment {
   }
 }
 
-export interface SegmentsOptions {
+export interface SegmentedLogOptions {
   /** The cache of open files, which several logs may share. */
-  readonly files: OpenFiles;
-  /** New segments go to the first folder, unless `create` is given another. */
+  readonly files: OpenFileCache;
+  /**
+   * The folders that hold the segment files. A new segment goes to the first folder, unless `create` is given another
+   * folder.
+   */
   readonly folders: readonly string[];
   readonly segmentSize: number;
   /** A run of this many zero bytes marks the end of the data. Must exceed any run of zeros in valid content. */
@@ -42,19 +45,22 @@ export interface SegmentsOptions {
 }
 
 /** A contiguous sequence of segments. Positions are absolute, so deleting old segments does not change them. */
-export class Segments {
+export class SegmentedLog {
   readonly segmentSize: number;
-  readonly #files: OpenFiles;
+  readonly #files: OpenFileCache;
   readonly #folders: readonly string[];
   readonly #zerosEnough: number;
   readonly #all: Segment[];
   /** Segments written since their last sync. */
   readonly #unsynced = new Set<Segment>();
-  /** A killed process may have truncated only in the page cache, so that nothing seems left to do. */
+  /**
+   * True until the first `cutDurably` if segments already existed. A killed process may have truncated the log only in
+   * the page cache; the log then looks truncated, but still needs a sync.
+   */
   #mayHaveUnsyncedCut: boolean;
 
   /** Loads the existing segments. Throws STORE_CORRUPT for a wrong name or size, or a gap. */
-  constructor({ files, folders, segmentSize, zerosEnough = 65536, ignoresOthers = false }: SegmentsOptions) {
+  constructor({ files, folders, segmentSize, zerosEnough = 65536, ignoresOthers = false }: SegmentedLogOptions) {
     this.segmentSize = segmentSize;
     this.#files = files;
     this.#folders = folders;
@@ -110,14 +116,15 @@ export class Segments {
   }
 
   /**
-   * Truncates at `position`: deletes later segments and zeroes the rest of the last. Returns whether it zeroed data.
+   * Truncates the log at `position`: deletes all later segments, and zeroes the rest of the segment that contains
+   * `position`. Returns whether it zeroed any data.
    */
   cut(position: number): boolean {
     this.#deleteFrom(this.#all.findLastIndex(({ startOffset }) => startOffset <= position) + 1);
     const { last } = this;
     if (last === undefined || last.endOffset <= position) return false;
     if (last.startOffset === position) this.#files.markDirectoryUnsynced(dirname(last.path));
-    const isCut = zeroLeftovers(last.file, position - last.startOffset, this.segmentSize, this.#zerosEnough);
+    const isCut = zeroStaleData(last.file, position - last.startOffset, this.segmentSize, this.#zerosEnough);
     if (isCut) this.#unsynced.add(last);
     return isCut;
   }
@@ -185,7 +192,10 @@ export class Segments {
     this.#files.syncDirectories();
   }
 
-  /** Deletes newest first, so that a crash leaves no gap, and durably, so that the files cannot reappear. */
+  /**
+   * Deletes the segments from `index` on. The newest goes first, so that a crash leaves no gap. The folders are then
+   * synced, so that the files cannot reappear.
+   */
   #deleteFrom(index: number): void {
     const folders = new Set<string>();
     while (this.#all.length > index) {

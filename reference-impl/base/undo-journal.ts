@@ -1,4 +1,5 @@
-// unflushed.ndjson, in the lab's folder of a server: one `Entry` per line. It lets the lab simulate a power loss.
+// A journal of unflushed writes, which lets the lab simulate a power loss. It is the file unflushed.ndjson in the
+// folder that the lab keeps for a server, and has one `Entry` per line.
 import { appendFileSync, existsSync, openSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { type Disk, type DiskFile, systemDisk } from './disk.ts';
@@ -7,19 +8,22 @@ import { readFully, writeFully } from './file-io.ts';
 type Change =
   /** All earlier changes of the file are durable. */
   | { readonly kind: 'flushed' }
-  /** The file had only zeros from `position` on. */
+  /** Data was appended at `position`. Before that, the file had only zeros from there on. */
   | { readonly kind: 'appended'; readonly position: number }
   | { readonly kind: 'grown'; readonly size: number }
-  /** `old` is in base64, or empty for zeros. */
+  /** Bytes were overwritten. `old` holds the previous bytes in base64, or is empty if they were all zeros. */
   | { readonly kind: 'overwritten'; readonly position: number; readonly length: number; readonly old: string };
 
-/** `file` survives a rename, and `atUs` is comparable among the processes of a host. */
+/**
+ * One line of the journal. `file` is an id that stays the same when the file is renamed. `atUs` is a time in
+ * microseconds that can be compared between the processes of a host.
+ */
 type Entry = Change & { readonly file: string; readonly atUs: number };
 
-type Note = (change: Change, atUs?: number) => void;
+type RecordChange = (change: Change, atUs?: number) => void;
 
-/** Spares a segment an entry for each append. */
-interface Appends {
+/** Tracks consecutive appends to a segment file, so that one journal entry covers all appends between two flushes. */
+interface AppendRun {
   end: number;
   isNoted: boolean;
 }
@@ -29,13 +33,13 @@ let lastUs = 0;
 const nowUs = () => (lastUs = Math.max(lastUs + 1, Number(process.hrtime.bigint() / 1000n)));
 
 /** Patches `disk` to record how each write can be undone until it is flushed. */
-export function journalWrites(folder: string, disk: Disk): void {
+export function enableWriteJournal(folder: string, disk: Disk): void {
   let journal: number | undefined;
   const noteOf =
-    (file: string): Note =>
+    (file: string): RecordChange =>
     (change, atUs = nowUs()) =>
       appendFileSync((journal ??= openSync(journalIn(folder), 'a')), `\n${JSON.stringify({ ...change, file, atUs })}`);
-  const segments = new Map<string, Appends>();
+  const segments = new Map<string, AppendRun>();
   const open = disk.open.bind(disk);
   const writeText = disk.writeText.bind(disk);
   disk.open = (name, mode) => {
@@ -52,10 +56,13 @@ export function journalWrites(folder: string, disk: Disk): void {
   };
 }
 
-/** Undoes the unflushed writes to the files below `folder`, whose server has ended. Names and truncations stay. */
-export function undoUnflushed(folder: string): void {
+/**
+ * Undoes the unflushed writes to the files below `folder`, whose server must have exited. Changes to file names and
+ * truncations are not undone.
+ */
+export function undoUnflushedWrites(folder: string): void {
   if (!existsSync(journalIn(folder))) return;
-  // A kill can cut an entry short, before its write began.
+  // Skip incomplete lines. A kill can cut an entry short, but the write that it describes had not begun yet.
   const lines = readFileSync(journalIn(folder), 'utf8')
     .split('\n')
     .filter((line) => line.endsWith('}'));
@@ -80,7 +87,7 @@ function idOf(name: string): string {
   return `${ino} ${birthtimeMs}`;
 }
 
-function journaled(file: DiskFile, note: Note, appends: Appends | undefined): DiskFile {
+function journaled(file: DiskFile, note: RecordChange, appends: AppendRun | undefined): DiskFile {
   const write = file.write.bind(file);
   const sync = file.sync.bind(file);
   const datasync = file.datasync.bind(file);
@@ -116,7 +123,7 @@ function journaled(file: DiskFile, note: Note, appends: Appends | undefined): Di
   return file;
 }
 
-function noteOldBytes(file: DiskFile, note: Note, position: number, length: number): void {
+function noteOldBytes(file: DiskFile, note: RecordChange, position: number, length: number): void {
   const bytes = Buffer.alloc(length);
   const count = readFully(file, bytes, 0, length, position);
   if (count < length) note({ kind: 'grown', size: position + count });

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { TestContext } from 'node:test';
 import { freePort } from '../base/free-port.fixture.ts';
-import { directDial } from '../base/address.ts';
+import { directAddressBook } from '../base/address.ts';
 import type { LabDefect } from '../base/defect.ts';
 import { type Log, silentLog } from '../base/log.ts';
 import type { RunningServer } from '../base/running.ts';
@@ -27,7 +27,11 @@ interface Group {
 
 /** A NameServer, a controller and one broker group, all running in this process. */
 export class Cluster {
-  readonly client: RemotingClient = createRemotingClient({ release: 'new', log: silentLog, addressBook: directDial });
+  readonly client: RemotingClient = createRemotingClient({
+    release: 'new',
+    log: silentLog,
+    addressBook: directAddressBook,
+  });
   /** The brokers' warnings, each with its fields. */
   readonly warnings: string[] = [];
   readonly #folder = mkdtempSync(join(tmpdir(), 'controlled-'));
@@ -66,7 +70,7 @@ export class Cluster {
       scanNotActiveBrokerInterval: 500,
       scanInactiveMasterInterval: 500,
     });
-    this.#controllerRunning = await startController({ config, log: silentLog, addressBook: directDial });
+    this.#controllerRunning = await startController({ config, log: silentLog, addressBook: directAddressBook });
   }
 
   async stopController(): Promise<void> {
@@ -90,7 +94,7 @@ export class Cluster {
     });
     const warn: Log['warn'] = (fields, text) => this.warnings.push(`${text} ${JSON.stringify(fields)}`);
     const log: Log = { ...silentLog, warn, child: () => log };
-    this.#brokers.set(name, await startBroker({ config, release: 'new', log, addressBook: directDial, defect }));
+    this.#brokers.set(name, await startBroker({ config, release: 'new', log, addressBook: directAddressBook, defect }));
     return `127.0.0.1:${config.listenPort}`;
   }
 

@@ -26,7 +26,7 @@ export interface CommandLine {
   readonly defect: LabDefect | null;
 }
 
-export function usage(program: string): string {
+export function serverUsageText(program: string): string {
   return `usage: ${program} [-c <file>] [-n <host:port;...>] [-p] [-m] [-h]
   -c,--configFile <file>      configuration file
   -n,--namesrvAddr <list>     NameServers; overrides the file
@@ -39,7 +39,7 @@ export function usage(program: string): string {
 ${' '.repeat(30)}${Object.keys(labDefects).join(`\n${' '.repeat(30)}`)}`;
 }
 
-/** `args` excludes the program name. Throws COMMAND_LINE_INVALID. */
+/** Parses a server's command-line arguments, which must not include the program name. Throws COMMAND_LINE_INVALID. */
 export function parseCommandLine(args: readonly string[]): CommandLine {
   const values = parse(args.map(expandPrefix));
   return {

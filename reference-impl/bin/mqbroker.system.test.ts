@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { directDial } from '../base/address.ts';
+import { directAddressBook } from '../base/address.ts';
 import { silentLog } from '../base/log.ts';
 import { pullFields, sendFields } from '../broker/test-broker.fixture.ts';
 import { parseOffsetMsgId } from '../message/ids.ts';
@@ -57,7 +57,7 @@ for (const [release, flushDiskType] of testVariants([
 ] as const)) {
   test(`${release}, ${flushDiskType}: acknowledged messages survive SIGKILL`, async () => {
     const folder = mkdtempSync(join(tmpdir(), 'mqbroker-'));
-    const client = createRemotingClient({ release, log: silentLog, addressBook: directDial });
+    const client = createRemotingClient({ release, log: silentLog, addressBook: directAddressBook });
     try {
       const file = await writeBrokerConfigFile(folder, { flushDiskType });
       let acknowledged: Map<string, string>;
@@ -112,7 +112,7 @@ async function sendUntilRefused(client: RemotingClient, address: string): Promis
 for (const flushDiskType of testVariants(['ASYNC_FLUSH', 'SYNC_FLUSH'] as const)) {
   test(`${flushDiskType}: a broker whose store is deleted logs one error, rejects sends and exits cleanly`, async () => {
     const folder = mkdtempSync(join(tmpdir(), 'mqbroker-'));
-    const client = createRemotingClient({ release: 'new', log: silentLog, addressBook: directDial });
+    const client = createRemotingClient({ release: 'new', log: silentLog, addressBook: directAddressBook });
     try {
       await using broker = new BrokerProcess('new', await writeBrokerConfigFile(folder, { flushDiskType }));
       const { remoting } = await broker.ready();

@@ -1,15 +1,15 @@
 #!/usr/bin/env node
-import { type BrokerConfig, brokerConfig, brokerFileKeys, brokerTables, brokerWarnings } from '../config/broker.ts';
+import { type BrokerConfig, brokerConfig, brokerFileKeys, brokerKeyTables, brokerWarnings } from '../config/broker.ts';
 import { brokerImportantKeys } from '../config/keys/important.ts';
-import { runRole } from './run-role.ts';
+import { runServerRole } from './run-role.ts';
 
-void runRole<BrokerConfig>({
+void runServerRole<BrokerConfig>({
   name: 'mqbroker',
   fileKeys: brokerFileKeys,
   configFileKey: 'brokerConfigPath',
   printsWithoutHome: false,
   config: brokerConfig,
-  printed: (config) => Object.values(brokerTables).map((table) => [table, config] as const),
+  printed: (config) => Object.values(brokerKeyTables).map((table) => [table, config] as const),
   importantKeys: brokerImportantKeys,
   warnings: brokerWarnings,
   async start(context) {

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
 import { killOnDispose } from '../base/kill-on-dispose.fixture.ts';
 import { freePort } from '../base/free-port.fixture.ts';
-import { directDial } from '../base/address.ts';
+import { directAddressBook } from '../base/address.ts';
 import { silentLog } from '../base/log.ts';
 import { createRemotingClient } from '../remoting/client.ts';
 import { RequestCode } from '../remoting/codes.ts';
@@ -48,7 +48,7 @@ async function start(running: AsyncDisposableStack, file: string, home: string):
 test('a killed controller recovers its committed state, and takes its settings from its file again', async (t) => {
   const { address, file, folder } = await setUp(t);
   await using running = new AsyncDisposableStack();
-  const client = createRemotingClient({ release: 'new', log: silentLog, addressBook: directDial });
+  const client = createRemotingClient({ release: 'new', log: silentLog, addressBook: directAddressBook });
   t.after(() => client.close());
   const ask = (code: number, extFields: Record<string, string>, body = '') =>
     client.invoke(address, { code, extFields, body: Buffer.from(body) }, 3000);

@@ -1,9 +1,14 @@
 #!/usr/bin/env node
 import { SwitchlabError } from '../base/errors.ts';
-import { type ControllerConfig, controllerConfig, controllerFileKeys, controllerTables } from '../config/controller.ts';
-import { runRole } from './run-role.ts';
+import {
+  type ControllerConfig,
+  controllerConfig,
+  controllerFileKeys,
+  controllerKeyTables,
+} from '../config/controller.ts';
+import { runServerRole } from './run-role.ts';
 
-void runRole<ControllerConfig>({
+void runServerRole<ControllerConfig>({
   name: 'mqcontroller',
   fileKeys: controllerFileKeys,
   printsWithoutHome: true,
@@ -11,7 +16,7 @@ void runRole<ControllerConfig>({
     if (release === 'old') throw new SwitchlabError('COMMAND_LINE_INVALID', 'Release old has no controller.');
     return controllerConfig(given);
   },
-  printed: (config) => Object.values(controllerTables).map((table) => [table, config] as const),
+  printed: (config) => Object.values(controllerKeyTables).map((table) => [table, config] as const),
   async start(context) {
     const { startController } = await import('../controller/start.ts');
     return startController(context);

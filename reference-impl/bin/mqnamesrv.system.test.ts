@@ -8,12 +8,12 @@ import { join } from 'node:path';
 import type { Readable } from 'node:stream';
 import { after, test } from 'node:test';
 import { fileURLToPath } from 'node:url';
-import { directDial } from '../base/address.ts';
+import { directAddressBook } from '../base/address.ts';
 import { silentLog } from '../base/log.ts';
 import { createRemotingClient } from '../remoting/client.ts';
 import { RequestCode } from '../remoting/codes.ts';
 import type { ClientTls } from '../remoting/types.ts';
-import { clientTls } from '../tls/client-tls.ts';
+import { createClientTls } from '../tls/client-tls.ts';
 import { readTlsSettings } from '../tls/settings.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'mqnamesrv-'));
@@ -188,14 +188,14 @@ test('-D options in JAVA_OPT_EXT configure TLS', async () => {
   const process = new Process(['-c', file], { ...home, JAVA_OPT_EXT: '-Xmx1g -Dtls.server.mode=enforcing' });
   const { remoting } = await process.ready();
   const ask = async (tls: ClientTls | null) => {
-    const client = createRemotingClient({ release: 'new', log: silentLog, addressBook: directDial, tls });
+    const client = createRemotingClient({ release: 'new', log: silentLog, addressBook: directAddressBook, tls });
     try {
       return (await client.invoke(remoting!, { code: RequestCode.GET_NAMESRV_CONFIG }, deadlineMs)).code;
     } finally {
       await client.close();
     }
   };
-  assert.equal(await ask(clientTls(readTlsSettings(new Map(), 'new'))), 0);
+  assert.equal(await ask(createClientTls(readTlsSettings(new Map(), 'new'))), 0);
   await assert.rejects(ask(null), { code: 'REMOTING_CONNECTION_CLOSED' });
   process.kill('SIGTERM');
   await process.finished();

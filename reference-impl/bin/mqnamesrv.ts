@@ -1,17 +1,22 @@
 #!/usr/bin/env node
 import type { RunningServer } from '../base/running.ts';
-import { type ControllerConfig, controllerConfig, controllerFileKeys, controllerTables } from '../config/controller.ts';
-import { type NamesrvConfig, namesrvConfig, namesrvFileKeys, namesrvTables } from '../config/namesrv.ts';
-import { type RoleContext, runRole } from './run-role.ts';
+import {
+  type ControllerConfig,
+  controllerConfig,
+  controllerFileKeys,
+  controllerKeyTables,
+} from '../config/controller.ts';
+import { type NamesrvConfig, namesrvConfig, namesrvFileKeys, namesrvKeyTables } from '../config/namesrv.ts';
+import { type RoleContext, runServerRole } from './run-role.ts';
 
 /** One file configures both the NameServer and its optional embedded controller. */
 interface ProcessConfig {
   readonly namesrv: Readonly<NamesrvConfig>;
-  /** Null unless enableControllerInNamesrv. */
+  /** The configuration of the embedded controller. Null unless `enableControllerInNamesrv` is set. */
   readonly controller: Readonly<ControllerConfig> | null;
 }
 
-void runRole<ProcessConfig, NamesrvConfig & ControllerConfig>({
+void runServerRole<ProcessConfig, NamesrvConfig & ControllerConfig>({
   name: 'mqnamesrv',
   fileKeys: { ...controllerFileKeys, ...namesrvFileKeys },
   configFileKey: 'configStorePath',
@@ -23,8 +28,8 @@ void runRole<ProcessConfig, NamesrvConfig & ControllerConfig>({
     return { namesrv, controller: namesrv.enableControllerInNamesrv ? controllerConfig(commandLineSettings) : null };
   },
   printed: ({ namesrv, controller }) => [
-    ...Object.values(namesrvTables).map((table) => [table, namesrv] as const),
-    ...(controller === null ? [] : [[controllerTables.ControllerConfig, controller] as const]),
+    ...Object.values(namesrvKeyTables).map((table) => [table, namesrv] as const),
+    ...(controller === null ? [] : [[controllerKeyTables.ControllerConfig, controller] as const]),
   ],
   start,
   bootText({ config, release, configFile }, running) {

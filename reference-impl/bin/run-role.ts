@@ -1,5 +1,5 @@
 import { takeCoverage } from 'node:v8';
-import { type AddressBook, directDial, readAddressBook } from '../base/address.ts';
+import { type AddressBook, directAddressBook, readAddressBook } from '../base/address.ts';
 import { javaProperties } from '../base/java-options.ts';
 import { systemClock } from '../base/clock.ts';
 import type { LabDefect } from '../base/defect.ts';
@@ -14,8 +14,8 @@ import { applyProperties } from '../config/apply.ts';
 import { type KeyTable, releaseHasKey } from '../config/key-table.ts';
 import { readProperties } from '../config/properties.ts';
 import type { ProcessTls } from '../remoting/types.ts';
-import { processTls } from '../tls/process-tls.ts';
-import { type CommandLine, parseCommandLine, usage } from './command-line.ts';
+import { createProcessTls } from '../tls/process-tls.ts';
+import { type CommandLine, parseCommandLine, serverUsageText } from './command-line.ts';
 
 type RoleName = 'mqnamesrv' | 'mqcontroller' | 'mqbroker';
 
@@ -31,13 +31,16 @@ export interface RoleContext<C> {
 }
 
 /**
- * The role-specific parts of a server program; `runRole` does the rest. `C` is the role's configuration, and `F` the
- * keys that its file can set.
+ * The role-specific parts of a server program; `runServerRole` does the rest. `C` is the role's configuration, and `F`
+ * the keys that its file can set.
  */
 export interface RoleProgram<C extends object, F extends object = C> {
   readonly name: RoleName;
   readonly fileKeys: KeyTable;
-  /** The key that holds the -c path, to which config updates are saved. A controller has none. */
+  /**
+   * The name of the setting that holds the path given by -c, to which configuration updates are saved. A controller has
+   * no such setting.
+   */
   readonly configFileKey?: string;
   /** Whether -p and -m work without ROCKETMQ_HOME. False only for the broker. */
   readonly printsWithoutHome: boolean;
@@ -48,7 +51,10 @@ export interface RoleProgram<C extends object, F extends object = C> {
   readonly importantKeys?: readonly string[];
   /** Warnings about settings that are valid but leave the server unusable. */
   warnings?(config: Readonly<C>): readonly SwitchlabError[];
-  /** Starts the role. Import the server code dynamically here, so that -h, -p and config errors need not load it. */
+  /**
+   * Starts the role. An implementation should import the server code dynamically, so that -h, -p and configuration
+   * errors need not load it.
+   */
   start(context: RoleContext<C>): Promise<RunningServer>;
   /** The text that Apache RocketMQ prints on standard output after starting. */
   bootText(context: RoleContext<C>, running: RunningServer): string;
@@ -72,7 +78,7 @@ const coveragePeriodMs = 1000;
  * line. Stops cleanly on SIGTERM and SIGINT. A failed start is reported on standard error and exits with Apache
  * RocketMQ's code.
  */
-export async function runRole<C extends object, F extends object = C>(program: RoleProgram<C, F>): Promise<void> {
+export async function runServerRole<C extends object, F extends object = C>(program: RoleProgram<C, F>): Promise<void> {
   const log = createLog(program.name);
   process.on('uncaughtException', (error) => {
     log.error({ err: error }, 'uncaught error');
@@ -81,7 +87,7 @@ export async function runRole<C extends object, F extends object = C>(program: R
   if (process.env.NODE_V8_COVERAGE !== undefined) setInterval(takeCoverage, coveragePeriodMs).unref();
   try {
     const line = parseCommandLine(process.argv.slice(2));
-    if (line.help) print(usage(program.name));
+    if (line.help) print(serverUsageText(program.name));
     else await startRole(program, line, log);
   } catch (thrown) {
     fail(program.name, thrown);
@@ -104,10 +110,10 @@ async function startRole<C extends object, F extends object>(
     config,
     release: line.release,
     log,
-    addressBook: line.addressBook === undefined ? directDial : readAddressBook(line.addressBook),
+    addressBook: line.addressBook === undefined ? directAddressBook : readAddressBook(line.addressBook),
     defect: line.defect,
     configFile: line.configFile ?? '',
-    tls: processTls(javaProperties(process.env), {
+    tls: createProcessTls(javaProperties(process.env), {
       release: line.release,
       log,
       isBroker: program.name === 'mqbroker',
@@ -193,7 +199,7 @@ function stopAtSignal(starting: Promise<RunningServer>, log: Log): void {
 
 function fail(name: RoleName, thrown: unknown): never {
   const known = thrown instanceof SwitchlabError ? thrown : undefined;
-  if (known?.code === 'COMMAND_LINE_INVALID') print(usage(name));
+  if (known?.code === 'COMMAND_LINE_INVALID') print(serverUsageText(name));
   process.stderr.write(`${known?.describe() ?? (thrown instanceof Error ? thrown.stack : errorText(thrown))}\n`);
   // Apache's controller exits with 255 even when ROCKETMQ_HOME is missing.
   const code = name === 'mqcontroller' && known?.code === 'ROCKETMQ_HOME_MISSING' ? 255 : undefined;

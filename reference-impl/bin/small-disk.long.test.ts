@@ -9,7 +9,7 @@ import { mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
-import { directDial } from '../base/address.ts';
+import { directAddressBook } from '../base/address.ts';
 import { systemDisk } from '../base/disk.ts';
 import { silentLog } from '../base/log.ts';
 import { pullFields, sendFields, until } from '../broker/test-broker.fixture.ts';
@@ -176,7 +176,7 @@ function runOnSmallDisk(t: TestContext): void {
 test(`a broker stores ${storedBytes / mib} MiB on a disk of ${diskBytes / mib} MiB without growing in memory`, async (t) => {
   if (systemDisk.totalBytes(tmpdir()) > diskBytes) return runOnSmallDisk(t);
   const folder = mkdtempSync(join(tmpdir(), 'small-disk-'));
-  const client = createRemotingClient({ release: 'new', log: silentLog, addressBook: directDial });
+  const client = createRemotingClient({ release: 'new', log: silentLog, addressBook: directAddressBook });
   t.after(async () => {
     await client.close();
     rmSync(folder, { recursive: true, force: true });

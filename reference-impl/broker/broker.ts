@@ -3,7 +3,7 @@ import type { Clock } from '../base/clock.ts';
 import type { Log } from '../base/log.ts';
 import type { Release } from '../base/release.ts';
 import type { BrokerConfig } from '../config/broker.ts';
-import type { Host } from '../message/types.ts';
+import type { IpEndpoint } from '../message/types.ts';
 import type { RemotingClient, RequestHandler } from '../remoting/types.ts';
 import type { MessageStore } from '../store/types.ts';
 import type { ActingMaster } from './acting/acting-master.ts';
@@ -15,17 +15,17 @@ import type { GroupTable } from './groups/group-table.ts';
 import type { ExportedMetrics } from './metrics/types.ts';
 import type { OffsetTable } from './offsets/offset-table.ts';
 import type { RequestModes } from './pop/assignment/request-modes.ts';
-import type { OrderTable } from './pop/order-table.ts';
+import type { OrderlyPopTable } from './pop/order-table.ts';
 import type { NamesrvRegistrar } from './registration/registration.ts';
 import type { BrokerRole } from './role/types.ts';
 import type { ScheduleService } from './schedule/schedule-service.ts';
 import type { LiveBrokerSettings } from './settings.ts';
-import type { MappingTable } from './static-topics/mapping-table.ts';
+import type { StaticTopicMappings } from './static-topics/mapping-table.ts';
 import type { BrokerStats } from './stats/broker-stats.ts';
 import type { TimerService } from './timer/timer-service.ts';
 import type { TopicTable } from './topics/topic-table.ts';
 import type { TransactionMetrics } from './transactions/transaction-metrics.ts';
-import type { Transactions } from './transactions/transactions.ts';
+import type { TransactionManager } from './transactions/transactions.ts';
 
 /** The state and services that a broker's request handlers share. */
 export interface Broker {
@@ -39,19 +39,19 @@ export interface Broker {
   /** The advertised address, `brokerIP1:listenPort`. */
   readonly address: string;
   /** The advertised address in the form stored in records. */
-  readonly storeHost: Host;
-  /** ms since the epoch */
+  readonly storeHost: IpEndpoint;
+  /** When the broker started, in ms since the epoch. */
   readonly bootTimestamp: number;
   readonly store: MessageStore;
   readonly role: BrokerRole;
   readonly acting: ActingMaster;
   readonly topics: TopicTable;
   /** Queue mappings of static topics (release 5). */
-  readonly mappings: MappingTable;
+  readonly mappings: StaticTopicMappings;
   readonly groups: GroupTable;
   readonly offsets: OffsetTable;
   /** In-flight messages of orderly POP consumers. */
-  readonly orders: OrderTable;
+  readonly orders: OrderlyPopTable;
   readonly requestModes: RequestModes;
   readonly clients: Clients;
   /** SQL92 filters of consumer groups. */
@@ -59,7 +59,7 @@ export interface Broker {
   readonly locks: QueueLocks;
   readonly schedule: ScheduleService;
   readonly timer: TimerService;
-  readonly transactions: Transactions;
+  readonly transactions: TransactionManager;
   readonly transactionMetrics: TransactionMetrics;
   readonly registration: NamesrvRegistrar;
   readonly stats: BrokerStats;
@@ -70,7 +70,7 @@ export interface Broker {
   readonly access: readonly AccessControl[];
 }
 
-export type Handlers = Readonly<Record<number, RequestHandler>>;
+export type RequestHandlersByCode = Readonly<Record<number, RequestHandler>>;
 
 export function isSlave(broker: Broker): boolean {
   return broker.role.name === 'SLAVE';

@@ -6,21 +6,28 @@ import { resetOffsetHandlers } from './operations/reset-offset.ts';
 import { rocksdbHandlers } from './operations/rocksdb-handlers.ts';
 import { runtimeInfoHandlers } from './operations/runtime-info.ts';
 import { statisticsHandlers } from './operations/statistics-handlers.ts';
-import type { Broker, Handlers } from './broker.ts';
+import type { Broker, RequestHandlersByCode } from './broker.ts';
 import { clientHandlers } from './clients/handlers.ts';
 import { groupHandlers } from './groups/handlers.ts';
 import { offsetHandlers } from './offsets/handlers.ts';
 import { offsetToolHandlers } from './offsets/tool-handlers.ts';
-import type { PullPath } from './pull/pull-path.ts';
+import type { PullMessageHandler } from './pull/pull-path.ts';
 import { roleHandlers } from './role/handlers.ts';
 import { sendBackHandlers } from './send/send-back.ts';
-import type { SendPath } from './send/send-path.ts';
+import type { SendMessageHandler } from './send/send-path.ts';
 import { staticTopicHandlers } from './static-topics/handlers.ts';
 import type { BrokerService } from './service.ts';
 import { topicHandlers } from './topics/handlers.ts';
 
-/** Handlers for both ports. The VIP channel port serves only these, not the requests that can be suspended. */
-export function fastPortHandlers(broker: Broker, sendPath: SendPath, services: readonly BrokerService[]): Handlers {
+/**
+ * Returns the handlers that both ports share. The fast (VIP channel) port serves only these; it does not serve requests
+ * that can be suspended, such as pulls.
+ */
+export function fastPortHandlers(
+  broker: Broker,
+  sendPath: SendMessageHandler,
+  services: readonly BrokerService[],
+): RequestHandlersByCode {
   const { release, role, store } = broker;
   return {
     ...sendPath.handlers(),
@@ -45,6 +52,9 @@ export function fastPortHandlers(broker: Broker, sendPath: SendPath, services: r
 }
 
 /** The additional handlers of the main port. */
-export function mainPortHandlers(pullPath: PullPath, services: readonly BrokerService[]): Handlers {
+export function mainPortHandlers(
+  pullPath: PullMessageHandler,
+  services: readonly BrokerService[],
+): RequestHandlersByCode {
   return Object.assign({}, pullPath.handlers(), ...services.map((service) => service.mainPortHandlers));
 }

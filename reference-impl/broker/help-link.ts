@@ -5,6 +5,6 @@ const page = {
   new: 'https://rocketmq.apache.org/docs/bestPractice/06FAQ',
 } as const;
 
-export function withFaq(text: string, release: Release): string {
+export function appendFaqLink(text: string, release: Release): string {
   return `${text}\nSee ${page[release]} for further details.`;
 }

@@ -6,7 +6,7 @@ import { type TestContext, test } from 'node:test';
 import { ManualClock } from '../base/manual-clock.fixture.ts';
 import { type Log, silentLog } from '../base/log.ts';
 import { encodeProperties } from '../message/properties.ts';
-import { pendingText } from '../message/pending/pending.ts';
+import { formatPendingCounts } from '../message/pending/pending.ts';
 import { openStore } from '../store/open.ts';
 import { freshStore, testMessage, storeOptions } from '../store/store.fixture.ts';
 import type { MessageStore } from '../store/types.ts';
@@ -106,9 +106,9 @@ test('a count that hit the scan limit is marked as inexact', async (t) => {
 
 test('pendingText is null if nothing is pending, and otherwise lists the counts', () => {
   const none = exactly(0);
-  assert.equal(pendingText({ timerMessages: none, popCheckPoints: none }), null);
+  assert.equal(formatPendingCounts({ timerMessages: none, popCheckPoints: none }), null);
   assert.equal(
-    pendingText({
+    formatPendingCounts({
       timerMessages: { atLeast: 7, isExact: false },
       popCheckPoints: exactly(2),
     }),

@@ -1,6 +1,6 @@
-import { countPending, type PendingCounts, pendingText } from '../message/pending/pending.ts';
-import type { PendingSource } from '../message/pending/source.ts';
-import { readTimerMarks } from '../message/pending/timer-marks.ts';
+import { countPendingMessages, type PendingMessageCounts, formatPendingCounts } from '../message/pending/pending.ts';
+import type { PendingMessageSource } from '../message/pending/source.ts';
+import { readTimerCheckpoint } from '../message/pending/timer-marks.ts';
 import { decodeRecord } from '../message/record.ts';
 import type { MessageStore } from '../store/types.ts';
 import type { Broker } from './broker.ts';
@@ -11,8 +11,8 @@ export function countPendingInStore(
   offsets: OffsetTable,
   root: string,
   recordsMax?: number,
-): PendingCounts {
-  const source: PendingSource = {
+): PendingMessageCounts {
+  const source: PendingMessageSource = {
     store: {
       queues: () => store.queues(),
       minOffsetInQueue: (topic, queueId) => store.minOffsetInQueue(topic, queueId),
@@ -23,16 +23,16 @@ export function countPendingInStore(
       },
     },
     committed: (group, topic, queueId) => offsets.query(group, topic, queueId),
-    timer: readTimerMarks(root),
+    timer: readTimerCheckpoint(root),
   };
-  return countPending(source, recordsMax);
+  return countPendingMessages(source, recordsMax);
 }
 
 /** Logs a warning if the store has pending messages that this broker cannot deliver because it has no timer. */
 export function warnOfUndeliverable({ timer, store, offsets, config, log }: Broker): void {
   if (timer.isOn) return;
   const pending = countPendingInStore(store, offsets, config.storePathRootDir);
-  const text = pendingText(pending);
+  const text = formatPendingCounts(pending);
   if (text === null) return;
   const remedy = 'They stay in the store until a broker of release 5 opens it with timerWheelEnable = true.';
   log.warn({ ...pending }, `The store has ${text}, which this broker does not deliver. ${remedy}`);

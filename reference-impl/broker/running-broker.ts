@@ -1,15 +1,15 @@
 import { everyConfiguredPeriod, type Timer } from '../base/clock.ts';
-import { type Broker, type Handlers, isSlave } from './broker.ts';
+import { type Broker, type RequestHandlersByCode, isSlave } from './broker.ts';
 import { fastPortHandlers, mainPortHandlers } from './handlers.ts';
-import { PullPath } from './pull/pull-path.ts';
+import { PullMessageHandler } from './pull/pull-path.ts';
 import { scanHeldPulls } from './pull/scan-held-pulls.ts';
-import { SendPath } from './send/send-path.ts';
+import { SendMessageHandler } from './send/send-path.ts';
 import type { BrokerService } from './service.ts';
 import { brokerServices } from './services.ts';
 import { AdminChangeReplicator } from './slave/admin-change-replicator.ts';
-import { MetadataCopy } from './slave/metadata-copy.ts';
-import { LogicalRequests } from './static-topics/logical-requests.ts';
-import { OtherBrokers } from './static-topics/other-brokers.ts';
+import { SlaveMetadataCopier } from './slave/metadata-copy.ts';
+import { StaticTopicRequestAdapter } from './static-topics/logical-requests.ts';
+import { BrokerForwarder } from './static-topics/other-brokers.ts';
 import { restoreTopicsFromLog } from './topics/restore-topics.ts';
 
 /** Interval of the check for timed-out sends. The shortest documented timeout is 3 s. */
@@ -18,27 +18,30 @@ const firstOffsetFlushMs = 10_000;
 
 /** A broker's handlers and services, without its network ports, which the caller opens. */
 export class RunningBroker {
-  /** Served by both ports. */
-  readonly handlers: Handlers;
-  /** Served by the main port: all of `handlers`, plus the requests that can be suspended. */
-  readonly mainPortHandlers: Handlers;
+  /** The request handlers that both ports serve. */
+  readonly handlers: RequestHandlersByCode;
+  /** The request handlers of the main port: all of `handlers`, plus those for requests that can be suspended. */
+  readonly mainPortHandlers: RequestHandlersByCode;
   readonly #broker: Broker;
-  readonly #sendPath: SendPath;
-  readonly #pullPath: PullPath;
+  readonly #sendPath: SendMessageHandler;
+  readonly #pullPath: PullMessageHandler;
   readonly #services: readonly BrokerService[];
-  readonly #copy: MetadataCopy;
+  readonly #copy: SlaveMetadataCopier;
   #timers: readonly Timer[];
 
   constructor(broker: Broker) {
-    const sendPath = new SendPath(broker);
-    const pullPath = new PullPath(broker);
+    const sendPath = new SendMessageHandler(broker);
+    const pullPath = new PullMessageHandler(broker);
     this.#broker = broker;
     this.#sendPath = sendPath;
     this.#pullPath = pullPath;
     this.#services = brokerServices({ broker, sendPath, pullPath });
-    this.#copy = new MetadataCopy(broker);
+    this.#copy = new SlaveMetadataCopier(broker);
     const handlers = new AdminChangeReplicator(broker).wrap(fastPortHandlers(broker, sendPath, this.#services));
-    const logical = new LogicalRequests(broker.mappings, new OtherBrokers(() => broker.config, broker.remotingClient));
+    const logical = new StaticTopicRequestAdapter(
+      broker.mappings,
+      new BrokerForwarder(() => broker.config, broker.remotingClient),
+    );
     this.handlers = logical.wrap(handlers);
     this.mainPortHandlers = logical.wrap({ ...handlers, ...mainPortHandlers(pullPath, this.#services) });
     this.#timers = this.#connect();

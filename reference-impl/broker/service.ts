@@ -1,11 +1,11 @@
-import type { Handlers } from './broker.ts';
+import type { RequestHandlersByCode } from './broker.ts';
 
 /** A broker component with its own request handlers, background work and files. */
 export interface BrokerService {
-  /** Served by both ports. */
-  readonly handlers: Handlers;
+  /** The request handlers that both ports serve. */
+  readonly handlers: RequestHandlersByCode;
   /** Handlers for requests that can be suspended, which the VIP channel port does not serve. */
-  readonly mainPortHandlers?: Handlers;
+  readonly mainPortHandlers?: RequestHandlersByCode;
   /** Called once the broker is serving. */
   start(): void;
   /** Called first in a graceful shutdown, while still serving, to pass state to the broker that takes over. */

@@ -2,22 +2,28 @@ import { withoutSecrets } from '../access/secrets.ts';
 import type { Log } from '../base/log.ts';
 import type { Release } from '../base/release.ts';
 import { type BrokerConfig, brokerFileKeys } from '../config/broker.ts';
-import { type LiveConfig, liveConfig } from '../config/live.ts';
+import { type LiveConfig, createLiveConfig } from '../config/live.ts';
 import { brokerFieldMapping } from '../config/java-field-names.ts';
 import { type PropertyLine, parseProperties } from '../config/properties.ts';
 import { TableVersion } from './config-files/data-version.ts';
-import { bloom } from './filters/bloom.ts';
+import { createBloomFilter } from './filters/bloom.ts';
 
 /** A running broker's configuration, which GET_BROKER_CONFIG reads and UPDATE_BROKER_CONFIG changes. */
 export class LiveBrokerSettings {
   readonly version = new TableVersion();
   readonly #live: LiveConfig<BrokerConfig>;
 
-  /** Updates are saved to the file that the broker was started with (`brokerConfigPath`), if any. */
+  /**
+   * Creates the live settings. Updates are saved to the file that the broker was started with (`brokerConfigPath`), if
+   * there is one.
+   */
   constructor(release: Release, config: Readonly<BrokerConfig>, log: Log) {
     const { brokerConfigPath: file, maxErrorRateOfBloomFilter, expectConsumerNumUseFilter } = config;
-    const shownAs = brokerFieldMapping(release, bloom(maxErrorRateOfBloomFilter, expectConsumerNumUseFilter).bitNum);
-    this.#live = liveConfig(brokerFileKeys, release, config, file, log, file, shownAs);
+    const shownAs = brokerFieldMapping(
+      release,
+      createBloomFilter(maxErrorRateOfBloomFilter, expectConsumerNumUseFilter).bitNum,
+    );
+    this.#live = createLiveConfig(brokerFileKeys, release, config, file, log, file, shownAs);
   }
 
   get current(): Readonly<BrokerConfig> {
@@ -55,7 +61,7 @@ export function parseConfigUpdate(body: Buffer | null): PropertyLine[] {
 }
 
 /** Whether an update contains a key from `configBlackList`, which release 5 refuses to change. */
-export function blackListed(config: BrokerConfig, pairs: readonly PropertyLine[]): boolean {
+export function hasBlacklistedKey(config: BrokerConfig, pairs: readonly PropertyLine[]): boolean {
   const refused = new Set([...config.configBlackList.split(';'), 'rocketmqHome']);
   return pairs.some((pair) => refused.has(pair.key));
 }

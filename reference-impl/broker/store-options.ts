@@ -5,7 +5,7 @@ import type { Release } from '../base/release.ts';
 import type { BrokerConfig } from '../config/broker.ts';
 import type { DLedgerPaths, QueueType, StoreOptions } from '../store/types.ts';
 
-/** Settings that can change at runtime are getters. */
+/** Builds the options of the message store. Settings that can change at runtime are passed as getters. */
 export function storeOptions(
   config: () => Readonly<BrokerConfig>,
   release: Release,

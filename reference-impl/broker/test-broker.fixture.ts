@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { freePort } from '../base/free-port.fixture.ts';
-import { directDial } from '../base/address.ts';
+import { directAddressBook } from '../base/address.ts';
 import { type Clock, systemClock } from '../base/clock.ts';
 import { type Log, silentLog } from '../base/log.ts';
 import type { Release } from '../base/release.ts';
@@ -49,14 +49,19 @@ export async function startTestBroker(
   const remove = () => {
     if (store === undefined) rmSync(storePathRootDir, { recursive: true, force: true });
   };
-  const running = await startBroker({ config, release, log, addressBook: directDial, clock, defect: null }).catch(
-    (thrown) => {
-      remove();
-      throw thrown;
-    },
-  );
+  const running = await startBroker({
+    config,
+    release,
+    log,
+    addressBook: directAddressBook,
+    clock,
+    defect: null,
+  }).catch((thrown) => {
+    remove();
+    throw thrown;
+  });
   const address = running.addresses.remoting!;
-  const client = createRemotingClient({ release, log: silentLog, addressBook: directDial });
+  const client = createRemotingClient({ release, log: silentLog, addressBook: directAddressBook });
   const ask: TestBroker['ask'] = (code, extFields = null, body = '') => {
     return client.invoke(address, { code, extFields, body: body === '' ? null : Buffer.from(body) }, askTimeoutMs);
   };

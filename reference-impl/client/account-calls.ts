@@ -9,9 +9,9 @@ import {
 import { parseFastjson } from '../base/fastjson.ts';
 import type { HeaderInit } from '../remoting/header.ts';
 import type { RemotingClient } from '../remoting/types.ts';
-import { bareCommand, call, jsonBody } from './call.ts';
+import { commandWithoutFields, callCommand, parseJsonBody } from './call.ts';
 
-const getBrokerClusterAclConfig = bareCommand(RequestCode.GET_BROKER_CLUSTER_ACL_CONFIG);
+const getBrokerClusterAclConfig = commandWithoutFields(RequestCode.GET_BROKER_CLUSTER_ACL_CONFIG);
 
 /** An account's fields, named as in plain_acl.yml, with comma-separated lists. Omitted fields are unchanged. */
 export type AccountChange = HeaderInit<typeof updateAndCreateAclConfig.request>;
@@ -20,7 +20,7 @@ export interface AccountVersions {
   readonly clusterName: string;
   readonly brokerName: string;
   readonly brokerAddr: string;
-  /** Keyed by path. `timestamp` is in ms since the epoch. */
+  /** The version of each ACL file, keyed by path. `timestamp` is in ms since the epoch. */
   readonly files: ReadonlyMap<string, { readonly counter: number; readonly timestamp: number }>;
 }
 
@@ -35,29 +35,30 @@ export interface AccountCalls {
   putAccount(address: string, account: AccountChange): Promise<void>;
   deleteAccount(address: string, accessKey: string): Promise<void>;
   /**
+   * Replaces the global address allow list.
    * @param patterns a comma-separated list
-   * @param file the ACL file, or null for the default one
+   * @param file the ACL file to change, or null for the default file
    */
   putWhiteAddresses(address: string, patterns: string, file: string | null): Promise<void>;
   accountVersions(address: string): Promise<AccountVersions>;
-  /** Release 4.9 only. */
+  /** Returns all accounts of a broker. Only release 4.9 supports this. */
   accounts(address: string): Promise<StoredAccounts>;
 }
 
 export function createAccountCalls(remoting: RemotingClient): AccountCalls {
   return {
     async putAccount(address, account) {
-      await call(remoting, address, updateAndCreateAclConfig, account);
+      await callCommand(remoting, address, updateAndCreateAclConfig, account);
     },
     async deleteAccount(address, accessKey) {
-      await call(remoting, address, deleteAclConfig, { accessKey });
+      await callCommand(remoting, address, deleteAclConfig, { accessKey });
     },
     async putWhiteAddresses(address, globalWhiteAddrs, aclFileFullPath) {
-      await call(remoting, address, updateGlobalWhiteAddrsConfig, { globalWhiteAddrs, aclFileFullPath });
+      await callCommand(remoting, address, updateGlobalWhiteAddrsConfig, { globalWhiteAddrs, aclFileFullPath });
     },
     async accountVersions(address) {
       const { clusterName, brokerName, brokerAddr, allAclFileVersion } = (
-        await call(remoting, address, getBrokerClusterAclInfo, {})
+        await callCommand(remoting, address, getBrokerClusterAclInfo, {})
       ).header;
       const files = readStringKeyedMap(parseFastjson(allAclFileVersion ?? '{}'), 'allAclFileVersion', (value) => {
         const version = fieldsOf(value, 'DataVersion');
@@ -66,7 +67,9 @@ export function createAccountCalls(remoting: RemotingClient): AccountCalls {
       return { clusterName: clusterName ?? '', brokerName: brokerName ?? '', brokerAddr: brokerAddr ?? '', files };
     },
     async accounts(address) {
-      return jsonBody((await call(remoting, address, getBrokerClusterAclConfig, {})).body) as StoredAccounts;
+      return parseJsonBody(
+        (await callCommand(remoting, address, getBrokerClusterAclConfig, {})).body,
+      ) as StoredAccounts;
     },
   };
 }

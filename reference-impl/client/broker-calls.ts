@@ -1,4 +1,4 @@
-import { hostText } from '../message/host.ts';
+import { formatHost } from '../message/host.ts';
 import { parseOffsetMsgId } from '../message/ids.ts';
 import { decodeRecords } from '../message/record.ts';
 import type { StoredMessage } from '../message/types.ts';
@@ -15,14 +15,14 @@ import { viewMessageById } from '../remoting/commands/admin/view-message-by-id.t
 import { objectKeyEntries } from '../base/fastjson.ts';
 import { required } from '../remoting/header.ts';
 import type { RemotingClient } from '../remoting/types.ts';
-import { bareCommand, call, jsonBody } from './call.ts';
-import { pull, type PullRequest, type PullResult, type QueueRange, readQueue } from './pull.ts';
+import { commandWithoutFields, callCommand, parseJsonBody } from './call.ts';
+import { pullMessages, type PullRequest, type PullResult, type QueueRange, readQueueRange } from './pull.ts';
 import type { MessageQueue } from './queues.ts';
 
-const getAllTopicConfig = bareCommand(RequestCode.GET_ALL_TOPIC_CONFIG);
-const getBrokerRuntimeInfo = bareCommand(RequestCode.GET_BROKER_RUNTIME_INFO);
-const getBrokerEpochCache = bareCommand(RequestCode.GET_BROKER_EPOCH_CACHE);
-const getBrokerHaStatus = bareCommand(RequestCode.GET_BROKER_HA_STATUS);
+const getAllTopicConfig = commandWithoutFields(RequestCode.GET_ALL_TOPIC_CONFIG);
+const getBrokerRuntimeInfo = commandWithoutFields(RequestCode.GET_BROKER_RUNTIME_INFO);
+const getBrokerEpochCache = commandWithoutFields(RequestCode.GET_BROKER_EPOCH_CACHE);
+const getBrokerHaStatus = commandWithoutFields(RequestCode.GET_BROKER_HA_STATUS);
 
 export interface TopicConfig {
   readonly topicName: string;
@@ -31,7 +31,7 @@ export interface TopicConfig {
   readonly perm: number;
   readonly order?: boolean;
   readonly topicSysFlag?: number;
-  /** `+key=value,-key`. Release 5 only. */
+  /** Changes to the topic's attributes, in the form `+key=value,-key`. Only release 5 supports them. */
   readonly attributes?: string;
 }
 
@@ -54,12 +54,12 @@ export interface MessageQuery {
   readonly topic: string;
   readonly key: string;
   readonly maxNum: number;
-  /** Store time, ms since the epoch. */
+  /** The range of store times to search, in ms since the epoch. */
   readonly beginTimestamp: number;
   readonly endTimestamp: number;
 }
 
-/** `endOffset` of the last entry is Infinity. */
+/** One epoch of a broker's log. The `endOffset` of the last entry is Infinity. */
 export interface EpochEntry {
   readonly epoch: number;
   readonly startOffset: number;
@@ -69,7 +69,7 @@ export interface EpochEntry {
 export interface BrokerEpochs {
   readonly clusterName: string;
   readonly brokerName: string;
-  /** The role id, which is 0 for the master. */
+  /** The broker's id in its current role, which is 0 for the master. */
   readonly brokerId: number;
   readonly epochList: readonly EpochEntry[];
   readonly maxOffset: number;
@@ -102,24 +102,30 @@ export interface HaStatus {
 /** Requests to one broker, by address. Each throws `RefusedError` if the broker refuses. */
 export interface BrokerCalls {
   createTopic(address: string, topic: TopicConfig): Promise<void>;
-  /** Also succeeds if the topic does not exist. */
+  /** Deletes a topic. Also succeeds if the topic does not exist. */
   deleteTopic(address: string, topic: string): Promise<void>;
   topicConfigs(address: string): Promise<Readonly<Record<string, Omit<TopicConfig, 'topicName'>>>>;
-  /** GET_BROKER_RUNTIME_INFO: every value is text. */
+  /** Returns the broker's runtime statistics (GET_BROKER_RUNTIME_INFO). Every value is a string. */
   brokerRuntimeInfo(address: string): Promise<Readonly<Record<string, string>>>;
   minOffset(address: string, topic: string, queueId: number): Promise<number>;
   maxOffset(address: string, topic: string, queueId: number): Promise<number>;
   topicStats(address: string, topic: string): Promise<readonly TopicOffset[]>;
-  /** The commit log offsets in up to `count` entries of a queue. Even a slave that serves no consumers answers. */
+  /**
+   * Returns the commit log offsets that up to `count` entries of a consume queue point to. Even a slave that serves no
+   * consumers answers this request.
+   */
   queueEntries(address: string, page: QueuePage): Promise<number[]>;
-  /** Null from a 4.9 broker, which does not report it. */
+  /** Returns a topic's rate of incoming messages per second, or null for a 4.9 broker, which does not report it. */
   topicPutTps(address: string, topic: string): Promise<number | null>;
   brokerEpoch(address: string): Promise<BrokerEpochs>;
   haStatus(address: string): Promise<HaStatus>;
   /** Fetches a message from the broker whose address is encoded in the id. */
   viewMessage(offsetMsgId: string): Promise<StoredMessage>;
   messageAt(address: string, physicalOffset: number): Promise<StoredMessage>;
-  /** Finds messages by key hash, oldest first, so callers must compare the keys. No match is refused with code 22. */
+  /**
+   * Finds messages by the hash of a key, oldest first. Hashes can collide, so callers must compare the keys. If nothing
+   * matches, the broker refuses with code 22.
+   */
   queryMessage(address: string, query: MessageQuery): Promise<readonly StoredMessage[]>;
   pull(address: string, request: PullRequest): Promise<PullResult>;
   readQueue(address: string, range: QueueRange): AsyncGenerator<readonly StoredMessage[]>;
@@ -132,11 +138,11 @@ interface TopicStatsTable {
 
 export function createBrokerCalls(remoting: RemotingClient): BrokerCalls {
   async function topicStats(address: string, topic: string): Promise<TopicStatsTable> {
-    return jsonBody((await call(remoting, address, getTopicStatsInfo, { topic })).body) as TopicStatsTable;
+    return parseJsonBody((await callCommand(remoting, address, getTopicStatsInfo, { topic })).body) as TopicStatsTable;
   }
 
   async function messageAt(address: string, physicalOffset: number): Promise<StoredMessage> {
-    const { body } = await call(remoting, address, viewMessageById, { offset: physicalOffset });
+    const { body } = await callCommand(remoting, address, viewMessageById, { offset: physicalOffset });
     const message = body === null ? undefined : decodeRecords(body)[0];
     if (message === undefined) throw new SwitchlabError('BODY_MALFORMED', `${address} answered without a record.`);
     return message;
@@ -155,24 +161,24 @@ export function createBrokerCalls(remoting: RemotingClient): BrokerCalls {
         order: topic.order ?? false,
         attributes: topic.attributes,
       };
-      await call(remoting, address, updateAndCreateTopic, header);
+      await callCommand(remoting, address, updateAndCreateTopic, header);
     },
     async deleteTopic(address, topic) {
-      await call(remoting, address, deleteTopicInBroker, { topic });
+      await callCommand(remoting, address, deleteTopicInBroker, { topic });
     },
     async topicConfigs(address) {
-      const { body } = await call(remoting, address, getAllTopicConfig, {});
-      return (jsonBody(body) as { topicConfigTable: Record<string, TopicConfig> }).topicConfigTable;
+      const { body } = await callCommand(remoting, address, getAllTopicConfig, {});
+      return (parseJsonBody(body) as { topicConfigTable: Record<string, TopicConfig> }).topicConfigTable;
     },
     async brokerRuntimeInfo(address) {
-      const { body } = await call(remoting, address, getBrokerRuntimeInfo, {});
-      return (jsonBody(body) as { table: Record<string, string> }).table;
+      const { body } = await callCommand(remoting, address, getBrokerRuntimeInfo, {});
+      return (parseJsonBody(body) as { table: Record<string, string> }).table;
     },
     async minOffset(address, topic, queueId) {
-      return required((await call(remoting, address, getMinOffset, { topic, queueId })).header.offset, 'offset');
+      return required((await callCommand(remoting, address, getMinOffset, { topic, queueId })).header.offset, 'offset');
     },
     async maxOffset(address, topic, queueId) {
-      return required((await call(remoting, address, getMaxOffset, { topic, queueId })).header.offset, 'offset');
+      return required((await callCommand(remoting, address, getMaxOffset, { topic, queueId })).header.offset, 'offset');
     },
     async topicStats(address, topic) {
       const { offsetTable } = await topicStats(address, topic);
@@ -181,15 +187,17 @@ export function createBrokerCalls(remoting: RemotingClient): BrokerCalls {
       });
     },
     async queueEntries(address, page) {
-      const { body } = await call(remoting, address, queryConsumeQueue, page);
+      const { body } = await callCommand(remoting, address, queryConsumeQueue, page);
       // A broker sends no body for an index outside the queue.
-      const { queueData = [] } = (body === null ? {} : jsonBody(body)) as { queueData?: { physicOffset: number }[] };
+      const { queueData = [] } = (body === null ? {} : parseJsonBody(body)) as {
+        queueData?: { physicOffset: number }[];
+      };
       return queueData.map(({ physicOffset }) => physicOffset);
     },
     topicPutTps: async (address, topic) => (await topicStats(address, topic)).topicPutTps ?? null,
     async brokerEpoch(address) {
-      const { body } = await call(remoting, address, getBrokerEpochCache, {});
-      const cache = jsonBody(body) as BrokerEpochs;
+      const { body } = await callCommand(remoting, address, getBrokerEpochCache, {});
+      const cache = parseJsonBody(body) as BrokerEpochs;
       // The current epoch ends at Long.MAX_VALUE, which is parsed as a bigint.
       const epochList = cache.epochList.map(({ epoch, startOffset, endOffset }) => ({
         epoch,
@@ -199,19 +207,19 @@ export function createBrokerCalls(remoting: RemotingClient): BrokerCalls {
       return { ...cache, epochList };
     },
     async haStatus(address) {
-      return jsonBody((await call(remoting, address, getBrokerHaStatus, {})).body) as HaStatus;
+      return parseJsonBody((await callCommand(remoting, address, getBrokerHaStatus, {})).body) as HaStatus;
     },
     async viewMessage(offsetMsgId) {
       const id = parseOffsetMsgId(offsetMsgId);
       if (id === null) throw new SwitchlabError('MESSAGE_ID_ILLEGAL', `"${offsetMsgId}" is no offset message id.`);
-      return await messageAt(hostText(id.storeHost), id.physicalOffset);
+      return await messageAt(formatHost(id.storeHost), id.physicalOffset);
     },
     messageAt,
     async queryMessage(address, query) {
-      const { body } = await call(remoting, address, queryMessage, { ...query, _UNIQUE_KEY_QUERY: false });
+      const { body } = await callCommand(remoting, address, queryMessage, { ...query, _UNIQUE_KEY_QUERY: false });
       return body === null ? [] : decodeRecords(body);
     },
-    pull: (address, request) => pull(remoting, address, request),
-    readQueue: (address, range) => readQueue(remoting, address, range),
+    pull: (address, request) => pullMessages(remoting, address, request),
+    readQueue: (address, range) => readQueueRange(remoting, address, range),
   };
 }

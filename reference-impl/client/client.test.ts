@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
 import { test } from 'node:test';
-import { directDial } from '../base/address.ts';
+import { directAddressBook } from '../base/address.ts';
 import { silentLog } from '../base/log.ts';
 import { releases, type Release } from '../base/release.ts';
 import { startTestBroker } from '../broker/test-broker.fixture.ts';
@@ -23,7 +23,7 @@ async function cluster(release: Release) {
   stack.defer(() => void deaf.close());
   await once(deaf, 'listening');
   const namesrvAddrs = [`127.0.0.1:${(deaf.address() as AddressInfo).port}`, namesrv.address];
-  const client = { namesrvAddrs, release, log: silentLog, addressBook: directDial };
+  const client = { namesrvAddrs, release, log: silentLog, addressBook: directAddressBook };
   const operator = stack.use(createOperator(client));
   await operator.createTopic(broker.address, { topicName: topic, readQueueNums: 2, writeQueueNums: 2, perm: 6 });
   return { broker, client, operator, [Symbol.asyncDispose]: () => stack.disposeAsync() };

@@ -7,22 +7,24 @@ import { ResponseCode } from '../remoting/codes.ts';
 import { queryConsumerOffset } from '../remoting/commands/offsets/query-consumer-offset.ts';
 import { updateConsumerOffset } from '../remoting/commands/offsets/update-consumer-offset.ts';
 import { required } from '../remoting/header.ts';
-import { call } from './call.ts';
+import { callCommand } from './call.ts';
 import { consumerHeartbeat } from './heartbeat.ts';
 import { joinGroup } from './membership.ts';
 import { createNamesrvCalls } from './namesrv-calls.ts';
 import type { BaseClientOptions } from './operator.ts';
-import { pull, type PullResult } from './pull.ts';
-import { brokerAddress, type MessageQueue, subscribeQueues } from './queues.ts';
+import { pullMessages, type PullResult } from './pull.ts';
+import { brokerAddressInRoute, type MessageQueue, readableQueues } from './queues.ts';
 import { refusalCode } from './refused.ts';
 import { createRouteCache } from './route-cache.ts';
 
 export interface ConsumerOptions extends BaseClientOptions {
   readonly consumerGroup: string;
   readonly topic: string;
-  /** In ms. Apache RocketMQ's default is 30000. */
+  /** How often the route is refreshed, in ms. Apache RocketMQ's default is 30000. */
   readonly pollNameServerInterval: number;
-  /** In ms. Apache RocketMQ's default is 30000, and brokers expire a client after 120000. */
+  /**
+   * How often heartbeats are sent, in ms. Apache RocketMQ's default is 30000, and brokers expire a client after 120000.
+   */
   readonly heartbeatBrokerInterval: number;
   /** The broker to read from in each group. Defaults to the master. */
   readonly brokerId?: number;
@@ -66,7 +68,10 @@ export interface Consumer extends AsyncDisposable {
 
 let clients = 0;
 
-/** Resolves after sending a heartbeat to every broker of the topic. An unreachable broker is only logged. */
+/**
+ * Creates a consumer. Resolves after sending a heartbeat to every broker of the topic; an unreachable broker is only
+ * logged.
+ */
 export async function createConsumer(options: ConsumerOptions): Promise<Consumer> {
   const { release, log, consumerGroup, topic, brokerId = MASTER_ID, clock = systemClock } = options;
   const remoting = createRemotingClient(options);
@@ -86,7 +91,7 @@ export async function createConsumer(options: ConsumerOptions): Promise<Consumer
     const asks = [() => routes.route(topic), () => routes.refresh(topic)];
     for (const ask of asks) {
       const route = await ask();
-      const address = route === null ? null : brokerAddress(route, queue.brokerName, brokerId);
+      const address = route === null ? null : brokerAddressInRoute(route, queue.brokerName, brokerId);
       if (address !== null) return address;
     }
     const text = `Topic ${topic} has no broker ${brokerId} of ${queue.brokerName} in its route.`;
@@ -96,7 +101,7 @@ export async function createConsumer(options: ConsumerOptions): Promise<Consumer
   async function committed(queue: MessageQueue, address?: string): Promise<number | null> {
     const request = { consumerGroup, topic, queueId: queue.queueId };
     try {
-      const { header } = await call(remoting, address ?? (await addressOf(queue)), queryConsumerOffset, request);
+      const { header } = await callCommand(remoting, address ?? (await addressOf(queue)), queryConsumerOffset, request);
       return required(header.offset, 'offset');
     } catch (thrown) {
       if (refusalCode(thrown) === ResponseCode.QUERY_NOT_FOUND) return null;
@@ -109,7 +114,7 @@ export async function createConsumer(options: ConsumerOptions): Promise<Consumer
     const queueOffset = positions.get(name) ?? (await committed(queue)) ?? 0;
     const address = await addressOf(queue);
     const request = { consumerGroup, topic, queueId: queue.queueId, queueOffset, maxMsgNums: 32, suspendTimeoutMillis };
-    const { messages, nextBeginOffset, pullStatus } = await pull(remoting, address, request);
+    const { messages, nextBeginOffset, pullStatus } = await pullMessages(remoting, address, request);
     positions.set(name, nextBeginOffset);
     return { address, messages, nextBeginOffset, pullStatus };
   }
@@ -127,7 +132,7 @@ export async function createConsumer(options: ConsumerOptions): Promise<Consumer
   return {
     async queues() {
       const route = await routes.route(topic);
-      return route === null ? [] : subscribeQueues(topic, route);
+      return route === null ? [] : readableQueues(topic, route);
     },
     seek: (queue, queueOffset) => positions.set(nameOf(queue), queueOffset),
     forget: (queue) => positions.delete(nameOf(queue)),
@@ -136,7 +141,7 @@ export async function createConsumer(options: ConsumerOptions): Promise<Consumer
       const commitOffset = positions.get(nameOf(queue));
       if (commitOffset === undefined) return;
       const request = { consumerGroup, topic, queueId: queue.queueId, commitOffset };
-      await call(remoting, address ?? (await addressOf(queue)), updateConsumerOffset, request);
+      await callCommand(remoting, address ?? (await addressOf(queue)), updateConsumerOffset, request);
     },
     committed,
     close,

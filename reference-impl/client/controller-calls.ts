@@ -5,13 +5,13 @@ import { controllerElectMaster } from '../remoting/commands/controller/controlle
 import { controllerGetMetadataInfo } from '../remoting/commands/controller/controller-get-metadata-info.ts';
 import { required } from '../remoting/header.ts';
 import type { RemotingClient } from '../remoting/types.ts';
-import { bareCommand, call, jsonBody } from './call.ts';
+import { commandWithoutFields, callCommand, parseJsonBody } from './call.ts';
 
-const controllerGetSyncStateData = bareCommand(RequestCode.CONTROLLER_GET_SYNC_STATE_DATA);
+const controllerGetSyncStateData = commandWithoutFields(RequestCode.CONTROLLER_GET_SYNC_STATE_DATA);
 
 export interface ControllerMetadata {
   readonly group: string;
-  /** Null during an election. */
+  /** The id of the leader. Null during an election. */
   readonly controllerLeaderId: string | null;
   readonly controllerLeaderAddress: string | null;
   readonly isLeader: boolean;
@@ -37,7 +37,7 @@ export interface ReplicasInfoResponse {
 }
 
 export interface ElectMasterRequest {
-  /** Any controller. The request goes to the leader that it names. */
+  /** The address of any controller. The request goes to the leader that this controller names. */
   readonly controllerAddress: string;
   readonly clusterName: string;
   readonly brokerName: string;
@@ -45,7 +45,7 @@ export interface ElectMasterRequest {
 }
 
 export interface CleanBrokersRequest {
-  /** Any controller. The request goes to the leader that it names. */
+  /** The address of any controller. The request goes to the leader that this controller names. */
   readonly controllerAddress: string;
   readonly clusterName: string | null;
   readonly brokerName: string;
@@ -67,12 +67,17 @@ export interface ElectedMaster {
 /** Requests to controllers. Each throws `RefusedError` if refused, or CONTROLLER_NO_LEADER during an election. */
 export interface ControllerCalls {
   controllerMetadata(controllerAddress: string): Promise<ControllerMetadata>;
-  /** Queries this specific controller, which refuses with CONTROLLER_NOT_LEADER unless it is the leader. */
+  /**
+   * Asks this specific controller for the groups' state. It refuses with CONTROLLER_NOT_LEADER unless it is the leader.
+   */
   ownSyncStateSet(
     controllerAddress: string,
     brokerNames: readonly string[],
   ): Promise<ReadonlyMap<string, ReplicasInfoResponse>>;
-  /** Queries the leader that `controllerAddress` names. Unknown groups are omitted. */
+  /**
+   * Asks for the groups' state at the leader that the controller at `controllerAddress` names. Unknown groups are
+   * omitted.
+   */
   syncStateSet(
     controllerAddress: string,
     brokerNames: readonly string[],
@@ -85,7 +90,7 @@ export interface ControllerCalls {
 
 export function createControllerCalls(remoting: RemotingClient): ControllerCalls {
   async function controllerMetadata(controllerAddress: string): Promise<ControllerMetadata> {
-    const { header } = await call(remoting, controllerAddress, controllerGetMetadataInfo, {});
+    const { header } = await callCommand(remoting, controllerAddress, controllerGetMetadataInfo, {});
     return {
       group: header.group ?? '',
       controllerLeaderId: header.controllerLeaderId,
@@ -103,8 +108,8 @@ export function createControllerCalls(remoting: RemotingClient): ControllerCalls
 
   async function ownSyncStateSet(controller: string, brokerNames: readonly string[]) {
     const names = Buffer.from(JSON.stringify(brokerNames));
-    const { body } = await call(remoting, controller, controllerGetSyncStateData, {}, names);
-    return parseReplicasInfo(jsonBody(body) as RecordBody);
+    const { body } = await callCommand(remoting, controller, controllerGetSyncStateData, {}, names);
+    return parseReplicasInfo(parseJsonBody(body) as RecordBody);
   }
 
   return {
@@ -115,8 +120,8 @@ export function createControllerCalls(remoting: RemotingClient): ControllerCalls
     async electMaster({ controllerAddress, clusterName, brokerName, brokerId }) {
       const leader = await leaderAddress(controllerAddress);
       const request = { clusterName, brokerName, brokerId, designateElect: true, invokeTime: Date.now() };
-      const { header, body } = await call(remoting, leader, controllerElectMaster, request);
-      const group = (jsonBody(body) as { brokerMemberGroup?: { brokerAddrs?: Record<string, string> } } | null)
+      const { header, body } = await callCommand(remoting, leader, controllerElectMaster, request);
+      const group = (parseJsonBody(body) as { brokerMemberGroup?: { brokerAddrs?: Record<string, string> } } | null)
         ?.brokerMemberGroup;
       return {
         masterBrokerId: required(header.masterBrokerId, 'masterBrokerId'),
@@ -129,7 +134,7 @@ export function createControllerCalls(remoting: RemotingClient): ControllerCalls
     async cleanBrokers({ controllerAddress, cleanLivingBroker, ...which }) {
       const leader = await leaderAddress(controllerAddress);
       const request = { ...which, isCleanLivingBroker: cleanLivingBroker, invokeTime: Date.now() };
-      await call(remoting, leader, cleanBrokerData, request);
+      await callCommand(remoting, leader, cleanBrokerData, request);
     },
   };
 }
@@ -144,7 +149,10 @@ interface ReplicasInfoBody extends Omit<ReplicasInfoResponse, 'inSyncReplicas' |
   readonly notInSyncReplicas: readonly ReplicaBody[];
 }
 
-/** Controllers up to 5.1.0 do not report liveness, so every listed replica counts as alive. */
+/**
+ * Converts a replica in a response. Controllers up to 5.1.0 do not report whether a replica is alive, so every replica
+ * that they list counts as alive.
+ */
 function asReplica({ brokerName, brokerId, brokerAddress, address, alive }: ReplicaBody): ReplicaIdentity {
   const known = brokerAddress ?? address ?? '';
   return { brokerName: brokerName ?? '', brokerId: brokerId ?? 0, brokerAddress: known, alive: alive ?? true };

@@ -7,13 +7,13 @@ import { updateAndGetGroupForbidden } from '../remoting/commands/admin/update-an
 import { queryTopicConsumeByWho } from '../remoting/commands/offsets/query-topic-consume-by-who.ts';
 import { objectKeyEntries } from '../base/fastjson.ts';
 import type { RemotingClient } from '../remoting/types.ts';
-import { bareCommand, call, jsonBody } from './call.ts';
+import { commandWithoutFields, callCommand, parseJsonBody } from './call.ts';
 import type { MessageQueue } from './queues.ts';
 import { type SubscriptionGroup, subscriptionGroupJson } from './subscription-group.ts';
 
-const lockBatchMq = bareCommand(RequestCode.LOCK_BATCH_MQ);
-const getAllSubscriptionGroupConfig = bareCommand(RequestCode.GET_ALL_SUBSCRIPTIONGROUP_CONFIG);
-const updateAndCreateSubscriptionGroup = bareCommand(RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP);
+const lockBatchMq = commandWithoutFields(RequestCode.LOCK_BATCH_MQ);
+const getAllSubscriptionGroupConfig = commandWithoutFields(RequestCode.GET_ALL_SUBSCRIPTIONGROUP_CONFIG);
+const updateAndCreateSubscriptionGroup = commandWithoutFields(RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP);
 
 export interface QueueProgress {
   readonly queue: MessageQueue;
@@ -54,9 +54,9 @@ export interface QueueLock {
 export interface GroupCalls {
   /** Groups that consume the topic, online or with stored offsets. */
   consumerGroupsOf(address: string, topic: string): Promise<readonly string[]>;
-  /** Covers one topic, or if it is null, all topics in which the group has offsets. */
+  /** Returns a group's progress in one topic, or if `topic` is null, in all topics in which the group has offsets. */
   consumeStats(address: string, consumerGroup: string, topic: string | null): Promise<ConsumeStats>;
-  /** Refused with 206 when no member is online. */
+  /** Returns a group's online members and subscriptions. The broker refuses with code 206 if no member is online. */
   consumerConnection(address: string, consumerGroup: string): Promise<ConsumerConnection>;
   /** Returns the ids of the queues that the client now holds. A lock lasts one minute. */
   lockQueues(address: string, lock: QueueLock): Promise<readonly number[]>;
@@ -67,7 +67,7 @@ export interface GroupCalls {
    * @param readable if given, sets the permission first
    */
   mayRead(address: string, group: string, topic: string, readable?: boolean): Promise<boolean>;
-  /** Also succeeds if the group does not exist. */
+  /** Deletes a subscription group. Also succeeds if the group does not exist. */
   deleteSubscriptionGroup(address: string, groupName: string, withOffsets: boolean): Promise<void>;
 }
 
@@ -79,12 +79,12 @@ interface ConsumeStatsTable {
 export function createGroupCalls(remoting: RemotingClient, release: Release): GroupCalls {
   return {
     async consumerGroupsOf(address, topic) {
-      const { body } = await call(remoting, address, queryTopicConsumeByWho, { topic });
-      return (jsonBody(body) as { groupList: string[] }).groupList;
+      const { body } = await callCommand(remoting, address, queryTopicConsumeByWho, { topic });
+      return (parseJsonBody(body) as { groupList: string[] }).groupList;
     },
     async consumeStats(address, consumerGroup, topic) {
-      const { body } = await call(remoting, address, getConsumeStats, { consumerGroup, topic });
-      const { consumeTps, offsetTable } = jsonBody(body) as ConsumeStatsTable;
+      const { body } = await callCommand(remoting, address, getConsumeStats, { consumerGroup, topic });
+      const { consumeTps, offsetTable } = parseJsonBody(body) as ConsumeStatsTable;
       const queues = objectKeyEntries(offsetTable).map(
         ([queue, { brokerOffset, consumerOffset, pullOffset, lastTimestamp }]) => {
           return {
@@ -99,29 +99,30 @@ export function createGroupCalls(remoting: RemotingClient, release: Release): Gr
       return { consumeTps, queues };
     },
     async consumerConnection(address, consumerGroup) {
-      const { body } = await call(remoting, address, getConsumerConnectionList, { consumerGroup });
-      return jsonBody(body) as ConsumerConnection;
+      const { body } = await callCommand(remoting, address, getConsumerConnectionList, { consumerGroup });
+      return parseJsonBody(body) as ConsumerConnection;
     },
     async lockQueues(address, { consumerGroup, clientId, queues }) {
       const wanted = Buffer.from(JSON.stringify({ clientId, consumerGroup, mqSet: queues }));
-      const { body } = await call(remoting, address, lockBatchMq, {}, wanted);
-      return (jsonBody(body) as { lockOKMQSet: MessageQueue[] }).lockOKMQSet.map(({ queueId }) => queueId);
+      const { body } = await callCommand(remoting, address, lockBatchMq, {}, wanted);
+      return (parseJsonBody(body) as { lockOKMQSet: MessageQueue[] }).lockOKMQSet.map(({ queueId }) => queueId);
     },
     async createSubscriptionGroup(address, group) {
       const body = Buffer.from(subscriptionGroupJson(group));
-      await call(remoting, address, updateAndCreateSubscriptionGroup, {}, body);
+      await callCommand(remoting, address, updateAndCreateSubscriptionGroup, {}, body);
     },
     async subscriptionGroups(address) {
-      const { body } = await call(remoting, address, getAllSubscriptionGroupConfig, {});
-      return (jsonBody(body) as { subscriptionGroupTable: Record<string, SubscriptionGroup> }).subscriptionGroupTable;
+      const { body } = await callCommand(remoting, address, getAllSubscriptionGroupConfig, {});
+      return (parseJsonBody(body) as { subscriptionGroupTable: Record<string, SubscriptionGroup> })
+        .subscriptionGroupTable;
     },
     async mayRead(address, group, topic, readable) {
-      const { body } = await call(remoting, address, updateAndGetGroupForbidden, { group, topic, readable });
-      return (jsonBody(body) as { readable: boolean }).readable;
+      const { body } = await callCommand(remoting, address, updateAndGetGroupForbidden, { group, topic, readable });
+      return (parseJsonBody(body) as { readable: boolean }).readable;
     },
     async deleteSubscriptionGroup(address, groupName, withOffsets) {
       const flag = release === 'new' ? { cleanOffset: withOffsets } : { removeOffset: withOffsets };
-      await call(remoting, address, deleteSubscriptionGroup, { groupName, ...flag });
+      await callCommand(remoting, address, deleteSubscriptionGroup, { groupName, ...flag });
     },
   };
 }

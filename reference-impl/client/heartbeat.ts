@@ -9,7 +9,7 @@ import { RequestCode } from '../remoting/codes.ts';
 import { writeFastjson } from '../base/fastjson-writer.ts';
 import type { RequestInit } from '../remoting/types.ts';
 
-export interface ConsumerBeat {
+export interface ConsumerHeartbeat {
   readonly clientId: string;
   readonly consumerGroup: string;
   readonly topic: string;
@@ -17,12 +17,12 @@ export interface ConsumerBeat {
   readonly subVersion: number;
   /** An SQL92 filter. By default, all messages match. */
   readonly expression?: string;
-  /** Every member of the group gets every message. */
+  /** Whether the group consumes in broadcasting mode, in which every member gets every message. */
   readonly isBroadcast?: boolean;
 }
 
 /** The heartbeat of a pull consumer that subscribes to one topic. */
-export function consumerHeartbeat(beat: ConsumerBeat, release: Release): RequestInit {
+export function consumerHeartbeat(beat: ConsumerHeartbeat, release: Release): RequestInit {
   const { topic, subVersion, expression } = beat;
   const filter = expression === undefined ? {} : { expressionType: 'SQL92', subString: expression };
   const subscription = { ...subscriptionOf(topic, subVersion), ...filter };
@@ -34,7 +34,7 @@ export function consumerHeartbeat(beat: ConsumerBeat, release: Release): Request
  * retry topic.
  */
 export function pushConsumerHeartbeat(
-  beat: Omit<ConsumerBeat, 'expression'> & { readonly tags: readonly string[] },
+  beat: Omit<ConsumerHeartbeat, 'expression'> & { readonly tags: readonly string[] },
   release: Release,
 ): RequestInit {
   const { consumerGroup, topic, subVersion, tags, isBroadcast } = beat;
@@ -56,7 +56,7 @@ function subscriptionOf(topic: string, subVersion: number, tags: readonly string
 }
 
 function heartbeatOfConsumer(
-  { clientId, consumerGroup, isBroadcast }: ConsumerBeat,
+  { clientId, consumerGroup, isBroadcast }: ConsumerHeartbeat,
   consumeType: string,
   subscriptionDataSet: readonly object[],
   release: Release,
@@ -77,13 +77,13 @@ export function producerHeartbeat(clientId: string, producerGroup: string, relea
   return heartbeat({ clientId, consumers: [], producerGroups: [producerGroup] }, release);
 }
 
-interface Beat {
+interface HeartbeatContent {
   readonly clientId: string;
   readonly consumers: readonly object[];
   readonly producerGroups: readonly string[];
 }
 
-function heartbeat({ clientId, consumers, producerGroups }: Beat, release: Release): RequestInit {
+function heartbeat({ clientId, consumers, producerGroups }: HeartbeatContent, release: Release): RequestInit {
   const beat = {
     clientID: clientId,
     consumerDataSet: consumers,

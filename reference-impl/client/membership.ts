@@ -3,7 +3,7 @@ import { errorText } from '../base/errors.ts';
 import type { Log } from '../base/log.ts';
 import { unregisterClient } from '../remoting/commands/consume/unregister-client.ts';
 import type { RemotingClient, RequestInit } from '../remoting/types.ts';
-import { call, callTimeoutMs } from './call.ts';
+import { callCommand, callTimeoutMs } from './call.ts';
 import { expectSuccess } from './refused.ts';
 
 export interface MembershipOptions {
@@ -11,7 +11,7 @@ export interface MembershipOptions {
   readonly log: Log;
   readonly clock: Clock;
   readonly beat: RequestInit;
-  /** In ms. Apache RocketMQ's default is 30000. */
+  /** How often heartbeats are sent, in ms. Apache RocketMQ's default is 30000. */
   readonly heartbeatBrokerInterval: number;
   /** Returns the brokers that currently need heartbeats. */
   readonly brokers: () => Promise<readonly string[]>;
@@ -25,15 +25,18 @@ export interface Membership {
   leave(): Promise<void>;
 }
 
-/** Resolves after sending a heartbeat to every broker. An unreachable broker is only logged. */
+/**
+ * Joins a group by sending heartbeats. Resolves after the first heartbeat to every broker; an unreachable broker is
+ * only logged.
+ */
 export async function joinGroup(options: MembershipOptions): Promise<Membership> {
   const { remoting, log, beat, brokers, member } = options;
-  const beaten = new Set<string>();
+  const registeredAt = new Set<string>();
 
   async function beatTo(address: string): Promise<void> {
     try {
       expectSuccess(address, beat.code, await remoting.invoke(address, beat, callTimeoutMs));
-      beaten.add(address);
+      registeredAt.add(address);
     } catch (thrown) {
       log.warn({ address, error: errorText(thrown) }, 'heartbeat failed');
     }
@@ -50,7 +53,9 @@ export async function joinGroup(options: MembershipOptions): Promise<Membership>
     async leave() {
       heartbeats.cancel();
       // Ignore failures: an unreachable broker drops the client anyway.
-      await Promise.allSettled([...beaten].map((address) => call(remoting, address, unregisterClient, member)));
+      await Promise.allSettled(
+        [...registeredAt].map((address) => callCommand(remoting, address, unregisterClient, member)),
+      );
     },
   };
 }

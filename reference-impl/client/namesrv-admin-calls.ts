@@ -5,7 +5,7 @@ import { putKvConfig } from '../remoting/commands/namesrv/put-kv-config.ts';
 import { wipeWritePermOfBroker } from '../remoting/commands/namesrv/wipe-write-perm-of-broker.ts';
 import { required } from '../remoting/header.ts';
 import type { RemotingClient } from '../remoting/types.ts';
-import { call } from './call.ts';
+import { callCommand } from './call.ts';
 
 /** Admin requests to one specific NameServer. Each throws `RefusedError` if it refuses. */
 export interface NamesrvAdminCalls {
@@ -21,21 +21,21 @@ export interface NamesrvAdminCalls {
 export function createNamesrvAdminCalls(remoting: RemotingClient): NamesrvAdminCalls {
   return {
     async wipeWritePerm(address, brokerName) {
-      const { header } = await call(remoting, address, wipeWritePermOfBroker, { brokerName });
+      const { header } = await callCommand(remoting, address, wipeWritePermOfBroker, { brokerName });
       return required(header.wipeTopicCount, 'wipeTopicCount');
     },
     async addWritePerm(address, brokerName) {
-      const { header } = await call(remoting, address, addWritePermOfBroker, { brokerName });
+      const { header } = await callCommand(remoting, address, addWritePermOfBroker, { brokerName });
       return required(header.addTopicCount, 'addTopicCount');
     },
     async deleteTopicInNamesrv(address, topic, clusterName) {
-      await call(remoting, address, deleteTopicInNamesrv, { topic, clusterName });
+      await callCommand(remoting, address, deleteTopicInNamesrv, { topic, clusterName });
     },
     async deleteKvConfig(address, namespace, key) {
-      await call(remoting, address, deleteKvConfig, { namespace, key });
+      await callCommand(remoting, address, deleteKvConfig, { namespace, key });
     },
     async putKvConfig(address, namespace, key, value) {
-      await call(remoting, address, putKvConfig, { namespace, key, value });
+      await callCommand(remoting, address, putKvConfig, { namespace, key, value });
     },
   };
 }

@@ -5,10 +5,10 @@ import { updateConsumerOffset } from '../remoting/commands/offsets/update-consum
 import { objectKeyEntries } from '../base/fastjson.ts';
 import { required } from '../remoting/header.ts';
 import type { RemotingClient } from '../remoting/types.ts';
-import { bareCommand, call, jsonBody } from './call.ts';
+import { commandWithoutFields, callCommand, parseJsonBody } from './call.ts';
 import type { MessageQueue } from './queues.ts';
 
-const getAllConsumerOffset = bareCommand(RequestCode.GET_ALL_CONSUMER_OFFSET);
+const getAllConsumerOffset = commandWithoutFields(RequestCode.GET_ALL_CONSUMER_OFFSET);
 
 /** Offsets of all groups by `<topic>@<group>`, then by queue. */
 export type ConsumerOffsets = Readonly<Record<string, Readonly<Record<number, number>> | undefined>>;
@@ -23,13 +23,13 @@ export interface GroupOffset {
 export interface ResetRequest {
   readonly topic: string;
   readonly group: string;
-  /** A store time in ms since the epoch, or -1 for the end of the queue. */
+  /** The time to reset to, as a store time in ms since the epoch, or -1 for the end of the queue. */
   readonly timestamp: number;
   /** If false, offsets only move backwards. */
   readonly isForce: boolean;
-  /** -1 for all queues. A 4.9 broker ignores this field and resets all. */
+  /** The queue to reset, or -1 for all queues. A 4.9 broker ignores this field and resets all queues. */
   readonly queueId?: number;
-  /** -1 to reset by timestamp. */
+  /** The offset to reset to, or -1 to reset by timestamp. */
   readonly offset?: number;
 }
 
@@ -51,19 +51,24 @@ export interface OffsetCalls {
 export function createOffsetCalls(remoting: RemotingClient): OffsetCalls {
   return {
     async searchOffset(address, topic, queueId, timestamp) {
-      const { header } = await call(remoting, address, searchOffsetByTimestamp, { topic, queueId, timestamp });
+      const { header } = await callCommand(remoting, address, searchOffsetByTimestamp, { topic, queueId, timestamp });
       return required(header.offset, 'offset');
     },
     async consumerOffsets(address) {
-      const { body } = await call(remoting, address, getAllConsumerOffset, {});
-      return (jsonBody(body) as { offsetTable: ConsumerOffsets }).offsetTable;
+      const { body } = await callCommand(remoting, address, getAllConsumerOffset, {});
+      return (parseJsonBody(body) as { offsetTable: ConsumerOffsets }).offsetTable;
     },
     async commitOffset(address, { topic, consumerGroup, queueId, offset }) {
-      await call(remoting, address, updateConsumerOffset, { topic, consumerGroup, queueId, commitOffset: offset });
+      await callCommand(remoting, address, updateConsumerOffset, {
+        topic,
+        consumerGroup,
+        queueId,
+        commitOffset: offset,
+      });
     },
     async resetOffset(address, request) {
-      const { body } = await call(remoting, address, invokeBrokerToResetOffset, request);
-      const { offsetTable } = (jsonBody(body) ?? {}) as { offsetTable?: Readonly<Record<string, number>> };
+      const { body } = await callCommand(remoting, address, invokeBrokerToResetOffset, request);
+      const { offsetTable } = (parseJsonBody(body) ?? {}) as { offsetTable?: Readonly<Record<string, number>> };
       return objectKeyEntries(offsetTable ?? {}).map(([queue, offset]) => ({ queue: queue as MessageQueue, offset }));
     },
   };

@@ -22,7 +22,7 @@ export interface BaseClientOptions {
   readonly release: Release;
   readonly log: Log;
   readonly addressBook: AddressBook;
-  /** For this and the next three options, see `RemotingClientOptions`. */
+  /** This option and the next three are described in `RemotingClientOptions`. */
   readonly unref?: boolean;
   readonly account?: Account | null;
   readonly localAddress?: string;
@@ -46,7 +46,7 @@ export interface Operator
   close(): Promise<void>;
 }
 
-/** Connects lazily, on the first call. */
+/** Creates an admin client. It connects lazily, on the first call. */
 export function createOperator({ namesrvAddrs, ...client }: BaseClientOptions): Operator {
   const { release } = client;
   const remoting = createRemotingClient(client);

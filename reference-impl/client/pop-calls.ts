@@ -1,13 +1,13 @@
-import { propertyOf, propertyPattern } from '../message/properties.ts';
+import { findProperty, propertyPattern } from '../message/properties.ts';
 import { decodeRecords } from '../message/record.ts';
 import type { StoredMessage } from '../message/types.ts';
 import { ResponseCode } from '../remoting/codes.ts';
 import { ackMessage } from '../remoting/commands/consume/ack-message.ts';
 import { changeMessageInvisibleTime } from '../remoting/commands/consume/change-message-invisible-time.ts';
 import { popMessage } from '../remoting/commands/consume/pop-message.ts';
-import { decodeHeader, type HeaderOf, required } from '../remoting/header.ts';
+import { decodeHeader, type DecodedHeader, required } from '../remoting/header.ts';
 import type { RemotingClient } from '../remoting/types.ts';
-import { call, callTimeoutMs, requestOf } from './call.ts';
+import { callCommand, callTimeoutMs, buildRequest } from './call.ts';
 import { expectSuccess } from './refused.ts';
 
 // Receipt handle: `<startOffset> <popTime> <invisibleTime> <reviveQid> <retry> <brokerName> <queueId> <queueOffset>`,
@@ -17,7 +17,7 @@ export interface PopRequest {
   readonly brokerName: string;
   readonly consumerGroup: string;
   readonly topic: string;
-  /** At most 32. */
+  /** The most messages to return, which must not exceed 32. */
   readonly maxMsgNums: number;
   /** How long the messages are hidden from the rest of the group, in ms. */
   readonly invisibleTime: number;
@@ -37,9 +37,12 @@ export interface PoppedMessage {
 export interface PopCalls {
   /** Pops messages from any queue. Returns an empty list if there are none. */
   pop(address: string, request: PopRequest): Promise<readonly PoppedMessage[]>;
-  /** Also succeeds after the invisible time, although the message may then be redelivered. */
+  /**
+   * Acknowledges a message. This also succeeds after the invisible time has passed, although the message may then be
+   * redelivered.
+   */
   ack(address: string, consumerGroup: string, popped: PoppedMessage): Promise<void>;
-  /** Keeps the message invisible for this long from now. Returns it with a new receipt handle. */
+  /** Keeps a message invisible for `invisibleTime` ms from now. Returns the message with a new receipt handle. */
   changeInvisibleTime(
     address: string,
     consumerGroup: string,
@@ -66,7 +69,7 @@ export function createPopCalls(remoting: RemotingClient): PopCalls {
         order: false,
         bname: brokerName,
       };
-      const answer = await remoting.invoke(address, requestOf(popMessage, header), callTimeoutMs + pollTime);
+      const answer = await remoting.invoke(address, buildRequest(popMessage, header), callTimeoutMs + pollTime);
       if (answer.code === ResponseCode.POLLING_TIMEOUT || answer.code === ResponseCode.POLLING_FULL) return [];
       expectSuccess(address, popMessage.code, answer);
       const taken = decodeHeader(popMessage.response, answer.extFields);
@@ -75,11 +78,11 @@ export function createPopCalls(remoting: RemotingClient): PopCalls {
       );
     },
     async ack(address, consumerGroup, popped) {
-      await call(remoting, address, ackMessage, { consumerGroup, ...receiptOf(popped, consumerGroup) });
+      await callCommand(remoting, address, ackMessage, { consumerGroup, ...receiptOf(popped, consumerGroup) });
     },
     async changeInvisibleTime(address, consumerGroup, popped, invisibleTime) {
       const request = { consumerGroup, ...receiptOf(popped, consumerGroup), invisibleTime };
-      const { header } = await call(remoting, address, changeMessageInvisibleTime, request);
+      const { header } = await callCommand(remoting, address, changeMessageInvisibleTime, request);
       const [, , , , ...place] = popped.receiptHandle.split(' ');
       const times = {
         popTime: required(header.popTime, 'popTime'),
@@ -99,23 +102,27 @@ export function createPopCalls(remoting: RemotingClient): PopCalls {
 
 const handlePattern = propertyPattern('POP_CK');
 
-/** A redelivered message has its handle in POP_CK. For others, it is built from the response header. */
+/**
+ * Pairs a popped message with its receipt handle. A redelivered message has its handle in the property POP_CK; for
+ * other messages, the handle is built from the response header.
+ */
 function poppedOf(
   message: StoredMessage,
-  taken: HeaderOf<typeof popMessage.response>,
+  taken: DecodedHeader<typeof popMessage.response>,
   { brokerName, topic }: PopRequest,
 ): PoppedMessage {
   const times = {
     popTime: required(taken.popTime, 'popTime'),
     invisibleTime: required(taken.invisibleTime, 'invisibleTime'),
   };
-  const given = propertyOf(message.properties, handlePattern);
+  const given = findProperty(message.properties, handlePattern);
   if (given !== undefined) return { message, receiptHandle: given, ...times };
   const { queueId, queueOffset } = message;
   const starts = required(taken.startOffsetInfo, 'startOffsetInfo')
     .split(';')
     .map((text) => text.split(' '));
-  // A message returned under its retry topic's name has no POP_CK either.
+  // A redelivered message that is returned under its retry topic's name has no POP_CK either, so find its queue among
+  // the entries of the retry topic.
   const isOf = message.topic === topic ? (retry: string) => retry === '0' : (retry: string) => retry !== '0';
   const start = starts.find(([retry, queue]) => isOf(retry!) && Number(queue) === queueId);
   const [retry, , startOffset] = required(start ?? null, `startOffsetInfo of queue ${queueId}`);
@@ -124,7 +131,10 @@ function poppedOf(
   return { message, receiptHandle: words.join(' '), ...times };
 }
 
-/** The fields that identify a message in an acknowledgement. A redelivered one needs its retry topic's name. */
+/**
+ * Returns the fields that identify a message in an acknowledgement. A redelivered message must be identified by the
+ * name of its retry topic.
+ */
 function receiptOf({ message, receiptHandle }: PoppedMessage, consumerGroup: string) {
   const [, , , , retry, , queueId, offset] = receiptHandle.split(' ');
   const retryTopics: Readonly<Record<string, string>> = {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { directDial } from '../base/address.ts';
+import { directAddressBook } from '../base/address.ts';
 import { silentLog } from '../base/log.ts';
 import { RequestCode } from '../remoting/codes.ts';
 import { createRemotingServer } from '../remoting/server.ts';
@@ -25,7 +25,7 @@ test('a producer reconnects after its connection stops responding', async (t) =>
   server.handle(RequestCode.GET_ROUTEINFO_BY_TOPIC, () => ({ code: 0, body: Buffer.from(JSON.stringify(route)) }));
   await using producer = createProducer({
     ...basis,
-    addressBook: directDial,
+    addressBook: directAddressBook,
     namesrvAddrs: [address],
     producerGroup: 'PG',
     sendMsgTimeout: 1000,

@@ -1,34 +1,34 @@
 import { systemClock } from '../base/clock.ts';
-import { uniqKeySource } from '../message/ids.ts';
+import { createUniqKeyGenerator } from '../message/ids.ts';
 import { MASTER_ID } from '../remoting/bodies/broker-data.ts';
 import { createRemotingClient } from '../remoting/client.ts';
 import type { Connection, RemotingClient, RequestInit, SerializeType } from '../remoting/types.ts';
 import { createNamesrvCalls } from './namesrv-calls.ts';
 import type { BaseClientOptions } from './operator.ts';
-import { brokerAddress, type MessageQueue, publishQueues } from './queues.ts';
+import { brokerAddressInRoute, type MessageQueue, writableQueues } from './queues.ts';
 import { createRouteCache, type RouteCache } from './route-cache.ts';
 import {
   ClientErrorCode,
   outcomeOfResponse,
   outcomeOfFailure,
-  refusedSend,
+  refusedSendOutcome,
   type SendOutcome,
   type SendTarget,
 } from './send-outcome.ts';
-import { type MessageInit, sendBatchRequest, sendRequest } from './send-request.ts';
+import { type MessageInit, buildSendBatchRequest, buildSendRequest } from './send-request.ts';
 
 export interface ProducerOptions extends BaseClientOptions {
   readonly producerGroup: string;
   /** The timeout of one send in ms. Apache RocketMQ's default is 3000. */
   readonly sendMsgTimeout: number;
-  /** In ms. Apache RocketMQ's default is 30000. */
+  /** How often routes are refreshed, in ms. Apache RocketMQ's default is 30000. */
   readonly pollNameServerInterval: number;
   /** Header encoding of requests. Default JSON. */
   readonly serializeType?: SerializeType;
 }
 
-/** With an address, the message goes to that broker, whatever the route says. */
-export type Destination = MessageQueue & { readonly address?: string };
+/** The queue to send to. If `address` is given, the message goes to that broker, whatever the route says. */
+export type SendDestination = MessageQueue & { readonly address?: string };
 
 /** Called once with a send's outcome. */
 export type SendListener = (outcome: SendOutcome) => void;
@@ -42,12 +42,15 @@ export interface Producer extends AsyncDisposable {
   publishQueues(topic: string): Promise<readonly MessageQueue[]>;
   /** Fetches the route immediately instead of at the next poll. */
   refreshRoute(topic: string): Promise<void>;
-  send(queue: Destination, message: MessageInit): Promise<SendOutcome>;
+  send(queue: SendDestination, message: MessageInit): Promise<SendOutcome>;
   /** Like `send`, but with a callback, for high concurrency. The caller must limit the number of pending sends. */
-  sendWith(queue: Destination, message: MessageInit, onOutcome: SendListener): void;
-  /** The messages get consecutive offsets from `queueOffset`, or none is stored. */
-  sendBatch(queue: Destination, messages: readonly MessageInit[]): Promise<SendOutcome>;
-  /** Pending sends get the outcome `unknown`. */
+  sendWith(queue: SendDestination, message: MessageInit, onOutcome: SendListener): void;
+  /**
+   * Sends a batch. Either all messages are stored, at consecutive offsets from the outcome's `queueOffset`, or none is
+   * stored.
+   */
+  sendBatch(queue: SendDestination, messages: readonly MessageInit[]): Promise<SendOutcome>;
+  /** Closes the producer. Pending sends get the outcome `unknown`. */
   close(): Promise<void>;
 }
 
@@ -63,11 +66,15 @@ export function createProducerTransport(options: ProducerOptions): ProducerTrans
   return { remoting, routes: createRouteCache(namesrv, { log, clock: systemClock, pollNameServerInterval }) };
 }
 
-/** @param links pass these to share them with other code. They are closed with the producer. */
-export function createProducer(options: ProducerOptions, links = createProducerTransport(options)): Producer {
+/**
+ * Creates a producer.
+ * @param transport the client and route cache to use, if they are shared with other code. They are closed with the
+ * producer.
+ */
+export function createProducer(options: ProducerOptions, transport = createProducerTransport(options)): Producer {
   const { release, producerGroup, sendMsgTimeout } = options;
-  const { remoting, routes } = links;
-  const uniqKey = uniqKeySource(Uint8Array.of(127, 0, 0, 1), systemClock);
+  const { remoting, routes } = transport;
+  const uniqKey = createUniqKeyGenerator(Uint8Array.of(127, 0, 0, 1), systemClock);
   const connections = new Map<string, Connection>();
   /** The time of the last response on each connection. */
   const answeredMs = new WeakMap<Connection, number>();
@@ -76,9 +83,9 @@ export function createProducer(options: ProducerOptions, links = createProducerT
     return { release, producerGroup, bornTimestamp: Date.now(), uniqKey };
   }
 
-  function submit(queue: Destination, request: RequestInit, onOutcome: SendListener): void {
+  function submit(queue: SendDestination, request: RequestInit, onOutcome: SendListener): void {
     const route = routes.cached(queue.topic);
-    const address = queue.address ?? (route && brokerAddress(route, queue.brokerName, MASTER_ID));
+    const address = queue.address ?? (route && brokerAddressInRoute(route, queue.brokerName, MASTER_ID));
     const target: SendTarget = { brokerName: queue.brokerName, address, queueId: queue.queueId };
     if (address === null) return process.nextTick(onOutcome, withoutMaster(target, queue.topic, route === null));
     const open = connections.get(address);
@@ -86,7 +93,10 @@ export function createProducer(options: ProducerOptions, links = createProducerT
     void connectAndSubmit(address, target, request, onOutcome);
   }
 
-  /** The slow path, used until the address has an open connection. Never rejects. */
+  /**
+   * Opens a connection and then submits the request. This slow path is used until the address has an open connection.
+   * Never rejects.
+   */
   async function connectAndSubmit(
     address: string,
     target: SendTarget,
@@ -117,8 +127,8 @@ export function createProducer(options: ProducerOptions, links = createProducerT
     });
   }
 
-  /** Loads the route first, since `submit` only reads the cache. */
-  async function submitRouted(queue: Destination, request: RequestInit): Promise<SendOutcome> {
+  /** Loads the topic's route and then submits the request, because `submit` only reads the route cache. */
+  async function submitRouted(queue: SendDestination, request: RequestInit): Promise<SendOutcome> {
     if (queue.address === undefined) await routes.route(queue.topic);
     return new Promise((resolve) => submit(queue, request, resolve));
   }
@@ -131,22 +141,29 @@ export function createProducer(options: ProducerOptions, links = createProducerT
   return {
     async publishQueues(topic) {
       const route = await routes.route(topic);
-      return route === null ? [] : publishQueues(topic, route);
+      return route === null ? [] : writableQueues(topic, route);
     },
     async refreshRoute(topic) {
       await routes.refresh(topic);
     },
-    send: (queue, message) => submitRouted(queue, sendRequest(queue, message, context())),
-    sendWith: (queue, message, onOutcome) => submit(queue, sendRequest(queue, message, context()), onOutcome),
-    sendBatch: (queue, messages) => submitRouted(queue, sendBatchRequest(queue, messages, context())),
+    send: (queue, message) => submitRouted(queue, buildSendRequest(queue, message, context())),
+    sendWith: (queue, message, onOutcome) => submit(queue, buildSendRequest(queue, message, context()), onOutcome),
+    sendBatch: (queue, messages) => submitRouted(queue, buildSendBatchRequest(queue, messages, context())),
     close,
     [Symbol.asyncDispose]: close,
   };
 }
 
-/** The Apache client's errors for a missing route, and for a route without a master. */
+/**
+ * Returns the outcome of a send that has no master to go to, with the error that Apache's client gives for a missing
+ * route or for a route without a master.
+ */
 function withoutMaster(target: SendTarget, topic: string, noRoute: boolean): SendOutcome {
   return noRoute
-    ? refusedSend(target, ClientErrorCode.NOT_FOUND_TOPIC_EXCEPTION, `No route info of this topic: ${topic}`)
-    : refusedSend(target, ClientErrorCode.BROKER_NOT_EXIST_EXCEPTION, `The broker[${target.brokerName}] not exist`);
+    ? refusedSendOutcome(target, ClientErrorCode.NOT_FOUND_TOPIC_EXCEPTION, `No route info of this topic: ${topic}`)
+    : refusedSendOutcome(
+        target,
+        ClientErrorCode.BROKER_NOT_EXIST_EXCEPTION,
+        `The broker[${target.brokerName}] not exist`,
+      );
 }

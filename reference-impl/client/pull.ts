@@ -5,7 +5,7 @@ import { ResponseCode } from '../remoting/codes.ts';
 import { pullMessage } from '../remoting/commands/consume/pull-message.ts';
 import { decodeHeader, required } from '../remoting/header.ts';
 import type { RemotingClient } from '../remoting/types.ts';
-import { callTimeoutMs, requestOf } from './call.ts';
+import { callTimeoutMs, buildRequest } from './call.ts';
 import { RefusedError } from './refused.ts';
 
 /**
@@ -34,7 +34,7 @@ export interface PullRequest {
    * Tag expression such as `TagA || TagB`, or null to use the subscription from the heartbeat. Default: all messages.
    */
   readonly subscription?: string | null;
-  /** Default: `TAG`. */
+  /** The type of the subscription expression. Defaults to `TAG_EXPRESSION_TYPE`. */
   readonly expressionType?: 'TAG' | 'SQL92';
   /** The offset that the pull also commits, if it is above 0. */
   readonly commitOffset?: number;
@@ -54,7 +54,11 @@ export interface PullResult {
 export const TOOLS_CONSUMER = 'TOOLS_CONSUMER';
 
 /** Sends one pull request. Throws `RefusedError` if the response code is not a pull status. */
-export async function pull(remoting: RemotingClient, address: string, request: PullRequest): Promise<PullResult> {
+export async function pullMessages(
+  remoting: RemotingClient,
+  address: string,
+  request: PullRequest,
+): Promise<PullResult> {
   const suspend = request.suspendTimeoutMillis > 0 ? PullSysFlag.SUSPEND : 0;
   const { commitOffset = 0 } = request;
   const commit = commitOffset > 0 ? PullSysFlag.COMMIT_OFFSET : 0;
@@ -68,7 +72,7 @@ export async function pull(remoting: RemotingClient, address: string, request: P
   };
   // The broker checks suspended pulls every 5 s, so the response can arrive up to 5 s after the deadline.
   const timeoutMs = callTimeoutMs + (suspend === 0 ? 0 : request.suspendTimeoutMillis + 5000);
-  const answer = await remoting.invoke(address, requestOf(pullMessage, header), timeoutMs);
+  const answer = await remoting.invoke(address, buildRequest(pullMessage, header), timeoutMs);
   const pullStatus = statusByCode[answer.code];
   if (pullStatus === undefined) throw new RefusedError(address, pullMessage.code, answer);
   const offsets = decodeHeader(pullMessage.response, answer.extFields);
@@ -86,7 +90,7 @@ export interface QueueRange {
   readonly topic: string;
   readonly queueId: number;
   readonly fromOffset: number;
-  /** Exclusive. */
+  /** The queue offset at which the range ends, exclusive. */
   readonly toOffset: number;
 }
 
@@ -94,7 +98,7 @@ export interface QueueRange {
  * Reads a range of queue offsets from one broker in batches, skipping messages that the broker has deleted. Stops early
  * if the queue ends before `toOffset`. Throws BODY_MALFORMED if a response does not advance the offset.
  */
-export async function* readQueue(
+export async function* readQueueRange(
   remoting: RemotingClient,
   address: string,
   range: QueueRange,
@@ -110,7 +114,7 @@ export async function* readQueue(
       maxMsgNums: 32,
       suspendTimeoutMillis: 0,
     };
-    const result = await pull(remoting, address, request);
+    const result = await pullMessages(remoting, address, request);
     if (result.pullStatus === 'NO_NEW_MSG' || result.maxOffset <= queueOffset) return;
     if (result.nextBeginOffset <= queueOffset) {
       throw new SwitchlabError(

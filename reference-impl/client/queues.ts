@@ -10,22 +10,22 @@ export interface MessageQueue {
 const Perm = { READ: 4, WRITE: 2 } as const;
 
 /** Returns the queues that a producer may send to, in route order: those that are writable and have a master. */
-export function publishQueues(topic: string, route: TopicRouteData): MessageQueue[] {
+export function writableQueues(topic: string, route: TopicRouteData): MessageQueue[] {
   return route.queueDatas.flatMap((data) =>
-    (data.perm & Perm.WRITE) !== 0 && brokerAddress(route, data.brokerName, MASTER_ID) !== null
+    (data.perm & Perm.WRITE) !== 0 && brokerAddressInRoute(route, data.brokerName, MASTER_ID) !== null
       ? queuesOf(topic, data.brokerName, data.writeQueueNums)
       : [],
   );
 }
 
 /** Returns the queues that a consumer may read, whether or not the route lists their master. */
-export function subscribeQueues(topic: string, route: TopicRouteData): MessageQueue[] {
+export function readableQueues(topic: string, route: TopicRouteData): MessageQueue[] {
   return route.queueDatas.flatMap((data) =>
     (data.perm & Perm.READ) === 0 ? [] : queuesOf(topic, data.brokerName, data.readQueueNums),
   );
 }
 
-export function brokerAddress(route: TopicRouteData, brokerName: string, brokerId: number): string | null {
+export function brokerAddressInRoute(route: TopicRouteData, brokerName: string, brokerId: number): string | null {
   const set = route.brokerDatas.find((data) => data.brokerName === brokerName);
   return set?.brokerAddrs.get(brokerId) ?? null;
 }

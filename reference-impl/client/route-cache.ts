@@ -49,7 +49,7 @@ export function createRouteCache(namesrv: NamesrvCalls, options: RouteCacheOptio
   }
 
   const timer = clock.every(pollNameServerInterval, () => {
-    // `ask` logs its errors and never rejects.
+    // The result can be ignored, because `ask` logs its errors and never rejects.
     for (const topic of routes.keys()) void refresh(topic);
   });
 

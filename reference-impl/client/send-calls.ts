@@ -1,14 +1,14 @@
 import type { Release } from '../base/release.ts';
 import { systemClock } from '../base/clock.ts';
-import { uniqKeySource } from '../message/ids.ts';
+import { createUniqKeyGenerator } from '../message/ids.ts';
 import { consumerSendMsgBack } from '../remoting/commands/consume/consumer-send-msg-back.ts';
 import { recallMessage } from '../remoting/commands/produce/recall-message.ts';
 import { required } from '../remoting/header.ts';
 import type { RemotingClient } from '../remoting/types.ts';
-import { call } from './call.ts';
+import { callCommand } from './call.ts';
 import type { MessageQueue } from './queues.ts';
 import { outcomeOfResponse, type SendOutcome } from './send-outcome.ts';
-import { type MessageInit, sendRequest } from './send-request.ts';
+import { type MessageInit, buildSendRequest } from './send-request.ts';
 
 /** Send timeout in ms: the default `sendMsgTimeout` of Apache's producer. */
 const sendTimeoutMs = 3000;
@@ -51,20 +51,23 @@ export interface SendCalls {
 }
 
 export function createSendCalls(remoting: RemotingClient, release: Release): SendCalls {
-  const uniqKey = uniqKeySource(Uint8Array.of(127, 0, 0, 1), systemClock);
+  const uniqKey = createUniqKeyGenerator(Uint8Array.of(127, 0, 0, 1), systemClock);
   return {
     async send(address, producerGroup, queue, message, msgId = uniqKey()) {
       const context = { release, producerGroup, bornTimestamp: systemClock.nowMs(), uniqKey: () => msgId };
       const sentMs = performance.now();
-      const answer = await remoting.invoke(address, sendRequest(queue, message, context), sendTimeoutMs);
+      const answer = await remoting.invoke(address, buildSendRequest(queue, message, context), sendTimeoutMs);
       return { outcome: outcomeOfResponse({ ...queue, address }, answer, performance.now() - sentMs), msgId };
     },
     async sendBack(address, { consumerGroup, physicalOffset, delayLevel }) {
       const header = { group: consumerGroup, offset: physicalOffset, delayLevel, unitMode: false };
-      await call(remoting, address, consumerSendMsgBack, header);
+      await callCommand(remoting, address, consumerSendMsgBack, header);
     },
     async recall(address, topic, recallHandle) {
-      return required((await call(remoting, address, recallMessage, { topic, recallHandle })).header.msgId, 'msgId');
+      return required(
+        (await callCommand(remoting, address, recallMessage, { topic, recallHandle })).header.msgId,
+        'msgId',
+      );
     },
   };
 }

@@ -60,15 +60,15 @@ export interface SendTarget {
 }
 
 /**
- * Converts a send response to an outcome. A success without a message id, queue id or offset counts as `unknown`.
- * @param waitedMs time between the request and the response
+ * Converts a send response to an outcome. A success without a message id, queue id or offset counts as
+ * `unknown`.\n@param waitedMs the time between the request and the response
  */
 export function outcomeOfResponse(target: SendTarget, answer: RemotingCommand, waitedMs: number): SendOutcome {
   const kind = kindByCode[answer.code];
   if (kind === undefined)
     return isUndecided(answer, waitedMs)
       ? undecidedSend(target, answer)
-      : refusedSend(target, answer.code, answer.remark);
+      : refusedSendOutcome(target, answer.code, answer.remark);
   const { msgId, queueId, queueOffset, recallHandle } = answer.extFields ?? {};
   if (msgId === undefined || queueId === undefined || queueOffset === undefined) {
     return unknownSend(target, `code ${answer.code} without msgId, queueId or queueOffset`);
@@ -86,14 +86,17 @@ export function outcomeOfResponse(target: SendTarget, answer: RemotingCommand, w
   };
 }
 
-/** DLedger waits 2500 ms for a quorum. The margin allows for clock differences between client and broker. */
+/**
+ * A refusal that took at least this long is treated as a DLedger quorum timeout. DLedger waits 2500 ms for a quorum;
+ * the margin allows for clock differences between client and broker.
+ */
 const majorityWaitMs = 2400;
 
 /**
- * Whether the error means that a DLedger leader timed out waiting for a quorum or stepped down. The message is then in
- * its log and may later be committed or truncated. Release 4.9 reuses the remark for a busy page cache. Release 5
- * reuses the remark for too small a SyncStateSet, which differs only in being returned immediately, with nothing
- * stored.
+ * Whether an error response means that a DLedger leader timed out waiting for a quorum, or stepped down. The message is
+ * then in the leader's log, and may later be either committed or truncated. For this, release 4.9 reuses the remark
+ * that means a busy page cache. Release 5 reuses the remark that means too small a SyncStateSet; that real refusal
+ * differs only in that it is returned immediately and nothing is stored.
  */
 function isUndecided({ code, remark }: RemotingCommand, waitedMs: number): boolean {
   if (code !== ResponseCode.SYSTEM_ERROR || remark === null) return false;
@@ -102,10 +105,10 @@ function isUndecided({ code, remark }: RemotingCommand, waitedMs: number): boole
 }
 
 function undecidedSend(target: SendTarget, { code, remark }: RemotingCommand): SendOutcome {
-  return { ...refusedSend(target, code, remark), kind: 'unknown' };
+  return { ...refusedSendOutcome(target, code, remark), kind: 'unknown' };
 }
 
-export function refusedSend(target: SendTarget, code: number, remark: string | null): SendOutcome {
+export function refusedSendOutcome(target: SendTarget, code: number, remark: string | null): SendOutcome {
   const { brokerName, address, queueId } = target;
   return { kind: 'refused', code, remark, brokerName, address, queueId, queueOffset: null, offsetMsgId: null };
 }
@@ -114,7 +117,7 @@ export function refusedSend(target: SendTarget, code: number, remark: string | n
 export function outcomeOfFailure(target: SendTarget, error: unknown): SendOutcome {
   const code = error instanceof SwitchlabError ? error.code : null;
   if (code === 'REMOTING_CONNECT_FAILED' || code === 'REMOTING_TOO_MANY_REQUESTS' || code === 'FRAME_TOO_LARGE') {
-    return refusedSend(target, ClientErrorCode.CONNECT_BROKER_EXCEPTION, errorText(error));
+    return refusedSendOutcome(target, ClientErrorCode.CONNECT_BROKER_EXCEPTION, errorText(error));
   }
   return unknownSend(target, errorText(error));
 }

@@ -6,7 +6,7 @@ import { RequestCode } from '../remoting/codes.ts';
 import { decodeSingleFrame, readGolden } from '../remoting/golden.ts';
 import type { RemotingCommand } from '../remoting/types.ts';
 import { outcomeOfResponse } from './send-outcome.ts';
-import { type MessageInit, sendBatchRequest, sendRequest } from './send-request.ts';
+import { type MessageInit, buildSendBatchRequest, buildSendRequest } from './send-request.ts';
 
 // Compares against requests and responses recorded from Apache's producers, in golden/client/exchanges-*.json.
 const recordings = [
@@ -68,7 +68,7 @@ for (const [version, release] of recordings) {
       const { h, i } = request.extFields!;
       const uniqKey = decodeProperties(i!).get(PropertyName.UNIQ_KEY);
       const message = messageOf(request.body!, Number(h), i!);
-      const built = sendRequest(queueOf(request), message, contextOf(request, [uniqKey]));
+      const built = buildSendRequest(queueOf(request), message, contextOf(request, [uniqKey]));
       assert.equal(built.code, request.code);
       assert.deepEqual(decodeProperties(built.extFields!.i!), decodeProperties(i!));
       assert.equal(built.extFields!.i!.endsWith('\u0002'), i!.endsWith('\u0002'));
@@ -83,7 +83,7 @@ for (const [version, release] of recordings) {
     const uniqKeyOf = (text: string) => decodeProperties(text).get(PropertyName.UNIQ_KEY);
     const messages = items.map(({ body, flag, properties }) => messageOf(body, flag, properties));
     const uniqKeys = [...items.map(({ properties }) => uniqKeyOf(properties)), uniqKeyOf(request.extFields!.i!)];
-    const built = sendBatchRequest(queueOf(request), messages, contextOf(request, uniqKeys));
+    const built = buildSendBatchRequest(queueOf(request), messages, contextOf(request, uniqKeys));
     assert.deepEqual({ ...built.extFields, i: '' }, { ...request.extFields, i: '' });
     assert.deepEqual(decodeProperties(built.extFields!.i!), decodeProperties(request.extFields!.i!));
     const facts = (bytes: Uint8Array) =>

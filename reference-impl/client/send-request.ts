@@ -29,13 +29,13 @@ export interface MessageInit {
 export interface SendContext {
   readonly release: Release;
   readonly producerGroup: string;
-  /** Milliseconds since the epoch. */
+  /** The creation time of messages that do not set one, in ms since the epoch. */
   readonly bornTimestamp: number;
   readonly uniqKey: () => string;
 }
 
 /** Builds a SEND_MESSAGE_V2 (310) request in the same form as Apache's client. */
-export function sendRequest(queue: MessageQueue, message: MessageInit, context: SendContext): RequestInit {
+export function buildSendRequest(queue: MessageQueue, message: MessageInit, context: SendContext): RequestInit {
   const plain = headerOf(queue, message, propertiesOf(message, context), false, context);
   const isHalf = message.properties?.[PropertyName.TRAN_MSG] === 'true';
   const header = isHalf ? { ...plain, sysFlag: SysFlag.TRANSACTION_PREPARED } : plain;
@@ -49,7 +49,7 @@ export function sendRequest(queue: MessageQueue, message: MessageInit, context: 
 /**
  * Builds a SEND_BATCH_MESSAGE (320) request. The broker stores a batch atomically, at consecutive offsets of one queue.
  */
-export function sendBatchRequest(
+export function buildSendBatchRequest(
   queue: MessageQueue,
   messages: readonly MessageInit[],
   context: SendContext,
@@ -57,7 +57,7 @@ export function sendBatchRequest(
   const items = messages.map((message): BatchMessage => {
     return { flag: message.flag ?? 0, body: message.body, properties: propertiesOf(message, context) };
   });
-  // Only release 5 gives the batch its own UNIQ_KEY, which consumers then see on every message of the batch.
+  // Only release 5 gives the batch as a whole a UNIQ_KEY, which consumers then see on every message of the batch.
   const batchKey: [string, string][] = context.release === 'old' ? [] : [[PropertyName.UNIQ_KEY, context.uniqKey()]];
   const properties = encodeProperties([...batchKey, [PropertyName.WAIT, 'true']], context.release);
   const header = headerOf(queue, { bornTimestamp: messages[0]?.bornTimestamp }, properties, true, context);

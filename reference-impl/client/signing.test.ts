@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { directDial } from '../base/address.ts';
+import { directAddressBook } from '../base/address.ts';
 import { silentLog } from '../base/log.ts';
 import { createRemotingServer } from '../remoting/server.ts';
-import { signature } from '../remoting/signing.ts';
+import { computeSignature } from '../remoting/signing.ts';
 import type { RequestGuard } from '../remoting/types.ts';
 import { createConsumer } from './consumer.ts';
 import { createOperator } from './operator.ts';
@@ -18,7 +18,7 @@ const localAddress = process.platform === 'linux' ? '127.0.5.1' : '127.0.0.1';
 test('every kind of client signs its requests and connects from the configured local address', async (t) => {
   const seen: string[] = [];
   const guard: RequestGuard = ({ extFields, body }, { remoteAddress }) => {
-    const isSigned = extFields?.Signature === signature(extFields ?? {}, body, account.secretKey);
+    const isSigned = extFields?.Signature === computeSignature(extFields ?? {}, body, account.secretKey);
     seen.push(`${extFields?.AccessKey} ${isSigned} ${remoteAddress.split(':')[0]}`);
     return { code: ResponseCode.TOPIC_NOT_EXIST, remark: 'nobody is here' };
   };
@@ -30,7 +30,7 @@ test('every kind of client signs its requests and connects from the configured l
     namesrvAddrs,
     release: 'new',
     log: silentLog,
-    addressBook: directDial,
+    addressBook: directAddressBook,
     account,
     localAddress,
   } as const;

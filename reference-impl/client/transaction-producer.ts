@@ -1,6 +1,6 @@
 import { systemClock } from '../base/clock.ts';
 import { SwitchlabError } from '../base/errors.ts';
-import { parseOffsetMsgId, uniqKeySource } from '../message/ids.ts';
+import { parseOffsetMsgId, createUniqKeyGenerator } from '../message/ids.ts';
 import { PropertyName } from '../message/properties.ts';
 import { decodeRecord } from '../message/record.ts';
 import type { StoredMessage } from '../message/types.ts';
@@ -9,11 +9,11 @@ import { checkTransactionState } from '../remoting/commands/produce/check-transa
 import { endTransaction } from '../remoting/commands/produce/end-transaction.ts';
 import { decodeHeader } from '../remoting/header.ts';
 import type { RemotingCommand } from '../remoting/types.ts';
-import { call, requestOf } from './call.ts';
+import { callCommand, buildRequest } from './call.ts';
 import { producerHeartbeat } from './heartbeat.ts';
 import { joinGroup } from './membership.ts';
-import { createProducer, createProducerTransport, type ProducerOptions, type Destination } from './producer.ts';
-import { brokerAddress, type MessageQueue } from './queues.ts';
+import { createProducer, createProducerTransport, type ProducerOptions, type SendDestination } from './producer.ts';
+import { brokerAddressInRoute, type MessageQueue } from './queues.ts';
 import type { SendOutcome } from './send-outcome.ts';
 import type { MessageInit } from './send-request.ts';
 
@@ -25,8 +25,8 @@ export interface TransactionProducerOptions extends ProducerOptions {
   /** The producer sends heartbeats to every master of this topic, so that they can check its transactions. */
   readonly topic: string;
   /**
-   * In ms; Apache RocketMQ's default is 30000. A new master cannot check transactions until it has received a
-   * heartbeat.
+   * How often heartbeats are sent, in ms. Apache RocketMQ's default is 30000. A new master cannot check transactions
+   * until it has received a heartbeat.
    */
   readonly heartbeatBrokerInterval: number;
   /** Handles a transaction check from a broker. After UNKNOW, the broker checks again later. */
@@ -40,7 +40,7 @@ export interface HalfMessage {
 }
 
 export interface TransactionProducer extends AsyncDisposable {
-  sendHalf(queue: Destination, message: MessageInit): Promise<HalfMessage>;
+  sendHalf(queue: SendDestination, message: MessageInit): Promise<HalfMessage>;
   /**
    * Commits or rolls back the transaction at `address`, or on the current master. Unlike Apache's client, waits for the
    * response. Throws
@@ -61,7 +61,7 @@ export async function createTransactionProducer(options: TransactionProducerOpti
   const links = createProducerTransport(options);
   const { remoting, routes } = links;
   const producer = createProducer(options, links);
-  const uniqKey = uniqKeySource(Uint8Array.of(127, 0, 0, 1), systemClock);
+  const uniqKey = createUniqKeyGenerator(Uint8Array.of(127, 0, 0, 1), systemClock);
   const clientId = `127.0.0.1@${process.pid}#t${clients++}`;
 
   remoting.handle(checkTransactionState.code, (request, connection) => {
@@ -76,7 +76,7 @@ export async function createTransactionProducer(options: TransactionProducerOpti
 
   async function masterOf(queue: Pick<MessageQueue, 'brokerName'>): Promise<string> {
     const route = await routes.route(topic);
-    const address = route === null ? null : brokerAddress(route, queue.brokerName, MASTER_ID);
+    const address = route === null ? null : brokerAddressInRoute(route, queue.brokerName, MASTER_ID);
     if (address !== null) return address;
     throw new SwitchlabError('CONSUMER_NO_BROKER', `The route of ${topic} lists no master of ${queue.brokerName}.`);
   }
@@ -106,7 +106,7 @@ export async function createTransactionProducer(options: TransactionProducerOpti
     async end({ msgId, outcome }, state, address) {
       const place = parseOffsetMsgId(outcome.offsetMsgId ?? '');
       if (place === null) throw new SwitchlabError('MESSAGE_ID_ILLEGAL', `${msgId} was not stored: nothing to end.`);
-      await call(remoting, address ?? (await masterOf(outcome)), endTransaction, {
+      await callCommand(remoting, address ?? (await masterOf(outcome)), endTransaction, {
         topic: release === 'new' ? topic : null,
         producerGroup,
         tranStateTableOffset: outcome.queueOffset,
@@ -131,7 +131,7 @@ function answerTo(
 ) {
   if (question.body === null) throw new SwitchlabError('BODY_MALFORMED', 'A broker asks about no message.');
   const state = check(decodeRecord(question.body));
-  return requestOf(endTransaction, {
+  return buildRequest(endTransaction, {
     ...decodeHeader(checkTransactionState.request, question.extFields),
     producerGroup,
     commitOrRollback: commitOrRollback[state],

@@ -1,6 +1,6 @@
 import { RequestCode } from '../remoting/codes.ts';
 import type { ExtFields, RemotingClient } from '../remoting/types.ts';
-import { callTimeoutMs, jsonBody } from './call.ts';
+import { callTimeoutMs, parseJsonBody } from './call.ts';
 import { expectSuccess } from './refused.ts';
 
 /** An ACL 2.0 user. Omitted fields keep their current value, or get the default for a new user. */
@@ -12,7 +12,7 @@ export interface UserInfo {
 }
 
 export interface AclEntry {
-  /** For example `Topic:orders`, `Group:b*` or `*`. */
+  /** The resource to which the entry applies, for example `Topic:orders`, `Group:b*` or `*`. */
   readonly resource: string;
   readonly actions: readonly string[];
   readonly sourceIps?: readonly string[] | null;
@@ -20,7 +20,7 @@ export interface AclEntry {
 }
 
 export interface AclInfo {
-  /** Has the form `User:<name>`. */
+  /** The user to whom the ACL applies, in the form `User:<name>`. */
   readonly subject: string;
   readonly policies?: readonly { readonly policyType?: string; readonly entries?: readonly AclEntry[] }[];
 }
@@ -35,7 +35,10 @@ export interface UserCalls {
   deleteUser(address: string, username: string): Promise<void>;
   /** Returns null if the user does not exist. */
   user(address: string, username: string): Promise<UserInfo | null>;
-  /** @param filter substring that the user names must contain */
+  /**
+   * Lists a broker's users.
+   * @param filter a substring that the user names must contain
+   */
   users(address: string, filter?: string | null): Promise<readonly UserInfo[]>;
   /** `createAcl` and `updateAcl` both merge into the existing rules, replacing any entry for the same resource. */
   createAcl(address: string, acl: AclInfo): Promise<void>;
@@ -55,7 +58,7 @@ export function createUserCalls(remoting: RemotingClient): UserCalls {
   ): Promise<unknown> => {
     const extFields = Object.fromEntries(Object.entries(fields).filter(([, value]) => value)) as ExtFields;
     const request = { code, extFields, body: body === undefined ? null : Buffer.from(JSON.stringify(body)) };
-    return jsonBody(expectSuccess(address, code, await remoting.invoke(address, request, callTimeoutMs)).body);
+    return parseJsonBody(expectSuccess(address, code, await remoting.invoke(address, request, callTimeoutMs)).body);
   };
   const tell = async (...args: Parameters<typeof ask>) => void (await ask(...args));
   return {

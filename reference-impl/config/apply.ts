@@ -1,11 +1,11 @@
-import { convertValue } from './convert.ts';
+import { convertSettingValue } from './convert.ts';
 import { type ConfigOf, type KeySpec, type KeyTable, releaseHasKey } from './key-table.ts';
-import { nearest } from './nearest.ts';
+import { findClosestWord } from './nearest.ts';
 import type { PropertyLine } from './properties.ts';
 
 /**
- * A warning about a line of a properties file that does not have its apparent effect. Apache RocketMQ accepts such
- * lines silently.
+ * A warning about a line of a properties file that does not have the effect that it appears to have. Apache RocketMQ
+ * accepts such lines silently.
  */
 export interface ConfigRemark {
   readonly line: number;
@@ -37,10 +37,10 @@ export function applyProperties<Table extends KeyTable>(
       remarks.push({ ...pair, text: unknownKey(table, release, pair.key) });
       continue;
     }
-    const value = convertValue(spec, pair.value, release);
+    const value = convertSettingValue(spec, pair.value, release);
     if (value === undefined) {
       remarks.push({ ...pair, text: `not ${wanted(spec)}: the default is used` });
-      // Java's Properties keeps only the last line of a key.
+      // Also drop any value from an earlier line, because Java's Properties keeps only the last line for a key.
       delete values[pair.key];
     } else values[pair.key] = value;
     if (spec.kind === 'boolean' && !/^(true|false)$/i.test(pair.value)) {
@@ -53,7 +53,7 @@ export function applyProperties<Table extends KeyTable>(
 function unknownKey(table: KeyTable, release: string, key: string): string {
   if (Object.hasOwn(table, key)) return `release ${release} does not know this key`;
   const known = Object.keys(table).filter((name) => releaseHasKey(table[name]!, release));
-  const similar = nearest(key, known);
+  const similar = findClosestWord(key, known);
   return similar === undefined ? 'unknown key' : `unknown key; did you mean ${similar}?`;
 }
 

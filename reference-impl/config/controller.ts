@@ -1,12 +1,12 @@
-import { type ConfigOf, defaultsOf, referenceImplDefaults, thisMachine } from './key-table.ts';
+import { type ConfigOf, tableDefaults, referenceImplDefaults, thisMachine } from './key-table.ts';
 import { controllerKeys } from './keys/controller.ts';
 import { jraftKeys } from './keys/jraft.ts';
 import { nettyClientKeys } from './keys/netty-client.ts';
 import { nettyServerKeys } from './keys/netty-server.ts';
-import { type DLedgerMembers, readMembers } from './members.ts';
+import { type DLedgerMembers, parseDLedgerMembers } from './members.ts';
 
 /** The configuration classes of a controller, in the order in which `-p` prints them. */
-export const controllerTables = {
+export const controllerKeyTables = {
   ControllerConfig: controllerKeys,
   JraftConfig: jraftKeys,
   NettyServerConfig: nettyServerKeys,
@@ -30,14 +30,14 @@ export type ControllerMembers = DLedgerMembers;
  */
 export function controllerConfig(overrides: Partial<ControllerConfig> = {}): Readonly<ControllerConfig> {
   const machine = thisMachine();
-  const given = { ...defaultsOf(controllerFileKeys, 'new', machine), ...referenceImplDefaults, ...overrides };
+  const given = { ...tableDefaults(controllerFileKeys, 'new', machine), ...referenceImplDefaults, ...overrides };
   const path = given.controllerStorePath || `${machine.home}/${given.controllerType}Controller`;
   return Object.freeze({ ...given, controllerStorePath: path });
 }
 
 /** Parses the Raft group in `controllerDLegerPeers`. Throws CONTROLLER_PEERS_ILLEGAL or CONTROLLER_SELF_ID_UNKNOWN. */
 export function controllerMembers(config: ControllerConfig): ControllerMembers {
-  return readMembers(config.controllerDLegerPeers, config.controllerDLegerSelfId, {
+  return parseDLedgerMembers(config.controllerDLegerPeers, config.controllerDLegerSelfId, {
     peersKey: 'controllerDLegerPeers',
     selfIdKey: 'controllerDLegerSelfId',
     peersIllegal: 'CONTROLLER_PEERS_ILLEGAL',

@@ -1,8 +1,8 @@
 import type { KeySpec } from './key-table.ts';
-import { releasesInclude, versionOf } from './releases.ts';
+import { isVersionInRanges, resolveReleaseVersion } from './releases.ts';
 
 /** The releases that trim string values. Earlier releases keep the whitespace. */
-const cutsBlanks = '5.2.0-';
+const releasesThatTrim = '5.2.0-';
 
 type Convert = (text: string, release: string, words: readonly string[]) => unknown;
 
@@ -19,13 +19,13 @@ const converts: Readonly<Record<KeySpec<unknown>['kind'], Convert>> = {
  * Converts a value to the type of its key as `release` does. Returns undefined if Java's conversion fails, so the
  * default applies.
  */
-export function convertValue({ kind, words = [] }: KeySpec<unknown>, text: string, release: string): unknown {
+export function convertSettingValue({ kind, words = [] }: KeySpec<unknown>, text: string, release: string): unknown {
   return converts[kind](text, release, words);
 }
 
 /** Returns the value of a string key as `release` reads it, trimmed or verbatim. */
 export function readStringValue(text: string, release: string): string {
-  return releasesInclude(cutsBlanks, versionOf(release)) ? javaTrim(text) : text;
+  return isVersionInRanges(releasesThatTrim, resolveReleaseVersion(release)) ? javaTrim(text) : text;
 }
 
 /** Java's `String.trim`: removes characters up to U+0020, so a no-break space is kept. */

@@ -1,6 +1,6 @@
 import type { Release } from '../base/release.ts';
 import type { BrokerConfig } from './broker.ts';
-import { defaultAt, type KeySpec, releaseHasKey } from './key-table.ts';
+import { unevaluatedKeyDefault, type KeySpec, releaseHasKey } from './key-table.ts';
 import { authKeys } from './keys/auth.ts';
 
 /** Describes how settings map to Java fields. Apache RocketMQ shows and persists settings by field name, not by key. */
@@ -9,7 +9,10 @@ export interface JavaFieldMapping<C> {
   readonly fields: Readonly<Record<string, string>>;
   /** Fields that no key can set, with their fixed values. */
   readonly constants: Readonly<Record<string, string>>;
-  /** Whether the Java field would be null. Such a field is shown only if the file has a line for its key. */
+  /**
+   * Whether the Java field for a key would be null. Such a field is shown only if the configuration file has a line for
+   * its key.
+   */
   isUnset(key: string, value: string, config: Readonly<C>): boolean;
 }
 
@@ -46,7 +49,7 @@ export function brokerFieldMapping(release: Release, bitMapLength: number): Java
       if (key === 'storePathCommitLog') return value === `${root}/commitlog`;
       if (key === 'storePathEpochFile') return value === `${root}/epochFileCheckpoint`;
       if (key === 'storePathBrokerIdentity') return value === `${root}/brokerIdentity`;
-      // This path comes from the `-c` option.
+      // This path counts as unset, because it comes from the `-c` option.
       if (key === 'brokerConfigPath') return true;
       return isAuthDefault(release, key, value);
     },
@@ -58,5 +61,9 @@ function isAuthDefault(release: Release, key: string, value: string): boolean {
   const spec: KeySpec<unknown> | undefined = Object.hasOwn(authKeys, key)
     ? authKeys[key as keyof typeof authKeys]
     : undefined;
-  return spec !== undefined && releaseHasKey(spec, release) && value === String(defaultAt<unknown>(spec, release));
+  return (
+    spec !== undefined &&
+    releaseHasKey(spec, release) &&
+    value === String(unevaluatedKeyDefault<unknown>(spec, release))
+  );
 }

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { defaultOf, type KeySpec, type KeyTable, releaseHasKey, type Machine } from './key-table.ts';
+import { keyDefaultValue, type KeySpec, type KeyTable, releaseHasKey, type MachineInfo } from './key-table.ts';
 import { authKeys } from './keys/auth.ts';
 import { brokerKeys } from './keys/broker.ts';
 import { controllerKeys } from './keys/controller.ts';
@@ -24,7 +24,7 @@ const tables: Record<string, KeyTable> = {
 
 // golden/config/keys-*.json lists the setters and defaults of Apache's classes, obtained by reflection with user.home
 // /home/u, 3 cores and an empty environment. Format: {"BrokerConfig": {"aclEnable": ["boolean", "false"], ...}}.
-const machine: Machine = { cores: 3, home: '/home/u', hostName: 'host', address: '10.0.0.1', env: {} };
+const machine: MachineInfo = { cores: 3, home: '/home/u', hostName: 'host', address: '10.0.0.1', env: {} };
 
 /** Defaults that are not compared because they depend on the host, are derived at startup, or differ on purpose. */
 const derived = new Set([
@@ -54,7 +54,7 @@ for (const [release, version] of [
         const [type, value] = keys[key]!;
         const spec = table[key] as KeySpec<unknown>;
         assert.equal(spec.kind === 'enum' ? 'String' : javaTypes[spec.kind], type, key);
-        if (!derived.has(key)) assert.equal(String(defaultOf(spec, release, machine)), value ?? '', key);
+        if (!derived.has(key)) assert.equal(String(keyDefaultValue(spec, release, machine)), value ?? '', key);
       }
     });
   }

@@ -1,6 +1,6 @@
 import { availableParallelism, homedir, hostname, networkInterfaces } from 'node:os';
 import type { Release } from '../base/release.ts';
-import { releasesInclude, type ReleaseRanges, versionOf } from './releases.ts';
+import { isVersionInRanges, type ReleaseRanges, resolveReleaseVersion } from './releases.ts';
 
 /**
  * Describes one key of a properties file. The tables in `keys/` list every setter of Apache RocketMQ's configuration
@@ -28,12 +28,12 @@ export type ConfigOf<Table extends KeyTable> = {
   readonly [K in keyof Table]: Table[K] extends KeySpec<infer T> ? T : never;
 };
 
-export type DefaultValue<T> = T | ((machine: Machine) => T);
+export type DefaultValue<T> = T | ((machine: MachineInfo) => T);
 
 /** A single default, or defaults by the first release that uses them, such as `{ '5.0.0': 3, '5.3.0': 16 }`. */
 export type KeyDefault<T> = DefaultValue<T> | Readonly<Record<string, DefaultValue<T>>>;
 
-export interface Machine {
+export interface MachineInfo {
   readonly cores: number;
   readonly home: string;
   readonly hostName: string;
@@ -42,7 +42,7 @@ export interface Machine {
   readonly env: Readonly<Record<string, string | undefined>>;
 }
 
-export function thisMachine(): Machine {
+export function thisMachine(): MachineInfo {
   return {
     cores: availableParallelism(),
     home: homedir(),
@@ -89,32 +89,33 @@ export const unread = <Spec extends KeyTable[string]>(by: ReleaseRanges, spec: S
 
 /** Whether a release has the key. `release` is a version, `old` or `new`. */
 export function releaseHasKey(spec: Pick<KeySpec<unknown>, 'knownBy'>, release: string): boolean {
-  return releasesInclude(spec.knownBy, versionOf(release));
+  return isVersionInRanges(spec.knownBy, resolveReleaseVersion(release));
 }
 
 /**
- * Returns the default of a key on `machine`. If `release` lacks the key, the default of the nearest release is used.
+ * Returns the default of a key in `release` on `machine`. If the release lacks the key, the default of the nearest
+ * release is used.
  */
-export function defaultOf<T>(spec: KeySpec<T>, release: string, machine: Machine): T {
-  const value = defaultAt(spec, release);
-  return typeof value === 'function' ? (value as (machine: Machine) => T)(machine) : value;
+export function keyDefaultValue<T>(spec: KeySpec<T>, release: string, machine: MachineInfo): T {
+  const value = unevaluatedKeyDefault(spec, release);
+  return typeof value === 'function' ? (value as (machine: MachineInfo) => T)(machine) : value;
 }
 
 /** Returns the unevaluated default of a key in `release`: a value, or a function of the machine. */
-export function defaultAt<T>(spec: KeySpec<T>, release: string): DefaultValue<T> {
+export function unevaluatedKeyDefault<T>(spec: KeySpec<T>, release: string): DefaultValue<T> {
   if (typeof spec.default !== 'object') return spec.default;
   const steps = Object.entries(spec.default as Readonly<Record<string, DefaultValue<T>>>);
-  return (steps.findLast(([from]) => releasesInclude(`${from}-`, versionOf(release))) ?? steps[0]!)[1];
+  return (steps.findLast(([from]) => isVersionInRanges(`${from}-`, resolveReleaseVersion(release))) ?? steps[0]!)[1];
 }
 
 /** Whether `value` is the key's default in any release, for any number of cores. */
-export function isDefault(spec: KeySpec<unknown>, value: string): boolean {
+export function isDefaultInAnyRelease(spec: KeySpec<unknown>, value: string): boolean {
   const values = typeof spec.default === 'object' ? Object.values(spec.default as object) : [spec.default];
   return values.some((candidate: DefaultValue<unknown>) => {
     if (typeof candidate !== 'function')
       return spec.kind === 'double' ? candidate === Number(value) : String(candidate) === value;
     const on = (cores: number) =>
-      String((candidate as (machine: Machine) => unknown)({ cores, home: '', hostName: '', address: '', env: {} }));
+      String((candidate as (machine: MachineInfo) => unknown)({ cores, home: '', hostName: '', address: '', env: {} }));
     // The home directory is unknown, so only the end of a path is compared.
     if (spec.kind === 'string') return on(1).startsWith('/') && value.endsWith(on(1));
     return Array.from({ length: coresMax }, (_, i) => on(i + 1)).includes(value);
@@ -129,11 +130,15 @@ export const referenceImplDefaults = { bindAddress: '127.0.0.1' } as const;
  * Returns the defaults of all keys of `table`, including keys that `release` lacks, so that both releases share one
  * type.
  */
-export function defaultsOf<Table extends KeyTable>(table: Table, release: Release, machine: Machine): ConfigOf<Table> {
+export function tableDefaults<Table extends KeyTable>(
+  table: Table,
+  release: Release,
+  machine: MachineInfo,
+): ConfigOf<Table> {
   const values: Record<string, unknown> = {};
   for (const name in table) {
     const spec = table[name]!;
-    values[name] = defaultOf<unknown>(spec, releaseHasKey(spec, release) ? release : 'new', machine);
+    values[name] = keyDefaultValue<unknown>(spec, releaseHasKey(spec, release) ? release : 'new', machine);
   }
   return values as ConfigOf<Table>;
 }

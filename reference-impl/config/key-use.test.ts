@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { brokerFileKeys } from './broker.ts';
 import { type KeySpec, releaseHasKey } from './key-table.ts';
 import { listedKeyUses, keyUseOf } from './key-use.ts';
-import { releasesInclude, versionOf } from './releases.ts';
+import { isVersionInRanges, resolveReleaseVersion } from './releases.ts';
 
 const root = new URL('..', import.meta.url).pathname;
 /** Files that do not count as uses: other roles, tests, the key tables, and code that only reports settings. */
@@ -25,7 +25,7 @@ function wordsOfCode(): Set<string> {
 /** Returns the keys that a release both accepts and reads. */
 const read = (release: string) =>
   Object.entries<KeySpec<unknown>>(brokerFileKeys).flatMap(([key, spec]) => {
-    const isRead = spec.unread === undefined || !releasesInclude(spec.unread, versionOf(release));
+    const isRead = spec.unread === undefined || !isVersionInRanges(spec.unread, resolveReleaseVersion(release));
     return releaseHasKey(spec, release) && isRead ? [key] : [];
   });
 

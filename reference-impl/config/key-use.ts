@@ -2,24 +2,26 @@
 // reads.
 import type { Release } from '../base/release.ts';
 import { brokerFileKeys } from './broker.ts';
-import { defaultAt, releaseHasKey } from './key-table.ts';
+import { unevaluatedKeyDefault, releaseHasKey } from './key-table.ts';
 
 /**
- * `live`: an update takes effect immediately, or for an interval from its next round.
- * `start`: the key is read only at startup.
- * `none`: the key tunes internals of Apache RocketMQ that this broker lacks, with no externally visible effect.
+ * How the broker uses a key.
+ * - `live`: an update takes effect immediately, or for an interval, from its next round.
+ * - `start`: the key is read only at startup.
+ * - `none`: the key tunes internals of Apache RocketMQ that this broker lacks, and has no externally visible effect.
  */
 export type KeyUse = 'live' | 'start' | 'none' | UnimplementedKey;
 
 /** A key with an effect that clients or operators could observe, but which this broker does not implement. */
 export interface UnimplementedKey {
-  /** What the broker does instead, as a phrase that follows "it". */
+  /** What the broker does instead, as a phrase that can follow the word "it", such as "exports no metrics". */
   readonly instead: string;
   /** The value that matches the broker's behaviour, if that is not the default. */
   readonly behavesAs?: string;
 }
 
-// Each of these keys has a test on a running broker in `broker/operations/live-settings`.
+// The keys whose updates take effect while the broker runs. Each has a test on a running broker in
+// `broker/operations/live-settings`.
 const live = `
   accessMessageInMemoryMaxRatio maxTransferBytesOnMessageInDisk maxTransferBytesOnMessageInMemory
   maxTransferCountOnMessageInDisk maxTransferCountOnMessageInMemory maxMessageSize messageIndexEnable readUnCommitted
@@ -113,7 +115,9 @@ const none = `
   configName authConfigPath userCacheMaxNum userCacheExpiredSecond userCacheRefreshSecond
   aclCacheMaxNum aclCacheExpiredSecond aclCacheRefreshSecond`;
 
-/** Keys that are not implemented, with the fields of their `UnimplementedKey`. */
+/**
+ * The keys that are not implemented. Each entry has a list of keys, followed by the fields of their `UnimplementedKey`.
+ */
 const notBuilt: readonly (readonly [keys: string, instead: string, behavesAs?: string])[] = [
   ['storeType configManagerVersion', 'keeps its data in the files of storeType=default'],
   ['messageStorePlugIn', 'has no store plug-ins'],
@@ -125,7 +129,8 @@ const notBuilt: readonly (readonly [keys: string, instead: string, behavesAs?: s
     'exports no metrics',
   ],
   ['enableDetailStat autoDeleteUnusedStats maxStatsIdleTimeInMinutes', 'keeps a fixed set of statistics'],
-  // Requests queue in socket buffers, so their waiting time is unknown.
+  // This broker cannot fail requests that have waited too long: they queue in socket buffers, so their waiting time is
+  // unknown.
   ['brokerFastFailureEnable', 'answers requests however long they waited', 'false'],
   [
     `waitTimeMillsInSendQueue waitTimeMillsInPullQueue waitTimeMillsInLitePullQueue waitTimeMillsInHeartbeatQueue
@@ -154,7 +159,7 @@ const notBuilt: readonly (readonly [keys: string, instead: string, behavesAs?: s
   ['enableShutdownGracefully shutdownWaitTimeSeconds', 'stops without draining its clients first'],
 ];
 
-/** Values that are not implemented, for keys that otherwise are. */
+/** Particular values that are not implemented, of keys that otherwise are implemented. */
 const valuesNotBuilt: Readonly<Record<string, { readonly values: readonly string[]; readonly instead: string }>> = {
   metricsExporterType: {
     values: ['OTLP_GRPC', 'LOG'],
@@ -188,6 +193,6 @@ export function unimplementedSettingFallback(release: Release, key: string, valu
   if (release === 'new' && lacking?.values.includes(value)) return lacking.instead;
   const spec = Object.hasOwn(brokerFileKeys, key) ? brokerFileKeys[key as keyof typeof brokerFileKeys] : undefined;
   if (typeof use === 'string' || spec === undefined || !releaseHasKey(spec, release)) return null;
-  const byDefault = String(defaultAt<unknown>(spec, release));
+  const byDefault = String(unevaluatedKeyDefault<unknown>(spec, release));
   return value === byDefault || value === use.behavesAs ? null : use.instead;
 }

@@ -1,4 +1,4 @@
-import { defaultOf, type KeySpec, type KeyTable, releaseHasKey, type Machine } from './key-table.ts';
+import { keyDefaultValue, type KeySpec, type KeyTable, releaseHasKey, type MachineInfo } from './key-table.ts';
 import { authKeys } from './keys/auth.ts';
 import { brokerContainerKeys } from './keys/broker-container.ts';
 import { brokerKeys } from './keys/broker.ts';
@@ -9,10 +9,10 @@ import { namesrvKeys } from './keys/namesrv.ts';
 import { nettyClientKeys } from './keys/netty-client.ts';
 import { nettyServerKeys } from './keys/netty-server.ts';
 import { proxyKeys } from './keys/proxy.ts';
-import { renamed } from './keys/renamed.ts';
+import { renamedKeys } from './keys/renamed.ts';
 import { tabledReleases } from './keys/tabled-releases.ts';
 import { tieredStoreKeys } from './keys/tiered-store.ts';
-import { releasesInclude, versionOrdinal, type ReleaseRanges } from './releases.ts';
+import { isVersionInRanges, versionOrdinal, type ReleaseRanges } from './releases.ts';
 
 /** The key table of each Java configuration class. */
 export const configClasses = {
@@ -55,7 +55,7 @@ const classesOf = {
     NettyServerConfig: '5.0.0-',
     NettyClientConfig: '5.0.0-',
   },
-  /** The file of `mqbrokercontainer`. */
+  /** The configuration file of `mqbrokercontainer`. */
   container: { BrokerContainerConfig: '5.0.0-', NettyServerConfig: '5.0.0-', NettyClientConfig: '5.0.0-' },
   /** A broker file listed in a container's `brokerConfigPaths`. */
   containerBroker: { BrokerConfig: '5.0.0-', MessageStoreConfig: '5.0.0-', AuthConfig: '5.4.0-' },
@@ -65,8 +65,8 @@ const classesOf = {
   tiered: { TieredMessageStoreConfig: '5.1.0-' },
 } satisfies Record<string, Partial<Record<ConfigClass, ReleaseRanges>>>;
 
-export type FileRole = keyof typeof classesOf;
-export const fileRoles = Object.keys(classesOf) as readonly FileRole[];
+export type ConfigFileRole = keyof typeof classesOf;
+export const configFileRoles = Object.keys(classesOf) as readonly ConfigFileRole[];
 
 export interface KeyInRelease {
   readonly key: string;
@@ -83,16 +83,16 @@ export function nearestReleaseWithKeyTable(version: string): string {
   return tabledReleases.findLast((known) => versionOrdinal(known) <= versionOrdinal(version)) ?? tabledReleases[0]!;
 }
 
-export function keysAt(role: FileRole, version: string): ReadonlyMap<string, KeyInRelease> {
+export function keysInRelease(role: ConfigFileRole, version: string): ReadonlyMap<string, KeyInRelease> {
   const release = nearestReleaseWithKeyTable(version);
   const known = cache.get(`${role} ${release}`);
   if (known !== undefined) return known;
   const keys = new Map<string, KeyInRelease>();
   for (const [configClass, releases] of tablesOf(role)) {
-    if (!releasesInclude(releases, release)) continue;
+    if (!isVersionInRanges(releases, release)) continue;
     for (const [key, spec] of Object.entries<KeySpec<unknown>>(configClasses[configClass])) {
       if (keys.has(key) || !releaseHasKey(spec, release)) continue;
-      const isRead = spec.unread === undefined || !releasesInclude(spec.unread, release);
+      const isRead = spec.unread === undefined || !isVersionInRanges(spec.unread, release);
       keys.set(key, { key, configClass, spec, isRead });
     }
   }
@@ -100,42 +100,42 @@ export function keysAt(role: FileRole, version: string): ReadonlyMap<string, Key
   return keys;
 }
 
-export function keyAt(role: FileRole, version: string, key: string): KeyInRelease | undefined {
-  return keysAt(role, version).get(key);
+export function findKeyInRelease(role: ConfigFileRole, version: string, key: string): KeyInRelease | undefined {
+  return keysInRelease(role, version).get(key);
 }
 
-export function defaultAt(role: FileRole, version: string, key: string, machine: Machine): unknown {
-  const known = keyAt(role, version, key);
-  return known === undefined ? undefined : defaultOf(known.spec, version, machine);
+export function defaultInRelease(role: ConfigFileRole, version: string, key: string, machine: MachineInfo): unknown {
+  const known = findKeyInRelease(role, version, key);
+  return known === undefined ? undefined : keyDefaultValue(known.spec, version, machine);
 }
 
 /** Returns all keys that any release accepts in the file of `role`. */
-export function everyKeyOf(role: FileRole): KeyTable {
+export function keysOfAllReleases(role: ConfigFileRole): KeyTable {
   const tables = tablesOf(role).map(([configClass]): KeyTable => configClasses[configClass]);
   return Object.assign({}, ...tables.reverse()) as KeyTable;
 }
 
 /** Returns the specification of a key regardless of release, or undefined if `role` never has it. */
-export function specOf(role: FileRole, key: string): KeySpec<unknown> | undefined {
+export function findKeySpec(role: ConfigFileRole, key: string): KeySpec<unknown> | undefined {
   return tablesOf(role).flatMap(([configClass]) => specIn(configClass, key) ?? [])[0];
 }
 
 /** Returns the releases that accept `key` in the file of `role`, oldest first. Empty for an unknown key. */
-export function releasesWith(role: FileRole, key: string): readonly string[] {
+export function releasesAcceptingKey(role: ConfigFileRole, key: string): readonly string[] {
   const owners = tablesOf(role).flatMap(([configClass, releases]) => {
     const spec = specIn(configClass, key);
     return spec === undefined ? [] : [{ spec, releases }];
   });
   return tabledReleases.filter((release) =>
-    owners.some(({ spec, releases }) => releasesInclude(releases, release) && releaseHasKey(spec, release)),
+    owners.some(({ spec, releases }) => isVersionInRanges(releases, release) && releaseHasKey(spec, release)),
   );
 }
 
 /** Returns the name that `version` uses for a key that an older or newer release calls `key`. */
-export function renamedTo(role: FileRole, version: string, key: string): string | undefined {
-  if (keyAt(role, version, key) !== undefined) return undefined;
-  const names = renamed.find((pair) => pair.includes(key)) ?? [];
-  return names.find((name) => name !== key && keyAt(role, version, name) !== undefined);
+export function keyNameInRelease(role: ConfigFileRole, version: string, key: string): string | undefined {
+  if (findKeyInRelease(role, version, key) !== undefined) return undefined;
+  const names = renamedKeys.find((pair) => pair.includes(key)) ?? [];
+  return names.find((name) => name !== key && findKeyInRelease(role, version, name) !== undefined);
 }
 
 function specIn(configClass: ConfigClass, key: string): KeySpec<unknown> | undefined {
@@ -143,6 +143,6 @@ function specIn(configClass: ConfigClass, key: string): KeySpec<unknown> | undef
   return Object.hasOwn(table, key) ? table[key] : undefined;
 }
 
-function tablesOf(role: FileRole): [ConfigClass, ReleaseRanges][] {
+function tablesOf(role: ConfigFileRole): [ConfigClass, ReleaseRanges][] {
   return Object.entries(classesOf[role]) as [ConfigClass, ReleaseRanges][];
 }

@@ -10,7 +10,7 @@ export interface DLedgerMembers {
 }
 
 /** The configuration keys that define a group, and the error codes to throw if they are invalid. */
-export interface MemberKeys {
+export interface DLedgerMemberKeys {
   readonly peersKey: string;
   readonly selfIdKey: string;
   readonly peersIllegal: ErrorCode;
@@ -20,7 +20,7 @@ export interface MemberKeys {
 /**
  * Parses a peer list such as `n0-host:port;n1-host:port` and looks up `selfId` in it. Throws the error codes in `keys`.
  */
-export function readMembers(list: string, selfId: string, keys: MemberKeys): DLedgerMembers {
+export function parseDLedgerMembers(list: string, selfId: string, keys: DLedgerMemberKeys): DLedgerMembers {
   const { peersKey, selfIdKey, peersIllegal, selfIdUnknown } = keys;
   const items = list.split(';').filter((item) => item !== '');
   const peers = new Map(items.map((item) => readPeer(list, item, keys)));
@@ -37,7 +37,11 @@ export function readMembers(list: string, selfId: string, keys: MemberKeys): DLe
  * Splits a peer at the first `-`. Whitespace is rejected because DLedger would keep it as part of the id or port and
  * then fail to find the member.
  */
-function readPeer(list: string, item: string, { peersKey, peersIllegal }: MemberKeys): [id: string, address: string] {
+function readPeer(
+  list: string,
+  item: string,
+  { peersKey, peersIllegal }: DLedgerMemberKeys,
+): [id: string, address: string] {
   const dash = item.indexOf('-');
   const address = item.slice(dash + 1);
   try {

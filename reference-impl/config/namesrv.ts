@@ -1,11 +1,11 @@
 import type { Release } from '../base/release.ts';
-import { type ConfigOf, defaultsOf, referenceImplDefaults, thisMachine } from './key-table.ts';
+import { type ConfigOf, tableDefaults, referenceImplDefaults, thisMachine } from './key-table.ts';
 import { namesrvKeys } from './keys/namesrv.ts';
 import { nettyClientKeys } from './keys/netty-client.ts';
 import { nettyServerKeys } from './keys/netty-server.ts';
 
 /** The configuration classes of a NameServer, in the order in which `-p` prints them. */
-export const namesrvTables = {
+export const namesrvKeyTables = {
   NamesrvConfig: namesrvKeys,
   NettyServerConfig: nettyServerKeys,
   NettyClientConfig: nettyClientKeys,
@@ -21,7 +21,7 @@ export type NamesrvConfig = ConfigOf<typeof namesrvFileKeys>;
 
 export function namesrvConfig(release: Release, overrides: Partial<NamesrvConfig> = {}): Readonly<NamesrvConfig> {
   return Object.freeze({
-    ...defaultsOf(namesrvFileKeys, release, thisMachine()),
+    ...tableDefaults(namesrvFileKeys, release, thisMachine()),
     ...referenceImplDefaults,
     listenPort: 9876,
     ...overrides,

@@ -5,7 +5,7 @@ import { stringEditDistance } from '../base/edit-distance.ts';
  * enough.
  * @param editsMax the largest accepted distance; by default a third of the word's length
  */
-export function nearest(
+export function findClosestWord(
   word: string,
   candidates: readonly string[],
   editsMax = Math.floor(word.length / 3),

@@ -7,7 +7,10 @@ export interface UnsupportedSetting {
   readonly why: string;
 }
 
-/** Ignoring these settings would make an existing store look empty, and the broker would start a second log. */
+/**
+ * The reason given for settings that select another storage format. Ignoring them would make an existing store look
+ * empty, and the broker would start a second log.
+ */
 const otherData = 'this broker does not read what is there';
 
 interface Refusal {

@@ -13,9 +13,9 @@ export interface PropertyLine {
   readonly line: number;
   /** The property's source text, including separator, escapes and continuation lines. */
   readonly written?: string;
-  /** Commented-out settings above this property. The last property also gets those below it. */
+  /** The commented-out settings above this property. The last property of a file also gets those below it. */
   readonly commentedOut?: readonly PropertyLine[];
-  /** Set if this line makes Java reject the file: the error message. */
+  /** The error message, if this line makes Java reject the file. */
   readonly damage?: string;
 }
 

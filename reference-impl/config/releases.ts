@@ -4,17 +4,17 @@ import type { Release } from '../base/release.ts';
 export type ReleaseRanges = string;
 
 /** The Apache RocketMQ versions that the reference implementation emulates. */
-const personalities: Readonly<Record<string, string>> = { old: '4.9.7', new: '5.3.3' } satisfies Record<
+const emulatedVersions: Readonly<Record<string, string>> = { old: '4.9.7', new: '5.3.3' } satisfies Record<
   Release,
   string
 >;
 
 /** Resolves `old` or `new` to a version number. A version number is returned unchanged. */
-export function versionOf(release: string): string {
-  return personalities[release] ?? release;
+export function resolveReleaseVersion(release: string): string {
+  return emulatedVersions[release] ?? release;
 }
 
-export function releasesInclude(releases: ReleaseRanges, version: string): boolean {
+export function isVersionInRanges(releases: ReleaseRanges, version: string): boolean {
   const wanted = versionOrdinal(version);
   return releases.split(',').some((range) => {
     const [from = '', to = from] = range.split('-');

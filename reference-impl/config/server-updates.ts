@@ -30,7 +30,8 @@ const keysByRole: Readonly<Record<ServerRole, Readonly<Record<'live' | 'start' |
       mappedFileSize controllerStorePath configBlackList metricsExporterType metricsPromExporterPort metricsPromExporterHost
       metricsGrpcExporterTarget metricsGrpcExporterHeader metricGrpcExporterTimeOutInMills metricGrpcExporterIntervalInMills
       metricLoggingExporterIntervalInMills metricsLabel metricsInDelta`,
-    // The scan interval has no effect because a broker expires exactly at its heartbeat timeout.
+    // `scanNotActiveBrokerInterval` has no effect, because this controller expires a broker exactly at its heartbeat
+    // timeout.
     none: 'controllerThreadPoolNums controllerRequestThreadPoolQueueCapacity scanNotActiveBrokerInterval',
   },
 };

@@ -25,14 +25,14 @@ export interface ControllerDependencies {
   readonly timings: RaftTimings;
   readonly config: LiveConfig<ControllerConfig>;
   readonly store: DLedgerStore;
-  /** Must be empty, because the Raft log is replayed into it. */
+  /** The controller's state machine. It must be empty, because the Raft log is replayed into it. */
   readonly replicas: ReplicasInfo;
   readonly clock: Clock;
   readonly random: Random;
   readonly client: Pick<RemotingClient, 'invoke' | 'invokeOneway'>;
   readonly server: Pick<RemotingServer, 'handle'>;
   readonly log: Log;
-  /** By default no metrics are collected. */
+  /** Creates the controller's metrics. By default, no metrics are collected. */
   readonly metrics?: (sources: MetricSources) => ControllerMetrics;
 }
 

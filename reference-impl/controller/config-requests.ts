@@ -5,12 +5,18 @@ import { serverUpdateRefusal } from '../config/server-updates.ts';
 import { ResponseCode } from '../remoting/codes.ts';
 import type { ResponseInit } from '../remoting/types.ts';
 
-const alwaysBlack = ['configBlackList', 'configStorePath', 'rocketmqHome'];
+const alwaysBlacklistedKeys = ['configBlackList', 'configStorePath', 'rocketmqHome'];
 
 /** Handles UPDATE_CONTROLLER_CONFIG (1009). The whole update is rejected if any key is in `configBlackList`. */
-export function updateConfig(config: LiveConfig<ControllerConfig>, body: Uint8Array | null): ResponseInit {
+export function handleUpdateControllerConfig(
+  config: LiveConfig<ControllerConfig>,
+  body: Uint8Array | null,
+): ResponseInit {
   const pairs = parseProperties(Buffer.from(body ?? []).toString('latin1'), 'update request');
-  const black = new Set([...alwaysBlack, ...config.current.configBlackList.split(';').map((key) => key.trim())]);
+  const black = new Set([
+    ...alwaysBlacklistedKeys,
+    ...config.current.configBlackList.split(';').map((key) => key.trim()),
+  ]);
   if (pairs.some(({ key }) => black.has(key))) {
     return { code: ResponseCode.NO_PERMISSION, remark: 'Can not update config in black list.' };
   }
@@ -21,9 +27,10 @@ export function updateConfig(config: LiveConfig<ControllerConfig>, body: Uint8Ar
 }
 
 /**
- * Handles GET_CONTROLLER_CONFIG (1010) with `key=value` lines. `processReadEvent` is shown under its Java field name.
+ * Handles GET_CONTROLLER_CONFIG (1010), responding with `key=value` lines. `processReadEvent` is shown under its Java
+ * field name.
  */
-export function configText(config: LiveConfig<ControllerConfig>): ResponseInit {
+export function handleGetControllerConfig(config: LiveConfig<ControllerConfig>): ResponseInit {
   const lines = config.text().trimEnd().split('\n');
   const shown = lines.map((line) => line.replace(/^processReadEvent=/, 'isProcessReadEvent='));
   shown.sort((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1));

@@ -5,10 +5,10 @@ import { ResponseCode } from '../remoting/codes.ts';
 import type { ResponseInit } from '../remoting/types.ts';
 import type { RaftDriver } from '../dledger/driver.ts';
 import type { ControllerMetrics } from './metrics/metrics.ts';
-import type { Decision, DecisionContext } from './requests/decision.ts';
+import type { ControllerDecision, DecisionContext } from './requests/decision.ts';
 import { encodeEvent } from './state/events.ts';
 
-export type DecisionFunction = (context: DecisionContext) => Decision;
+export type DecisionFunction = (context: DecisionContext) => ControllerDecision;
 
 interface Waiting {
   readonly decide: DecisionFunction;
@@ -30,7 +30,7 @@ export interface DecisionQueueOptions {
   readonly readsThroughLog: () => boolean;
   readonly clock: Clock;
   readonly log: Log;
-  /** By default no metrics are collected. */
+  /** Where to report appends to the Raft log. By default, no metrics are collected. */
   readonly metrics?: Pick<ControllerMetrics, 'appended'>;
 }
 
@@ -44,9 +44,10 @@ export class DecisionQueue {
   readonly #waiting: Waiting[] = [];
   #busy = false;
   /**
-   * The proposal in flight. If its request times out, further decisions still wait until it is committed or rejected.
+   * The Raft proposal in flight. Even if its request times out, later decisions wait until the proposal is committed or
+   * rejected.
    */
-  #open: Promise<unknown> | null = null;
+  #proposalInFlight: Promise<unknown> | null = null;
 
   constructor(options: DecisionQueueOptions) {
     this.#options = options;
@@ -77,7 +78,7 @@ export class DecisionQueue {
 
   async #process({ decide }: Waiting): Promise<ResponseInit> {
     const { driver, context, readsThroughLog } = this.#options;
-    if (this.#open !== null) await this.#inTime(this.#open);
+    if (this.#proposalInFlight !== null) await this.#withTimeout(this.#proposalInFlight);
     if (!driver.status.serving) return notLeader;
     const { response, events } = decide(context);
     if (events.length > 0) await this.#commit(events.map(encodeEvent));
@@ -88,20 +89,20 @@ export class DecisionQueue {
   async #commit(bodies: readonly Uint8Array[]): Promise<void> {
     const applied = this.#options.driver.propose(bodies);
     const open = settled(applied).finally(() => {
-      if (this.#open === open) this.#open = null;
+      if (this.#proposalInFlight === open) this.#proposalInFlight = null;
     });
-    this.#open = open;
+    this.#proposalInFlight = open;
     const startMs = performance.now();
     let outcome: Parameters<ControllerMetrics['appended']>[1] = 'failed';
     try {
-      await this.#inTime(applied, () => (outcome = 'timeout'));
+      await this.#withTimeout(applied, () => (outcome = 'timeout'));
       outcome = 'success';
     } finally {
       this.#options.metrics?.appended(performance.now() - startMs, outcome);
     }
   }
 
-  async #inTime(work: Promise<unknown>, onLate = () => {}): Promise<void> {
+  async #withTimeout(work: Promise<unknown>, onLate = () => {}): Promise<void> {
     let cancel = () => {};
     const late = new Promise<never>((_, reject) => {
       const text = `Controller event: not applied within ${eventTimeoutMs} ms.`;

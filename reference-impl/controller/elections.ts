@@ -7,7 +7,7 @@ import type { DecisionQueue } from './decision-queue.ts';
 import type { ControllerMetrics } from './metrics/metrics.ts';
 import type { RoleNotifier } from './role-notifier.ts';
 import { errorDecision } from './requests/decision.ts';
-import { controllerInitiatedBrokerId, electMasterOf, type ElectMasterRequest } from './requests/elect-master.ts';
+import { controllerInitiatedBrokerId, decideElection, type ElectMasterRequest } from './requests/elect-master.ts';
 import { maxLiveBrokers, type BrokerHeartbeat, type LiveBroker, type LiveBrokers } from './state/liveness.ts';
 import type { ReplicasInfo } from './state/replicas.ts';
 
@@ -20,7 +20,7 @@ export interface ElectionsOptions {
   readonly isServing: () => boolean;
   readonly clock: Clock;
   readonly log: Log;
-  /** By default no metrics are collected. */
+  /** Records the result of each election. By default no metrics are collected. */
   readonly metrics?: Pick<ControllerMetrics, 'elected'>;
 }
 
@@ -37,7 +37,7 @@ export class Elections {
   /** Broker groups for which a controller-initiated election is in progress. */
   readonly #electing = new Set<string>();
   /** Brokers that went offline while this controller was not the leader. */
-  readonly #goneBefore = new Set<string>();
+  readonly #offlineBeforeLeadership = new Set<string>();
   #nextExpiry: { readonly timer: Timer; readonly atMs: number } | null = null;
   #serving = false;
   #hasScanned = false;
@@ -60,7 +60,10 @@ export class Elections {
     );
   }
 
-  /** Stops treating brokers as offline, because shutting down closes all their connections. */
+  /**
+   * Cancels the timers and ignores connections that close from now on. Shutting down closes every broker's connection,
+   * which must not trigger elections.
+   */
   stop(): void {
     this.#stopped = true;
     for (const timer of this.#timers) timer.cancel();
@@ -68,21 +71,22 @@ export class Elections {
   }
 
   /**
-   * Called when the Raft role changes. A new leader immediately replaces the masters that it saw go offline. Masters
-   * that it has never seen are left to the periodic scan, because a freshly started controller has not received
-   * heartbeats from the live ones either.
+   * Called when the Raft role changes. A new leader immediately replaces the masters that it saw go offline while it
+   * was not the leader. Masters from which it has never received a heartbeat are left to the periodic scan, because a
+   * freshly started controller cannot yet distinguish them from live masters.
    */
   leadershipChanged(): void {
     const { isServing, replicas } = this.#options;
-    const began = isServing() && !this.#serving;
+    const becameLeader = isServing() && !this.#serving;
     this.#serving = isServing();
-    if (!began) return;
+    if (!becameLeader) return;
     for (const brokerName of replicas.brokerNames) {
       const masterBrokerId = replicas.set(brokerName)?.masterBrokerId ?? null;
-      if (masterBrokerId === null || !this.#goneBefore.has(goneKey(brokerName, masterBrokerId))) continue;
+      if (masterBrokerId === null || !this.#offlineBeforeLeadership.has(offlineBrokerKey(brokerName, masterBrokerId)))
+        continue;
       if (this.#living(brokerName, masterBrokerId) === undefined) void this.#electForSet(brokerName);
     }
-    this.#goneBefore.clear();
+    this.#offlineBeforeLeadership.clear();
   }
 
   /** Records a heartbeat (request code 904). Returns false if the table of live brokers is full. */
@@ -94,8 +98,8 @@ export class Elections {
     if (result === 'FIRST') {
       const { brokerName, brokerId, brokerAddress } = heartbeat;
       log.info({ brokerName, brokerId, brokerAddress }, 'broker is alive');
-      this.#goneBefore.delete(goneKey(brokerName, brokerId));
-      this.#expireInTime();
+      this.#offlineBeforeLeadership.delete(offlineBrokerKey(brokerName, brokerId));
+      this.#scheduleNextExpiry();
     }
     return true;
   }
@@ -105,7 +109,8 @@ export class Elections {
     this.#watched.add(connection);
     connection.onClose(() => {
       if (this.#stopped) return;
-      for (const broker of this.#options.live.closed(connection)) this.#gone(broker, 'its connection closed');
+      for (const broker of this.#options.live.closed(connection))
+        this.#onBrokerOffline(broker, 'its connection closed');
     });
   }
 
@@ -114,7 +119,7 @@ export class Elections {
     const response = await this.#options.queue.submit((context) =>
       this.#isTooEarly(request)
         ? errorDecision(ResponseCode.CONTROLLER_ELECT_MASTER_FAILED, 'Waiting for a heartbeat of the master', {})
-        : electMasterOf(context, request),
+        : decideElection(context, request),
     );
     const { brokerName } = request;
     if (brokerName === null) return response;
@@ -125,8 +130,9 @@ export class Elections {
   }
 
   /**
-   * Until its first scan, a freshly started controller may lack the heartbeat of a live master. Electing the broker
-   * that asks would then lose messages if that broker has lost its log.
+   * Returns true if a broker requests an election before this controller's first scan, and the controller has no
+   * current heartbeat from the group's master. A freshly started controller may not have heard from a live master yet.
+   * Electing the requesting broker would then lose messages if that broker has lost its log.
    */
   #isTooEarly({ brokerName, brokerId, designateElect }: ElectMasterRequest): boolean {
     if (this.#hasScanned || brokerName === null || designateElect === true) return false;
@@ -138,13 +144,13 @@ export class Elections {
   #expire(): void {
     for (const broker of this.#options.live.expire(this.#options.clock.nowMs())) {
       broker.connection.close();
-      this.#gone(broker, 'its heartbeat is too old');
+      this.#onBrokerOffline(broker, 'its heartbeat is too old');
     }
-    this.#expireInTime();
+    this.#scheduleNextExpiry();
   }
 
   /** Sets a timer for the earliest heartbeat timeout. The periodic scan alone could be late by a full period. */
-  #expireInTime(): void {
+  #scheduleNextExpiry(): void {
     const { live, clock } = this.#options;
     const atMs = live.nextExpiryMs;
     if (this.#stopped || atMs === null) return;
@@ -157,10 +163,11 @@ export class Elections {
     this.#nextExpiry = { timer, atMs };
   }
 
-  #gone({ brokerName, brokerId }: LiveBroker, why: string): void {
+  #onBrokerOffline({ brokerName, brokerId }: LiveBroker, why: string): void {
     this.#options.log.info({ brokerName, brokerId, why }, 'broker is gone');
     if (!this.#options.isServing()) {
-      if (this.#goneBefore.size < maxLiveBrokers) this.#goneBefore.add(goneKey(brokerName, brokerId));
+      if (this.#offlineBeforeLeadership.size < maxLiveBrokers)
+        this.#offlineBeforeLeadership.add(offlineBrokerKey(brokerName, brokerId));
       return;
     }
     const isMaster = this.#options.replicas.set(brokerName)?.masterBrokerId === brokerId;
@@ -184,8 +191,8 @@ export class Elections {
   }
 
   /**
-   * Tries up to `electMasterMaxRetryCount` times. As in Apache RocketMQ, each attempt that finds no candidate raises
-   * the master epoch.
+   * Runs a controller-initiated election for a broker group, with up to `electMasterMaxRetryCount` attempts. As in
+   * Apache RocketMQ, each attempt that finds no candidate raises the master epoch.
    */
   async #electForSet(brokerName: string): Promise<void> {
     const { config, log } = this.#options;
@@ -221,6 +228,6 @@ export class Elections {
   }
 }
 
-function goneKey(brokerName: string, brokerId: number): string {
+function offlineBrokerKey(brokerName: string, brokerId: number): string {
   return `${brokerId} ${brokerName}`;
 }

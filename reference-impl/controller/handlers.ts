@@ -1,5 +1,5 @@
 import { decodeSyncStateSet } from '../remoting/bodies/sync-state-set.ts';
-import { textList } from '../remoting/bodies/fields.ts';
+import { readStringList } from '../remoting/bodies/fields.ts';
 import { ResponseCode } from '../remoting/codes.ts';
 import { brokerHeartbeat } from '../remoting/commands/controller/broker-heartbeat.ts';
 import { cleanBrokerData } from '../remoting/commands/controller/clean-broker-data.ts';
@@ -14,20 +14,20 @@ import { controllerRegisterBroker } from '../remoting/commands/controller/contro
 import { getControllerConfig } from '../remoting/commands/controller/get-controller-config.ts';
 import { updateControllerConfig } from '../remoting/commands/controller/update-controller-config.ts';
 import { parseFastjson } from '../base/fastjson.ts';
-import { decodeHeader, encodeHeader, type HeaderOf } from '../remoting/header.ts';
+import { decodeHeader, encodeHeader, type DecodedHeader } from '../remoting/header.ts';
 import type { Connection, RemotingServer, ResponseInit } from '../remoting/types.ts';
 import type { ControllerConfig, ControllerMembers } from '../config/controller.ts';
 import type { LiveConfig } from '../config/live.ts';
 import type { RaftStatus } from '../raft/node.ts';
-import { configText, updateConfig } from './config-requests.ts';
+import { handleGetControllerConfig, handleUpdateControllerConfig } from './config-requests.ts';
 import type { DecisionFunction, DecisionQueue } from './decision-queue.ts';
 import type { Elections } from './elections.ts';
 import { alterSyncStateSet } from './requests/alter-sync-state-set.ts';
 import { applyBrokerId, getNextBrokerId, registerBroker } from './requests/broker-ids.ts';
-import { cleanBrokers } from './requests/clean-broker-data.ts';
+import { decideBrokerCleanup } from './requests/clean-broker-data.ts';
 import { getReplicaInfo, getSyncStateData } from './requests/reads.ts';
 
-export interface HandlerOptions {
+export interface ControllerHandlerOptions {
   readonly queue: DecisionQueue;
   readonly elections: Elections;
   readonly config: LiveConfig<ControllerConfig>;
@@ -35,7 +35,10 @@ export interface HandlerOptions {
   readonly status: () => RaftStatus;
 }
 
-export function handleControllerRequests(server: Pick<RemotingServer, 'handle'>, options: HandlerOptions): void {
+export function handleControllerRequests(
+  server: Pick<RemotingServer, 'handle'>,
+  options: ControllerHandlerOptions,
+): void {
   const { queue, elections, config } = options;
   const answer = (decide: DecisionFunction) => queue.submit(decide);
 
@@ -58,12 +61,12 @@ export function handleControllerRequests(server: Pick<RemotingServer, 'handle'>,
     return answer((context) => getReplicaInfo(context, request));
   });
   server.handle(controllerGetSyncStateData.code, ({ body }) => {
-    const names = body === null ? [] : textList(parseFastjson(body.toString()), 'broker names');
+    const names = body === null ? [] : readStringList(parseFastjson(body.toString()), 'broker names');
     return answer((context) => getSyncStateData(context, names));
   });
   server.handle(cleanBrokerData.code, ({ extFields }) => {
     const request = decodeHeader(cleanBrokerData.request, extFields);
-    return answer((context) => cleanBrokers(context, request));
+    return answer((context) => decideBrokerCleanup(context, request));
   });
   server.handle(controllerGetNextBrokerId.code, ({ extFields }) => {
     const request = decodeHeader(controllerGetNextBrokerId.request, extFields);
@@ -74,26 +77,27 @@ export function handleControllerRequests(server: Pick<RemotingServer, 'handle'>,
     return answer((context) => applyBrokerId(context, request));
   });
   server.handle(controllerGetMetadataInfo.code, () => metadata(options));
-  server.handle(updateControllerConfig.code, ({ body }) => updateConfig(config, body));
-  server.handle(getControllerConfig.code, () => configText(config));
+  server.handle(updateControllerConfig.code, ({ body }) => handleUpdateControllerConfig(config, body));
+  server.handle(getControllerConfig.code, () => handleGetControllerConfig(config));
 }
 
 const defaultTimeoutMs = 10000;
 const lowestPriority = 2147483647;
 
-const heard: ResponseInit = { code: ResponseCode.SUCCESS, remark: 'Heart beat success' };
+const heartbeatAccepted: ResponseInit = { code: ResponseCode.SUCCESS, remark: 'Heart beat success' };
 
 function heartbeat(
   elections: Elections,
-  header: HeaderOf<typeof brokerHeartbeat.request>,
+  header: DecodedHeader<typeof brokerHeartbeat.request>,
   connection: Connection,
 ): ResponseInit {
   if (header.brokerId === null) {
     return { code: ResponseCode.CONTROLLER_INVALID_REQUEST, remark: 'Heart beat with empty brokerId' };
   }
   const { clusterName, brokerName, brokerAddr, brokerId } = header;
-  // Apache RocketMQ accepts such a heartbeat too, but never matches it to a broker.
-  if (clusterName === null || brokerName === null || brokerAddr === null) return heard;
+  // Acknowledge an incomplete heartbeat without recording it. Apache RocketMQ also accepts such a heartbeat, but never
+  // matches it to a broker.
+  if (clusterName === null || brokerName === null || brokerAddr === null) return heartbeatAccepted;
   const kept = elections.recordHeartbeat(
     {
       clusterName,
@@ -109,11 +113,11 @@ function heartbeat(
     },
     connection,
   );
-  return kept ? heard : { code: ResponseCode.SYSTEM_BUSY, remark: 'too many brokers send heartbeats' };
+  return kept ? heartbeatAccepted : { code: ResponseCode.SYSTEM_BUSY, remark: 'too many brokers send heartbeats' };
 }
 
 /** Handles CONTROLLER_GET_METADATA_INFO (1005). Any member responds, from its local state. */
-function metadata({ members, config, status }: HandlerOptions): ResponseInit {
+function metadata({ members, config, status }: ControllerHandlerOptions): ResponseInit {
   const { leaderId, role } = status();
   const extFields = encodeHeader(controllerGetMetadataInfo.response, {
     group: config.current.controllerDLegerGroup,

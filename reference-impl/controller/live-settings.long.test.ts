@@ -8,15 +8,15 @@ import { silentLog } from '../base/log.ts';
 import { seededRandom } from '../base/random.ts';
 import { controllerConfig, controllerMembers, controllerServerKeys } from '../config/controller.ts';
 import { releaseHasKey } from '../config/key-table.ts';
-import { liveConfig } from '../config/live.ts';
+import { createLiveConfig } from '../config/live.ts';
 import { serverKeyUseOf } from '../config/server-updates.ts';
 import { DLedgerStore } from '../dledger/dledger-store.ts';
-import { folderDisk } from '../dledger/folder-disk.ts';
+import { openDLedgerFolder } from '../dledger/folder-disk.ts';
 import { raftTimings } from '../dledger/timings.ts';
 import { RequestCode } from '../remoting/codes.ts';
 import type { Connection, ExtFields, RemotingCommand, RequestHandler, ResponseInit } from '../remoting/types.ts';
 import { assembleController } from './assemble.ts';
-import { isPlausibleBody } from './state/events.ts';
+import { isDecodableEventBody } from './state/events.ts';
 import { ReplicasInfo } from './state/replicas.ts';
 
 const set = { clusterName: 'c', brokerName: 'b' };
@@ -30,9 +30,9 @@ class Leader implements AsyncDisposable {
   readonly #handlers = new Map<number, RequestHandler>();
   readonly #folder = mkdtempSync(join(tmpdir(), 'controller-'));
   readonly #store = new DLedgerStore({
-    disk: folderDisk(this.#folder),
+    disk: openDLedgerFolder(this.#folder),
     segmentBytes: 65_536,
-    plausible: isPlausibleBody,
+    plausible: isDecodableEventBody,
   });
   #stop: () => Promise<void> = () => Promise.resolve();
 
@@ -51,7 +51,7 @@ class Leader implements AsyncDisposable {
     const { driver, elections } = assembleController({
       members: controllerMembers(config),
       timings: raftTimings(),
-      config: liveConfig(controllerServerKeys, 'new', config, '', silentLog),
+      config: createLiveConfig(controllerServerKeys, 'new', config, '', silentLog),
       store: leader.#store,
       replicas: leader.replicas,
       clock: leader.clock,

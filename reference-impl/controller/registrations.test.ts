@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { controllerConfig } from '../config/controller.ts';
 import { controllerKeys } from '../config/keys/controller.ts';
-import { liveConfig } from '../config/live.ts';
+import { createLiveConfig } from '../config/live.ts';
 import { silentLog } from '../base/log.ts';
 import { encodeSyncStateSet } from '../remoting/bodies/sync-state-set.ts';
 import { ResponseCode } from '../remoting/codes.ts';
@@ -10,7 +10,7 @@ import { controllerAlterSyncStateSet } from '../remoting/commands/controller/con
 import { controllerRegisterBroker } from '../remoting/commands/controller/controller-register-broker.ts';
 import { encodeHeader } from '../remoting/header.ts';
 import type { Connection, RemotingCommand, RequestHandler, ResponseInit } from '../remoting/types.ts';
-import { handleControllerRequests, type HandlerOptions } from './handlers.ts';
+import { handleControllerRequests, type ControllerHandlerOptions } from './handlers.ts';
 import type { DecisionFunction } from './decision-queue.ts';
 import { ReplicasInfo } from './state/replicas.ts';
 
@@ -36,8 +36,8 @@ function controller() {
     return Promise.resolve(response);
   };
   const handlers = new Map<number, RequestHandler>();
-  const config = liveConfig(controllerKeys, 'new', controllerConfig(), '', silentLog);
-  const options = { queue: { submit }, config } as unknown as HandlerOptions;
+  const config = createLiveConfig(controllerKeys, 'new', controllerConfig(), '', silentLog);
+  const options = { queue: { submit }, config } as unknown as ControllerHandlerOptions;
   handleControllerRequests({ handle: (code, handler) => void handlers.set(code, handler) }, options);
   const send = async (code: number, extFields: object, body: Uint8Array | null, connectionId: number) => {
     const request = { code, extFields, body: body && Buffer.from(body) } as unknown as RemotingCommand;

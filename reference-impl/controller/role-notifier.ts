@@ -4,9 +4,9 @@ import { notifyBrokerRoleChanged } from '../remoting/commands/controller/notify-
 import { encodeHeader } from '../remoting/header.ts';
 import { encodeSyncStateSet } from '../remoting/bodies/sync-state-set.ts';
 import type { RemotingClient, RequestInit } from '../remoting/types.ts';
-import type { BrokerSet } from './state/replicas.ts';
+import type { BrokerGroupState } from './state/replicas.ts';
 
-interface Pending {
+interface PendingNotification {
   readonly masterEpoch: number;
   readonly request: RequestInit;
 }
@@ -14,13 +14,14 @@ interface Pending {
 const timeoutMs = 3000;
 
 /**
- * Notifies brokers of a new master with a one-way NOTIFY_BROKER_ROLE_CHANGED (1008). A broker that misses it finds out
- * by polling. Each address has at most one notification in flight and one pending, which a newer epoch replaces.
+ * Notifies brokers of a new master with a one-way NOTIFY_BROKER_ROLE_CHANGED (1008). A broker that misses the
+ * notification learns of the change by polling. Each address has at most one notification in flight and one queued. A
+ * notification with a newer master epoch replaces the queued one.
  */
 export class RoleNotifier {
   readonly #client: Pick<RemotingClient, 'invokeOneway'>;
   readonly #log: Log;
-  readonly #waiting = new Map<string, Pending>();
+  readonly #waiting = new Map<string, PendingNotification>();
   readonly #sending = new Set<string>();
 
   constructor(client: Pick<RemotingClient, 'invokeOneway'>, log: Log) {
@@ -28,8 +29,11 @@ export class RoleNotifier {
     this.#log = log;
   }
 
-  /** @param addresses the addresses of the group's live brokers */
-  notify(set: BrokerSet, addresses: readonly string[]): void {
+  /**
+   * Sends the group's current master and SyncStateSet to its brokers.
+   * @param addresses the addresses of the group's live brokers
+   */
+  notify(set: BrokerGroupState, addresses: readonly string[]): void {
     const { masterBrokerId, masterEpoch, syncStateSetEpoch } = set;
     const masterAddress = masterBrokerId === null ? null : set.brokers.get(masterBrokerId)?.address;
     const header = { masterAddress, masterEpoch, syncStateSetEpoch, masterBrokerId };

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
 import { setTimeout as pause } from 'node:timers/promises';
 import { freePort } from '../base/free-port.fixture.ts';
-import { directDial } from '../base/address.ts';
+import { directAddressBook } from '../base/address.ts';
 import { systemClock } from '../base/clock.ts';
 import { silentLog } from '../base/log.ts';
 import type { RunningServer } from '../base/running.ts';
@@ -21,7 +21,11 @@ process.env.SWITCHLAB_RAFT_HEARTBEAT_MS = '200';
 class Group {
   readonly addresses: string[] = [];
   readonly running: (RunningServer | null)[] = [];
-  readonly client: RemotingClient = createRemotingClient({ release: 'new', log: silentLog, addressBook: directDial });
+  readonly client: RemotingClient = createRemotingClient({
+    release: 'new',
+    log: silentLog,
+    addressBook: directAddressBook,
+  });
   readonly #folder = mkdtempSync(join(tmpdir(), 'controllers-'));
   #peers = '';
 
@@ -54,7 +58,7 @@ class Group {
     this.running[i] = await startController({
       config: this.config(i),
       log: silentLog,
-      addressBook: directDial,
+      addressBook: directAddressBook,
     });
   }
 
@@ -169,7 +173,7 @@ test('three controllers replicate their state and survive the loss of the leader
 
 test("when the master's connection closes, another broker of the SyncStateSet becomes master", async (t) => {
   const group = await Group.of(t, 1);
-  const master = createRemotingClient({ release: 'new', log: silentLog, addressBook: directDial });
+  const master = createRemotingClient({ release: 'new', log: silentLog, addressBook: directAddressBook });
   t.after(() => master.close());
   const request = (code: number, extFields: Record<string, string>, body = '') =>
     master.invoke(group.addresses[0]!, { code, extFields, body: Buffer.from(body) }, 3000);
@@ -198,7 +202,7 @@ test("when the master's connection closes, another broker of the SyncStateSet be
 test('a failed start reports its cause and releases the store lock', async (t) => {
   const group = await Group.of(t, 1);
   const start = (config: Readonly<ControllerConfig>) =>
-    startController({ config, log: silentLog, addressBook: directDial });
+    startController({ config, log: silentLog, addressBook: directAddressBook });
   await assert.rejects(start(group.config(0)), { code: 'STORE_LOCKED' });
   await assert.rejects(start(group.config(7)), { code: 'CONTROLLER_SELF_ID_UNKNOWN' });
   await assert.rejects(start(group.config(0, { controllerDLegerPeers: 'n0' })), { code: 'CONTROLLER_PEERS_ILLEGAL' });

@@ -15,17 +15,17 @@ import {
   controllerMembers,
   controllerServerKeys,
 } from '../config/controller.ts';
-import { liveConfig } from '../config/live.ts';
+import { createLiveConfig } from '../config/live.ts';
 import { raftHeartbeatOverrideMs, raftTimings } from '../dledger/timings.ts';
 import { createRemotingClient } from '../remoting/client.ts';
 import { createRemotingServer } from '../remoting/server.ts';
 import type { ProcessTls } from '../remoting/types.ts';
 import { assembleController } from './assemble.ts';
 import type { RaftDriver } from '../dledger/driver.ts';
-import { folderDisk } from '../dledger/folder-disk.ts';
+import { openDLedgerFolder } from '../dledger/folder-disk.ts';
 import { type Exporter, startExporter } from '../metrics/exporter.ts';
 import { PrometheusMetrics } from './metrics/prometheus.ts';
-import { isPlausibleBody } from './state/events.ts';
+import { isDecodableEventBody } from './state/events.ts';
 import { ReplicasInfo } from './state/replicas.ts';
 import { DLedgerStore } from '../dledger/dledger-store.ts';
 
@@ -33,24 +33,28 @@ export interface ControllerOptions {
   readonly config: Readonly<ControllerConfig>;
   readonly log: Log;
   readonly addressBook: AddressBook;
-  /** The file given with `-c`, or ''. It is never written: updates go to `configStorePath`, which is never read. */
+  /**
+   * The path of the configuration file given with `-c`, or '' if there is none. The controller never writes this file:
+   * it saves configuration updates to `configStorePath`, which it never reads.
+   */
   readonly configFile?: string;
-  /** By default only plaintext connections are used. */
+  /** The TLS settings of the controller's server and client. By default only plaintext connections are used. */
   readonly tls?: ProcessTls;
 }
 
-const firstServingMs = 5000;
+const servingTimeoutMs = 5000;
 
 /**
  * Starts a controller, standalone or inside a NameServer process, on the port of its own entry in
- * `controllerDLegerPeers`. A single-member group resolves once it is serving, a larger group once this member is
- * running. Throws CONTROLLER_GROUP_MISSING, CONTROLLER_PEERS_ILLEGAL, CONTROLLER_SELF_ID_UNKNOWN, NOT_BUILT,
- * STORE_LOCKED, STORE_CORRUPT or PORT_IN_USE.
+ * `controllerDLegerPeers`. If the controller group has a single member, the promise resolves once that member serves
+ * requests as the leader. Otherwise it resolves once this member is running. Throws CONTROLLER_GROUP_MISSING,
+ * CONTROLLER_PEERS_ILLEGAL, CONTROLLER_SELF_ID_UNKNOWN, NOT_BUILT, STORE_LOCKED, STORE_CORRUPT or PORT_IN_USE.
  */
 export async function startController(options: ControllerOptions): Promise<RunningServer> {
   const { config, log } = options;
-  // Check this first, because a jRaft configuration has no DLedger peers to parse.
-  requireBuilt(config);
+  // Reject unimplemented options before parsing the members, because a jRaft configuration has no DLedger peers to
+  // parse.
+  rejectUnimplementedOptions(config);
   const members = controllerMembers(config);
   if (config.controllerDLegerGroup === '')
     throw new SwitchlabError('CONTROLLER_GROUP_MISSING', 'controllerDLegerGroup is empty.');
@@ -89,12 +93,12 @@ interface LockedOptions extends ControllerOptions {
 async function startLocked(options: LockedOptions): Promise<RunningServer> {
   const { config, log, addressBook, configFile = '', tls, members, timings, folder } = options;
   const store = new DLedgerStore({
-    disk: folderDisk(folder),
+    disk: openDLedgerFolder(folder),
     segmentBytes: config.mappedFileSize,
-    plausible: isPlausibleBody,
+    plausible: isDecodableEventBody,
   });
   const { port } = parseAddress(members.selfAddress);
-  const settings = liveConfig(
+  const settings = createLiveConfig(
     controllerServerKeys,
     'new',
     { ...config, listenPort: port },
@@ -141,7 +145,7 @@ async function startLocked(options: LockedOptions): Promise<RunningServer> {
     await server.start();
     driver.start();
     elections.start();
-    if (members.peers.size === 1) await serving(driver);
+    if (members.peers.size === 1) await waitUntilServing(driver);
   } catch (thrown) {
     await stop();
     throw thrown;
@@ -155,7 +159,7 @@ function isLoopback(host: string): boolean {
 }
 
 /** Rejects unimplemented options. Like Apache RocketMQ, treats any `controllerType` other than jRaft as DLedger. */
-function requireBuilt({ controllerType, metricsExporterType }: ControllerConfig): void {
+function rejectUnimplementedOptions({ controllerType, metricsExporterType }: ControllerConfig): void {
   if (controllerType === 'jRaft') {
     throw new SwitchlabError('NOT_BUILT', `controllerType=${controllerType}: only DLedger is built.`);
   }
@@ -164,12 +168,15 @@ function requireBuilt({ controllerType, metricsExporterType }: ControllerConfig)
   }
 }
 
-/** Waits for a single-member group to serve, which it does once its vote and first entry are on disk. */
-function serving(driver: RaftDriver): Promise<void> {
+/**
+ * Waits until the only member of a controller group serves requests as the leader, which happens once its vote and
+ * first log entry are on disk.
+ */
+function waitUntilServing(driver: RaftDriver): Promise<void> {
   return new Promise((resolve, reject) => {
     const late = setTimeout(() => {
-      reject(new SwitchlabError('CONTROLLER_NO_LEADER', `Not leader after ${firstServingMs} ms.`));
-    }, firstServingMs);
+      reject(new SwitchlabError('CONTROLLER_NO_LEADER', `Not leader after ${servingTimeoutMs} ms.`));
+    }, servingTimeoutMs);
     const check = () => {
       if (!driver.status.serving) return;
       clearTimeout(late);

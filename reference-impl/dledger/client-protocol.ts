@@ -8,8 +8,8 @@ import type { StoredLog } from '../raft/log.ts';
 import type { RaftStatus } from '../raft/node.ts';
 import { DLedgerCode } from '../remoting/codes.ts';
 import type { RemotingServer } from '../remoting/types.ts';
-import { type Bean, decodeBean, encodeBean, beanInteger, beanString } from './json-body.ts';
-import { dledgerResponseCode, entryBean } from './wire.ts';
+import { type JsonBean, decodeBean, encodeBean, beanInteger, beanString } from './json-body.ts';
+import { dledgerResponseCode, entryToBean } from './wire.ts';
 
 export interface DLedgerMemberView {
   readonly group: string;
@@ -24,7 +24,7 @@ export function handleDLedgerAdminRequests(server: Pick<RemotingServer, 'handle'
   for (const [code, answer] of Object.entries(answers)) {
     server.handle(Number(code), ({ body }) => {
       const request = decodeBean(body);
-      const refusal = misdirected(member, request);
+      const refusal = wrongRecipientCode(member, request);
       const bean = refusal === null ? answer(member, request) : { code: refusal };
       const { leaderId } = member.status();
       const group = beanString(request, 'group');
@@ -36,18 +36,18 @@ export function handleDLedgerAdminRequests(server: Pick<RemotingServer, 'handle'
   }
 }
 
-function misdirected({ group, selfId }: DLedgerMemberView, request: Bean): number | null {
+function wrongRecipientCode({ group, selfId }: DLedgerMemberView, request: JsonBean): number | null {
   if (beanString(request, 'remoteId') !== selfId) return RaftCode.UNKNOWN_MEMBER;
   return beanString(request, 'group') === group ? null : RaftCode.UNKNOWN_GROUP;
 }
 
-function metadata({ peers }: DLedgerMemberView): Bean {
+function metadata({ peers }: DLedgerMemberView): JsonBean {
   return { code: RaftCode.SUCCESS, peers: Object.fromEntries(peers) };
 }
 
-function get({ log, status }: DLedgerMemberView, request: Bean): Bean {
+function get({ log, status }: DLedgerMemberView, request: JsonBean): JsonBean {
   if (status().role !== 'LEADER') return { code: RaftCode.NOT_LEADER, entries: [] };
   const entry = log.entry(beanInteger(request, 'beginIndex'));
   if (entry === undefined) return { code: RaftCode.INDEX_OUT_OF_RANGE, entries: [] };
-  return { code: RaftCode.SUCCESS, entries: [entryBean(entry)] };
+  return { code: RaftCode.SUCCESS, entries: [entryToBean(entry)] };
 }

@@ -1,6 +1,6 @@
-import type { Segments } from '../base/segments.ts';
+import type { SegmentedLog } from '../base/segments.ts';
 
-export interface StoreDisk {
+export interface DLedgerDisk {
   /** Identifies the disk in error messages. */
   readonly name: string;
   open(name: 'data' | 'index', segmentSize: number): SegmentedBytes;
@@ -11,4 +11,7 @@ export interface StoreDisk {
   close(): void;
 }
 
-export type SegmentedBytes = Pick<Segments, 'all' | 'read' | 'write' | 'cutDurably' | 'deleteFirst' | 'clear' | 'sync'>;
+export type SegmentedBytes = Pick<
+  SegmentedLog,
+  'all' | 'read' | 'write' | 'cutDurably' | 'deleteFirst' | 'clear' | 'sync'
+>;

@@ -5,11 +5,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
 import { onlyInFullRun } from '../base/full-run.fixture.ts';
-import { type Entry, positionFor, sameEntry } from '../raft/entry.ts';
-import type { StoreDisk } from './disk.ts';
+import { type RaftEntry, nextEntryPosition, sameEntry } from '../raft/entry.ts';
+import type { DLedgerDisk } from './disk.ts';
 import { DLedgerStore } from './dledger-store.ts';
 import { decodeEntryHeader, encodeEntry } from './entry-format.ts';
-import { folderDisk } from './folder-disk.ts';
+import { openDLedgerFolder } from './folder-disk.ts';
 
 const golden = new URL('../../golden/', import.meta.url);
 
@@ -26,17 +26,17 @@ function temporary(t: TestContext): string {
 
 function open(folder: string, segmentBytes = 512): DLedgerStore {
   return new DLedgerStore({
-    disk: folderDisk(folder),
+    disk: openDLedgerFolder(folder),
     segmentBytes,
     plausible: (body) => body.length === 0 || body[0] !== 0,
   });
 }
 
-function entriesOf(bodies: readonly string[], term = 1, segmentBytes = 512): Entry[] {
+function entriesOf(bodies: readonly string[], term = 1, segmentBytes = 512): RaftEntry[] {
   let end = 0;
   return bodies.map((text, index) => {
     const body = Buffer.from(text);
-    const pos = positionFor(end, 48 + body.length, segmentBytes);
+    const pos = nextEntryPosition(end, 48 + body.length, segmentBytes);
     end = pos + 48 + body.length;
     return { index, term, pos, body };
   });
@@ -62,7 +62,7 @@ test("a store written by Apache's DLedger is readable, with or without its index
   truncateSync(join(store, 'index', '0'.repeat(20)), 167772160);
   for (const index of ['kept', 'removed']) {
     if (index === 'removed') rmSync(join(store, 'index'), { recursive: true });
-    const log = new DLedgerStore({ disk: folderDisk(store), segmentBytes: 32768, plausible: () => true });
+    const log = new DLedgerStore({ disk: openDLedgerFolder(store), segmentBytes: 32768, plausible: () => true });
     assert.equal(log.endIndex, 52);
     assert.deepEqual(log.hardState, { currTerm: 0, currVoteFor: 'n0' });
     const positions = Array.from({ length: 53 }, (_, i) => log.entry(i)!.pos);
@@ -146,7 +146,7 @@ test('opening a store with a different segment size fails with a clear message',
 test('earlier segments are flushed before a new segment is written', async () => {
   const unflushed = { data: 0, index: 0 };
   const begun: number[] = [];
-  const disk: StoreDisk = {
+  const disk: DLedgerDisk = {
     name: 'memory',
     open: (space) => ({
       all: [],
@@ -182,7 +182,7 @@ test('earlier segments are flushed before a new segment is written', async () =>
 // Regression test: a leader made its follower rewrite a committed entry, and the power failed during the rewrite.
 test('an entry that is already stored is not rewritten, and the entries after it are truncated', async () => {
   const changes: string[] = [];
-  const disk: StoreDisk = {
+  const disk: DLedgerDisk = {
     name: 'memory',
     open: (space) => ({
       all: [],
@@ -200,7 +200,7 @@ test('an entry that is already stored is not rewritten, and the entries after it
   const store = new DLedgerStore({ disk, segmentBytes: 4096, plausible: () => true });
   const entries = entriesOf(['a', 'b', 'c', 'd'], 1, 4096);
   await store.persist({ hardState: null, entries });
-  const persisted = async (again: readonly Entry[]) => {
+  const persisted = async (again: readonly RaftEntry[]) => {
     changes.length = 0;
     await store.persist({ hardState: null, entries: again });
     return changes.slice();

@@ -1,15 +1,21 @@
 import { SwitchlabError } from '../base/errors.ts';
-import { type Entry, entryHeaderBytes, entrySize, sameEntry } from '../raft/entry.ts';
+import { type RaftEntry, entryHeaderBytes, entrySize, sameEntry } from '../raft/entry.ts';
 import type { HardState } from '../raft/member.ts';
-import type { Ready } from '../raft/node.ts';
-import type { SegmentedBytes, StoreDisk } from './disk.ts';
+import type { RaftReady } from '../raft/node.ts';
+import type { SegmentedBytes, DLedgerDisk } from './disk.ts';
 import type { DurableLog } from './durable-log.ts';
-import { decodeIndexUnit, encodeEntry, encodeFiller, encodeIndexUnit, indexUnitBytes } from './entry-format.ts';
+import {
+  decodeIndexUnit,
+  encodeEntry,
+  encodeSegmentEndMarker,
+  encodeIndexUnit,
+  indexUnitBytes,
+} from './entry-format.ts';
 import { lastGoodEntry } from './recovery.ts';
-import { type Checkpoint, readCheckpoint, readCurrTerm, writeCheckpoint, writeCurrTerm } from './state-file.ts';
+import { type DLedgerCheckpoint, readCheckpoint, readCurrTerm, writeCheckpoint, writeCurrTerm } from './state-file.ts';
 
 export interface DLedgerStoreOptions {
-  readonly disk: StoreDisk;
+  readonly disk: DLedgerDisk;
   /** Size of a data segment in bytes (`mappedFileSize`). */
   readonly segmentBytes: number;
   /** Validates an entry body, so that recovery can detect a torn last entry. */
@@ -17,7 +23,7 @@ export interface DLedgerStoreOptions {
 }
 
 const indexSegmentBytes = 167772160;
-const recentMax = 1024;
+const maxCachedEntries = 1024;
 
 /**
  * Persistent storage of a controller's DLedger member: log, term, vote and checkpoint. The log is never compacted,
@@ -28,13 +34,13 @@ export class DLedgerStore implements DurableLog {
   readonly appliedAtStart = -1;
   /** The term and vote as read at startup. */
   readonly hardState: HardState;
-  readonly #disk: StoreDisk;
+  readonly #disk: DLedgerDisk;
   readonly #segmentBytes: number;
   readonly #data: SegmentedBytes;
   readonly #index: SegmentedBytes;
   /** Cache of the most recent entries, with consecutive indexes. */
-  #recent: Entry[] = [];
-  #checkpoint: Checkpoint;
+  #recent: RaftEntry[] = [];
+  #checkpoint: DLedgerCheckpoint;
 
   /** Opens the store and truncates a torn tail. Throws STORE_CORRUPT. */
   constructor({ disk, segmentBytes, plausible }: DLedgerStoreOptions) {
@@ -76,13 +82,13 @@ export class DLedgerStore implements DurableLog {
     return this.#recent.at(-1)?.index ?? -1;
   }
 
-  entry(index: number): Entry | undefined {
+  entry(index: number): RaftEntry | undefined {
     const first = this.#recent[0];
     if (first === undefined || index < 0) return undefined;
     return index >= first.index ? this.#recent[index - first.index] : this.#read(index);
   }
 
-  #read(index: number): Entry {
+  #read(index: number): RaftEntry {
     const bytes = this.#index.read(index * indexUnitBytes, indexUnitBytes);
     const unit = bytes.length === indexUnitBytes ? decodeIndexUnit(bytes) : null;
     if (unit === null || unit.index !== index) throw this.#corrupt(`index unit ${index} is damaged`);
@@ -90,15 +96,18 @@ export class DLedgerStore implements DurableLog {
     return { index, term: unit.term, pos: unit.pos, body };
   }
 
-  /** Stores the term, vote and entries of a `Ready`. Resolves when they are durable. */
-  async persist({ hardState, entries }: Pick<Ready, 'hardState' | 'entries'>): Promise<void> {
+  /**
+   * Stores the term, vote and entries of a `RaftReady`, a batch of output from the Raft node. Resolves when they are
+   * durable.
+   */
+  async persist({ hardState, entries }: Pick<RaftReady, 'hardState' | 'entries'>): Promise<void> {
     if (hardState !== null) writeCurrTerm(this.#disk, hardState);
     if (entries.length === 0) return;
-    // Never rewrite stored entries: they may have been acknowledged, and a power failure during the rewrite would lose
-    // them.
-    const fresh = entries.slice(this.#sameAtStart(entries));
+    // Skip the leading entries that are already stored, instead of rewriting them. They may have been acknowledged, and
+    // a power failure during a rewrite would lose them.
+    const fresh = entries.slice(this.#countAlreadyStored(entries));
     const keptIndex = (fresh[0]?.index ?? entries.at(-1)!.index + 1) - 1;
-    if (keptIndex < this.endIndex) this.#cutBehind(keptIndex);
+    if (keptIndex < this.endIndex) this.#truncateAfter(keptIndex);
     for (const entry of fresh) {
       // Recovery scans only the last segments, so earlier data must be durable before a new segment starts.
       if (entry.pos > 0 && entry.pos % this.#segmentBytes === 0) await this.#flush();
@@ -111,7 +120,7 @@ export class DLedgerStore implements DurableLog {
     await Promise.all([this.#data.sync(), this.#index.sync()]);
   }
 
-  #sameAtStart(entries: readonly Entry[]): number {
+  #countAlreadyStored(entries: readonly RaftEntry[]): number {
     const differs = entries.findIndex((entry) => {
       const storedEntry = entry.index > this.endIndex ? undefined : this.entry(entry.index);
       return storedEntry === undefined || !sameEntry(storedEntry, entry);
@@ -119,7 +128,7 @@ export class DLedgerStore implements DurableLog {
     return differs < 0 ? entries.length : differs;
   }
 
-  #cutBehind(index: number): void {
+  #truncateAfter(index: number): void {
     const first = this.#recent[0];
     if (first !== undefined && first.index <= index) this.#recent.length = index - first.index + 1;
     else this.#recent = [this.entry(index)].filter((entry) => entry !== undefined);
@@ -127,14 +136,14 @@ export class DLedgerStore implements DurableLog {
     this.#truncate(index + 1, last === undefined ? 0 : endOf(last));
   }
 
-  #write(entry: Entry): void {
+  #write(entry: RaftEntry): void {
     const before = this.#recent.at(-1);
     const end = before === undefined ? 0 : endOf(before);
-    if (entry.pos > end) this.#data.write(end, encodeFiller(entry.pos - end));
+    if (entry.pos > end) this.#data.write(end, encodeSegmentEndMarker(entry.pos - end));
     this.#data.write(entry.pos, encodeEntry(entry));
     this.#index.write(entry.index * indexUnitBytes, encodeIndexUnit(entry));
     this.#recent.push(entry);
-    if (this.#recent.length > recentMax) this.#recent.shift();
+    if (this.#recent.length > maxCachedEntries) this.#recent.shift();
   }
 
   #truncate(index: number, position: number): void {
@@ -156,6 +165,6 @@ export class DLedgerStore implements DurableLog {
   }
 }
 
-function endOf(entry: Entry): number {
+function endOf(entry: RaftEntry): number {
   return entry.pos + entrySize(entry.body);
 }

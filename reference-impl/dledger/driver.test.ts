@@ -5,12 +5,12 @@ import { silentLog } from '../base/log.ts';
 import { seededRandom } from '../base/random.ts';
 import { RaftCode, type RaftRequest, type RaftResponse } from '../raft/messages.ts';
 import { dledgerTimings } from '../raft/options.ts';
-import type { StoreDisk } from './disk.ts';
+import type { DLedgerDisk } from './disk.ts';
 import { DLedgerStore } from './dledger-store.ts';
 import { RaftDriver } from './driver.ts';
 
 /** Creates a disk that keeps metadata files in `texts`, discards log data, and syncs by calling `flush`. */
-function memoryDisk(texts: Map<string, string>, flush: () => Promise<void>): StoreDisk {
+function memoryDisk(texts: Map<string, string>, flush: () => Promise<void>): DLedgerDisk {
   return {
     name: 'memory',
     open: () => ({

@@ -1,9 +1,9 @@
 import { SwitchlabError, errorText } from '../base/errors.ts';
 import type { Clock, Timer } from '../base/clock.ts';
 import type { Log } from '../base/log.ts';
-import { type Entry, entryHeaderBytes, segmentFillerBytes } from '../raft/entry.ts';
+import { type RaftEntry, entryHeaderBytes, segmentFillerBytes } from '../raft/entry.ts';
 import type { OutgoingRequest, RaftInput, RaftRequest, RaftResponse } from '../raft/messages.ts';
-import { type ProposalRefusal, RaftNode, type RaftStatus, type Ready } from '../raft/node.ts';
+import { type ProposalRefusal, RaftNode, type RaftStatus, type RaftReady } from '../raft/node.ts';
 import type { RaftOptions } from '../raft/options.ts';
 import type { DurableLog } from './durable-log.ts';
 import { LeadershipTransfer, preferredTransferee, type TransferRequest, type TransferResponse } from './transfer.ts';
@@ -16,16 +16,18 @@ export interface RaftDriverOptions {
   /** Sends a request to a peer. Resolves with null if there is no response. */
   readonly send: (to: string, request: RaftRequest) => Promise<RaftResponse | null>;
   /**
-   * Receives each committed entry once, in order, starting at the first entry of the log. Not called for a commit log.
+   * Called once for each committed entry, in order, starting at the first entry of the log. It is not called if the
+   * Raft log is a broker's commit log.
    */
-  readonly apply: (entry: Entry) => void;
+  readonly apply: (entry: RaftEntry) => void;
   /**
-   * For a commit log: reports that all entries up to `index` are committed and stored. The index can decrease (see
-   * `LogKind`).
+   * Called when all entries up to `index` are committed and stored, if the Raft log is a broker's commit log. The index
+   * can decrease (see `LogKind`).
    */
   readonly applied?: (index: number) => void;
   /**
-   * Defers processing, which by default is immediate. A commit log uses it to batch the work of one event loop turn.
+   * Defers the processing of the Raft node's output, which by default is immediate. A broker's commit log uses this to
+   * batch the work of one event loop turn.
    */
   readonly schedule?: (work: () => void) => void;
   /** Sends a leadership transfer request to the intended leader. Without it, leadership is never transferred. */
@@ -34,7 +36,7 @@ export interface RaftDriverOptions {
   readonly preferredLeaderIds?: readonly string[];
 }
 
-interface Proposed {
+interface PendingProposal {
   readonly lastIndex: number;
   readonly term: number;
   readonly resolve: () => void;
@@ -43,8 +45,8 @@ interface Proposed {
 
 const tickMaxMs = 50;
 const checkpointMs = 3000;
-const preferenceMs = 1000;
-/** The size of DLedger's entry buffers, which limits an entry. */
+const preferredLeaderCheckMs = 1000;
+/** The maximum size of an entry, which is the size of DLedger's entry buffers. */
 const entryBytesMax = 4194304;
 
 /**
@@ -58,14 +60,14 @@ export class RaftDriver {
   readonly #schedule: ((work: () => void) => void) | null;
   readonly #transfer: LeadershipTransfer;
   readonly #waitingPeers = new Map<number, (response: RaftResponse) => void>();
-  #proposed: Proposed[] = [];
+  #proposed: PendingProposal[] = [];
   #token = 0;
   #draining = false;
   #scheduled = false;
   #drained: Promise<void> = Promise.resolve();
   #stopped = false;
   /** The index last passed to the `applied` callback. */
-  #toldIndex = -1;
+  #lastReportedIndex = -1;
   #lastStatus: RaftStatus;
   #statusListeners: (() => void)[] = [];
 
@@ -74,7 +76,7 @@ export class RaftDriver {
     this.#options = options;
     this.#schedule = options.schedule ?? null;
     this.#node = new RaftNode(raft, store.hardState, store, store.appliedAtStart);
-    this.#toldIndex = store.appliedAtStart;
+    this.#lastReportedIndex = store.appliedAtStart;
     this.#transfer = new LeadershipTransfer({
       node: this.#node,
       ...raft,
@@ -94,13 +96,13 @@ export class RaftDriver {
       clock.every(periodMs, () => this.#tick()),
       // The checkpoint records the applied index, because committed entries may not be on the local disk yet.
       clock.every(checkpointMs, () => this.#writeCheckpoint()),
-      clock.every(preferenceMs, () => this.#preferLeader()),
+      clock.every(preferredLeaderCheckMs, () => this.#preferLeader()),
     );
     this.#tick();
   }
 
   #writeCheckpoint(): void {
-    this.#tries(() => this.#options.store.writeCheckpoint(this.#node.status.appliedIndex));
+    this.#runOrFail(() => this.#options.store.writeCheckpoint(this.#node.status.appliedIndex));
   }
 
   get status(): RaftStatus {
@@ -140,11 +142,11 @@ export class RaftDriver {
     if (tooLarge !== undefined)
       return Promise.reject(failed(`an event of ${tooLarge.length} bytes exceeds ${bytesMax}`));
     if (this.#stopped) return Promise.reject(failed('this member is stopped'));
-    const taken = this.#node.propose(bodies, this.#options.clock.nowMs());
-    if (typeof taken === 'string') return Promise.reject(failed(taken));
+    const proposal = this.#node.propose(bodies, this.#options.clock.nowMs());
+    if (typeof proposal === 'string') return Promise.reject(failed(proposal));
     const term = this.#node.status.currTerm;
     const applied = new Promise<void>((resolve, reject) => {
-      this.#proposed.push({ lastIndex: taken.lastIndex, term, resolve, reject });
+      this.#proposed.push({ lastIndex: proposal.lastIndex, term, resolve, reject });
     });
     this.#pump();
     return applied;
@@ -169,10 +171,10 @@ export class RaftDriver {
   }
 
   /**
-   * Appends an entry built from the result of `next`. It is sent in the same event loop turn, and `applied` reports its
-   * commit.
+   * Appends an entry that has the index and term returned by `next`. The entry is sent to the peers in the same event
+   * loop turn, and the `applied` callback reports when it is committed.
    */
-  append(entry: Entry): void {
+  append(entry: RaftEntry): void {
     this.#node.append(entry);
     this.#pump();
   }
@@ -189,9 +191,9 @@ export class RaftDriver {
   }
 
   #tick(): void {
-    if (!this.#tries((nowMs) => this.#node.tick(nowMs))) return;
+    if (!this.#runOrFail((nowMs) => this.#node.tick(nowMs))) return;
     this.#pump();
-    this.#noticeStatus();
+    this.#reportStatusChange();
   }
 
   #pump(): void {
@@ -200,7 +202,7 @@ export class RaftDriver {
     this.#scheduled = true;
     this.#schedule(() => {
       this.#scheduled = false;
-      if (this.#tries((nowMs) => this.#node.push(nowMs))) this.#work();
+      if (this.#runOrFail((nowMs) => this.#node.push(nowMs))) this.#work();
     });
   }
 
@@ -216,25 +218,25 @@ export class RaftDriver {
     }
   }
 
-  async #drain(first: Ready): Promise<void> {
+  async #drain(first: RaftReady): Promise<void> {
     try {
-      for (let ready: Ready | null = first; ready !== null && !this.#stopped; ready = this.#node.ready()) {
+      for (let ready: RaftReady | null = first; ready !== null && !this.#stopped; ready = this.#node.ready()) {
         const stored = ready.hardState === null && ready.entries.length === 0 ? undefined : this.#persist(ready);
         if (stored !== undefined) await stored;
         this.#act(ready);
         this.#node.advance();
-        this.#noticeStatus();
+        this.#reportStatusChange();
       }
     } finally {
       this.#draining = false;
     }
   }
 
-  #persist(ready: Ready): Promise<void> | void {
+  #persist(ready: RaftReady): Promise<void> | void {
     return this.#options.store.persist(ready);
   }
 
-  #act({ requests, answers, committed, appliedIndex }: Ready): void {
+  #act({ requests, answers, committed, appliedIndex }: RaftReady): void {
     for (const outgoing of requests) void this.#send(outgoing);
     for (const { token, response } of answers) {
       this.#waitingPeers.get(token)?.(response);
@@ -249,8 +251,8 @@ export class RaftDriver {
       }
       this.#proposed = this.#proposed.filter(({ lastIndex }) => lastIndex > entry.index);
     }
-    if (this.#options.raft.kind === 'STATE_MACHINE' || appliedIndex === this.#toldIndex) return;
-    this.#toldIndex = appliedIndex;
+    if (this.#options.raft.kind === 'STATE_MACHINE' || appliedIndex === this.#lastReportedIndex) return;
+    this.#lastReportedIndex = appliedIndex;
     this.#options.applied?.(appliedIndex);
   }
 
@@ -260,11 +262,11 @@ export class RaftDriver {
   }
 
   #step(input: RaftInput): void {
-    if (this.#tries((nowMs) => this.#node.step(input, nowMs))) this.#pump();
+    if (this.#runOrFail((nowMs) => this.#node.step(input, nowMs))) this.#pump();
   }
 
   /** Runs `act` and disables the member if it throws. Returns false on failure or if the member is already stopped. */
-  #tries(act: (nowMs: number) => void): boolean {
+  #runOrFail(act: (nowMs: number) => void): boolean {
     if (this.#stopped) return false;
     try {
       act(this.#options.clock.nowMs());
@@ -275,7 +277,7 @@ export class RaftDriver {
     }
   }
 
-  // Continuing after a disk error or a broken invariant could violate Raft's guarantees, so the member stops. The
+  // Stops this member after a disk error or a broken invariant, because continuing could violate Raft's guarantees. The
   // process keeps running because it may host other roles.
   #fail(thrown: unknown): void {
     this.#options.log.error({ err: thrown }, 'the DLedger log failed: this member takes no part until it starts again');
@@ -289,7 +291,7 @@ export class RaftDriver {
     this.#proposed = [];
   }
 
-  #noticeStatus(): void {
+  #reportStatusChange(): void {
     const status = this.#node.status;
     if (status.role !== 'LEADER') this.#failProposals('this member is no longer the leader');
     const last = this.#lastStatus;

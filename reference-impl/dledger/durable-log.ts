@@ -1,8 +1,8 @@
 import type { StoredLog } from '../raft/log.ts';
-import type { Ready } from '../raft/node.ts';
+import type { RaftReady } from '../raft/node.ts';
 import type { HardState } from '../raft/member.ts';
 
-export type StateToPersist = Pick<Ready, 'hardState' | 'entries'> & Partial<Pick<Ready, 'beginsAnew'>>;
+export type StateToPersist = Pick<RaftReady, 'hardState' | 'entries'> & Partial<Pick<RaftReady, 'beginsAnew'>>;
 
 /** The persistent storage that `RaftDriver` requires. */
 export interface DurableLog extends StoredLog {

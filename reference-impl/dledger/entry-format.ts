@@ -4,8 +4,8 @@
 // Segment end: 0 magic = -1 i32 | 4 bytes left in the segment, including this marker, i32
 // Index unit, 32 bytes:  0 magic = 1 i32 | 4 pos i64 | 12 size i32 | 16 index i64 | 24 term i64
 // Source: DLedgerEntryCoder, DLedgerIndexEntry, DLedgerMmapFileStore 0.3.1.2.
-import { readInt64, viewOf, writeInt64 } from '../base/bytes.ts';
-import { type Entry, entryHeaderBytes, entrySize } from '../raft/entry.ts';
+import { readInt64, dataViewOf, writeInt64 } from '../base/bytes.ts';
+import { type RaftEntry, entryHeaderBytes, entrySize } from '../raft/entry.ts';
 
 /** The location of an entry in the log. `size` includes the header. */
 export interface EntryLocation {
@@ -19,9 +19,9 @@ export const entryMagic = 1;
 export const fillerMagic = -1;
 export const indexUnitBytes = 32;
 
-export function encodeEntry(entry: Entry): Buffer {
+export function encodeEntry(entry: RaftEntry): Buffer {
   const bytes = Buffer.alloc(entrySize(entry.body));
-  const view = viewOf(bytes);
+  const view = dataViewOf(bytes);
   view.setInt32(0, entryMagic);
   view.setInt32(4, bytes.length);
   writeInt64(view, 8, entry.index);
@@ -33,7 +33,7 @@ export function encodeEntry(entry: Entry): Buffer {
 }
 
 export function decodeEntryHeader(bytes: Uint8Array): EntryLocation | null {
-  return entryLocationAt(viewOf(bytes), 0);
+  return entryLocationAt(dataViewOf(bytes), 0);
 }
 
 export function entryLocationAt(view: DataView, at: number): EntryLocation | null {
@@ -44,16 +44,16 @@ export function entryLocationAt(view: DataView, at: number): EntryLocation | nul
   return { index: readInt64(view, at + 8), term: readInt64(view, at + 16), pos: readInt64(view, at + 24), size };
 }
 
-export function encodeFiller(left: number): Buffer {
+export function encodeSegmentEndMarker(left: number): Buffer {
   const bytes = Buffer.alloc(8);
   bytes.writeInt32BE(fillerMagic, 0);
   bytes.writeInt32BE(left, 4);
   return bytes;
 }
 
-export function encodeIndexUnit({ pos, index, term, body }: Entry): Buffer {
+export function encodeIndexUnit({ pos, index, term, body }: RaftEntry): Buffer {
   const bytes = Buffer.alloc(indexUnitBytes);
-  writeIndexUnit(viewOf(bytes), 0, { pos, index, term, size: entrySize(body) });
+  writeIndexUnit(dataViewOf(bytes), 0, { pos, index, term, size: entrySize(body) });
   return bytes;
 }
 
@@ -67,7 +67,7 @@ export function writeIndexUnit(view: DataView, at: number, { pos, size, index, t
 
 /** Decodes an index unit. Returns null if the unit was never written. */
 export function decodeIndexUnit(bytes: Uint8Array): EntryLocation | null {
-  const view = viewOf(bytes);
+  const view = dataViewOf(bytes);
   if (view.getInt32(0) !== entryMagic) return null;
   return { pos: readInt64(view, 4), size: view.getInt32(12), index: readInt64(view, 16), term: readInt64(view, 24) };
 }

@@ -21,7 +21,7 @@ import {
   requestCodes,
 } from './wire.ts';
 
-/** The sender resolves with null on a timeout or error. */
+/** Returns a function that sends a Raft request to a peer. That function resolves with null on a timeout or error. */
 export function createPeerSender(
   client: Pick<RemotingClient, 'invoke'>,
   peers: ReadonlyMap<string, string>,
@@ -40,7 +40,10 @@ export function createPeerSender(
   };
 }
 
-/** The sender resolves with null on a timeout or error. */
+/**
+ * Returns a function that sends a leadership transfer request to a peer. That function resolves with null on a timeout
+ * or error.
+ */
 export function createTransferSender(
   client: Pick<RemotingClient, 'invoke'>,
   peers: ReadonlyMap<string, string>,

@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Disk } from '../base/disk.ts';
 import { throughPowerFailures } from '../simulation/power-failure.fixture.ts';
-import { type Entry, positionFor } from '../raft/entry.ts';
+import { type RaftEntry, nextEntryPosition } from '../raft/entry.ts';
 import { DLedgerStore } from './dledger-store.ts';
-import { folderDisk } from './folder-disk.ts';
+import { openDLedgerFolder } from './folder-disk.ts';
 
 const segmentBytes = 512;
 const body = Buffer.alloc(200, 1);
@@ -12,12 +12,12 @@ const size = 48 + body.length;
 const hardState = { currTerm: 1, currVoteFor: 'n0' };
 
 const open = (disk: Disk) =>
-  new DLedgerStore({ disk: folderDisk('/controller/dledger-n0', disk), segmentBytes, plausible: () => true });
+  new DLedgerStore({ disk: openDLedgerFolder('/controller/dledger-n0', disk), segmentBytes, plausible: () => true });
 
-function entriesOf(count: number): Entry[] {
+function entriesOf(count: number): RaftEntry[] {
   let end = 0;
   return Array.from({ length: count }, (_, index) => {
-    const pos = positionFor(end, size, segmentBytes);
+    const pos = nextEntryPosition(end, size, segmentBytes);
     end = pos + size;
     return { index, term: 1, pos, body };
   });
@@ -48,7 +48,7 @@ test('entries that a killed process left in the page cache are made durable when
 
 test('reopening also flushes the segments before the last', async () => {
   const entry = Buffer.from('entry');
-  const segmentsOn = (disk: Disk) => folderDisk('/controller', disk).open('data', segmentBytes);
+  const segmentsOn = (disk: Disk) => openDLedgerFolder('/controller', disk).open('data', segmentBytes);
   const pathOf = (start: number) => `/controller/data/${String(start).padStart(20, '0')}`;
   await throughPowerFailures(
     ({ disk }) => {

@@ -1,4 +1,4 @@
-import { type Entry, entryHeaderBytes } from '../raft/entry.ts';
+import { type RaftEntry, entryHeaderBytes } from '../raft/entry.ts';
 import type { SegmentedBytes } from './disk.ts';
 import { decodeEntryHeader, encodeIndexUnit, fillerMagic, indexUnitBytes } from './entry-format.ts';
 
@@ -19,12 +19,12 @@ export function lastGoodEntry(
   index: SegmentedBytes,
   segmentBytes: number,
   plausible: (body: Uint8Array) => boolean,
-): Entry | null {
+): RaftEntry | null {
   const starts = data.all.map(({ startOffset }) => startOffset);
   let from = Math.max(0, starts.length - scannedSegments);
   while (from > 0 && !agreesWithIndex(data, index, starts[from]!)) from--;
   let position = starts[from] ?? 0;
-  let last: Entry | null = null;
+  let last: RaftEntry | null = null;
   for (;;) {
     const header = data.read(position, entryHeaderBytes);
     if (isFiller(header)) {
@@ -49,9 +49,9 @@ function isFiller(header: Buffer): boolean {
 function entryAt(
   data: SegmentedBytes,
   position: number,
-  previous: Entry | null,
+  previous: RaftEntry | null,
   plausible: (body: Uint8Array) => boolean,
-): Entry | null {
+): RaftEntry | null {
   const bytes = data.read(position, entryHeaderBytes);
   const header = bytes.length === entryHeaderBytes ? decodeEntryHeader(bytes) : null;
   if (header === null || header.pos !== position) return null;

@@ -5,7 +5,7 @@
 import type { Clock } from '../base/clock.ts';
 import { RaftCode } from '../raft/messages.ts';
 import type { RaftNode } from '../raft/node.ts';
-import { type Bean, decodeBean, encodeBean, beanInteger, beanString } from './json-body.ts';
+import { type JsonBean, decodeBean, encodeBean, beanInteger, beanString } from './json-body.ts';
 
 export interface TransferRequest {
   readonly group: string;
@@ -43,7 +43,7 @@ export function decodeTransferRequest(body: Uint8Array | null): TransferRequest 
 }
 
 export function encodeTransferResponse({ code, term }: TransferResponse): Buffer {
-  const bean: Bean = { code, term };
+  const bean: JsonBean = { code, term };
   return encodeBean(bean);
 }
 
@@ -53,12 +53,15 @@ export function decodeTransferResponse(body: Uint8Array | null): TransferRespons
   return { code: beanInteger(bean, 'code', RaftCode.SUCCESS), term: beanInteger(bean, 'term', -1) };
 }
 
-/** A transferee must lag behind the leader by fewer entries than this. */
-const behindMax = 1000;
+/**
+ * The limit on how far a new leader may lag. A member can receive leadership only if it is fewer than this many entries
+ * behind the leader.
+ */
+const transfereeLagLimitEntries = 1000;
 const catchUpMs = 1000;
-const stepMs = 10;
+const pollIntervalMs = 10;
 
-export interface TransferOptions {
+export interface LeadershipTransferOptions {
   readonly node: RaftNode;
   readonly group: string;
   readonly selfId: string;
@@ -71,9 +74,9 @@ export interface TransferOptions {
 
 /** Implements both sides of a leadership transfer for one member. */
 export class LeadershipTransfer {
-  readonly #options: TransferOptions;
+  readonly #options: LeadershipTransferOptions;
 
-  constructor(options: TransferOptions) {
+  constructor(options: LeadershipTransferOptions) {
     this.#options = options;
   }
 
@@ -82,18 +85,22 @@ export class LeadershipTransfer {
     if (request.remoteId !== selfId) return this.#answer(RaftCode.UNKNOWN_MEMBER);
     if (request.group !== group) return this.#answer(RaftCode.UNKNOWN_GROUP);
     if (request.transferId === selfId) return this.transferTo(request.transfereeId, request.term);
-    if (request.transfereeId === selfId) return this.#take(request);
+    if (request.transfereeId === selfId) return this.#takeLeadership(request);
     return this.#answer(RaftCode.UNEXPECTED_ARGUMENT);
   }
 
-  /** On the leader: hands leadership to `transfereeId`. If that fails, this member remains the leader. */
+  /**
+   * Transfers leadership from this member, the leader, to `transfereeId`. If the transfer fails, this member remains
+   * the leader.
+   */
   async transferTo(transfereeId: string, term: number): Promise<TransferResponse> {
     const { node, group, selfId, peerIds, send } = this.#options;
     const { role, currTerm, endIndex } = node.status;
     if (!peerIds.includes(transfereeId)) return this.#answer(RaftCode.UNKNOWN_MEMBER);
     if (term !== currTerm) return this.#answer(RaftCode.INCONSISTENT_TERM);
     if (role !== 'LEADER') return this.#answer(RaftCode.NOT_LEADER);
-    if (endIndex - node.matchIndexOf(transfereeId) >= behindMax) return this.#answer(RaftCode.FALL_BEHIND_TOO_MUCH);
+    if (endIndex - node.matchIndexOf(transfereeId) >= transfereeLagLimitEntries)
+      return this.#answer(RaftCode.FALL_BEHIND_TOO_MUCH);
     if (node.transferee !== null) return this.#answer(RaftCode.LEADER_TRANSFERRING);
     node.setTransferee(transfereeId);
     const ids = { localId: selfId, remoteId: transfereeId, leaderId: selfId, transferId: selfId, transfereeId };
@@ -102,7 +109,7 @@ export class LeadershipTransfer {
     return response ?? this.#answer(RaftCode.NETWORK_ERROR);
   }
 
-  async #take(request: TransferRequest): Promise<TransferResponse> {
+  async #takeLeadership(request: TransferRequest): Promise<TransferResponse> {
     const { node, voteMs } = this.#options;
     const status = () => node.status;
     if (request.transferId !== status().leaderId) return this.#answer(RaftCode.INCONSISTENT_LEADER);
@@ -120,12 +127,12 @@ export class LeadershipTransfer {
     const { clock } = this.#options;
     const endMs = clock.nowMs() + deadlineMs;
     return new Promise((resolve) => {
-      const look = () => {
+      const poll = () => {
         if (condition()) resolve(true);
         else if (clock.nowMs() >= endMs) resolve(false);
-        else clock.after(stepMs, look);
+        else clock.after(pollIntervalMs, poll);
       };
-      look();
+      poll();
     });
   }
 
@@ -135,13 +142,13 @@ export class LeadershipTransfer {
 }
 
 /**
- * Picks the member to which the leader should hand over by itself: the live preferred member with the least lag.
- * Returns null if there is none or if this member is preferred. Called once a second.
+ * Chooses the target of an automatic leadership transfer: the live preferred member with the least lag. Returns null if
+ * there is none, or if this member is itself preferred. Called once a second.
  */
 export function preferredTransferee(node: RaftNode, selfId: string, preferred: readonly string[]): string | null {
   const { role, endIndex } = node.status;
   if (role !== 'LEADER' || node.transferee !== null || preferred.includes(selfId)) return null;
   const behind = (peer: string) => endIndex - node.matchIndexOf(peer);
-  const able = preferred.filter((peer) => node.isAlive(peer) && behind(peer) < behindMax);
+  const able = preferred.filter((peer) => node.isAlive(peer) && behind(peer) < transfereeLagLimitEntries);
   return able.sort((a, b) => behind(a) - behind(b))[0] ?? null;
 }

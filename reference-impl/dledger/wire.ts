@@ -6,7 +6,7 @@
 //                     lastEntryIndex / index, count, beginIndex, endIndex
 //   all messages      code, group, leaderId, localId, remoteId, term
 // Source: io.openmessaging.storage.dledger.protocol 0.3.1.2, written by fastjson.
-import { type Entry, entrySize } from '../raft/entry.ts';
+import { type RaftEntry, entrySize } from '../raft/entry.ts';
 import {
   type PushRequest,
   type PushType,
@@ -16,7 +16,7 @@ import {
   type VoteResult,
 } from '../raft/messages.ts';
 import { DLedgerCode } from '../remoting/codes.ts';
-import { type Bean, decodeBean, encodeBean, beanInteger, malformedBeanError, beanString } from './json-body.ts';
+import { type JsonBean, decodeBean, encodeBean, beanInteger, malformedBeanError, beanString } from './json-body.ts';
 
 export const requestCodes = {
   vote: DLedgerCode.VOTE,
@@ -36,7 +36,10 @@ export function encodeRequest(request: RaftRequest): Buffer {
   return encodeBean({ code, group, leaderId, ledgerEndIndex, ledgerEndTerm, localId, remoteId, term });
 }
 
-/** Builds the JSON by hand, with sorted keys, because a leader encodes every push once per follower. */
+/**
+ * Encodes a push request. The JSON is built by hand, with sorted keys, for speed: a leader encodes every push once per
+ * follower.
+ */
 function encodePush({ type, commitIndex, entries, group, leaderId, localId, remoteId, term }: PushRequest): Buffer {
   const [first] = entries;
   const batch = entries.length > 1;
@@ -54,19 +57,19 @@ function encodePush({ type, commitIndex, entries, group, leaderId, localId, remo
 }
 
 /** Caches the JSON of an entry, which is the same for every follower. */
-const entryTexts = new WeakMap<Entry, string>();
+const entryTexts = new WeakMap<RaftEntry, string>();
 
-function entryText(entry: Entry): string {
+function entryText(entry: RaftEntry): string {
   let text = entryTexts.get(entry);
   if (text === undefined) {
-    text = JSON.stringify(entryBean(entry));
+    text = JSON.stringify(entryToBean(entry));
     entryTexts.set(entry, text);
   }
   return text;
 }
 
 /** Converts an entry to its bean, with the keys in sorted order. */
-export function entryBean({ index, term, pos, body }: Entry): Bean {
+export function entryToBean({ index, term, pos, body }: RaftEntry): JsonBean {
   return {
     body: Buffer.from(body.buffer, body.byteOffset, body.length).toString('base64'),
     bodyCrc: 0,
@@ -111,8 +114,8 @@ export function decodeRequest(kind: RaftRequest['kind'], body: Uint8Array | null
     const ledgerEndIndex = beanInteger(bean, 'ledgerEndIndex', -1);
     return { kind, ...envelope, ledgerEndIndex, ledgerEndTerm: beanInteger(bean, 'ledgerEndTerm', -1) };
   }
-  const batch = Array.isArray(bean.batchEntry) ? (bean.batchEntry as Bean[]) : [];
-  const entries = bean.entry === undefined ? batch : [bean.entry as Bean];
+  const batch = Array.isArray(bean.batchEntry) ? (bean.batchEntry as JsonBean[]) : [];
+  const entries = bean.entry === undefined ? batch : [bean.entry as JsonBean];
   const type = beanString(bean, 'type') as PushType;
   if (!['APPEND', 'COMMIT', 'COMPARE', 'TRUNCATE'].includes(type)) throw malformedBeanError(`push type "${type}"`);
   return {
@@ -124,12 +127,12 @@ export function decodeRequest(kind: RaftRequest['kind'], body: Uint8Array | null
   };
 }
 
-function decodeEntry(bean: Bean): Entry {
+function decodeEntry(bean: JsonBean): RaftEntry {
   const body = Buffer.from(beanString(bean, 'body'), 'base64');
   return { index: beanInteger(bean, 'index'), term: beanInteger(bean, 'term'), pos: beanInteger(bean, 'pos'), body };
 }
 
-/** Missing fields get defaults. Throws BODY_MALFORMED. */
+/** Decodes a DLedger response, using defaults for missing fields. Throws BODY_MALFORMED. */
 export function decodeResponse(kind: RaftRequest['kind'], body: Uint8Array | null): RaftResponse {
   const bean = decodeBean(body);
   const common = { code: beanInteger(bean, 'code', RaftCode.SUCCESS), term: beanInteger(bean, 'term', -1) };

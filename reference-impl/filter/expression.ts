@@ -1,6 +1,6 @@
-import { propertyOf, propertyPattern } from '../message/properties.ts';
+import { findProperty, propertyPattern } from '../message/properties.ts';
 import { FilterError, javaError } from './filter-error.ts';
-import { type JavaNumber, negated, type FilterValue, valueText } from './values.ts';
+import { type JavaNumber, negateNumber, type FilterValue, formatFilterValue } from './values.ts';
 
 /** A compiled operand or condition, which is evaluated against the encoded properties of a message. */
 export interface Expression {
@@ -15,43 +15,46 @@ export interface Expression {
 }
 
 /** Maximum nesting depth. In Apache RocketMQ, the only limit is the size of the thread stack. */
-export const depthMax = 500;
+export const maxNestingDepth = 500;
 
 export function nestingTooDeepError(): FilterError {
-  return new FilterError(`The expression is nested more than ${depthMax} levels deep.`);
+  return new FilterError(`The expression is nested more than ${maxNestingDepth} levels deep.`);
 }
 
-export function condition(
+export function compoundExpression(
   operands: readonly Expression[],
   text: () => string,
   evaluate: (properties: string) => FilterValue,
   kind: Expression['kind'] = 'condition',
 ): Expression {
   const depth = 1 + operands.reduce((deepest, operand) => Math.max(deepest, operand.depth), 0);
-  if (depth > depthMax) throw nestingTooDeepError();
+  if (depth > maxNestingDepth) throw nestingTooDeepError();
   return { kind, depth, text, evaluate };
 }
 
-export function constant(value: FilterValue): Expression {
+export function constantExpression(value: FilterValue): Expression {
   const text = () => {
     if (typeof value === 'string') return `'${value.replaceAll("'", "''")}'`;
-    return value === null || typeof value === 'boolean' ? String(value).toUpperCase() : valueText(value);
+    return value === null || typeof value === 'boolean' ? String(value).toUpperCase() : formatFilterValue(value);
   };
   return { kind: 'constant', value, depth: 1, text, evaluate: () => value };
 }
 
-export function property(name: string): Expression {
+export function propertyExpression(name: string): Expression {
   const pattern = propertyPattern(name);
-  return { kind: 'property', depth: 1, text: () => name, evaluate: (text) => propertyOf(text, pattern) ?? null };
+  return { kind: 'property', depth: 1, text: () => name, evaluate: (text) => findProperty(text, pattern) ?? null };
 }
 
-/** Unary minus. Anything but a number yields null, including properties, which are strings. */
-export function negation(operand: Expression): Expression {
+/**
+ * Builds a unary minus expression. It evaluates to null unless the operand is a number. A message property is a string,
+ * so it also yields null.
+ */
+export function unaryMinus(operand: Expression): Expression {
   const evaluate = (properties: string) => {
     const value = operand.evaluate(properties);
-    return isNumber(value) ? negated(value) : null;
+    return isNumber(value) ? negateNumber(value) : null;
   };
-  return condition([operand], () => `(- ${operand.text()})`, evaluate, 'negation');
+  return compoundExpression([operand], () => `(- ${operand.text()})`, evaluate, 'negation');
 }
 
 /** Whether an expression is boolean. The constants TRUE, FALSE and NULL count as conditions. */
@@ -60,14 +63,14 @@ export function isCondition({ kind, value }: Expression): boolean {
 }
 
 /**
- * Converts an expression to a condition, or throws `FilterError`. A bare property is false if present and unknown
- * otherwise.
+ * Converts an expression to a condition, or throws `FilterError`. A property name used as a condition evaluates to
+ * false if the message has that property, and to unknown otherwise.
  */
 export function asCondition(expression: Expression): Expression {
   if (isCondition(expression)) return expression;
   if (expression.kind === 'property') {
     const { text, evaluate } = expression;
-    return condition([expression], text, (properties) => (evaluate(properties) === null ? null : false));
+    return compoundExpression([expression], text, (properties) => (evaluate(properties) === null ? null : false));
   }
   throw new FilterError(
     `org.apache.rocketmq.filter.parser.ParseException: Expression will not result in a boolean value: ${expression.text()}`,
@@ -75,16 +78,16 @@ export function asCondition(expression: Expression): Expression {
 }
 
 /** Logical NOT. `operand` must be a condition. */
-export function not(operand: Expression): Expression {
+export function logicalNot(operand: Expression): Expression {
   const evaluate = (properties: string) => {
     const value = operand.evaluate(properties);
     return value === null ? null : !value;
   };
-  return condition([operand], () => `(NOT ${operand.text()})`, evaluate);
+  return compoundExpression([operand], () => `(NOT ${operand.text()})`, evaluate);
 }
 
 /** Logical AND or OR in three-valued logic, evaluated left to right with short-circuiting. */
-export function logicalJoin(operator: 'AND' | 'OR', conditions: readonly Expression[]): Expression {
+export function joinConditions(operator: 'AND' | 'OR', conditions: readonly Expression[]): Expression {
   const decisive = operator === 'OR';
   const symbol = decisive ? '||' : '&&';
   const text = () => {
@@ -100,7 +103,7 @@ export function logicalJoin(operator: 'AND' | 'OR', conditions: readonly Express
     }
     return result;
   };
-  return condition(conditions, text, evaluate);
+  return compoundExpression(conditions, text, evaluate);
 }
 
 function isNumber(value: FilterValue): value is JavaNumber {

@@ -16,7 +16,7 @@ export function javaError(type: string, message: string): FilterError {
 }
 
 /** Escapes `text` like a Java string literal. */
-export function javaEscaped(text: string): string {
+export function escapeJavaString(text: string): string {
   let result = '';
   for (let i = 0; i < text.length; i++) result += escapedUnit(text[i]!);
   return result;

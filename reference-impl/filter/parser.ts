@@ -6,21 +6,30 @@
 // unary      := + unary | - unary | NOT unary | literal | name | ( or )
 // Text after a complete `or` is ignored, except that it must start with a valid token.
 import type { Release } from '../base/release.ts';
-import { between, notEqual, equal, isNull, notBetween, inList, orderComparison, textSearch } from './comparisons.ts';
+import {
+  betweenCondition,
+  notEqualsCondition,
+  equalsCondition,
+  isNullCondition,
+  notBetweenCondition,
+  inListCondition,
+  orderComparison,
+  textSearchCondition,
+} from './comparisons.ts';
 import {
   asCondition,
-  constant,
-  depthMax,
+  constantExpression,
+  maxNestingDepth,
   type Expression,
-  logicalJoin,
-  negation,
-  not,
-  property,
+  joinConditions,
+  unaryMinus,
+  logicalNot,
+  propertyExpression,
   nestingTooDeepError,
 } from './expression.ts';
 import { type Token, Tokenizer } from './tokenizer.ts';
-import { UnexpectedToken } from './unexpected-token.ts';
-import { floatLiteral, integerLiteral } from './values.ts';
+import { UnexpectedTokenError } from './unexpected-token.ts';
+import { parseFloatLiteral, parseIntegerLiteral } from './values.ts';
 
 /** One step of a stack machine: pops `operands` expressions and pushes the result of `build`. */
 interface Step {
@@ -40,14 +49,15 @@ export function parseFilter(text: string, release: Release): Expression {
   try {
     parser.or();
   } catch (thrown) {
-    // Invalid operands that were read before the syntax error must be reported first, as in Apache RocketMQ.
-    built(parser.steps);
+    // Run the steps parsed so far, which throws if an operand is invalid. As in Apache RocketMQ, an invalid operand is
+    // reported in preference to a later syntax error.
+    runBuildSteps(parser.steps);
     throw thrown;
   }
-  return asCondition(built(parser.steps)[0]!);
+  return asCondition(runBuildSteps(parser.steps)[0]!);
 }
 
-function built(steps: readonly Step[]): Expression[] {
+function runBuildSteps(steps: readonly Step[]): Expression[] {
   const expressions: Expression[] = [];
   for (const { operands, build } of steps) {
     const result = build(expressions.splice(expressions.length - operands));
@@ -60,7 +70,10 @@ function built(steps: readonly Step[]): Expression[] {
 class Parser {
   readonly steps: Step[] = [];
   readonly #text: string;
-  /** Affects error messages: release 4.9 omits expected tokens that need lookahead, namely NULL after IS, and `+`. */
+  /**
+   * The RocketMQ release whose error messages the parser reproduces. Release 4.9 does not list expected tokens that
+   * need lookahead, namely `+` and the NULL after IS.
+   */
   readonly #release: Release;
   readonly #tokenizer: Tokenizer;
   readonly #searches: readonly (typeof searches)[number][];
@@ -87,7 +100,7 @@ class Parser {
       operand();
       this.#build(2, (pair) => pair.map(asCondition));
     }
-    if (count > 1) this.#build(count, (conditions) => logicalJoin(operator, conditions));
+    if (count > 1) this.#build(count, (conditions) => joinConditions(operator, conditions));
   }
 
   #equality(): void {
@@ -95,22 +108,22 @@ class Parser {
     for (;;) {
       if (this.#accept('=')) {
         this.#comparison();
-        this.#build(2, ([left, right]) => equal(left!, right!));
+        this.#build(2, ([left, right]) => equalsCondition(left!, right!));
       } else if (this.#accept('<>')) {
         this.#comparison();
-        this.#build(2, ([left, right]) => notEqual(left!, right!));
+        this.#build(2, ([left, right]) => notEqualsCondition(left!, right!));
       } else if (this.#accept('IS')) {
         const isNot = this.#accept('NOT');
         if (!isNot && this.#release === 'old' && this.#peek().kind !== 'NULL') this.#fail();
         this.#take('NULL');
-        this.#build(1, ([operand]) => (isNot ? not(isNull(operand!)) : isNull(operand!)));
+        this.#build(1, ([operand]) => (isNot ? logicalNot(isNullCondition(operand!)) : isNullCondition(operand!)));
       } else return;
     }
   }
 
   #comparison(): void {
     this.#unary();
-    while (this.#order() || this.#special());
+    while (this.#order() || this.#negatableComparison());
   }
 
   #order(): boolean {
@@ -122,29 +135,29 @@ class Parser {
   }
 
   /** Parses the comparisons that may be prefixed with NOT: BETWEEN, IN and the text searches. */
-  #special(): boolean {
-    const isNot = this.#notBeforeSpecial();
+  #negatableComparison(): boolean {
+    const isNot = this.#acceptInfixNot();
     const operator = this.#searches.find((each) => this.#accept(each));
     if (operator !== undefined) {
       const searched = this.#quoted();
-      this.#build(1, ([operand]) => textSearch(operand!, operator, searched, isNot));
+      this.#build(1, ([operand]) => textSearchCondition(operand!, operator, searched, isNot));
     } else if (this.#accept('BETWEEN')) {
       this.#unary();
       this.#take('AND');
       this.#unary();
-      this.#build(3, ([operand, low, high]) => (isNot ? notBetween : between)(operand!, low!, high!));
+      this.#build(3, ([operand, low, high]) => (isNot ? notBetweenCondition : betweenCondition)(operand!, low!, high!));
     } else if (this.#accept('IN')) {
       this.#take('(');
       const texts = [this.#quoted()];
       while (this.#accept(',')) texts.push(this.#quoted());
       this.#take(')');
-      this.#build(1, ([operand]) => inList(operand!, texts, isNot));
+      this.#build(1, ([operand]) => inListCondition(operand!, texts, isNot));
     } else return false;
     return true;
   }
 
   /** Consumes a NOT after an operand, where it can only be followed by BETWEEN, IN or a text search. */
-  #notBeforeSpecial(): boolean {
+  #acceptInfixNot(): boolean {
     if (this.#peek().kind !== 'NOT') {
       this.#expected.push('NOT');
       return false;
@@ -158,14 +171,14 @@ class Parser {
   }
 
   #unary(): void {
-    if (++this.#depth > depthMax) throw nestingTooDeepError();
+    if (++this.#depth > maxNestingDepth) throw nestingTooDeepError();
     if (this.#peek().kind === '+') this.#plus();
     else if (this.#accept('-')) {
       this.#unary();
-      this.#build(1, ([operand]) => negation(operand!));
+      this.#build(1, ([operand]) => unaryMinus(operand!));
     } else if (this.#accept('NOT')) {
       this.#unary();
-      this.#build(1, ([operand]) => not(asCondition(operand!)));
+      this.#build(1, ([operand]) => logicalNot(asCondition(operand!)));
     } else if (this.#accept('(')) {
       this.or();
       this.#take(')');
@@ -184,7 +197,7 @@ class Parser {
       this.#unary();
     } catch (thrown) {
       this.steps.length = steps;
-      throw thrown instanceof UnexpectedToken ? new UnexpectedToken(this.#text, plus, operandStarts) : thrown;
+      throw thrown instanceof UnexpectedTokenError ? new UnexpectedTokenError(this.#text, plus, operandStarts) : thrown;
     }
   }
 
@@ -197,15 +210,15 @@ class Parser {
     }
     if (kind === '<STRING_LITERAL>') {
       const text = this.#quoted();
-      this.#build(0, () => constant(text));
+      this.#build(0, () => constantExpression(text));
       return;
     }
     this.#take(kind);
     this.#build(0, () => {
-      if (kind === '<ID>') return property(image);
-      if (kind === '<DECIMAL_LITERAL>') return constant(integerLiteral(image));
-      if (kind === '<FLOATING_POINT_LITERAL>') return constant(floatLiteral(image));
-      return constant(words[kind as keyof typeof words]);
+      if (kind === '<ID>') return propertyExpression(image);
+      if (kind === '<DECIMAL_LITERAL>') return constantExpression(parseIntegerLiteral(image));
+      if (kind === '<FLOATING_POINT_LITERAL>') return constantExpression(parseFloatLiteral(image));
+      return constantExpression(words[kind as keyof typeof words]);
     });
   }
 
@@ -239,6 +252,6 @@ class Parser {
   }
 
   #fail(): never {
-    throw new UnexpectedToken(this.#text, this.#peek(), this.#expected);
+    throw new UnexpectedTokenError(this.#text, this.#peek(), this.#expected);
   }
 }

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import type { Release } from '../base/release.ts';
-import { depthMax } from './expression.ts';
+import { maxNestingDepth } from './expression.ts';
 import { compileSqlFilter } from './sql-filter.ts';
 
 // golden/filter holds expressions and the results of Apache RocketMQ's filter classes. `expressions.json` has the error
@@ -64,7 +64,7 @@ test('an expression may be very long, but its nesting depth is limited', () => {
   const long = Array.from({ length: 5000 }, () => 'a = 2').join(' OR ');
   assert.equal(compileSqlFilter(`${long} OR a = 1`, 'new').evaluate(properties), true);
   const nested = (levels: number) => `${'('.repeat(levels)}a = 1${')'.repeat(levels)}`;
-  assert.equal(compileSqlFilter(nested(depthMax - 1), 'new').evaluate(properties), true);
+  assert.equal(compileSqlFilter(nested(maxNestingDepth - 1), 'new').evaluate(properties), true);
   const deep = [
     nested(100_000),
     `${'NOT '.repeat(100_000)}a`,

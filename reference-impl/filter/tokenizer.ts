@@ -1,5 +1,5 @@
 import type { Release } from '../base/release.ts';
-import { javaEscaped, FilterError } from './filter-error.ts';
+import { escapeJavaString, FilterError } from './filter-error.ts';
 
 // Token kinds, with the names and in the order that error messages use.
 const words = 'NOT AND OR BETWEEN IN TRUE FALSE NULL IS CONTAINS STARTSWITH ENDSWITH'.split(' ');
@@ -7,7 +7,7 @@ const literals = '<DECIMAL_LITERAL> <FLOATING_POINT_LITERAL> <STRING_LITERAL> <I
 const signs = '= <> > >= < <= ( , ) - +'.split(' ');
 export const tokenKinds = [...words, ...literals, ...signs];
 
-export const endOfText = '<EOF>';
+export const eofTokenKind = '<EOF>';
 
 export interface Token {
   readonly kind: string;
@@ -16,7 +16,7 @@ export interface Token {
   readonly at: number;
 }
 
-/** These are keywords since 5.1.3, and identifiers in earlier releases. */
+/** The text search operators. They are keywords since 5.1.3, and ordinary identifiers in earlier releases. */
 const textSearches = new Set(['CONTAINS', 'STARTSWITH', 'ENDSWITH']);
 
 const skipped = /[ \t\n\r\f]+|--[^\n\r]*[\n\r]|\/\*[^*]*\*+(?:[^*/][^*]*\*+)*\//y;
@@ -39,7 +39,7 @@ export class Tokenizer {
     const { text } = this;
     for (skipped.lastIndex = this.#at; skipped.test(text); skipped.lastIndex = this.#at) this.#at = skipped.lastIndex;
     const at = this.#at;
-    if (at === text.length) return { kind: endOfText, image: '', at: at - 1 };
+    if (at === text.length) return { kind: eofTokenKind, image: '', at: at - 1 };
     token.lastIndex = at;
     const match = token.exec(text);
     if (match === null) throw lexicalError(text, at);
@@ -80,7 +80,7 @@ export function lineAndColumnOf(text: string, at: number): { line: number; colum
  * before it.
  */
 function lexicalError(text: string, at: number): FilterError {
-  const end = attemptEnd(text, at);
+  const end = failedTokenEnd(text, at);
   let { line, column } = lineAndColumnOf(text, end - 1);
   const isShort = end - at === 1;
   let encountered: string;
@@ -94,12 +94,12 @@ function lexicalError(text: string, at: number): FilterError {
     encountered = '<EOF> ';
     after = isShort ? '' : text.slice(at, end);
   } else {
-    encountered = `"${javaEscaped(text[end - 1]!)}" (${text.charCodeAt(end - 1)}), `;
+    encountered = `"${escapeJavaString(text[end - 1]!)}" (${text.charCodeAt(end - 1)}), `;
     after = isShort ? '' : text.slice(at, end - 1);
   }
   const place = `Lexical error at line ${line}, column ${column}.`;
   return new FilterError(
-    `org.apache.rocketmq.filter.parser.TokenMgrError: ${place}  Encountered: ${encountered}after : "${javaEscaped(after)}"`,
+    `org.apache.rocketmq.filter.parser.TokenMgrError: ${place}  Encountered: ${encountered}after : "${escapeJavaString(after)}"`,
   );
 }
 
@@ -107,7 +107,7 @@ function lexicalError(text: string, at: number): FilterError {
  * Returns how far Apache RocketMQ's lexer reads before it fails: to the end for an unterminated string or comment, and
  * one extra character after `.` or `/`.
  */
-function attemptEnd(text: string, at: number): number {
+function failedTokenEnd(text: string, at: number): number {
   const first = text[at];
   if (first === "'" || text.startsWith('/*', at)) return text.length;
   return first === '.' || first === '/' ? Math.min(at + 2, text.length) : at + 1;

@@ -1,11 +1,11 @@
-import { javaEscaped, FilterError } from './filter-error.ts';
-import { endOfText, lineAndColumnOf, type Token, tokenKinds } from './tokenizer.ts';
+import { escapeJavaString, FilterError } from './filter-error.ts';
+import { eofTokenKind, lineAndColumnOf, type Token, tokenKinds } from './tokenizer.ts';
 
 /** A syntax error, with the message format of Apache RocketMQ's parser. */
-export class UnexpectedToken extends FilterError {
+export class UnexpectedTokenError extends FilterError {
   constructor(text: string, token: Token, expected: readonly string[]) {
     const { kind, image, at } = token;
-    const encountered = kind === endOfText ? kind : ` ${quoted(kind)} "${javaEscaped(image)} "`;
+    const encountered = kind === eofTokenKind ? kind : ` ${quoted(kind)} "${escapeJavaString(image)} "`;
     const { line, column } = lineAndColumnOf(text, at);
     const kinds = tokenKinds.filter((known) => expected.includes(known));
     const list = kinds.map((known) => `${quoted(known)} ...\n    `).join('');

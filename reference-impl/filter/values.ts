@@ -12,7 +12,7 @@ export type FilterValue = null | boolean | string | JavaNumber;
 const longMax = 2n ** 63n - 1n;
 
 /** Parses an integer literal. Throws `FilterError` if it exceeds 64 bits. */
-export function integerLiteral(image: string): JavaNumber {
+export function parseIntegerLiteral(image: string): JavaNumber {
   const digits = image.replace(/[lL]$/, '');
   const value = BigInt(digits);
   if (value > longMax) throw javaError('NumberFormatException', `For input string: "${digits}"`);
@@ -23,7 +23,7 @@ export function integerLiteral(image: string): JavaNumber {
  * Parses a floating-point literal. Throws `FilterError` outside the positive double range; Apache RocketMQ also rejects
  * 0.0.
  */
-export function floatLiteral(image: string): JavaNumber {
+export function parseFloatLiteral(image: string): JavaNumber {
   const value = Number(image);
   if (value > Number.MAX_VALUE) throw javaError('RuntimeException', `${image} is greater than 1.7976931348623157E308`);
   if (value < Number.MIN_VALUE) throw javaError('RuntimeException', `${image} is less than 4.9E-324`);
@@ -31,27 +31,27 @@ export function floatLiteral(image: string): JavaNumber {
 }
 
 /** Formats a value as Java prints it. */
-export function valueText(value: FilterValue): string {
+export function formatFilterValue(value: FilterValue): string {
   if (value === null || typeof value !== 'object') return String(value);
   return value.type === 'double' ? javaDoubleText(value.value) : String(value.value);
 }
 
-export function negated(number: JavaNumber): JavaNumber {
+export function negateNumber(number: JavaNumber): JavaNumber {
   if (number.type === 'long') return { type: 'long', value: -number.value };
   return { type: number.type, value: number.type === 'int' ? 0 - number.value : -number.value };
 }
 
 /**
- * Compares two values like Java and returns a negative number, 0 or a positive number. A string is converted to the
- * type of the other operand. Throws `FilterError` if that fails or, like Apache RocketMQ, if a boolean is on the left
- * of a string.
+ * Compares two values like Java, and returns a negative number, 0 or a positive number. A string is converted to the
+ * type of the other operand. Throws `FilterError` if the conversion fails. As in Apache RocketMQ, it also throws if
+ * `left` is a boolean and `right` is a string.
  */
-export function compare(left: NonNullable<FilterValue>, right: NonNullable<FilterValue>): number {
+export function compareFilterValues(left: NonNullable<FilterValue>, right: NonNullable<FilterValue>): number {
   if (typeof left === 'string')
-    return typeof right === 'string' ? order(left, right) : compare(readAs(left, right), right);
+    return typeof right === 'string' ? order(left, right) : compareFilterValues(readAs(left, right), right);
   if (typeof right === 'string') {
-    if (typeof left === 'boolean') throw notAText();
-    return compare(left, readAs(right, left));
+    if (typeof left === 'boolean') throw booleanToStringCastError();
+    return compareFilterValues(left, readAs(right, left));
   }
   if (typeof left === 'boolean') return typeof right === 'boolean' ? Number(left) - Number(right) : -1;
   if (typeof right === 'boolean') return -1;
@@ -104,14 +104,18 @@ function integerDigits(text: string): string {
   return integerDigits(text.replace(/[^+\-\d]/gu, (digit) => String(digitValue(digit.codePointAt(0)!))));
 }
 
-/** Relies on the ten digits of each script having consecutive code points. */
+/**
+ * Returns the value, 0 to 9, of a Unicode digit. This relies on the ten digits of each script having consecutive code
+ * points.
+ */
 function digitValue(codePoint: number): number {
   let value = 0;
   while (/\p{Nd}/u.test(String.fromCodePoint(codePoint - value - 1)) && value < 9) value++;
   return value;
 }
 
-// These patterns are unambiguous, which avoids quadratic backtracking on long non-numeric values.
+// The formats of Java's decimal and hexadecimal doubles. The patterns are unambiguous, which avoids quadratic
+// backtracking on long non-numeric values.
 const decimal = /^[+-]?(?:\d+(?:\.\d*)?|\.\d+)(?:[eE][+-]?\d+)?$/;
 const hexadecimal = /^([+-]?)0[xX]([\da-fA-F]*)(?:\.([\da-fA-F]*))?[pP]([+-]?\d+)$/;
 
@@ -146,7 +150,7 @@ function conversionError(message: string): Error {
   return javaError('RuntimeException', `java.lang.NumberFormatException: ${message}`);
 }
 
-function notAText(): Error {
+function booleanToStringCastError(): Error {
   const where = "(java.lang.Boolean and java.lang.String are in module java.base of loader 'bootstrap')";
   return javaError('ClassCastException', `class java.lang.Boolean cannot be cast to class java.lang.String ${where}`);
 }

@@ -6,7 +6,7 @@
 //                     transfer   0 state i32 = 2 | 4 bodySize i32 | 8 offset i64 | 16 epoch i32
 //                                | 20 epochStartOffset i64 | 28 confirmOffset i64 | 36 data      bodySize 0: heartbeat
 // Source: AutoSwitchHAClient and AutoSwitchHAConnection, 5.3.3. (5.0.0 to 5.1.0 put an address into the handshake.)
-import { readInt64, viewOf, writeInt64 } from '../base/bytes.ts';
+import { readInt64, dataViewOf, writeInt64 } from '../base/bytes.ts';
 import { SwitchlabError } from '../base/errors.ts';
 import type { EpochStart } from './epoch-list.ts';
 import type { FrameFormat } from './frame-reader.ts';
@@ -14,7 +14,10 @@ import type { FrameFormat } from './frame-reader.ts';
 /** The ordinals of Java's `HAConnectionState` that appear on the wire. */
 export const HaState = { HANDSHAKE: 1, TRANSFER: 2 } as const;
 
-/** Apache RocketMQ's slave reads the epoch list into a buffer with room for this many entries. */
+/**
+ * The maximum number of epochs in the master's handshake. Apache RocketMQ's slave reads the epoch list into a buffer
+ * with room for this many entries.
+ */
 export const handshakeEntriesMax = 1000;
 
 export interface SlaveHandshake {
@@ -40,7 +43,7 @@ export interface MasterHandshake {
 }
 
 /** Header of a data frame. It is followed by `bodySize` log bytes that start at `offset` and all belong to `epoch`. */
-export interface MasterTransfer {
+export interface MasterTransferHeader {
   readonly kind: 'transfer';
   readonly bodySize: number;
   readonly offset: number;
@@ -49,7 +52,7 @@ export interface MasterTransfer {
   readonly confirmOffset: number;
 }
 
-export type MasterFrame = MasterHandshake | MasterTransfer;
+export type MasterFrame = MasterHandshake | MasterTransferHeader;
 
 function malformed(text: string): SwitchlabError {
   return new SwitchlabError('FRAME_MALFORMED', `Auto-switch replication: ${text}.`);
@@ -99,7 +102,7 @@ function masterHandshake(bodySize: number, masterMaxOffset: number, lastEpoch: n
 
 export function encodeSlaveHandshake(handshake: Omit<SlaveHandshake, 'kind'>): Buffer {
   const frame = Buffer.alloc(16);
-  const view = viewOf(frame);
+  const view = dataViewOf(frame);
   view.setInt32(0, HaState.HANDSHAKE);
   view.setInt16(4, handshake.syncFromLastFile ? 1 : 0);
   view.setInt16(6, handshake.asyncLearner ? 1 : 0);
@@ -109,7 +112,7 @@ export function encodeSlaveHandshake(handshake: Omit<SlaveHandshake, 'kind'>): B
 
 export function encodeSlaveReport(maxOffset: number): Buffer {
   const frame = Buffer.allocUnsafe(12);
-  const view = viewOf(frame);
+  const view = dataViewOf(frame);
   view.setInt32(0, HaState.TRANSFER);
   writeInt64(view, 4, maxOffset);
   return frame;
@@ -123,7 +126,7 @@ export function encodeMasterHandshake(
 ): Buffer {
   const sent = epochs.slice(-handshakeEntriesMax);
   const frame = Buffer.allocUnsafe(20 + 12 * sent.length);
-  const view = viewOf(frame);
+  const view = dataViewOf(frame);
   view.setInt32(0, HaState.HANDSHAKE);
   view.setInt32(4, 12 * sent.length);
   writeInt64(view, 8, masterMaxOffset);
@@ -136,7 +139,7 @@ export function encodeMasterHandshake(
 }
 
 export function decodeEpochs(body: Buffer): EpochStart[] {
-  const view = viewOf(body);
+  const view = dataViewOf(body);
   return Array.from({ length: body.length / 12 }, (_, i) => ({
     epoch: view.getInt32(12 * i),
     startOffset: readInt64(view, 12 * i + 4),
@@ -144,9 +147,9 @@ export function decodeEpochs(body: Buffer): EpochStart[] {
 }
 
 /** Encodes only the header. The caller writes the data after it. */
-export function encodeMasterTransfer(transfer: Omit<MasterTransfer, 'kind'>): Buffer {
+export function encodeMasterTransfer(transfer: Omit<MasterTransferHeader, 'kind'>): Buffer {
   const frame = Buffer.allocUnsafe(36);
-  const view = viewOf(frame);
+  const view = dataViewOf(frame);
   view.setInt32(0, HaState.TRANSFER);
   view.setInt32(4, transfer.bodySize);
   writeInt64(view, 8, transfer.offset);

@@ -6,7 +6,7 @@ import {
   slaveFrameFormat,
 } from './auto-switch-frames.ts';
 import { epochAt, type LogHistory, handshakeEpochs } from './epoch-list.ts';
-import type { Epochs } from './epochs.ts';
+import type { PersistentEpochList } from './epochs.ts';
 import { FrameReader } from './frame-reader.ts';
 import { LinkSocket } from './link-socket.ts';
 import { LogSender, type TransferFrames } from './log-sender.ts';
@@ -16,7 +16,10 @@ import type { HaOptions } from './types.ts';
 export interface MasterLinkEvents {
   /** The replica has identified itself in a handshake. */
   joined(link: AutoSwitchMasterLink): void;
-  /** Returns the log history for the handshake response, which determines where the replica truncates. */
+  /**
+   * Returns the epochs and end offset to send in the handshake response. They determine where the replica truncates its
+   * log.
+   */
   history(link: AutoSwitchMasterLink): LogHistory;
   /** The replica has reported that it has the log up to `ackOffset`. */
   acknowledged(link: AutoSwitchMasterLink): void;
@@ -34,13 +37,19 @@ export class AutoSwitchMasterLink {
   readonly socket: LinkSocket;
   readonly #options: HaOptions;
   readonly #store: MessageStore;
-  readonly #epochs: Epochs;
+  readonly #epochs: PersistentEpochList;
   readonly #events: MasterLinkEvents;
   #syncFromLastFile = false;
   #sender: LogSender | null = null;
   #confirmSent = -1;
 
-  constructor(socket: HaSocket, options: HaOptions, store: MessageStore, epochs: Epochs, events: MasterLinkEvents) {
+  constructor(
+    socket: HaSocket,
+    options: HaOptions,
+    store: MessageStore,
+    epochs: PersistentEpochList,
+    events: MasterLinkEvents,
+  ) {
     this.#options = options;
     this.#store = store;
     this.#epochs = epochs;
@@ -62,7 +71,10 @@ export class AutoSwitchMasterLink {
     this.#sender?.pump();
   }
 
-  /** Sends the epoch and confirm offset in a heartbeat immediately. */
+  /**
+   * Immediately sends a heartbeat, which carries the current epoch and confirm offset, unless the connection is
+   * congested.
+   */
   announce(): void {
     if (!this.socket.congested) this.#sender?.heartbeat();
   }
@@ -85,7 +97,8 @@ export class AutoSwitchMasterLink {
 
   #reported(maxOffset: number): void {
     if (this.brokerId === -1) return this.socket.close('a report before the handshake');
-    // The replica's log is not a prefix of this one, so its offset must not count as an acknowledgement.
+    // A replica that reports an offset beyond the end of the master's log has diverged, so its report must not count as
+    // an acknowledgement.
     if (maxOffset > this.#store.writtenOffset) {
       return this.socket.close(`replica ${this.brokerId} is ahead: ${maxOffset} > ${this.#store.writtenOffset}`);
     }
@@ -95,24 +108,25 @@ export class AutoSwitchMasterLink {
   }
 
   #begin(reported: number): void {
-    const from = reported === 0 ? this.#startOfEmpty() : reported;
+    const from = reported === 0 ? this.#startOffsetForEmptyReplica() : reported;
     this.#sender = new LogSender(this.#store, this.socket, this.#options, this.#frames, from);
-    // Send the epoch immediately, even without data, so that the replica knows which master's log it follows.
-    // If the reported offset is deleted, the frame says where this log begins.
+    // Send an empty frame immediately, so that the replica learns the epoch and thus which master's log it follows. If
+    // the master has already deleted the reported offset, the frame carries the offset at which the master's log
+    // begins.
     this.socket.write(this.#frames.header(Math.max(from, this.#store.minPhyOffset), 0));
     this.#sender.pump();
   }
 
-  #startOfEmpty(): number {
+  #startOffsetForEmptyReplica(): number {
     const end = this.#store.writtenOffset;
     const lastFile = end - (end % this.#store.segmentSize);
     return this.#syncFromLastFile ? Math.max(lastFile, this.#store.minPhyOffset) : this.#store.minPhyOffset;
   }
 
   /**
-   * Each frame stays within one epoch and carries that epoch in its header. With SYNC_FLUSH only flushed bytes are
-   * sent: otherwise, after a power failure, the master could write different bytes at the same offsets in the same
-   * epoch.
+   * Defines where data frames end and what their headers contain. Each frame stays within one epoch and carries that
+   * epoch in its header. With SYNC_FLUSH only flushed bytes are sent: otherwise, after a power failure, the master
+   * could write different bytes at the same offsets in the same epoch.
    */
   readonly #frames: TransferFrames = {
     endAt: (offset) => Math.min(epochAt(this.#epochs.list, offset)?.endOffset ?? Infinity, this.#store.safeOffset),

@@ -6,17 +6,17 @@ import {
   encodeSlaveReport,
   type MasterFrame,
   type MasterHandshake,
-  type MasterTransfer,
+  type MasterTransferHeader,
   masterFrameFormat,
 } from './auto-switch-frames.ts';
 import { commonPrefixEnd, type EpochStart } from './epoch-list.ts';
-import type { Epochs } from './epochs.ts';
+import type { PersistentEpochList } from './epochs.ts';
 import { FrameReader } from './frame-reader.ts';
 import { LinkSocket } from './link-socket.ts';
 import { SlaveDialer } from './slave-dialer.ts';
 import type { HaSocket } from './network.ts';
 import type { HaOptions, SlaveStatus } from './types.ts';
-import { WriteBoundaries } from './write-boundaries.ts';
+import { WriteBoundaryAligner } from './write-boundaries.ts';
 
 /** The state of one connection to the master, which goes through handshake, truncation and transfer. */
 interface Session {
@@ -25,12 +25,18 @@ interface Session {
   state: 'HANDSHAKE' | 'TRANSFER';
   /** Accumulates the epoch list while a handshake is being received. */
   handshake: { readonly header: MasterHandshake; readonly pieces: Buffer[] } | null;
-  boundaries: WriteBoundaries;
+  boundaries: WriteBoundaryAligner;
   nextOffset: number;
   reported: number;
-  /** The offset to report until the master's first frame says where to truncate. */
+  /**
+   * A tentative truncation offset. The slave reports it in place of the end of its log, until the master's first data
+   * frame shows where to truncate.
+   */
   proposedCut?: number;
-  /** The end of the master's log at the handshake. It includes all that an earlier process of this replica reported. */
+  /**
+   * The end offset of the master's log at the handshake. It is at least as high as any offset that this replica
+   * reported before a restart.
+   */
   masterEnd?: number;
 }
 
@@ -39,14 +45,14 @@ export class AutoSwitchSlave {
   brokerId = -1;
   readonly #options: HaOptions;
   readonly #store: MessageStore;
-  readonly #epochs: Epochs;
+  readonly #epochs: PersistentEpochList;
   readonly #dialer: SlaveDialer;
   #session: Session | null = null;
   #confirmOffset = 0;
   /** An epoch from a frame header whose start offset the local log has not reached yet. */
-  #coming: EpochStart | null = null;
+  #pendingEpoch: EpochStart | null = null;
 
-  constructor(options: HaOptions, store: MessageStore, epochs: Epochs) {
+  constructor(options: HaOptions, store: MessageStore, epochs: PersistentEpochList) {
     this.#options = options;
     this.#store = store;
     this.#epochs = epochs;
@@ -82,17 +88,18 @@ export class AutoSwitchSlave {
       reader,
       state: 'HANDSHAKE',
       handshake: null,
-      boundaries: new WriteBoundaries(),
+      boundaries: new WriteBoundaryAligner(),
       nextOffset: 0,
       reported: -1,
     };
     this.#session = session;
     this.#confirmOffset = 0;
-    this.#coming = null;
+    this.#pendingEpoch = null;
     this.#store.writeNow();
     this.#store.truncateIncompleteTail();
     const { asyncLearner } = this.#options;
-    // A replica that a power loss has emptied is not new: it has acknowledged the older segments.
+    // Ignore `syncFromLastFile` if a power loss may have emptied the log. Such a replica is not new: it has already
+    // acknowledged the older segments, so it must copy them again.
     const syncFromLastFile = this.#options.syncFromLastFile && !this.#store.tail.mayBeLost;
     link.write(encodeSlaveHandshake({ syncFromLastFile, asyncLearner, slaveBrokerId: this.brokerId }));
     return link;
@@ -110,16 +117,16 @@ export class AutoSwitchSlave {
   #received(session: Session, frame: MasterFrame): void {
     if (frame.kind === 'handshake') {
       session.state = 'HANDSHAKE';
-      session.boundaries = new WriteBoundaries();
+      session.boundaries = new WriteBoundaryAligner();
       session.handshake = { header: frame, pieces: [] };
-      if (frame.bodySize === 0) this.#agree(session);
+      if (frame.bodySize === 0) this.#completeHandshake(session);
       return;
     }
     if (session.state !== 'TRANSFER') throw new Error('the master sends bytes before the handshake');
-    this.#expect(session, frame);
+    this.#onTransferHeader(session, frame);
   }
 
-  #expect(session: Session, frame: MasterTransfer): void {
+  #onTransferHeader(session: Session, frame: MasterTransferHeader): void {
     if (session.proposedCut !== undefined && frame.offset <= this.#store.maxPhyOffset) this.#truncateTo(frame.offset);
     session.proposedCut = undefined;
     const end = session.boundaries.heldBytes > 0 ? session.nextOffset : this.#store.maxPhyOffset;
@@ -128,18 +135,18 @@ export class AutoSwitchSlave {
     session.nextOffset = frame.offset;
     this.#confirmOffset = frame.confirmOffset;
     if (frame.epoch === this.#epochs.lastEpoch) return;
-    this.#coming = { epoch: frame.epoch, startOffset: frame.epochStartOffset };
+    this.#pendingEpoch = { epoch: frame.epoch, startOffset: frame.epochStartOffset };
     this.#enterEpoch(end);
   }
 
   /** Records the pending epoch once the log reaches its start. The epoch must be on disk before its first byte is. */
   #enterEpoch(end: number): void {
-    const coming = this.#coming;
-    if (coming === null || coming.startOffset > end) return;
-    this.#coming = null;
-    if (coming.epoch > this.#epochs.lastEpoch && !this.#epochs.append(coming)) {
+    const pendingEpoch = this.#pendingEpoch;
+    if (pendingEpoch === null || pendingEpoch.startOffset > end) return;
+    this.#pendingEpoch = null;
+    if (pendingEpoch.epoch > this.#epochs.lastEpoch && !this.#epochs.append(pendingEpoch)) {
       this.#options.log.warn(
-        { coming, epochs: this.#epochs.list },
+        { coming: pendingEpoch, epochs: this.#epochs.list },
         'The epoch of the master does not continue this list',
       );
     }
@@ -148,11 +155,11 @@ export class AutoSwitchSlave {
   #body(session: Session, piece: Buffer, remaining: number): void {
     if (session.handshake !== null) {
       session.handshake.pieces.push(Buffer.from(piece));
-      if (remaining === 0) this.#agree(session);
+      if (remaining === 0) this.#completeHandshake(session);
       return;
     }
     // A frame from Apache's master can span both data from before controller mode and the start of the first epoch.
-    if (this.#coming !== null && this.#coming.startOffset < session.nextOffset + piece.length) {
+    if (this.#pendingEpoch !== null && this.#pendingEpoch.startOffset < session.nextOffset + piece.length) {
       this.#enterEpoch(session.nextOffset + piece.length);
     }
     failpoint('append-copied');
@@ -161,7 +168,7 @@ export class AutoSwitchSlave {
   }
 
   /** Truncates the log to the prefix shared with the master and sends the first report, which starts the transfer. */
-  #agree(session: Session): void {
+  #completeHandshake(session: Session): void {
     failpoint('compare-epochs');
     const { header, pieces } = session.handshake!;
     session.handshake = null;
@@ -177,8 +184,9 @@ export class AutoSwitchSlave {
       return session.link.close('no epoch in common');
     }
     const { minPhyOffset } = this.#store;
-    // A slave that has lost its epochs copies all that it can again. The start of the master's oldest epoch may be
-    // deleted, though.
+    // A slave that has no epochs copies the log again, from the earliest possible offset. The master may have deleted
+    // the start of its oldest epoch, so in that case the slave only proposes a truncation offset and waits for the
+    // master's first data frame.
     if (
       slaveLog.epochs.length === 0 &&
       cut < maxOffset &&
@@ -208,13 +216,14 @@ export class AutoSwitchSlave {
   }
 
   /**
-   * Reports only `safeOffset`, because the master may acknowledge a message to its producer based on this report.
-   * Apache RocketMQ reports the written offset even with SYNC_FLUSH, so a power failure on one replica can lose the
-   * message.
+   * Reports the slave's offset to the master. The report never goes beyond `safeOffset`, because the master may
+   * acknowledge a message to its producer based on it. Apache RocketMQ reports the written offset even with SYNC_FLUSH,
+   * so there a power failure on one replica can lose the message.
    */
   #report(session: Session): void {
     if (session.state !== 'TRANSFER') return;
-    // The first report sets where the transfer starts, so it waits until the whole log is safe.
+    // The first report determines where the transfer starts, so flush and wait until `safeOffset` has reached the end
+    // of the log.
     if (session.reported === -1 && this.#store.safeOffset < this.#store.maxPhyOffset) {
       void this.#store.flush();
       return;

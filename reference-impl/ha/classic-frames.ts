@@ -2,7 +2,7 @@
 //   slave -> master   report    0 maxOffset i64
 //   master -> slave   transfer  0 offset i64 | 8 size i32 | 12 data          size 0: heartbeat
 // Source: HAClient and HAConnection, 4.9.7; DefaultHAClient and DefaultHAConnection, 5.3.3.
-import { readInt64, viewOf, writeInt64 } from '../base/bytes.ts';
+import { readInt64, dataViewOf, writeInt64 } from '../base/bytes.ts';
 import { SwitchlabError } from '../base/errors.ts';
 import type { FrameFormat } from './frame-reader.ts';
 
@@ -12,7 +12,7 @@ export interface ClassicReport {
 }
 
 /** Header of a data frame: `size` log bytes that start at `offset`. */
-export interface ClassicTransfer {
+export interface ClassicTransferHeader {
   readonly offset: number;
   readonly size: number;
 }
@@ -24,7 +24,7 @@ export const classicReportFormat: FrameFormat<ClassicReport> = {
   bodySize: () => 0,
 };
 
-export const classicTransferFormat: FrameFormat<ClassicTransfer> = {
+export const classicTransferFormat: FrameFormat<ClassicTransferHeader> = {
   prefixSize: 12,
   headerSize: () => 12,
   decode(header) {
@@ -37,14 +37,14 @@ export const classicTransferFormat: FrameFormat<ClassicTransfer> = {
 
 export function encodeClassicReport(maxOffset: number): Buffer {
   const frame = Buffer.allocUnsafe(8);
-  writeInt64(viewOf(frame), 0, maxOffset);
+  writeInt64(dataViewOf(frame), 0, maxOffset);
   return frame;
 }
 
 /** Encodes only the header. The caller writes the data after it. */
 export function encodeClassicTransfer(offset: number, size: number): Buffer {
   const frame = Buffer.allocUnsafe(12);
-  const view = viewOf(frame);
+  const view = dataViewOf(frame);
   writeInt64(view, 0, offset);
   view.setInt32(8, size);
   return frame;

@@ -30,7 +30,8 @@ export class ClassicMasterLink {
         // Only the last report in a chunk is used, as in Apache RocketMQ.
         let reported = this.ackOffset;
         reader.feed(chunk, { header: ({ maxOffset }) => void (reported = maxOffset), body() {} });
-        // An offset beyond the master's log would falsely acknowledge the messages that the master stores next.
+        // Reject a report beyond the end of the master's log. It would falsely acknowledge the messages that the master
+        // stores next.
         const end = store.writtenOffset;
         if (reported > end)
           throw new Error(

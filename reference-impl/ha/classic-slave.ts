@@ -1,5 +1,5 @@
 import type { MessageStore } from '../store/types.ts';
-import { type ClassicTransfer, classicTransferFormat, encodeClassicReport } from './classic-frames.ts';
+import { type ClassicTransferHeader, classicTransferFormat, encodeClassicReport } from './classic-frames.ts';
 import { FrameReader } from './frame-reader.ts';
 import { LinkSocket } from './link-socket.ts';
 import { SlaveDialer } from './slave-dialer.ts';
@@ -67,7 +67,7 @@ export class ClassicSlave {
     return link;
   }
 
-  #expect({ offset }: ClassicTransfer): void {
+  #expect({ offset }: ClassicTransferHeader): void {
     const end = this.#store.maxPhyOffset;
     if (end !== 0 && end !== offset) throw new Error(`the master sends offset ${offset}, this log ends at ${end}`);
     this.#nextOffset = offset;

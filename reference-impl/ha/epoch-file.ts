@@ -7,7 +7,7 @@
 import { dirname } from 'node:path';
 import { javaCrc32 } from '../base/bytes.ts';
 import type { Disk } from '../base/disk.ts';
-import { replaceDurably } from '../base/durable-file.ts';
+import { replaceFileDurably } from '../base/durable-file.ts';
 import { SwitchlabError } from '../base/errors.ts';
 import type { EpochStart } from './epoch-list.ts';
 
@@ -45,7 +45,10 @@ export function readEpochFile(disk: Disk, path: string): readonly EpochStart[] {
   throw new SwitchlabError('STORE_CORRUPT', `Epoch file ${path}: neither it nor its .bak is whole.`);
 }
 
-/** Replaces the file atomically and durably, so that an epoch is on disk before its first byte. */
+/**
+ * Replaces the epoch file atomically and durably, so that an epoch's entry is on disk before any log data of that
+ * epoch.
+ */
 export function writeEpochFile(disk: Disk, path: string, epochs: readonly EpochStart[]): void {
   if (epochs.length === 0) {
     // Remove the backup first: if only the backup survived a crash, it would be loaded.
@@ -54,5 +57,5 @@ export function writeEpochFile(disk: Disk, path: string, epochs: readonly EpochS
   }
   // Do not overwrite a valid backup with a corrupt file.
   const backsUp = disk.exists(path) && parseEpochFile(disk.readText(path)) !== null;
-  replaceDurably(disk, path, formatEpochFile(epochs), { backsUp });
+  replaceFileDurably(disk, path, formatEpochFile(epochs), { backsUp });
 }

@@ -9,15 +9,15 @@ import { formatEpochFile, parseEpochFile, readEpochFile, writeEpochFile } from '
 import {
   appendEpoch,
   commonPrefixEnd,
-  dropEndsBefore,
+  dropEpochsEndingBefore,
   dropEpochsFrom,
   dropStartsFrom,
   type EpochStart,
   epochAt,
   handshakeEpochs,
-  withEnds,
+  withEndOffsets,
 } from './epoch-list.ts';
-import { Epochs } from './epochs.ts';
+import { PersistentEpochList } from './epochs.ts';
 
 function list(text: string): EpochStart[] {
   return text.split(' ').flatMap((item) => {
@@ -85,9 +85,9 @@ test('entries can be dropped from either end of the list', () => {
   assert.equal(text(dropEpochsFrom(entries, 2)), '1-0');
   assert.equal(text(dropStartsFrom(entries, 791)), '1-0 2-565');
   assert.equal(text(dropStartsFrom(entries, 792)), '1-0 2-565 3-791');
-  assert.equal(text(dropEndsBefore(entries, 565)), '1-0 2-565 3-791');
-  assert.equal(text(dropEndsBefore(entries, 566)), '2-565 3-791');
-  assert.equal(text(dropEndsBefore(entries, 100000)), '3-791');
+  assert.equal(text(dropEpochsEndingBefore(entries, 565)), '1-0 2-565 3-791');
+  assert.equal(text(dropEpochsEndingBefore(entries, 566)), '2-565 3-791');
+  assert.equal(text(dropEpochsEndingBefore(entries, 100000)), '3-791');
 });
 
 test('epochAt finds the epoch of an offset and assigns earlier offsets to the first epoch', () => {
@@ -161,7 +161,7 @@ test('a corrupt epoch file is detected and its backup is used', (t) => {
 });
 
 test('withEnds ends each entry where the next one starts', () => {
-  assert.deepEqual(withEnds(list('1-0 2-5'), 9), [
+  assert.deepEqual(withEndOffsets(list('1-0 2-5'), 9), [
     { epoch: 1, startOffset: 0, endOffset: 5 },
     { epoch: 2, startOffset: 5, endOffset: 9 },
   ]);
@@ -171,7 +171,7 @@ test('the epoch file is rewritten only when the list changes', (t) => {
   const folder = mkdtempSync(join(tmpdir(), 'epochs-'));
   t.after(() => rmSync(folder, { recursive: true }));
   const path = join(folder, 'epochFileCheckpoint');
-  const epochs = new Epochs(systemDisk, path);
+  const epochs = new PersistentEpochList(systemDisk, path);
   epochs.beginAsMaster(1, 0);
   epochs.beginAsMaster(2, 100);
   rmSync(path);
@@ -187,11 +187,11 @@ test('a log that was truncated to empty has no epochs after a restart', (t) => {
   const folder = mkdtempSync(join(tmpdir(), 'epochs-'));
   t.after(() => rmSync(folder, { recursive: true }));
   const path = join(folder, 'epochFileCheckpoint');
-  const epochs = new Epochs(systemDisk, path);
+  const epochs = new PersistentEpochList(systemDisk, path);
   epochs.beginAsMaster(1, 0);
   epochs.beginAsMaster(2, 100);
   epochs.truncateTo(0);
-  assert.deepEqual(new Epochs(systemDisk, path).list, []);
+  assert.deepEqual(new PersistentEpochList(systemDisk, path).list, []);
 });
 
 test('an epoch that could not be persisted is not added to the list', (t) => {
@@ -203,7 +203,7 @@ test('an epoch that could not be persisted is not added to the list', (t) => {
     if (isFull) throw new Error('no space left');
     systemDisk.rename(from, to);
   };
-  const epochs = new Epochs({ ...systemDisk, rename }, path);
+  const epochs = new PersistentEpochList({ ...systemDisk, rename }, path);
   epochs.beginAsMaster(1, 0);
   isFull = true;
   assert.throws(() => epochs.append({ epoch: 2, startOffset: 100 }), /no space left/);

@@ -2,10 +2,10 @@
 // start of the next. `epoch-file.ts` persists the list.
 //
 // Epochs and start offsets ascend strictly, as in `EpochFileCache` of 5.3.3, but one rule differs. Apache RocketMQ
-// drops a new entry that starts at the same offset as the last one. After two elections with no record in between, the
-// newer master's records are then filed under the older epoch, and a replica with an unreplicated tail in that epoch
-// keeps it and diverges (apache/rocketmq #9942). Here the newer epoch replaces the empty older one, so such a replica
-// truncates its tail. The list stays strictly ascending, which is all that Apache's brokers check.
+// drops a new entry that starts at the same offset as the last entry. After two elections with no record in between,
+// the newer master's records are then filed under the older epoch. A replica that has unreplicated records in the older
+// epoch keeps them and diverges (apache/rocketmq #9942). Here the newer epoch replaces the empty older epoch, so such a
+// replica truncates those records. The list stays strictly ascending, which is all that Apache's brokers check.
 import type { EpochEntry } from './types.ts';
 
 export interface EpochStart {
@@ -34,7 +34,7 @@ export function dropStartsFrom(list: readonly EpochStart[], offset: number): rea
  * Removes the entries that end before `minOffset`, to follow the deletion of old segments. The last entry is always
  * kept.
  */
-export function dropEndsBefore(list: readonly EpochStart[], minOffset: number): readonly EpochStart[] {
+export function dropEpochsEndingBefore(list: readonly EpochStart[], minOffset: number): readonly EpochStart[] {
   return list.filter((_, i) => (list[i + 1]?.startOffset ?? Infinity) > minOffset - 1);
 }
 
@@ -42,7 +42,7 @@ export function dropEndsBefore(list: readonly EpochStart[], minOffset: number): 
  * Adds each entry's end offset.
  * @param end the end of the last entry: Infinity, or the end of the log
  */
-export function withEnds(list: readonly EpochStart[], end: number): readonly EpochEntry[] {
+export function withEndOffsets(list: readonly EpochStart[], end: number): readonly EpochEntry[] {
   return list.map(({ epoch, startOffset }, i) => ({ epoch, startOffset, endOffset: list[i + 1]?.startOffset ?? end }));
 }
 
@@ -60,18 +60,19 @@ export function epochAt(list: readonly EpochStart[], offset: number): EpochEntry
 }
 
 /** The number of entries that fit into Apache RocketMQ's handshake. */
-const toldMax = 1_000;
+const maxHandshakeEpochs = 1_000;
 
 /**
- * Returns the epoch list for a handshake. If the list starts at offset 0, all older epochs are prepended as empty
- * entries. Otherwise a master that replaced or never saw an empty first epoch would share no entry with a slave that
- * knows only that epoch. The reference slave handles this case in `commonPrefixEnd`, but Apache's slave would never
- * rejoin; with the padding, it truncates what it wrote in that epoch.
+ * Returns the epoch list that a master sends in a handshake. If the list starts at offset 0, all older epochs are
+ * prepended as empty entries. Without them, a master that replaced or never saw an empty first epoch would have no
+ * entry in common with a slave that knows only that epoch. Switchlab's own slave handles this case in
+ * `commonPrefixEnd`, but Apache's slave would never rejoin. With the added entries, Apache's slave truncates what it
+ * wrote in that epoch.
  */
 export function handshakeEpochs(list: readonly EpochStart[]): readonly EpochStart[] {
   const first = list[0];
   if (first === undefined || first.startOffset > 0) return list;
-  const older = Math.max(0, Math.min(first.epoch - 1, toldMax - list.length));
+  const older = Math.max(0, Math.min(first.epoch - 1, maxHandshakeEpochs - list.length));
   return [...Array.from({ length: older }, (_, i) => ({ epoch: first.epoch - older + i, startOffset: 0 })), ...list];
 }
 
@@ -82,19 +83,20 @@ export interface LogHistory {
 }
 
 /**
- * Returns the offset to which a slave must truncate so that its log is a prefix of the master's: the smaller end of the
- * newest epoch that both share (`EpochFileCache.findConsistentPoint`). After a crash the slave's epochs may be ahead of
- * its log, so the result can exceed the log's end. Null means that no common prefix is known and an operator must
- * intervene. Two cases go beyond Apache RocketMQ, where such a slave never rejoins:
+ * Returns the offset to which a slave must truncate so that its log is a prefix of the master's. This is the end of the
+ * newest epoch that both have, on whichever side it ends first (`EpochFileCache.findConsistentPoint`). After a crash
+ * the slave's epochs may be ahead of its log, so the result can exceed the log's end. Returns null if no common prefix
+ * is known, in which case an operator must intervene. The function also handles two cases in which Apache RocketMQ's
+ * slave never rejoins:
  * - Both lists start at the same offset with different epochs: nothing of the slave's first epoch was replicated.
  * - The slave has no epochs: all its records predate controller mode, and the master's older records end at its first
- * epoch.
+ *   epoch.
  */
 export function commonPrefixEnd(slave: LogHistory, master: LogHistory): number | null {
   const masterStart = master.epochs[0]?.startOffset ?? master.maxOffset;
   if (slave.epochs.length === 0) return Math.min(slave.maxOffset, masterStart);
-  const masterEntries = withEnds(master.epochs, master.maxOffset);
-  for (const slaveEntry of withEnds(slave.epochs, slave.maxOffset).toReversed()) {
+  const masterEntries = withEndOffsets(master.epochs, master.maxOffset);
+  for (const slaveEntry of withEndOffsets(slave.epochs, slave.maxOffset).toReversed()) {
     const same = masterEntries.find(
       (entry) => entry.epoch === slaveEntry.epoch && entry.startOffset === slaveEntry.startOffset,
     );

@@ -1,9 +1,9 @@
 import type { Disk } from '../base/disk.ts';
-import { type EpochStart, appendEpoch, dropEndsBefore, dropEpochsFrom, dropStartsFrom } from './epoch-list.ts';
+import { type EpochStart, appendEpoch, dropEpochsEndingBefore, dropEpochsFrom, dropStartsFrom } from './epoch-list.ts';
 import { readEpochFile, writeEpochFile } from './epoch-file.ts';
 
 /** A broker's epoch list, cached in memory. Every change is durable when the call returns. */
-export class Epochs {
+export class PersistentEpochList {
   readonly #disk: Disk;
   readonly #path: string;
   #list: readonly EpochStart[];
@@ -23,7 +23,10 @@ export class Epochs {
     return this.#list.at(-1)?.epoch ?? -1;
   }
 
-  /** Returns false, and changes nothing, if the entry does not ascend. */
+  /**
+   * Appends an entry to the list. Returns false, and changes nothing, if the epochs or start offsets would no longer
+   * ascend.
+   */
   append(entry: EpochStart): boolean {
     const longer = appendEpoch(this.#list, entry);
     if (longer !== null) this.#replace(longer);
@@ -46,7 +49,7 @@ export class Epochs {
   }
 
   dropBefore(minOffset: number): void {
-    this.#replace(dropEndsBefore(this.#list, minOffset));
+    this.#replace(dropEpochsEndingBefore(this.#list, minOffset));
   }
 
   #replace(list: readonly EpochStart[]): void {

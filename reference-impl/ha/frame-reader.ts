@@ -1,4 +1,4 @@
-import { viewOf } from '../base/bytes.ts';
+import { dataViewOf } from '../base/bytes.ts';
 
 /** The frame format of one direction of a connection: a header, followed by a body whose size the header gives. */
 export interface FrameFormat<H> {
@@ -27,7 +27,7 @@ const largestHeader = 64;
 export class FrameReader<H> {
   readonly #format: FrameFormat<H>;
   readonly #head = Buffer.alloc(largestHeader);
-  readonly #view = viewOf(this.#head);
+  readonly #view = dataViewOf(this.#head);
   #held = 0;
   #wanted: number;
   #sized = false;

@@ -15,7 +15,7 @@ import {
 } from './auto-switch-frames.ts';
 import {
   type ClassicReport,
-  type ClassicTransfer,
+  type ClassicTransferHeader,
   classicReportFormat,
   classicTransferFormat,
   encodeClassicReport,
@@ -57,7 +57,7 @@ function readAll<H>(format: FrameFormat<H>, bytes: Buffer, cuts: readonly number
   return frames.map(({ header, pieces }) => ({ header, body: Buffer.concat(pieces) }));
 }
 
-function encodeClassic(frame: Read<ClassicReport | ClassicTransfer>): Buffer {
+function encodeClassic(frame: Read<ClassicReport | ClassicTransferHeader>): Buffer {
   if ('maxOffset' in frame.header) return encodeClassicReport(frame.header.maxOffset);
   return Buffer.concat([encodeClassicTransfer(frame.header.offset, frame.body.length), frame.body]);
 }
@@ -72,7 +72,7 @@ function encodeAutoSwitch({ header, body }: Read<SlaveFrame | MasterFrame>): Buf
 for (const file of readdirSync(golden).filter((name) => name.endsWith('.json'))) {
   const classic = file.startsWith('classic');
   const toMaster: FrameFormat<ClassicReport | SlaveFrame> = classic ? classicReportFormat : slaveFrameFormat;
-  const toSlave: FrameFormat<ClassicTransfer | MasterFrame> = classic ? classicTransferFormat : masterFrameFormat;
+  const toSlave: FrameFormat<ClassicTransferHeader | MasterFrame> = classic ? classicTransferFormat : masterFrameFormat;
   const encode = (classic ? encodeClassic : encodeAutoSwitch) as (frame: Read<unknown>) => Buffer;
 
   test(`${file}: every frame decodes to the recorded fields and encodes to the same bytes`, () => {

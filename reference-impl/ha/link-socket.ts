@@ -5,8 +5,11 @@ import type { HaSocket } from './network.ts';
 import type { HaOptions } from './types.ts';
 
 /** A sender pauses once this many bytes are buffered in the socket. */
-const bufferedMax = 1024 * 1024;
-/** How many times the heartbeat and idle timeouts are checked per the shorter of the two intervals. */
+const maxBufferedBytes = 1024 * 1024;
+/**
+ * The number of heartbeat and idle timeout checks within `haSendHeartbeatInterval` or `haHousekeepingInterval`,
+ * whichever is shorter.
+ */
 const checksPerInterval = 4;
 
 export interface LinkHandlers {
@@ -63,13 +66,13 @@ export class LinkSocket {
   }
 
   get congested(): boolean {
-    return this.#closed || this.#socket.writableLength >= bufferedMax;
+    return this.#closed || this.#socket.writableLength >= maxBufferedBytes;
   }
 
-  /** Batches the writes that `writes` makes into one. An exception closes the link. */
+  /** Runs the `writes` callback and combines its socket writes into a single write. An exception closes the link. */
   batchWrites(writes: () => void): void {
     this.#socket.cork();
-    this.#tries(writes);
+    this.#runOrClose(writes);
     this.#socket.uncork();
   }
 
@@ -91,10 +94,10 @@ export class LinkSocket {
   #read(chunk: Buffer): void {
     if (this.#closed) return;
     this.lastReadMs = this.#clock.nowMs();
-    this.#tries(() => this.#handlers.data(chunk));
+    this.#runOrClose(() => this.#handlers.data(chunk));
   }
 
-  #tries(act: () => void): void {
+  #runOrClose(act: () => void): void {
     try {
       act();
     } catch (thrown) {

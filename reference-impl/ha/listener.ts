@@ -28,7 +28,7 @@ export class HaListener {
     const { bindAddress: host, haListenPort: port } = this.#options;
     try {
       await new Promise<void>((resolve, reject) => {
-        // The listener stays installed, so that a later accept error does not crash the process.
+        // This error handler stays installed after startup, so that a later accept error does not crash the process.
         this.#server.on('error', reject);
         this.#server.once('listening', resolve);
         this.#server.listen({ host, port });

@@ -83,7 +83,7 @@ export class LogSender {
     const nowMs = this.#clock.nowMs();
     const left = maxHaTransferByteInSecond - this.#link.meter.bytesThisSecond(nowMs);
     if (left <= 0) {
-      this.#goOnIn(this.#link.meter.untilNextSecond(nowMs));
+      this.#resumeAfter(this.#link.meter.untilNextSecond(nowMs));
       return false;
     }
     const size = Math.min(haTransferBatchSize, left, this.#frames.endAt(this.nextOffset) - this.nextOffset);
@@ -97,7 +97,7 @@ export class LogSender {
     return true;
   }
 
-  #goOnIn(waitMs: number): void {
+  #resumeAfter(waitMs: number): void {
     if (this.#paused) return;
     this.#paused = true;
     this.#clock.after(waitMs, () => {

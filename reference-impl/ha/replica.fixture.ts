@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { TestContext } from 'node:test';
 import { setTimeout as pause } from 'node:timers/promises';
-import { directDial } from '../base/address.ts';
+import { directAddressBook } from '../base/address.ts';
 import { silentLog } from '../base/log.ts';
 import { openStore } from '../store/open.ts';
 import { testMessage, storeOptions } from '../store/store.fixture.ts';
@@ -42,7 +42,7 @@ export class ReplicaSandbox {
 export function haOptions(folder: string, overrides: Partial<HaOptions> = {}): HaOptions {
   return {
     log: silentLog,
-    addressBook: directDial,
+    addressBook: directAddressBook,
     bindAddress: '127.0.0.1',
     haListenPort: 0,
     haSendHeartbeatInterval: 200,

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
 import { type AutoSwitchReplica, epochsOf, startReplicaGroup, waitUntilInSync } from './group.fixture.ts';
-import type { LogSource } from './types.ts';
+import type { ReplicaLogSource } from './types.ts';
 
-function sourceOf({ ha, store }: AutoSwitchReplica): LogSource {
+function sourceOf({ ha, store }: AutoSwitchReplica): ReplicaLogSource {
   return {
     epochs: ha.epochs,
     maxOffset: store.maxPhyOffset,

@@ -1,12 +1,12 @@
 import { blankMagic } from '../message/record.ts';
 import type { MessageStore } from '../store/types.ts';
 import { commonPrefixEnd, type LogHistory } from './epoch-list.ts';
-import type { Epochs } from './epochs.ts';
-import type { LogSource } from './types.ts';
+import type { PersistentEpochList } from './epochs.ts';
+import type { ReplicaLogSource } from './types.ts';
 
-interface OwnLog {
+interface LocalLog {
   readonly store: MessageStore;
-  readonly epochs: Epochs;
+  readonly epochs: PersistentEpochList;
   readonly isCancelled: () => boolean;
 }
 
@@ -14,35 +14,37 @@ interface OwnLog {
 const batchRecords = 16;
 
 /**
- * Makes this log equal to the most advanced one: that with the newest epoch, and then the longest. It has every
- * acknowledged message that any of the logs has, because a master has all those of earlier epochs.
+ * Makes the local log equal to the most advanced of the replicas' logs: the log with the newest epoch or, among those,
+ * the longest. That log contains every acknowledged message that any of the logs has, because a master has all
+ * acknowledged messages of earlier epochs.
  */
-export async function restoreLog(log: OwnLog, sources: readonly LogSource[]): Promise<void> {
+export async function restoreLog(log: LocalLog, sources: readonly ReplicaLogSource[]): Promise<void> {
   log.store.truncateIncompleteTail();
   await copyLogs(log, sources);
 }
 
-async function copyLogs(log: OwnLog, sources: readonly LogSource[]): Promise<void> {
+async function copyLogs(log: LocalLog, sources: readonly ReplicaLogSource[]): Promise<void> {
   const source = sources.toSorted(compareLogs).at(-1);
   if (source === undefined) return;
   const others = sources.filter((candidate) => candidate !== source);
   if (others.length > 0) {
-    // A replica with syncFromLastFile lacks the older segments, so those come from a log that reaches its first one.
-    const start = await startOf(source, log.store.segmentSize);
+    // A source with `syncFromLastFile` may lack the older segments. Copy those first from another log that extends at
+    // least to the start of the source's first segment.
+    const start = await oldestSegmentOffset(source, log.store.segmentSize);
     const older = others.filter(({ maxOffset }) => maxOffset >= start);
     if (start > log.store.maxPhyOffset) await copyLogs(log, older);
   }
   await copyLog(log, source);
 }
 
-async function copyLog(log: OwnLog, source: LogSource): Promise<void> {
+async function copyLog(log: LocalLog, source: ReplicaLogSource): Promise<void> {
   const { store, epochs, isCancelled } = log;
   if (isCancelled()) throw new Error('the role of this broker has changed');
   const history = { epochs: epochs.list, maxOffset: store.truncateIncompleteTail() };
   if (compareLogs(source, history) <= 0) return;
   keepCommonPrefix(log, history, source);
   const isEmpty = store.maxPhyOffset === store.minPhyOffset;
-  let offset = isEmpty ? await startOf(source, store.segmentSize) : store.maxPhyOffset;
+  let offset = isEmpty ? await oldestSegmentOffset(source, store.segmentSize) : store.maxPhyOffset;
   for (;;) {
     const records = await readBatch(source, offset, store.segmentSize);
     if (isCancelled()) throw new Error('the role of this broker has changed');
@@ -58,7 +60,8 @@ async function copyLog(log: OwnLog, source: LogSource): Promise<void> {
 }
 
 function compareLogs(a: LogHistory, b: LogHistory): number {
-  // After a power loss, the last epochs of the list can lie beyond the log.
+  // Use the epoch at the end of the log. After a power loss, the last entries of the epoch list can start beyond the
+  // end of the log.
   const lastEpoch = (log: LogHistory) => epochOf(log, log.maxOffset)?.epoch ?? -1;
   return lastEpoch(a) - lastEpoch(b) || a.maxOffset - b.maxOffset;
 }
@@ -67,7 +70,7 @@ function epochOf({ epochs }: LogHistory, offset: number) {
   return epochs.findLast(({ startOffset }) => startOffset <= offset);
 }
 
-function keepCommonPrefix({ store, epochs }: OwnLog, history: LogHistory, source: LogHistory): void {
+function keepCommonPrefix({ store, epochs }: LocalLog, history: LogHistory, source: LogHistory): void {
   if (history.maxOffset === store.minPhyOffset) return epochs.truncateTo(0);
   const cut = commonPrefixEnd(history, source);
   if (cut === null || cut < store.minPhyOffset) throw new Error('the logs have no epoch in common');
@@ -75,14 +78,14 @@ function keepCommonPrefix({ store, epochs }: OwnLog, history: LogHistory, source
   epochs.truncateTo(store.maxPhyOffset);
 }
 
-/** Finds the oldest segment that the source has not deleted. */
-async function startOf(source: LogSource, segmentSize: number): Promise<number> {
+/** Returns the start offset of the oldest segment that the source has not deleted. */
+async function oldestSegmentOffset(source: ReplicaLogSource, segmentSize: number): Promise<number> {
   let start = source.maxOffset - (source.maxOffset % segmentSize);
   while (start > 0 && (await source.recordAt(start - segmentSize)) !== null) start -= segmentSize;
   return start;
 }
 
-async function readBatch(source: LogSource, from: number, segmentSize: number): Promise<Buffer[]> {
+async function readBatch(source: ReplicaLogSource, from: number, segmentSize: number): Promise<Buffer[]> {
   const records: Buffer[] = [];
   let offset = from;
   while (offset < source.maxOffset && records.length < batchRecords) {
@@ -91,13 +94,14 @@ async function readBatch(source: LogSource, from: number, segmentSize: number): 
     records.push(record);
     offset += record.length;
   }
-  // A source that follows a new master may have overwritten these offsets.
+  // Check that the source's log has not changed during the reads. If the source has started to follow a new master, it
+  // may have overwritten these offsets.
   if (!(await source.isUnchangedUpTo(offset))) throw new Error('the log of the other replica has changed');
   return records;
 }
 
 /** Returns the marker and padding that end a full segment, or null where the log ends within a record. */
-async function segmentEndAt(source: LogSource, offset: number, segmentSize: number): Promise<Buffer | null> {
+async function segmentEndAt(source: ReplicaLogSource, offset: number, segmentSize: number): Promise<Buffer | null> {
   const start = offset - (offset % segmentSize);
   if (source.maxOffset < start + segmentSize) return null;
   if ((await source.recordAt(start)) === null) throw new Error(`the other replica has deleted offset ${offset}`);

@@ -95,8 +95,9 @@ export class SlaveDialer {
   }
 
   /**
-   * Asks only after connecting: if the address changes hands in between, the connection has ended with its previous
-   * holder.
+   * Verifies that the broker at `address` is the master, and then opens the link. The check is made only after
+   * connecting. If another broker takes over the address in between, the connection to the previous broker has already
+   * closed.
    */
   async #identify(socket: HaSocket, address: string): Promise<void> {
     socket.once('close', () => this.#abandon(socket));
@@ -123,7 +124,10 @@ export class SlaveDialer {
     this.lost();
   }
 
-  /** `open` throws if the store's disk has failed. Each attempt is then logged and retried. */
+  /**
+   * Wraps a connected socket in a link. The `open` callback throws if the store's disk has failed, in which case the
+   * error is logged and the connection is retried.
+   */
   #opened(socket: HaSocket, address: string): void {
     try {
       this.#link = this.#open(socket);

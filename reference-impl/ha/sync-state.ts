@@ -6,7 +6,10 @@
 // `allAckInSyncStateSet` a record is acknowledged only when all of them have it.
 import type { ProposalResult, SyncStateSet } from './types.ts';
 
-/** `allAckInSyncStateSet` and `haMaxTimeSlaveNotCatchup` can change at run time, so they are read on each use. */
+/**
+ * The settings and initial offsets of a `SyncStateTracker`. `allAckInSyncStateSet` and `haMaxTimeSlaveNotCatchup` can
+ * change at run time, so they are read on each use.
+ */
 export interface SyncStateOptions {
   readonly selfBrokerId: number;
   readonly allAckInSyncStateSet: boolean;
@@ -17,11 +20,13 @@ export interface SyncStateOptions {
   readonly confirmOffset: number;
 }
 
-/** A joining replica may lag by `haMaxTimeSlaveNotCatchup` divided by this. */
+/**
+ * The lag allowed for a replica that is joining the SyncStateSet is `haMaxTimeSlaveNotCatchup` divided by this number.
+ */
 const joinLagDivisor = 10;
 /**
- * A failed proposal is retried after the join lag, or after this time if that is shorter. Apache RocketMQ does not
- * wait.
+ * The longest delay before a failed proposal is retried. The delay is the lag allowed for a joining replica, if that is
+ * shorter. Apache RocketMQ does not wait.
  */
 const retryMaxMs = 1500;
 
@@ -30,7 +35,8 @@ interface Replica {
   /** The replica's last reported offset, or -1 before its first report. */
   ackOffset: number;
   /**
-   * The latest time for which the replica has everything that the master had then. -Infinity if it has never caught up.
+   * The latest time T such that the replica has everything that the master had at T. -Infinity if the replica has never
+   * caught up.
    */
   caughtUpMs: number;
   /**
@@ -40,13 +46,19 @@ interface Replica {
   markOffset: number;
   markMs: number;
   lagging: boolean;
-  /** When acknowledgements started to wait for this non-member, or null if they do not wait for it. */
+  /**
+   * The time at which acknowledgements began to wait for this replica while it joins the SyncStateSet, or null if it is
+   * not joining.
+   */
   joiningSinceMs: number | null;
   /** Whether the replica has all acknowledged data and can be proposed. */
   ready: boolean;
 }
 
-/** The SyncStateSet logic for one period as master. Only `install` and `answered` change the agreed set. */
+/**
+ * Maintains the SyncStateSet for one period in which this broker is master. Only `install` and `answered` change the
+ * set that the controller has confirmed.
+ */
 export class SyncStateTracker {
   readonly #options: SyncStateOptions;
   readonly #replicas = new Map<number, Replica>();
@@ -55,7 +67,10 @@ export class SyncStateTracker {
   /** Proposals with an unknown outcome. */
   #unanswered: ReadonlySet<number>[] = [];
   #inFlight: ReadonlySet<number> | null = null;
-  /** Back-off after a failed proposal. A disconnect or a newer set ends it early. */
+  /**
+   * The time before which no new proposal is sent, after a failed proposal. A replica's disconnection or a newer set
+   * ends this back-off early.
+   */
   #heldUntilMs = -Infinity;
   #counted: readonly number[] | null = null;
   #epochStartOffset: number;
@@ -100,7 +115,10 @@ export class SyncStateTracker {
     return this.#options.allAckInSyncStateSet ? this.#allAckOffset : this.#writtenOffset;
   }
 
-  /** Whether a flush has to take the place of a second replica before a record is acknowledged. */
+  /**
+   * True if the master is the only member of the SyncStateSet and `allAckInSyncStateSet` is on. A record must then be
+   * flushed before it is acknowledged, because no second replica has a copy.
+   */
   get isOnlyCopy(): boolean {
     return this.#agreed.members.size === 1 && this.#options.allAckInSyncStateSet;
   }
@@ -137,8 +155,8 @@ export class SyncStateTracker {
     const replica = this.#replicas.get(brokerId);
     if (replica === undefined) return;
     replica.ackOffset = ackOffset;
-    // The replica has lost data, for example in a disk swap or power failure. Electing it would lose acknowledged
-    // messages.
+    // A replica that reports less than `allAckOffset` has lost data, for example in a disk swap or power failure. Mark
+    // it for removal from the set, because electing it would lose acknowledged messages.
     if (ackOffset < this.#allAckOffset) this.#missing.add(brokerId);
     else this.#missing.delete(brokerId);
     if (ackOffset >= replica.markOffset) {
@@ -181,8 +199,8 @@ export class SyncStateTracker {
   }
 
   /**
-   * Adopts a set from the controller if its epoch is newer. Older proposals are dropped, because their epoch can no
-   * longer match.
+   * Adopts a SyncStateSet from the controller if its epoch is newer, and returns whether it did. Earlier proposals are
+   * dropped, because their epoch can no longer match the controller's.
    */
   install(set: SyncStateSet, nowMs: number): boolean {
     if (set.epoch <= this.#agreed.epoch) return false;
@@ -205,8 +223,8 @@ export class SyncStateTracker {
   nextProposal(nowMs: number): ReadonlySet<number> | null {
     if (this.#inFlight !== null || nowMs < this.#heldUntilMs) return null;
     const wanted = this.#wanted();
-    // An unanswered proposal counts until the set has a new epoch, so it is withdrawn by proposing the agreed set
-    // again.
+    // Acknowledgements wait for the members of an unanswered proposal until the set gets a new epoch. To withdraw such
+    // a proposal, send a new one even if its members equal the agreed set.
     const withdraws = this.#unanswered.some((set) => !set.isSubsetOf(wanted));
     if (!withdraws && sameMembers(wanted, this.#agreed.members)) return null;
     this.#inFlight = wanted;
@@ -251,8 +269,9 @@ export class SyncStateTracker {
   }
 
   /**
-   * Joining takes two steps so that it works under load. Once a replica is nearly caught up, acknowledgements also wait
-   * for it, which stops `allAckOffset` from moving ahead. When the replica reaches the confirm offset, it is proposed.
+   * Advances a replica toward membership of the SyncStateSet. Joining has two steps, so that it works under load. Once
+   * the replica has nearly caught up, acknowledgements also wait for it, which stops `allAckOffset` from moving ahead.
+   * When the replica reaches the confirm offset, it is proposed.
    */
   #considerJoin(brokerId: number, replica: Replica, nowMs: number): void {
     if (replica.ready || replica.asyncLearner || this.#agreed.members.has(brokerId)) return;

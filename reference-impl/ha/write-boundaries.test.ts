@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { fc } from '../base/fast-check.fixture.ts';
-import { WriteBoundaries } from './write-boundaries.ts';
+import { WriteBoundaryAligner } from './write-boundaries.ts';
 
 test('however the log is split, every write ends with a record or a sector, and no complete record is held', () => {
   const lengths = (min: number) => fc.array(fc.integer({ min, max: 1500 }), { minLength: 1 });
@@ -11,7 +11,7 @@ test('however the log is split, every write ends with a record or a sector, and 
       for (const record of records) record.writeInt32BE(record.length);
       const log = Buffer.concat(records);
       const ends = sizes.map((_, i) => sizes.slice(0, i + 1).reduce((a, b) => a + b));
-      const boundaries = new WriteBoundaries();
+      const boundaries = new WriteBoundaryAligner();
       let written = 0;
       const write = (offset: number, bytes: Buffer) => {
         assert.equal(offset, start + written);

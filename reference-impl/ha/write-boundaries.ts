@@ -1,14 +1,14 @@
 const sectorBytes = 512;
 const sizeFieldBytes = 4;
-const nothing = Buffer.alloc(0);
+const emptyBuffer = Buffer.alloc(0);
 
 /**
- * Cuts the replicated bytes so that each write ends with a record or with a sector. Otherwise a power loss could keep
- * one write to a sector, lose the next, and keep the following sector. That leaves a few zeros within a record, which
- * recovery cannot detect, because the checksum covers only the body.
+ * Splits replicated bytes so that each write ends at a record boundary or a disk sector boundary. Otherwise a power
+ * loss could keep one write to a sector, lose the next write to it, and keep the following sector. That would leave a
+ * few zeros within a record, which recovery cannot detect, because the checksum covers only the body.
  */
-export class WriteBoundaries {
-  #held: Buffer = nothing;
+export class WriteBoundaryAligner {
+  #held: Buffer = emptyBuffer;
   /** The start of the first record whose size has not been read. */
   #nextRecord = -1;
 
@@ -17,7 +17,8 @@ export class WriteBoundaries {
   }
 
   /**
-   * Takes the bytes at `offset`, and passes on those that can be written. The first offset must be that of a record.
+   * Accepts the bytes that start at `offset`, passes them to `write` up to the last boundary, and holds the rest for
+   * the next call. The offset of the first call must be the start of a record.
    */
   take(offset: number, piece: Buffer, write: (offset: number, bytes: Buffer) => void): void {
     const start = offset - this.#held.length;
@@ -27,12 +28,13 @@ export class WriteBoundaries {
     let next = Math.max(this.#nextRecord, start);
     while (next + sizeFieldBytes <= end) {
       lastRecord = next;
-      // The dispatcher reports an illegal size.
+      // Advance by at least the size field, even if the size is illegal. The store's dispatcher reports illegal sizes
+      // later.
       next += Math.max(sizeFieldBytes, bytes.readInt32BE(next - start));
     }
     this.#nextRecord = next;
     const cut = next <= end ? next : Math.max(lastRecord, end - (end % sectorBytes));
-    this.#held = cut === end ? nothing : Buffer.from(bytes.subarray(cut - start));
+    this.#held = cut === end ? emptyBuffer : Buffer.from(bytes.subarray(cut - start));
     if (cut > start) write(start, cut === end ? bytes : bytes.subarray(0, cut - start));
   }
 }

@@ -1,5 +1,5 @@
 import { SwitchlabError } from '../base/errors.ts';
-import { viewOf } from '../base/bytes.ts';
+import { dataViewOf } from '../base/bytes.ts';
 
 // Batch body (SEND_BATCH_MESSAGE), the messages back to back, big-endian:
 //   totalSize i32 | magic i32 = 0 | bodyCRC i32 = 0 | flag i32 | bodyLength i32 | body | propertiesLength i16 | properties
@@ -19,7 +19,7 @@ export interface BatchMessage {
  * inconsistent.
  */
 export function decodeBatch(bytes: Buffer): BatchMessage[] {
-  const view = viewOf(bytes);
+  const view = dataViewOf(bytes);
   const messages: BatchMessage[] = [];
   let at = 0;
   while (at < bytes.length) {
@@ -47,7 +47,7 @@ export function encodeBatch(messages: readonly BatchMessage[]): Buffer {
       const propertiesBytes = Buffer.from(properties);
       const totalSize = fixedSize + body.length + propertiesBytes.length;
       const bytes = Buffer.alloc(totalSize);
-      const view = viewOf(bytes);
+      const view = dataViewOf(bytes);
       view.setInt32(0, totalSize);
       view.setInt32(12, flag);
       view.setInt32(16, body.length);

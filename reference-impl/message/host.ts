@@ -1,10 +1,10 @@
 import { isIPv4, isIPv6 } from 'node:net';
 import { parseAddress } from '../base/address.ts';
 import { SwitchlabError } from '../base/errors.ts';
-import type { Host } from './types.ts';
+import type { IpEndpoint } from './types.ts';
 
 /** Parses `1.2.3.4:port` or `[2001:db8::2]:port`. Throws ADDRESS_ILLEGAL if the host is not an IP address. */
-export function parseHost(address: string): Host {
+export function parseHost(address: string): IpEndpoint {
   const { host, port } = parseAddress(address);
   const ip = host.startsWith('[') && host.endsWith(']') ? host.slice(1, -1) : host;
   if (isIPv4(ip)) return { ip: Uint8Array.from(ip.split('.'), Number), port };
@@ -13,11 +13,11 @@ export function parseHost(address: string): Host {
 }
 
 /** Formats a host as `1.2.3.4:port`, or as `[a:b:…]:port` with all eight IPv6 groups. */
-export function hostText(host: Host): string {
-  return host.ip.length === 4 ? `${host.ip.join('.')}:${host.port}` : `[${ipText(host.ip)}]:${host.port}`;
+export function formatHost(host: IpEndpoint): string {
+  return host.ip.length === 4 ? `${host.ip.join('.')}:${host.port}` : `[${formatIp(host.ip)}]:${host.port}`;
 }
 
-export function ipText(ip: Uint8Array): string {
+export function formatIp(ip: Uint8Array): string {
   if (ip.length === 4) return ip.join('.');
   return Array.from({ length: 8 }, (_, i) => ((ip[2 * i]! << 8) | ip[2 * i + 1]!).toString(16)).join(':');
 }

@@ -1,6 +1,6 @@
-import { readInt64, viewOf } from '../base/bytes.ts';
+import { readInt64, dataViewOf } from '../base/bytes.ts';
 import type { Clock } from '../base/clock.ts';
-import type { Host } from './types.ts';
+import type { IpEndpoint } from './types.ts';
 
 // Offset msgId, upper-case hex of:  storeHost ip 4|16, port i32 | physicalOffset i64            16 or 28 bytes
 // UNIQ_KEY, upper-case hex of:      ip 4|16 | pid i16 | class loader hash i32 | ms since the local start of month i32 | counter i16
@@ -9,7 +9,7 @@ import type { Host } from './types.ts';
 const hexByte = Array.from({ length: 256 }, (_, i) => i.toString(16).toUpperCase().padStart(2, '0'));
 
 /** Returns the hex prefix that all offset message ids of a store host share, so that callers can cache it. */
-export function hostHex(host: Host): string {
+export function hostHex(host: IpEndpoint): string {
   let text = '';
   for (const byte of host.ip) text += hexByte[byte]!;
   return text + hex32(host.port);
@@ -23,10 +23,12 @@ export function offsetMsgId(storeHostHex: string, physicalOffset: number): strin
   return storeHostHex + hex32(Math.floor(physicalOffset / 4294967296)) + hex32(physicalOffset | 0);
 }
 
-export function parseOffsetMsgId(id: string): { readonly storeHost: Host; readonly physicalOffset: number } | null {
+export function parseOffsetMsgId(
+  id: string,
+): { readonly storeHost: IpEndpoint; readonly physicalOffset: number } | null {
   const bytes = idBytes(id);
   if (bytes === null) return null;
-  const view = viewOf(bytes);
+  const view = dataViewOf(bytes);
   const ipLength = bytes.length - 12;
   return {
     storeHost: { ip: bytes.subarray(0, ipLength), port: view.getInt32(ipLength) },
@@ -38,7 +40,9 @@ export interface UniqKey {
   readonly ip: Uint8Array;
   readonly pid: number;
   readonly classLoaderHash: number;
-  /** The id does not record the year or month. */
+  /**
+   * Milliseconds since the start of the month in which the id was created. The id does not record the year or month.
+   */
   readonly msSinceMonthStart: number;
   readonly counter: number;
 }
@@ -46,7 +50,7 @@ export interface UniqKey {
 export function parseUniqKey(id: string): UniqKey | null {
   const bytes = idBytes(id);
   if (bytes === null) return null;
-  const view = viewOf(bytes);
+  const view = dataViewOf(bytes);
   const at = bytes.length - 12;
   return {
     ip: bytes.subarray(0, at),
@@ -61,7 +65,7 @@ export function parseUniqKey(id: string): UniqKey | null {
  * Creates a UNIQ_KEY generator like Java's `MessageClientIDSetter`, with a random number in place of the class loader
  * hash.
  */
-export function uniqKeySource(ip: Uint8Array, clock: Clock): () => string {
+export function createUniqKeyGenerator(ip: Uint8Array, clock: Clock): () => string {
   let fixed = '';
   for (const byte of ip) fixed += hexByte[byte]!;
   fixed += hex16(process.pid) + hex32(Math.floor(Math.random() * 2 ** 32));

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { fc } from '../base/fast-check.fixture.ts';
-import { decodeProperties, encodeProperties, joinProperties, propertyOf, propertyPattern } from './properties.ts';
+import { decodeProperties, encodeProperties, joinProperties, findProperty, propertyPattern } from './properties.ts';
 
 test('property encoding and decoding match Java for trailing separators, duplicates and empty entries', () => {
   const entries = [
@@ -26,7 +26,7 @@ test('propertyOf returns the same value as decoding all properties', () => {
   fc.assert(
     fc.property(fc.array(fc.tuple(word, value)), word, fc.constantFrom('old', 'new'), (entries, name, release) => {
       const text = encodeProperties(entries, release);
-      assert.equal(propertyOf(text, propertyPattern(name)), decodeProperties(text).get(name));
+      assert.equal(findProperty(text, propertyPattern(name)), decodeProperties(text).get(name));
     }),
   );
 });

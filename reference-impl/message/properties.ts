@@ -64,7 +64,7 @@ export function joinProperties(message: string, batch: string): string {
   return message.endsWith(entryEnd) ? message + batch : message + entryEnd + batch;
 }
 
-/** Precomputed search strings for one property name, for use with `propertyOf`. */
+/** Precomputed search strings for one property name, for use with `findProperty`. */
 export interface PropertyPattern {
   readonly first: string;
   readonly later: string;
@@ -75,7 +75,7 @@ export function propertyPattern(name: string): PropertyPattern {
 }
 
 /** Returns the last non-empty value of a property without decoding the others, or undefined if there is none. */
-export function propertyOf(text: string, { first, later }: PropertyPattern): string | undefined {
+export function findProperty(text: string, { first, later }: PropertyPattern): string | undefined {
   let value = text.startsWith(first) ? valueAt(text, first.length) : '';
   for (let at = text.indexOf(later); at !== -1; at = text.indexOf(later, at + 1)) {
     value = valueAt(text, at + later.length) || value;

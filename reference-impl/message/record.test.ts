@@ -1,20 +1,20 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { fc } from '../base/fast-check.fixture.ts';
-import { javaCrc32, viewOf } from '../base/bytes.ts';
-import { hostText } from './host.ts';
+import { javaCrc32, dataViewOf } from '../base/bytes.ts';
+import { formatHost } from './host.ts';
 import { hostHex, offsetMsgId } from './ids.ts';
 import { readGoldenClientFile } from './message.fixture.ts';
 import {
-  blankRecord,
+  segmentEndResult,
   decodeRecord,
   decodeRecords,
   encodeRecord,
-  incompleteRecord,
+  incompleteRecordResult,
   isBodyIntact,
   magicV1,
   magicV2,
-  notARecord,
+  invalidRecordSize,
   propertiesLengthPosition,
   recordSizeAt,
   recordSizeBound,
@@ -27,7 +27,7 @@ function reencode(message: StoredMessage): Buffer {
   const { magic, queueOffset, physicalOffset, storeTimestamp } = message;
   const size = encodeRecord(
     bytes,
-    viewOf(bytes),
+    dataViewOf(bytes),
     0,
     message,
     topic,
@@ -56,7 +56,7 @@ for (const { name, version, decoded, hex } of readGoldenClientFile('pull-body.js
       if (wanted.offsetMsgId !== undefined) {
         assert.equal(offsetMsgId(hostHex(record.storeHost), record.physicalOffset), wanted.offsetMsgId);
       }
-      if (wanted.storeHost !== undefined) assert.equal(hostText(record.storeHost), wanted.storeHost);
+      if (wanted.storeHost !== undefined) assert.equal(formatHost(record.storeHost), wanted.storeHost);
     });
     const again = Buffer.concat(records.map(reencode));
     // Some golden records come from Apache's client-side encoder, which leaves bodyCRC at 0.
@@ -93,7 +93,7 @@ test('any message round-trips through both record versions', () => {
       const sent = { ...given, magic, queueOffset: 7, physicalOffset, storeTimestamp: 1795462015019 };
       if (Buffer.byteLength(sent.topic) > 127) return;
       const bytes = reencode({ ...sent, size: 0, bodyCrc: 0 });
-      const view = viewOf(bytes);
+      const view = dataViewOf(bytes);
       assert.equal(recordSizeAt(view, 0, bytes.length), bytes.length);
       assert.equal(
         bytes.readInt16BE(propertiesLengthPosition(view, 0, bytes.length)),
@@ -105,15 +105,15 @@ test('any message round-trips through both record versions', () => {
         (given.bornHost.ip.length === 16 ? SysFlag.BORN_HOST_V6 : 0) |
         (given.storeHost.ip.length === 16 ? SysFlag.STORE_HOST_V6 : 0);
       assert.deepEqual(
-        { ...read, body: [...read.body], bornHost: hostText(read.bornHost), storeHost: hostText(read.storeHost) },
+        { ...read, body: [...read.body], bornHost: formatHost(read.bornHost), storeHost: formatHost(read.storeHost) },
         {
           ...sent,
           size: bytes.length,
           bodyCrc: javaCrc32(given.body),
           sysFlag: given.sysFlag | v6,
           body: [...given.body],
-          bornHost: hostText(given.bornHost),
-          storeHost: hostText(given.storeHost),
+          bornHost: formatHost(given.bornHost),
+          storeHost: formatHost(given.storeHost),
         },
       );
     }),
@@ -136,13 +136,13 @@ test('truncated and corrupt records are detected', () => {
   const bytes = Buffer.from(hex, 'hex');
   const size = bytes.readInt32BE(0);
   const record = bytes.subarray(0, size);
-  assert.equal(recordSizeAt(viewOf(record), 0, size - 1), incompleteRecord);
-  assert.equal(recordSizeAt(viewOf(Buffer.alloc(100)), 0, 100), notARecord);
-  assert.equal(recordSizeAt(viewOf(Buffer.from('00000e40cbd43194', 'hex')), 0, 8), blankRecord);
+  assert.equal(recordSizeAt(dataViewOf(record), 0, size - 1), incompleteRecordResult);
+  assert.equal(recordSizeAt(dataViewOf(Buffer.alloc(100)), 0, 100), invalidRecordSize);
+  assert.equal(recordSizeAt(dataViewOf(Buffer.from('00000e40cbd43194', 'hex')), 0, 8), segmentEndResult);
   const bodyByte = 88;
   record[bodyByte]! ^= 1;
-  assert.ok(!isBodyIntact(record, viewOf(record), 0));
-  assert.notEqual(propertiesLengthPosition(viewOf(record), 0, size), -1);
+  assert.ok(!isBodyIntact(record, dataViewOf(record), 0));
+  assert.notEqual(propertiesLengthPosition(dataViewOf(record), 0, size), -1);
   record[84]! ^= 1;
-  assert.equal(propertiesLengthPosition(viewOf(record), 0, size), -1);
+  assert.equal(propertiesLengthPosition(dataViewOf(record), 0, size), -1);
 });

@@ -1,6 +1,6 @@
-import { javaCrc32, readInt64, viewOf, writeInt64 } from '../base/bytes.ts';
+import { javaCrc32, readInt64, dataViewOf, writeInt64 } from '../base/bytes.ts';
 import type { Release } from '../base/release.ts';
-import { SysFlag, type Host, type MessageToStore, type StoredMessage } from './types.ts';
+import { SysFlag, type IpEndpoint, type MessageToStore, type StoredMessage } from './types.ts';
 
 // Commit log record, big-endian, positions with IPv4 hosts:
 //    0 totalSize i32           | 4 magic i32        | 8 bodyCRC i32         | 12 queueId i32
@@ -15,13 +15,19 @@ export const magicV1 = 0xdaa320a7 | 0;
 export const magicV2 = 0xdaa320ab | 0;
 export const blankMagic = 0xcbd43194 | 0;
 /** Size of the end-of-segment marker. A record is appended only if this many bytes remain free after it. */
-export const blankSize = 8;
+export const blankMarkerBytes = 8;
 
 /** Size of a record's fixed fields, with IPv4 hosts and a V1 topic length. */
-export const recordSizeMin = 91;
-export const propertiesSizeMax = 32767;
+export const minRecordBytes = 91;
+export const maxPropertiesBytes = 32767;
 
-export const recordPosition = { magic: 4, queueId: 12, queueOffset: 20, physicalOffset: 28, sysFlag: 36 } as const;
+export const recordFieldPositions = {
+  magic: 4,
+  queueId: 12,
+  queueOffset: 20,
+  physicalOffset: 28,
+  sysFlag: 36,
+} as const;
 
 const topicSizeMaxV1 = 127;
 const topicSizeMaxV2 = 255;
@@ -40,7 +46,7 @@ export function recordMagic(topic: string, bytes: Uint8Array, release: Release):
 /** Upper bound of the bytes that `encodeRecord` writes for this message. */
 export function recordSizeBound(message: MessageToStore, topic: Uint8Array): number {
   // A UTF-16 unit takes at most 3 bytes of UTF-8; both hosts may be IPv6, the topic length may take two bytes.
-  return recordSizeMin + 25 + message.body.length + topic.length + 3 * message.properties.length;
+  return minRecordBytes + 25 + message.body.length + topic.length + 3 * message.properties.length;
 }
 
 /**
@@ -87,7 +93,7 @@ export function encodeRecord(
   bytes.set(topic, next);
   next += topic.length;
   const propertiesSize = message.properties === '' ? 0 : bytes.write(message.properties, next + 2);
-  if (propertiesSize > propertiesSizeMax) return -1;
+  if (propertiesSize > maxPropertiesBytes) return -1;
   view.setInt16(next, propertiesSize);
   const size = next + 2 + propertiesSize - at;
   view.setInt32(at, size);
@@ -98,7 +104,7 @@ export function encodeRecord(
  * Decodes the record at `at`, which must be complete (see `recordSizeAt`). The body and addresses are views into
  * `bytes`.
  */
-export function decodeRecord(bytes: Buffer, at = 0, view: DataView = viewOf(bytes)): StoredMessage {
+export function decodeRecord(bytes: Buffer, at = 0, view: DataView = dataViewOf(bytes)): StoredMessage {
   const magic = view.getInt32(at + 4);
   const sysFlag = view.getInt32(at + 36);
   const bornIpLength = sysFlag & SysFlag.BORN_HOST_V6 ? 16 : 4;
@@ -139,7 +145,7 @@ export function decodeRecord(bytes: Buffer, at = 0, view: DataView = viewOf(byte
  * cannot be decoded, so the caller sees the remaining messages as missing.
  */
 export function decodeRecords(bytes: Buffer): StoredMessage[] {
-  const view = viewOf(bytes);
+  const view = dataViewOf(bytes);
   const messages: StoredMessage[] = [];
   let at = 0;
   for (;;) {
@@ -156,29 +162,29 @@ export function decodeRecords(bytes: Buffer): StoredMessage[] {
 }
 
 /** Result of `recordSizeAt`: neither a record nor an end-of-segment marker starts here. */
-export const notARecord = -1;
+export const invalidRecordSize = -1;
 /** Result of `recordSizeAt`: more bytes are needed. */
-export const incompleteRecord = -2;
+export const incompleteRecordResult = -2;
 /** Result of `recordSizeAt`: the end-of-segment marker. */
-export const blankRecord = 0;
+export const segmentEndResult = 0;
 
 /**
  * Returns the size of the record at `at`, checking only its size and magic fields.
- * @param available the number of bytes available from `at`
- * @returns the size, or `blankRecord`, `notARecord` or `incompleteRecord`
+ * @param available the number of bytes available from `at`\n@returns the size, or `segmentEndResult`,
+ * `invalidRecordSize` or `incompleteRecordResult`
  */
 export function recordSizeAt(view: DataView, at: number, available: number): number {
-  if (available < blankSize) return incompleteRecord;
+  if (available < blankMarkerBytes) return incompleteRecordResult;
   const magic = view.getInt32(at + 4);
-  if (magic === blankMagic) return blankRecord;
-  if (magic !== magicV1 && magic !== magicV2) return notARecord;
+  if (magic === blankMagic) return segmentEndResult;
+  if (magic !== magicV1 && magic !== magicV2) return invalidRecordSize;
   const size = view.getInt32(at);
-  if (size < recordSizeMin) return notARecord;
-  return size > available ? incompleteRecord : size;
+  if (size < minRecordBytes) return invalidRecordSize;
+  return size > available ? incompleteRecordResult : size;
 }
 
 export function physicalOffsetOf(view: DataView, at: number): number {
-  return readInt64(view, at + recordPosition.physicalOffset);
+  return readInt64(view, at + recordFieldPositions.physicalOffset);
 }
 
 /** Returns the position of the `bodyLength` field within a record, which depends on whether its hosts are IPv6. */
@@ -217,7 +223,7 @@ export function isBodyIntact(bytes: Buffer, view: DataView, at: number): boolean
   return bodyLength === 0 || javaCrc32(bytes.subarray(bodyAt, bodyAt + bodyLength)) === view.getInt32(at + 8);
 }
 
-function writeHost(bytes: Buffer, view: DataView, at: number, host: Host): number {
+function writeHost(bytes: Buffer, view: DataView, at: number, host: IpEndpoint): number {
   const { ip } = host;
   for (let i = 0; i < ip.length; i++) bytes[at + i] = ip[i]!;
   view.setInt32(at + ip.length, host.port);
@@ -226,9 +232,9 @@ function writeHost(bytes: Buffer, view: DataView, at: number, host: Host): numbe
 
 /** Returns the encoded properties of a complete record without decoding the other fields. */
 export function recordProperties(record: Buffer): string {
-  const bodyAt = bodyLengthPosition(record.readInt32BE(recordPosition.sysFlag)) + 4;
+  const bodyAt = bodyLengthPosition(record.readInt32BE(recordFieldPositions.sysFlag)) + 4;
   const topicLengthAt = bodyAt + record.readInt32BE(bodyAt - 4);
-  const isV2 = record.readInt32BE(recordPosition.magic) === magicV2;
+  const isV2 = record.readInt32BE(recordFieldPositions.magic) === magicV2;
   const topicEnd = isV2
     ? topicLengthAt + 2 + record.readInt16BE(topicLengthAt)
     : topicLengthAt + 1 + record[topicLengthAt]!;

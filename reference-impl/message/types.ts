@@ -1,4 +1,4 @@
-export interface Host {
+export interface IpEndpoint {
   /** 4 bytes for IPv4, 16 for IPv6. */
   readonly ip: Uint8Array;
   readonly port: number;
@@ -32,8 +32,8 @@ export interface MessageToStore {
   readonly flag: number;
   readonly sysFlag: number;
   readonly bornTimestamp: number;
-  readonly bornHost: Host;
-  readonly storeHost: Host;
+  readonly bornHost: IpEndpoint;
+  readonly storeHost: IpEndpoint;
   readonly reconsumeTimes: number;
   /** For a commit record, the commit log offset of its half message. Otherwise 0. */
   readonly preparedTransactionOffset: number;

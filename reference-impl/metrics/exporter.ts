@@ -1,5 +1,5 @@
 import { errorText, SwitchlabError } from '../base/errors.ts';
-import { contentType } from './families.ts';
+import { prometheusContentType } from './families.ts';
 
 export interface Exporter {
   /** The `host:port` that the endpoint listens on. */
@@ -17,14 +17,14 @@ export async function startExporter(text: () => string, host: string, port: numb
   // `node:http` is loaded lazily so that servers without an exporter start faster.
   const server = process.getBuiltinModule('node:http').createServer((_, response) => {
     try {
-      response.setHeader('Content-Type', contentType).end(text());
+      response.setHeader('Content-Type', prometheusContentType).end(text());
     } catch (thrown) {
       response.writeHead(500).end(errorText(thrown));
     }
   });
   const bound = host.trim() === '' ? '0.0.0.0' : host;
   await new Promise<void>((resolve, reject) => {
-    server.once('error', (cause: NodeJS.ErrnoException) => reject(refusal(cause, bound, port)));
+    server.once('error', (cause: NodeJS.ErrnoException) => reject(listenError(cause, bound, port)));
     server.listen(port, bound, resolve);
   });
   const listening = server.address() as { readonly port: number };
@@ -38,7 +38,7 @@ export async function startExporter(text: () => string, host: string, port: numb
   };
 }
 
-function refusal(cause: NodeJS.ErrnoException, host: string, port: number): SwitchlabError {
+function listenError(cause: NodeJS.ErrnoException, host: string, port: number): SwitchlabError {
   const isTaken = cause.code === 'EADDRINUSE';
   const text = isTaken
     ? `Metrics port ${host}:${port} is in use: each process needs its own metricsPromExporterPort.`

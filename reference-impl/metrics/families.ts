@@ -17,7 +17,7 @@ export type MetricFamily = {
 );
 
 /** The content type of the Prometheus text exposition format. */
-export const contentType = 'text/plain; version=0.0.4; charset=utf-8';
+export const prometheusContentType = 'text/plain; version=0.0.4; charset=utf-8';
 
 /**
  * Renders metrics in the Prometheus text format, omitting families without series.

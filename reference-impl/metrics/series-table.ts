@@ -47,7 +47,7 @@ export class SeriesTable<T> {
   }
 }
 
-export function countTable(names: readonly string[], max?: number): SeriesTable<CounterValue> {
+export function counterTable(names: readonly string[], max?: number): SeriesTable<CounterValue> {
   return new SeriesTable(names, () => ({ value: 0 }), max);
 }
 

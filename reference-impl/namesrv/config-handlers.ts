@@ -7,7 +7,11 @@ import { RequestCode, ResponseCode } from '../remoting/codes.ts';
 import type { RemotingServer, ResponseInit } from '../remoting/types.ts';
 
 /** Registers the handlers for UPDATE_NAMESRV_CONFIG (318) and GET_NAMESRV_CONFIG (319). */
-export function handleConfig(server: RemotingServer, config: LiveConfig<NamesrvConfig>, release: Release): void {
+export function handleConfigRequests(
+  server: RemotingServer,
+  config: LiveConfig<NamesrvConfig>,
+  release: Release,
+): void {
   server.handle(RequestCode.UPDATE_NAMESRV_CONFIG, ({ body }) => {
     if (body === null) return { code: ResponseCode.SUCCESS };
     let pairs: PropertyLine[];
@@ -18,7 +22,7 @@ export function handleConfig(server: RemotingServer, config: LiveConfig<NamesrvC
       // Parsing fails only on a malformed escape. Apache RocketMQ's remark gives no details either.
       return { code: ResponseCode.SYSTEM_ERROR, remark: 'string2Properties error' };
     }
-    const refused = refuse(pairs, config.current, release);
+    const refused = protectedKeyError(pairs, config.current, release);
     if (refused !== null) return refused;
     const remark = serverUpdateRefusal('namesrv', namesrvServerKeys, release, config.current, pairs);
     if (remark !== null) return { code: ResponseCode.SYSTEM_ERROR, remark };
@@ -31,12 +35,19 @@ export function handleConfig(server: RemotingServer, config: LiveConfig<NamesrvC
   }));
 }
 
-/** Rejects the whole update if it contains a protected key. Release 4.9.7 protects only its two file paths. */
-function refuse(pairs: readonly PropertyLine[], config: NamesrvConfig, release: Release): ResponseInit | null {
+/**
+ * Returns an error response for the whole update if it contains a protected key, and otherwise null. Release 4.9.7
+ * protects only `configStorePath` and `kvConfigPath`.
+ */
+function protectedKeyError(
+  pairs: readonly PropertyLine[],
+  config: NamesrvConfig,
+  release: Release,
+): ResponseInit | null {
   const paths = ['configStorePath', 'kvConfigPath'];
   const listed = config.configBlackList.split(';').map((key) => key.trim());
-  const black = release === 'old' ? paths : [...paths, 'configBlackList', 'rocketmqHome', ...listed];
-  if (!pairs.some(({ key }) => black.includes(key))) return null;
+  const protectedKeys = release === 'old' ? paths : [...paths, 'configBlackList', 'rocketmqHome', ...listed];
+  if (!pairs.some(({ key }) => protectedKeys.includes(key))) return null;
   const remark = release === 'old' ? 'Can not update config path' : 'Can not update config in black list.';
   return { code: ResponseCode.NO_PERMISSION, remark };
 }

@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { directDial } from '../base/address.ts';
+import { directAddressBook } from '../base/address.ts';
 import { silentLog } from '../base/log.ts';
 import { createRemotingClient } from '../remoting/client.ts';
 import { parseFastjson } from '../base/fastjson.ts';
@@ -41,7 +41,8 @@ test('brokers that join, leave and move between groups get the same responses as
   for (const [i, recorded] of (JSON.parse(readFileSync(file, 'utf8')) as Recorded[]).entries()) {
     const { code, ext = {}, body, connection = '', answer } = recorded;
     const client =
-      clients.get(connection) ?? createRemotingClient({ release: 'new', log: silentLog, addressBook: directDial });
+      clients.get(connection) ??
+      createRemotingClient({ release: 'new', log: silentLog, addressBook: directAddressBook });
     clients.set(connection, client);
     const extFields = Object.fromEntries(Object.entries(ext).map(([name, value]) => [name, String(value)]));
     const request = { code, extFields, body: body === undefined ? null : Buffer.from(body) };

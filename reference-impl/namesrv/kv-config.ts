@@ -1,6 +1,6 @@
 // Format of kvConfig.json, which is rewritten on every change: {"configTable":{"NAMESPACE":{"key":"value"}}}
 import { type Disk, systemDisk } from '../base/disk.ts';
-import { replaceDurably } from '../base/durable-file.ts';
+import { replaceFileDurably } from '../base/durable-file.ts';
 import { SwitchlabError, errorText } from '../base/errors.ts';
 import { fieldsOf, mapToRecord, readStringKeyedMap } from '../remoting/bodies/fields.ts';
 import { parseFastjson } from '../base/fastjson.ts';
@@ -44,7 +44,7 @@ export class KvConfig {
 
   #persist(): void {
     const text = writeFastjson({ configTable: mapToRecord(this.#table, (entries) => mapToRecord(entries, String)) });
-    replaceDurably(this.#disk, this.#file, text, { backsUp: true });
+    replaceFileDurably(this.#disk, this.#file, text, { backsUp: true });
   }
 }
 

@@ -15,7 +15,8 @@ export function handleKvConfig(server: RemotingServer, kv: KvConfig): void {
     if (namespace === null || key === null) {
       return { code: ResponseCode.SYSTEM_ERROR, remark: 'namespace or key is null' };
     }
-    // Apache RocketMQ stores the null value, which reads like a deleted key.
+    // Treat a null value as a deletion. Apache RocketMQ stores the null, but reading it gives the same response as
+    // reading a deleted key.
     if (value === null) kv.delete(namespace, key);
     else kv.put(namespace, key, value);
     return { code: ResponseCode.SUCCESS };

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
-import { directDial } from '../base/address.ts';
+import { directAddressBook } from '../base/address.ts';
 import { until } from '../broker/test-broker.fixture.ts';
 import { ManualClock } from '../base/manual-clock.fixture.ts';
 import { silentLog } from '../base/log.ts';
@@ -67,7 +67,7 @@ const isGone: Look = async () => {
   // Let the scan that was scheduled with the previous interval run first.
   clock.advance(600_000);
   // Use a separate client, because the NameServer closes the connection of an expired broker.
-  const silent = createRemotingClient({ release: 'new', log: silentLog, addressBook: directDial });
+  const silent = createRemotingClient({ release: 'new', log: silentLog, addressBook: directAddressBook });
   const request = registrationRequest(
     'new',
     { brokerName: 'silent', brokerId: 0, brokerAddr: 'silent:1' },

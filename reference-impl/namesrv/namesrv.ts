@@ -6,7 +6,7 @@ import type { KvConfig } from './kv-config.ts';
 import type { MinBrokerIdChange, RouteTable } from './route-table.ts';
 import type { BrokerUnregistration } from './unregistration.ts';
 
-export interface Namesrv {
+export interface NamesrvContext {
   readonly release: Release;
   readonly table: RouteTable;
   readonly kv: KvConfig;

@@ -21,7 +21,7 @@ export interface Registration {
   readonly brokerId: number;
   readonly haServerAddr: string | null;
   readonly zoneName: string | null;
-  /** Null if the broker is of release 4.9. */
+  /** The broker's `enableActingMaster` setting. Null if the broker runs release 4.9, which does not send it. */
   readonly enableActingMaster: boolean | null;
   readonly heartbeatTimeoutMillis: number | null;
   readonly body: RegisterBrokerBody;
@@ -29,7 +29,7 @@ export interface Registration {
 }
 
 export interface RegistrationResult {
-  /** The master's address. Set, like `haServerAddr`, only when a slave registers and its master is alive. */
+  /** The master's address. This and `haServerAddr` are set only when a slave registers and its master is alive. */
   readonly masterAddr: string | null;
   readonly haServerAddr: string | null;
   readonly minBrokerIdChange: MinBrokerIdChange | null;
@@ -41,8 +41,9 @@ export const brokerExpiredMs = 120_000;
 const nothing: RegistrationResult = { masterAddr: null, haServerAddr: null, minBrokerIdChange: null };
 
 /**
- * Adds or updates a broker in the route table. Returns null for "register broker failed": release 5 rejects an unknown
- * broker id with exactly one topic, because that is a single-topic update that overtook the first full registration.
+ * Adds or updates a broker in the route table. Returns null if the registration must be refused with "register broker
+ * failed". Release 5 refuses a registration that has an unknown broker id and exactly one topic, because that is a
+ * single-topic update that overtook the broker's first full registration.
  * Source: `RouteInfoManager.registerBroker` in 4.9.7 and 5.3.3.
  * @param deletesTopics whether to remove this broker's topics that the registration does not list
  */
@@ -71,7 +72,7 @@ export function registerBroker(
 
   const first = known === undefined || (set.brokerAddrs.get(brokerId) ?? '') === '';
   set.brokerAddrs.set(brokerId, brokerAddr);
-  takeTopics(table, set, registration, first, deletesTopics);
+  applyRegisteredTopics(table, set, registration, first, deletesTopics);
   const key = liveKey(table, clusterName, brokerAddr);
   table.brokerLiveTable.set(key, {
     clusterName,
@@ -86,7 +87,7 @@ export function registerBroker(
   else table.filterServerTable.set(key, body.filterServerList);
   return {
     ...masterOf(table, set, registration),
-    minBrokerIdChange: minIdFell ? joined(set, registration.haServerAddr) : null,
+    minBrokerIdChange: minIdFell ? minIdChangeAfterJoin(set, registration.haServerAddr) : null,
   };
 }
 
@@ -102,12 +103,18 @@ function addSet(table: RouteTable, cluster: string, brokerName: string): RoutedB
   return set;
 }
 
-/** Keeps one id per address, so a slave that has become master loses its old id. */
+/**
+ * Removes any other broker id that the group lists for this address, so that a slave that has become master loses its
+ * old id.
+ */
 function dropOtherIds(set: RoutedBrokerGroup, brokerAddr: string, brokerId: number): void {
   for (const [id, addr] of set.brokerAddrs) if (addr === brokerAddr && id !== brokerId) set.brokerAddrs.delete(id);
 }
 
-/** Whether another address holds this id with a newer epoch. In controller mode, this identifies a deposed master. */
+/**
+ * Returns true if another address is registered under the same broker id with a newer epoch. In controller mode, this
+ * means that the registration comes from a deposed master.
+ */
 function isOutdated(
   table: RouteTable,
   set: RoutedBrokerGroup,
@@ -120,10 +127,11 @@ function isOutdated(
 }
 
 /**
- * Applies the topics of a registration. Only the master's topics count, and in release 5 also those of the prime slave
- * (the smallest id when there is no master). Unlisted topics are kept unless `deletesTopics` is set.
+ * Applies the topics of a registration to the route table, if the broker is the master. Release 5 also applies those of
+ * the prime slave, which is the broker with the smallest id in a group without a master. Topics that the registration
+ * does not list are kept unless `deletesTopics` is set.
  */
-function takeTopics(
+function applyRegisteredTopics(
   table: RouteTable,
   set: RoutedBrokerGroup,
   { clusterName, brokerAddr, brokerId, enableActingMaster, body }: Registration,
@@ -179,7 +187,7 @@ function masterOf(
 }
 
 /** Builds the notification that tells the other brokers of the group about the new smallest id and its HA address. */
-function joined(set: RoutedBrokerGroup, haBrokerAddr: string | null): MinBrokerIdChange {
+function minIdChangeAfterJoin(set: RoutedBrokerGroup, haBrokerAddr: string | null): MinBrokerIdChange {
   const min = minBrokerId(set)!;
   const notify = [...set.brokerAddrs]
     .filter(([id]) => id !== min || set.brokerAddrs.size === 1)

@@ -15,11 +15,11 @@ import { registerTopicInNamesrv } from '../remoting/commands/namesrv/register-to
 import { decodeHeader } from '../remoting/header.ts';
 import type { RemotingCommand, RemotingServer, ResponseInit } from '../remoting/types.ts';
 import { orderTopicConfigNamespace } from './kv-config.ts';
-import type { Namesrv } from './namesrv.ts';
-import { filterByZone, pickRoute } from './route.ts';
+import type { NamesrvContext } from './namesrv.ts';
+import { filterByZone, buildTopicRoute } from './route.ts';
 import * as topics from './topics.ts';
 
-/** The protocol version of 4.9.4, from which on clients get standard JSON. */
+/** The protocol version of release 4.9.4. Clients of this version or later receive routes as standard JSON. */
 const standardJsonSince = 401;
 const faq = {
   old: '\nSee http://rocketmq.apache.org/docs/faq/ for further details.',
@@ -30,7 +30,7 @@ const faq = {
  * Registers the handlers for routes, cluster information and topics: codes 105, 106, 206, 216, 224, 304 and 311-313,
  * plus 217 and 901 in release 5.
  */
-export function handleRoutes(server: RemotingServer, namesrv: Namesrv): void {
+export function handleRoutes(server: RemotingServer, namesrv: NamesrvContext): void {
   const { table, config, release } = namesrv;
   server.handle(getRouteinfoByTopic.code, (request) => route(namesrv, request));
   server.handle(getBrokerClusterInfo.code, () => ({
@@ -38,16 +38,18 @@ export function handleRoutes(server: RemotingServer, namesrv: Namesrv): void {
     body: encodeClusterInfo(table, release),
   }));
   server.handle(getAllTopicListFromNameserver.code, () =>
-    config.current.enableAllTopicList ? listed(topics.allTopics(table)) : disabled,
+    config.current.enableAllTopicList ? topicListResponse(topics.allTopics(table)) : disabled,
   );
   server.handle(getTopicsByCluster.code, ({ extFields }) => {
     if (!config.current.enableTopicList) return disabled;
     const { cluster } = decodeHeader(getTopicsByCluster.request, extFields);
-    return listed(topics.topicsByCluster(table, cluster));
+    return topicListResponse(topics.topicsByCluster(table, cluster));
   });
-  server.handle(RequestCode.GET_SYSTEM_TOPIC_LIST_FROM_NS, () => listed(topics.systemTopics(table)));
+  server.handle(RequestCode.GET_SYSTEM_TOPIC_LIST_FROM_NS, () => topicListResponse(topics.systemTopics(table)));
   for (const [code, kind] of unitLists)
-    server.handle(code, () => (config.current.enableTopicList ? listed(topics.unitTopics(table, kind)) : disabled));
+    server.handle(code, () =>
+      config.current.enableTopicList ? topicListResponse(topics.unitTopics(table, kind)) : disabled,
+    );
   server.handle(deleteTopicInNamesrv.code, ({ extFields }) => {
     const { topic, clusterName } = decodeHeader(deleteTopicInNamesrv.request, extFields);
     if (topic !== null) topics.deleteTopic(table, topic, clusterName);
@@ -70,17 +72,20 @@ const unitLists = [
 
 const disabled: ResponseInit = { code: ResponseCode.SYSTEM_ERROR, remark: 'disable' };
 
-function listed(list: TopicList): ResponseInit {
+function topicListResponse(list: TopicList): ResponseInit {
   return { code: ResponseCode.SUCCESS, body: encodeTopicList(list) };
 }
 
-function route({ table, kv, config, release, clock, startedMs }: Namesrv, request: RemotingCommand): ResponseInit {
+function route(
+  { table, kv, config, release, clock, startedMs }: NamesrvContext,
+  request: RemotingCommand,
+): ResponseInit {
   const header = decodeHeader(getRouteinfoByTopic.request, request.extFields);
   const { needWaitForService, waitSecondsForService, orderMessageEnable, supportActingMaster } = config.current;
   if (needWaitForService && clock.nowMs() - startedMs < waitSecondsForService * 1000) {
     return { code: ResponseCode.SYSTEM_ERROR, remark: 'name server not ready' };
   }
-  const picked = header.topic === null ? null : pickRoute(table, header.topic, supportActingMaster);
+  const picked = header.topic === null ? null : buildTopicRoute(table, header.topic, supportActingMaster);
   if (picked === null) {
     const remark = `No topic route info in name server for the topic: ${header.topic}${faq[release]}`;
     return { code: ResponseCode.TOPIC_NOT_EXIST, remark };
@@ -95,8 +100,11 @@ function route({ table, kv, config, release, clock, startedMs }: Namesrv, reques
   return { code: ResponseCode.SUCCESS, body: encode(found, release) };
 }
 
-/** Handles GET_BROKER_MEMBER_GROUP (901). Like release 5, leaves the placeholder remark in the successful response. */
-function memberGroup({ table }: Namesrv, request: RemotingCommand): ResponseInit {
+/**
+ * Handles GET_BROKER_MEMBER_GROUP (901). As in release 5, the successful response carries the placeholder remark "not
+ * set any response code".
+ */
+function memberGroup({ table }: NamesrvContext, request: RemotingCommand): ResponseInit {
   const header = decodeHeader(getBrokerMemberGroup.request, request.extFields);
   const { brokerName, clusterName: cluster } = header;
   const known = brokerName === null ? undefined : table.brokerAddrTable.get(brokerName);

@@ -3,9 +3,14 @@ import { test } from 'node:test';
 import { fc } from '../base/fast-check.fixture.ts';
 import { testTopicConfig } from './test-namesrv.fixture.ts';
 import { type Registration, registerBroker } from './registration.ts';
-import { pickRoute } from './route.ts';
+import { buildTopicRoute } from './route.ts';
 import { createRouteTable, liveKey, type RouteTable } from './route-table.ts';
-import { type BrokerUnregistration, unregistrationOf, expiredBrokers, unregisterBrokers } from './unregistration.ts';
+import {
+  type BrokerUnregistration,
+  toBrokerUnregistration,
+  expiredBrokers,
+  unregisterBrokers,
+} from './unregistration.ts';
 
 type Step =
   | { readonly kind: 'register'; readonly registration: Registration }
@@ -65,7 +70,7 @@ function apply(table: RouteTable, step: Step, nowMs: number): void {
   else
     unregisterBrokers(
       table,
-      expiredBrokers(table, nowMs).map((live) => unregistrationOf(table, live)),
+      expiredBrokers(table, nowMs).map((live) => toBrokerUnregistration(table, live)),
     );
 }
 
@@ -88,7 +93,7 @@ function checkInvariants(table: RouteTable): void {
   for (const [topic, queues] of table.topicQueueTable) {
     assert.ok(queues.size > 0, 'no topic is without queues');
     for (const name of queues.keys()) assert.ok(table.brokerAddrTable.has(name), 'queues belong to a set');
-    assert.notEqual(pickRoute(table, topic, true), null);
+    assert.notEqual(buildTopicRoute(table, topic, true), null);
   }
 }
 

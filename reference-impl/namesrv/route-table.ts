@@ -15,9 +15,9 @@ export interface RouteTable {
   readonly brokerAddrTable: Map<string, RoutedBrokerGroup>;
   /** Broker names by cluster. */
   readonly clusterAddrTable: Map<string, Set<string>>;
-  /** Live brokers by `liveKey`. */
+  /** The live brokers, keyed by `liveKey`. */
   readonly brokerLiveTable: Map<string, RoutedBroker>;
-  /** Filter servers by `liveKey`. Current broker releases have none. */
+  /** The filter servers of each broker, keyed by `liveKey`. Current broker releases have no filter servers. */
   readonly filterServerTable: Map<string, readonly string[]>;
   /** Static topic mappings by topic and broker name. Release 5 only. */
   readonly topicQueueMappingInfoTable: Map<string, Map<string, TopicQueueMappingInfo>>;
@@ -89,7 +89,12 @@ export function deleteQueueData(table: RouteTable, topic: string, brokerName: st
 }
 
 /** Refreshes a broker's heartbeat time, on BROKER_HEARTBEAT or QUERY_DATA_VERSION. */
-export function touchBroker(table: RouteTable, clusterName: string, brokerAddr: string, nowMs: number): void {
+export function refreshBrokerHeartbeat(
+  table: RouteTable,
+  clusterName: string,
+  brokerAddr: string,
+  nowMs: number,
+): void {
   const live = table.brokerLiveTable.get(liveKey(table, clusterName, brokerAddr));
   if (live !== undefined) live.lastUpdateMs = nowMs;
 }

@@ -4,17 +4,18 @@ import type { QueueData, TopicRouteData } from '../remoting/commands/namesrv/get
 import { type RoutedBrokerGroup, liveKey, minBrokerId, Perm, type RouteTable } from './route-table.ts';
 
 /**
- * Brokers use the routes of these topics to see the real members of their group, so no acting master is substituted.
+ * The prefix of the topics whose routes brokers use to see the real members of their group. No acting master is
+ * substituted in those routes.
  */
 const syncBrokerMemberPrefix = 'rmq_sys_SYNC_BROKER_MEMBER_';
 
 /**
  * Builds a topic's route, or returns null if none of its brokers is known. A group without a master is listed with its
  * slaves. Source: `RouteInfoManager.pickupTopicRouteData` in 4.9.7 and 5.3.3.
- * @param supportActingMaster release 5: list the slave with the smallest id as the master of a read-only group that has
- * none
+ * @param supportActingMaster in release 5, if a read-only group has no master, list its slave with the smallest id as
+ * the master
  */
-export function pickRoute(table: RouteTable, topic: string, supportActingMaster: boolean): TopicRouteData | null {
+export function buildTopicRoute(table: RouteTable, topic: string, supportActingMaster: boolean): TopicRouteData | null {
   const queues = table.topicQueueTable.get(topic);
   if (queues === undefined) return null;
   const names = javaHashOrder(queues.keys());
@@ -51,7 +52,10 @@ function filterServers(table: RouteTable, sets: readonly RoutedBrokerGroup[]): M
   return servers;
 }
 
-/** Keeps the groups in the given zone and those without a master, which must stay readable. The result may be empty. */
+/**
+ * Filters a route to the broker groups in the given zone. Groups without a master are also kept, because they must stay
+ * readable. The result may be empty.
+ */
 export function filterByZone(route: TopicRouteData, zoneName: string): TopicRouteData {
   const kept = route.brokerDatas.filter(
     ({ brokerAddrs, zoneName: zone }) => !brokerAddrs.has(MASTER_ID) || zone?.toLowerCase() === zoneName.toLowerCase(),

@@ -3,7 +3,7 @@ import { type Clock, everyConfiguredPeriod, steadyClock } from '../base/clock.ts
 import type { Log } from '../base/log.ts';
 import type { Release } from '../base/release.ts';
 import type { RunningServer } from '../base/running.ts';
-import { liveConfig } from '../config/live.ts';
+import { createLiveConfig } from '../config/live.ts';
 import { type NamesrvConfig, namesrvServerKeys } from '../config/namesrv.ts';
 import { createRemotingClient } from '../remoting/client.ts';
 import { notifyMinBrokerIdChange } from '../remoting/commands/namesrv/notify-min-broker-id-change.ts';
@@ -11,16 +11,16 @@ import { encodeHeader } from '../remoting/header.ts';
 import { createRemotingServer } from '../remoting/server.ts';
 import type { Connection, ProcessTls, RemotingClient } from '../remoting/types.ts';
 import { handleBrokerRequests } from './broker-handlers.ts';
-import { handleConfig } from './config-handlers.ts';
+import { handleConfigRequests } from './config-handlers.ts';
 import { KvConfig } from './kv-config.ts';
 import { handleKvConfig } from './kv-handlers.ts';
-import type { Namesrv } from './namesrv.ts';
+import type { NamesrvContext } from './namesrv.ts';
 import { handleRoutes } from './route-handlers.ts';
 import { createRouteTable, type MinBrokerIdChange, type RouteTable } from './route-table.ts';
 import {
   brokersOfConnection,
   type BrokerUnregistration,
-  unregistrationOf,
+  toBrokerUnregistration,
   expiredBrokers,
   unregisterBrokers,
 } from './unregistration.ts';
@@ -31,14 +31,14 @@ export interface NamesrvOptions {
   readonly log: Log;
   readonly addressBook: AddressBook;
   readonly clock?: Clock;
-  /** By default only plaintext connections are used. */
+  /** The TLS settings of the NameServer's server and client. By default only plaintext connections are used. */
   readonly tls?: ProcessTls;
 }
 
 /** Schedule of the expiry scan in release 4.9, where it is not configurable. */
 const oldScan = { firstMs: 5000, periodMs: 10_000 };
 const newScanFirstMs = 5;
-const tellTimeoutMs = 300;
+const notifyTimeoutMs = 300;
 
 /**
  * Starts a NameServer and resolves when it is listening. Rejects with PORT_IN_USE or CONFIG_FILE_UNREADABLE. Source:
@@ -57,26 +57,26 @@ export async function startNamesrv(options: NamesrvOptions): Promise<RunningServ
     unknownCode: release === 'old' ? 'ignore' : 'refuse',
   });
   const table = createRouteTable(release);
-  const live = liveConfig(namesrvServerKeys, release, config, config.configStorePath, log);
-  const tell = (change: MinBrokerIdChange) => {
-    if (live.current.notifyMinBrokerIdChanged) tellBrokers(client, change, log);
+  const live = createLiveConfig(namesrvServerKeys, release, config, config.configStorePath, log);
+  const notifyMinIdChange = (change: MinBrokerIdChange) => {
+    if (live.current.notifyMinBrokerIdChanged) sendMinIdChange(client, change, log);
   };
-  const namesrv: Namesrv = {
+  const namesrv: NamesrvContext = {
     release,
     table,
     kv: new KvConfig(config.kvConfigPath),
     config: live,
     clock,
     startedMs: clock.nowMs(),
-    leave: leaveOf(table, () => live.current.unRegisterBrokerQueueCapacity, tell),
-    notifyMinBrokerIdChange: tell,
+    leave: createUnregisterFunction(table, () => live.current.unRegisterBrokerQueueCapacity, notifyMinIdChange),
+    notifyMinBrokerIdChange: notifyMinIdChange,
   };
   if (config.clusterTest)
     log.warn({ productEnvName: config.productEnvName }, 'clusterTest is not built: no other site is asked');
   handleRoutes(server, namesrv);
   handleBrokerRequests(server, namesrv);
   handleKvConfig(server, namesrv.kv);
-  handleConfig(server, live, release);
+  handleConfigRequests(server, live, release);
 
   const connections = new Map<number, Connection>();
   server.onConnection((connection) => {
@@ -86,18 +86,18 @@ export async function startNamesrv(options: NamesrvOptions): Promise<RunningServ
       const gone = brokersOfConnection(table, connection.id);
       if (gone.length === 0) return;
       log.info({ brokers: gone.map(({ brokerAddr }) => brokerAddr) }, 'connection of a broker closed');
-      namesrv.leave(gone.map((broker) => unregistrationOf(table, broker)));
+      namesrv.leave(gone.map((broker) => toBrokerUnregistration(table, broker)));
     });
   });
-  const look = () => {
+  const removeExpiredBrokers = () => {
     for (const broker of expiredBrokers(table, clock.nowMs())) {
       log.warn({ broker: broker.brokerAddr, heartbeatTimeoutMs: broker.heartbeatTimeoutMs }, 'broker is silent');
-      namesrv.leave([unregistrationOf(table, broker)]);
+      namesrv.leave([toBrokerUnregistration(table, broker)]);
       connections.get(broker.connectionId)?.close();
     }
   };
   // Process pending I/O first: after a pause of this process, heartbeats may be waiting in the sockets.
-  const scan = () => setImmediate(look);
+  const scan = () => setImmediate(removeExpiredBrokers);
   await server.start();
   const timer =
     release === 'old'
@@ -113,19 +113,19 @@ export async function startNamesrv(options: NamesrvOptions): Promise<RunningServ
 }
 
 /**
- * Builds `Namesrv.leave`. Release 4.9 unregisters brokers immediately; release 5 batches them and applies them after
- * the response.
+ * Returns the function that unregisters brokers, `NamesrvContext.leave`. Release 4.9 unregisters brokers immediately.
+ * Release 5 queues them, and unregisters the batch after the response.
  */
-function leaveOf(
+function createUnregisterFunction(
   table: RouteTable,
   queueMax: () => number,
-  tell: (change: MinBrokerIdChange) => void,
+  notifyMinIdChange: (change: MinBrokerIdChange) => void,
 ): (leaving: readonly BrokerUnregistration[]) => boolean {
   let queue: BrokerUnregistration[] = [];
   const apply = () => {
     const batch = queue;
     queue = [];
-    unregisterBrokers(table, batch).forEach(tell);
+    unregisterBrokers(table, batch).forEach(notifyMinIdChange);
   };
   return (leaving) => {
     if (queue.length + leaving.length > queueMax()) return false;
@@ -136,13 +136,13 @@ function leaveOf(
   };
 }
 
-function tellBrokers(client: RemotingClient, { notify, ...change }: MinBrokerIdChange, log: Log): void {
+function sendMinIdChange(client: RemotingClient, { notify, ...change }: MinBrokerIdChange, log: Log): void {
   const request = {
     code: notifyMinBrokerIdChange.code,
     extFields: encodeHeader(notifyMinBrokerIdChange.request, change),
   };
   for (const address of notify) {
-    client.invokeOneway(address, request, tellTimeoutMs).catch((thrown: unknown) => {
+    client.invokeOneway(address, request, notifyTimeoutMs).catch((thrown: unknown) => {
       log.warn({ address, err: thrown }, 'broker was not told of the smallest id of its set');
     });
   }

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { directDial } from '../base/address.ts';
+import { directAddressBook } from '../base/address.ts';
 import type { Clock } from '../base/clock.ts';
 import { silentLog } from '../base/log.ts';
 import type { Release } from '../base/release.ts';
@@ -48,9 +48,9 @@ export async function startTestNamesrv(
     configStorePath: join(folder, 'namesrv.properties'),
     ...overrides,
   });
-  const running = await startNamesrv({ config, release, log: silentLog, addressBook: directDial, clock });
+  const running = await startNamesrv({ config, release, log: silentLog, addressBook: directAddressBook, clock });
   const address = running.addresses.remoting!;
-  const client = createRemotingClient({ release, log: silentLog, addressBook: directDial });
+  const client = createRemotingClient({ release, log: silentLog, addressBook: directAddressBook });
   const ask = (request: RequestInit) => client.invoke(address, request, askTimeoutMs);
   return {
     address,

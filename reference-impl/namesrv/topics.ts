@@ -29,10 +29,10 @@ export function systemTopics(table: RouteTable): TopicList {
 }
 
 /** The kinds of unit topics that request codes 311, 312 and 313 list. */
-export type UnitKind = 'unit' | 'unit-sub' | 'unit-sub but not unit';
+export type UnitTopicKind = 'unit' | 'unit-sub' | 'unit-sub but not unit';
 
 /** Lists the topics of the given kind, based on the flags of each topic's first broker in route order. */
-export function unitTopics(table: RouteTable, kind: UnitKind): TopicList {
+export function unitTopics(table: RouteTable, kind: UnitTopicKind): TopicList {
   const topics = [...table.topicQueueTable].filter(([, queues]) => {
     const [first = ''] = javaHashOrder(queues.keys());
     const flag = queues.get(first)?.topicSysFlag ?? 0;
@@ -49,8 +49,8 @@ export function deleteTopic(table: RouteTable, topic: string, clusterName: strin
 }
 
 /**
- * Handles REGISTER_TOPIC_IN_NAMESRV (217). Processing stops at the first unregistered broker, and a new topic is then
- * not added.
+ * Handles REGISTER_TOPIC_IN_NAMESRV (217). The queue data is applied up to the first entry that names an unregistered
+ * broker. If there is such an entry and the topic is new, the topic is not added at all.
  */
 export function registerTopic(table: RouteTable, topic: string, queueDatas: readonly QueueData[]): void {
   const isKnown = ({ brokerName }: QueueData) => table.brokerAddrTable.has(brokerName);

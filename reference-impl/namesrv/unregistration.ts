@@ -40,7 +40,7 @@ export function unregisterBrokers(table: RouteTable, leaving: readonly BrokerUnr
     removeAddress(table, set, broker);
     if (set.brokerAddrs.size > 0) {
       reduced.add(set);
-      if (wasMin && set.enableActingMaster) changes.set(set.brokerName, lost(set, broker.brokerAddr));
+      if (wasMin && set.enableActingMaster) changes.set(set.brokerName, minIdChangeAfterLoss(set, broker.brokerAddr));
     } else {
       removeSet(table, set, broker.clusterName);
       removed.add(set.brokerName);
@@ -61,7 +61,10 @@ export function expiredBrokers(table: RouteTable, nowMs: number): RoutedBroker[]
 }
 
 /** Looks up the group and id of a live broker in order to unregister it. The name is empty if no group lists it. */
-export function unregistrationOf(table: RouteTable, { clusterName, brokerAddr }: RoutedBroker): BrokerUnregistration {
+export function toBrokerUnregistration(
+  table: RouteTable,
+  { clusterName, brokerAddr }: RoutedBroker,
+): BrokerUnregistration {
   for (const { cluster, brokerName, brokerAddrs } of table.brokerAddrTable.values()) {
     if (table.release === 'new' && cluster !== clusterName) continue;
     for (const [brokerId, addr] of brokerAddrs) {
@@ -71,7 +74,7 @@ export function unregistrationOf(table: RouteTable, { clusterName, brokerAddr }:
   return { clusterName, brokerName: '', brokerAddr, brokerId: -1 };
 }
 
-/** Release 4.9 removes by broker id, release 5 by address. */
+/** Removes a broker from its group's address list: by broker id in release 4.9, and by address in release 5. */
 function removeAddress(
   table: RouteTable,
   set: RoutedBrokerGroup,
@@ -100,7 +103,7 @@ function cleanTopics(table: RouteTable, removed: ReadonlySet<string>, reduced: R
 }
 
 /** Builds the notification that tells the remaining brokers which one went offline and which has the smallest id. */
-function lost(set: RoutedBrokerGroup, offlineBrokerAddr: string): MinBrokerIdChange {
+function minIdChangeAfterLoss(set: RoutedBrokerGroup, offlineBrokerAddr: string): MinBrokerIdChange {
   const min = minBrokerId(set)!;
   return {
     minBrokerId: min,

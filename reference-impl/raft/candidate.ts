@@ -6,9 +6,10 @@ import type { Outbox } from './outbox.ts';
 import { respondToVote, VoteRound } from './vote.ts';
 
 /**
- * Decides when a candidate requests votes, and in which term. It retries in the same term if another member is leader
- * or too few responded, so a member that merely lost its connection does not inflate the group's term. After startup it
- * requests votes immediately, in its persisted term. Source: `DLedgerLeaderElector.maintainAsCandidate` in 0.3.1.2.
+ * Decides when a candidate requests votes, and in which term. A candidate retries in the same term if another member is
+ * the leader or too few members responded, so that a member that merely lost its connection does not inflate the
+ * group's term. After startup, a candidate requests votes immediately, in its persisted term. Source:
+ * `DLedgerLeaderElector.maintainAsCandidate` in 0.3.1.2.
  */
 export class Candidate {
   readonly #options: RaftOptions;
@@ -19,8 +20,8 @@ export class Candidate {
   #nextVoteMs = 0;
   #nextTermFirst = false;
   /**
-   * Set after seeing a higher term: adopt it immediately, then wait one interval for its leader before requesting
-   * votes.
+   * True after this member has seen a higher term. The member adopts that term immediately, and then waits one vote
+   * interval for that term's leader before it requests votes.
    */
   #mustIncreaseTerm = false;
   #retriesSoon = false;

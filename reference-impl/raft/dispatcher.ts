@@ -1,19 +1,19 @@
 import { assert } from '../base/assert.ts';
-import { type Entry, entrySize } from './entry.ts';
+import { type RaftEntry, entrySize } from './entry.ts';
 import type { RaftLog } from './log.ts';
 import { type PushResponse, type PushType, RaftCode } from './messages.ts';
 import type { RaftTimings } from './options.ts';
 
 /** A push request to send, without the envelope that the leader adds. */
-export interface Push {
+export interface OutgoingPush {
   readonly seq: number;
   readonly type: PushType;
-  /** Empty for COMMIT, one entry for COMPARE and TRUNCATE, and consecutive entries for APPEND. */
-  readonly entries: readonly Entry[];
+  /** The entries to send: none for COMMIT, one entry for COMPARE and TRUNCATE, and consecutive entries for APPEND. */
+  readonly entries: readonly RaftEntry[];
 }
 
 /** An APPEND that is in flight. */
-interface Sent {
+interface InFlightAppend {
   readonly count: number;
   readonly bytes: number;
   atMs: number;
@@ -22,7 +22,9 @@ interface Sent {
 const restartPauseMs = 500;
 const pipelineMax = 1000;
 const pipelineBytesMax = 33554432;
-/** Size limit of one APPEND batch. DLedger 0.3.1.2 accepts batches regardless of its own `enableBatchPush`. */
+/**
+ * The size limit of one APPEND batch. DLedger 0.3.1.2 accepts batches even if its own `enableBatchPush` setting is off.
+ */
 const batchBytesMax = 262144;
 const commitPauseMs = 1000;
 
@@ -39,10 +41,10 @@ export class EntryDispatcher {
   #sentAtMs = 0;
   #pauseUntilMs = 0;
   /** Unacknowledged appends, keyed by their first index in ascending order. */
-  readonly #unacknowledged = new Map<number, Sent>();
+  readonly #unacknowledged = new Map<number, InFlightAppend>();
   #unacknowledgedBytes = 0;
   /** The sequence number at which the current APPEND phase began. Responses with a lower number are stale. */
-  #streakSeq = 0;
+  #appendPhaseStartSeq = 0;
   #lastPushMs = 0;
   readonly #log: RaftLog;
   readonly #timings: RaftTimings;
@@ -54,7 +56,7 @@ export class EntryDispatcher {
     this.#nextSeq = nextSeq;
   }
 
-  due(nowMs: number): Push[] {
+  due(nowMs: number): OutgoingPush[] {
     if (this.#phase === 'APPEND') return this.#dueAppends(nowMs);
     if (this.#waitingSeq !== null) {
       if (nowMs - this.#sentAtMs <= this.#timings.requestTimeoutMs) return [];
@@ -64,15 +66,16 @@ export class EntryDispatcher {
     if (this.#phase === 'COMPARE' && (this.#index < 0 || this.#index > this.#log.endIndex)) {
       this.#index = this.#log.endIndex;
     }
-    // The entry was deleted since the last response, so the comparison cannot go back any further.
+    // If the entry to compare has been deleted since the last response, the comparison cannot go back any further.
+    // Truncate the follower at the start of the leader's log instead.
     if (this.#index < this.#log.beginIndex) this.#truncateAt(this.#log.beginIndex);
     this.#waitingSeq = this.#nextSeq();
     this.#sentAtMs = nowMs;
     return [{ seq: this.#waitingSeq, type: this.#phase, entries: [this.#entry(this.#index)] }];
   }
 
-  #dueAppends(nowMs: number): Push[] {
-    const pushes: Push[] = [];
+  #dueAppends(nowMs: number): OutgoingPush[] {
+    const pushes: OutgoingPush[] = [];
     const oldest = this.#unacknowledged.entries().next().value;
     const isDueAgain = oldest !== undefined && nowMs - oldest[1].atMs > this.#timings.maxPushTimeOutMs;
     // The follower needs entries that have been deleted, so restart with COMPARE (DLedger:
@@ -99,8 +102,8 @@ export class EntryDispatcher {
     return this.#unacknowledged.size < pipelineMax && this.#unacknowledgedBytes < pipelineBytesMax;
   }
 
-  #nextAppend(nowMs: number): Push {
-    const entries: Entry[] = [];
+  #nextAppend(nowMs: number): OutgoingPush {
+    const entries: RaftEntry[] = [];
     let bytes = 0;
     while (this.#index <= this.#log.endIndex && bytes < batchBytesMax) {
       const entry = this.#entry(this.#index++);
@@ -112,7 +115,7 @@ export class EntryDispatcher {
     return { seq: this.#nextSeq(), type: 'APPEND', entries };
   }
 
-  #entry(index: number): Entry {
+  #entry(index: number): RaftEntry {
     const entry = this.#log.entry(index);
     assert(entry !== undefined, `entry ${index} to push is missing`);
     return entry;
@@ -121,7 +124,7 @@ export class EntryDispatcher {
   /** Processes a response, or null for a failed request. Responses from an earlier phase are ignored. */
   answered(seq: number, response: PushResponse | null, nowMs: number): void {
     if (this.#phase === 'APPEND') {
-      if (seq < this.#streakSeq || response === null) return;
+      if (seq < this.#appendPhaseStartSeq || response === null) return;
       const { code, index, endIndex } = response;
       if (code === RaftCode.SUCCESS && index >= 0) return this.#acknowledged(response);
       // A COMMIT response has no index. If it shows a shorter log, the follower lost data in a power or disk failure.
@@ -172,7 +175,7 @@ export class EntryDispatcher {
   #appendAfter(index: number, nowMs: number): void {
     this.#phase = 'APPEND';
     this.#index = index + 1;
-    this.#streakSeq = this.#nextSeq();
+    this.#appendPhaseStartSeq = this.#nextSeq();
     this.#lastPushMs = nowMs;
     this.matchIndex = Math.max(this.matchIndex, index);
   }

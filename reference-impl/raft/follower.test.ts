@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { seededRandom } from '../base/random.ts';
-import type { Entry } from './entry.ts';
+import type { RaftEntry } from './entry.ts';
 import { type OutgoingResponse, type PushRequest, type PushResponse, type PushType, RaftCode } from './messages.ts';
 import { RaftNode } from './node.ts';
 import { dledgerTimings, type LogKind } from './options.ts';
 
 /** A follower of n1 in term 2. Its log holds `bodies`, all from term 1. */
 class FollowerUnderTest {
-  readonly entries: Entry[] = [];
+  readonly entries: RaftEntry[] = [];
   readonly node: RaftNode;
   #token = 0;
 
@@ -31,7 +31,7 @@ class FollowerUnderTest {
   }
 
   /** Builds an entry. The position assumes that every body is one byte long. */
-  entry(index: number, term: number, text: string): Entry {
+  entry(index: number, term: number, text: string): RaftEntry {
     return { index, term, pos: index * 49, body: Buffer.from(text) };
   }
 
@@ -45,7 +45,7 @@ class FollowerUnderTest {
     return answers;
   }
 
-  push(type: PushType, entry: Entry | null, nowMs = 0, commitIndex = -1): PushResponse[] {
+  push(type: PushType, entry: RaftEntry | null, nowMs = 0, commitIndex = -1): PushResponse[] {
     const envelope = { group: 'grp', localId: 'n1', remoteId: 'n0', leaderId: 'n1', term: 2 };
     const entries = entry === null ? [] : [entry];
     const request: PushRequest = { kind: 'push', ...envelope, type, commitIndex, entries };

@@ -1,4 +1,4 @@
-import { type Entry, sameEntry } from './entry.ts';
+import { type RaftEntry, sameEntry } from './entry.ts';
 import type { RaftLog } from './log.ts';
 import type { MemberState } from './member.ts';
 import type { LogKind } from './options.ts';
@@ -105,10 +105,10 @@ export class Follower {
   }
 
   /**
-   * Discards the whole log and restarts it at `entry`. The leader found no common entry back to the start of its own
-   * log, and it may have deleted older segments, so the local entries cannot be verified.
+   * Discards the whole log and restarts it at `entry`. This is needed when the leader has found no common entry back to
+   * the start of its own log. The leader may have deleted older segments, so the local entries cannot be verified.
    */
-  #beginAnew(entry: Entry, request: PushRequest): number {
+  #beginAnew(entry: RaftEntry, request: PushRequest): number {
     if (!this.#log.canBeginWith(entry)) return RaftCode.INCONSISTENT_STATE;
     this.#log.beginAnew(entry);
     this.#commitIndex.cutTo(entry.index - 1);

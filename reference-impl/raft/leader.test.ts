@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { seededRandom } from '../base/random.ts';
-import { type Entry, entrySize } from './entry.ts';
+import { type RaftEntry, entrySize } from './entry.ts';
 import { type OutgoingRequest, type PushResponse, RaftCode, type RaftResponse } from './messages.ts';
 import { RaftNode } from './node.ts';
 import { dledgerTimings } from './options.ts';
 
 /** Leader n0 of a three-member group in term 1, with `count` empty entries in its stored log. */
 class LeaderUnderTest {
-  readonly entries: Entry[] = [];
+  readonly entries: RaftEntry[] = [];
   readonly node: RaftNode;
   nowMs = 0;
 

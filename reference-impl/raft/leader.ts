@@ -12,8 +12,8 @@ export class Leader {
   readonly #outbox: Outbox;
   readonly #term: number;
   /**
-   * The index that must be applied before this leader serves: its initial empty entry, or for a commit log the last
-   * existing entry.
+   * The index that must be applied before this leader serves requests. For a state machine this is the leader's initial
+   * empty entry, and for a commit log the last entry that existed at the election.
    */
   readonly servingIndex: number;
   readonly #dispatchers = new Map<string, EntryDispatcher>();
@@ -81,8 +81,9 @@ export class Leader {
   }
 
   /**
-   * Returns the highest index that a majority has on disk. For a state machine, returns -1 unless that entry is from
-   * the current term. DLedger lacks this Raft rule, but peers cannot observe the difference (see `LogKind`).
+   * Returns the highest index that a majority has on disk. For a state machine's log, returns -1 unless that entry is
+   * from the current term, as Raft requires. DLedger does not apply that rule, but peers cannot observe the difference
+   * (see `LogKind`).
    */
   committable(): number {
     const watermarks = [this.#log.stableIndex, ...[...this.#dispatchers.values()].map(({ matchIndex }) => matchIndex)];

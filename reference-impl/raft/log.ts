@@ -1,24 +1,27 @@
 import { assert } from '../base/assert.ts';
-import { type Entry, entrySize, positionFor, segmentFillerBytes } from './entry.ts';
+import { type RaftEntry, entrySize, nextEntryPosition, segmentFillerBytes } from './entry.ts';
 
-/** A read-only view of the log on disk. The driver appends to it from `Ready.entries`. */
+/** A read-only view of the log on disk. The driver appends to it from `RaftReady.entries`. */
 export interface StoredLog {
   /** Index of the first retained entry, or 0 for an empty log. Older segments may have been deleted. */
   readonly beginIndex: number;
   /** Index of the last entry, or -1 for an empty log. */
   readonly endIndex: number;
-  entry(index: number): Entry | undefined;
+  entry(index: number): RaftEntry | undefined;
 }
 
 /**
- * The Raft log: the stored entries, overlaid with unstable entries that are not on disk yet. The overlay can start at
- * any index, so it can replace the stored tail.
+ * The Raft log: the entries on disk, overlaid with "unstable" entries that have not been written yet. The unstable
+ * entries can start at any index, so they can replace the end of the stored log.
  */
 export class RaftLog {
   readonly #stored: StoredLog;
   readonly #segmentBytes: number;
-  #unstable: Entry[] = [];
-  /** The new first index after `beginAnew`, until that is stored. Otherwise null. */
+  #unstable: RaftEntry[] = [];
+  /**
+   * The first index of the log after `beginAnew` has discarded the old entries. Null again once the new entries are
+   * stored.
+   */
   #anewFrom: number | null = null;
 
   constructor(stored: StoredLog, segmentBytes: number) {
@@ -50,7 +53,7 @@ export class RaftLog {
     return first === undefined ? this.#stored.endIndex : first.index - 1;
   }
 
-  entry(index: number): Entry | undefined {
+  entry(index: number): RaftEntry | undefined {
     const first = this.#unstable[0];
     if (this.#anewFrom !== null && index < this.#anewFrom) return undefined;
     if (first === undefined || index < first.index) return this.#stored.entry(index);
@@ -61,11 +64,11 @@ export class RaftLog {
     const before = this.entry(index - 1);
     // If older segments were deleted, the first entry keeps its position.
     const end = before === undefined ? (this.entry(index)?.pos ?? 0) : before.pos + entrySize(before.body);
-    return positionFor(end, size, this.#segmentBytes);
+    return nextEntryPosition(end, size, this.#segmentBytes);
   }
 
   /** Whether an entry from a peer has a valid index, size and position for this log. */
-  accepts(entry: Entry): boolean {
+  accepts(entry: RaftEntry): boolean {
     const fits = entrySize(entry.body) + segmentFillerBytes <= this.#segmentBytes;
     const follows = entry.index >= 0 && entry.index <= this.endIndex + 1;
     return follows && fits && entry.pos === this.positionAt(entry.index, entrySize(entry.body));
@@ -75,15 +78,15 @@ export class RaftLog {
    * Whether a log can start with this entry. It must be at the start of a segment, because only whole segments are
    * deleted.
    */
-  canBeginWith({ body, pos }: Entry): boolean {
+  canBeginWith({ body, pos }: RaftEntry): boolean {
     return entrySize(body) + segmentFillerBytes <= this.#segmentBytes && pos % this.#segmentBytes === 0;
   }
 
-  append(entry: Entry): void {
+  append(entry: RaftEntry): void {
     this.replaceFrom(entry);
   }
 
-  replaceFrom(entry: Entry): void {
+  replaceFrom(entry: RaftEntry): void {
     assert(this.accepts(entry), `entry ${entry.index} is at the wrong position`);
     const first = this.#unstable[0];
     if (first === undefined || entry.index <= first.index) this.#unstable = [entry];
@@ -91,17 +94,17 @@ export class RaftLog {
   }
 
   /** Discards the whole log and restarts it with `entry`, which may have any index. */
-  beginAnew(entry: Entry): void {
+  beginAnew(entry: RaftEntry): void {
     this.#unstable = [entry];
     this.#anewFrom = entry.index;
   }
 
   /** Returns the entries that must be stored. The first one may replace a stored entry and everything after it. */
-  unstable(): readonly Entry[] {
+  unstable(): readonly RaftEntry[] {
     return this.#unstable.slice();
   }
 
-  stored(entries: readonly Entry[]): void {
+  stored(entries: readonly RaftEntry[]): void {
     const last = entries.at(-1);
     const at = last === undefined ? -1 : this.#unstable.indexOf(last);
     // The tail was replaced while it was being written, so it must be written again.

@@ -2,7 +2,7 @@ import { assert } from '../base/assert.ts';
 
 export type MemberRole = 'CANDIDATE' | 'FOLLOWER' | 'LEADER';
 
-/** Raft state that must be durable before any message of the same `Ready` is sent. */
+/** The part of a member's Raft state that must be durable before any message of the same `RaftReady` is sent. */
 export interface HardState {
   readonly currTerm: number;
   /** The member that this one voted for in `currTerm`. */

@@ -1,4 +1,4 @@
-import type { Entry } from './entry.ts';
+import type { RaftEntry } from './entry.ts';
 
 /** The subset of DLedger's result codes (`DLedgerResponseCode`) that members send or interpret. */
 export const RaftCode = {
@@ -53,7 +53,7 @@ interface Envelope {
 
 export interface VoteRequest extends Envelope {
   readonly kind: 'vote';
-  /** For an empty log, this and `ledgerEndTerm` are -1. */
+  /** The index of the candidate's last entry. For an empty log, this and `ledgerEndTerm` are -1. */
   readonly ledgerEndIndex: number;
   readonly ledgerEndTerm: number;
 }
@@ -68,8 +68,8 @@ export interface PushRequest extends Envelope {
   readonly kind: 'push';
   readonly type: PushType;
   readonly commitIndex: number;
-  /** Empty for COMMIT, one entry for COMPARE and TRUNCATE, and one or more for APPEND. */
-  readonly entries: readonly Entry[];
+  /** The pushed entries: none for COMMIT, one entry for COMPARE and TRUNCATE, and one or more for APPEND. */
+  readonly entries: readonly RaftEntry[];
 }
 
 export type RaftRequest = VoteRequest | HeartBeatRequest | PushRequest;
@@ -104,7 +104,7 @@ export type RaftResponse = VoteResponse | HeartBeatResponse | PushResponse;
 /** An input to a node: a request from a peer, or the response to one of the node's requests. */
 export type RaftInput =
   | { readonly kind: 'request'; readonly token: number; readonly request: RaftRequest }
-  /** `response` is null after a connection failure or timeout. */
+  /** The response to the request that had this `seq`. `response` is null after a connection failure or timeout. */
   | { readonly kind: 'answer'; readonly from: string; readonly seq: number; readonly response: RaftResponse | null };
 
 /** A request to send. Its response is passed back with the same `seq`. */

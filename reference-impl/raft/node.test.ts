@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { seededRandom } from '../base/random.ts';
-import { type Entry, entrySize } from './entry.ts';
+import { type RaftEntry, entrySize } from './entry.ts';
 import type { StoredLog } from './log.ts';
 import { RaftCode, type VoteRequest } from './messages.ts';
 import { RaftNode } from './node.ts';
@@ -22,7 +22,7 @@ const ofThree: RaftOptions = { ...alone, peerIds: ['n0', 'n1', 'n2'] };
 class Disk implements StoredLog {
   /** Entries before this index count as deleted. */
   beginIndex = 0;
-  readonly entries: Entry[] = [];
+  readonly entries: RaftEntry[] = [];
 
   constructor(count: number) {
     const body = new Uint8Array(0);
@@ -34,11 +34,11 @@ class Disk implements StoredLog {
     return this.entries.length - 1;
   }
 
-  entry(index: number): Entry | undefined {
+  entry(index: number): RaftEntry | undefined {
     return index < this.beginIndex ? undefined : this.entries[index];
   }
 
-  /** Processes all pending `Ready`s of the node and returns the requests that it sends. */
+  /** Processes all pending `RaftReady`s of the node and returns the requests that it sends. */
   settle(node: RaftNode) {
     const sent = [];
     for (let ready = node.ready(); ready !== null; ready = node.ready()) {

@@ -1,4 +1,5 @@
-// One member of a DLedger group, as a pure state machine without clock, disk or network.
+// `RaftNode` is one member of a DLedger group, as a pure state machine without clock, disk or network. A `RaftReady` is
+// one batch of its output: what to store, send and apply.
 //
 // The driver must persist before it sends: call `ready()`, make `hardState` and `entries` durable, then send `requests`
 // and `answers` and apply `committed`, and finally call `advance`. Other inputs may be processed in between, but
@@ -6,7 +7,7 @@
 // majority acknowledged.
 import { assert } from '../base/assert.ts';
 import { Candidate } from './candidate.ts';
-import { type Entry, entrySize } from './entry.ts';
+import { type RaftEntry, entrySize } from './entry.ts';
 import { type CommitIndex, Follower } from './follower.ts';
 import { respondToHeartBeat } from './heartbeat.ts';
 import { Leader } from './leader.ts';
@@ -24,20 +25,20 @@ import type { RaftOptions } from './options.ts';
 import { Outbox } from './outbox.ts';
 import { respondToVote } from './vote.ts';
 
-export interface Ready {
+export interface RaftReady {
   /** The term and vote, or null if they are unchanged. */
   readonly hardState: HardState | null;
   /** Entries to store. If the first index is already stored, the log must be truncated there first. */
-  readonly entries: readonly Entry[];
+  readonly entries: readonly RaftEntry[];
   /** Whether to discard the whole stored log before writing `entries`. Never true for a state machine. */
   readonly beginsAnew: boolean;
   readonly requests: readonly OutgoingRequest[];
   readonly answers: readonly OutgoingResponse[];
   /** Entries to apply, in order and exactly once. Always empty for a commit log. */
-  readonly committed: readonly Entry[];
+  readonly committed: readonly RaftEntry[];
   /**
-   * All entries up to this index are committed and were on disk before this `Ready`. For a commit log it can decrease,
-   * if a later leader replaces entries (see `LogKind`).
+   * The highest index up to which all entries are committed and were already on disk before this batch. For a commit
+   * log it can decrease, if a later leader replaces entries (see `LogKind`).
    */
   readonly appliedIndex: number;
 }
@@ -47,7 +48,10 @@ export interface RaftStatus {
   readonly leaderId: string | null;
   readonly currTerm: number;
   readonly commitIndex: number;
-  /** Can lag `commitIndex`, because a follower may learn of a commit while it is still writing the entry. */
+  /**
+   * The highest index that has been applied. It can lag `commitIndex`, because a follower may learn of a commit while
+   * it is still writing the entry.
+   */
   readonly appliedIndex: number;
   readonly endIndex: number;
   /** Whether this member is leader and has applied all entries from earlier terms, so that its state is complete. */
@@ -57,7 +61,7 @@ export interface RaftStatus {
 /** The reason why an append is rejected, named as in `DLedgerResponseCode`. */
 export type ProposalRefusal = 'NOT_LEADER' | 'LEADER_PENDING_FULL' | 'LEADER_TRANSFERRING';
 
-export type Proposal = { readonly firstIndex: number; readonly lastIndex: number } | ProposalRefusal;
+export type AppendResult = { readonly firstIndex: number; readonly lastIndex: number } | ProposalRefusal;
 
 const pendingMax = 10000;
 const applyBatchMax = 1000;
@@ -69,16 +73,16 @@ export class RaftNode {
   readonly #outbox: Outbox;
   readonly #candidate: Candidate;
   readonly #follower: Follower;
-  /** Non-null exactly while the role is LEADER. */
+  /** The leader's state. It is non-null exactly while the role is LEADER. */
   #leader: Leader | null = null;
   #transferee: string | null = null;
   #leaderSeenMs = 0;
   #persisted: HardState;
   #commitIndex = -1;
   #appliedIndex = -1;
-  /** The `appliedIndex` of the last `Ready`. */
+  /** The `appliedIndex` of the last `RaftReady`. */
   #reportedIndex = -1;
-  #outstanding: Ready | null = null;
+  #outstanding: RaftReady | null = null;
 
   /**
    * @param stored the persisted term and vote; a new member has term 0 and no vote
@@ -125,10 +129,10 @@ export class RaftNode {
   }
 
   /**
-   * Appends one entry per body. A proposal has succeeded only when its entries appear in `Ready.committed` with the
+   * Appends one entry per body. A proposal has succeeded only when its entries appear in `RaftReady.committed` with the
    * same term.
    */
-  propose(bodies: readonly Uint8Array[], nowMs: number): Proposal {
+  propose(bodies: readonly Uint8Array[], nowMs: number): AppendResult {
     const firstIndex = this.nextIndex(bodies.length);
     if (typeof firstIndex === 'string') return firstIndex;
     for (const body of bodies) {
@@ -143,15 +147,18 @@ export class RaftNode {
   nextIndex(count: number): number | ProposalRefusal {
     if (this.#leader === null) return 'NOT_LEADER';
     if (this.#transferee !== null) return 'LEADER_TRANSFERRING';
-    // Entries from earlier terms do not count as pending. Otherwise a long log would block the first entry, which
-    // commits them.
+    // Entries from earlier terms do not count toward the limit on pending entries. Otherwise a long uncommitted log
+    // would block the new leader's first entry, which is needed to commit it.
     const settledIndex = Math.max(this.#commitIndex, this.#leader.servingIndex - 1);
     if (this.#log.endIndex - settledIndex + count > pendingMax) return 'LEADER_PENDING_FULL';
     return this.#log.endIndex + 1;
   }
 
-  /** Appends an entry that the caller built for `nextIndex`, including its position. The next `push` sends it. */
-  append(entry: Entry): void {
+  /**
+   * Appends an entry that the caller has built, with its position and with the index returned by `nextIndex`. The next
+   * `push` sends it.
+   */
+  append(entry: RaftEntry): void {
     assert(this.#leader !== null && entry.term === this.#member.currTerm, 'only the leader of a term appends to it');
     assert(entry.index === this.#log.endIndex + 1, `entry ${entry.index} is not the next one`);
     this.#log.append(entry);
@@ -187,8 +194,8 @@ export class RaftNode {
     return this.#leader?.matchIndexOf(peer) ?? -1;
   }
 
-  /** Returns the pending work, or null if there is none or the previous `Ready` has not been advanced yet. */
-  ready(): Ready | null {
+  /** Returns the pending work, or null if there is none or `advance` has not yet been called for the previous batch. */
+  ready(): RaftReady | null {
     if (this.#outstanding !== null) return null;
     const { currTerm, currVoteFor } = this.#member;
     const changed = currTerm !== this.#persisted.currTerm || currVoteFor !== this.#persisted.currVoteFor;
@@ -209,7 +216,7 @@ export class RaftNode {
     return this.#outstanding;
   }
 
-  /** Reports that the last `Ready` has been stored, sent and applied. */
+  /** Reports that the last `RaftReady` has been stored, sent and applied. */
   advance(): void {
     const done = this.#outstanding;
     assert(done !== null, 'advance without ready');
@@ -222,16 +229,18 @@ export class RaftNode {
     if (this.#leader !== null) this.#commitTo(this.#leader.committable());
   }
 
-  // Only entries on the local disk are applied, so a crash never loses an entry that the state machine has seen.
+  // Returns the index up to which entries can be applied now. Only entries on the local disk are applied, so a crash
+  // never loses an entry that the state machine has seen.
   #nextApplied(): number {
     const last = Math.min(this.#commitIndex, this.#log.stableIndex);
     if (this.#options.kind === 'COMMIT_LOG') return last;
-    // A TRUNCATE at an applied entry makes it unstable again, but the applied index must not go back.
+    // A TRUNCATE at an entry that is already applied marks that entry as not yet stored, but the applied index must not
+    // decrease.
     return Math.max(this.#appliedIndex, Math.min(last, this.#appliedIndex + applyBatchMax));
   }
 
-  #entriesToApply(last: number): Entry[] {
-    const committed: Entry[] = [];
+  #entriesToApply(last: number): RaftEntry[] {
+    const committed: RaftEntry[] = [];
     if (this.#options.kind === 'COMMIT_LOG') return committed;
     for (let index = this.#appliedIndex + 1; index <= last; index++) {
       const entry = this.#log.entry(index);
@@ -275,7 +284,7 @@ export class RaftNode {
   }
 
   #takeRequest(token: number, request: RaftRequest, nowMs: number): void {
-    const refusal = this.#misdirected(request);
+    const refusal = this.#wrongRecipientResponse(request);
     if (refusal !== null) this.#outbox.answer({ token, response: refusal });
     else if (request.kind === 'push') this.#outbox.answer(...this.#follower.push(token, request, nowMs));
     else if (request.kind === 'vote') {
@@ -300,13 +309,13 @@ export class RaftNode {
     this.#candidate.increaseTermNext();
   }
 
-  #misdirected(request: RaftRequest): RaftResponse | null {
+  #wrongRecipientResponse(request: RaftRequest): RaftResponse | null {
     const { group, selfId, peerIds } = this.#options;
     let code: number | null = null;
     if (request.group !== group) code = RaftCode.UNKNOWN_GROUP;
-    // DLedger 0.2 sets `localId` only in heartbeats.
-    const isStranger = request.localId !== '' && !peerIds.includes(request.localId);
-    if (request.remoteId !== selfId || isStranger) code = RaftCode.UNKNOWN_MEMBER;
+    // Allow an empty `localId`, because DLedger 0.2 sets it only in heartbeats.
+    const isUnknownSender = request.localId !== '' && !peerIds.includes(request.localId);
+    if (request.remoteId !== selfId || isUnknownSender) code = RaftCode.UNKNOWN_MEMBER;
     if (code === null) return null;
     if (request.kind === 'vote') return { kind: 'vote', code, term: -1, voteResult: 'UNKNOWN' };
     if (request.kind === 'heartBeat') return { kind: 'heartBeat', code, term: -1 };
@@ -318,9 +327,10 @@ export class RaftNode {
     if (leader === null) {
       if (this.#candidate.answered(from, seq, response, nowMs)) this.#lead(nowMs);
     } else if (response?.kind === 'heartBeat' && response.term > this.#member.currTerm) {
-      // Stricter than DLedger, which checks the term only when it lacks a quorum. A member with a higher term and a
-      // shorter log can neither win nor follow, so it would stay excluded until the next election. That election must
-      // use the higher term, or this member would win again and the cycle would repeat.
+      // Step down if any follower reports a higher term. This is stricter than DLedger, which checks the term only when
+      // it lacks a quorum. A member with a higher term and a shorter log can neither win an election nor follow, so it
+      // would stay excluded until the next election. That election must use the higher term. Otherwise the current
+      // leader would win again and the cycle would repeat.
       this.#increaseTermTo(response.term);
     } else if (leader.answered(from, seq, response, nowMs)) this.#becomeCandidate(this.#member.currTerm);
     else {

@@ -35,13 +35,13 @@ export interface RaftOptions {
 }
 
 /**
- * The purpose of the log, which determines the commit rule.
- * STATE_MACHINE: entries are applied in order from the start. A new leader appends an empty entry, and entries from
- * earlier terms commit only together with it.
- * COMMIT_LOG: the log is the message store, so there is no empty entry. As in DLedger, an entry from an earlier term
- * commits once a majority has it. Entries acknowledged in the leader's own term are safe, but across three successive
- * leaders an unacknowledged entry can become visible and then be replaced (figure 8 of the Raft paper). Committed
- * entries may therefore be truncated.
+ * The purpose of a Raft log, which determines its commit rule.
+ * - STATE_MACHINE: entries are applied in order from the start. A new leader appends an empty entry, and entries from
+ *   earlier terms are committed only together with it.
+ * - COMMIT_LOG: the log is the message store, so there is no empty entry. As in DLedger, an entry from an earlier term
+ *   is committed once a majority has it. Entries acknowledged in the leader's own term are safe, but across three
+ *   successive leaders an unacknowledged entry can become visible and then be replaced (figure 8 of the Raft paper).
+ *   Committed entries may therefore be truncated.
  */
 export type LogKind = 'STATE_MACHINE' | 'COMMIT_LOG';
 

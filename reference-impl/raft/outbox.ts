@@ -1,7 +1,7 @@
 import type { OutgoingResponse, OutgoingRequest, RaftRequest } from './messages.ts';
 import type { RaftOptions } from './options.ts';
 
-/** Buffers the requests and responses for the next `Ready`. */
+/** Buffers the requests and responses for the next `RaftReady`. */
 export class Outbox {
   readonly #options: RaftOptions;
   #requests: OutgoingRequest[] = [];

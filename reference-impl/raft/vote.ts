@@ -120,7 +120,7 @@ export class VoteRound {
     );
   }
 
-  /** The checks are in order of precedence. */
+  /** Returns the outcome of this vote round. If several outcomes apply, the first in the order below is returned. */
   outcome(): VoteOutcome {
     if (this.knownMaxTerm > this.term) return 'LARGER_TERM';
     if (this.#hasLeader) return 'HAS_LEADER';

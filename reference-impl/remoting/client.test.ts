@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { type AddressInfo, createServer as createTcpServer, type Socket } from 'node:net';
 import { test, type TestContext } from 'node:test';
 import { connect as connectTls } from 'node:tls';
-import { addressBook, directDial } from '../base/address.ts';
+import { createAddressBook, directAddressBook } from '../base/address.ts';
 import { silentLog } from '../base/log.ts';
 import { createRemotingClient } from './client.ts';
 import { createRemotingServer } from './server.ts';
@@ -28,7 +28,7 @@ async function startServer(t: TestContext) {
 }
 
 function createClient(t: TestContext, options: Partial<RemotingClientOptions> = {}) {
-  const client = createRemotingClient({ release: 'new', log: silentLog, addressBook: directDial, ...options });
+  const client = createRemotingClient({ release: 'new', log: silentLog, addressBook: directAddressBook, ...options });
   t.after(() => client.close());
   return client;
 }
@@ -171,7 +171,7 @@ test('a closed port fails with REMOTING_CONNECT_FAILED, and the address book can
     message: new RegExp(address),
   });
   const { address: dialled } = await startServer(t);
-  const booked = createClient(t, { addressBook: addressBook({ 'broker-a:10911': dialled }) });
+  const booked = createClient(t, { addressBook: createAddressBook({ 'broker-a:10911': dialled }) });
   assert.equal((await booked.invoke('broker-a:10911', { code: echo }, 1000)).code, 0);
 });
 

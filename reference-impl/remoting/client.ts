@@ -23,7 +23,7 @@ export function createRemotingClient(options: RemotingClientOptions): RemotingCl
     const open = live.get(address);
     if (open !== undefined) return Promise.resolve(open);
     const underWay = opening.get(address) ?? startOpening(address);
-    return within(underWay, timeoutMs, address);
+    return withConnectTimeout(underWay, timeoutMs, address);
   }
 
   function startOpening(address: string): Promise<SocketConnection> {
@@ -117,8 +117,11 @@ async function dial(address: string, options: RemotingClientOptions, dialling: S
   }
 }
 
-/** Waits at most `timeoutMs` for `opening`. The attempt itself continues for callers with longer timeouts. */
-async function within<T>(opening: Promise<T>, timeoutMs: number, address: string): Promise<T> {
+/**
+ * Waits at most `timeoutMs` for the connection attempt `opening`. The attempt itself continues after a timeout, for
+ * callers with longer timeouts.
+ */
+async function withConnectTimeout<T>(opening: Promise<T>, timeoutMs: number, address: string): Promise<T> {
   let deadline: NodeJS.Timeout | undefined;
   const late = new Promise<never>((_resolve, reject) => {
     const text = `Connect to ${address} failed: not connected in ${timeoutMs} ms.`;

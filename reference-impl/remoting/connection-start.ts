@@ -12,7 +12,7 @@ export interface NegotiationOptions {
   readonly idleMs: number;
 }
 
-const handshake = 0x16;
+const tlsHandshakeByte = 0x16;
 
 /**
  * Handles what may precede the first frame on an accepted socket: a PROXY protocol line and a TLS handshake. Then calls
@@ -46,7 +46,7 @@ export function negotiateConnection(
   const handOver = (bytes: Buffer) => {
     socket.off('data', read).off('timeout', idle).pause();
     socket.unshift(bytes);
-    const speaksTls = bytes[0] === handshake;
+    const speaksTls = bytes[0] === tlsHandshakeByte;
     if (speaksTls && tls !== null) {
       tls.secure(socket).then((secured) => ready(secured, peer, isForwarded), refuse);
     } else if (speaksTls || tls?.servesPlain === false) {

@@ -5,7 +5,7 @@ import { SwitchlabError } from '../base/errors.ts';
 /** Maximum value of the length field, so that a whole frame is at most 16 MiB. */
 export const frameLengthMax = 16777216 - 4;
 
-/** Every frame contains at least `serializeType` and `headerLength`. */
+/** The minimum value of the length field. Every frame contains at least `serializeType` and `headerLength`. */
 const frameLengthMin = 4;
 
 const tlsHandshake = 0x16;
@@ -26,8 +26,8 @@ export class FrameSplitter {
   // State for a frame that spans chunks: its length field is collected first, then its content in a dedicated buffer.
   readonly #lengthField = Buffer.alloc(4);
   #lengthFieldBytes = 0;
-  #cut: Buffer | null = null;
-  #cutBytes = 0;
+  #partialFrame: Buffer | null = null;
+  #partialFrameBytes = 0;
 
   get pending(): boolean {
     return this.#position < this.#chunk.length;
@@ -43,7 +43,7 @@ export class FrameSplitter {
    * Advances to the next complete frame. Throws FRAME_TOO_LARGE or FRAME_MALFORMED, after which the stream is unusable.
    */
   next(): boolean {
-    if (this.#cut === null && this.#lengthFieldBytes === 0) {
+    if (this.#partialFrame === null && this.#lengthFieldBytes === 0) {
       const chunk = this.#chunk;
       const position = this.#position;
       const available = chunk.length - position;
@@ -62,18 +62,19 @@ export class FrameSplitter {
   #assemble(): boolean {
     // Release the buffer of the previous frame.
     this.bytes = empty;
-    if (this.#cut === null) {
+    if (this.#partialFrame === null) {
       this.#lengthFieldBytes += this.#take(this.#lengthField, this.#lengthFieldBytes);
       if (this.#lengthFieldBytes < 4) return false;
-      // The buffer is not initialized, so a peer that announces 16 MiB and sends nothing uses only address space.
-      this.#cut = Buffer.allocUnsafeSlow(checkedLength(this.#lengthField, 0));
+      // Allocate the buffer without initializing it, so that a peer that announces 16 MiB and sends nothing uses only
+      // address space.
+      this.#partialFrame = Buffer.allocUnsafeSlow(checkedLength(this.#lengthField, 0));
       this.#lengthFieldBytes = 0;
-      this.#cutBytes = 0;
+      this.#partialFrameBytes = 0;
     }
-    this.#cutBytes += this.#take(this.#cut, this.#cutBytes);
-    if (this.#cutBytes < this.#cut.length) return false;
-    this.#emit(this.#cut, 0, this.#cut.length);
-    this.#cut = null;
+    this.#partialFrameBytes += this.#take(this.#partialFrame, this.#partialFrameBytes);
+    if (this.#partialFrameBytes < this.#partialFrame.length) return false;
+    this.#emit(this.#partialFrame, 0, this.#partialFrame.length);
+    this.#partialFrame = null;
     return true;
   }
 

@@ -4,16 +4,16 @@ import type { ExtFields } from './types.ts';
 /**
  * The type of a field in a custom header (Java's `CommandCustomHeader`). On the wire every value is a string: `int` and
  * `long` are decimal, and a `boolean` is true only for a case-insensitive "true". Like the Java decoder, `decodeHeader`
- * accepts missing fields (see docs/development/formats.md) and returns null for them; handlers call `required` for the
- * ones they need.
+ * accepts missing fields (see docs/development/formats.md) and returns null for them. Handlers call `required` for the
+ * fields that they need.
  */
-export type FieldType = 'string' | 'int' | 'long' | 'boolean';
-export type HeaderSchema = Readonly<Record<string, FieldType>>;
+export type HeaderFieldType = 'string' | 'int' | 'long' | 'boolean';
+export type HeaderSchema = Readonly<Record<string, HeaderFieldType>>;
 
 type FieldValue = { string: string; int: number; long: number; boolean: boolean };
 
 /** A decoded header. Fields that are absent or malformed are null. */
-export type HeaderOf<S extends HeaderSchema> = { [K in keyof S]: FieldValue[S[K]] | null };
+export type DecodedHeader<S extends HeaderSchema> = { [K in keyof S]: FieldValue[S[K]] | null };
 
 /** Header values to encode. Null and undefined fields are omitted. */
 export type HeaderInit<S extends HeaderSchema> = { [K in keyof S]?: FieldValue[S[K]] | null };
@@ -25,13 +25,13 @@ const longMax = 2 ** 63;
 const longMaxDouble = 2 ** 63 - 1024;
 
 /** Decodes the fields of `schema`. A malformed number becomes null, as in the generic Java decoder. */
-export function decodeHeader<S extends HeaderSchema>(schema: S, extFields: ExtFields | null): HeaderOf<S> {
+export function decodeHeader<S extends HeaderSchema>(schema: S, extFields: ExtFields | null): DecodedHeader<S> {
   const header: Record<string, unknown> = {};
   for (const name in schema) header[name] = decodeField(schema[name]!, extFields?.[name]);
-  return header as HeaderOf<S>;
+  return header as DecodedHeader<S>;
 }
 
-function decodeField(type: FieldType, text: string | undefined): unknown {
+function decodeField(type: HeaderFieldType, text: string | undefined): unknown {
   if (text === undefined) return null;
   if (type === 'string') return text;
   if (type === 'boolean') return text.toLowerCase() === 'true';
@@ -61,11 +61,11 @@ export function required<T>(value: T | null, name: string): T {
 }
 
 /** Formats a nullable string as Java's string concatenation does, with "null" for a missing value. */
-export function javaText(value: string | null): string {
+export function textOrNullLiteral(value: string | null): string {
   return value ?? 'null';
 }
 
-export interface Command<Q extends HeaderSchema, R extends HeaderSchema> {
+export interface CommandDefinition<Q extends HeaderSchema, R extends HeaderSchema> {
   readonly code: number;
   readonly request: Q;
   readonly response: R;
@@ -76,7 +76,7 @@ export interface Command<Q extends HeaderSchema, R extends HeaderSchema> {
  * and `?` an optional one.
  */
 export function defineCommand<const Q extends HeaderSchema, const R extends HeaderSchema>(
-  command: Command<Q, R>,
-): Command<Q, R> {
+  command: CommandDefinition<Q, R>,
+): CommandDefinition<Q, R> {
   return command;
 }

@@ -3,10 +3,10 @@ import { test } from 'node:test';
 import { seededRandom, type Random } from '../base/random.ts';
 import { onlyInFullRun } from '../base/full-run.fixture.ts';
 import { decodeJsonHeader } from './json-header.ts';
-import { PlainHeaderReader } from './plain-json-header.ts';
+import { FastPathHeaderReader } from './plain-json-header.ts';
 import type { RemotingCommand } from './types.ts';
 
-const reader = new PlainHeaderReader();
+const reader = new FastPathHeaderReader();
 const properties = String.raw`UNIQ_KEY\u00017F00\u0002WAIT\u0001true`;
 const sendFields = 'abcdefghijkmn'
   .split('')

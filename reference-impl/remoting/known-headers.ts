@@ -1,6 +1,6 @@
 import type { RemotingCommand } from './types.ts';
 
-/** The offsets of the parts of a JSON header that vary between requests. */
+/** The byte offsets, within a JSON header, of the two parts that vary between requests: `extFields` and `opaque`. */
 export interface HeaderOffsets {
   readonly fieldsStart: number;
   readonly fieldsEnd: number;
@@ -10,19 +10,22 @@ export interface HeaderOffsets {
 
 const bytesMax = 512;
 /** The number of cache slots. Must be a power of two. */
-const places = 8;
+const slotCount = 8;
 
 /**
- * A cached JSON header without its `extFields` and `opaque`. The rest repeats from request to request, and comparing
- * bytes is faster than parsing them.
+ * The cached bytes and values of a JSON header, apart from its `extFields` and `opaque`. These other parts repeat from
+ * request to request, and comparing their bytes is faster than parsing them.
  */
-export class KnownHeader {
+export class CachedJsonHeader {
   code = 0;
   language = 0;
   version = 0;
   flag = 0;
   remark: string | null = null;
-  /** Three byte ranges: before `extFields`, between `extFields` and `opaque`, and after `opaque`. */
+  /**
+   * The cached bytes: three consecutive ranges that hold the header before `extFields`, between `extFields` and
+   * `opaque`, and after `opaque`.
+   */
   readonly #bytes = new Uint8Array(bytesMax);
   #headEnd = 0;
   #middleEnd = 0;
@@ -30,17 +33,17 @@ export class KnownHeader {
 
   /** Matches the bytes before `extFields` at offset `at`. Returns the offset of the fields, or -1 on a mismatch. */
   beginsAt(bytes: Buffer, at: number): number {
-    return this.#headEnd === 0 ? -1 : this.#behind(0, this.#headEnd, bytes, at);
+    return this.#headEnd === 0 ? -1 : this.#matchRange(0, this.#headEnd, bytes, at);
   }
 
   /** Matches the bytes between `extFields` and `opaque`. Returns the offset of `opaque`, or -1 on a mismatch. */
   goesOnAt(bytes: Buffer, at: number): number {
-    return this.#behind(this.#headEnd, this.#middleEnd, bytes, at);
+    return this.#matchRange(this.#headEnd, this.#middleEnd, bytes, at);
   }
 
   /** Matches the bytes after `opaque`. Returns the end of the header, or -1 on a mismatch. */
   endsAt(bytes: Buffer, at: number): number {
-    return this.#behind(this.#middleEnd, this.#tailEnd, bytes, at);
+    return this.#matchRange(this.#middleEnd, this.#tailEnd, bytes, at);
   }
 
   /** Replaces the cached header, unless the new one is too long, has no `extFields`, or has them after `opaque`. */
@@ -59,7 +62,7 @@ export class KnownHeader {
     this.remark = header.remark;
   }
 
-  #behind(from: number, to: number, bytes: Buffer, at: number): number {
+  #matchRange(from: number, to: number, bytes: Buffer, at: number): number {
     const known = this.#bytes;
     if (at + to - from > bytes.length) return -1;
     for (let i = from; i < to; i++) if (bytes[at + i - from] !== known[i]) return -1;
@@ -68,11 +71,11 @@ export class KnownHeader {
 }
 
 /** Caches the latest header for several request codes, because different kinds of requests are interleaved. */
-export class KnownHeaders {
-  readonly #headers = Array.from({ length: places }, () => new KnownHeader());
+export class JsonHeaderCache {
+  readonly #headers = Array.from({ length: slotCount }, () => new CachedJsonHeader());
 
   /** Returns the cache slot for the header at `at`, hashed from the digits after `{"code":`. */
-  at(bytes: Buffer, at: number): KnownHeader {
-    return this.#headers[(bytes[at + 8]! + 3 * bytes[at + 9]! + 5 * bytes[at + 10]!) & (places - 1)]!;
+  at(bytes: Buffer, at: number): CachedJsonHeader {
+    return this.#headers[(bytes[at + 8]! + 3 * bytes[at + 9]! + 5 * bytes[at + 10]!) & (slotCount - 1)]!;
   }
 }

@@ -18,10 +18,10 @@ const languageNames = [
 
 const ordinals = new Map<unknown, number>(languageNames.map((name, ordinal) => [name, ordinal]));
 
-/** The language that both releases put in the frames they send. */
+/** The ordinal of JAVA, the language code that releases 4.9 and 5 both put in the frames they send. */
 export const javaLanguage = 0;
 
-/** The ordinal for an unknown language, which is never an error. */
+/** The ordinal used for a language code that is not in the list. An unknown language is never an error. */
 export const unknownLanguage = -1;
 
 export function languageOrdinal(name: unknown): number {

@@ -1,22 +1,23 @@
 import type { ExtFields } from './types.ts';
 
-export const letterA = 0x61;
+export const charCodeOfA = 0x61;
 /** A V2 send header has the one-letter fields `a` to `n`. */
-export const letterCount = 14;
+export const oneLetterFieldCount = 14;
 
 /** Bit mask of the fields in a typical send: all except `l` (retries only) and `n` (omitted by older clients). */
-const always = 0b01_0111_1111_1111;
-const brokerName = 1 << 13;
+const typicalFieldsMask = 0b01_0111_1111_1111;
+const brokerNameBit = 1 << 13;
 
 /**
- * Builds the `ExtFields` for the letters whose bits are set in `seen`. The typical case uses one object literal, which
- * is three times faster than adding a dozen properties one by one.
+ * Builds the `ExtFields` of a V2 send header from the values of its one-letter fields. `seen` has one bit for each
+ * letter that is present. The typical case uses one object literal, which is three times faster than adding a dozen
+ * properties one by one.
  */
-export function letteredFields(values: readonly string[], seen: number): ExtFields {
-  if ((seen & ~brokerName) !== always) {
+export function buildOneLetterFields(values: readonly string[], seen: number): ExtFields {
+  if ((seen & ~brokerNameBit) !== typicalFieldsMask) {
     const fields: ExtFields = {};
-    for (let i = 0; i < letterCount; i++)
-      if ((seen & (1 << i)) !== 0) fields[String.fromCharCode(letterA + i)] = values[i]!;
+    for (let i = 0; i < oneLetterFieldCount; i++)
+      if ((seen & (1 << i)) !== 0) fields[String.fromCharCode(charCodeOfA + i)] = values[i]!;
     return fields;
   }
   const fields: ExtFields = {
@@ -33,6 +34,6 @@ export function letteredFields(values: readonly string[], seen: number): ExtFiel
     k: values[10]!,
     m: values[12]!,
   };
-  if ((seen & brokerName) !== 0) fields.n = values[13]!;
+  if ((seen & brokerNameBit) !== 0) fields.n = values[13]!;
   return fields;
 }

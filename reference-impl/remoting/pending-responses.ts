@@ -1,7 +1,7 @@
 import { SwitchlabError } from '../base/errors.ts';
 import type { ResponseListener, RemotingCommand } from './types.ts';
 
-interface Waiting {
+interface PendingRequest {
   readonly deadlineMs: number;
   readonly onAnswer: ResponseListener;
 }
@@ -11,7 +11,7 @@ interface Waiting {
  * tracks the nearest deadline, and the requests are scanned only when it fires.
  */
 export class PendingResponses {
-  readonly #waiting = new Map<number, Waiting>();
+  readonly #waiting = new Map<number, PendingRequest>();
   readonly #inFlightMax: number;
   #timer: NodeJS.Timeout | undefined;
   #timerDeadlineMs = Number.POSITIVE_INFINITY;
@@ -59,7 +59,7 @@ export class PendingResponses {
   #expire(): void {
     const nowMs = performance.now();
     let nearestMs = Number.POSITIVE_INFINITY;
-    const expired: Waiting[] = [];
+    const expired: PendingRequest[] = [];
     for (const [opaque, waiting] of this.#waiting) {
       if (waiting.deadlineMs <= nowMs) {
         this.#waiting.delete(opaque);

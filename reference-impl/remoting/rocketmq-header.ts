@@ -2,7 +2,7 @@
 //   13 remarkLength i32 | remark UTF-8 | extFieldsLength i32 | extFields: keyLength i16, key, valueLength i32, value, ...
 // A length of 0 means null, and a field with an empty value is dropped. Source: RocketMQSerializable, 4.9.7 and 5.3.3.
 import { SwitchlabError } from '../base/errors.ts';
-import { letterA, letterCount, letteredFields } from './lettered-fields.ts';
+import { charCodeOfA, oneLetterFieldCount, buildOneLetterFields } from './lettered-fields.ts';
 import { SerializeType, type ExtFields, type RemotingCommand } from './types.ts';
 import { writeText } from './text-writer.ts';
 import { TextCache } from './text-cache.ts';
@@ -33,7 +33,7 @@ export function decodeRocketmqHeader(bytes: Buffer, start: number, end: number, 
 }
 
 /** Scratch space for the values of the fields `a` to `n` of the current header. */
-const letters: string[] = Array.from({ length: letterCount }, () => '');
+const letters: string[] = Array.from({ length: oneLetterFieldCount }, () => '');
 
 function decodeExtFields(bytes: Buffer, start: number, end: number): ExtFields {
   let extFields: ExtFields | null = null;
@@ -46,19 +46,19 @@ function decodeExtFields(bytes: Buffer, start: number, end: number): ExtFields {
     const valueStart = keyEnd + 4;
     const valueEnd = valueStart + fieldLength(bytes.readInt32BE(keyEnd), valueStart, end);
     if (keyEnd > keyStart && valueEnd > valueStart) {
-      const letter = keyEnd - keyStart === 1 ? bytes[keyStart]! - letterA : -1;
-      if (extFields === null && letter >= 0 && letter < letterCount && seen < 1 << letter) {
+      const letter = keyEnd - keyStart === 1 ? bytes[keyStart]! - charCodeOfA : -1;
+      if (extFields === null && letter >= 0 && letter < oneLetterFieldCount && seen < 1 << letter) {
         letters[letter] = texts.text(bytes, valueStart, valueEnd);
         seen |= 1 << letter;
       } else {
-        extFields ??= letteredFields(letters, seen);
+        extFields ??= buildOneLetterFields(letters, seen);
         const key = texts.text(bytes, keyStart, keyEnd);
         if (key !== '__proto__') extFields[key] = texts.text(bytes, valueStart, valueEnd);
       }
     }
     position = valueEnd;
   }
-  return extFields ?? letteredFields(letters, seen);
+  return extFields ?? buildOneLetterFields(letters, seen);
 }
 
 function fieldLength(length: number, start: number, end: number): number {

@@ -6,7 +6,7 @@ import { test, type TestContext } from 'node:test';
 import { setImmediate as immediate } from 'node:timers/promises';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
-import { directDial } from '../base/address.ts';
+import { directAddressBook } from '../base/address.ts';
 import { silentLog } from '../base/log.ts';
 import { createRemotingClient } from './client.ts';
 import { encodeFrame } from './frame-writer.ts';
@@ -235,7 +235,7 @@ test('a server can send requests over a connection that its client opened', asyn
     return { code: 0, remark: answer.remark };
   });
   await server.start();
-  const client = createRemotingClient({ release: 'new', log: silentLog, addressBook: directDial });
+  const client = createRemotingClient({ release: 'new', log: silentLog, addressBook: directAddressBook });
   t.after(() => client.close());
   const oneway = Promise.withResolvers<number>();
   client.handle(RequestCode.NOTIFY_CONSUMER_IDS_CHANGED, (request) => ({

@@ -26,17 +26,17 @@ export function createRemotingServer(options: RemotingServerOptions): RemotingSe
   const connections = new Set<SocketConnection>();
 
   /** Accepted sockets that have not finished the PROXY or TLS preamble. */
-  const greeting = new Set<Socket>();
+  const negotiatingSockets = new Set<Socket>();
   const idleMs = 1000 * (options.idleSeconds ?? 120);
 
   const accept = (socket: Socket) => {
-    greeting.add(socket);
-    socket.once('close', () => greeting.delete(socket));
+    negotiatingSockets.add(socket);
+    socket.once('close', () => negotiatingSockets.delete(socket));
     negotiateConnection(
       socket,
       { ...options, tls: options.tls ?? null, idleMs },
       (ready, remoteAddress, isForwarded) => {
-        greeting.delete(socket);
+        negotiatingSockets.delete(socket);
         open(ready, remoteAddress, isForwarded);
       },
     );
@@ -66,7 +66,7 @@ export function createRemotingServer(options: RemotingServerOptions): RemotingSe
     handle: (code, handler) => handlers.set(code, handler),
     onConnection: (listener) => openListeners.push(listener),
     start: () => listen(listener, options),
-    stop: () => stop(listener, connections, greeting),
+    stop: () => stop(listener, connections, negotiatingSockets),
     get port() {
       const address = listener.address();
       return typeof address === 'object' && address !== null ? address.port : options.port;
@@ -96,7 +96,7 @@ function listen(listener: Server, { bindAddress: host, port, log }: RemotingServ
 function stop(
   listener: Server,
   connections: ReadonlySet<SocketConnection>,
-  greeted: ReadonlySet<Socket>,
+  negotiating: ReadonlySet<Socket>,
 ): Promise<void> {
   if (!listener.listening) return Promise.resolve();
   return new Promise((resolve) => {
@@ -109,7 +109,8 @@ function stop(
       resolve();
     });
     for (const connection of open) connection.close();
-    // Sockets that have not sent a frame yet have no responses to flush.
-    for (const socket of greeted) socket.destroy();
+    // Destroy the sockets that are still in their PROXY or TLS preamble. They have sent no frame, so they have no
+    // responses to flush.
+    for (const socket of negotiating) socket.destroy();
   });
 }

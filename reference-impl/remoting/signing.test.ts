@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { directDial } from '../base/address.ts';
+import { directAddressBook } from '../base/address.ts';
 import { silentLog } from '../base/log.ts';
 import { createRemotingClient } from './client.ts';
 import { decodeSingleFrame, readGolden } from './golden.ts';
 import { createRemotingServer } from './server.ts';
-import { signature, signedFields } from './signing.ts';
+import { computeSignature, signedFields } from './signing.ts';
 import type { Account, ExtFields, RequestGuard } from './types.ts';
 import { RequestCode } from './codes.ts';
 
@@ -14,7 +14,7 @@ test("signatures match those of Apache's ACL hook in both releases", () => {
     for (const { name, hex, decoded } of readGolden(`remoting/acl-${version}.json`)) {
       const { extFields, body } = decodeSingleFrame(Buffer.from(hex, 'hex'));
       const secretKey = String(decoded!.secretKey);
-      assert.equal(signature(extFields!, body, secretKey), extFields!.Signature, name);
+      assert.equal(computeSignature(extFields!, body, secretKey), extFields!.Signature, name);
       const { AccessKey, SecurityToken, Signature: _signature, ...fields } = extFields!;
       const account = { accessKey: AccessKey!, secretKey, ...(SecurityToken && { securityToken: SecurityToken }) };
       assert.deepEqual(signedFields(fields, body, account), extFields, name);
@@ -31,20 +31,22 @@ test('a signature sorts fields by UTF-16 code unit and ignores an existing Signa
     SecurityToken: 'TOKEN',
     Signature: 'old',
   };
-  assert.equal(signature(fields, Buffer.from('BODY'), 'SK12345678'), 'qUF1F/Ji5RyM/NzexNhk8o4+srU=');
+  assert.equal(computeSignature(fields, Buffer.from('BODY'), 'SK12345678'), 'qUF1F/Ji5RyM/NzexNhk8o4+srU=');
 });
 
 test('a client signs its requests, and a server guard can reject them before any handler runs', async (t) => {
   const account = { accessKey: 'reader', secretKey: 'secret of the reader' };
   const guard: RequestGuard = ({ extFields, body }) =>
-    extFields?.Signature === signature(extFields ?? {}, body, account.secretKey) ? null : { code: 16, remark: 'no' };
+    extFields?.Signature === computeSignature(extFields ?? {}, body, account.secretKey)
+      ? null
+      : { code: 16, remark: 'no' };
   const basis = { release: 'new', log: silentLog } as const;
   const server = createRemotingServer({ ...basis, bindAddress: '127.0.0.1', port: 0, guard });
   server.handle(1, ({ body }) => ({ code: 0, body }));
   await server.start();
   t.after(() => server.stop());
   const ask = async (code: number, as: Account | null) => {
-    const client = createRemotingClient({ ...basis, addressBook: directDial, account: as });
+    const client = createRemotingClient({ ...basis, addressBook: directAddressBook, account: as });
     const request = { code, extFields: { topic: 'T' }, body: Buffer.from('text') };
     const answer = await client.invoke(`127.0.0.1:${server.port}`, request, 10_000);
     await client.close();
@@ -65,12 +67,12 @@ test('a release 4.9 client leaves _UNIQUE_KEY_QUERY out of the signature', async
     server.handle(RequestCode.QUERY_MESSAGE, ({ extFields }) => ({ code: asked.push(extFields!) }));
     await server.start();
     t.after(() => server.stop());
-    const client = createRemotingClient({ ...basis, addressBook: directDial, account });
+    const client = createRemotingClient({ ...basis, addressBook: directAddressBook, account });
     const request = { code: RequestCode.QUERY_MESSAGE, extFields: { key: 'k', _UNIQUE_KEY_QUERY: 'false' } };
     await client.invoke(`127.0.0.1:${server.port}`, request, 10_000);
     await client.close();
   }
-  const without = signature({ key: 'k', AccessKey: 'reader' }, null, account.secretKey);
+  const without = computeSignature({ key: 'k', AccessKey: 'reader' }, null, account.secretKey);
   assert.deepEqual(
     asked.map(({ Signature, _UNIQUE_KEY_QUERY: sent }) => [Signature === without, sent]),
     [

@@ -9,11 +9,11 @@ import type { Account, ExtFields } from './types.ts';
 export function signedFields(extFields: ExtFields | null, body: Uint8Array | null, account: Account): ExtFields {
   const fields: ExtFields = { ...extFields, AccessKey: account.accessKey };
   if (account.securityToken !== undefined) fields.SecurityToken = account.securityToken;
-  return { ...fields, Signature: signature(fields, body, account.secretKey) };
+  return { ...fields, Signature: computeSignature(fields, body, account.secretKey) };
 }
 
 /** Computes the Base64 HMAC-SHA1 of `fields` (except Signature) and `body`. */
-export function signature(fields: ExtFields, body: Uint8Array | null, secretKey: string): string {
+export function computeSignature(fields: ExtFields, body: Uint8Array | null, secretKey: string): string {
   const names = Object.keys(fields).filter((name) => name !== 'Signature');
   const text = names
     .sort()

@@ -1,6 +1,6 @@
 const textBytesMax = 24;
 /** The number of cache slots. Must be a power of two. */
-const places = 1024;
+const slotCount = 1024;
 
 /**
  * A direct-mapped cache from bytes to short strings. Header field names and most values repeat across requests.
@@ -8,16 +8,16 @@ const places = 1024;
  * keeps only its latest string, so memory is bounded.
  */
 export class TextCache {
-  readonly #texts: string[] = Array.from({ length: places }, () => '');
-  readonly #lengths = new Uint8Array(places);
-  readonly #bytes = new Uint8Array(places * textBytesMax);
+  readonly #texts: string[] = Array.from({ length: slotCount }, () => '');
+  readonly #lengths = new Uint8Array(slotCount);
+  readonly #bytes = new Uint8Array(slotCount * textBytesMax);
 
   text(bytes: Buffer, start: number, end: number): string {
     const length = end - start;
     if (length > textBytesMax) return bytes.toString('utf8', start, end);
     let hash = length;
     for (let i = start; i < end; i++) hash = (Math.imul(hash, 31) + bytes[i]!) | 0;
-    const place = (hash ^ (hash >>> 10)) & (places - 1);
+    const place = (hash ^ (hash >>> 10)) & (slotCount - 1);
     if (this.#isAt(place, length, bytes, start)) return this.#texts[place]!;
     const text = bytes.toString('utf8', start, end);
     this.#texts[place] = text;

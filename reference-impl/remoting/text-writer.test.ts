@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { fc } from '../base/fast-check.fixture.ts';
-import { viewOf } from '../base/bytes.ts';
-import { FixedText, writeInteger, writePlainQuoted, writeText } from './text-writer.ts';
+import { dataViewOf } from '../base/bytes.ts';
+import { PreencodedText, writeInteger, writeQuotedWithoutEscapes, writeText } from './text-writer.ts';
 
 const texts = fc.oneof(
   fc.string({ maxLength: 80 }),
@@ -24,7 +24,7 @@ test('FixedText writes its text for any length and offset', () => {
   const out = Buffer.alloc(40);
   for (let length = 0; length <= 20; length++) {
     const text = 'abcdefghijklmnopqrstuvwxyz'.slice(0, length);
-    const end = new FixedText(text).write(viewOf(out), length % 5);
+    const end = new PreencodedText(text).write(dataViewOf(out), length % 5);
     assert.equal(out.toString('latin1', length % 5, end), text);
   }
 });
@@ -43,7 +43,7 @@ test('writePlainQuoted writes valid JSON, or returns -1 for long text or text th
   fc.assert(
     fc.property(texts, (text) => {
       const out = Buffer.alloc(300);
-      const end = writePlainQuoted(out, text, 0);
+      const end = writeQuotedWithoutEscapes(out, text, 0);
       if (end === -1) assert.ok(text.length > 64 || /[^ !#-[\]-~]/.test(text));
       else assert.equal(JSON.parse(out.toString('utf8', 0, end)), text);
     }),

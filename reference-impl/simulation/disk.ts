@@ -1,16 +1,16 @@
 import { dirname } from 'node:path';
 import type { Disk, DiskFile } from '../base/disk.ts';
 import type { Random } from '../base/random.ts';
-import { type Change, Inode, torn } from './inode.ts';
+import { type FileChange, Inode, tearWrite } from './inode.ts';
 import type { SimulatedProcess, VirtualTime } from './virtual-time.ts';
 
 /** A directory change: `path` is linked to `inode`, or removed if that is null. */
-interface Naming {
+interface DirectoryChange {
   readonly path: string;
   readonly inode: Inode | null;
 }
 
-export type Power = 'KEPT' | 'LOST';
+export type PowerAtCrash = 'KEPT' | 'LOST';
 
 const flushMaxMs = 30;
 
@@ -34,11 +34,17 @@ export class SimulatedDisk {
   readonly #defect: DiskDefect;
   #files = new Files();
   #powerLosses = 0;
-  /** Countdown of disk changes until the process crashes in one. 0 disables it. */
+  /**
+   * The number of disk changes left until the planned crash, which happens during the last of them. 0 if no crash is
+   * planned.
+   */
   #changesLeft = 0;
   #dies: () => void = () => {};
 
-  /** @param losesPower whether to track which data is durable, as `crash('LOST')` requires */
+  /**
+   * @param losesPower whether to track which data is durable, which is needed to simulate a power failure with
+   * `crash('LOST')`
+   */
   constructor(time: VirtualTime, random: Random, losesPower: boolean, defect: DiskDefect = {}) {
     this.#time = time;
     this.#random = random;
@@ -142,7 +148,7 @@ export class SimulatedDisk {
     };
   }
 
-  /** Arranges for `dies` to kill the process during its `count`-th next disk change. */
+  /** Plans a crash: `dies` is called to kill the process in the middle of its `count`-th disk change from now. */
   dieAtChange(count: number, dies: () => void): void {
     this.#changesLeft = count;
     this.#dies = dies;
@@ -152,17 +158,17 @@ export class SimulatedDisk {
    * Counts a disk change and triggers the planned crash. `write` is a write that has not been applied yet and may be
    * torn.
    */
-  #changed(process: SimulatedProcess, write: { inode: Inode; change: Change } | null): void {
+  #changed(process: SimulatedProcess, write: { inode: Inode; change: FileChange } | null): void {
     if (!process.alive || this.#changesLeft === 0 || --this.#changesLeft > 0) return;
     if (write === null) return this.#dies();
     const { inode, change } = write;
-    inode.change(torn(change, inode.seen, this.#random));
-    // The process keeps running until the end of its turn, but the crash snapshots the files, so its further changes
-    // are lost.
+    inode.change(tearWrite(change, inode.seen, this.#random));
+    // Kill the process after the torn write. Its code keeps running until the end of the event loop turn, but the crash
+    // takes a snapshot of the files, so any further changes are lost.
     this.#dies();
   }
 
-  crash(power: Power): void {
+  crash(power: PowerAtCrash): void {
     this.#changesLeft = 0;
     if (power === 'LOST') this.#powerLosses++;
     this.#files = power === 'LOST' ? this.#files.afterPowerLoss(this.#random) : this.#files.afterCrash();
@@ -187,7 +193,7 @@ export class SimulatedDisk {
 class Files {
   names = new Map<string, Inode>();
   #durable = new Map<string, Inode>();
-  #pending: Naming[] = [];
+  #pending: DirectoryChange[] = [];
   /** Every path that was created as a directory. Directories that a test uses without creating them always exist. */
   #folders = new Set<string>();
 
@@ -208,7 +214,8 @@ class Files {
   }
 
   syncNames(directory: string): void {
-    const isIn = ({ path }: Naming) => path.lastIndexOf('/') <= directory.length && dirname(path) === directory;
+    const isIn = ({ path }: DirectoryChange) =>
+      path.lastIndexOf('/') <= directory.length && dirname(path) === directory;
     for (const naming of this.#pending.filter(isIn)) apply(this.#durable, naming);
     this.#pending = this.#pending.filter((naming) => !isIn(naming));
   }
@@ -264,7 +271,7 @@ function isBelow(path: string, directory: string): boolean {
   return path.length > directory.length && path[directory.length] === '/' && path.startsWith(directory);
 }
 
-function apply(names: Map<string, Inode>, { path, inode }: Naming): void {
+function apply(names: Map<string, Inode>, { path, inode }: DirectoryChange): void {
   if (inode === null) names.delete(path);
   else names.set(path, inode);
 }

@@ -1,7 +1,7 @@
 import type { Random } from '../base/random.ts';
 
 /** A write at `position`, or if `bytes` is null a resize to `position`. */
-export interface Change {
+export interface FileChange {
   readonly position: number;
   readonly bytes: Buffer | null;
 }
@@ -16,7 +16,7 @@ export class Inode {
   readonly isFolder: boolean;
   readonly #losesPower: boolean;
   #durable: Content;
-  #pending: Change[] = [];
+  #pending: FileChange[] = [];
 
   constructor(losesPower: boolean, isFolder = false) {
     this.isFolder = isFolder;
@@ -28,17 +28,17 @@ export class Inode {
     return this.#losesPower ? this.#durable : this.seen;
   }
 
-  change(change: Change): void {
+  change(change: FileChange): void {
     this.seen.change(change);
     if (this.#losesPower) this.#pending.push(change);
   }
 
   /** Returns the unsynced changes, to pass to `keep` when a sync completes. */
-  mark(): readonly Change[] {
+  mark(): readonly FileChange[] {
     return [...this.#pending];
   }
 
-  keep(changes: readonly Change[]): void {
+  keep(changes: readonly FileChange[]): void {
     for (const change of changes) {
       const at = this.#pending.indexOf(change);
       // A later sync has already made this change durable.
@@ -75,7 +75,7 @@ export class Inode {
   }
 }
 
-function* sectorsOf(position: number, bytes: Buffer): Generator<{ sector: number; piece: Change }> {
+function* sectorsOf(position: number, bytes: Buffer): Generator<{ sector: number; piece: FileChange }> {
   for (let at = 0; at < bytes.length; ) {
     const sector = Math.floor((position + at) / sectorBytes);
     const end = Math.min(bytes.length, (sector + 1) * sectorBytes - position);
@@ -85,7 +85,7 @@ function* sectorsOf(position: number, bytes: Buffer): Generator<{ sector: number
 }
 
 /** Returns the prefix of an interrupted write that takes effect. */
-export function torn(change: Change, before: Content, random: Random): Change {
+export function tearWrite(change: FileChange, before: Content, random: Random): FileChange {
   const { position, bytes } = change;
   if (bytes === null) return change;
   let length = random.int(bytes.length + 1);
@@ -100,10 +100,13 @@ export function torn(change: Change, before: Content, random: Random): Change {
 class Content {
   size = 0;
   #bytes = noBytes;
-  /** Whether a copy uses the same buffer. Each crash copies all files, and few of them change afterwards. */
+  /**
+   * True if a copy of this content shares its buffer, which must then be copied before a change. Sharing saves work,
+   * because each crash copies all files and few of them change afterwards.
+   */
   #isShared = false;
 
-  change({ position, bytes }: Change): void {
+  change({ position, bytes }: FileChange): void {
     if (this.#isShared) this.#bytes = Buffer.from(this.#bytes);
     this.#isShared = false;
     if (bytes === null) {
@@ -113,7 +116,7 @@ class Content {
     }
     const end = position + bytes.length;
     if (end > this.#bytes.length) {
-      // Unlike `alloc`, this takes small buffers from Node's pool.
+      // Use `allocUnsafe` because, unlike `alloc`, it takes small buffers from Node's pool.
       const longer = Buffer.allocUnsafe(Math.max(end, 2 * this.#bytes.length)).fill(0);
       longer.set(this.#bytes);
       this.#bytes = longer;
@@ -122,7 +125,10 @@ class Content {
     this.size = Math.max(this.size, end);
   }
 
-  /** The result can be a view, which the next change overwrites. */
+  /**
+   * Reads `length` bytes at `position`. The result can be a view of the file's buffer, which the next change
+   * overwrites.
+   */
   read(position: number, length: number): Buffer {
     const stored = this.#bytes.subarray(position, position + length);
     return stored.length === length ? stored : Buffer.concat([stored], length);

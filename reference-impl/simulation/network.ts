@@ -21,8 +21,8 @@ export interface SimulatedEndpoint {
   /** Incoming connections, keyed by the process that opened them. */
   readonly accepted: Map<SimulatedProcess, SimulatedConnection>;
   /**
-   * Increases with every process start. It serves as the connection id, so connections from before a restart have lower
-   * ids.
+   * A number that increases with every process start. It is the id of this process's connections, so connections from
+   * before a restart have lower ids.
    */
   readonly life: number;
 }
@@ -74,8 +74,8 @@ export class SimulatedNetwork {
   }
 
   /**
-   * @param repeats whether requests may be duplicated. Replicas and controllers tolerate that; applications rely on TCP
-   * not doing it.
+   * Returns a remoting client that sends requests from the endpoint `from`.\n@param repeats whether the network may
+   * duplicate requests. Replicas and controllers tolerate duplicates, but applications rely on TCP not producing any.
    */
   client(from: SimulatedEndpoint, repeats = true): SimulatedClient {
     return {
@@ -116,8 +116,8 @@ export class SimulatedNetwork {
   }
 
   /**
-   * Delivers a request. Returns the response, null if no process listens at `to`, or undefined if it dies before
-   * responding.
+   * Delivers a request and returns the response. Returns null if no process listens at `to`, and undefined if that
+   * process dies before responding.
    */
   async #serve(from: SimulatedEndpoint, to: string, request: RequestInit): Promise<ResponseInit | null | undefined> {
     const target = this.#endpoints.get(to);

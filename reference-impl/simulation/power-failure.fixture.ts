@@ -1,7 +1,7 @@
 import type { Clock } from '../base/clock.ts';
 import type { Disk } from '../base/disk.ts';
 import { seededRandom } from '../base/random.ts';
-import { type Power, SimulatedDisk } from './disk.ts';
+import { type PowerAtCrash, SimulatedDisk } from './disk.ts';
 import { VirtualTime } from './virtual-time.ts';
 
 /** The disk and clock of one process run on a simulated machine. */
@@ -11,7 +11,7 @@ export interface SimulatedBoot {
 }
 
 /** One process run. It ends in a power failure, or in a plain process crash if it returns 'KEPT'. */
-type Live = (life: SimulatedBoot) => Promise<Power | void> | Power | void;
+type Live = (life: SimulatedBoot) => Promise<PowerAtCrash | void> | PowerAtCrash | void;
 
 const machines = 30;
 const lifeMs = 120_000;

@@ -13,14 +13,17 @@ export interface ScheduleOutcome {
   readonly counts: Readonly<Record<string, number>>;
 }
 
-/** A command-line simulation that runs schedules until one violates an invariant. */
+/**
+ * A command-line simulation. It runs one seeded sequence of faults (a "schedule") after another, until an invariant is
+ * violated.
+ */
 export interface SimulationProgram {
-  /** The command as users type it, for the replay hint. */
+  /** The command line that starts this simulation. It is printed in the instructions for replaying a seed. */
   readonly command: string;
   readonly usage: string;
   readonly defects: object;
   readonly runSchedule: (seed: number, defect: string | null) => Promise<ScheduleOutcome>;
-  /** Describes what happened in all schedules together. */
+  /** Formats the coverage counters, summed over all schedules, for the final report. */
   readonly countsText: (counts: ScheduleOutcome['counts']) => string;
 }
 
@@ -84,7 +87,7 @@ function positive(name: string, text: string): number {
 async function simulate({ runSchedule }: SimulationProgram, options: Options): Promise<SimulationRun> {
   const { schedules, seed, defect } = options;
   const startedMs = performance.now();
-  let toldMs = startedMs;
+  let lastProgressMs = startedMs;
   const pace = (done: number) => {
     const seconds = (performance.now() - startedMs) / 1000;
     return `${seconds.toFixed(1)} s, ${(done / seconds).toFixed(1)} schedules/s`;
@@ -95,8 +98,8 @@ async function simulate({ runSchedule }: SimulationProgram, options: Options): P
     for (const [name, count] of Object.entries(outcome.counts)) counts[name] = (counts[name] ?? 0) + count;
     const failed = outcome.violation === null ? null : outcome;
     if (failed !== null || done === schedules) return { ...options, done, counts, failed, pace: pace(done) };
-    if (performance.now() - toldMs < progressEveryMs) continue;
-    toldMs = performance.now();
+    if (performance.now() - lastProgressMs < progressEveryMs) continue;
+    lastProgressMs = performance.now();
     console.error(`${done} of ${schedules} schedules, ${pace(done)}`);
   }
 }

@@ -9,14 +9,14 @@ export interface SimulatedProcess {
 }
 
 /**
- * The process that a timer belongs to. Null is the simulation itself, which never dies or freezes. A function is
- * evaluated when the timer fires.
+ * The process that a timer belongs to. Null means the simulation itself, which never dies or freezes. If the owner is a
+ * function, it is called when the timer fires to find the process.
  */
 type Owner = SimulatedProcess | null | (() => SimulatedProcess | null);
 
-interface Due {
+interface ScheduledCallback {
   readonly owner: Owner;
-  /** Null if the timer was cancelled. */
+  /** The timer's callback, or null if the timer was cancelled. */
   run: (() => void) | null;
 }
 
@@ -30,16 +30,19 @@ const instantMs = 5;
 export class VirtualTime {
   nowMs: number;
   readonly #random: Random;
-  readonly #due = new Map<number, Due[]>();
+  readonly #due = new Map<number, ScheduledCallback[]>();
 
   constructor(random: Random, startMs = 0) {
     this.#random = random;
     this.nowMs = startMs;
   }
 
-  /** Schedules `run` at least one instant from now. It is dropped if its owner dies first. */
+  /**
+   * Schedules `run` after `delayMs`, but at least one step of virtual time (`instantMs`) from now. The callback is
+   * dropped if its owner dies first.
+   */
   after(delayMs: number, owner: Owner, run: () => void): Timer {
-    const due: Due = { owner, run };
+    const due: ScheduledCallback = { owner, run };
     this.#add(this.nowMs + Math.max(instantMs, delayMs), due);
     return {
       cancel() {
@@ -48,7 +51,7 @@ export class VirtualTime {
     };
   }
 
-  #add(earliestMs: number, due: Due): void {
+  #add(earliestMs: number, due: ScheduledCallback): void {
     const atMs = Math.ceil(earliestMs / instantMs) * instantMs;
     const others = this.#due.get(atMs);
     if (others === undefined) this.#due.set(atMs, [due]);
@@ -65,7 +68,7 @@ export class VirtualTime {
     }
   }
 
-  async #run(due: readonly Due[]): Promise<void> {
+  async #run(due: readonly ScheduledCallback[]): Promise<void> {
     const busy = new Set<SimulatedProcess | null>();
     for (const timer of due) {
       if (timer.run === null) continue;

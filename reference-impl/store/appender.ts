@@ -1,19 +1,25 @@
 import { assert } from '../base/assert.ts';
 import type { Clock } from '../base/clock.ts';
-import { blankSize, propertiesSizeMax, recordMagic, recordSizeBound } from '../message/record.ts';
+import { blankMarkerBytes, maxPropertiesBytes, recordMagic, recordSizeBound } from '../message/record.ts';
 import { hasConsumeQueueEntry, type MessageToStore, SysFlag } from '../message/types.ts';
 import { entryHeaderBytes } from '../raft/entry.ts';
-import { innerNumMax, innerNumOf, isInnerBatch, withInnerBase } from './batch-queues/inner-batch.ts';
-import { propertiesTooLong, recordTooLong } from './commit-log/commit-log.ts';
+import { maxInnerBatchMessages, innerMessageCount, isInnerBatch, withInnerBase } from './batch-queues/inner-batch.ts';
+import { propertiesTooLongResult, recordTooLongResult } from './commit-log/commit-log.ts';
 import type { DiskGuard } from './disk-guard.ts';
 import type { DLedgerLog } from './dledger/dledger-log.ts';
-import { type LightMessage, withLightQueueOffsets, withoutLightQueueOffsets } from './queues/light-queues.ts';
-import { looksTorn, type StoreParts } from './recovery/recovery.ts';
+import { type LightQueueMessage, withLightQueueOffsets, withoutLightQueueOffsets } from './queues/light-queues.ts';
+import { hasTornWritePattern, type StoreParts } from './recovery/recovery.ts';
 import type { AppendRefusal, AppendResult, StoreOptions } from './types.ts';
 
-/** The size of DLedger's entry buffers. A larger entry would stop the other members. */
+/**
+ * The maximum size of a DLedger entry, which is the size of DLedger's entry buffers. A larger entry would make the
+ * other members of the group stop.
+ */
 const entryBytesMax = 4194304;
-/** How far the records of a batch may exceed `maxMessageSize`: the slack in Apache RocketMQ's encoding buffer. */
+/**
+ * The number of bytes by which the records of a batch may exceed `maxMessageSize`. It equals the extra room in Apache
+ * RocketMQ's encoding buffer.
+ */
 const batchOverheadMax = 65536;
 
 /** Validates messages, appends them to the commit log and assigns their queue offsets. */
@@ -53,8 +59,9 @@ export class Appender {
     if (busy !== null) return busy;
     const isInner = isInnerBatch(message.sysFlag);
     const queue = queues.queue(topic, message.queueId, isInner);
-    // Clients can compute the offsets within an inner batch only if it is in a batch consume queue.
-    if (isInner && (!queue.isBatch || innerNumOf(message.sysFlag, message.properties) > innerNumMax))
+    // Refuse an inner batch that is too large, or whose queue is not a batch consume queue. Only in a batch consume
+    // queue can clients compute the offsets of its messages.
+    if (isInner && (!queue.isBatch || innerMessageCount(message.sysFlag, message.properties) > maxInnerBatchMessages))
       return 'MESSAGE_ILLEGAL';
     const takesQueueOffset = hasConsumeQueueEntry(message.sysFlag);
     const queueOffset = takesQueueOffset ? queue.nextOffset : 0;
@@ -70,15 +77,15 @@ export class Appender {
       return 'SERVICE_NOT_AVAILABLE';
     }
     if (size < 0) return refusalOfSize(size);
-    if (takesQueueOffset) queue.nextOffset += isInner ? innerNumOf(message.sysFlag, message.properties) : 1;
-    if (light !== null && !isInner) this.#passLight(light);
+    if (takesQueueOffset) queue.nextOffset += isInner ? innerMessageCount(message.sysFlag, message.properties) : 1;
+    if (light !== null && !isInner) this.#advanceLightQueueOffsets(light);
     this.#dledger?.appended(size);
     this.#placed();
     const endOffset = log.maxOffset;
     return { physicalOffset: endOffset - size, size, queueOffset, storeTimestamp, endOffset };
   }
 
-  #passLight({ queues: names }: LightMessage): void {
+  #advanceLightQueueOffsets({ queues: names }: LightQueueMessage): void {
     const { queues } = this.#parts;
     for (const name of names) queues.queue(queues.topic(name), 0).nextOffset++;
   }
@@ -99,7 +106,7 @@ export class Appender {
     const magic = recordMagic(first.topic, topic.bytes, this.#options.release);
     if (magic === null || !topic.isStorable) return 'MESSAGE_ILLEGAL';
     const bytesMax = this.#options.maxMessageSize + batchOverheadMax;
-    if (isBeyond(bytesMax, messages, topic.bytes)) return 'MESSAGE_ILLEGAL';
+    if (exceedsSize(bytesMax, messages, topic.bytes)) return 'MESSAGE_ILLEGAL';
     if (this.#dledger !== null) return this.#appendEach(this.#dledger, messages, topic.bytes);
     const queue = queues.queue(topic, first.queueId);
     const storeTimestamp = this.#clock.nowMs();
@@ -118,7 +125,10 @@ export class Appender {
     });
   }
 
-  /** With DLedger, each message of a batch becomes its own entry. All are validated before any is appended. */
+  /**
+   * Appends a batch to a DLedger log, where each message becomes a separate entry. All messages are validated before
+   * any is appended.
+   */
   #appendEach(
     dledger: DLedgerLog,
     messages: readonly MessageToStore[],
@@ -138,23 +148,23 @@ export class Appender {
   }
 
   #entryRefusal(dledger: DLedgerLog, message: MessageToStore, topic: Uint8Array, count: number): AppendRefusal | null {
-    const sizeMax = Math.min(entryBytesMax, this.#parts.log.segmentSize - blankSize);
-    if (isBeyond(sizeMax - entryHeaderBytes, [message], topic)) return 'UNKNOWN_ERROR';
+    const sizeMax = Math.min(entryBytesMax, this.#parts.log.segmentSize - blankMarkerBytes);
+    if (exceedsSize(sizeMax - entryHeaderBytes, [message], topic)) return 'UNKNOWN_ERROR';
     return dledger.next(count) === null ? null : 'OS_PAGE_CACHE_BUSY';
   }
 
   #refusalOf(message: MessageToStore): AppendRefusal | null {
-    if (message.properties.length > propertiesSizeMax) return 'PROPERTIES_SIZE_EXCEEDED';
-    if (looksTorn(message.properties)) return 'MESSAGE_ILLEGAL';
+    if (message.properties.length > maxPropertiesBytes) return 'PROPERTIES_SIZE_EXCEEDED';
+    if (hasTornWritePattern(message.properties)) return 'MESSAGE_ILLEGAL';
     return message.body.length > this.#options.maxMessageSize || message.queueId < 0 ? 'MESSAGE_ILLEGAL' : null;
   }
 }
 
 /**
- * Whether the records of these messages exceed `bytesMax` in total. Properties are measured only if the upper bound is
- * too large.
+ * Returns true if the records of these messages exceed `bytesMax` in total. A cheap upper bound is tried first, and the
+ * properties are measured exactly only if that bound exceeds the limit.
  */
-function isBeyond(bytesMax: number, messages: readonly MessageToStore[], topic: Uint8Array): boolean {
+function exceedsSize(bytesMax: number, messages: readonly MessageToStore[], topic: Uint8Array): boolean {
   let bound = 0;
   for (const message of messages) bound += recordSizeBound(message, topic);
   if (bound <= bytesMax) return false;
@@ -163,6 +173,6 @@ function isBeyond(bytesMax: number, messages: readonly MessageToStore[], topic: 
 }
 
 function refusalOfSize(size: number): AppendRefusal {
-  assert(size === propertiesTooLong || size === recordTooLong, `no refusal: ${size}`);
-  return size === propertiesTooLong ? 'PROPERTIES_SIZE_EXCEEDED' : 'MESSAGE_ILLEGAL';
+  assert(size === propertiesTooLongResult || size === recordTooLongResult, `no refusal: ${size}`);
+  return size === propertiesTooLongResult ? 'PROPERTIES_SIZE_EXCEEDED' : 'MESSAGE_ILLEGAL';
 }

@@ -8,7 +8,7 @@ import { ManualClock } from '../base/manual-clock.fixture.ts';
 import { StallableDisk } from '../base/stallable-disk.fixture.ts';
 import { CommitLog } from './commit-log/commit-log.ts';
 import { Flusher } from './commit-log/flusher.ts';
-import { logFolders } from './commit-log/log-folders.ts';
+import { parseLogFolders } from './commit-log/log-folders.ts';
 import { openStore } from './open.ts';
 import { crashCopyOf, testMessage, assertAppended, storeOptions, temporaryFolder } from './store.fixture.ts';
 
@@ -52,7 +52,7 @@ test('a truncation is durable before anything new is written', async (t) => {
 test('a flush that started before the log was reset does not count for the new data', async (t) => {
   const held = new StallableDisk();
   const segmentSize = 4096;
-  const log = new CommitLog(held.disk, logFolders(temporaryFolder(t), ''), segmentSize);
+  const log = new CommitLog(held.disk, parseLogFolders(temporaryFolder(t), ''), segmentSize);
   log.appendRaw(3 * segmentSize, Buffer.alloc(100, 1));
   log.write();
   held.held = true;

@@ -4,7 +4,7 @@ import { existsSync, mkdirSync, readFileSync, readdirSync, rmSync, statSync } fr
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { javaHashCode } from '../base/bytes.ts';
-import { hostText } from '../message/host.ts';
+import { formatHost } from '../message/host.ts';
 import { hostHex, offsetMsgId } from '../message/ids.ts';
 import { decodeProperties } from '../message/properties.ts';
 import { decodeRecord } from '../message/record.ts';
@@ -31,8 +31,8 @@ function describe(bytes: Buffer): Partial<ExpectedRecord> {
     sysFlag: record.sysFlag,
     bornTimestamp: record.bornTimestamp,
     storeTimestamp: record.storeTimestamp,
-    bornHost: hostText(record.bornHost),
-    storeHost: hostText(record.storeHost),
+    bornHost: formatHost(record.bornHost),
+    storeHost: formatHost(record.storeHost),
     reconsumeTimes: record.reconsumeTimes,
     preparedTransactionOffset: record.preparedTransactionOffset,
     bodyCRC: record.bodyCrc,

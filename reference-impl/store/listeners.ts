@@ -2,9 +2,9 @@
  * A list of change listeners that is not re-entrant: if a listener causes another change, all listeners run again
  * afterwards.
  */
-export class Listeners {
+export class ChangeListeners {
   readonly #all: (() => void)[] = [];
-  #telling = false;
+  #notifying = false;
   #again = false;
 
   add(listener: () => void): void {
@@ -13,15 +13,15 @@ export class Listeners {
 
   notify(): void {
     this.#again = true;
-    if (this.#telling) return;
-    this.#telling = true;
+    if (this.#notifying) return;
+    this.#notifying = true;
     try {
       while (this.#again) {
         this.#again = false;
         for (const listener of this.#all) listener();
       }
     } finally {
-      this.#telling = false;
+      this.#notifying = false;
     }
   }
 }

@@ -5,7 +5,7 @@ import type { StoreOptions } from './types.ts';
 
 const checkpointIntervalMs = 60_000;
 
-/** Starts the timers that bring a store's queues, checkpoint and log to the disk. */
+/** Starts the timers that periodically write a store's consume queues, take its checkpoint and flush its commit log. */
 export function startPeriodicWork(
   clock: Clock,
   options: StoreOptions,

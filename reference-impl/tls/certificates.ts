@@ -9,13 +9,13 @@ import type { TlsSettings } from './settings.ts';
 import { createCertificate } from './x509.ts';
 
 /** Returns the server's current certificate and key. The same object is returned until they change. */
-export type ServerCertificate = () => SecureContextOptions;
+export type ServerCertificateProvider = () => SecureContextOptions;
 
 /** Minimum interval between checks for changed files, as in Apache RocketMQ. */
-const lookMs = 500;
+const fileCheckIntervalMs = 500;
 
 /** Returns a provider of a self-signed certificate, which is generated on first use. */
-export function selfSignedCertificate(): ServerCertificate {
+export function selfSignedCertificateProvider(): ServerCertificateProvider {
   let made: SecureContextOptions | null = null;
   return () => {
     if (made !== null) return made;
@@ -25,17 +25,22 @@ export function selfSignedCertificate(): ServerCertificate {
 }
 
 /**
- * Returns a provider of the last valid certificate and key from the configured files. The provider throws TLS_ILLEGAL
- * if the files have never been valid. This function throws it too if no client could be served.
+ * Returns a function that provides the most recent valid certificate and key from the configured files. That function
+ * throws TLS_ILLEGAL if the files have never been valid. TLS_ILLEGAL is also thrown at once if the settings would let
+ * the server accept no client at all.
  */
-export function certificateFiles(settings: TlsSettings, log: Log, clock: Clock = systemClock): ServerCertificate {
+export function fileCertificateProvider(
+  settings: TlsSettings,
+  log: Log,
+  clock: Clock = systemClock,
+): ServerCertificateProvider {
   const { mode, server: files } = settings;
   requireKey(settings);
-  let fitting: SecureContextOptions | null = null;
+  let lastValid: SecureContextOptions | null = null;
   let failure: SwitchlabError | null = null;
   let stamp = '';
   let lookedMs = -Infinity;
-  const look = () => {
+  const reloadIfChanged = () => {
     lookedMs = clock.nowMs();
     const now = pemFilesFingerprint(files);
     if (now === stamp) return;
@@ -43,7 +48,7 @@ export function certificateFiles(settings: TlsSettings, log: Log, clock: Clock =
     try {
       const read = readPemFiles(files);
       nodeTls().createSecureContext(read);
-      fitting = read;
+      lastValid = read;
     } catch (thrown) {
       failure = new SwitchlabError('TLS_ILLEGAL', `Certificate of the server: ${errorText(thrown)}.`, {
         cause: thrown,
@@ -52,11 +57,11 @@ export function certificateFiles(settings: TlsSettings, log: Log, clock: Clock =
     }
   };
   const current = () => {
-    if (Math.abs(clock.nowMs() - lookedMs) >= lookMs) look();
-    if (fitting === null) throw failure!;
-    return fitting;
+    if (Math.abs(clock.nowMs() - lookedMs) >= fileCheckIntervalMs) reloadIfChanged();
+    if (lastValid === null) throw failure!;
+    return lastValid;
   };
-  look();
+  reloadIfChanged();
   if (mode === 'enforcing') current();
   return current;
 }

@@ -9,7 +9,7 @@ import type { TlsSettings } from './settings.ts';
  * Creates client-side TLS. The files are read for each connection, so a renewed certificate takes effect immediately.
  * The server's host name is not verified. Source: `NettyRemotingClient` and `TlsHelper` in 4.9.7 and 5.3.3.
  */
-export function clientTls({ testMode, client }: TlsSettings): ClientTls {
+export function createClientTls({ testMode, client }: TlsSettings): ClientTls {
   const options = (): ConnectionOptions =>
     testMode ? { rejectUnauthorized: false } : { ...readPemFiles(client), rejectUnauthorized: client.authServer };
   return {

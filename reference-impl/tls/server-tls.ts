@@ -2,7 +2,7 @@ import type { Socket } from 'node:net';
 import type { SecureContextOptions, Server, TLSSocket } from 'node:tls';
 import type { Log } from '../base/log.ts';
 import type { ServerTls } from '../remoting/types.ts';
-import { certificateFiles, selfSignedCertificate } from './certificates.ts';
+import { fileCertificateProvider, selfSignedCertificateProvider } from './certificates.ts';
 import { nodeTls } from './node-tls.ts';
 import type { TlsSettings } from './settings.ts';
 
@@ -10,20 +10,21 @@ const handshakeMs = 10_000;
 
 /**
  * Creates server-side TLS, or returns null if it is disabled. Changed certificate files apply to new connections only.
- * Throws TLS_ILLEGAL if no client could be served. Source: `NettyRemotingServer`, `TlsHelper` and `FileWatchService` in
- * 4.9.7 and 5.3.3.
+ * Throws TLS_ILLEGAL if the settings would let the server accept no client at all. Source: `NettyRemotingServer`,
+ * `TlsHelper` and `FileWatchService` in 4.9.7 and 5.3.3.
  */
-export function serverTls(settings: TlsSettings, log: Log): ServerTls | null {
+export function createServerTls(settings: TlsSettings, log: Log): ServerTls | null {
   const { mode, testMode, server: files } = settings;
   if (mode === 'disabled') return null;
-  const certificate = testMode ? selfSignedCertificate() : certificateFiles(settings, log);
+  const certificate = testMode ? selfSignedCertificateProvider() : fileCertificateProvider(settings, log);
   // In test mode a client certificate is optional, but one that is presented must be trusted by the system.
   const needs = testMode ? 'optional' : files.needClientAuth;
   const checks = testMode || files.authClient;
   let used: SecureContextOptions | null = null;
   const waiting = new Map<string, (secured: TLSSocket) => void>();
   let started: Server | undefined;
-  // This TLS server never listens. It is handed the sockets whose first byte starts a handshake.
+  // Creates the TLS server that performs handshakes. It never listens on a port: it is handed the sockets whose first
+  // byte starts a handshake.
   const start = (): Server => {
     const server = nodeTls().createServer({
       requestCert: needs !== 'none',

@@ -33,7 +33,7 @@ const modes: readonly TlsMode[] = ['disabled', 'permissive', 'enforcing'];
 const defaultFile = '/etc/rocketmq/tls.properties';
 
 /** These keys are accepted only as system properties, not from the file. */
-const ofProcess = new Set(['tls.server.mode', 'tls.enable', 'tls.config.file']);
+const systemPropertyOnlyKeys = new Set(['tls.server.mode', 'tls.enable', 'tls.config.file']);
 
 /**
  * Reads the settings from Java system properties and from the file in `tls.config.file`, which takes precedence. Throws
@@ -42,7 +42,9 @@ const ofProcess = new Set(['tls.server.mode', 'tls.enable', 'tls.config.file']);
 export function readTlsSettings(properties: JavaProperties, release: Release): TlsSettings {
   const file = properties.get('tls.config.file') ?? defaultFile;
   const lines = existsSync(file) ? readProperties(file) : [];
-  const inFile = new Map(lines.filter(({ key }) => !ofProcess.has(key)).map(({ key, value }) => [key, value]));
+  const inFile = new Map(
+    lines.filter(({ key }) => !systemPropertyOnlyKeys.has(key)).map(({ key, value }) => [key, value]),
+  );
   const text = (key: string) => inFile.get(`tls.${key}`) ?? properties.get(`tls.${key}`);
   const flag = (key: string, byDefault: boolean) => (text(key) ?? String(byDefault)).toLowerCase() === 'true';
   const files = (side: 'server' | 'client'): TlsFiles => ({
@@ -67,8 +69,8 @@ export function readTlsSettings(properties: JavaProperties, release: Release): T
 }
 
 /**
- * Whether a process uses TLS for outgoing connections. In release 4.9, only a broker derives this from its own server
- * mode.
+ * Returns true if a process uses TLS for outgoing connections. Unless `tls.enable` is set, it does so when its server
+ * mode is `enforcing`. In release 4.9, that rule applies only to brokers.
  */
 export function usesTlsAsClient({ release, enable, mode }: TlsSettings, isBroker: boolean): boolean {
   return enable ?? (mode === 'enforcing' && (isBroker || release === 'new'));

@@ -2,13 +2,13 @@ import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { TestContext } from 'node:test';
-import { directDial } from '../base/address.ts';
+import { directAddressBook } from '../base/address.ts';
 import { silentLog } from '../base/log.ts';
 import type { Release } from '../base/release.ts';
 import { createRemotingClient } from '../remoting/client.ts';
 import { createRemotingServer } from '../remoting/server.ts';
 import type { ClientTls } from '../remoting/types.ts';
-import { serverTls } from './server-tls.ts';
+import { createServerTls } from './server-tls.ts';
 import { readTlsSettings, type TlsSettings } from './settings.ts';
 import { createCertificate } from './x509.ts';
 
@@ -36,7 +36,7 @@ export function tlsSettings(properties: Readonly<Record<string, string>>, releas
 /** Starts a server that responds to request code 1, and returns its address. */
 export async function startTlsServer(t: TestContext, settings: TlsSettings): Promise<string> {
   const basis = { release: settings.release, log: silentLog, bindAddress: '127.0.0.1', port: 0 };
-  const server = createRemotingServer({ ...basis, tls: serverTls(settings, silentLog) });
+  const server = createRemotingServer({ ...basis, tls: createServerTls(settings, silentLog) });
   server.handle(1, () => ({ code: 0 }));
   await server.start();
   t.after(() => server.stop());
@@ -44,7 +44,7 @@ export async function startTlsServer(t: TestContext, settings: TlsSettings): Pro
 }
 
 export async function probeTlsServer(address: string, tls: ClientTls | null): Promise<'answer' | 'closed'> {
-  const client = createRemotingClient({ release: 'new', log: silentLog, addressBook: directDial, tls });
+  const client = createRemotingClient({ release: 'new', log: silentLog, addressBook: directAddressBook, tls });
   try {
     const { code } = await client.invoke(address, { code: 1 }, 10_000);
     return code === 0 ? 'answer' : 'closed';

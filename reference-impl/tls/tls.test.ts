@@ -9,9 +9,9 @@ import { javaProperties } from '../base/java-options.ts';
 import { silentLog } from '../base/log.ts';
 import type { Release } from '../base/release.ts';
 import type { ClientTls } from '../remoting/types.ts';
-import { certificateFiles } from './certificates.ts';
-import { clientTls } from './client-tls.ts';
-import { serverTls } from './server-tls.ts';
+import { fileCertificateProvider } from './certificates.ts';
+import { createClientTls } from './client-tls.ts';
+import { createServerTls } from './server-tls.ts';
 import { usesTlsAsClient, readTlsSettings } from './settings.ts';
 import { probeTlsServer, certificateFolder, startTlsServer, tlsSettings } from './tls.fixture.ts';
 
@@ -94,7 +94,7 @@ for (const [version, release] of [
 
 test('settings with which no client could connect are rejected at startup', () => {
   const start = (properties: Record<string, string>, release?: 'old') =>
-    serverTls(tlsSettings({ ...serverProperties, ...properties }, release), silentLog);
+    createServerTls(tlsSettings({ ...serverProperties, ...properties }, release), silentLog);
   assert.throws(() => start({ 'tls.server.keyPath': '' }), /tls\.server\.keyPath is missing/);
   const enforcing = { 'tls.server.mode': 'enforcing' };
   assert.throws(() => start({ ...enforcing, 'tls.server.keyPath': at('none.key') }), /none\.key/);
@@ -112,7 +112,7 @@ test('a renewed certificate is used for new connections, and a corrupt one is ig
     clock.advance(500);
   };
   copy('server');
-  const certificate = certificateFiles(tlsSettings({ ...serverProperties, ...files }), silentLog, clock);
+  const certificate = fileCertificateProvider(tlsSettings({ ...serverProperties, ...files }), silentLog, clock);
   const shown = () => String(certificate().cert);
   assert.equal(shown(), String(read('server.pem')));
   copy('client');
@@ -128,7 +128,7 @@ test("a TLS client presents its certificate and verifies the server's", async (t
   const mine = { 'tls.client.keyPath': at('client.key'), 'tls.client.certPath': at('client.pem') };
   const checks = { 'tls.client.authServer': 'true', 'tls.client.trustCertPath': at('authority.pem') };
   const client = (properties: Record<string, string>) =>
-    clientTls(tlsSettings({ 'tls.test.mode.enable': 'false', ...properties }));
+    createClientTls(tlsSettings({ 'tls.test.mode.enable': 'false', ...properties }));
   const address = await startTlsServer(t, tlsSettings({ ...required, 'tls.server.authClient': 'true' }));
   assert.equal(await probeTlsServer(address, client({ ...mine, ...checks })), 'answer');
   assert.equal(await probeTlsServer(address, client(checks)), 'closed');

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { defineStep, supportCodeLibraryBuilder } from '@cucumber/cucumber';
 import { moduleExtension } from '../../tools/base/paths/project-root.ts';
 import { formerSteps, translateFormerStep } from '../../tools/lab/settings/former-steps.ts';
-import { runAsDeclared, type StepFunction } from './declared-step.ts';
+import { runStepWithTraits, type StepFunction } from './declared-step.ts';
 import './params.ts';
 import type { SwitchlabWorld } from './world.ts';
 
@@ -21,7 +21,12 @@ async function runStep(world: SwitchlabWorld, sentence: string): Promise<void> {
   for (const { expression, unwrappedCode, options } of present) {
     const parameters = expression.match(sentence)?.map((argument) => argument.getValue(world));
     if (parameters === undefined) continue;
-    return void (await runAsDeclared(world, unwrappedCode as StepFunction, options.wrapperOptions ?? {}, parameters));
+    return void (await runStepWithTraits(
+      world,
+      unwrappedCode as StepFunction,
+      options.wrapperOptions ?? {},
+      parameters,
+    ));
   }
   throw new Error(`matrix/former-steps.yaml refers to the step "${sentence}", which does not exist.`);
 }

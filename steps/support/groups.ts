@@ -1,6 +1,6 @@
 import { awaitGroupOnline, awaitTraffic } from '../../tools/lab/assertions/roles/group.ts';
 import type { Topology } from '../../tools/lab/settings/topology.ts';
-import { explainNobodyToAsk, explainTakenDown } from '../../tools/lab/trial/taken-down.ts';
+import { explainTooFewRunning, explainTakenDown } from '../../tools/lab/trial/taken-down.ts';
 import type { Trial } from '../../tools/lab/trial/trial.ts';
 import type { SwitchlabWorld } from './world.ts';
 
@@ -8,7 +8,7 @@ const old = 'nameservers/old';
 const elected = 'brokers/controller-mode';
 
 /** Maps each `{group}` phrase to its files in `configs/topologies`. */
-export const groups: Readonly<Record<string, readonly string[]>> = {
+export const groupTopologies: Readonly<Record<string, readonly string[]>> = {
   'a group under one controller': ['nameservers/new-and-controller', elected],
   'a group under three controllers': ['nameservers/three-controllers', elected],
   '2 replicas under an embedded controller': ['nameservers/new-with-controller', elected],
@@ -35,14 +35,14 @@ export const groups: Readonly<Record<string, readonly string[]>> = {
 };
 
 /**
- * Like `awaitGroupOnline`, for a step that may follow faults. If they keep the group offline, that is the scenario's
- * mistake.
+ * Waits until the broker group is online, like `awaitGroupOnline`, in a step that may come after faults. If the
+ * scenario's own faults keep the group offline, the error reports a mistake in the scenario.
  */
 export async function requireGroupOnline(trial: Trial): Promise<void> {
   const faulty = trial.replicas.filter((replica) => trial.faults.open.includes(replica));
   const asked = trial.isElected ? (['namesrv', 'controller'] as const) : (['namesrv'] as const);
   await awaitGroupOnline(trial).catch((thrown: unknown) => {
-    throw explainNobodyToAsk(trial, asked, explainTakenDown(trial, faulty, thrown));
+    throw explainTooFewRunning(trial, asked, explainTakenDown(trial, faulty, thrown));
   });
 }
 

@@ -13,18 +13,18 @@ import { failureDetails, ProcessExit } from '../../tools/base/errors.ts';
 import { needsFailpoints } from '../../tools/lab/faults/failpoint-faults.ts';
 import { hasDiskFault } from '../../tools/lab/faults/faults.ts';
 import { fullDiskFailure, isFullDiskFailure } from '../../tools/lab/machine/full-disk.ts';
-import { asFarAsPossible } from '../../tools/lab/settings/step-traits.ts';
+import { asFarAsPossibleTag } from '../../tools/lab/settings/step-traits.ts';
 import { failureMediaType } from '../../tools/suite/report/types.ts';
 import { scenarioId, scenarioTags } from '../../tools/suite/report/scenarios/scenario-ids.ts';
-import { runAsDeclared, type StepFunction } from './declared-step.ts';
+import { runStepWithTraits, type StepFunction } from './declared-step.ts';
 import { endSimulation } from './host.ts';
-import type { Declaration } from './traits.ts';
+import type { StepDeclaration } from './traits.ts';
 import { isSafetyFailure } from '../../tools/lab/judge/checks.ts';
 
 // Every wait has its own deadline from the profile. This timeout only catches a step whose deadline fails to fire.
 setDefaultTimeout(60 * 60 * 1000);
 
-const isGenerated = ({ tags }: Pickle) => tags.some(({ name }) => name === asFarAsPossible);
+const isGenerated = ({ tags }: Pickle) => tags.some(({ name }) => name === asFarAsPossibleTag);
 
 Before(async function (this: SwitchlabWorld, { pickle, gherkinDocument }) {
   this.scenarioId = scenarioId(gherkinDocument, pickle);
@@ -38,7 +38,8 @@ Before(async function (this: SwitchlabWorld, { pickle, gherkinDocument }) {
 BeforeStep(async function (this: SwitchlabWorld, { pickle, pickleStep }) {
   this.beginStep(pickleStep.text, pickleStep.type === PickleStepType.ACTION && isGenerated(pickle));
   const position = pickle.steps.findIndex(({ id }) => id === pickleStep.id);
-  // The keyword * has no type of its own.
+  // Find the keyword that applies to this step. A step that begins with `*` has no type, and continues the last step
+  // that has one.
   const typed = pickle.steps.slice(0, position + 1).findLast(({ type }) => type !== PickleStepType.UNKNOWN);
   this.followsThen = typed?.type === PickleStepType.OUTCOME;
   this.laterSentences = pickle.steps.slice(position + 1).map(({ text }) => text);
@@ -47,20 +48,20 @@ BeforeStep(async function (this: SwitchlabWorld, { pickle, pickleStep }) {
 });
 
 setDefinitionFunctionWrapper(
-  (step: StepFunction, declaration: Declaration = {}): StepFunction =>
+  (step: StepFunction, declaration: StepDeclaration = {}): StepFunction =>
     async function (...parameters) {
-      // Cucumber wraps BeforeAll and AfterAll too, which have no world.
+      // Cucumber also applies this wrapper to BeforeAll and AfterAll hooks, which have no `World`. Run those unchanged.
       if (!(this instanceof World)) return await step.apply(this, parameters);
       if (this.optionalSteps.leavesOutStep()) return undefined;
       try {
-        const result = await runAsDeclared(this, step, declaration, parameters);
+        const result = await runStepWithTraits(this, step, declaration, parameters);
         if (this.failure === undefined && this.simulated?.failure) throw this.simulated.failure;
         return result;
       } catch (thrown) {
         const isViolation = isSafetyFailure(failureDetails(thrown)) && !(thrown instanceof ProcessExit);
-        const ofHost = fullDiskFailure(thrown) ?? (isViolation ? undefined : this.simulated?.failure);
-        if (ofHost === undefined && this.optionalSteps.skipsFailedStep(thrown)) return undefined;
-        const failure = ofHost ?? this.explainFailure(thrown);
+        const hostFailure = fullDiskFailure(thrown) ?? (isViolation ? undefined : this.simulated?.failure);
+        if (hostFailure === undefined && this.optionalSteps.skipsFailedStep(thrown)) return undefined;
+        const failure = hostFailure ?? this.explainFailure(thrown);
         this.failure ??= failure;
         // Attach the structured details, because Cucumber keeps only the class and message of an error.
         this.attach(JSON.stringify(failureDetails(failure)), failureMediaType);

@@ -1,16 +1,16 @@
 import { errorText } from '../../reference-impl/base/errors.ts';
 import { failureDetails, isLabBug, ProcessExit } from '../../tools/base/errors.ts';
-import { cutOffNote, recoveryCheckStep } from '../../tools/lab/actions/faults/recovery-check.ts';
-import { isLoss, isSafetyFailure, violationsIn } from '../../tools/lab/judge/checks.ts';
-import type { Observe } from '../../tools/lab/trial/trial.ts';
-import { skippedStep } from '../../tools/suite/report/types.ts';
+import { cutOffObservation, recoveryCheckStep } from '../../tools/lab/actions/faults/recovery-check.ts';
+import { isLoss, isSafetyFailure, violationsInFailure } from '../../tools/lab/judge/checks.ts';
+import type { RecordObservation } from '../../tools/lab/trial/trial.ts';
+import { skippedStepObservation } from '../../tools/suite/report/types.ts';
 
 /**
- * Decides which steps of a generated scenario are left out: those that cannot be carried out, and those for which the
- * time is up.
+ * Decides which steps of a generated scenario are skipped: steps that cannot be carried out, and steps that remain when
+ * the run's time limit is reached.
  */
 export class OptionalSteps {
-  readonly #observe: Observe;
+  readonly #observe: RecordObservation;
   readonly #cutOffMs: number;
   #sentence = '';
   #isOptional = false;
@@ -18,7 +18,7 @@ export class OptionalSteps {
   #isCutOff = false;
   #leavesOutStep = false;
 
-  constructor(observe: Observe, cutOffMs = Infinity) {
+  constructor(observe: RecordObservation, cutOffMs = Infinity) {
     this.#observe = observe;
     this.#cutOffMs = cutOffMs;
   }
@@ -28,14 +28,17 @@ export class OptionalSteps {
       this.#checks++;
       this.#isCutOff = Date.now() > this.#cutOffMs;
       if (this.#isCutOff)
-        this.#observe(cutOffNote, this.#checks, 'the time is up, so the remaining faults are left out');
+        this.#observe(cutOffObservation, this.#checks, 'the time is up, so the remaining faults are left out');
     }
     this.#leavesOutStep = this.#isCutOff && (isOptional || sentence === recoveryCheckStep);
     this.#sentence = sentence;
     this.#isOptional = isOptional;
   }
 
-  /** Whether the step that has just begun is left out. True only once, because the hooks after it must run. */
+  /**
+   * Returns true if the step that has just begun must be skipped. It returns true only once for each step, because the
+   * hooks that follow the step also call it, and they must run.
+   */
   leavesOutStep(): boolean {
     const isLeftOut = this.#leavesOutStep;
     this.#leavesOutStep = false;
@@ -43,14 +46,19 @@ export class OptionalSteps {
   }
 
   /**
-   * Records that an optional step failed, and returns true to skip it. Process exits, hung shutdowns, safety violations
-   * and lab defects are never skipped.
+   * Returns true, and records the failure, if the step that threw is optional and can be skipped. A step is never
+   * skipped after a process exit, a hung shutdown, a safety violation or a bug in the lab.
    */
   skipsFailedStep(thrown: unknown): boolean {
     if (!this.#isOptional || thrown instanceof ProcessExit || isLabBug(thrown)) return false;
     const details = failureDetails(thrown);
-    if (details.id === 'process-stops' || isSafetyFailure(details) || violationsIn(details).some(isLoss)) return false;
-    this.#observe(skippedStep, this.#sentence, `“${this.#sentence}” could not be carried out: ${errorText(thrown)}`);
+    if (details.id === 'process-stops' || isSafetyFailure(details) || violationsInFailure(details).some(isLoss))
+      return false;
+    this.#observe(
+      skippedStepObservation,
+      this.#sentence,
+      `“${this.#sentence}” could not be carried out: ${errorText(thrown)}`,
+    );
     return true;
   }
 }

@@ -1,9 +1,10 @@
 import { setParallelCanAssign } from '@cucumber/cucumber';
-import { mostlyWaits } from '../../tools/lab/settings/waiting.ts';
-import { settings } from './settings.ts';
+import { isMostlyWaitingScenario } from '../../tools/lab/settings/waiting.ts';
+import { runSettings } from './settings.ts';
 
-const { computing } = settings;
+const { computing } = runSettings;
 
 setParallelCanAssign(
-  (next, running) => mostlyWaits(next) || running.filter((pickle) => !mostlyWaits(pickle)).length < computing,
+  (next, running) =>
+    isMostlyWaitingScenario(next) || running.filter((pickle) => !isMostlyWaitingScenario(pickle)).length < computing,
 );

@@ -1,35 +1,46 @@
 import { defineParameterType } from '@cucumber/cucumber';
-import { idRequests, shrinkRequestSenders } from '../../tools/lab/actions/protocol/controller-requests.ts';
+import { brokerIdRequests, shrinkRequestSenders } from '../../tools/lab/actions/protocol/controller-requests.ts';
 import { awaitableEvents } from '../../tools/lab/actions/awaited-events.ts';
 import { operatorCommands } from '../../tools/lab/actions/operator-commands.ts';
 import { partitionShapes } from '../../tools/lab/actions/faults/partition.ts';
-import { directKinds } from '../../tools/lab/actions/clients/direct-kinds.ts';
+import { directMessageKinds } from '../../tools/lab/actions/clients/direct-kinds.ts';
 import { pendingGivenSteps, pendingThenSteps } from '../../tools/lab/actions/clients/pending-messages.ts';
-import { registrationMoments } from '../../tools/lab/actions/faults/registration.ts';
+import { registrationStages } from '../../tools/lab/actions/faults/registration.ts';
 import { recoveryVariants } from '../../tools/lab/actions/faults/recovery.ts';
-import { crossings, situations } from '../../tools/lab/actions/faults/hold-points.ts';
-import { damageText, storeDamages, storeParts } from '../../tools/lab/actions/faults/store-damage.ts';
+import { eventsDuringHold, failpointSituations } from '../../tools/lab/actions/faults/hold-points.ts';
+import { damageText, storeDamageCombinations, storeParts } from '../../tools/lab/actions/faults/store-damage.ts';
 import { failpoints } from '../../tools/lab/faults/failpoint.ts';
-import { groupHistories } from '../../tools/lab/actions/group-history.ts';
-import { periodicQuestions } from '../../tools/lab/assertions/controllers/recorded-requests.ts';
+import { groupEventSequences } from '../../tools/lab/actions/group-history.ts';
+import { periodicControllerRequests } from '../../tools/lab/assertions/controllers/recorded-requests.ts';
 import { serverStates } from '../../tools/lab/assertions/states.ts';
 import { failpointFaultNames } from '../../tools/lab/faults/failpoint-faults.ts';
 import { type FaultName, faultNames, faults, specialFaultNames } from '../../tools/lab/faults/faults.ts';
-import { formerValues } from '../../tools/lab/settings/former-steps.ts';
-import { areaExamples, areaPattern } from '../../tools/lab/trial/areas.ts';
+import { formerParameterValues } from '../../tools/lab/settings/former-steps.ts';
+import { hostOrSiteExamples, hostOrSitePattern } from '../../tools/lab/trial/areas.ts';
 import { pluralVerb } from '../../tools/lab/trial/plural.ts';
-import { countedWords, listedWords, serversByPosition, whoWords } from '../../tools/lab/trial/who.ts';
-import { upgradeActions } from '../../tools/lab/upgrade/scenarios/plan-phrases.ts';
+import {
+  countableServerKinds,
+  listedServerPhrases,
+  serversByPosition,
+  serverPhraseTexts,
+} from '../../tools/lab/trial/who.ts';
+import { upgradeActionPhrases } from '../../tools/lab/upgrade/scenarios/plan-phrases.ts';
 import type { SiteShape } from '../../tools/lab/upgrade/scenarios/cluster-site.ts';
 import { stockClientNames } from '../../tools/lab/stock-clients/stock-client.ts';
-import { groups } from './groups.ts';
+import { groupTopologies } from './groups.ts';
 
-const former = formerValues();
+const former = formerParameterValues();
 
-/** The values of each parameter type, as shown in the list of steps. Excludes the phrases of earlier versions. */
+/**
+ * Example values of each Cucumber parameter type, for the printed list of steps. Phrases from earlier versions of
+ * Switchlab are not included.
+ */
 export const parameterExamples = new Map<string, readonly string[]>();
 
-/** Defines a parameter type that matches the keys of `words`, and the phrases that earlier versions used for them. */
+/**
+ * Defines a Cucumber parameter type that matches the keys of `words`, and yields their values. It also matches the
+ * phrases that earlier versions of Switchlab used for those keys.
+ */
 function defineWords(name: string, words: Readonly<Record<string, unknown>>, shown = Object.keys(words)): void {
   parameterExamples.set(name, shown);
   const formerly = Object.keys(former).filter((text) => !(text in words) && Object.hasOwn(words, former[text]!));
@@ -46,48 +57,53 @@ function defineWords(name: string, words: Readonly<Record<string, unknown>>, sho
 const asWritten = (texts: readonly string[]) => Object.fromEntries(texts.map((text) => [text, text]));
 
 /** Adds the plural of each phrase: `are killed` for `is killed`. */
-function ofAnyNumber<T>(words: Readonly<Record<string, T>>): Record<string, T> {
+function withPlurals<T>(words: Readonly<Record<string, T>>): Record<string, T> {
   return { ...words, ...Object.fromEntries(Object.entries(words).map(([text, value]) => [pluralVerb(text), value])) };
 }
 
-const counted = countedWords.map((kind) => String.raw`\d+ ${kind}s?`);
+const counted = countableServerKinds.map((kind) => String.raw`\d+ ${kind}s?`);
 defineParameterType({
   name: 'who',
-  regexp: new RegExp([...whoWords, ...counted, areaPattern].sort((a, b) => b.length - a.length).join('|')),
+  regexp: new RegExp(
+    [...serverPhraseTexts, ...counted, hostOrSitePattern].sort((a, b) => b.length - a.length).join('|'),
+  ),
   transformer: (text: string) => text,
 });
-parameterExamples.set('who', listedWords);
-defineParameterType({ name: 'area', regexp: new RegExp(areaPattern), transformer: (text: string) => text });
-parameterExamples.set('area', areaExamples);
+parameterExamples.set('who', listedServerPhrases);
+defineParameterType({ name: 'area', regexp: new RegExp(hostOrSitePattern), transformer: (text: string) => text });
+parameterExamples.set('area', hostOrSiteExamples);
 defineWords('place', serversByPosition);
 
 const wordsOf = (names: readonly FaultName[]) => Object.fromEntries(names.map((name) => [faults[name].what, name]));
 const faultWords = wordsOf([...faultNames, ...specialFaultNames]);
 const failpointWords = wordsOf(failpointFaultNames);
 const oneFailpoint = Object.keys(failpointWords).slice(0, 4);
-defineWords('fault', ofAnyNumber({ ...faultWords, ...failpointWords }), [...Object.keys(faultWords), oneFailpoint[0]!]);
-defineWords('failpoint', ofAnyNumber(failpointWords), oneFailpoint);
+defineWords('fault', withPlurals({ ...faultWords, ...failpointWords }), [...Object.keys(faultWords), oneFailpoint[0]!]);
+defineWords('failpoint', withPlurals(failpointWords), oneFailpoint);
 const stateTexts = Object.values(serverStates).flatMap((rows) => Object.keys(rows));
 const stateWords = asWritten(stateTexts);
-defineWords('state', ofAnyNumber(stateWords), stateTexts);
+defineWords('state', withPlurals(stateWords), stateTexts);
 defineWords('way', recoveryVariants);
 defineWords('storePart', asWritten(storeParts));
-const inAnyOrder = storeDamages.flatMap((damages) => [damages, damages.toReversed()]);
+const inAnyOrder = storeDamageCombinations.flatMap((damages) => [damages, damages.toReversed()]);
 defineWords('damage', Object.fromEntries(inAnyOrder.map((damages) => [damageText(damages), damages])), [
   'its log missing',
   'its queues older and its checkpoint older',
 ]);
-defineWords('situation', Object.fromEntries(Object.entries(situations).map(([name, { text }]) => [text, name])));
+defineWords(
+  'situation',
+  Object.fromEntries(Object.entries(failpointSituations).map(([name, { text }]) => [text, name])),
+);
 defineWords('point', Object.fromEntries(failpoints.map((point) => [point.text, point])), [failpoints[0]!.text]);
-defineWords('crossing', Object.fromEntries(Object.entries(crossings).map(([name, text]) => [text, name])));
-defineWords('moment', asWritten(registrationMoments));
+defineWords('crossing', Object.fromEntries(Object.entries(eventsDuringHold).map(([name, text]) => [text, name])));
+defineWords('moment', asWritten(registrationStages));
 defineWords('event', asWritten(awaitableEvents));
 defineWords('shape', asWritten(Object.keys(partitionShapes)));
 
-defineWords('history', asWritten(Object.keys(groupHistories)));
-defineWords('question', periodicQuestions);
+defineWords('history', asWritten(Object.keys(groupEventSequences)));
+defineWords('question', periodicControllerRequests);
 
-defineWords('group', groups);
+defineWords('group', groupTopologies);
 defineWords('traffic', { ', with traffic': true, '': false });
 
 defineWords('nameservers', {
@@ -134,7 +150,7 @@ defineWords('mixedControllers', {
 defineWords('role', { NameServer: 'namesrv', controller: 'controller', broker: 'broker' });
 
 defineWords('sender', asWritten(Object.keys(shrinkRequestSenders)));
-defineWords('idRequest', asWritten(idRequests));
+defineWords('idRequest', asWritten(brokerIdRequests));
 defineWords('step', { 'stays the same': 0, 'is higher by one': 1 });
 defineWords('age', asWritten(['old', 'present']));
 defineWords('order', operatorCommands);
@@ -143,7 +159,7 @@ defineWords('recovery', {
   'goes on and loses no message': 'goes on',
   'finds the new master and loses no message': 'switches',
 });
-defineWords('messageKind', asWritten(Object.keys(directKinds)));
+defineWords('messageKind', asWritten(Object.keys(directMessageKinds)));
 defineWords('sendEnd', {
   'is acknowledged': 'SEND_OK',
   'is refused': 'refused',
@@ -199,15 +215,20 @@ defineParameterType({
   regexp: / on Apache \S+(?=,)|/,
   transformer: (text?: string) => (text ? text.replace(' on Apache ', 'apache:') : null),
 });
-defineWords('upgradeAction', asWritten(Object.keys(upgradeActions)));
+defineWords('upgradeAction', asWritten(Object.keys(upgradeActionPhrases)));
 defineWords('harm', { ' with its harmful steps': true, '': false });
 
 /** The shape of a cluster, such as `2 NameServers, 1 controller, 2 groups of 2 replicas`. */
 defineParameterType({
   name: 'site',
   regexp: /(\d+) NameServers?, (?:(\d+) controllers?, )?(\d+) groups? of (\d+) replicas?/,
-  transformer: (namesrvs: string, controllers: string | undefined, groups: string, replicas: string): SiteShape => {
-    const [first, second, third, fourth] = [namesrvs, controllers ?? '0', groups, replicas].map(Number);
+  transformer: (
+    namesrvs: string,
+    controllers: string | undefined,
+    groupTopologies: string,
+    replicas: string,
+  ): SiteShape => {
+    const [first, second, third, fourth] = [namesrvs, controllers ?? '0', groupTopologies, replicas].map(Number);
     return { namesrvs: first!, controllers: second!, groups: third!, replicas: fourth! };
   },
 });

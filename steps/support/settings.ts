@@ -1,17 +1,17 @@
-// The settings of the run. `conformance` passes its own. Under `cucumber-js` there are none, so this file does the
-// runner's setup.
+// The settings of this run. The `conformance` command passes them in the environment. When `cucumber-js` is run
+// directly there are none, so this file uses defaults and sets up the run itself.
 import path from 'node:path';
 import { threadId } from 'node:worker_threads';
 import { AfterAll, BeforeAll } from '@cucumber/cucumber';
 import { AsyncDisposableStack } from '../../tools/base/disposable-stack.ts';
 import { displayPath, resultsFolder } from '../../tools/base/paths/user-folder.ts';
-import { holdResults } from '../../tools/lab/machine/held-folder.ts';
-import { watchedScratch } from '../../tools/lab/machine/watcher.ts';
+import { lockResultFolder } from '../../tools/lab/machine/held-folder.ts';
+import { useWatchedScratchFolder } from '../../tools/lab/machine/watcher.ts';
 import { startLinkServer } from '../../tools/lab/network/link-server.ts';
 import { defaultRunSettings, type RunSettings, settingsFromEnv } from '../../tools/lab/settings/run-settings.ts';
 
 const given = settingsFromEnv();
-export const settings = given ?? standaloneSettings();
+export const runSettings = given ?? standaloneSettings();
 
 function standaloneSettings(): RunSettings {
   const time = new Date().toISOString().replaceAll(/[:.]/g, '-');
@@ -21,8 +21,8 @@ function standaloneSettings(): RunSettings {
   let toxiproxyUrl: string | null = null;
 
   BeforeAll(async () => {
-    resources.use(await watchedScratch());
-    resources.use(await holdResults(runFolder));
+    resources.use(await useWatchedScratchFolder());
+    resources.use(await lockResultFolder(runFolder));
     const linkServer = resources.use(await startLinkServer({ runFolder }));
     toxiproxyUrl = linkServer.url;
     console.error(`${linkServer.text} Logs and histories: ${displayPath(runFolder)}`);

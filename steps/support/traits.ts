@@ -1,18 +1,24 @@
 import { type FaultTrait, mergeTraits, prerequisites, type StepTraits } from '../../tools/lab/settings/step-traits.ts';
-import { kindOfServers, subjectOf } from '../../tools/lab/trial/who.ts';
+import { faultTargetKind, parseServerPhrase } from '../../tools/lab/trial/who.ts';
 
-/** The second argument of a step definition. */
+/**
+ * The options object that is passed to Cucumber as the second argument of a step definition. It carries the step's
+ * traits: what the step requires and what it does.
+ */
 export interface StepOption {
-  readonly wrapperOptions: Declaration;
+  readonly wrapperOptions: StepDeclaration;
 }
 
-export interface Declaration {
-  /** The traits that do not depend on the step's parameters. The list of steps shows these. */
+export interface StepDeclaration {
+  /** The traits that do not depend on the step's parameters. The printed list of steps shows only these. */
   readonly declared?: StepTraits;
   readonly traits?: (...parameters: never[]) => StepTraits;
 }
 
-/** A step option that declares the step's traits, together with those of other options. */
+/**
+ * Returns a step option that declares a step's traits (what it requires and what it does), merged with the traits of
+ * the `others` options.
+ */
 export function declares(declared: StepTraits, ...others: readonly StepOption[]): StepOption {
   const ofOthers = others.map(({ wrapperOptions }) => wrapperOptions.declared ?? {});
   return { wrapperOptions: { declared: mergeTraits(...ofOthers, declared) } };
@@ -23,15 +29,18 @@ export function allOf(...options: readonly StepOption[]): StepOption {
 }
 
 /**
- * Like `declares`, for traits that depend on the step's parameters.
- * @param of gets the step's parameters, followed by the folder of the feature file
+ * Returns a step option, like `declares`, for traits that depend on the step's parameters.
+ * @param of computes the traits from the step's parameters, followed by the folder of the feature file
  */
 export function traits(of: (...parameters: never[]) => StepTraits, ...others: readonly StepOption[]): StepOption {
   return { wrapperOptions: { ...allOf(...others).wrapperOptions, traits: of } };
 }
 
-/** The traits of a step with a `{word}` that has only some values. */
-export function oneOf(word: string, words: readonly string[]): StepTraits {
+/**
+ * Validates a step's `{word}` parameter. Returns traits that report a mistake in the scenario unless `word` is one of
+ * `words`.
+ */
+export function requireWordAmong(word: string, words: readonly string[]): StepTraits {
   return words.includes(word) ? {} : { mistake: `"${word}" is not one of ${words.join(', ')}.` };
 }
 
@@ -46,12 +55,15 @@ const givenByFaultOn: Readonly<Record<FaultTrait['on'], readonly string[]>> = {
   network: [disturbance],
 };
 
-export function faultOn(on: FaultTrait['on'], what: string): StepTraits {
+export function traitsOfFaultOnRole(on: FaultTrait['on'], what: string): StepTraits {
   return { faults: [{ on, what }], gives: givenByFaultOn[on] };
 }
 
-/** The traits of a step that replaces the master without a fault, so that there is no "old master" afterwards. */
-export function plannedElection(what: string): StepTraits {
+/**
+ * Returns the traits of a step that replaces the master without a fault. Later steps cannot refer to "the old master"
+ * after such a step.
+ */
+export function traitsOfPlannedElection(what: string): StepTraits {
   return { faults: [{ on: 'master', what }], gives: [disturbance] };
 }
 
@@ -59,16 +71,19 @@ export function plannedElection(what: string): StepTraits {
  * The traits of a step that injects the fault `what`.
  * @param whos the affected servers, as values of the step parameter `{who}`
  */
-export function faultOf(what: string, ...whos: readonly string[]): StepTraits {
+export function traitsOfFaultOnServers(what: string, ...whos: readonly string[]): StepTraits {
   return {
-    faults: whos.map((who) => ({ on: kindOfServers(who), what })),
+    faults: whos.map((who) => ({ on: faultTargetKind(who), what })),
     gives: whos.flatMap((who) => givenByFaultOn[widestTargetOf(who)]),
   };
 }
 
-/** Prerequisites count as met if they may be, so a replica of unknown role counts as the master. */
+/**
+ * Returns the kind of server to assume for `who` when working out which prerequisites a fault provides. A prerequisite
+ * counts as met if it might be met, so a replica of unknown role counts as the master.
+ */
 function widestTargetOf(who: string): FaultTrait['on'] {
-  const { kind } = subjectOf(who);
+  const { kind } = parseServerPhrase(who);
   if (kind === null) return 'area';
   return kind === 'slave' || kind === 'controller' || kind === 'namesrv' ? kind : 'master';
 }

@@ -1,10 +1,10 @@
 import type { ClusterPlan } from '../lab/cluster/plan.ts';
 import { SetupError } from '../base/errors.ts';
 import type { Role } from '../lab/settings/role.ts';
-import { checkKey, keyInFile } from '../lab/settings/server-keys.ts';
+import { whyKeyIsRefused, stripCustomKeyPrefix } from '../lab/settings/server-keys.ts';
 import { type Settings } from '../base/input/settings-file.ts';
 import type { StartRequest } from './operations.ts';
-import { serversNamed } from './server-names.ts';
+import { findServersByNameOrRole } from './server-names.ts';
 
 /** Throws `SetupError` if a setting in the request is not applied to any planned server with the requested value. */
 export function assertSettingsApplied({ servers, processes }: ClusterPlan, { config, configOf }: StartRequest): void {
@@ -20,17 +20,17 @@ export function assertSettingsApplied({ servers, processes }: ClusterPlan, { con
     );
   }
   for (const [name, settings] of Object.entries(configOf)) {
-    const [server] = serversNamed(servers, name);
+    const [server] = findServersByNameOrRole(servers, name);
     assertKeys(`configOf['${name}']`, server!.role, settings, [configured(server!.process)]);
   }
 }
 
 function assertKeys(where: string, role: Role, settings: Settings, configs: readonly Settings[]): void {
   for (const [key, value] of Object.entries(settings)) {
-    const refusal = checkKey(role, key);
+    const refusal = whyKeyIsRefused(role, key);
     if (refusal !== null) throw new SetupError(`${where}.${key}: ${refusal}`);
-    if (configs.some((config) => config[keyInFile(key)] === value)) continue;
-    const why = configs.some((config) => keyInFile(key) in config)
+    if (configs.some((config) => config[stripCustomKeyPrefix(key)] === value)) continue;
+    const why = configs.some((config) => stripCustomKeyPrefix(key) in config)
       ? 'it determines how the servers of the cluster find each other'
       : 'the release of these servers does not have it';
     throw new SetupError(`${where}.${key} cannot be set here: ${why}.`);

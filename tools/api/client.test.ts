@@ -4,7 +4,7 @@ import { deflateSync } from 'node:zlib';
 import { encodeProperties } from '../../reference-impl/message/properties.ts';
 import type { StoredMessage } from '../../reference-impl/message/types.ts';
 import { createClient } from './client.ts';
-import { receivedMessage } from './received-message.ts';
+import { toReceivedMessage } from './received-message.ts';
 
 const host = { ip: Uint8Array.of(127, 0, 0, 1), port: 10911 };
 const stored = { topic: 'Orders', queueId: 1, queueOffset: 2, physicalOffset: 3, storeTimestamp: 4, storeHost: host };
@@ -16,14 +16,14 @@ function record(body: Uint8Array, sysFlag: number, properties: Record<string, st
 test('a compressed body is decompressed, and an unsupported compression type is an error', () => {
   const body = Buffer.from('grüße');
   for (const sysFlag of [0x1, 0x301])
-    assert.equal(receivedMessage(record(deflateSync(body), sysFlag), 'a').text, 'grüße');
-  assert.equal(receivedMessage(record(body, 0), 'a').text, 'grüße');
-  assert.throws(() => receivedMessage(record(body, 0x101), 'a'), /queue 1 of Orders.*ZLIB/);
+    assert.equal(toReceivedMessage(record(deflateSync(body), sysFlag), 'a').text, 'grüße');
+  assert.equal(toReceivedMessage(record(body, 0), 'a').text, 'grüße');
+  assert.throws(() => toReceivedMessage(record(body, 0x101), 'a'), /queue 1 of Orders.*ZLIB/);
 });
 
 test("msgId is the producer's unique key, or else the offset message id", () => {
-  assert.equal(receivedMessage(record(Buffer.alloc(0), 0, { UNIQ_KEY: 'ID' }), 'a').msgId, 'ID');
-  assert.equal(receivedMessage(record(Buffer.alloc(0), 0), 'a').msgId, '7F00000100002A9F0000000000000003');
+  assert.equal(toReceivedMessage(record(Buffer.alloc(0), 0, { UNIQ_KEY: 'ID' }), 'a').msgId, 'ID');
+  assert.equal(toReceivedMessage(record(Buffer.alloc(0), 0), 'a').msgId, '7F00000100002A9F0000000000000003');
 });
 
 test('a client rejects invalid arguments before it connects', async () => {

@@ -6,12 +6,15 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { errorText } from '../../reference-impl/base/errors.ts';
 import { keepProcessAlive } from './keep-alive.ts';
-import type { Operations, IpcReply, IpcRequest } from './operations.ts';
+import type { ClusterOperations, IpcReply, IpcRequest } from './operations.ts';
 
-/** The child's entry point. It has this module's extension: .ts in a checkout, .js in the package. */
+/**
+ * The path of the child process's entry point. It has the same extension as this module: .ts in a checkout, and .js in
+ * the published package.
+ */
 const program = fileURLToPath(new URL(`./cluster-program${/\.\w+$/.exec(import.meta.url)![0]}`, import.meta.url));
 /** Environment variables that are meant for the user's process, and could disturb the child. */
-const notPassedOn = ['NODE_OPTIONS', 'NODE_V8_COVERAGE', 'NODE_TEST_CONTEXT'];
+const withheldEnvVariables = ['NODE_OPTIONS', 'NODE_V8_COVERAGE', 'NODE_TEST_CONTEXT'];
 const lastErrorsMax = 4_000;
 
 type Waiting = PromiseWithResolvers<unknown>;
@@ -25,10 +28,12 @@ export class ClusterProcess {
   #lastErrors = '';
   #requests = 0;
 
-  /** @param say receives a line for each event in the cluster */
+  /** @param say called with a line of text for each event in the cluster */
   constructor(say: (line: string) => unknown) {
     this.#say = say;
-    const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !notPassedOn.includes(name)));
+    const env = Object.fromEntries(
+      Object.entries(process.env).filter(([name]) => !withheldEnvVariables.includes(name)),
+    );
     this.#child = spawn(process.execPath, ['--disable-warning=ExperimentalWarning', program], {
       // In its own session, the child does not receive Ctrl-C. It exits when this process does.
       detached: true,
@@ -43,7 +48,7 @@ export class ClusterProcess {
         INIT_CWD: process.cwd(),
       },
     });
-    this.#child.on('message', (message) => this.#hear(message as IpcReply));
+    this.#child.on('message', (message) => this.#onReply(message as IpcReply));
     this.#child.stderr!.on('data', (chunk: Buffer) => {
       this.#lastErrors = (this.#lastErrors + chunk.toString()).slice(-lastErrorsMax);
     });
@@ -64,10 +69,10 @@ export class ClusterProcess {
     (this.#child.stderr as Socket).unref();
   }
 
-  async request<O extends keyof Operations>(
+  async request<O extends keyof ClusterOperations>(
     operation: O,
-    ...args: Parameters<Operations[O]>
-  ): Promise<Awaited<ReturnType<Operations[O]>>> {
+    ...args: Parameters<ClusterOperations[O]>
+  ): Promise<Awaited<ReturnType<ClusterOperations[O]>>> {
     const waiting = Promise.withResolvers<unknown>();
     const request: IpcRequest = { id: this.#requests++, operation, args };
     this.#child.send(request, (failed) => {
@@ -76,9 +81,9 @@ export class ClusterProcess {
     // Register only after `send`, which throws for a message that cannot be serialized.
     this.#waiting.set(request.id, waiting);
     try {
-      return (await keepProcessAlive(waiting.promise)) as Awaited<ReturnType<Operations[O]>>;
+      return (await keepProcessAlive(waiting.promise)) as Awaited<ReturnType<ClusterOperations[O]>>;
     } catch (thrown) {
-      // A new error gets the caller's stack trace.
+      // Wrap the failure in a new error, so that it has the caller's stack trace.
       throw new Error((thrown as Error).message, { cause: thrown });
     }
   }
@@ -98,7 +103,7 @@ export class ClusterProcess {
    * Passes a line to the user's `log`. If that throws, pending requests reject, since nothing else could catch the
    * error.
    */
-  async #tell(line: string): Promise<void> {
+  async #forwardLogLine(line: string): Promise<void> {
     try {
       await this.#say(line);
     } catch (thrown) {
@@ -106,8 +111,8 @@ export class ClusterProcess {
     }
   }
 
-  #hear(reply: IpcReply): void {
-    if ('line' in reply) return void this.#tell(reply.line);
+  #onReply(reply: IpcReply): void {
+    if ('line' in reply) return void this.#forwardLogLine(reply.line);
     const waiting = this.#waiting.get(reply.id);
     this.#waiting.delete(reply.id);
     if ('failure' in reply) waiting?.reject(new Error(reply.failure));

@@ -1,14 +1,15 @@
 // The child process that runs the cluster of one `startCluster` call. It exits, with all its servers, when its parent
 // does.
-import { watchedScratch } from '../lab/machine/watcher.ts';
+import { useWatchedScratchFolder } from '../lab/machine/watcher.ts';
 import { HostedCluster } from './hosted-cluster.ts';
 import type { IpcReply, IpcRequest } from './operations.ts';
 
-// Exiting kills the direct children at once. The watcher process kills any that remain.
+// Exit when the parent disconnects. Exiting kills this process's direct children at once, and the watcher process kills
+// any servers that remain.
 process.once('disconnect', () => process.exit());
 // The parent may have exited while this process was loading.
 if (!process.connected) process.exit();
-const scratch = await watchedScratch();
+const scratch = await useWatchedScratchFolder();
 let hosted: HostedCluster | null = null;
 
 async function perform({ operation, args }: IpcRequest): Promise<unknown> {

@@ -5,10 +5,10 @@ import type { BaseClientOptions } from '../../reference-impl/client/operator.ts'
 import type { MessageQueue } from '../../reference-impl/client/queues.ts';
 import { keepProcessAlive } from './keep-alive.ts';
 import { OffsetTracker, type OffsetTrackerOptions } from './offset-tracker.ts';
-import { receivedMessage } from './received-message.ts';
+import { toReceivedMessage } from './received-message.ts';
 import type { ConsumeOptions, ReceivedMessage } from './types.ts';
 
-export interface Consumption extends ConsumeOptions, OffsetTrackerOptions {
+export interface ConsumeLoopOptions extends ConsumeOptions, OffsetTrackerOptions {
   readonly client: BaseClientOptions;
   /** How long a queue may be unreadable before the loop gives up. */
   readonly timeoutMs: number;
@@ -18,26 +18,31 @@ export interface Consumption extends ConsumeOptions, OffsetTrackerOptions {
 
 /** The pause after a round of polls that returned no message. */
 const pauseMs = 50;
-/** The interval of route refreshes and of heartbeats, which announce the consumer group to a new master. */
+/**
+ * The interval, in ms, of route refreshes and of heartbeats. The heartbeats announce the consumer group to a new
+ * master.
+ */
 const pollNameServerInterval = 1_000;
 
 type Round = readonly (readonly [MessageQueue, PollResult])[];
 
 /** Yields every message of a topic until the loop exits. Offsets are committed after each batch and on exit. */
-export async function* consumeTopic(options: Consumption): AsyncGenerator<ReceivedMessage, undefined, undefined> {
+export async function* consumeTopic(
+  options: ConsumeLoopOptions,
+): AsyncGenerator<ReceivedMessage, undefined, undefined> {
   const { topic, group, client, closing, signal, idleMs = Number.POSITIVE_INFINITY, timeoutMs } = options;
   const intervals = { pollNameServerInterval, heartbeatBrokerInterval: pollNameServerInterval };
   const consumer = await keepProcessAlive(createConsumer({ ...client, ...intervals, consumerGroup: group, topic }));
   const progress = new OffsetTracker(options);
   let lastMessageMs = performance.now();
-  let lastWholeMs = performance.now();
+  let lastCompletePollMs = performance.now();
   try {
     while (!closing.aborted) {
       signal?.throwIfAborted();
       const { round, failure } = await keepProcessAlive(poll(consumer, topic, progress));
       for (const [queue, { address, messages, nextBeginOffset }] of round) {
         for (const message of messages) {
-          const received = receivedMessage(message, queue.brokerName);
+          const received = toReceivedMessage(message, queue.brokerName);
           progress.passed(queue, address, message.queueOffset + 1);
           yield received;
           signal?.throwIfAborted();
@@ -50,9 +55,9 @@ export async function* consumeTopic(options: Consumption): AsyncGenerator<Receiv
       }
       const nowMs = performance.now();
       // Time in which a queue is unreadable does not count as idle, because the queue may have more messages.
-      if (failure === null) lastWholeMs = nowMs;
+      if (failure === null) lastCompletePollMs = nowMs;
       else lastMessageMs = nowMs;
-      if (nowMs - lastWholeMs > timeoutMs)
+      if (nowMs - lastCompletePollMs > timeoutMs)
         throw new Error(`Topic ${topic} could not be read for ${timeoutMs / 1000} s: ${failure}`);
       if (round.some(([, { messages }]) => messages.length > 0)) continue;
       if (failure === null && nowMs - lastMessageMs >= idleMs) return;

@@ -1,7 +1,7 @@
 import { Cluster } from '../lab/cluster/cluster.ts';
-import { addressOf, type PlannedServer } from '../lab/cluster/plan-servers.ts';
+import { plannedAddress, type PlannedServer } from '../lab/cluster/plan-servers.ts';
 import { prepareTargets } from '../lab/cluster/prepare-targets.ts';
-import { faultNamed } from '../lab/faults/faults.ts';
+import { parseFaultName } from '../lab/faults/faults.ts';
 import { temporaryFolder } from '../lab/machine/folders.ts';
 import type { LabProcess } from '../lab/machine/processes.ts';
 import type { Link } from '../lab/network/link.ts';
@@ -9,30 +9,31 @@ import { startLinkServer } from '../lab/network/link-server.ts';
 import { AsyncDisposableStack } from '../base/disposable-stack.ts';
 import { SetupError } from '../base/errors.ts';
 import { until } from '../base/waiting/until.ts';
-import { type Profile, withAccessControlIf, readProfile } from '../lab/settings/profile.ts';
+import { type Profile, profileNameWithAccessControl, readProfile } from '../lab/settings/profile.ts';
 import { readTopology } from '../lab/settings/topology.ts';
 import { resolveTargets } from '../lab/targets/resolve-targets.ts';
 import { parseTargets } from '../lab/targets/targets.ts';
 import { assertSettingsApplied } from './applied-settings.ts';
-import type { Operations, StartedCluster, StartRequest } from './operations.ts';
-import { groupNamed, serversNamed } from './server-names.ts';
+import type { ClusterOperations, StartedCluster, StartRequest } from './operations.ts';
+import { resolveGroupName, findServersByNameOrRole } from './server-names.ts';
 import { realHost } from '../lab/host/real/real-host.ts';
 
 interface Parts {
   readonly cluster: Cluster;
   readonly profile: Profile;
-  /** Why links cannot be cut, or null if they can. */
+  /** The reason why this cluster's links cannot be cut, or null if they can be cut. */
   readonly uncut: string | null;
   readonly logFolder: string;
   readonly resources: AsyncDisposableStack;
 }
 
 /** The cluster of one `startCluster` call, inside the child process that runs it. */
-export class HostedCluster implements Omit<Operations, 'start'> {
+export class HostedCluster implements Omit<ClusterOperations, 'start'> {
   readonly #parts: Parts;
   readonly #say: (line: string) => void;
   /**
-   * The server that last got a fault as `master`. Clearing the fault of `master` refers to it, not to its successor.
+   * The name of the server that last received a fault under the name `master`. When that fault is cleared, `master`
+   * refers to this server and not to the new master.
    */
   #lostMaster: string | null = null;
 
@@ -46,7 +47,9 @@ export class HostedCluster implements Omit<Operations, 'start'> {
     const topology = readTopology(...request.topology);
     const guest = request.guest === null ? null : await resolveTargets(request.guest);
     const targets = parseTargets(await resolveTargets(request.target), guest);
-    const profile = readProfile(withAccessControlIf(request.profile ?? targets.defaultProfile, request.accessControl));
+    const profile = readProfile(
+      profileNameWithAccessControl(request.profile ?? targets.defaultProfile, request.accessControl),
+    );
     await using resources = new AsyncDisposableStack();
     const logFolder = request.logFolder ?? resources.use(await temporaryFolder()).path;
     const hasLinks = request.links ?? targets.all.every(({ dialling }) => dialling === 'address-book');
@@ -93,7 +96,7 @@ export class HostedCluster implements Omit<Operations, 'start'> {
         return {
           name: server.name,
           role: server.role,
-          address: addressOf(server),
+          address: plannedAddress(server),
           brokerName: server.member?.group.group ?? null,
         };
       }),
@@ -119,7 +122,7 @@ export class HostedCluster implements Omit<Operations, 'start'> {
 
   async master(brokerName: string | null): Promise<string> {
     const { cluster, profile } = this.#parts;
-    const group = groupNamed(cluster.plan.servers, brokerName);
+    const group = resolveGroupName(cluster.plan.servers, brokerName);
     const isRunning = (name: string) => cluster.process(name).state === 'running';
     const look = async () => (await cluster.observer.master(group)).name;
     return await until(`${group} has no running master`, look, isRunning, { deadlineMs: profile.deadlines.switch });
@@ -127,7 +130,7 @@ export class HostedCluster implements Omit<Operations, 'start'> {
 
   async syncStateSet(brokerName: string | null): Promise<string[]> {
     const { cluster, profile } = this.#parts;
-    const group = groupNamed(cluster.plan.servers, brokerName);
+    const group = resolveGroupName(cluster.plan.servers, brokerName);
     const replicas = cluster.replicas(group);
     if (replicas[0]!.member!.group.roles !== 'elected')
       throw new SetupError(`${group} has no SyncStateSet, because it is not in controller mode.`);
@@ -141,7 +144,7 @@ export class HostedCluster implements Omit<Operations, 'start'> {
 
   async hit(place: string, fault: string, brokerName: string | null): Promise<string> {
     const { cluster } = this.#parts;
-    const name = faultNamed(fault);
+    const name = parseFaultName(fault);
     const servers = await this.#serversAt(place, brokerName);
     const living = onePerProcess(servers).filter(({ process }) => isLiving(cluster.process(process)));
     await Promise.all(living.map((server) => cluster.hit(server, name)));
@@ -206,7 +209,8 @@ export class HostedCluster implements Omit<Operations, 'start'> {
     if (link.fault !== 'none') return;
     const isRunning = this.#parts.cluster.process(link.to).state === 'running';
     await link.blackhole().catch((thrown: unknown) => {
-      // The cut of a link to a stopped server cannot be verified, but it is in effect.
+      // Ignore the error if the server is not running. Cutting a link to a stopped server takes effect, but cannot be
+      // verified.
       if (isRunning) throw thrown;
     });
   }
@@ -215,7 +219,7 @@ export class HostedCluster implements Omit<Operations, 'start'> {
     const { cluster } = this.#parts;
     return place === 'master'
       ? [cluster.server(await this.master(brokerName))]
-      : place.split(';').flatMap((name) => serversNamed(cluster.plan.servers, name));
+      : place.split(';').flatMap((name) => findServersByNameOrRole(cluster.plan.servers, name));
   }
 }
 

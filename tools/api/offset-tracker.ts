@@ -3,8 +3,8 @@ import type { Operator } from '../../reference-impl/client/operator.ts';
 import type { MessageQueue } from '../../reference-impl/client/queues.ts';
 
 /**
- * A client's consume offsets, by group, topic and queue. A failover can lose the most recent commits, so the client
- * keeps its own offsets to avoid redeliveries, as the stock clients do.
+ * The consumer offsets that a client remembers, keyed by group, topic and queue. A failover can lose the most recently
+ * committed offsets, so the client keeps its own copy to avoid redeliveries, as Apache's clients do.
  */
 export type ConsumePositions = Map<string, number>;
 
@@ -15,7 +15,7 @@ export interface OffsetTrackerOptions {
   readonly group: string;
 }
 
-interface Untold {
+interface UncommittedOffset {
   readonly queueId: number;
   readonly address: string;
   readonly offset: number;
@@ -25,15 +25,15 @@ interface Untold {
 export class OffsetTracker {
   readonly #options: OffsetTrackerOptions;
   readonly #begun = new Set<string>();
-  readonly #untold = new Map<string, Untold>();
+  readonly #uncommitted = new Map<string, UncommittedOffset>();
 
   constructor(options: OffsetTrackerOptions) {
     this.#options = options;
   }
 
   /**
-   * Call this before polling a queue. The first time, it seeks to the client's own offset, which may be ahead of the
-   * broker's.
+   * Must be called before a queue is polled. The first call for a queue seeks to the offset that the client remembers,
+   * which may be ahead of the offset committed on the broker.
    */
   begin(consumer: Consumer, queue: MessageQueue): void {
     const name = this.#nameOf(queue);
@@ -42,21 +42,24 @@ export class OffsetTracker {
     this.#begun.add(name);
   }
 
-  /** Marks everything before `offset` as consumed. @param address the master that delivered the messages */
+  /**
+   * Marks everything before `offset` as consumed.
+   * @param address the master that delivered the messages
+   */
   passed(queue: MessageQueue, address: string, offset: number): void {
     const name = this.#nameOf(queue);
     this.#options.positions.set(name, offset);
-    this.#untold.set(name, { queueId: queue.queueId, address, offset });
+    this.#uncommitted.set(name, { queueId: queue.queueId, address, offset });
   }
 
   async commit(): Promise<void> {
     const { operator, topic, group: consumerGroup } = this.#options;
-    const told = [...this.#untold].map(async ([name, { queueId, address, offset }]) => {
+    const commits = [...this.#uncommitted].map(async ([name, { queueId, address, offset }]) => {
       await operator.commitOffset(address, { topic, consumerGroup, queueId, offset });
-      this.#untold.delete(name);
+      this.#uncommitted.delete(name);
     });
     // A failed commit is ignored. The queue's next batch commits again.
-    await Promise.allSettled(told);
+    await Promise.allSettled(commits);
   }
 
   #nameOf({ topic, brokerName, queueId }: MessageQueue): string {

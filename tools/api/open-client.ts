@@ -6,15 +6,15 @@ import { createOperator } from '../../reference-impl/client/operator.ts';
 import { keepProcessAlive } from './keep-alive.ts';
 import { consumeTopic } from './consume.ts';
 import {
-  abortSignal,
+  abortSignalSchema,
   assertValue,
-  optionsOf,
-  count,
-  milliseconds,
-  plain,
-  settings,
+  optionsSchema,
+  countSchema,
+  millisecondsSchema,
+  scalarSchema,
+  settingsSchema,
   describeValue,
-  text,
+  stringSchema,
 } from './options.ts';
 import type { ConsumePositions } from './offset-tracker.ts';
 import { Sender } from './send.ts';
@@ -22,16 +22,23 @@ import type { Client, ClientOptions, ConsumeOptions, Message, ReceivedMessage } 
 
 const sendTimeoutMsDefault = 30_000;
 
-const consumeOptions = optionsOf<ConsumeOptions>({ group: text, idleMs: milliseconds, signal: abortSignal });
-const topicOptions = optionsOf<{ queues: number }>({ queues: count });
+const consumeOptions = optionsSchema<ConsumeOptions>({
+  group: stringSchema,
+  idleMs: millisecondsSchema,
+  signal: abortSignalSchema,
+});
+const topicOptions = optionsSchema<{ queues: number }>({ queues: countSchema });
 const any = z.unknown();
-/** The fields of a received message are accepted too, so that it can be forwarded unchanged. */
-const messageFields = optionsOf<Message & ReceivedMessage>({
+/**
+ * The schema of a message to send. It also accepts the fields of a received message, so that a received message can be
+ * forwarded unchanged.
+ */
+const messageFields = optionsSchema<Message & ReceivedMessage>({
   body: any,
-  tags: plain,
-  keys: plain,
-  properties: settings,
-  queueId: count,
+  tags: scalarSchema,
+  keys: scalarSchema,
+  properties: settingsSchema,
+  queueId: countSchema,
   topic: any,
   text: any,
   msgId: any,
@@ -41,18 +48,18 @@ const messageFields = optionsOf<Message & ReceivedMessage>({
 });
 
 /** The client logs nothing. Problems are reported by the errors that calls throw. */
-const silent: Log = { debug() {}, info() {}, warn() {}, error() {}, child: () => silent };
+const silentLogger: Log = { debug() {}, info() {}, warn() {}, error() {}, child: () => silentLogger };
 
 /**
- * Creates a client that connects on first use. @param addressBook resolves the lab's announced addresses to listening
- * ones
+ * Creates a client that connects on first use.
+ * @param addressBook maps the addresses that the lab's servers announce to the addresses at which they listen
  */
 export function openClient({ namesrvAddr, sendTimeoutMs, account }: ClientOptions, addressBook: AddressBook): Client {
   const timeoutMs = sendTimeoutMs ?? sendTimeoutMsDefault;
   const client = {
     namesrvAddrs: addressesIn(namesrvAddr),
     release: 'new',
-    log: silent,
+    log: silentLogger,
     addressBook,
     unref: true,
     account,

@@ -14,7 +14,7 @@ export interface StartRequest {
   readonly config: NonNullable<StartClusterOptions['config']>;
   readonly configOf: Readonly<Record<string, Settings>>;
   readonly links: boolean | null;
-  /** An absolute path. */
+  /** The absolute path of the folder for logs, or null for a temporary folder. */
   readonly logFolder: string | null;
 }
 
@@ -24,18 +24,21 @@ export interface StartedCluster {
   /** Maps announced addresses to the addresses to connect to, where they differ. */
   readonly dials: Readonly<Record<string, string>>;
   readonly account: Account | null;
-  /** The time after which any fault has taken effect. */
+  /** How long to wait after injecting a fault until it has certainly taken effect. */
   readonly quietMs: number;
 }
 
-export interface Operations {
+export interface ClusterOperations {
   start(request: StartRequest): Promise<StartedCluster>;
   online(): Promise<void>;
   master(brokerName: string | null): Promise<string>;
   syncStateSet(brokerName: string | null): Promise<string[]>;
-  /** Injects a fault. Resolves with the affected servers' names, in the form that `mend` takes. */
+  /** Injects a fault. Resolves with the names of the affected servers, in the form that `mend` accepts. */
   hit(server: string, fault: string, brokerName: string | null): Promise<string>;
-  /** @param server null for all servers */
+  /**
+   * Clears a server's faults, and starts it if it is not running.
+   * @param server null for all servers
+   */
   mend(server: string | null): Promise<void>;
   resume(server: string): Promise<void>;
   cut(first: string, second: string): Promise<void>;
@@ -45,7 +48,7 @@ export interface Operations {
 
 export interface IpcRequest {
   readonly id: number;
-  readonly operation: keyof Operations;
+  readonly operation: keyof ClusterOperations;
   readonly args: readonly unknown[];
 }
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { assertValue, milliseconds, optionsOf, settings } from './options.ts';
+import { assertValue, millisecondsSchema, optionsSchema, settingsSchema } from './options.ts';
 import { createClient, startCluster } from './index.ts';
 
 test('startCluster rejects unknown or mistyped options and suggests the closest name', async () => {
@@ -33,7 +33,10 @@ test('options may be null, infinite timeouts or instances of classes', () => {
     readonly region = 'eu';
     readonly absent = undefined;
   }
-  const schema = optionsOf<{ idleMs: number; properties: object }>({ idleMs: milliseconds, properties: settings });
+  const schema = optionsSchema<{ idleMs: number; properties: object }>({
+    idleMs: millisecondsSchema,
+    properties: settingsSchema,
+  });
   assertValue('call', { idleMs: Number.POSITIVE_INFINITY, properties: new Properties() }, schema);
   assertValue('call', { idleMs: null, properties: undefined, unknown: undefined }, schema);
   assert.throws(() => assertValue('call', { idleMs: Number.NaN }, schema), /idleMs must be a time in ms, not NaN\./);

@@ -4,16 +4,22 @@ import { decodeProperties, PropertyName } from '../../reference-impl/message/pro
 import { type StoredMessage, SysFlag } from '../../reference-impl/message/types.ts';
 import type { ReceivedMessage } from './types.ts';
 
-/** Bits of sysFlag in which 5.x names how a body is compressed; 4.9 leaves them 0 and means zlib. */
+/**
+ * The bits of `sysFlag` in which 5.x records the compression type of a body. Release 4.9 leaves them 0, which means
+ * zlib.
+ */
 const compressionBits = 0x700;
-/** Zstandard needs Node 22.15 or later. No version of Node has LZ4. */
+/**
+ * The decompression function for each compression type. Zstandard needs Node 22.15 or later. LZ4 is missing, because no
+ * version of Node supports it.
+ */
 const decompressors: Readonly<Record<number, ((body: Uint8Array) => Buffer) | undefined>> = {
   0: zlib.inflateSync,
   0x200: zlib.zstdDecompressSync,
   0x300: zlib.inflateSync,
 };
 
-export function receivedMessage(record: StoredMessage, brokerName: string): ReceivedMessage {
+export function toReceivedMessage(record: StoredMessage, brokerName: string): ReceivedMessage {
   const properties = Object.fromEntries(decodeProperties(record.properties));
   const body = bodyOf(record);
   return {

@@ -1,23 +1,26 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { errorText, SwitchlabError } from '../../reference-impl/base/errors.ts';
 import type { Operator } from '../../reference-impl/client/operator.ts';
-import { brokerAddress, type MessageQueue, publishQueues } from '../../reference-impl/client/queues.ts';
+import { brokerAddressInRoute, type MessageQueue, writableQueues } from '../../reference-impl/client/queues.ts';
 import { refusalCode } from '../../reference-impl/client/refused.ts';
 import { MASTER_ID } from '../../reference-impl/remoting/bodies/broker-data.ts';
 import { ResponseCode } from '../../reference-impl/remoting/codes.ts';
 import type { Message, SendResult } from './types.ts';
 
-type Place = MessageQueue & { readonly address: string };
+type RoutedQueue = MessageQueue & { readonly address: string };
 
 const producerGroup = 'switchlab-client';
-/** The template topic of brokers with `autoCreateTopicEnable`. A topic that a send creates gets four of its queues. */
+/**
+ * The template topic of brokers with `autoCreateTopicEnable`. A topic that is created automatically by a send gets four
+ * queues.
+ */
 const defaultTopic = 'TBW102';
 const defaultTopicQueueNums = 4;
 const readAndWrite = 6;
-const againMs = 50;
+const retryDelayMs = 50;
 
 /** The retryable response codes, after which Apache's client tries another broker. */
-const passing: ReadonlySet<number | null> = new Set([
+const retryableCodes: ReadonlySet<number | null> = new Set([
   ResponseCode.SYSTEM_ERROR,
   ResponseCode.SYSTEM_BUSY,
   ResponseCode.SERVICE_NOT_AVAILABLE,
@@ -26,14 +29,14 @@ const passing: ReadonlySet<number | null> = new Set([
 ]);
 
 /** An error that a retry cannot fix. */
-class Final extends Error {}
+class NonRetryableError extends Error {}
 
 export class Sender {
   readonly #operator: Operator;
   readonly #timeoutMs: number;
   readonly #closing: AbortSignal;
   /** The cached queues of each topic. A failed attempt evicts the topic's entry. */
-  readonly #places = new Map<string, Promise<readonly Place[]>>();
+  readonly #queuesByTopic = new Map<string, Promise<readonly RoutedQueue[]>>();
   #turn = 0;
 
   constructor(operator: Operator, timeoutMs: number, closing: AbortSignal) {
@@ -50,12 +53,12 @@ export class Sender {
       keys: keys ?? undefined,
       body: typeof body === 'string' ? Buffer.from(body) : body,
     };
-    /** Retries keep the first attempt's id, so that consumers can detect duplicates. */
+    /** The message id of the first attempt. Retries reuse it, so that consumers can detect duplicates. */
     let msgId: string | undefined;
     return await this.#retry(
       `No master acknowledged the message to ${topic}`,
       async () => {
-        const place = this.#choose(topic, await this.#placesOf(topic), queueId);
+        const place = this.#choose(topic, await this.#queuesOf(topic), queueId);
         const sent = await this.#operator.send(place.address, producerGroup, place, message, msgId);
         msgId = sent.msgId;
         const { kind: sendStatus, code, remark, offsetMsgId, queueOffset, ...stored } = sent.outcome;
@@ -71,9 +74,11 @@ export class Sender {
           };
         }
         const text = `${place.address} responded with code ${code}: ${remark ?? 'no remark'}`;
-        throw passing.has(code) ? new Error(text) : new Final(`The message to ${topic} was refused: ${text}`);
+        throw retryableCodes.has(code)
+          ? new Error(text)
+          : new NonRetryableError(`The message to ${topic} was refused: ${text}`);
       },
-      () => this.#places.delete(topic),
+      () => this.#queuesByTopic.delete(topic),
     );
   }
 
@@ -87,18 +92,18 @@ export class Sender {
       await Promise.all(masters.map((master) => this.#operator.createTopic(master, config)));
       const places = await this.#routeOf(topicName, topicName);
       if (places.length !== masters.length * queues) throw new Error('its route has a different number of queues');
-      this.#places.set(topicName, Promise.resolve(places));
+      this.#queuesByTopic.set(topicName, Promise.resolve(places));
     });
   }
 
-  #placesOf(topic: string): Promise<readonly Place[]> {
-    const places = this.#places.get(topic) ?? this.#find(topic);
-    this.#places.set(topic, places);
+  #queuesOf(topic: string): Promise<readonly RoutedQueue[]> {
+    const places = this.#queuesByTopic.get(topic) ?? this.#find(topic);
+    this.#queuesByTopic.set(topic, places);
     return places;
   }
 
   /** The topic's queues or, if it does not exist, the queues on which a send can create it. */
-  async #find(topic: string): Promise<readonly Place[]> {
+  async #find(topic: string): Promise<readonly RoutedQueue[]> {
     try {
       return await this.#routeOf(topic, topic);
     } catch (thrown) {
@@ -108,18 +113,18 @@ export class Sender {
     return places.filter(({ queueId }) => queueId < defaultTopicQueueNums);
   }
 
-  async #routeOf(routed: string, topic: string): Promise<Place[]> {
+  async #routeOf(routed: string, topic: string): Promise<RoutedQueue[]> {
     const route = await this.#operator.topicRoute(routed);
-    return publishQueues(topic, route).map((queue) => {
-      return Object.assign(queue, { address: brokerAddress(route, queue.brokerName, MASTER_ID)! });
+    return writableQueues(topic, route).map((queue) => {
+      return Object.assign(queue, { address: brokerAddressInRoute(route, queue.brokerName, MASTER_ID)! });
     });
   }
 
-  #choose(topic: string, places: readonly Place[], queueId: number | undefined): Place {
+  #choose(topic: string, places: readonly RoutedQueue[], queueId: number | undefined): RoutedQueue {
     if (places.length === 0) throw new Error('no NameServer lists a master for it');
     const fitting = queueId === undefined ? places : places.filter((place) => place.queueId === queueId);
     if (fitting.length === 0)
-      throw new Final(
+      throw new NonRetryableError(
         `Topic ${topic} has no queue ${queueId}. Add queues with createTopic('${topic}', { queues: … }).`,
       );
     return fitting[this.#turn++ % fitting.length]!;
@@ -133,14 +138,14 @@ export class Sender {
         return await attempt();
       } catch (thrown) {
         failed?.();
-        if (thrown instanceof Final) throw new Error(thrown.message, { cause: thrown });
+        if (thrown instanceof NonRetryableError) throw new Error(thrown.message, { cause: thrown });
         if (thrown instanceof SwitchlabError && thrown.code === 'FRAME_TOO_LARGE') throw thrown;
         if (performance.now() > endMs)
           throw new Error(`${what} within ${this.#timeoutMs / 1000} s. Last attempt: ${errorText(thrown)}`, {
             cause: thrown,
           });
       }
-      await delay(againMs);
+      await delay(retryDelayMs);
     }
   }
 }

@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
-import { probe } from '../lab/machine/probe.ts';
+import { probeTcpAddress } from '../lab/machine/probe.ts';
 import { until } from '../base/waiting/until.ts';
 import { type Cluster, createClient, startCluster } from './index.ts';
 import { onlyInFullRun } from '../../reference-impl/base/full-run.fixture.ts';
@@ -13,7 +13,7 @@ const deadlineMs = 15_000;
 
 async function areGone(addresses: readonly string[]): Promise<void> {
   const look = async () =>
-    await Promise.all(addresses.map((address) => probe({ address, question: null, waitMs: 200 })));
+    await Promise.all(addresses.map((address) => probeTcpAddress({ address, question: null, waitMs: 200 })));
   await until('nobody listens', look, (seen) => seen.every(({ outcome }) => outcome === 'refused'), { deadlineMs });
 }
 

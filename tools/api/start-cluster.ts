@@ -1,41 +1,41 @@
 import path from 'node:path';
-import { addressBook } from '../../reference-impl/base/address.ts';
+import { createAddressBook } from '../../reference-impl/base/address.ts';
 import { ClusterProcess } from './cluster-process.ts';
 import { assertNodeVersion } from './node-version.ts';
 import { openClient } from './open-client.ts';
 import type { StartedCluster, StartRequest } from './operations.ts';
 import {
-  abortSignal,
+  abortSignalSchema,
   assertValue,
-  callbackLike,
-  mapping,
-  optionsOf,
-  settings,
+  callbackSchema,
+  recordSchema,
+  optionsSchema,
+  settingsSchema,
   describeValue,
-  text,
-  texts,
-  trueOrFalse,
+  stringSchema,
+  stringOrListSchema,
+  booleanSchema,
 } from './options.ts';
-import { survive } from './survive.ts';
+import { assertSurvivesFault } from './survive.ts';
 import type { Cluster, Server, StartClusterOptions } from './types.ts';
 
-const startOptions = optionsOf<StartClusterOptions>({
-  topology: texts,
-  target: text,
-  guest: text,
-  profile: text,
-  accessControl: trueOrFalse,
-  failpoints: trueOrFalse,
-  config: optionsOf<NonNullable<StartClusterOptions['config']>>({
-    namesrv: settings,
-    controller: settings,
-    broker: settings,
+const startOptions = optionsSchema<StartClusterOptions>({
+  topology: stringOrListSchema,
+  target: stringSchema,
+  guest: stringSchema,
+  profile: stringSchema,
+  accessControl: booleanSchema,
+  failpoints: booleanSchema,
+  config: optionsSchema<NonNullable<StartClusterOptions['config']>>({
+    namesrv: settingsSchema,
+    controller: settingsSchema,
+    broker: settingsSchema,
   }),
-  configOf: mapping(settings),
-  links: trueOrFalse,
-  logFolder: text,
-  log: callbackLike('console.log'),
-  signal: abortSignal,
+  configOf: recordSchema(settingsSchema),
+  links: booleanSchema,
+  logFolder: stringSchema,
+  log: callbackSchema('console.log'),
+  signal: abortSignalSchema,
 });
 
 /**
@@ -85,7 +85,7 @@ function clusterOf(running: ClusterProcess, { servers, logFolder, dials, account
       .map(({ address }) => address)
       .join(';');
   const namesrvAddr = addresses('namesrv');
-  const client = openClient({ namesrvAddr, account: account ?? undefined }, addressBook(dials));
+  const client = openClient({ namesrvAddr, account: account ?? undefined }, createAddressBook(dials));
   let stopping: Promise<void> | null = null;
 
   async function end(): Promise<void> {
@@ -97,11 +97,11 @@ function clusterOf(running: ClusterProcess, { servers, logFolder, dials, account
   const stop = () => (stopping ??= end());
 
   async function hit<Lost>(call: string, server: string, fault: string, brokerName?: string): Promise<Lost> {
-    assertValue('The fault', fault, text);
-    return (await running.request('hit', place(call, server), fault, brokerName ?? null)) as Lost;
+    assertValue('The fault', fault, stringSchema);
+    return (await running.request('hit', requireServerName(call, server), fault, brokerName ?? null)) as Lost;
   }
   const mend = async (call: string, server?: string) =>
-    await running.request('mend', server === undefined ? null : place(call, server));
+    await running.request('mend', server === undefined ? null : requireServerName(call, server));
 
   return {
     namesrvAddr,
@@ -121,19 +121,19 @@ function clusterOf(running: ClusterProcess, { servers, logFolder, dials, account
     kill: (server, brokerName) => hit('kill', server, 'killed', brokerName),
     start: (server) => mend('start', server),
     freeze: (server, brokerName) => hit('freeze', server, 'paused', brokerName),
-    resume: async (server) => await running.request('resume', place('resume', server)),
+    resume: async (server) => await running.request('resume', requireServerName('resume', server)),
     async cut(first, second) {
       if (second === undefined) throw new TypeError("cut takes two servers: cut('master', 'controller').");
-      await running.request('cut', place('cut', first), place('cut', second));
+      await running.request('cut', requireServerName('cut', first), requireServerName('cut', second));
     },
     heal: () => running.request('heal'),
-    survives: async (fault, options, work) => await survive(client, quietMs, fault, options, work),
+    survives: async (fault, options, work) => await assertSurvivesFault(client, quietMs, fault, options, work),
     stop,
     [Symbol.asyncDispose]: stop,
   };
 }
 
-function place(call: string, server: unknown): string {
+function requireServerName(call: string, server: unknown): string {
   if (typeof server === 'string' && server !== '') return server;
   throw new TypeError(`${call} takes the name of a server, 'master' or a role, not ${describeValue(server)}.`);
 }

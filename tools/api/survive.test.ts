@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { survive } from './survive.ts';
+import { assertSurvivesFault } from './survive.ts';
 import type { Messaging, ReceivedMessage, Work } from './types.ts';
 
 const soon = 500;
@@ -14,7 +14,7 @@ class Topic implements Pick<Messaging, 'consume'> {
 }
 
 async function survives(topic: Topic, fault: () => unknown, work: Work, withinMs = 10_000): Promise<number> {
-  return await survive(topic, 50, fault, { topic: 'Orders', withinMs }, work);
+  return await assertSurvivesFault(topic, 50, fault, { topic: 'Orders', withinMs }, work);
 }
 
 test('survives resolves with the longest pause if the work recovers in time', async () => {
@@ -117,7 +117,7 @@ test('survives rejects invalid arguments', async () => {
   ] as const;
   for (const [fault, wrong, message] of given)
     await assert.rejects(
-      survive(new Topic(), 0, fault as never, wrong as never, () => true),
+      assertSurvivesFault(new Topic(), 0, fault as never, wrong as never, () => true),
       message,
     );
 });

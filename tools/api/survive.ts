@@ -2,13 +2,13 @@ import { randomUUID } from 'node:crypto';
 import { setTimeout as delay } from 'node:timers/promises';
 import { errorText } from '../../reference-impl/base/errors.ts';
 import { within } from '../base/waiting/within.ts';
-import { assertValue, callbackLike, milliseconds, optionsOf, text } from './options.ts';
+import { assertValue, callbackSchema, millisecondsSchema, optionsSchema, stringSchema } from './options.ts';
 import type { Messaging, SurvivalOptions, Work } from './types.ts';
 
-const survivalOptions = optionsOf<SurvivalOptions>({ topic: text, withinMs: milliseconds });
+const survivalOptions = optionsSchema<SurvivalOptions>({ topic: stringSchema, withinMs: millisecondsSchema });
 /**
- * The consecutive successful calls that count as recovery. One is not enough: producers rotate over queues, and one of
- * several groups may still lack a master.
+ * The number of consecutive successful calls that count as recovery. A single success is not enough, because producers
+ * rotate over queues, and one of several broker groups may still lack a master.
  */
 const steadyCalls = 10;
 const pauseMs = 20;
@@ -16,27 +16,28 @@ const readingMs = 60_000;
 const shownMax = 3;
 const uuid = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/g;
 const unconfirmed = new Set<unknown>(['FLUSH_DISK_TIMEOUT', 'FLUSH_SLAVE_TIMEOUT', 'SLAVE_NOT_AVAILABLE']);
-const unended = 'a call has not returned';
+const callNotReturnedText = 'a call has not returned';
 
 /**
- * Throws unless the work continues through a fault and every message that it sent can be read afterwards.
- * @param quietMs the time after which any fault has taken effect
+ * Calls `work` repeatedly before and after injecting a fault. Throws unless the calls succeed again in time, and every
+ * message that a successful call sent can be read afterwards.
+ * @param quietMs how long to wait after the fault until it has certainly taken effect
  * @returns the longest time without a successful call, in ms
  */
-export async function survive(
+export async function assertSurvivesFault(
   client: Pick<Messaging, 'consume'>,
   quietMs: number,
   fault: () => unknown,
   options: SurvivalOptions,
   work: Work,
 ): Promise<number> {
-  assertValue('The fault', fault, callbackLike("() => cluster.kill('master')"));
+  assertValue('The fault', fault, callbackSchema("() => cluster.kill('master')"));
   assertValue('survives', options, survivalOptions);
   const { topic, withinMs } = options;
-  assertValue('topic', topic, text);
-  assertValue('withinMs', withinMs, milliseconds);
-  assertValue('The work', work, callbackLike('(id) => shop.order(id)'));
-  const calls = new Calls(work, withinMs);
+  assertValue('topic', topic, stringSchema);
+  assertValue('withinMs', withinMs, millisecondsSchema);
+  assertValue('The work', work, callbackSchema('(id) => shop.order(id)'));
+  const calls = new WorkLoop(work, withinMs);
   try {
     await calls.steady('before the fault');
     calls.longestMs = 0;
@@ -51,7 +52,7 @@ export async function survive(
 }
 
 /** Calls the work function repeatedly, one call at a time, until `end`. */
-class Calls {
+class WorkLoop {
   readonly done: string[] = [];
   longestMs = 0;
   readonly #work: Work;
@@ -59,7 +60,7 @@ class Calls {
   readonly #ending = new AbortController();
   #lastMs = performance.now();
   #inARow = 0;
-  #failure = unended;
+  #failure = callNotReturnedText;
 
   constructor(work: Work, withinMs: number) {
     this.#work = work;
@@ -67,7 +68,10 @@ class Calls {
     void this.#run();
   }
 
-  /** Resolves after `steadyCalls` consecutive successes from now on. Throws if they do not come in time. */
+  /**
+   * Resolves after the next `steadyCalls` consecutive successful calls. Throws if the calls do not succeed within the
+   * time limit.
+   */
   async steady(when: string): Promise<void> {
     const endMs = performance.now() + this.#withinMs;
     this.#inARow = 0;
@@ -92,7 +96,7 @@ class Calls {
         assertOk(await within(this.#begin(id), Infinity, signal));
         this.done.push(id);
         this.#inARow++;
-        this.#failure = unended;
+        this.#failure = callNotReturnedText;
         const nowMs = performance.now();
         this.longestMs = Math.max(this.longestMs, nowMs - this.#lastMs);
         this.#lastMs = nowMs;
@@ -110,7 +114,10 @@ class Calls {
   }
 }
 
-/** `fetch` does not throw on an HTTP error status, nor `send` on a message that was not flushed or replicated. */
+/**
+ * Throws if the result of the work function reports a failure. This is needed because `fetch` does not throw on an HTTP
+ * error status, and `send` does not throw for a message that was not flushed or replicated.
+ */
 function assertOk(answer: unknown): void {
   const { ok, status, sendStatus } = Object(answer) as Readonly<Record<string, unknown>>;
   if (ok === false) throw new Error(`the response has status ${String(status)}`);

@@ -3,7 +3,7 @@ import { globSync, readFileSync } from 'node:fs';
 import { execa } from 'execa';
 import { Inconclusive } from './errors.ts';
 import { projectRoot } from './paths/project-root.ts';
-import { forbidsRetry, type RetriedReport } from './retry-rule.ts';
+import { isRetryForbidden, type RetryRelevantReport } from './retry-rule.ts';
 
 interface CommandOptions {
   readonly cwd?: string;
@@ -46,7 +46,7 @@ export function startProgram(program: string, args: readonly string[], options: 
     if (crashSignals.has(signal) || ((exitCode === 1 || exitCode === 2) && crashOutput.test(stderr)))
       throw new Error(`${escapedCommand} crashed:\n${all}`);
     if (exitCode !== 2 || expectsInconclusive) return ended;
-    const Failure = reportsNamedIn(all, [cwd, env?.INIT_CWD ?? process.env.INIT_CWD ?? cwd]).some(forbidsRetry)
+    const Failure = reportsNamedIn(all, [cwd, env?.INIT_CWD ?? process.env.INIT_CWD ?? cwd]).some(isRetryForbidden)
       ? Error
       : Inconclusive;
     throw new Failure(`${escapedCommand} exited with 2:\n${all}`);
@@ -64,8 +64,8 @@ export function startProgram(program: string, args: readonly string[], options: 
 }
 
 /** The reports at or below each page whose path a command printed, relative to one of these folders. */
-function reportsNamedIn(output: string, folders: readonly string[]): RetriedReport[] {
+function reportsNamedIn(output: string, folders: readonly string[]): RetryRelevantReport[] {
   const pages = output.match(/\S+\/(?:report|matrix)\.html/g) ?? [];
   const patterns = pages.flatMap((page) => folders.map((folder) => path.resolve(folder, page, '../**/report.json')));
-  return globSync(patterns).map((file) => JSON.parse(readFileSync(file, 'utf8')) as RetriedReport);
+  return globSync(patterns).map((file) => JSON.parse(readFileSync(file, 'utf8')) as RetryRelevantReport);
 }

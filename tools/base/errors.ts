@@ -29,8 +29,8 @@ export function failureDetails(thrown: unknown): FailureDetails {
 }
 
 /**
- * Whether an exception comes from a bug in the lab's own code, which says nothing about the target. System errors are
- * not bugs: they have a `code`, and `fetch` reports them as the cause of a `TypeError`.
+ * Returns true if an exception comes from a bug in the lab's own code, and so says nothing about the servers under
+ * test. System errors are not bugs. They have a `code`, and `fetch` reports them as the cause of a `TypeError`.
  */
 export function isLabBug(thrown: unknown): boolean {
   if (thrown instanceof AssertionFailure || !(thrown instanceof Error)) return true;
@@ -64,7 +64,8 @@ export class ProcessExit extends LabError {
 }
 
 /**
- * The target's response lacks something, such as a master or a group. A wait polls again; anywhere else the step fails.
+ * A response from the servers under test lacks something, such as a master or a broker group. If this is thrown while a
+ * step waits for a condition, the wait polls again. Anywhere else, the step fails.
  */
 export class NotYet extends FailedAssertion {
   override name = 'NotYet';
@@ -74,7 +75,7 @@ export class NotYet extends FailedAssertion {
   }
 }
 
-/** The steps of a feature do not fit together: one needs what no earlier step has done. Exit code 3. */
+/** The scenario is invalid, because a step needs something that no earlier step has done. Exit code 3. */
 export class ScenarioError extends LabError {
   override name = 'ScenarioError';
   protected override get defaultKind() {
@@ -83,16 +84,17 @@ export class ScenarioError extends LabError {
 }
 
 /**
- * The lab could not carry out the step: a fault had no effect, or a tool broke. This says nothing about the target.
- * Exit code 2.
+ * The lab could not carry out a step, because a fault had no effect or a tool broke. This says nothing about the
+ * servers under test. Exit code 2.
  */
 export class Inconclusive extends LabError {
   override name = 'Inconclusive';
 }
 
 /**
- * The scenario needs what the target lacks, according to `supports` of its target file or the release that introduced
- * the requirement. Or this machine cannot run a client that the scenario needs. The scenario neither passes nor fails.
+ * The scenario cannot run here, so it neither passes nor fails. Either it needs a feature that the target lacks, or
+ * this machine cannot run a client that it needs. A target's features are known from `supports` in its target file, or
+ * from the release that introduced each feature.
  */
 export class Unsupported extends LabError {
   override name = 'Unsupported';
@@ -106,12 +108,15 @@ export class SetupError extends LabError {
   override name = 'SetupError';
 }
 
-/** A run cannot start because of its releases. The same command works with another release. */
-export class UnfitRelease extends SetupError {}
+/**
+ * A run cannot start with the RocketMQ releases that were chosen for it. The same command would work with another
+ * release.
+ */
+export class UnsuitableReleaseError extends SetupError {}
 
 /**
- * A user's client program does not start, or breaks the protocol. Like a mistake in a feature, this says nothing about
- * the target.
+ * A user's client program does not start, or violates its protocol with Switchlab. Like a mistake in a scenario, this
+ * says nothing about the servers under test.
  */
 export class ProgramError extends ScenarioError {
   override name = 'ProgramError';

@@ -6,27 +6,30 @@ export const failureKinds = [
   'timeout',
   /** A condition that had to stay true became false. */
   'lapse',
-  /** A single check failed, or the target's response made it impossible. */
+  /** A one-time check failed, or could not be made because of the response of the servers under test. */
   'assertion',
-  /** A checker found violated invariants in the history. */
+  /** A checker found violated invariants in the recorded history of the scenario. */
   'violation',
   'process-exit',
   /** The master changed although no step asked for it. */
   'failover',
-  /** The steps of the feature do not fit together. */
+  /** The scenario is invalid, because its steps do not fit together. */
   'invalid-scenario',
-  /** Anything else: a refused request, an unsupported scenario, a fault of the lab. */
+  /** Any other failure, such as a refused request, an unsupported scenario or an error in the lab itself. */
   'error',
 ] as const;
 
 /** Values that distinguish failures of the same check, such as the name of a process. */
 export type FailureFields = Readonly<Record<string, string>>;
 
-export interface FailedWait {
+export interface FailedWaitDetails {
   readonly condition: string;
-  /** The deadline on an idle machine or, for a lapse, how long the condition had to hold. */
+  /**
+   * The wait's deadline on an idle machine. For a failure of kind `lapse`, this is instead how long the condition had
+   * to stay true.
+   */
   readonly deadlineMs: number;
-  /** Absent in old reports. */
+  /** How long the wait actually lasted. Absent in old reports. */
   readonly waitedMs?: number;
   /** What the last poll returned or threw, possibly truncated. */
   readonly last: string;
@@ -35,16 +38,23 @@ export interface FailedWait {
 
 export interface ViolatedInvariant {
   readonly check: string;
-  /** Distinguishes the violations of one check, where known issues need that. */
+  /**
+   * Identifies which kind of violation the check found. It is set only where a known issue must distinguish between
+   * them.
+   */
   readonly id?: string;
   readonly fields?: FailureFields;
-  /** The check is a safety check, but this violation is not certain, or the settings allow it under unusual timing. */
-  readonly dependsOnTiming?: true;
   /**
-   * The check has a deadline, but messages that were due later arrived long ago, so load cannot explain this violation.
+   * Set if the violation may be caused by timing, although the check is a safety check. Either the violation is not
+   * certain, or the settings allow it under unusual timing.
    */
+  readonly dependsOnTiming?: true;
+  /** Set if machine load cannot explain a missed deadline, because messages that were due later arrived long ago. */
   readonly isOvertaken?: true;
-  /** Where and when the affected messages were stored, if the violation is about messages of the ledger. */
+  /**
+   * Where and when the affected messages were stored. It is set only if the violation is about messages in the ledger,
+   * the lab's record of what its producers sent.
+   */
   readonly origins?: readonly MessageOrigin[];
   /** For messages that were delivered too early: the times of the first and the last delivery. */
   readonly deliveredMs?: readonly [first: number, last: number];
@@ -54,38 +64,57 @@ export interface ViolatedInvariant {
   readonly keys?: readonly string[];
 }
 
-/** What distinguishes the ways in which a message can be lost. Known issues name those that their mechanism implies. */
+/**
+ * The traits that distinguish the ways in which a message can be lost. Each known issue lists the traits that its
+ * mechanism implies.
+ */
 export const lossTraitNames = [
-  /** The master's commit log has it, so only its queue entry is missing. */
+  /** The lost message is in the master's commit log, so only its consume queue entry is missing. */
   'in-log',
-  /** Nothing survives that its broker stored later in that term, as after a truncation. */
+  /**
+   * Everything that the same broker stored after the lost message, in the same term as master, is also lost. This is
+   * what a truncation causes.
+   */
   'tail',
-  /** In its queue, the surviving messages of that term are all before it, or all after it. */
+  /**
+   * In the lost message's queue, the surviving messages from the same master's term are either all before it or all
+   * after it.
+   */
   'edge',
   /**
-   * It was acknowledged during a fault, and the next master was in the controllers' SyncStateSet from then until its
-   * election.
+   * The lost message was acknowledged during a fault, and the next master was in the controllers' SyncStateSet from
+   * then until its election.
    */
   'successor-in-sync',
-  /** The next master was allowed to lack it, and an in-sync replica truncated its copy. */
+  /**
+   * The next master was allowed to lack the lost message, and an in-sync replica then truncated its own copy of the
+   * message.
+   */
   'copy-discarded',
-  /** Another broker became master after its acknowledgement. */
+  /** Another broker became master after the lost message was acknowledged. */
   'former-master',
-  /** The master serves no acknowledged message of its queue. */
+  /** The master serves none of the acknowledged messages of the lost message's queue. */
   'empty-queue',
-  /** The master served it after the last fault and election, so none of those lost it. */
+  /**
+   * The master still served the lost message after the last fault and election, so no fault or election caused the
+   * loss.
+   */
   'outlived-faults',
 ] as const;
 export type LossTrait = (typeof lossTraitNames)[number];
 
 /**
- * Messages that one broker stored during one term as master. Times are those of its responses, in ms since the epoch.
+ * A set of messages that one broker stored during one term as master. The times are those of the broker's responses, in
+ * ms since the epoch.
  */
 export interface MessageOrigin {
   readonly broker: string;
   readonly fromMs: number;
   readonly untilMs: number;
-  /** What the broker ran then: an Apache release, or the name of another target. Absent in old reports. */
+  /**
+   * The software that the broker ran at the time: an Apache release, or the name of another target. Absent in old
+   * reports.
+   */
   readonly release?: string;
   /** The broker id of the next master, if there was one. */
   readonly successorId?: number;
@@ -105,36 +134,54 @@ export interface Failover {
 
 export interface SingleFailure {
   readonly kind: (typeof failureKinds)[number];
-  /** The error's message, without its class, stack, audit phase or preceding failover. */
+  /**
+   * The error's message alone. It does not include the error's class or stack, the phase of the audit, or a preceding
+   * failover.
+   */
   readonly message: string;
   /** Stable name of the wait or assertion. Required where a known issue refers to it. */
   readonly id?: string;
-  /** The clause after "Expected that". Default: the condition of the wait, or the text of the step. */
+  /**
+   * What was expected, worded to follow "Expected that" in a report. Default: the condition of the wait, or the text of
+   * the step.
+   */
   readonly expected?: string;
-  /** The clause after "but". Default: the last poll of the wait, or the message. */
+  /**
+   * What was observed instead, worded to follow "but" in a report. Default: the result of the wait's last poll, or the
+   * error's message.
+   */
   readonly seen?: string;
   readonly fields?: FailureFields;
-  readonly wait?: FailedWait;
-  /** For the wait for deliveries: the keys of all messages that had not arrived. */
+  readonly wait?: FailedWaitDetails;
+  /** The keys of all messages that had not arrived, if the failure is a timeout in waiting for deliveries. */
   readonly undelivered?: readonly string[];
   readonly violations?: readonly ViolatedInvariant[];
-  /** In older results, a safety assertion failed. A violation has the class of its check instead. */
+  /**
+   * Set only in older results, where it means that a safety assertion failed. For a violated invariant, the class of
+   * its check gives that information instead.
+   */
   readonly safety?: true;
-  /** An assertion or lapse that a late server or message can cause, so that overload excuses it. */
+  /**
+   * Set for an `assertion` or `lapse` failure that a slow server or a delayed message can cause. An overloaded machine
+   * may then be the cause instead of a bug.
+   */
   readonly isLate?: true;
-  /** What was measured, if the machine was busy: `the machine was busy: …`. */
+  /** A description of the measured load, if the machine was busy: `the machine was busy: …`. */
   readonly busy?: string;
-  /** What the final audit was doing: `all servers restart`. */
+  /** The phase of the final audit in which the failure occurred, such as `all servers restart`. */
   readonly phase?: string;
-  /** The unexpected failover that is the failure, or preceded it. */
+  /** The unexpected failover that either is the failure or preceded it. */
   readonly failover?: Failover;
 }
 
 export interface FailureDetails extends SingleFailure {
-  /** What the step itself reported, if an earlier violation is the cause. */
+  /**
+   * The failure that the step itself reported, if it was only a consequence of the earlier violation that this object
+   * describes.
+   */
   readonly consequence?: SingleFailure;
 }
 
-export function failoverText({ from, to, epoch }: Failover): string {
+export function describeFailover({ from, to, epoch }: Failover): string {
   return `an unexpected failover: ${to} took over from ${from} in epoch ${epoch}`;
 }

@@ -1,4 +1,7 @@
-/** The listeners of one event. Adding one never replaces another, so the order of steps cannot weaken a test. */
+/**
+ * The listeners of one event. Adding a listener never replaces another, so a later step of a scenario cannot disable a
+ * check that an earlier step installed.
+ */
 export class Listeners<Arguments extends unknown[] = [], Result = void> {
   readonly #all = new Set<(...event: Arguments) => Result>();
 

@@ -1,5 +1,8 @@
-/** Splits items into runs of neighbours, in order. */
-export function runsOf<T>(items: readonly T[], continues: (run: readonly T[], item: T) => boolean): T[][] {
+/**
+ * Splits items into groups of consecutive items, in order. An item joins the current group if `continues` returns true,
+ * and otherwise starts a new group.
+ */
+export function groupConsecutive<T>(items: readonly T[], continues: (run: readonly T[], item: T) => boolean): T[][] {
   const runs: T[][] = [];
   for (const item of items) {
     const run = runs.at(-1);

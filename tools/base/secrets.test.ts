@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { propertiesText } from './text/properties-text.ts';
-import { maskSecrets, maskedSettingValue, quotableLine } from './secrets.ts';
+import { maskSecrets, maskedSettingValue, maskLogLine } from './secrets.ts';
 
 const key = 'innerClientAuthenticationCredentials';
 const values = [
@@ -68,7 +68,7 @@ test('a log line is cut where a secret without a clear end begins, and harmless 
     'http://me:p@hidden@proxy',
     '-Dagent.authentication=hidden',
   ];
-  for (const line of lines) assert.match(quotableLine(`failed: ${line}`), /^failed: (?!.*hidden).*\*{4}/, line);
+  for (const line of lines) assert.match(maskLogLine(`failed: ${line}`), /^failed: (?!.*hidden).*\*{4}/, line);
   for (const line of ['No accessKey is configured', 'mqadmin clusterList -n mq:9876'])
-    assert.equal(quotableLine(line), line);
+    assert.equal(maskLogLine(line), line);
 });

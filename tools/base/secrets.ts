@@ -1,14 +1,16 @@
-// The one place that masks secrets. A value is masked by its key, whatever its syntax:
+// All masking of secrets is done in this file. A setting's value is masked if its key names a secret, whatever the
+// value's syntax:
 //   objectStoreSecretKey=***    initAuthenticationUser={"username":"operator","password":"***"}
-// Patterns catch what has no key of its own: fields in log lines, damaged lines, passwords in URLs.
+// Regular expressions find the secrets that are not the value of a setting: fields in log lines, damaged lines, and
+// passwords in URLs.
 
-/** Replaces a secret in stored or displayed configuration. */
+/** The text that replaces a secret in stored or displayed configuration. */
 export const storedSecretMask = '***';
 
 const secretKey =
   /secret|password|passwd|pwd|accesskey|credential|token|initAuthenticationUser|privatekey|exporterHeader|socksProxyConfig/i;
 
-export function isSecret(key: string): boolean {
+export function isSecretKey(key: string): boolean {
   return secretKey.test(key);
 }
 
@@ -18,13 +20,16 @@ const secretWord = new RegExp(
   'i',
 );
 
-/** Whether a text mentions a secret anywhere. It has false positives, so use it to omit a text, not to mask one. */
+/**
+ * Returns true if a text mentions a secret anywhere. The test has false positives, so use it to decide whether to omit
+ * a text, and not for masking.
+ */
 export function mentionsSecret(text: string): boolean {
   return secretWord.test(text);
 }
 
 export function maskedSettingValue(key: string, value: string): string {
-  if (!isSecret(key)) return maskSecrets(value);
+  if (!isSecretKey(key)) return maskSecrets(value);
   return value.trim() === '' ? value : (blankedObject(value) ?? storedSecretMask);
 }
 
@@ -39,14 +44,17 @@ export function maskSecrets(text: string): string {
   return maskSecretFields(byKey);
 }
 
-/** A secret in a properties file, also one that is commented out, with its continuation lines. */
+/** Matches a secret setting in a properties file, with its continuation lines, even if it is commented out. */
 const secretSetting = new RegExp(
   String.raw`^([ \t\f]*(?:[#!]+[ \t]*)?(?:export[ \t]+)?)([\w.-]*(?:${secretKey.source})[\w.-]*)` +
     String.raw`([ \t\f]*[=:][ \t\f]*|[ \t\f]+)([^\\\r\n]*(?:\\(?:\r\n|[^])[^\\\r\n]*)*)`,
   'gim',
 );
 
-/** A properties file doubles each backslash. */
+/**
+ * Masks a value from a properties file. Backslashes are doubled in such a file, so they are unescaped before masking
+ * and escaped again afterwards.
+ */
 function blankedProperty(key: string, value: string): string {
   return maskedSettingValue(key, value.replaceAll('\\\\', '\\')).replaceAll('\\', '\\\\');
 }
@@ -57,8 +65,8 @@ const member = String.raw`("\w+"|'\w+'|\w+)(\s*:\s*)(${scalar})`;
 const flatObject = new RegExp(String.raw`^\s*\{\s*${member}(?:\s*,\s*${member})*\s*\}\s*$`);
 
 /**
- * Masks the values of a flat object in fastjson's syntax, keeping its keys and user name so that it can be filled in
- * again. Null for any other value.
+ * Masks the values of a flat object in fastjson's syntax. The keys and the user name are kept, so that the secrets can
+ * be filled in again. Returns null if `value` is not such an object.
  */
 function blankedObject(value: string): string | null {
   if (!flatObject.test(value)) return null;
@@ -68,7 +76,7 @@ function blankedObject(value: string): string | null {
   });
 }
 
-/** A string, or a member whose value is a string or a number. */
+/** Matches a JSON string, or an object member whose value is a string or a number. */
 const jsonMember = new RegExp(String.raw`(?:(${string})(\s*:\s*))?(${string}|(?<=:\s*)-?\d[\d.eE+-]*)`, 'g');
 
 function blankedMember(whole: string, name = '""', colon = '', json = ''): string {
@@ -91,7 +99,7 @@ const fieldName = String.raw`(?:password|passwd|pwd|secret\w*|accesskey|token|pr
 /** A quoted value. The closing quote is optional, because the line may be truncated. */
 const quotedValue = String.raw`(?<escape>[/\\]*)(?<quote>["'“”])(?<inner>.*?)(?=(?<!\\)\k<escape>(?:\k<quote>|[“”])|$)`;
 const field = new RegExp(String.raw`(?<name>${fieldName})(?:${quotedValue}|(?<bare>[^\s,;}]+))`, 'gim');
-/** `http://user:password@host` */
+/** Matches the password in a URL such as `http://user:password@host`. */
 const passwordInUrl = /(:\/\/[^\s/:@]*:)[^\s/]+(?=@)/g;
 
 /** Masks the values of secret fields in free text, even in a damaged line: `"password":"***"`. */
@@ -103,10 +111,10 @@ export function maskSecretFields(text: string, mask = storedSecretMask): string 
   });
 }
 
-/** What findings and messages show in place of a secret. */
+/** The text that replaces a secret in the doctor's findings and in messages. */
 export const mask = '****';
 
-export function withoutSecrets(sentence: string): string {
+export function maskSecretsInMessage(sentence: string): string {
   return maskSecretFields(sentence, mask);
 }
 
@@ -124,9 +132,12 @@ const openSecret = new RegExp(
   'i',
 );
 
-/** Makes a log line safe to quote. It is cut where a secret without a clear end begins. */
-export function quotableLine(line: string): string {
-  const masked = withoutSecrets(line);
+/**
+ * Returns a log line with its secrets masked, so that it is safe to quote. If the end of a secret cannot be determined,
+ * the line is cut off where that secret begins.
+ */
+export function maskLogLine(line: string): string {
+  const masked = maskSecretsInMessage(line);
   const found = openSecret.exec(masked);
   if (found === null) return masked;
   const end = found.index + found[0].length;

@@ -21,7 +21,7 @@ const problems: Readonly<Record<string, (place: string) => readonly [problem: st
 };
 
 /** System calls whose errors are not about files, although they have the same codes. */
-const notOfFiles = /^(spawn|listen|bind|connect|kill)/;
+const nonFileSyscalls = /^(spawn|listen|bind|connect|kill)/;
 
 /**
  * Describes an error caused by the environment, such as a full disk, missing permissions or a read-only file system,
@@ -31,10 +31,11 @@ const notOfFiles = /^(spawn|listen|bind|connect|kill)/;
 export function systemErrorText(thrown: unknown, place?: string): string | null {
   const error = systemErrorIn(thrown);
   if (error === null) return null;
-  if (notOfFiles.test(error.syscall ?? '')) return error.message;
+  if (nonFileSyscalls.test(error.syscall ?? '')) return error.message;
   const named = place ?? error.dest ?? error.path;
   if (named !== undefined) return sentence(error.code, named);
-  // A write to an open file has no path, and temporary files may have been deleted since: free space is the best hint.
+  // A failed write to an open file reports no path, and temporary files may have been deleted since. Guess the folder
+  // by its free space.
   const fullest = error.code === 'ENOSPC' ? fullestPlace() : undefined;
   if (fullest === undefined) return sentence(error.code, 'a file that was being written');
   if (fullest.freeBytes < fullBelowBytes) return sentence(error.code, fullest.folder);
@@ -53,7 +54,7 @@ export function fullDiskText(): string | null {
 function sentence(code: string, where: string): string {
   const [problem, remedy] = problems[code]!(where);
   const isIn = ({ folder }: Place) => `${where}${path.sep}`.startsWith(`${folder}${path.sep}`);
-  // A folder is created with its parents, and the error may name one of those.
+  // A folder is created together with its parents, so the error may name a missing parent instead of the folder.
   const isAbove = ({ folder }: Place) => folder.startsWith(`${where}${path.sep}`) && !existsSync(where);
   const [place] = places()
     .filter((place) => isIn(place) || isAbove(place))
@@ -74,7 +75,10 @@ function places(): Place[] {
 /** Captured at load time, because a run later points `TMPDIR` to its own folder. */
 const temporaryRoot = tmpdir();
 
-/** A disk with less free space counts as full. It is not 0, because the failed write has often been freed again. */
+/**
+ * A disk with less free space than this counts as full. The limit is not 0, because the space of the failed write has
+ * often been freed again.
+ */
 const fullBelowBytes = 256 * 1024;
 
 function fullestPlace(): (Place & { readonly freeBytes: number }) | undefined {
@@ -82,10 +86,13 @@ function fullestPlace(): (Place & { readonly freeBytes: number }) | undefined {
   return measured.filter(({ freeBytes }) => freeBytes < Infinity).sort((a, b) => a.freeBytes - b.freeBytes)[0];
 }
 
-/** Returns 0 also if no inodes are left. */
+/**
+ * Returns the free space on the folder's disk, or 0 if no inodes are left. Returns Infinity if the folder is missing or
+ * not writable.
+ */
 function freeBytesOf(folder: string): number {
   try {
-    // A read-only file system has no free space either.
+    // Check that the folder is writable, because a read-only file system also reports no free space.
     accessSync(folder, constants.W_OK);
     const { bavail, bsize, blocks, ffree, files } = statfsSync(folder);
     if (files > 0 && ffree === 0) return 0;

@@ -1,14 +1,14 @@
 import type { Command } from 'commander';
 import { availableParallelism } from 'node:os';
 import { type CommandResult, resultText } from '../base/text/result.ts';
-import { counted } from '../base/text/units.ts';
-import { positiveInteger } from './options/arguments.ts';
-import { createProgram, printError } from './program.ts';
+import { countWithNoun } from '../base/text/units.ts';
+import { parsePositiveInteger } from './options/arguments.ts';
+import { createCommandParser, printError } from './program.ts';
 import { exitWhenInterrupted } from '../lab/machine/interrupts.ts';
 import { prepareTargets } from '../lab/cluster/prepare-targets.ts';
 import { resolveTargets } from '../lab/targets/resolve-targets.ts';
 import { parseTargets, type Targets } from '../lab/targets/targets.ts';
-import { watchedScratch } from '../lab/machine/watcher.ts';
+import { useWatchedScratchFolder } from '../lab/machine/watcher.ts';
 import { benchBoot } from '../suite/bench/boot-bench.ts';
 import { benchClients } from '../suite/bench/clients-bench.ts';
 import { benchFailover } from '../suite/bench/failover-bench.ts';
@@ -17,7 +17,7 @@ import { benchSend } from '../suite/bench/send-bench.ts';
 
 const targetForms = 'reference, apache:latest, apache:5.5.1 …';
 
-const program = createProgram('bench').description(
+const program = createCommandParser('bench').description(
   'Measures throughput, start-up time and failover time, to compare releases.',
 );
 
@@ -27,7 +27,7 @@ program.hook('postAction', (_, command) => {
   const result: CommandResult = {
     verdict: `The ${command.name()} benchmark is complete. Its figures are above.`,
     evidence: [
-      `Measured: ${[target, beside ?? []].flat().join(' and ')}, on ${counted(availableParallelism(), 'core')}.`,
+      `Measured: ${[target, beside ?? []].flat().join(' and ')}, on ${countWithNoun(availableParallelism(), 'core')}.`,
     ],
     notTested: ['your hardware, network and settings'],
     next: [
@@ -54,31 +54,31 @@ async function prepared(target: string): Promise<Targets> {
 }
 
 measurement('send', 'messages/s, latency and CPU time per message, and their ratio to a naive server')
-  .option('--in-flight <number>', 'number of sends in flight', positiveInteger, 256)
+  .option('--in-flight <number>', 'number of sends in flight', parsePositiveInteger, 256)
   .action(async ({ target, inFlight }: { target: string; inFlight: number }) => {
-    await using _scratch = await watchedScratch();
+    await using _scratch = await useWatchedScratchFolder();
     await benchSend(await prepared(target), inFlight);
   });
 
 measurement('boot', 'start-up time of each process, and time until a master and its slave are in sync').action(
   async ({ target }: { target: string }) => {
-    await using _scratch = await watchedScratch();
+    await using _scratch = await useWatchedScratchFolder();
     await benchBoot(await prepared(target));
   },
 );
 
 measurement('growth', "a broker's resource use by number of topics, number of connections and log size").action(
   async ({ target }: { target: string }) => {
-    await using _scratch = await watchedScratch();
+    await using _scratch = await useWatchedScratchFolder();
     await benchGrowth(await prepared(target));
   },
 );
 
 measurement('clients', "messages/s and CPU time per message of Apache's Java client and of the server")
   .option('--beside <list>', 'second target, measured alternately with the first')
-  .option('--rounds <number>', 'number of measurements per target', positiveInteger, 3)
+  .option('--rounds <number>', 'number of measurements per target', parsePositiveInteger, 3)
   .action(async ({ target, beside, rounds }: Pick<FailoverArguments, 'target' | 'beside'> & { rounds: number }) => {
-    await using _scratch = await watchedScratch();
+    await using _scratch = await useWatchedScratchFolder();
     await benchClients({ targets: await preparedAll(target, beside), rounds });
   });
 
@@ -96,9 +96,9 @@ program
   .option('--target <list>', targetForms, 'reference')
   .option('--beside <list>', 'second target, measured in the same run')
   .option('--profile <name>', 'documented or compressed', 'documented')
-  .option('--runs <number>', 'number of master failures of each kind', positiveInteger, 10)
+  .option('--runs <number>', 'number of master failures of each kind', parsePositiveInteger, 10)
   .action(async ({ target, beside, profile, runs }: FailoverArguments) => {
-    await using _scratch = await watchedScratch();
+    await using _scratch = await useWatchedScratchFolder();
     await benchFailover({ targets: await preparedAll(target, beside), profile, runs });
   });
 

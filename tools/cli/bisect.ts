@@ -1,18 +1,18 @@
 import path from 'node:path';
 import { Option } from 'commander';
 import { compare, lt } from 'semver';
-import { runRelease, type BisectRequest } from '../suite/bisect/run-release.ts';
-import { decidingRun, releaseLine, type TestedRelease, renderTable } from '../suite/bisect/tested-release.ts';
-import { type ReleaseAnswer, changesOf, nextRelease, bisectSummary } from '../suite/bisect/search.ts';
+import { runScenarioOnRelease, type BisectRequest } from '../suite/bisect/run-release.ts';
+import { decidingRun, releaseLine, type TestedRelease, renderBisectTable } from '../suite/bisect/tested-release.ts';
+import { type ReleaseResult, findResultChanges, nextReleaseToRun, bisectSummary } from '../suite/bisect/search.ts';
 import { featurePaths } from '../suite/conformance/selection/feature-paths.ts';
-import { holdRunFolder } from '../suite/conformance/finish.ts';
+import { lockAndEmptyRunFolder } from '../suite/conformance/finish.ts';
 import { assertSelectsScenarios } from '../suite/conformance/selection/nothing-selected.ts';
 import { pruneRuns } from '../suite/conformance/prune-runs.ts';
-import { screenOf } from '../suite/conformance/output/screen.ts';
+import { createScreen } from '../suite/conformance/output/screen.ts';
 import { selectScenarios } from '../suite/conformance/selection/select-scenarios.ts';
 import { cacheFolder } from '../lab/machine/folders.ts';
-import { interruptedCode, interruptSignal } from '../lab/machine/interrupts.ts';
-import { watchedScratch } from '../lab/machine/watcher.ts';
+import { interruptedExitCode, interruptSignal } from '../lab/machine/interrupts.ts';
+import { useWatchedScratchFolder } from '../lab/machine/watcher.ts';
 import { SetupError } from '../base/errors.ts';
 import { displayPath, resultsFolder } from '../base/paths/user-folder.ts';
 import { readProfile } from '../lab/settings/profile.ts';
@@ -21,10 +21,10 @@ import { resolveTargets } from '../lab/targets/resolve-targets.ts';
 import { CellCache, cacheableVerdicts } from '../suite/matrix/cache.ts';
 import { byFileAndLine, type NamedScenario } from '../suite/report/scenarios/scenario-names.ts';
 import { stockClientNames } from '../lab/stock-clients/stock-client.ts';
-import { positiveInteger } from './options/arguments.ts';
-import { silentCommandLine, createProgram, printError } from './program.ts';
+import { parsePositiveInteger } from './options/arguments.ts';
+import { silentCommandLine, createCommandParser, printError } from './program.ts';
 import { type CommandResult, resultText } from '../base/text/result.ts';
-import { counted } from '../base/text/units.ts';
+import { countWithNoun } from '../base/text/units.ts';
 import { listText } from '../base/text/list.ts';
 
 interface Options {
@@ -42,7 +42,7 @@ interface Options {
 const firstRelease = '5.0.0';
 const interrupted = interruptSignal();
 
-const program = createProgram('bisect')
+const program = createCommandParser('bisect')
   .description(
     'Finds the first release of Apache RocketMQ on which a scenario fails, and the first on which it passes again.',
   )
@@ -52,11 +52,11 @@ const program = createProgram('bisect')
   .option(
     '--times <n>',
     'for a scenario that depends on a race: run each release up to n times, until it fails',
-    positiveInteger,
+    parsePositiveInteger,
     1,
   )
   .option('--profile <name>', 'timings: compressed, tuned or documented (default: tuned)')
-  .option('--seed <number>', 'random seed for the messages and the timing of faults', positiveInteger, 1)
+  .option('--seed <number>', 'random seed for the messages and the timing of faults', parsePositiveInteger, 1)
   .addOption(
     new Option('--client-target <client>', 'also use a published client, as in conformance').choices(stockClientNames),
   )
@@ -105,17 +105,17 @@ async function bisect(typed: string, options: Options): Promise<number> {
     client: options.clientTarget ?? null,
   };
   const releases = await releasesOf(options);
-  await using _scratch = await watchedScratch();
+  await using _scratch = await useWatchedScratchFolder();
   const run = `${new Date().toISOString().replaceAll(/[:.]/g, '-')}-bisect`;
-  await using _held = await holdRunFolder(run);
+  await using _held = await lockAndEmptyRunFolder(run);
   // Cache failures too: for bisection, a failure is a valid result.
   const cache = new CellCache(await cacheFolder('bisect'), [...cacheableVerdicts, 'fail']);
-  const screen = screenOf(options.json ? process.stderr : process.stdout);
+  const screen = createScreen(options.json ? process.stderr : process.stdout);
   const surroundings = { run, cache, useCache: options.cache, stop: interrupted, screen };
   const tested: TestedRelease[] = [];
-  const answers = new Map<string, ReleaseAnswer>();
-  for (let next = nextRelease(releases, answers); next !== null; next = nextRelease(releases, answers)) {
-    const outcome = await runRelease(next, request, surroundings);
+  const answers = new Map<string, ReleaseResult>();
+  for (let next = nextReleaseToRun(releases, answers); next !== null; next = nextReleaseToRun(releases, answers)) {
+    const outcome = await runScenarioOnRelease(next, request, surroundings);
     if (outcome === null) break;
     tested.push(outcome);
     answers.set(next, decidingRun(outcome).answer);
@@ -126,15 +126,15 @@ async function bisect(typed: string, options: Options): Promise<number> {
   await pruneRuns(resultsFolder());
   const sentence = bisectSummary(releases, answers);
   if (options.json) {
-    const changes = changesOf(releases, answers);
+    const changes = findResultChanges(releases, answers);
     console.log(JSON.stringify({ ...request, releases, sentence, changes, played: tested }, null, 1));
   } else {
     const untested = releases.filter((release) => !answers.has(release));
     const result: CommandResult = {
-      details: [renderTable(releases, tested)],
+      details: [renderBisectTable(releases, tested)],
       verdict: sentence,
       evidence: [
-        `Ran ${tested.length} of ${counted(releases.length, 'release')}, with up to ${counted(options.times, 'run')} each.`,
+        `Ran ${tested.length} of ${countWithNoun(releases.length, 'release')}, with up to ${countWithNoun(options.times, 'run')} each.`,
       ],
       notTested: untested.length === 0 ? [] : [listText(untested)],
       next: ['Read the reports. If the failure depends on timing, run again with a higher --times.'],
@@ -144,7 +144,7 @@ async function bisect(typed: string, options: Options): Promise<number> {
   }
   if (interrupted.aborted) {
     console.error(`Interrupted (${interrupted.reason}): run the same command to resume.`);
-    return interruptedCode(interrupted);
+    return interruptedExitCode(interrupted);
   }
   return [...answers.values()].every((answer) => answer === 'none') ? 2 : 0;
 }
@@ -153,7 +153,7 @@ program.action(async (typed: string, options: Options) => {
   try {
     process.exitCode = await bisect(typed, options);
   } catch (thrown) {
-    if (interrupted.aborted) process.exitCode = interruptedCode(interrupted);
+    if (interrupted.aborted) process.exitCode = interruptedExitCode(interrupted);
     else printError(thrown);
   }
   // Exit explicitly, because a download may still be in progress.

@@ -3,33 +3,38 @@ import path from 'node:path';
 import { runCampaign } from '../suite/campaign/campaign.ts';
 import { failoverCostSummary } from '../suite/campaign/cost.ts';
 import { enumerateCases } from '../suite/campaign/enumerations.ts';
-import { prepareRules } from '../lab/cluster/prepare-rules.ts';
+import { preparePatchesAndRules } from '../lab/cluster/prepare-rules.ts';
 import { prepareTargets } from '../lab/cluster/prepare-targets.ts';
 import { patchedIssues } from '../lab/targets/build-issues.ts';
 import { selectFixes } from '../lab/targets/fixes.ts';
 import { campaignName } from '../suite/campaign/journal.ts';
 import { campaignExitCode, campaignNextStep, campaignSummary } from '../suite/campaign/outcome.ts';
-import { compareVariants, measureVariants, variantsOf } from '../suite/campaign/variants.ts';
-import { screenOf } from '../suite/conformance/output/screen.ts';
-import { interruptedCode, interruptSignal, untilAborted, withTimeLimit } from '../lab/machine/interrupts.ts';
-import { watchedScratch } from '../lab/machine/watcher.ts';
+import { compareVariants, measureVariants, readConfigVariants } from '../suite/campaign/variants.ts';
+import { createScreen } from '../suite/conformance/output/screen.ts';
+import { interruptedExitCode, interruptSignal, untilAborted, withTimeLimit } from '../lab/machine/interrupts.ts';
+import { useWatchedScratchFolder } from '../lab/machine/watcher.ts';
 import { SetupError } from '../base/errors.ts';
 import { switchlabCommand } from '../base/text/own-command.ts';
 import { resolveTargets } from '../lab/targets/resolve-targets.ts';
 import { whyNoRollingUpgrade } from '../lab/targets/support.ts';
-import { absoluteTargets, parseOneTarget, parseTargets } from '../lab/targets/targets.ts';
-import { parseDurationSeconds, parseShard, positiveInteger } from './options/arguments.ts';
-import { runFailovers, wantedCells, withFailoverOptions } from './campaign/campaign-failovers.ts';
-import { createProgram, groupOptions, printError } from './program.ts';
-import { holdCampaign } from '../lab/machine/held-folder.ts';
+import { absoluteTargetList, parseOneTarget, parseTargets } from '../lab/targets/targets.ts';
+import { parseDurationSeconds, parseShard, parsePositiveInteger } from './options/arguments.ts';
+import { runFailovers, selectedFailoverCells, addFailoverOptions } from './campaign/campaign-failovers.ts';
+import { createCommandParser, groupOptionsInHelp, printError } from './program.ts';
+import { lockCampaignFolder } from '../lab/machine/held-folder.ts';
 import { runFolderOf } from '../suite/conformance/finish.ts';
-import { type CampaignOptions, commandLine } from './campaign/campaign-options.ts';
-import { gateSeconds, runSimulated, runsGate, withSimulationOptions } from './campaign/campaign-simulated.ts';
+import { type CampaignOptions, formatCampaignArguments } from './campaign/campaign-options.ts';
+import {
+  gateTimeLimitSeconds,
+  runSimulatedCampaign,
+  shouldRunGate,
+  addSimulationOptions,
+} from './campaign/campaign-simulated.ts';
 import { resultText } from '../base/text/result.ts';
 
 const interrupted = interruptSignal();
 
-const program = createProgram('campaign')
+const program = createCommandParser('campaign')
   .description(
     'Looks for data loss that no scenario covers: injects one fault after another, and checks the cluster after each.',
   )
@@ -41,7 +46,7 @@ const program = createProgram('campaign')
   .option('--fixes [ids]', 'apply the fixes of known issues, as in conformance (default: all that apply)')
   .option('--shard <i/n>', 'search only this part of the faults, such as 2/4', parseShard)
   .option('--for <time>', 'how long to run, such as 90s, 10m or 2h', parseDurationSeconds, parseDurationSeconds('10m'))
-  .option('--seed <number>', 'random seed for the schedules', positiveInteger, 1)
+  .option('--seed <number>', 'random seed for the schedules', parsePositiveInteger, 1)
   .option(
     '--conf <folder>',
     'your configuration files, as for doctor: the test cluster uses their settings and number of brokers',
@@ -53,7 +58,7 @@ const program = createProgram('campaign')
   .option(
     '--parallel <workers>',
     'clusters to run in parallel (default: one per core on Apache RocketMQ)',
-    positiveInteger,
+    parsePositiveInteger,
   )
   .option('--profile <name>', 'timings: compressed, tuned or documented (default: by target; documented with --conf)')
   .option(
@@ -65,10 +70,10 @@ const program = createProgram('campaign')
     '\nExit codes: 0 nothing new found, 1 violations, 2 no result or unexplained missing messages, 3 usage or setup error.',
   );
 
-withSimulationOptions(program);
-withFailoverOptions(program);
+addSimulationOptions(program);
+addFailoverOptions(program);
 
-groupOptions(program, {
+groupOptionsInHelp(program, {
   'Common options': '--target --for --name --seed',
   'Your own cluster': '--conf --against --from',
   Simulation: '--simulated --replay --faults --fail-on --baseline --known-failing',
@@ -79,33 +84,33 @@ async function campaign(options: CampaignOptions): Promise<number> {
   const { seed, conf, against, parallel = null, shard = null } = options;
   if (against !== undefined && conf === undefined)
     throw new SetupError('--against needs --conf: it compares two folders.');
-  const cells = wantedCells(options);
+  const cells = selectedFailoverCells(options);
   const name = options.name ?? campaignName(new Date());
   if (options.simulated) {
-    const skipsSearch = runsGate(options) && program.getOptionValueSource('for') === 'default';
+    const skipsSearch = shouldRunGate(options) && program.getOptionValueSource('for') === 'default';
     const target = await resolveTargets(options.target);
-    return await runSimulated(
-      { ...options, name, target, ...(skipsSearch && { for: gateSeconds }) },
+    return await runSimulatedCampaign(
+      { ...options, name, target, ...(skipsSearch && { for: gateTimeLimitSeconds }) },
       { interrupted, skipsSearch },
     );
   }
   if ((options.replay ?? options.knownFailing ?? options.failOn ?? options.baseline ?? options.faults) !== undefined)
     throw new SetupError('--replay, --faults, --fail-on, --baseline and --known-failing need --simulated.');
-  const variants = variantsOf([conf, against].filter((typed) => typed !== undefined));
+  const variants = readConfigVariants([conf, against].filter((typed) => typed !== undefined));
   const target = await resolveTargets(options.target);
   const targets = parseTargets(target);
   const fixes = options.fixes === undefined ? {} : { fixes: selectFixes(options.fixes, targets.all) };
-  const origin = options.from === undefined ? {} : { from: await settleOrigin(options.from, target) };
+  const origin = options.from === undefined ? {} : { from: await prepareUpgradeSource(options.from, target) };
   // With the user's configuration, use production timeouts, so that the measured downtime is realistic.
   const profile = options.profile ?? (conf === undefined && cells === null ? null : 'documented');
-  await using _held = await holdCampaign(runFolderOf(name));
-  await using _scratch = await watchedScratch();
-  const screen = screenOf(process.stdout);
+  await using _held = await lockCampaignFolder(runFolderOf(name));
+  await using _scratch = await useWatchedScratchFolder();
+  const screen = createScreen(process.stdout);
   for (const note of variants.flatMap(({ notes }) => notes)) screen.say(note);
-  await untilAborted(prepareRules(targets.all, { ...fixes, labDefect: null }), interrupted);
+  await untilAborted(preparePatchesAndRules(targets.all, { ...fixes, labDefect: null }), interrupted);
   await untilAborted(prepareTargets(targets.all), interrupted);
   const stage = { target, profile, parallel, seed, screen, ...fixes };
-  const again = switchlabCommand('campaign', commandLine({ ...options, ...origin, target, name }));
+  const again = switchlabCommand('campaign', formatCampaignArguments({ ...options, ...origin, target, name }));
   if (cells !== null) {
     const until = { stop: interrupted, endMs: Date.now() + options.for * 1000 };
     return await runFailovers(cells, { ...stage, ...until, profile: profile!, campaign: name }, again);
@@ -114,7 +119,8 @@ async function campaign(options: CampaignOptions): Promise<number> {
     variants.length < 2 ? new Map() : await measureVariants(variants, { ...stage, campaign: name, stop: interrupted });
   const stop = withTimeLimit(interrupted, options.for * 1000);
   const given = variants.length === 0 ? [origin] : variants.map((variant) => Object.assign({}, variant.given, origin));
-  // The enumerated cases need the lab's own settings, and contain no upgrade.
+  // Run the enumerated fault cases only without `--conf` and `--from`: they need the lab's settings, and contain no
+  // upgrade.
   const cases = conf === undefined && options.from === undefined ? enumerateCases(targets.new, shard) : [];
   const endMs = Date.now() + options.for * 1000;
   const isPatched = patchedIssues([targets.new], fixes).length > 0;
@@ -137,8 +143,8 @@ async function campaign(options: CampaignOptions): Promise<number> {
 }
 
 /** Resolves and prepares the target of `--from`, and returns its name for use in scenarios. Throws `SetupError`. */
-async function settleOrigin(typed: string, target: string): Promise<string> {
-  const settled = absoluteTargets(await resolveTargets(typed));
+async function prepareUpgradeSource(typed: string, target: string): Promise<string> {
+  const settled = absoluteTargetList(await resolveTargets(typed));
   const from = parseOneTarget(settled);
   const why = whyNoRollingUpgrade(from, parseTargets(target).new);
   if (why !== null) throw new SetupError(`--from: ${why}`);
@@ -153,7 +159,7 @@ program.action(async (options: CampaignOptions) => {
     if (!interrupted.aborted) printError(thrown);
   }
   if (!interrupted.aborted) return;
-  process.exitCode = interruptedCode(interrupted);
+  process.exitCode = interruptedExitCode(interrupted);
   // Exit explicitly, because a download may still be in progress.
   process.exit();
 });

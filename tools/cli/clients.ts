@@ -1,19 +1,19 @@
 import { readToolsAccount } from '../lab/access/tools-account.ts';
-import { injectServerFault, serverNamed, clearServerFaults } from '../lab/local-cluster/faults.ts';
+import { injectServerFault, findServerProcess, clearServerFaults } from '../lab/local-cluster/faults.ts';
 import {
   type ClusterName,
-  nameOption,
+  clusterNameOption,
   readLocalCluster,
   type LocalCluster,
   clusterFolder,
 } from '../lab/local-cluster/state.ts';
-import { groupsOf } from '../lab/local-cluster/status.ts';
+import { fetchGroupStates } from '../lab/local-cluster/status.ts';
 import { SetupError } from '../base/errors.ts';
 import { switchlabCommand } from '../base/text/own-command.ts';
 import { until } from '../base/waiting/until.ts';
 import { readProfile } from '../lab/settings/profile.ts';
 import { type ClientFeature, clientFeatures, runClientFeatures } from '../lab/stock-clients/feature-run.ts';
-import { runWithExitCode, createProgram } from './program.ts';
+import { runWithExitCode, createCommandParser } from './program.ts';
 import { tableLines } from '../base/text/table.ts';
 import { type CommandResult, resultText } from '../base/text/result.ts';
 
@@ -32,7 +32,7 @@ const featureLines = () =>
     { indent: '  ' },
   );
 
-const program = createProgram('clients')
+const program = createCommandParser('clients')
   .description("Sends and consumes through Apache's own Java clients, on a cluster that `cluster up` has started.")
   .argument('[features...]', 'features to test (default: all that the cluster supports)')
   .option('--name <name>', 'name of the cluster')
@@ -50,7 +50,7 @@ async function run(typed: readonly string[], { failover, messages, ...options }:
   const name = options.name ?? null;
   const cluster = readLocalCluster(name);
   if (cluster === null) {
-    const up = switchlabCommand('cluster', `up every-feature --proxy${nameOption(name)}`);
+    const up = switchlabCommand('cluster', `up every-feature --proxy${clusterNameOption(name)}`);
     throw new SetupError(`No such cluster is up. Start one with \`${up}\`.`);
   }
   const addresses = (wanted: string) =>
@@ -58,7 +58,8 @@ async function run(typed: readonly string[], { failover, messages, ...options }:
       .flatMap(({ servers }) => servers)
       .flatMap(({ role, address }) => (role === wanted ? [address] : []));
   const [proxyAddr = ''] = addresses('proxy');
-  const features = typed.length > 0 ? typed.map(known) : names.filter((name) => proxyAddr !== '' || !needsProxy(name));
+  const features =
+    typed.length > 0 ? typed.map(parseFeatureName) : names.filter((name) => proxyAddr !== '' || !needsProxy(name));
   const lacking = proxyAddr === '' ? features.filter(needsProxy) : [];
   if (lacking.length > 0) throw new SetupError(`${lacking.join(', ')}: this needs a cluster started with --proxy.`);
   if (!/^[1-9]\d{0,5}$/.test(messages))
@@ -87,7 +88,7 @@ async function run(typed: readonly string[], { failover, messages, ...options }:
   return allWork ? 0 : 1;
 }
 
-function known(typed: string): ClientFeature {
+function parseFeatureName(typed: string): ClientFeature {
   const found = names.find((name) => name === typed);
   if (found === undefined) throw new SetupError(`There is no feature "${typed}". Features: ${names.join(', ')}.`);
   return found;
@@ -99,11 +100,11 @@ function needsProxy(feature: ClientFeature): boolean {
 
 async function loseMaster(name: ClusterName, cluster: LocalCluster): Promise<void> {
   const { deadlines } = readProfile(cluster.profile);
-  const [first] = await groupsOf(cluster);
-  const killed = await serverNamed(cluster, 'master', first?.group);
+  const [first] = await fetchGroupStates(cluster);
+  const killed = await findServerProcess(cluster, 'master', first?.group);
   await injectServerFault(name, killed, 'killed');
   console.log(`${killed.name} was master, and was killed`);
-  const poll = async () => (await groupsOf(cluster))[0]?.master ?? null;
+  const poll = async () => (await fetchGroupStates(cluster))[0]?.master ?? null;
   const next = await until('another broker is master', poll, (master) => master !== null && master !== killed.name, {
     deadlineMs: deadlines.switch,
   });

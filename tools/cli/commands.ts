@@ -13,7 +13,7 @@ export interface SwitchlabCommand {
   readonly about: string;
   /** Example arguments, each with a description. Empty if the command's own help has examples. */
   readonly examples: readonly Example[];
-  /** The command does not support `--help`. */
+  /** True if the command does not support `--help`. */
   readonly mute?: true;
 }
 
@@ -282,7 +282,7 @@ export const commandGroups: readonly CommandGroup[] = [
   { title: 'Develop Switchlab', commands: developing },
 ];
 
-export const commands: readonly SwitchlabCommand[] = commandGroups.flatMap((group) => group.commands);
+export const switchlabCommands: readonly SwitchlabCommand[] = commandGroups.flatMap((group) => group.commands);
 
 export function renderExamples({ name, examples }: SwitchlabCommand): string {
   const lines = examples.map(([line, what, output]) => {

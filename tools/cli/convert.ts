@@ -1,18 +1,18 @@
 import { existsSync, statSync } from 'node:fs';
 import { setFlagsFromString } from 'node:v8';
-import { convert } from '../operate/convert/convert.ts';
+import { convertGroupStores } from '../operate/convert/convert.ts';
 import { readMember } from '../operate/convert/group.ts';
-import { formatMemberLog, memberLogsIn } from '../operate/convert/member-log.ts';
+import { formatMemberLog, readMemberLogSummaries } from '../operate/convert/member-log.ts';
 import { VerificationFailure } from '../operate/convert/proof-failure.ts';
 import { asUserError, assertStoreConvertible } from '../operate/convert/refusals.ts';
-import { choiceText, conversionResult, progressPrinter, verifiedText } from '../operate/convert/report.ts';
+import { logChoiceLines, conversionResult, progressPrinter, verifiedRecordsText } from '../operate/convert/report.ts';
 import { SetupError } from '../base/errors.ts';
 import { adviceAfterDledger } from '../model/comparison/outcome-text.ts';
 import { resolveUserPath } from '../base/paths/user-folder.ts';
 import { switchlabCommand } from '../base/text/own-command.ts';
 import type { ConversionSummary } from '../lab/upgrade/stores/store-conversion.ts';
-import { positiveInteger } from './options/arguments.ts';
-import { runWithExitCode, createProgram } from './program.ts';
+import { parsePositiveInteger } from './options/arguments.ts';
+import { runWithExitCode, createCommandParser } from './program.ts';
 import { resultText } from '../base/text/result.ts';
 
 // Each record creates short-lived strings. Without this flag, V8's young generation grows with the log, by 100 MB.
@@ -28,7 +28,7 @@ interface Options {
   readonly inPlace?: true;
 }
 
-const program = createProgram('convert')
+const program = createCommandParser('convert')
   .description(
     'Converts the stores of a stopped DLedger group (enableDLegerCommitLog) for controller mode, and verifies that every message is kept.',
   )
@@ -41,7 +41,7 @@ const program = createProgram('convert')
   .option('--version <release>', "the broker's release after the conversion; it must have controller mode")
   .option('--line', 'only print a one-line summary of the log, for use with --lines on the other members')
   .option('--lines <lines...>', "the other members' summary lines, or files that contain them")
-  .option('--members <number>', 'number of members in the group', positiveInteger, 3)
+  .option('--members <number>', 'number of members in the group', parsePositiveInteger, 3)
   .option('--in-place', 'replace the old store with the new one, deleting it segment by segment')
   .addHelpText(
     'after',
@@ -81,18 +81,18 @@ async function run(roots: readonly string[], options: Options): Promise<number> 
   if (options.version !== undefined) assertControllerMode(options.version);
   const conf = options.conf === undefined ? null : resolveUserPath(options.conf);
   let choice: readonly string[] = [];
-  const converted = await convert(
+  const converted = await convertGroupStores(
     {
       stores: roots,
       to: options.to === undefined ? null : resolveUserPath(options.to),
       conf,
       inPlace: options.inPlace ?? false,
-      others: (options.lines ?? []).flatMap(memberLogsIn),
+      others: (options.lines ?? []).flatMap(readMemberLogSummaries),
       groupSize: options.members,
     },
     {
       planned(group) {
-        choice = choiceText(group, options.members);
+        choice = logChoiceLines(group, options.members);
         for (const line of choice) console.log(line);
       },
       progress: progressPrinter((line) => console.error(line), Date.now),
@@ -101,7 +101,7 @@ async function run(roots: readonly string[], options: Options): Promise<number> 
   console.log(
     `\n${resultText(conversionResult(converted, conf, adviceAfterDledger(options.version)), process.stdout)}`,
   );
-  process.send?.({ choice, verified: verifiedText(converted) } satisfies ConversionSummary);
+  process.send?.({ choice, verified: verifiedRecordsText(converted) } satisfies ConversionSummary);
   return 0;
 }
 

@@ -1,6 +1,6 @@
-// Builds or downloads Toxiproxy while npm installs. This is only a head start, and reports no failure:
-// `tools/lab/network/toxiproxy-binary.ts` later finds the program in the cache, or continues from what Go has cached.
-// Has no dependencies, and runs on Node 18 and later.
+// Builds or downloads Toxiproxy while npm installs packages. This only saves time, so failures are not reported:
+// `tools/lab/network/toxiproxy-binary.ts` later finds the program in the cache, or finishes the build from Go's cache.
+// This file has no dependencies, and runs on Node 18 and later.
 import { spawn } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import {
@@ -17,10 +17,16 @@ import { homedir } from 'node:os';
 import path from 'node:path';
 
 const program = 'toxiproxy-server';
-/** A rehearsal needs links only for one of its trials, which not every cluster gets. */
+/**
+ * The commands that need Toxiproxy to break network links. `rehearse` is not listed: only one of its trials breaks
+ * links, and that trial does not run for every cluster.
+ */
 const commandsWithLinks = new Set(['conformance', 'matrix']);
 
-/** @returns a function that abandons the work if it is not finished */
+/**
+ * Starts building or downloading Toxiproxy in the background, if the command will need it.
+ * @returns a function that abandons the work if it is not finished
+ */
 export function startToxiproxyEarly(root, command, args) {
   const stop = new AbortController();
   const work = isWanted(command, args) ? fetchToxiproxy(root, stop.signal).catch(() => {}) : undefined;
@@ -55,7 +61,7 @@ async function fetchToxiproxy(root, signal) {
   const removeScratch = () => removeFlatFolder(scratch);
   process.on('exit', removeScratch);
   try {
-    // Go names a program after the last part of its package.
+    // `go install` names the executable after the last component of its package path.
     const file = path.join(scratch, path.basename(release.goPackage));
     await (isOnPath('go') ? build(release, scratch, signal) : download(release, file, signal));
     renameSync(file, path.join(folder, program));
@@ -85,7 +91,7 @@ async function download({ version, downloads, sha256 }, file, signal) {
   if (HTTPS_PROXY || https_proxy || HTTP_PROXY || http_proxy) throw new Error('an old Node cannot use a proxy');
   const platform = `${process.platform}-${process.arch === 'x64' ? 'amd64' : process.arch}`;
   const site = (TOXIPROXY_MIRROR || downloads).replace(/\/+$/, '');
-  // This throws for TOXIPROXY_MIRROR=none.
+  // With TOXIPROXY_MIRROR=none, the URL is invalid and this throws, so nothing is downloaded.
   const url = new URL(`${site}/v${version}/${program}-${platform}`);
   console.error(`Fetching Toxiproxy ${version} meanwhile …`);
   const bytes = Buffer.from(await (await fetch(url, { signal })).arrayBuffer());

@@ -1,12 +1,12 @@
 import { fstatSync } from 'node:fs';
 import { valid } from 'semver';
 import { explain } from '../operate/explain/explain.ts';
-import { standardInput } from '../operate/explain/input/log-files.ts';
+import { standardInputPath } from '../operate/explain/input/log-files.ts';
 import { incidentJson } from '../operate/explain/output/json.ts';
 import { incidentText } from '../operate/explain/output/text.ts';
 import { SetupError } from '../base/errors.ts';
 import { resolveUserPath } from '../base/paths/user-folder.ts';
-import { runWithExitCode, createProgram } from './program.ts';
+import { runWithExitCode, createCommandParser } from './program.ts';
 
 interface Options {
   readonly version?: string | null;
@@ -14,7 +14,7 @@ interface Options {
   readonly verbose?: true;
 }
 
-const program = createProgram('explain')
+const program = createCommandParser('explain')
   .description(
     'Reads RocketMQ logs, stack traces or pasted lines, and explains what is wrong and why the master changed.',
   )
@@ -42,8 +42,8 @@ program.action((typed: string[], { version = null, json, verbose }: Options) =>
       throw new SetupError(`--version takes a release such as 5.3.3, not "${version}".`);
     if (typed.length === 0 && !isRedirected())
       throw new SetupError('Specify logs or folders, or - to paste lines (finish with Ctrl-D).');
-    const paths = typed.map((argument) => (argument === standardInput ? argument : resolveUserPath(argument)));
-    const incident = await explain(paths.length === 0 ? [standardInput] : paths, version);
+    const paths = typed.map((argument) => (argument === standardInputPath ? argument : resolveUserPath(argument)));
+    const incident = await explain(paths.length === 0 ? [standardInputPath] : paths, version);
     console.log(
       json ? JSON.stringify(incidentJson(incident), null, 2) : incidentText(incident, verbose, process.stdout),
     );

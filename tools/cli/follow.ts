@@ -6,7 +6,7 @@ import { type Language, inLanguage, languages, t } from '../base/text/language.t
 import { follow, followBack, type FollowOptions } from '../operate/upgrade/follow/follow.ts';
 import { rollbackResult } from '../operate/upgrade/follow/back/result.ts';
 import {
-  progressAfter,
+  progressWithDoneSteps,
   readProgress,
   type UpgradeProgress,
   writeProgress,
@@ -18,13 +18,13 @@ import { wrapMessage } from '../operate/upgrade/follow/text/operator-message.ts'
 import { SetupError } from '../base/errors.ts';
 import { interruptSignal } from '../lab/machine/interrupts.ts';
 import { resolveUserPath } from '../base/paths/user-folder.ts';
-import { accessOf } from '../model/cluster/access.ts';
+import { mqadminCredentials } from '../model/cluster/access.ts';
 import { ReadOnlyClient } from '../model/cluster/read-only-client.ts';
 import type { StepsFile } from '../operate/upgrade/runbook/steps-file.ts';
-import { timeText } from '../operate/watch/events.ts';
-import { positiveInteger } from './options/arguments.ts';
+import { localTimeText } from '../operate/watch/events.ts';
+import { parsePositiveInteger } from './options/arguments.ts';
 import { parseNamesrvAddresses } from './doctor/live.ts';
-import { runWithExitCode, createProgram } from './program.ts';
+import { runWithExitCode, createCommandParser } from './program.ts';
 import { type CommandResult, resultText } from '../base/text/result.ts';
 import { shellQuoted, switchlabCommand } from '../base/text/own-command.ts';
 
@@ -35,7 +35,7 @@ interface Options {
   readonly language?: Language;
 }
 
-const program = createProgram('follow')
+const program = createCommandParser('follow')
   .description(
     'Guides you through a real upgrade: prints the next step, and polls the cluster until it is done. It runs no step itself, and sends only read-only requests.',
   )
@@ -44,7 +44,7 @@ const program = createProgram('follow')
   .option(
     '--done <step>',
     'treat all steps up to this one as done, and continue with the next; 0 starts over',
-    (text) => (text === '0' ? 0 : positiveInteger(text)),
+    (text) => (text === '0' ? 0 : parsePositiveInteger(text)),
   )
   .option('--back', 'with --live, guide the rollback and check each entry; otherwise print it, and exit')
   .addOption(
@@ -71,7 +71,7 @@ async function guide(runbook: StepsFile, runbookFolder: string, { live, done, ba
   const total = runbook.steps.length;
   const kept = readProgress(folder, total);
   if (done !== undefined && done > total) throw new SetupError(`--done ${done}: the runbook has ${total} steps.`);
-  const progress = done === undefined ? kept : progressAfter(kept, done);
+  const progress = done === undefined ? kept : progressWithDoneSteps(kept, done);
   if (back && live === undefined) {
     const result = rollbackInstructions(runbook, progress);
     const details = [result.details.map((text) => wrapMessage(text, process.stdout.columns)).join('\n')];
@@ -82,8 +82,8 @@ async function guide(runbook: StepsFile, runbookFolder: string, { live, done, ba
     throw new SetupError('--live is missing. Specify a NameServer, such as --live 127.0.0.1:9876.');
   const namesrvAddrs = parseNamesrvAddresses('--live', live);
   writeProgress(folder, progress);
-  await using client = new ReadOnlyClient({ ...accessOf(process.env), answerMs: 2000 });
-  // With `terminal: false`, Ctrl-C still sends a signal.
+  await using client = new ReadOnlyClient({ ...mqadminCredentials(process.env), answerMs: 2000 });
+  // Read the keyboard with `terminal: false`, so that Ctrl-C still sends a signal.
   const keyboard = process.stdin.isTTY ? createInterface({ input: process.stdin, terminal: false }) : undefined;
   const options: FollowOptions = {
     keyboard,
@@ -93,7 +93,7 @@ async function guide(runbook: StepsFile, runbookFolder: string, { live, done, ba
     progress,
     signal: interruptSignal(),
     announce: (line) => console.error(line),
-    say: (atMs, { text }) => print(`${timeText(atMs)} ${text}`),
+    say: (atMs, { text }) => print(`${localTimeText(atMs)} ${text}`),
     save: (now) => writeProgress(folder, now),
   };
   const again = switchlabCommand('follow', [runbookFolder, '--live', live].map(shellQuoted).join(' '));
@@ -108,7 +108,7 @@ async function guide(runbook: StepsFile, runbookFolder: string, { live, done, ba
     finish(rollback.progress, rollbackResult(rollback, `${again} --back`));
     return rollback.isOver ? 0 : 1;
   }
-  // `--done` with the last step only closes the record.
+  // If `--done` names the last step, there is nothing left to follow, so only write the final record.
   const reached = await (done === total ? Promise.resolve(progress) : follow(options)).finally(() => keyboard?.close());
   const isOver = reached.done === total;
   finish(reached, {

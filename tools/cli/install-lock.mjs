@@ -7,20 +7,20 @@ import { setTimeout } from 'node:timers/promises';
 /**
  * Acquires the lock, waiting while a live process holds it.
  * @param lock the path of the lock
- * @param tell called once per holder, with its pid
+ * @param onWaitingFor called once per holder, with its pid
  * @returns a function that releases the lock; it is also released when this process exits
  */
-export async function take(lock, tell = () => {}) {
+export async function acquireLock(lock, onWaitingFor = () => {}) {
   mkdirSync(path.dirname(lock), { recursive: true });
   let told = null;
-  while (!isTaken(lock)) {
+  while (!tryAcquireLock(lock)) {
     const holder = holderOf(lock);
     if (holder === null) continue;
     if (!isAlive(holder)) {
-      await removeLeft(lock, holder);
+      await removeStaleLock(lock, holder);
       continue;
     }
-    if (told !== holder) tell(holder);
+    if (told !== holder) onWaitingFor(holder);
     told = holder;
     await setTimeout(100);
   }
@@ -36,13 +36,13 @@ export async function take(lock, tell = () => {}) {
  * Removes a stale lock. This needs a second lock: if two processes find the holder dead, one could remove the lock that
  * the other has just acquired.
  */
-async function removeLeft(lock, holder) {
-  const free = await take(`${lock}.left`);
+async function removeStaleLock(lock, holder) {
+  const free = await acquireLock(`${lock}.left`);
   if (holderOf(lock) === holder) rmSync(lock);
   free();
 }
 
-function isTaken(lock) {
+function tryAcquireLock(lock) {
   try {
     symlinkSync(String(process.pid), lock);
     return true;
@@ -62,7 +62,8 @@ function holderOf(lock) {
 }
 
 /**
- * A lock with this process's own pid is stale: in a container, a new process often gets the pid of the previous one.
+ * Returns true if the lock's holder is still running. A lock with this process's pid counts as stale: in a container, a
+ * new process often gets the pid of the previous one.
  */
 function isAlive(pid) {
   if (pid === process.pid) return false;

@@ -7,23 +7,23 @@ import { renameSync, rmSync, writeFileSync } from 'node:fs';
 import { constants } from 'node:os';
 import path from 'node:path';
 import { startToxiproxyEarly } from './early-toxiproxy.mjs';
-import { take } from './install-lock.mjs';
+import { acquireLock } from './install-lock.mjs';
 
 /** Commands that need no dev dependencies. */
-const light = new Set(
+const lightCommands = new Set(
   'cluster convert doctor explain follow help list mqadmin mqbroker mqcontroller mqnamesrv releases report requirements watch'.split(
     ' ',
   ),
 );
 /** Commands that need only the dev dependencies in `labTools`. */
-const ofLab = new Set(['conformance', 'matrix', 'rehearse']);
+const labCommands = new Set(['conformance', 'matrix', 'rehearse']);
 const labTools = ['esbuild', 'node'];
-/** Options with which any command only prints information. */
-const tells = new Set(['--help', '-h', '--dry-run']);
+/** Options that make any command only print information, so that it needs no dev dependencies. */
+const printOnlyOptions = new Set(['--help', '-h', '--dry-run']);
 /** npm consumes a `--dry-run` typed without `--`, and passes it on only in this variable. */
 const isDryRun = process.env.npm_config_dry_run === 'true';
 /** The first major version of Node that runs the TypeScript sources directly. */
-const firstOwnMajor = 24;
+const typeScriptNodeMajorMin = 24;
 const nodeProgram = 'node_modules/node/bin/node';
 /** npm's hidden lock file. It is written last, and omits packages for other platforms. */
 const installedLock = 'node_modules/.package-lock.json';
@@ -45,23 +45,25 @@ const lightPackages = {
   isNeeded: ({ dev }) => !dev,
 };
 
-export const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'];
+export const terminationSignals = ['SIGINT', 'SIGTERM', 'SIGHUP'];
 
 /**
+ * Installs the packages that a command needs, if any are missing.
  * @param root the checkout's root folder
  * @param script the script to run, followed by its arguments
- * @returns the Node executable to use: the pinned one, or the user's if that suffices
+ * @returns the Node executable to use: the pinned version, or the user's if that suffices
  */
-export async function install(root, [script, ...args]) {
+export async function installMissingPackages(root, [script, ...args]) {
   const command = commandOf(args);
   const isCommand = script === 'tools/cli/switchlab.ts';
   const isLight =
-    isCommand && (command === undefined || light.has(command) || args.some((arg) => tells.has(arg)) || isDryRun);
-  const wanted = isLight ? lightPackages : isCommand && ofLab.has(command) ? labPackages : allPackages;
+    isCommand &&
+    (command === undefined || lightCommands.has(command) || args.some((arg) => printOnlyOptions.has(arg)) || isDryRun);
+  const wanted = isLight ? lightPackages : isCommand && labCommands.has(command) ? labPackages : allPackages;
   const node = () => nodeOf(root, isLight);
   const isReady = () => node() !== undefined && isInstalled(root, wanted);
   if (isReady()) return node();
-  const free = await take(path.join(root, '.cache/install.lock'), (pid) =>
+  const free = await acquireLock(path.join(root, '.cache/install.lock'), (pid) =>
     console.error(`Process ${pid} is installing packages in this checkout: waiting for it …`),
   );
   // The previous lock holder may have installed everything.
@@ -75,7 +77,9 @@ export async function install(root, [script, ...args]) {
   return node();
 }
 
-/** Whether a folder of the lock file holds the package, or one of its programs for a platform. */
+/**
+ * Returns true if a folder listed in the lock file holds the package `tool`, or one of its platform-specific binaries.
+ */
 function isPartOf(tool, folder) {
   return [`node_modules/${tool}/`, `node_modules/@${tool}/`].some((prefix) => `${folder}/`.startsWith(prefix));
 }
@@ -85,7 +89,7 @@ function commandOf(args) {
 }
 
 function nodeOf(root, isLight) {
-  const runningNode = Number.parseInt(process.versions.node, 10) >= firstOwnMajor ? [process.execPath] : [];
+  const runningNode = Number.parseInt(process.versions.node, 10) >= typeScriptNodeMajorMin ? [process.execPath] : [];
   const others = isLight ? [...runningNode, path.join(root, '.cache/node', nodeProgram)] : [];
   return [path.join(root, nodeProgram), ...others].find(existsSync);
 }
@@ -93,20 +97,22 @@ function nodeOf(root, isLight) {
 async function installPackages(root, wanted) {
   const modules = path.join(root, 'node_modules');
   // One staging folder per process, because npm keeps writing if its parent is killed.
-  const apart = path.join(modules, `.apart-${process.pid}`);
-  remove(apart);
-  mkdirSync(apart, { recursive: true });
+  const stagingFolder = path.join(modules, `.apart-${process.pid}`);
+  remove(stagingFolder);
+  mkdirSync(stagingFolder, { recursive: true });
   for (const file of ['package-lock.json', '.npmrc'])
-    if (existsSync(path.join(root, file))) copyFileSync(path.join(root, file), path.join(apart, file));
+    if (existsSync(path.join(root, file))) copyFileSync(path.join(root, file), path.join(stagingFolder, file));
   // Drop the scripts: they build the npm package, and a checkout runs from source.
   const manifest = { ...JSON.parse(readFileSync(path.join(root, 'package.json'), 'utf8')), scripts: {} };
   if (wanted.tools !== undefined) {
     const kept = Object.entries(manifest.devDependencies).filter(([name]) => wanted.tools.includes(name));
     manifest.devDependencies = Object.fromEntries(kept);
   }
-  writeFileSync(path.join(apart, 'package.json'), JSON.stringify(manifest));
-  await npm(wanted.what, ['ci', '--prefix', apart, ...wanted.options], () => isInstalled(apart, wanted));
-  moveIn(root, apart, wanted);
+  writeFileSync(path.join(stagingFolder, 'package.json'), JSON.stringify(manifest));
+  await npm(wanted.what, ['ci', '--prefix', stagingFolder, ...wanted.options], () =>
+    isInstalled(stagingFolder, wanted),
+  );
+  moveIn(root, stagingFolder, wanted);
   for (const name of readdirSync(modules)) if (name.startsWith('.apart-')) remove(path.join(modules, name));
 }
 
@@ -115,12 +121,13 @@ function remove(folder) {
 }
 
 /**
- * Moves staged packages into node_modules. Keeps those that are intact and unchanged, or needed only by other commands.
+ * Moves staged packages into node_modules. An installed package is kept if it is intact and unchanged, or if only other
+ * commands need it.
  */
-function moveIn(root, apart, { isNeeded }) {
+function moveIn(root, stagingFolder, { isNeeded }) {
   const installed = installedIn(root);
   const ofOthers = Object.entries(installed).filter(([name, found]) => !isNeeded(found, name));
-  const packages = { ...Object.fromEntries(ofOthers), ...installedIn(apart) };
+  const packages = { ...Object.fromEntries(ofOthers), ...installedIn(stagingFolder) };
   const names = Object.keys({ ...installed, ...packages });
   const stays = (folder) => {
     const inFolder = names.filter((name) => `${name}/`.startsWith(`${folder}/`));
@@ -128,14 +135,17 @@ function moveIn(root, apart, { isNeeded }) {
   };
   // Remove the hidden lock file first, so that an interrupted move is not mistaken for a complete installation.
   rmSync(path.join(root, installedLock), { force: true });
-  for (const folder of new Set([...foldersIn(root), ...foldersIn(apart)])) {
+  for (const folder of new Set([...foldersIn(root), ...foldersIn(stagingFolder)])) {
     if (stays(folder)) continue;
-    move(path.join(root, folder), path.join(apart, 'former', folder));
-    move(path.join(apart, folder), path.join(root, folder));
+    move(path.join(root, folder), path.join(stagingFolder, 'former', folder));
+    move(path.join(stagingFolder, folder), path.join(root, folder));
   }
-  for (const link of linksIn(apart)) move(path.join(apart, link), path.join(root, link));
-  writeFileSync(path.join(apart, installedLock), JSON.stringify({ lockfileVersion: 3, requires: true, packages }));
-  renameSync(path.join(apart, installedLock), path.join(root, installedLock));
+  for (const link of linksIn(stagingFolder)) move(path.join(stagingFolder, link), path.join(root, link));
+  writeFileSync(
+    path.join(stagingFolder, installedLock),
+    JSON.stringify({ lockfileVersion: 3, requires: true, packages }),
+  );
+  renameSync(path.join(stagingFolder, installedLock), path.join(root, installedLock));
 }
 
 function foldersIn(root) {
@@ -207,13 +217,13 @@ async function npm(what, args, isDone) {
     process.exit(128 + constants.signals[signal]);
   };
   // Install the handlers before spawning npm, so that an early signal stops it too.
-  for (const signal of signals) process.on(signal, stop);
+  for (const signal of terminationSignals) process.on(signal, stop);
   const child = spawn('npm', [...args, '--no-dry-run'], { stdio: ['ignore', 2, 2] });
   const { status, error } = await new Promise((resolve) => {
     child.on('error', (error) => resolve({ error }));
     child.on('exit', (status) => resolve({ status }));
   });
-  for (const signal of signals) process.off(signal, stop);
+  for (const signal of terminationSignals) process.off(signal, stop);
   if (status !== 0 || !isDone()) throw new Error(whyFailed(args[0], status, error));
 }
 

@@ -1,17 +1,20 @@
 // Dependency-free entry point of every npm script. Installs missing or stale packages, then runs the script on the Node
-// that `install` returns, or prints the path of that Node. Usage: node prelude.mjs [--print-node] script.ts
-// [arguments…]
+// that `installMissingPackages` returns, or prints the path of that Node.
+// Usage: node prelude.mjs [--print-node] script.ts [arguments…]
 import { spawn } from 'node:child_process';
 import { writeSync } from 'node:fs';
 import { constants } from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { install, signals } from './install.mjs';
+import { installMissingPackages, terminationSignals } from './install.mjs';
 
 const root = path.resolve(path.dirname(fileURLToPath(import.meta.url)), '../..');
 const notWritable =
   'this user cannot write there. Run the command once as the owner of the checkout, or use a copy of your own';
-/** This file runs before TypeScript can, so it cannot use `tools/base/system-errors.ts`. */
+/**
+ * Advice for each file system error code. This file runs before TypeScript can be loaded, so it cannot use
+ * `tools/base/system-errors.ts`.
+ */
 const remedies = {
   ENOSPC: 'its disk is full. Free some space',
   EACCES: notWritable,
@@ -20,7 +23,7 @@ const remedies = {
 };
 const printsNode = process.argv[2] === '--print-node';
 const [script, ...args] = process.argv.slice(printsNode ? 3 : 2);
-const node = await install(root, [script, ...args]).catch((error) => {
+const node = await installMissingPackages(root, [script, ...args]).catch((error) => {
   const remedy = remedies[error.code];
   console.error(
     `Setup failed: ${remedy === undefined ? error.message : `packages cannot be installed in ${root}: ${remedy}.`}`,
@@ -35,12 +38,12 @@ if (printsNode) {
 
 const env = { ...process.env };
 env.PATH = `${path.dirname(node)}${path.delimiter}${path.join(root, 'node_modules/.bin')}${path.delimiter}${env.PATH}`;
-// Coverage and the compile cache exclude each other: cached code reports no coverage.
+// Enable the compile cache only when coverage is off, because cached code reports no coverage.
 if (!env.NODE_V8_COVERAGE) env.NODE_COMPILE_CACHE ??= path.join(root, '.cache/compile');
 
-for (const signal of signals) process.on(signal, () => child.kill(signal));
+for (const signal of terminationSignals) process.on(signal, () => child.kill(signal));
 const child = spawn(node, ['--disable-warning=ExperimentalWarning', path.resolve(root, script), ...args], {
-  // The script detects that this process was killed when the IPC channel closes.
+  // Open an IPC channel to the script. When the channel closes, the script knows that this process was killed.
   stdio: ['inherit', 'inherit', 'inherit', 'ipc'],
   env,
 });

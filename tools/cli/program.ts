@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { Command, Help, type Option } from 'commander';
-import { wrap } from '../base/text/wrap.ts';
+import { wrapWithIndent } from '../base/text/wrap.ts';
 import { ConditionFailure, Inconclusive, NotYet, ProcessExit, SetupError, Unsupported } from '../base/errors.ts';
 import { errorText } from '../../reference-impl/base/errors.ts';
 import { switchlabCommand } from '../base/text/own-command.ts';
@@ -15,11 +15,11 @@ class OwnProgram extends Command {
 }
 
 /** Creates a command's parser. Its help shows the invocation for this installation, and usage errors exit with 3. */
-export function createProgram(name: string): Command {
+export function createCommandParser(name: string): Command {
   return (
     new OwnProgram(name)
       .configureHelp({ commandUsage: usageOf, helpWidth: helpColumns })
-      .configureOutput({ writeOut: (text) => process.stdout.write(text.split('\n').map(folded).join('\n')) })
+      .configureOutput({ writeOut: (text) => process.stdout.write(text.split('\n').map(wrapHelpLine).join('\n')) })
       // A missing subcommand prints the help, which is not an error.
       .exitOverride(({ exitCode, code }) => process.exit(exitCode === 0 || code === 'commander.help' ? 0 : 3))
   );
@@ -30,7 +30,7 @@ export function createProgram(name: string): Command {
  * under `More options`.
  * @param groups the long flags of each heading, separated by spaces
  */
-export function groupOptions(program: Command, groups: Readonly<Record<string, string>>): void {
+export function groupOptionsInHelp(program: Command, groups: Readonly<Record<string, string>>): void {
   const optionOf = (flag: string) =>
     program.options.find(({ long }) => long === flag) ?? assert.fail(`no option ${flag}`);
   const named = Object.entries(groups).flatMap(([heading, flags]) =>
@@ -41,7 +41,7 @@ export function groupOptions(program: Command, groups: Readonly<Record<string, s
   program.configureHelp({
     ...program.configureHelp(),
     visibleOptions: (command) => new Help().visibleOptions(command).sort((a, b) => rank(a) - rank(b)),
-    // Commander would order the headings as the options were declared.
+    // Group the options in their sorted order. By default, Commander orders the headings as the options were declared.
     groupItems: (_declared, visible, headingOf) =>
       Map.groupBy(visible, (item) => headingOf(item).replace(/^Options:$/, 'More options:')),
   });
@@ -50,11 +50,14 @@ export function groupOptions(program: Command, groups: Readonly<Record<string, s
 /** The default width of a terminal. */
 export const helpColumns = 80;
 
-/** Commander does not wrap the text that follows the options. A row of a table continues in its last column. */
-function folded(line: string): string {
+/**
+ * Wraps a long line of help text, because Commander does not wrap the text that follows the options. A table row
+ * continues in its last column.
+ */
+function wrapHelpLine(line: string): string {
   if (line.length <= helpColumns) return line;
   const [lead = ''] = /^.* {2}/.exec(line.slice(0, helpColumns / 2)) ?? [];
-  return lead + wrap(line.slice(lead.length), helpColumns - lead.length, ' '.repeat(lead.length));
+  return lead + wrapWithIndent(line.slice(lead.length), helpColumns - lead.length, ' '.repeat(lead.length));
 }
 
 function usageOf(command: Command): string {
@@ -64,7 +67,10 @@ function usageOf(command: Command): string {
   return switchlabCommand(first!, [...below, command.usage()].join(' '));
 }
 
-/** The invocation for machine-readable output: `npm run -s` keeps npm's own lines out of it. */
+/**
+ * Returns the command line to use for machine-readable output. It has `npm run -s`, so that npm adds no lines to the
+ * output.
+ */
 export function silentCommandLine(command: string, args: string): string {
   return switchlabCommand(command, args).replace(/^(npm\b.*?) run /, '$1 run -s ');
 }
@@ -80,9 +86,9 @@ export async function runWithExitCode(work: () => number | Promise<number>): Pro
   }
 }
 
-/** Also sets the exit code. */
+/** Prints an error to standard error, and sets the process's exit code to match it. */
 export function printError(thrown: unknown): void {
-  const environment = environmentText(thrown);
+  const environment = environmentErrorText(thrown);
   console.error(
     environment ?? (printedAsMessage.some((kind) => thrown instanceof kind) ? (thrown as Error).message : thrown),
   );
@@ -91,15 +97,15 @@ export function printError(thrown: unknown): void {
 
 /** Returns 3 for a usage, setup or environment error, and 2 for any other error. */
 export function exitCodeOfError(thrown: unknown): 2 | 3 {
-  return thrown instanceof SetupError || environmentText(thrown) !== null ? 3 : 2;
+  return thrown instanceof SetupError || environmentErrorText(thrown) !== null ? 3 : 2;
 }
 
 /** The message for an error that the environment caused, directly or by killing a child process; otherwise null. */
-export function environmentText(thrown: unknown): string | null {
+export function environmentErrorText(thrown: unknown): string | null {
   if (thrown instanceof SetupError) return null;
   const text = systemErrorText(thrown);
   if (text !== null) return text;
-  // The full disk is only the likely cause, so the error is shown too.
+  // Show the original error too, because the full disk is only its likely cause.
   const full = fullDiskText();
   return full === null ? null : `${full}\nThe command failed with: ${errorText(thrown).split('\n')[0]}`;
 }

@@ -2,38 +2,52 @@ import { major, valid } from 'semver';
 import { configurationNotes } from '../model/comparison/notes.ts';
 import { currentEvents } from '../model/comparison/records.ts';
 import { configurationNames, configurations } from '../model/comparison/configurations.ts';
-import { tallyOf } from '../model/comparison/figures.ts';
+import { countOutageEvents } from '../model/comparison/figures.ts';
 import { evidenceOf } from '../model/known-issues/evidence.ts';
-import { type Advice, adviceFor, type Goal, goals, runningRelease } from '../operate/doctor/releases/advice.ts';
-import { adviceText, answerText, canRehearse, unknownReleaseText } from '../operate/doctor/releases/advice-text.ts';
-import { changesOf } from '../operate/doctor/releases/hazard-changes.ts';
+import {
+  type Advice,
+  adviceFor,
+  type UpgradeGoal,
+  upgradeGoals,
+  runningRelease,
+} from '../operate/doctor/releases/advice.ts';
+import {
+  adviceText,
+  hazardCountsText,
+  canRehearse,
+  unknownReleaseText,
+} from '../operate/doctor/releases/advice-text.ts';
+import { hazardChangesFromCurrent } from '../operate/doctor/releases/hazard-changes.ts';
 import { hazardsOf } from '../operate/doctor/releases/hazards.ts';
-import { type Layout, measuredChoices } from '../model/known-issues/failovers.ts';
+import { type MeasuredLayout, rankMeasuredReleases } from '../model/known-issues/failovers.ts';
 import { renderIssues } from '../operate/doctor/output/render-issues.ts';
-import { filesText, incompleteText, notCheckedLines } from '../operate/doctor/output/not-checked.ts';
+import { clusterFilesText, incompleteCheckText, notCheckedLines } from '../operate/doctor/output/not-checked.ts';
 import { defaultVersion, readDeployment } from '../model/deployment/read/read-deployment.ts';
 import { renderHazards, renderReleases } from '../operate/doctor/output/render-releases.ts';
-import { withUnresolved } from '../operate/doctor/unresolved-values.ts';
+import { addUnresolvedToUnchecked } from '../operate/doctor/unresolved-values.ts';
 import { SetupError } from '../base/errors.ts';
 import type { Deployment } from '../model/deployment/deployment.ts';
 import { shellQuoted, switchlabCommand } from '../base/text/own-command.ts';
 import { type NextStep, resultText } from '../base/text/result.ts';
-import { wrap } from '../base/text/wrap.ts';
-import { samplePath, userFolder } from '../base/paths/user-folder.ts';
-import { runWithExitCode, createProgram } from './program.ts';
-import { folderHostsLines } from '../model/deployment/read/folder-hosts.ts';
+import { wrapWithIndent } from '../base/text/wrap.ts';
+import { samplePath, userWorkingFolder } from '../base/paths/user-folder.ts';
+import { runWithExitCode, createCommandParser } from './program.ts';
+import { describeFolderHosts } from '../model/deployment/read/folder-hosts.ts';
 import { hostOption, hostsByFolderOption } from './options/host-options.ts';
 
 interface Options {
   readonly from?: string;
-  readonly goal?: Goal;
+  readonly goal?: UpgradeGoal;
   readonly host?: string[];
   readonly hostsByFolder?: boolean;
   readonly all?: boolean;
   readonly json?: boolean;
 }
 
-/** If the running release is unknown, `from` is only the basis of the list of releases. */
+/**
+ * The advice for one cluster. If `isFromUnknown` is true, the running release is unknown, and `from` only determines
+ * where the list of releases starts.
+ */
 type Answer = Advice & { readonly isFromUnknown: boolean };
 
 function releases(
@@ -42,20 +56,28 @@ function releases(
 ): string {
   const named = typed === undefined ? undefined : valid(typed);
   if (named === null) throw new SetupError(`--from takes a release such as 5.3.3, not "${typed}".`);
-  if (goal !== undefined && !goals.includes(goal))
-    throw new SetupError(`--goal takes ${goals.join(' or ')}, not "${goal}".`);
-  const standIn = given.length > 0 ? undefined : standIns[major(named ?? defaultVersion) < 5 ? 'old' : 'new'];
-  const paths = standIn === undefined ? given : [samplePath(standIn.sample) || '.'];
+  if (goal !== undefined && !upgradeGoals.includes(goal))
+    throw new SetupError(`--goal takes ${upgradeGoals.join(' or ')}, not "${goal}".`);
+  const defaultSample =
+    given.length > 0 ? undefined : defaultSamples[major(named ?? defaultVersion) < 5 ? 'old' : 'new'];
+  const paths = defaultSample === undefined ? given : [samplePath(defaultSample.sample) || '.'];
   const sample = switchlabCommand('releases', samplePath('production'));
-  const request = { base: userFolder(), paths, versions: [named ?? []].flat(), hosts: host, hostsByFolder, sample };
-  const { deployment, clusters, leftOut } = withUnresolved(readDeployment(request));
+  const request = {
+    base: userWorkingFolder(),
+    paths,
+    versions: [named ?? []].flat(),
+    hosts: host,
+    hostsByFolder,
+    sample,
+  };
+  const { deployment, clusters, leftOut } = addUnresolvedToUnchecked(readDeployment(request));
   const answerFor = (cluster: Deployment) => {
     const running = named ?? runningRelease(cluster);
     const from = running ?? defaultVersion;
-    const found = adviceFor(cluster, from, goal ?? (standIn && 'controller-mode'));
+    const found = adviceFor(cluster, from, goal ?? (defaultSample && 'controller-mode'));
     if (found === null) throw new SetupError(`Switchlab knows no release from ${from} on.`);
     const advice: Answer = { ...found, isFromUnknown: running === null };
-    const assumed = [standIn?.text ?? [], running === null ? `You run ${from} (--from).` : []].flat();
+    const assumed = [defaultSample?.text ?? [], running === null ? `You run ${from} (--from).` : []].flat();
     return { cluster, advice, assumed, files: cluster.files.map(({ path }) => path) };
   };
   const withBrokers = clusters.filter(({ brokers }) => brokers.length > 0);
@@ -78,16 +100,16 @@ function releases(
   const columns = Math.max(60, process.stdout.isTTY ? process.stdout.columns : 120);
   const screenOf = ({ cluster, advice, assumed, files }: typeof whole) =>
     [
-      ...(agree ? [] : [`The cluster of ${filesText(files)}:`, wrap(verdictOf(advice), columns, '')]),
+      ...(agree ? [] : [`The cluster of ${clusterFilesText(files)}:`, wrapWithIndent(verdictOf(advice), columns, '')]),
       ...(advice.isFromUnknown ? [] : [renderReleases(advice, columns, assumed)]),
-      ...(advice.isFromUnknown && standIn !== undefined ? [`Assumed: ${standIn.text}`] : []),
-      ...folderHostsLines(cluster.files),
+      ...(advice.isFromUnknown && defaultSample !== undefined ? [`Assumed: ${defaultSample.text}`] : []),
+      ...describeFolderHosts(cluster.files),
       ...(all || advice.isFromUnknown ? ['', renderHazards(hazardsOf(advice.releases), columns)] : []),
       ...(all && !advice.isFromUnknown ? [renderIssues(advice, columns)] : []),
     ]
       .join('\n')
       .trimStart();
-  const isGeneral = standIn !== undefined && named === undefined;
+  const isGeneral = defaultSample !== undefined && named === undefined;
   const input = [
     ...given,
     ...host.flatMap((hostName) => ['--host', hostName]),
@@ -97,16 +119,19 @@ function releases(
   const result = {
     details: [...answers.map(screenOf), notCheckedLines(leftOut).join('\n')],
     verdict: isGeneral ? 'No release is known to be safe. docs/analysis.md lists the gravest bugs.' : answer,
-    evidence: leftOut.length === 0 ? [] : [incompleteText(leftOut.length)],
+    evidence: leftOut.length === 0 ? [] : [incompleteCheckText(leftOut.length)],
     notTested: ['your cluster', 'real power cuts', 'several faults at once'],
-    next: nextStep(whole.advice, standIn === undefined && agree ? input.map(shellQuoted).join(' ') : null),
+    next: nextStep(whole.advice, defaultSample === undefined && agree ? input.map(shellQuoted).join(' ') : null),
   };
   return resultText(result, process.stdout);
 }
 
-const verdictOf = (advice: Answer) => (advice.isFromUnknown ? unknownReleaseText() : answerText(advice));
+const verdictOf = (advice: Answer) => (advice.isFromUnknown ? unknownReleaseText() : hazardCountsText(advice));
 
-/** @param input the arguments that name the user's one cluster */
+/**
+ * Returns the command to suggest after the result.
+ * @param input the arguments that name the user's cluster, or null unless the user named exactly one
+ */
 function nextStep(advice: Answer, input: string | null): NextStep {
   if (input === null || advice.isFromUnknown)
     return [
@@ -115,14 +140,17 @@ function nextStep(advice: Answer, input: string | null): NextStep {
     ];
   if (!canRehearse(advice))
     return ['List every release and issue:', switchlabCommand('releases', `${input} --from ${advice.from} --all`)];
-  const goal: Goal = advice.controllerMode === 'entered' ? 'controller-mode' : 'new-release';
+  const goal: UpgradeGoal = advice.controllerMode === 'entered' ? 'controller-mode' : 'new-release';
   return [
     'Add --all for every release and issue. rehearse tests an upgrade to any release, for example:',
     switchlabCommand('rehearse', `${input} --from ${advice.from} --to ${advice.target.version} --goal ${goal}`),
   ];
 }
 
-/** The configurations of the comparison that have notes. None is advised, so none is separated from another. */
+/**
+ * Returns the JSON for those configurations of the comparison that have notes. Switchlab recommends none over another,
+ * so each lists all the others in `notSeparatedFrom`.
+ */
 function choicesJson() {
   const notesById = configurationNotes();
   const ids = configurationNames.filter((id) => id in notesById);
@@ -135,15 +163,15 @@ function choicesJson() {
       cost,
       risk,
       trial,
-      simulated: tallyOf(currentEvents(id, 'simulated')),
-      real: tallyOf(currentEvents(id, 'namespaces')),
+      simulated: countOutageEvents(currentEvents(id, 'simulated')),
+      real: countOutageEvents(currentEvents(id, 'namespaces')),
       notSeparatedFrom: ids.filter((other) => other !== id),
     };
   });
 }
 
-/** The samples that stand in for the user's files. */
-const standIns = {
+/** The sample configurations that are used when the user names no files. */
+const defaultSamples = {
   old: { sample: 'production-4.9', text: 'Pairs with fixed roles, as in configs/samples/production-4.9.' },
   new: { sample: 'production', text: 'Pairs in controller mode, as in configs/samples/production.' },
 } as const;
@@ -159,7 +187,7 @@ function jsonOf(advice: Answer) {
       onlyIf: isConditional ? issue.usage!.condition : null,
       evidence: evidenceOf(issue).level,
     }));
-    const { added, removed } = changesOf(release);
+    const { added, removed } = hazardChangesFromCurrent(release);
     return {
       version,
       settings,
@@ -181,13 +209,16 @@ function jsonOf(advice: Answer) {
   };
 }
 
-/** The lab's own failovers. If the user's layout has not had every kind of event, another stands in. */
-function failoversOf(version: string, layout: Layout | null) {
-  const ofRelease = measuredChoices().filter(({ release }) => release === version);
+/**
+ * Returns the failovers that the lab measured on this release. If not every kind of event was measured for the user's
+ * layout, it returns those of another layout.
+ */
+function failoversOf(version: string, layout: MeasuredLayout | null) {
+  const ofRelease = rankMeasuredReleases().filter(({ release }) => release === version);
   return ofRelease.find((choice) => choice.layout === layout && choice.isLongLived) ?? ofRelease[0];
 }
 
-await createProgram('releases')
+await createCommandParser('releases')
   .description(
     'Says which hazards the newest release adds and removes for your files, the gravest first, with their remedies. It advises no release.',
   )
@@ -195,7 +226,7 @@ await createProgram('releases')
   .option('--from <version>', "the current release (default: that of the files' image or folder)")
   .option(
     '--goal <name>',
-    `${goals.join(' or ')} (default: controller-mode if the files have controllers that no broker uses yet)`,
+    `${upgradeGoals.join(' or ')} (default: controller-mode if the files have controllers that no broker uses yet)`,
   )
   .option(...hostOption)
   .option(...hostsByFolderOption)

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { test } from 'node:test';
 import { onlyInFullRun } from '../../reference-impl/base/full-run.fixture.ts';
 import { startCommand } from '../base/command.fixture.ts';
-import { commands, renderExamples, type SwitchlabCommand } from './commands.ts';
+import { switchlabCommands, renderExamples, type SwitchlabCommand } from './commands.ts';
 import { helpColumns } from './program.ts';
 import { temporaryFolder } from '../lab/machine/folders.ts';
 import { projectRoot } from '../base/paths/project-root.ts';
@@ -19,10 +19,10 @@ test('the npm scripts that run switchlab.ts are its commands and npm start', () 
   const entry = 'exec node tools/cli/prelude.mjs tools/cli/switchlab.ts';
   assert.equal(scripts.switchlab, entry);
   const behind = Object.entries(scripts).filter(([name, line]) => name !== 'switchlab' && line.startsWith(entry));
-  const expected = commands.map(({ name }) => [name, `${entry} ${name}`]);
+  const expected = switchlabCommands.map(({ name }) => [name, `${entry} ${name}`]);
   expected.push(['start', `${entry} conformance --tags @start`]);
   assert.deepEqual(Object.fromEntries(behind), Object.fromEntries(expected));
-  for (const { script } of commands) assert.ok(existsSync(path.resolve(import.meta.dirname, script)), script);
+  for (const { script } of switchlabCommands) assert.ok(existsSync(path.resolve(import.meta.dirname, script)), script);
 });
 
 const tooWide = (help: string) => help.split('\n').filter((line) => line.length > helpColumns);
@@ -30,7 +30,7 @@ const tooWide = (help: string) => help.split('\n').filter((line) => line.length 
 const needsProcess = ({ script }: SwitchlabCommand) => script.includes('reference-impl');
 
 test('the help of every command has examples and fits a terminal', async () => {
-  for (const command of commands) {
+  for (const command of switchlabCommands) {
     const examples = renderExamples(command);
     assert.match(examples, new RegExp(`\nExamples:\n  npm run ${command.name}\\b`));
     const isDispatched = needsProcess(command) || command.name === 'list';
@@ -45,7 +45,7 @@ test('the help of every command has examples and fits a terminal', async () => {
 });
 
 test('the files named in help examples exist', () => {
-  const words = commands.flatMap(({ examples }) => examples.flatMap(([line]) => line.split(' ')));
+  const words = switchlabCommands.flatMap(({ examples }) => examples.flatMap(([line]) => line.split(' ')));
   const files = words.filter((word) => /^(features|configs)\//.test(word)).map((word) => word.split(':')[0]!);
   assert.ok(files.length >= 4);
   for (const file of files) assert.ok(existsSync(path.join(projectRoot, file)), file);
@@ -54,7 +54,7 @@ test('the files named in help examples exist', () => {
 test('switchlab without a command lists the commands; an unknown command gets a suggestion and exit code 3', async () => {
   const none = await switchlab();
   assert.equal(none.exitCode, 0);
-  for (const { name } of commands) assert.match(none.stdout, new RegExp(`^  ${name} `, 'm'));
+  for (const { name } of switchlabCommands) assert.match(none.stdout, new RegExp(`^  ${name} `, 'm'));
   assert.deepEqual(none.stdout.match(/(?<=^ {2})[a-z]+/gm)?.slice(0, 3), ['conformance', 'matrix', 'rehearse']);
   assert.equal((await switchlab('--help')).stdout, none.stdout);
   const wrong = await switchlab('conformnce', '--target', 'reference');

@@ -3,7 +3,7 @@ import { Command } from 'commander';
 import { tolerateClosedOutput } from '../lab/machine/closed-output.ts';
 import { switchlabCommand } from '../base/text/own-command.ts';
 import { moduleExtension } from '../base/paths/project-root.ts';
-import { commandGroups, commands, renderExamples, type SwitchlabCommand } from './commands.ts';
+import { commandGroups, switchlabCommands, renderExamples, type SwitchlabCommand } from './commands.ts';
 import { rejectNpmConsumedOptions } from './options/taken-by-npm.ts';
 import { versionText } from './version.ts';
 import { exitOnSystemErrors } from '../lab/machine/uncaught-errors.ts';
@@ -14,8 +14,8 @@ const typed = process.argv.slice(2);
 // The global options `--offline` and `--output` may also precede the command name.
 const [first, ...others] = /^--(offline|output)\b/.test(typed[0] ?? '') ? withoutCommonOptions(typed) : typed;
 const [name, ...rest] = first === 'help' ? [others[0], '--help'] : [first, ...others];
-const command = commands.find((candidate) => candidate.name === name);
-if (command === undefined) explain(name);
+const command = switchlabCommands.find((candidate) => candidate.name === name);
+if (command === undefined) printCommandOverview(name);
 else await dispatch(command, rest);
 
 async function dispatch(command: SwitchlabCommand, args: readonly string[]): Promise<void> {
@@ -33,7 +33,7 @@ async function dispatch(command: SwitchlabCommand, args: readonly string[]): Pro
     });
   }
   if (command.script.includes('/reference-impl/bin/')) rejectNpmConsumedOptions(command.name);
-  // The reference server's programs keep their own exit codes.
+  // Handle system errors only for Switchlab's tools. The reference server's programs keep their own exit codes.
   else exitOnSystemErrors();
   process.argv.splice(1, process.argv.length, script, ...(command.mute ? args : withoutCommonOptions(args)));
   await import(script);
@@ -61,7 +61,7 @@ function missingFolder(): never {
   process.exit(3);
 }
 
-function explain(typed: string | undefined): void {
+function printCommandOverview(typed: string | undefined): void {
   const program = new Command('switchlab')
     .description(
       "Tests Apache RocketMQ's controller mode against its documentation, tests old and new releases together, and rehearses upgrades.",

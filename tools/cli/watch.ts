@@ -1,15 +1,15 @@
 import { interruptSignal } from '../lab/machine/interrupts.ts';
-import { accessOf } from '../model/cluster/access.ts';
+import { mqadminCredentials } from '../model/cluster/access.ts';
 import { ReadOnlyClient } from '../model/cluster/read-only-client.ts';
 import { probeResultJson } from '../operate/watch/probe-result.ts';
 import { lineView, screenView } from '../operate/watch/view.ts';
 import { watch } from '../operate/watch/watch.ts';
 import { parseNamesrvAddresses } from './doctor/live.ts';
-import { runWithExitCode, createProgram } from './program.ts';
+import { runWithExitCode, createCommandParser } from './program.ts';
 import { type CommandResult, resultText } from '../base/text/result.ts';
 import { shellQuoted, switchlabCommand } from '../base/text/own-command.ts';
 
-const program = createProgram('watch')
+const program = createCommandParser('watch')
   .description('Shows what happens in a running cluster. It sends only read-only requests, unless --probe is given.')
   .argument('<namesrvAddr>', 'NameServer addresses, separated by semicolons')
   .option('--json', 'print one line of JSON per event')
@@ -19,7 +19,7 @@ const program = createProgram('watch')
 program.action((namesrvAddr: string, { json = false, probe = null }: { json?: boolean; probe?: string | null }) =>
   runWithExitCode(async () => {
     const namesrvAddrs = parseNamesrvAddresses('watch', namesrvAddr);
-    const access = accessOf(process.env);
+    const access = mqadminCredentials(process.env);
     // A healthy but busy broker can take 2 s to respond.
     await using client = new ReadOnlyClient({ ...access, answerMs: 3000 });
     const { stdout } = process;

@@ -7,9 +7,13 @@ export class AccountTable {
   /** Access keys that appear in more than one file. */
   readonly repeated: readonly string[];
   readonly #accounts = new Map<string, { readonly account: AclAccount; readonly path: string }>();
-  readonly #white: readonly HostMatcher[];
+  readonly #allowListMatchers: readonly HostMatcher[];
 
-  /** @param files keyed by path. For a duplicate access key, the first file wins, and within it the last entry. */
+  /**
+   * Merges the accounts of the files. If an access key occurs more than once, the first file wins, and within that file
+   * the last entry.
+   * @param files the contents of the ACL files, keyed by path
+   */
   constructor(files: ReadonlyMap<string, AccountsFile>) {
     const repeated: string[] = [];
     for (const [path, { accounts }] of files) {
@@ -21,7 +25,7 @@ export class AccountTable {
     }
     this.repeated = repeated;
     const patterns = [...files.values()].flatMap((file) => file.globalWhiteRemoteAddresses);
-    this.#white = patterns.map((pattern) => compileAddressPattern(pattern) ?? (() => false));
+    this.#allowListMatchers = patterns.map((pattern) => compileAddressPattern(pattern) ?? (() => false));
   }
 
   get accessKeys(): Iterable<string> {
@@ -38,6 +42,6 @@ export class AccountTable {
 
   /** Whether a host is on the global allow list, which bypasses all checks. */
   isWhite(host: string): boolean {
-    return this.#white.some((isWhite) => isWhite(host));
+    return this.#allowListMatchers.some((isWhite) => isWhite(host));
   }
 }

@@ -1,6 +1,6 @@
 import type { RequiredPermission } from '../required-permissions.ts';
 import type { AccountEntry } from './accounts-file.ts';
-import { type Permission, permissionOf, permissionPair } from './permission.ts';
+import { type Permission, parsePermissionOrDeny, splitPermissionPair } from './permission.ts';
 import { type HostMatcher, compileAddressPattern } from './white-address.ts';
 
 export class AclAccount {
@@ -9,7 +9,10 @@ export class AclAccount {
   readonly admin: boolean;
   /** Matches the hosts from which this account needs neither a signature nor permissions. */
   readonly isWhite: HostMatcher;
-  /** Keyed by topic. A group is keyed by its retry topic, so it may also be listed under `topicPerms`. */
+  /**
+   * The account's permissions, keyed by topic. A group's permission is keyed by the group's retry topic, so it may also
+   * be listed under `topicPerms`.
+   */
   readonly #permissions: ReadonlyMap<string, Permission>;
   readonly #defaults: { readonly Topic: Permission; readonly Group: Permission };
 
@@ -18,9 +21,14 @@ export class AclAccount {
     this.secretKey = entry.secretKey;
     this.admin = entry.admin;
     this.isWhite = compileAddressPattern(entry.whiteRemoteAddress ?? '') ?? (() => false);
-    const groups = permissionsOf(entry.groupPerms).map(([name, permission]) => [retryTopic(name), permission] as const);
-    this.#permissions = new Map([...groups, ...permissionsOf(entry.topicPerms)]);
-    this.#defaults = { Topic: permissionOf(entry.defaultTopicPerm), Group: permissionOf(entry.defaultGroupPerm) };
+    const groups = parsePermissionPairs(entry.groupPerms).map(
+      ([name, permission]) => [retryTopic(name), permission] as const,
+    );
+    this.#permissions = new Map([...groups, ...parsePermissionPairs(entry.topicPerms)]);
+    this.#defaults = {
+      Topic: parsePermissionOrDeny(entry.defaultTopicPerm),
+      Group: parsePermissionOrDeny(entry.defaultGroupPerm),
+    };
   }
 
   get hasEntries(): boolean {
@@ -31,7 +39,10 @@ export class AclAccount {
     return this.#permissions.has(type === 'Group' ? retryTopic(name) : name);
   }
 
-  /** ACL 1.0 grants only Pub and Sub; all other actions are denied. */
+  /**
+   * Whether the account has the required permission. ACL 1.0 can grant only Pub and Sub, so all other actions are
+   * denied.
+   */
   allows({ type, name, actions }: RequiredPermission): boolean {
     if (type === 'Cluster') return false;
     const permission = this.#permissions.get(type === 'Group' ? retryTopic(name) : name) ?? this.#defaults[type];
@@ -41,9 +52,9 @@ export class AclAccount {
 
 const retryTopic = (group: string) => `%RETRY%${group}`;
 
-function permissionsOf(pairs: readonly string[] | null): (readonly [name: string, Permission])[] {
+function parsePermissionPairs(pairs: readonly string[] | null): (readonly [name: string, Permission])[] {
   return (pairs ?? []).flatMap((pair) => {
-    const parts = permissionPair(pair);
-    return parts === null ? [] : [[parts[0], permissionOf(parts[1])] as const];
+    const parts = splitPermissionPair(pair);
+    return parts === null ? [] : [[parts[0], parsePermissionOrDeny(parts[1])] as const];
   });
 }

@@ -4,7 +4,7 @@
 import { SwitchlabError } from '../../base/errors.ts';
 import type { Release } from '../../base/release.ts';
 import { readYaml } from '../../base/yaml.ts';
-import { permissionPair } from './permission.ts';
+import { splitPermissionPair } from './permission.ts';
 import { compileAddressPattern } from './white-address.ts';
 
 export interface AccountEntry {
@@ -21,17 +21,17 @@ export interface AccountEntry {
 export interface AccountsFile {
   readonly globalWhiteRemoteAddresses: readonly string[];
   readonly accounts: readonly AccountEntry[];
-  /** Null until the broker has written the file. `timestamp`: ms since the epoch. */
+  /** The file's version, or null until the broker has written the file. `timestamp` is in ms since the epoch. */
   readonly dataVersion: { readonly counter: number; readonly timestamp: number } | null;
 }
 
 /** Access keys and secrets must be longer than this. */
-export const keyLengthTooShort = 6;
+export const longestRejectedKeyLength = 6;
 
 type Fields = Readonly<Record<string, unknown>>;
 
-export const fileKeys = ['globalWhiteRemoteAddresses', 'accounts', 'dataVersion'];
-const texts = [
+export const aclFileKeys = ['globalWhiteRemoteAddresses', 'accounts', 'dataVersion'];
+const scalarAccountKeys = [
   'accessKey',
   'secretKey',
   'whiteRemoteAddress',
@@ -40,7 +40,7 @@ const texts = [
   'defaultGroupPerm',
 ] as const;
 export const permissionKeys = ['topicPerms', 'groupPerms'] as const;
-export const accountKeys: readonly string[] = [...texts, ...permissionKeys];
+export const accountKeys: readonly string[] = [...scalarAccountKeys, ...permissionKeys];
 
 /**
  * Parses one ACL file. For an unquoted numeric secret, release 4.9 uses the number's value and release 5 the literal
@@ -48,7 +48,7 @@ export const accountKeys: readonly string[] = [...texts, ...permissionKeys];
  */
 export function readAccountsFile(path: string, text: string, release: Release): AccountsFile {
   const fields = mapOf(readYaml(path, text, { asValues: release === 'old' }), path);
-  refuseUnknown(fields, fileKeys, path, release);
+  refuseUnknown(fields, aclFileKeys, path, release);
   const globalWhiteRemoteAddresses = textsOf(fields.globalWhiteRemoteAddresses, `${path}, globalWhiteRemoteAddresses`);
   for (const pattern of globalWhiteRemoteAddresses)
     assertAddressPattern(pattern, `${path}, globalWhiteRemoteAddresses`);
@@ -67,9 +67,9 @@ function readAccount(value: unknown, i: number, path: string, release: Release):
   const fields = mapOf(value, `${path}, account ${i + 1}`);
   const where = `${path}, account ${typeof fields.accessKey === 'string' ? fields.accessKey : i + 1}`;
   refuseUnknown(fields, accountKeys, where, release);
-  const text = (name: (typeof texts)[number]) => {
+  const text = (name: (typeof scalarAccountKeys)[number]) => {
     const value = fields[name] ?? null;
-    if (value !== null && typeof value !== 'string') throw illegal(`${where}: ${name} is no text`);
+    if (value !== null && typeof value !== 'string') throw unreadableFileError(`${where}: ${name} is no text`);
     return value;
   };
   const permissions = (name: (typeof permissionKeys)[number]) =>
@@ -78,7 +78,7 @@ function readAccount(value: unknown, i: number, path: string, release: Release):
     accessKey: text('accessKey') ?? '',
     secretKey: text('secretKey') ?? '',
     whiteRemoteAddress: text('whiteRemoteAddress'),
-    admin: readSwitch(text('admin') ?? 'false', `${where}: admin`),
+    admin: readYamlBoolean(text('admin') ?? 'false', `${where}: admin`),
     defaultTopicPerm: text('defaultTopicPerm'),
     defaultGroupPerm: text('defaultGroupPerm'),
     topicPerms: permissions('topicPerms'),
@@ -91,53 +91,57 @@ function readAccount(value: unknown, i: number, path: string, release: Release):
 /** Throws CONFIG_FILE_UNREADABLE if the account is invalid. */
 export function requireValidAccount(account: AccountEntry, where: string): void {
   for (const name of ['accessKey', 'secretKey'] as const) {
-    if (account[name].length > keyLengthTooShort) continue;
-    throw illegal(`${where}: ${name} must have more than ${keyLengthTooShort} characters`);
+    if (account[name].length > longestRejectedKeyLength) continue;
+    throw unreadableFileError(`${where}: ${name} must have more than ${longestRejectedKeyLength} characters`);
   }
   assertAddressPattern(account.whiteRemoteAddress ?? '', `${where}: whiteRemoteAddress`);
   for (const pair of [...(account.topicPerms ?? []), ...(account.groupPerms ?? [])]) {
-    if (permissionPair(pair) === null) throw illegal(`${where}: "${pair}" is not of the form name=PUB|SUB`);
+    if (splitPermissionPair(pair) === null)
+      throw unreadableFileError(`${where}: "${pair}" is not of the form name=PUB|SUB`);
   }
 }
 
-/** Throws CONFIG_FILE_UNREADABLE. */
+/** Throws CONFIG_FILE_UNREADABLE if `pattern` is neither an address nor a valid address pattern. */
 export function assertAddressPattern(pattern: string, where: string): void {
   if (compileAddressPattern(pattern) === null)
-    throw illegal(`${where}: "${pattern}" is neither an address nor a pattern`);
+    throw unreadableFileError(`${where}: "${pattern}" is neither an address nor a pattern`);
 }
 
-function readSwitch(text: string, where: string): boolean {
+function readYamlBoolean(text: string, where: string): boolean {
   if (/^(true|yes|on)$/i.test(text)) return true;
   if (/^(false|no|off|)$/i.test(text)) return false;
-  throw illegal(`${where} must be true or false`);
+  throw unreadableFileError(`${where} must be true or false`);
 }
 
-/** Release 4.9 ignores unknown keys; release 5 refuses to start. */
+/**
+ * Throws if `fields` has a key that is not in `known`, because release 5 refuses to start then. Release 4.9 ignores
+ * unknown keys, so nothing is thrown for it.
+ */
 function refuseUnknown(fields: Fields, known: readonly string[], where: string, release: Release): void {
   const unknown = Object.keys(fields).find((key) => !known.includes(key));
   if (unknown === undefined || release === 'old') return;
-  throw illegal(`${where}: there is no key "${unknown}" (${known.join(', ')})`);
+  throw unreadableFileError(`${where}: there is no key "${unknown}" (${known.join(', ')})`);
 }
 
 function mapOf(value: unknown, where: string): Fields {
   if (value === null || value === undefined) return {};
   if (typeof value === 'object' && !Array.isArray(value)) return value as Fields;
-  throw illegal(`${where} is no map of keys`);
+  throw unreadableFileError(`${where} is no map of keys`);
 }
 
 function listOf(value: unknown, where: string): readonly unknown[] {
   if (value === null || value === undefined) return [];
   if (Array.isArray(value)) return value;
-  throw illegal(`${where} is no list`);
+  throw unreadableFileError(`${where} is no list`);
 }
 
 function textsOf(value: unknown, where: string): string[] {
   return listOf(value, where).map((item) => {
     if (typeof item === 'string') return item;
-    throw illegal(`${where}: each entry must be a text`);
+    throw unreadableFileError(`${where}: each entry must be a text`);
   });
 }
 
-function illegal(text: string): SwitchlabError {
+function unreadableFileError(text: string): SwitchlabError {
   return new SwitchlabError('CONFIG_FILE_UNREADABLE', `${text}.`);
 }

@@ -1,13 +1,13 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { systemDisk } from '../../base/disk.ts';
-import { replaceDurably } from '../../base/durable-file.ts';
+import { replaceFileDurably } from '../../base/durable-file.ts';
 import { errorText, SwitchlabError } from '../../base/errors.ts';
 import type { Log } from '../../base/log.ts';
 import type { Release } from '../../base/release.ts';
 import { AccountTable } from './account-table.ts';
 import { type AccountsFile, readAccountsFile } from './accounts-file.ts';
 import { applyYamlEdit, type YamlEdit } from './edit.ts';
-import { accountFilesOf, plainFileOf } from './files.ts';
+import { listAclFiles, plainAclFilePath } from './files.ts';
 
 interface KnownFile {
   readonly modifiedMs: number;
@@ -36,10 +36,10 @@ export class Accounts {
     this.#home = home;
     this.#release = release;
     this.#log = log;
-    this.plainFile = plainFileOf(home);
-    if (!accountFilesOf(home).includes(this.plainFile)) this.#makePlainFile();
-    const files = accountFilesOf(home).map((file) => [file, this.#read(file)] as const);
-    this.#take(new Map(files));
+    this.plainFile = plainAclFilePath(home);
+    if (!listAclFiles(home).includes(this.plainFile)) this.#makePlainFile();
+    const files = listAclFiles(home).map((file) => [file, this.#read(file)] as const);
+    this.#applyFiles(new Map(files));
   }
 
   /** File contents by path, in order of precedence. */
@@ -49,7 +49,7 @@ export class Accounts {
 
   /** Reloads changed files. An invalid file keeps its previous accounts until it changes again. */
   refresh(): void {
-    const paths = accountFilesOf(this.#home);
+    const paths = listAclFiles(this.#home);
     const isSameList = paths.length === this.#files.size && paths.every((file) => this.#files.has(file));
     const files = new Map<string, KnownFile>();
     for (const file of paths) {
@@ -58,7 +58,7 @@ export class Accounts {
     }
     if (isSameList && paths.every((file) => files.get(file) === this.#files.get(file))) return;
     const before = [...this.table.accessKeys];
-    this.#take(files);
+    this.#applyFiles(files);
     if (!isSameList) this.takenOut.clear();
     else for (const key of before) if (this.table.find(key) === null) this.takenOut.add(key);
   }
@@ -70,11 +70,11 @@ export class Accounts {
     const content = readAccountsFile(file, before, this.#release);
     const text = applyYamlEdit(before, edit(content), (content.dataVersion?.counter ?? 0) + 1, nowMs);
     readAccountsFile(file, text, this.#release);
-    replaceDurably(systemDisk, file, text, { isSecret: true });
-    this.#take(new Map([...this.#files, [file, this.#read(file)]]));
+    replaceFileDurably(systemDisk, file, text, { isSecret: true });
+    this.#applyFiles(new Map([...this.#files, [file, this.#read(file)]]));
   }
 
-  #take(files: ReadonlyMap<string, KnownFile>): void {
+  #applyFiles(files: ReadonlyMap<string, KnownFile>): void {
     this.#files = files;
     this.table = new AccountTable(this.contents);
     for (const accessKey of this.table.repeated)
@@ -104,7 +104,7 @@ export class Accounts {
 
   #makePlainFile(): void {
     try {
-      replaceDurably(systemDisk, this.plainFile, '', { isSecret: true });
+      replaceFileDurably(systemDisk, this.plainFile, '', { isSecret: true });
     } catch (thrown) {
       const text = `aclEnable = true needs ${this.plainFile}, which cannot be made: ${errorText(thrown)}`;
       throw new SwitchlabError('CONFIG_FILE_MISSING', text, { cause: thrown });
@@ -113,7 +113,10 @@ export class Accounts {
   }
 }
 
-/** Returns NaN for a missing file, so that it always compares as changed. */
+/**
+ * Returns a file's modification time. The result for a missing file is NaN, so that the file always compares as
+ * changed.
+ */
 function modifiedMs(file: string): number {
   return statSync(file, { throwIfNoEntry: false })?.mtimeMs ?? Number.NaN;
 }

@@ -1,7 +1,7 @@
 import type { Release } from '../../base/release.ts';
 import { RequestCode } from '../../remoting/codes.ts';
 import type { RemotingCommand } from '../../remoting/types.ts';
-import { type RequiredPermission, groupPermission, trafficPermissions } from '../required-permissions.ts';
+import { type RequiredPermission, groupPermission, clientRequestPermissions } from '../required-permissions.ts';
 import type { AclAccount } from './account.ts';
 
 const adminCodes: ReadonlySet<number> = new Set([
@@ -35,10 +35,10 @@ export function missingPermission(
   if (!account.admin && isAdminCode(code, release))
     return `Need admin permission for request code=${code}, but accessKey=${account.accessKey} is not`;
   const openTopic = replyCodes.has(code) ? `${clusterName}_REPLY_TOPIC` : traceTopic;
-  for (const asked of askedOf(request, release)) {
-    if (account.allows(asked) || (asked.name === openTopic && asked.actions.includes('Pub'))) continue;
-    const known = release === 'new' && account.hasEntry(asked);
-    return `No ${known ? '' : 'default '}permission for ${asked.type.toLowerCase()}:${asked.name}`;
+  for (const required of permissionsRequiredBy(request, release)) {
+    if (account.allows(required) || (required.name === openTopic && required.actions.includes('Pub'))) continue;
+    const known = release === 'new' && account.hasEntry(required);
+    return `No ${known ? '' : 'default '}permission for ${required.type.toLowerCase()}:${required.name}`;
   }
   return null;
 }
@@ -47,11 +47,16 @@ function isAdminCode(code: number, release: Release): boolean {
   return adminCodes.has(code) || (release === 'old' && code === RequestCode.GET_BROKER_CLUSTER_ACL_CONFIG);
 }
 
-/** In release 4.9, a send to a retry topic also requires permission for the sender's group. */
-function askedOf(request: RemotingCommand, release: Release): readonly RequiredPermission[] {
-  const asked = trafficPermissions(request) ?? [];
+/**
+ * Returns the permissions that a request requires. In release 4.9, a send to a retry topic also requires permission for
+ * the sender's group.
+ */
+function permissionsRequiredBy(request: RemotingCommand, release: Release): readonly RequiredPermission[] {
+  const required = clientRequestPermissions(request) ?? [];
   const { code, extFields } = request;
   const sender = extFields?.a;
-  const isRetry = code === RequestCode.SEND_MESSAGE_V2 && asked[0]?.type === 'Group';
-  return release === 'old' && isRetry && sender !== undefined ? [...asked, groupPermission(sender, ['Sub'])] : asked;
+  const isRetry = code === RequestCode.SEND_MESSAGE_V2 && required[0]?.type === 'Group';
+  return release === 'old' && isRetry && sender !== undefined
+    ? [...required, groupPermission(sender, ['Sub'])]
+    : required;
 }

@@ -16,29 +16,32 @@ export function applyYamlEdit(text: string, edit: YamlEdit, counter: number, now
   return document.toString({ lineWidth: 0 });
 }
 
-/** @param place index of the account to replace, or null to append */
-export function putAccount(account: AccountEntry, place: number | null): YamlEdit {
+/**
+ * Returns an edit that updates an account in an ACL file, or appends a new one.
+ * @param index the position of the account to replace, or null to append
+ */
+export function putAccount(account: AccountEntry, index: number | null): YamlEdit {
   return (document) => {
     const accounts = accountsOf(document);
-    const known = place === null ? null : accounts.items[place];
+    const known = index === null ? null : accounts.items[index];
     const map = isMap(known) ? known : new YAMLMap();
     for (const [name, value] of Object.entries(account)) {
       if (value === null) continue;
       if (typeof value === 'boolean') map.set(name, plain(value));
       else map.set(name, typeof value === 'string' ? quoted(value) : listOf(value.map(quoted)));
     }
-    if (place === null) accounts.add(map);
-    else accounts.items[place] = map;
+    if (index === null) accounts.add(map);
+    else accounts.items[index] = map;
   };
 }
 
-export function removeAccounts(places: readonly number[]): YamlEdit {
+export function removeAccounts(indexes: readonly number[]): YamlEdit {
   return (document) => {
-    for (const place of places.toReversed()) accountsOf(document).delete(place);
+    for (const index of indexes.toReversed()) accountsOf(document).delete(index);
   };
 }
 
-export function putWhiteAddresses(patterns: readonly string[]): YamlEdit {
+export function setGlobalAllowList(patterns: readonly string[]): YamlEdit {
   return (document) => document.set('globalWhiteRemoteAddresses', listOf(patterns.map(quoted)));
 }
 
@@ -50,7 +53,7 @@ function accountsOf(document: Document): YAMLSeq {
   return added;
 }
 
-/** Values are quoted because 4.9.7 would otherwise parse them as numbers or booleans. */
+/** Returns a quoted YAML string. Without the quotes, 4.9.7 could parse the value as a number or a boolean. */
 function quoted(text: string): Scalar {
   return Object.assign(new Scalar(text), { type: Scalar.QUOTE_SINGLE });
 }

@@ -6,10 +6,10 @@ import type { AccessControl, AccessDependencies } from '../access-control.ts';
 import { isSignedWith } from '../signature-check.ts';
 import { Accounts } from './accounts.ts';
 import { missingPermission } from './authorize.ts';
-import { accountRequests } from './requests.ts';
+import { accountRequestHandlers } from './requests.ts';
 
 /** Interval at which the ACL files are polled for changes. */
-const lookMs = 5000;
+const pollIntervalMs = 5000;
 
 /**
  * Opens ACL 1.0 (`aclEnable`, accounts in YAML files). Release 5 behaves like 5.3.2, the last version with ACL 1.0.
@@ -22,7 +22,7 @@ export function openAccounts(dependencies: AccessDependencies): AccessControl {
     throw new SwitchlabError('ROCKETMQ_HOME_MISSING', 'aclEnable = true needs the folder with conf/plain_acl.yml.');
   const accounts = new Accounts(rocketmqHome, release, log);
   let timer: Timer | null = null;
-  const look = () => {
+  const reloadFiles = () => {
     try {
       accounts.refresh();
     } catch (thrown) {
@@ -50,9 +50,9 @@ export function openAccounts(dependencies: AccessDependencies): AccessControl {
       if (text === null) return null;
       return { code: ResponseCode.SYSTEM_ERROR, remark: `org.apache.rocketmq.acl.common.AclException: ${text}` };
     },
-    handlers: accountRequests(accounts, dependencies),
+    handlers: accountRequestHandlers(accounts, dependencies),
     start() {
-      timer = clock.every(lookMs, look);
+      timer = clock.every(pollIntervalMs, reloadFiles);
     },
     stop: () => timer?.cancel(),
     persist() {
@@ -61,7 +61,10 @@ export function openAccounts(dependencies: AccessDependencies): AccessControl {
   };
 }
 
-/** The peer's IP address, with IPv4-mapped IPv6 unwrapped. Empty for a forwarded address, which can be forged. */
+/**
+ * Returns the peer's IP address, with an IPv4-mapped IPv6 address converted to IPv4. Returns an empty string if the
+ * address was forwarded by a proxy, because such an address can be forged.
+ */
 function hostOf({ remoteAddress, isForwarded }: Connection): string {
   if (isForwarded) return '';
   return remoteAddress.slice(0, remoteAddress.lastIndexOf(':')).replace(/^::ffff:(?=\d+\.)/i, '');

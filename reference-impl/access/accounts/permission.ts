@@ -12,16 +12,16 @@ const permissions: ReadonlyMap<string, Permission> = new Map([
   ['DENY', deny],
 ]);
 
-export function knownPermission(text: string): Permission | null {
+export function parsePermission(text: string): Permission | null {
   return permissions.get(text.trim()) ?? null;
 }
 
-export function permissionOf(text: string | null): Permission {
-  return knownPermission(text ?? '') ?? deny;
+export function parsePermissionOrDeny(text: string | null): Permission {
+  return parsePermission(text ?? '') ?? deny;
 }
 
 /** Splits `name=PERM`. Returns null for any other form. */
-export function permissionPair(pair: string): readonly [name: string, permission: string] | null {
+export function splitPermissionPair(pair: string): readonly [name: string, permission: string] | null {
   const [name, permission, ...more] = pair.split('=').filter((part) => part !== '');
   if (name === undefined || permission === undefined || more.length > 0) return null;
   return [name.trim(), permission.trim()];

@@ -27,7 +27,10 @@ function oneOf(hosts: readonly string[]): HostMatcher | null {
   return (host) => known.has(canonical(host));
 }
 
-/** Matches up to and including the first part that is a range, and ignores later parts. */
+/**
+ * Compiles a pattern that contains a range or `*`, or returns null if it is invalid. A host is compared up to and
+ * including the first part that is a range; later parts are ignored.
+ */
 function rangeOfHosts(pattern: string): HostMatcher | null {
   const parts = partsOf(pattern);
   const first = parts.findIndex(isRange);

@@ -1,10 +1,10 @@
 import { ResponseCode } from '../../remoting/codes.ts';
 import type { ExtFields, RemotingCommand, RequestHandler, ResponseInit } from '../../remoting/types.ts';
 
-/** Rejects a user or ACL request. The message becomes the response's remark. */
+/** The error that a handler throws to refuse a user or ACL request. Its message becomes the remark of the response. */
 export class AccountRefusal extends Error {}
 
-export const success: ResponseInit = { code: ResponseCode.SUCCESS };
+export const successResponse: ResponseInit = { code: ResponseCode.SUCCESS };
 
 /** Wraps a handler so that a thrown `AccountRefusal` becomes a NO_PERMISSION response. */
 export function catchingRefusals(

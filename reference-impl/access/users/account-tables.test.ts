@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { systemDisk } from '../../base/disk.ts';
-import { aclInfo, userInfo } from './account-bodies.ts';
+import { toAclInfoBody, toUserInfoBody } from './account-bodies.ts';
 import { AccountTables } from './account-tables.ts';
 
 const golden = new URL('../../../golden/acl/databases-5.3.3.tar.gz', import.meta.url).pathname;
@@ -43,8 +43,8 @@ test('users and ACLs load from the databases of a stopped or killed Apache broke
   execFileSync('tar', ['-xzf', golden, '-C', folder]);
   for (const end of ['stopped', 'killed', 'killed']) {
     const tables = new AccountTables(join(folder, end), systemDisk);
-    assert.deepEqual(tables.users().map(userInfo), users, end);
-    assert.deepEqual(tables.acls().map(aclInfo), acls, end);
+    assert.deepEqual(tables.users().map(toUserInfoBody), users, end);
+    assert.deepEqual(tables.acls().map(toAclInfoBody), acls, end);
     tables.close();
   }
 });

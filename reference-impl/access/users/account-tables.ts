@@ -1,27 +1,33 @@
 import { join } from 'node:path';
 import type { Disk } from '../../base/disk.ts';
 import { errorText, SwitchlabError } from '../../base/errors.ts';
-import { type Fields, parseFields } from '../../remoting/bodies/fields.ts';
-import { type Acl, readStoredAcl, storedAcl } from './acl.ts';
-import { KeyValueFolder } from './rocksdb/key-value-folder.ts';
-import { readStoredUser, storedUser, type User } from './user.ts';
+import { type BodyFields, parseFields } from '../../remoting/bodies/fields.ts';
+import { type Acl, readStoredAcl, serializeAcl } from './acl.ts';
+import { RocksDbFolder } from './rocksdb/key-value-folder.ts';
+import { readStoredUser, serializeUser, type User } from './user.ts';
 
 const subjectPrefix = 'User:';
 
-/** A broker's users and ACLs, in Apache RocketMQ's two RocksDB databases. Changes are durable on return. */
+/**
+ * A broker's users and ACLs, stored in the same two RocksDB databases that Apache RocketMQ uses. A change is durable
+ * when its method returns.
+ */
 export class AccountTables {
-  readonly #users: KeyValueFolder;
-  readonly #acls: KeyValueFolder;
+  readonly #users: RocksDbFolder;
+  readonly #acls: RocksDbFolder;
   readonly #userOf: Map<string, User>;
   readonly #aclOf: Map<string, Acl>;
 
-  /** @param folder `<storePathRootDir>/config`. Throws STORE_CORRUPT. */
+  /**
+   * Opens and reads both databases. Throws STORE_CORRUPT.
+   * @param folder `<storePathRootDir>/config`
+   */
   constructor(folder: string, disk: Disk) {
     const users = join(folder, 'users');
     const acls = join(folder, 'acls');
-    this.#users = new KeyValueFolder(users, disk);
+    this.#users = new RocksDbFolder(users, disk);
     this.#userOf = readAll(this.#users, users, readStoredUser);
-    this.#acls = new KeyValueFolder(acls, disk);
+    this.#acls = new RocksDbFolder(acls, disk);
     this.#aclOf = readAll(this.#acls, acls, (key, fields) => readStoredAcl(key.slice(subjectPrefix.length), fields));
   }
 
@@ -35,11 +41,14 @@ export class AccountTables {
   }
 
   putUser(user: User): void {
-    this.#users.write(new Map([[user.username, storedUser(user)]]));
+    this.#users.write(new Map([[user.username, serializeUser(user)]]));
     this.#userOf.set(user.username, user);
   }
 
-  /** Deletes the ACL first, so that a later user of the same name cannot inherit it. */
+  /**
+   * Deletes a user and the user's ACL. The ACL is deleted first, so that a later user of the same name cannot inherit
+   * it.
+   */
   deleteUser(username: string): void {
     this.deleteAcl(username);
     if (!this.#userOf.has(username)) return;
@@ -57,7 +66,7 @@ export class AccountTables {
 
   putAcl(acl: Acl): void {
     const key = subjectPrefix + acl.username;
-    this.#acls.write(new Map([[key, storedAcl(acl)]]));
+    this.#acls.write(new Map([[key, serializeAcl(acl)]]));
     this.#aclOf.set(key, acl);
   }
 
@@ -74,8 +83,11 @@ export class AccountTables {
   }
 }
 
-/** Errors name the key but never the value, which may contain a password. */
-function readAll<T>(folder: KeyValueFolder, path: string, read: (key: string, fields: Fields) => T): Map<string, T> {
+/**
+ * Parses every entry of a database with `read`. An error names the entry's key but never its value, which may contain a
+ * password.
+ */
+function readAll<T>(folder: RocksDbFolder, path: string, read: (key: string, fields: BodyFields) => T): Map<string, T> {
   return new Map(
     folder.entries().map(([key, value]) => {
       try {

@@ -1,20 +1,23 @@
-// AUTH_CREATE_ACL (3006), AUTH_UPDATE_ACL (3007) ext fields subject; body AclInfo, whose subject wins. Both merge into
-// the ACL
-// AUTH_DELETE_ACL (3008)                          ext fields subject, policyType, resource. Without a resource: all rules
-// AUTH_GET_ACL (3009), AUTH_LIST_ACL (3010)       ext fields subject; subjectFilter, resourceFilter, parts of the names
+// Handlers for the ACL 2.0 requests that manage ACLs:
+// - AUTH_CREATE_ACL (3006) and AUTH_UPDATE_ACL (3007) have the ext field `subject` and an AclInfo body, whose subject
+//   takes precedence. Both merge the policies into the existing ACL.
+// - AUTH_DELETE_ACL (3008) has the ext fields `subject`, `policyType` and `resource`. Without a resource, it deletes
+//   all rules.
+// - AUTH_GET_ACL (3009) has the ext field `subject`.\n- AUTH_LIST_ACL (3010) has the ext fields `subjectFilter` and
+//   `resourceFilter`, which match substrings of the names.
 import { SwitchlabError } from '../../base/errors.ts';
 import { parseFields, textField } from '../../remoting/bodies/fields.ts';
 import { RequestCode } from '../../remoting/codes.ts';
 import { writeFastjson } from '../../base/fastjson-writer.ts';
 import type { ExtFields, RemotingCommand, RequestHandler, ResponseInit } from '../../remoting/types.ts';
-import { aclInfo, readPolicies } from './account-bodies.ts';
-import { AccountRefusal, catchingRefusals, success } from './account-refusal.ts';
+import { toAclInfoBody, readPolicies } from './account-bodies.ts';
+import { AccountRefusal, catchingRefusals, successResponse } from './account-refusal.ts';
 import type { AccountTables } from './account-tables.ts';
 import { type Acl, objectListOf, mergePolicies, withoutAclEntry } from './acl.ts';
 import { findNameIgnoringCase, policyTypes } from './names.ts';
 import { parseResource, resourceText } from './resource.ts';
 
-export function aclRequests(tables: AccountTables): Readonly<Record<number, RequestHandler>> {
+export function aclRequestHandlers(tables: AccountTables): Readonly<Record<number, RequestHandler>> {
   const existing = (username: string): string => {
     if (tables.user(username) === undefined) throw new AccountRefusal('The subject is not exist.');
     return username;
@@ -29,7 +32,7 @@ export function aclRequests(tables: AccountTables): Readonly<Record<number, Requ
     if (tables.user(username) === undefined) throw new AccountRefusal(`The subject of User:${username} is not exist.`);
     const former = tables.acl(username);
     tables.putAcl(former === undefined ? { username, policies } : mergePolicies(former, policies));
-    return success;
+    return successResponse;
   };
 
   const remove = (extFields: ExtFields): ResponseInit => {
@@ -41,12 +44,14 @@ export function aclRequests(tables: AccountTables): Readonly<Record<number, Requ
     const rest = withoutEntry(acl, extFields);
     if (rest.policies.length === 0) tables.deleteAcl(username);
     else tables.putAcl(rest);
-    return success;
+    return successResponse;
   };
 
   const get = (extFields: ExtFields): ResponseInit => {
     const acl = tables.acl(existing(requiredUser(extFields)));
-    return acl === undefined ? success : { ...success, body: Buffer.from(writeFastjson(aclInfo(acl))) };
+    return acl === undefined
+      ? successResponse
+      : { ...successResponse, body: Buffer.from(writeFastjson(toAclInfoBody(acl))) };
   };
 
   const list = ({ subjectFilter = '', resourceFilter = '' }: ExtFields): ResponseInit => {
@@ -55,7 +60,9 @@ export function aclRequests(tables: AccountTables): Readonly<Record<number, Requ
       .filter(({ username }) => subjectFilter.trim() === '' || `User:${username}`.includes(subjectFilter))
       .map((acl) => (resourceFilter.trim() === '' ? acl : withResource(acl, resourceFilter)))
       .filter(({ policies }) => policies.length > 0);
-    return acls.length === 0 ? success : { ...success, body: Buffer.from(writeFastjson(acls.map(aclInfo))) };
+    return acls.length === 0
+      ? successResponse
+      : { ...successResponse, body: Buffer.from(writeFastjson(acls.map(toAclInfoBody))) };
   };
 
   return {
@@ -79,7 +86,10 @@ function requiredUser({ subject = '' }: ExtFields): string {
   throw new SwitchlabError('HEADER_FIELD_ILLEGAL', `The subject "${subject}" is not User:<name>.`);
 }
 
-/** Removes one resource's entry, or all entries if no resource is given. An invalid resource must not remove all. */
+/**
+ * Returns the ACL without the entry for the given resource, or without any entries if no resource is given. An invalid
+ * resource is refused, so that it cannot remove all entries.
+ */
 function withoutEntry(acl: Acl, { policyType = '', resource: text = '' }: ExtFields): Acl {
   if (text.trim() === '') return { ...acl, policies: [] };
   const resource = parseResource(text);

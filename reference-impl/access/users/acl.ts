@@ -2,13 +2,13 @@
 //   {"policies":[{"entries":[entry],"policyType":1 Custom 2 Default}],"subject":{"subjectType":1,"username"}}
 //   entry {"actions":[number],"decision":1 Allow 2 Deny,"environment":{"sourceIps":[text]},
 //          "resource":{"resourceName","resourcePattern":1 any 2 literal 3 prefixed,"resourceType"}}
-import { type Fields, fieldsOf, textField, textList } from '../../remoting/bodies/fields.ts';
+import { type BodyFields, fieldsOf, textField, readStringList } from '../../remoting/bodies/fields.ts';
 import { writeFastjson } from '../../base/fastjson-writer.ts';
 import {
   type ActionName,
   actionNames,
   type AclDecision,
-  decisions,
+  aclDecisions,
   enumName,
   enumNumber,
   type PolicyType,
@@ -60,7 +60,10 @@ function withEntries(former: readonly PolicyEntry[], given: readonly PolicyEntry
   return entries;
 }
 
-/** Also removes the policy if it becomes empty. */
+/**
+ * Returns the ACL without the entry for `resource` in the policy of this type. The policy is removed too if it becomes
+ * empty.
+ */
 export function withoutAclEntry(acl: Acl, policyType: PolicyType, resource: Resource): Acl {
   const policy = acl.policies.find((candidate) => candidate.policyType === policyType);
   const entry = policy?.entries.find((candidate) => isSameResource(candidate.resource, resource));
@@ -70,7 +73,7 @@ export function withoutAclEntry(acl: Acl, policyType: PolicyType, resource: Reso
   return { ...acl, policies: policies.filter(({ entries }) => entries.length > 0) };
 }
 
-export function storedAcl({ username, policies }: Acl): string {
+export function serializeAcl({ username, policies }: Acl): string {
   return writeFastjson({
     policies: policies.map(({ policyType, entries }) => ({
       entries: entries.map(storedEntry),
@@ -83,7 +86,7 @@ export function storedAcl({ username, policies }: Acl): string {
 function storedEntry({ actions, decision, sourceIps, resource }: PolicyEntry) {
   return {
     actions: actions.map((action) => enumNumber(actionNames, action)),
-    decision: enumNumber(decisions, decision),
+    decision: enumNumber(aclDecisions, decision),
     environment: sourceIps.length === 0 ? {} : { sourceIps },
     resource: {
       resourceName: resource.resourceName,
@@ -93,7 +96,7 @@ function storedEntry({ actions, decision, sourceIps, resource }: PolicyEntry) {
   };
 }
 
-export function readStoredAcl(username: string, fields: Fields): Acl {
+export function readStoredAcl(username: string, fields: BodyFields): Acl {
   const policies = objectListOf(fields.policies).map((policy) => ({
     policyType: enumName(policyTypes, policy.policyType),
     entries: objectListOf(policy.entries).map(readEntry),
@@ -101,12 +104,12 @@ export function readStoredAcl(username: string, fields: Fields): Acl {
   return { username, policies };
 }
 
-function readEntry(fields: Fields): PolicyEntry {
+function readEntry(fields: BodyFields): PolicyEntry {
   const resource = fieldsOf(fields.resource, 'resource');
   return {
-    actions: textList(fields.actions, 'actions').map((action) => enumName(actionNames, action)),
-    decision: enumName(decisions, fields.decision),
-    sourceIps: textList(fieldsOf(fields.environment, 'environment').sourceIps, 'sourceIps'),
+    actions: readStringList(fields.actions, 'actions').map((action) => enumName(actionNames, action)),
+    decision: enumName(aclDecisions, fields.decision),
+    sourceIps: readStringList(fieldsOf(fields.environment, 'environment').sourceIps, 'sourceIps'),
     resource: {
       resourceName: textField(resource, 'resourceName'),
       resourcePattern: enumName(resourcePatterns, resource.resourcePattern),
@@ -115,6 +118,6 @@ function readEntry(fields: Fields): PolicyEntry {
   };
 }
 
-export function objectListOf(value: unknown): Fields[] {
+export function objectListOf(value: unknown): BodyFields[] {
   return Array.isArray(value) ? value.map((member) => fieldsOf(member, 'a member')) : [];
 }

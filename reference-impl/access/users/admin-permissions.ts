@@ -7,23 +7,26 @@ import {
   type RequiredPermission,
   groupPermission,
   topicPermission,
-  trafficPermissions,
+  clientRequestPermissions,
 } from '../required-permissions.ts';
 import { objectListOf } from './acl.ts';
 
-/** Derives required permissions from one request field. A missing field requires none. */
-type Name = (fields: ExtFields, actions: readonly AclAction[]) => readonly RequiredPermission[];
+/**
+ * A function that derives the required permissions from one field of a request. If the field is missing, no permission
+ * is required.
+ */
+type FieldPermissions = (fields: ExtFields, actions: readonly AclAction[]) => readonly RequiredPermission[];
 
 const topic =
-  (field = 'topic'): Name =>
+  (field = 'topic'): FieldPermissions =>
   (fields, actions) =>
     fields[field] ? [topicPermission(fields[field], actions)] : [];
 const group =
-  (field: string): Name =>
+  (field: string): FieldPermissions =>
   (fields, actions) =>
     fields[field] ? [groupPermission(fields[field], actions)] : [];
 const each =
-  (separator: string, field: string, asked: typeof topicPermission): Name =>
+  (separator: string, field: string, asked: typeof topicPermission): FieldPermissions =>
   (fields, actions) =>
     (fields[field] ?? '')
       .split(separator)
@@ -35,8 +38,13 @@ const sub: readonly AclAction[] = ['Sub'];
 const pub: readonly AclAction[] = ['Pub'];
 const update: readonly AclAction[] = ['Update'];
 
-/** By request code: the actions (any one suffices), and the fields that name topics and groups, in checking order. */
-const named: Readonly<Record<number, readonly [actions: readonly AclAction[], ...names: readonly Name[]]>> = {
+/**
+ * The permissions for each request code: first the actions, of which any one is sufficient, then the request fields
+ * that name topics and groups, in the order in which they are checked.
+ */
+const permissionsByRequestCode: Readonly<
+  Record<number, readonly [actions: readonly AclAction[], ...names: readonly FieldPermissions[]]>
+> = {
   [RequestCode.QUERY_CONSUMER_OFFSET]: [['Sub', 'Get'], topic(), group('consumerGroup')],
   [RequestCode.UPDATE_AND_CREATE_TOPIC]: [['Create'], topic()],
   [RequestCode.SEARCH_OFFSET_BY_TIMESTAMP]: [get, topic()],
@@ -77,11 +85,14 @@ const named: Readonly<Record<number, readonly [actions: readonly AclAction[], ..
   [RequestCode.POLLING_INFO]: [get, group('consumerGroup'), topic()],
 };
 
-/** Unknown codes need no permission, so that clients get REQUEST_CODE_NOT_SUPPORTED (3) and can fall back. */
-const known: ReadonlySet<number> = new Set(Object.values(RequestCode));
+/**
+ * All request codes that this server knows. Other codes need no permission, so that a client gets
+ * REQUEST_CODE_NOT_SUPPORTED (3) and can fall back.
+ */
+const knownRequestCodes: ReadonlySet<number> = new Set(Object.values(RequestCode));
 
 /** Read-only requests about the whole broker, which require Get. Unlisted requests require Update. */
-const looks: ReadonlySet<number> = new Set([
+const readOnlyRequestCodes: ReadonlySet<number> = new Set([
   RequestCode.GET_ALL_TOPIC_CONFIG,
   RequestCode.GET_BROKER_CONFIG,
   RequestCode.GET_BROKER_RUNTIME_INFO,
@@ -110,7 +121,7 @@ const looks: ReadonlySet<number> = new Set([
 ]);
 
 /** Requests that address a message by commit log offset: the offset's field, and the required actions. */
-const placed: Readonly<Record<number, readonly [field: string, actions: readonly AclAction[]]>> = {
+const requestsByLogOffset: Readonly<Record<number, readonly [field: string, actions: readonly AclAction[]]>> = {
   [RequestCode.VIEW_MESSAGE_BY_ID]: ['offset', get],
   [RequestCode.CONSUMER_SEND_MSG_BACK]: ['offset', sub],
   [RequestCode.END_TRANSACTION]: ['commitLogOffset', pub],
@@ -121,23 +132,23 @@ export interface PermissionContext {
   readonly topicAt: (offset: number) => string | null;
 }
 
-/** Throws BODY_MALFORMED. */
+/** Returns all permissions that a request requires under ACL 2.0. Throws BODY_MALFORMED. */
 export function requiredPermissionsOf(
   request: RemotingCommand,
   { clusterName, topicAt }: PermissionContext,
 ): readonly RequiredPermission[] {
-  if (!known.has(request.code)) return [];
-  const [field, actions] = placed[request.code] ?? [];
-  if (field === undefined) return askedByName(request, clusterName);
+  if (!knownRequestCodes.has(request.code)) return [];
+  const [field, actions] = requestsByLogOffset[request.code] ?? [];
+  if (field === undefined) return permissionsForNamedResources(request, clusterName);
   // Check the stored message's topic too: it may differ from the topic that the request names.
-  const place = Number(request.extFields?.[field]);
-  const topic = Number.isSafeInteger(place) ? topicAt(place) : null;
+  const commitLogOffset = Number(request.extFields?.[field]);
+  const topic = Number.isSafeInteger(commitLogOffset) ? topicAt(commitLogOffset) : null;
   const asked = topic === null ? [] : [topicPermission(topic, actions!)];
-  return [...askedByName(request, clusterName), ...asked];
+  return [...permissionsForNamedResources(request, clusterName), ...asked];
 }
 
-function askedByName(request: RemotingCommand, clusterName: string): readonly RequiredPermission[] {
-  const traffic = trafficPermissions(request) ?? consumerAsked(request);
+function permissionsForNamedResources(request: RemotingCommand, clusterName: string): readonly RequiredPermission[] {
+  const traffic = clientRequestPermissions(request) ?? acl2ClientPermissions(request);
   if (traffic !== null) return traffic;
   const { code, body } = request;
   const fields = request.extFields ?? {};
@@ -150,14 +161,14 @@ function askedByName(request: RemotingCommand, clusterName: string): readonly Re
     const topics = objectListOf(parseFields(body, 'CreateTopicListRequestBody').topicConfigList);
     return [cluster(get), ...topics.map((topic) => topicPermission(textField(topic, 'topicName'), ['Create']))];
   }
-  const [actions, ...names] = named[code] ?? [looks.has(code) ? get : update];
+  const [actions, ...names] = permissionsByRequestCode[code] ?? [readOnlyRequestCodes.has(code) ? get : update];
   const asked = names.flatMap((name) => name(fields, actions));
   // A request that names no topic or group requires permission for the cluster.
   return asked.length > 0 ? asked : [cluster(actions)];
 }
 
 /** Permissions for client requests that only ACL 2.0 checks by topic and group. Null for other requests. */
-function consumerAsked({ code, extFields, body }: RemotingCommand): readonly RequiredPermission[] | null {
+function acl2ClientPermissions({ code, extFields, body }: RemotingCommand): readonly RequiredPermission[] | null {
   switch (code) {
     case RequestCode.END_TRANSACTION:
       return extFields?.topic ? [topicPermission(extFields.topic, pub)] : []; // Old clients omit the topic.

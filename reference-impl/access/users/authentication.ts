@@ -8,7 +8,7 @@ import { ExpiringCache } from './expiring-cache.ts';
 import { configuredClass } from './settings.ts';
 import type { User } from './user.ts';
 
-interface Outcome {
+interface AuthenticationResult {
   readonly user: User | undefined;
   readonly refusal: string | null;
 }
@@ -19,7 +19,7 @@ export class Authentication {
   readonly #clock: Clock;
   readonly #tables: AccountTables;
   /** Caches the result per connection and user. Null if every request is verified. */
-  readonly #remembered: ExpiringCache<Outcome> | null = null;
+  readonly #resultCache: ExpiringCache<AuthenticationResult> | null = null;
 
   constructor({ release, clock, config: settings }: AccessDependencies, tables: AccountTables) {
     const config = settings();
@@ -28,7 +28,7 @@ export class Authentication {
     this.#tables = tables;
     if (configuredClass(config, 'authenticationStrategy') === 'StatefulAuthenticationStrategy') {
       const { statefulAuthenticationCacheExpiredSecond: seconds, statefulAuthenticationCacheMaxNum: max } = config;
-      this.#remembered = new ExpiringCache(seconds * 1000, max);
+      this.#resultCache = new ExpiringCache(seconds * 1000, max);
     }
   }
 
@@ -37,14 +37,14 @@ export class Authentication {
     const username = request.extFields?.AccessKey;
     if (!username) return 'username cannot be null.';
     const user = this.#tables.user(username);
-    if (this.#remembered === null) return this.#check(request, username, user);
+    if (this.#resultCache === null) return this.#check(request, username, user);
     const key = `${connection.id}#${username}`;
     const nowMs = this.#clock.nowMs();
-    const outcome = this.#remembered.get(key, nowMs);
+    const outcome = this.#resultCache.get(key, nowMs);
     // A changed password or status invalidates the cached result.
     if (outcome !== undefined && outcome.user === user) return outcome.refusal;
     const refusal = this.#check(request, username, user);
-    this.#remembered.set(key, { user, refusal }, nowMs);
+    this.#resultCache.set(key, { user, refusal }, nowMs);
     return refusal;
   }
 

@@ -4,7 +4,7 @@ import type { Connection, RemotingCommand } from '../../remoting/types.ts';
 import type { AccessDependencies } from '../access-control.ts';
 import type { RequiredPermission } from '../required-permissions.ts';
 import type { AccountTables } from './account-tables.ts';
-import { decidingEntry } from './decide.ts';
+import { findDecidingAclEntry } from './decide.ts';
 import { ExpiringCache } from './expiring-cache.ts';
 import { configuredClass } from './settings.ts';
 import { remoteIpOf } from './source-addresses.ts';
@@ -14,18 +14,18 @@ import type { User } from './user.ts';
 export class Authorization {
   readonly #clock: Clock;
   readonly #tables: AccountTables;
-  readonly #surroundings: PermissionContext;
+  readonly #permissionContext: PermissionContext;
   /** Caches refusals per connection until they expire, even if the ACL changes. Null if every request is checked. */
-  readonly #remembered: ExpiringCache<string> | null = null;
+  readonly #refusalCache: ExpiringCache<string> | null = null;
 
   constructor({ clock, config: settings, topicAt }: AccessDependencies, tables: AccountTables) {
     const config = settings();
     this.#clock = clock;
     this.#tables = tables;
-    this.#surroundings = { clusterName: config.brokerClusterName, topicAt };
+    this.#permissionContext = { clusterName: config.brokerClusterName, topicAt };
     if (configuredClass(config, 'authorizationStrategy') === 'StatefulAuthorizationStrategy') {
       const { statefulAuthorizationCacheExpiredSecond: seconds, statefulAuthorizationCacheMaxNum: max } = config;
-      this.#remembered = new ExpiringCache(seconds * 1000, max);
+      this.#refusalCache = new ExpiringCache(seconds * 1000, max);
     }
   }
 
@@ -41,9 +41,10 @@ export class Authorization {
     isUnsigned: boolean,
   ): string | null {
     if (user?.userType === 'Super') return null;
-    const all = this.#asked(request);
+    const all = this.#requiredPermissions(request);
     if (all === null) return 'parse authorization context error.';
-    if (user === undefined) return all.length === 0 || (isUnsigned && onlyLooks(request, all)) ? null : unauthorized;
+    if (user === undefined)
+      return all.length === 0 || (isUnsigned && isReadOnlyWithoutFields(request, all)) ? null : unauthorized;
     for (const asked of all) {
       const refusal = this.#refusalOf(user.username, asked, connection);
       if (refusal !== null) return refusal;
@@ -51,9 +52,9 @@ export class Authorization {
     return null;
   }
 
-  #asked(request: RemotingCommand): readonly RequiredPermission[] | null {
+  #requiredPermissions(request: RemotingCommand): readonly RequiredPermission[] | null {
     try {
-      return requiredPermissionsOf(request, this.#surroundings);
+      return requiredPermissionsOf(request, this.#permissionContext);
     } catch (thrown) {
       if (thrown instanceof SwitchlabError) return null;
       throw thrown;
@@ -63,17 +64,17 @@ export class Authorization {
   #refusalOf(username: string, asked: RequiredPermission, connection: Connection): string | null {
     const resource = `${asked.type}:${asked.name}`;
     const key = `${connection.id}#${username}#${resource}#${asked.actions.join()}`;
-    const former = this.#remembered?.get(key, this.#clock.nowMs());
+    const former = this.#refusalCache?.get(key, this.#clock.nowMs());
     if (former !== undefined) return former;
     const address = remoteIpOf(connection.remoteAddress);
-    const entry = decidingEntry(this.#tables.acl(username), asked, {
+    const entry = findDecidingAclEntry(this.#tables.acl(username), asked, {
       address,
       isForwarded: connection.isForwarded === true,
     });
     if (entry?.decision === 'Allow') return null;
     const reason = entry === undefined ? 'no matched policies.' : 'the decision is deny.';
     const refusal = `User:${username} has no permission to access ${resource} from ${address}, ${reason}`;
-    this.#remembered?.set(key, refusal, this.#clock.nowMs());
+    this.#refusalCache?.set(key, refusal, this.#clock.nowMs());
     return refusal;
   }
 }
@@ -81,7 +82,7 @@ export class Authorization {
 const unauthorized = 'Authorization failed. Please verify your access rights and try again.';
 
 /** Whether a request is read-only and has no fields, such as a health check. */
-function onlyLooks({ extFields }: RemotingCommand, asked: readonly RequiredPermission[]): boolean {
+function isReadOnlyWithoutFields({ extFields }: RemotingCommand, asked: readonly RequiredPermission[]): boolean {
   const namesNothing = Object.keys(extFields ?? {}).length === 0;
   return namesNothing && asked.every(({ actions }) => actions.includes('Get'));
 }

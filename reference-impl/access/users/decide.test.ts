@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { readPolicies } from './account-bodies.ts';
-import { decidingEntry } from './decide.ts';
+import { findDecidingAclEntry } from './decide.ts';
 
 /** Whether a user with these entries, such as `Allow Topic:a* 10.0.0.0/8`, may publish to topic `abcd`. */
 function mayPublish(entries: readonly string[], address = '10.1.2.3', isForwarded = false): boolean {
@@ -14,7 +14,7 @@ function mayPublish(entries: readonly string[], address = '10.1.2.3', isForwarde
     },
   ]);
   const asked = { type: 'Topic', name: 'abcd', actions: ['Pub'] } as const;
-  const entry = decidingEntry({ username: 'u', policies }, asked, { address, isForwarded });
+  const entry = findDecidingAclEntry({ username: 'u', policies }, asked, { address, isForwarded });
   return entry?.decision === 'Allow';
 }
 

@@ -5,11 +5,11 @@ import { matchesSourceAddress } from './source-addresses.ts';
 
 export interface RequestSource {
   readonly address: string;
-  /** The address comes from a `PROXY` header, which any client can forge. */
+  /** True if the address comes from a `PROXY` protocol header, which any client can forge. */
   readonly isForwarded: boolean;
 }
 
-export function decidingEntry(
+export function findDecidingAclEntry(
   acl: Acl | undefined,
   asked: RequiredPermission,
   source: RequestSource,
@@ -21,7 +21,7 @@ export function decidingEntry(
       .flatMap(({ entries }, i) => entries.filter(({ decision }) => i === 0 || decision === 'Deny'))
       .filter((entry) => fits(entry, asked, source));
   const custom = fitting('Custom');
-  return (custom.length > 0 ? custom : fitting('Default')).sort(comparePlaces)[0];
+  return (custom.length > 0 ? custom : fitting('Default')).sort(comparePrecedence)[0];
 }
 
 function fits(
@@ -38,10 +38,11 @@ function fits(
 }
 
 /**
- * The precedence of matching entries in 5.3.x. This is not a total order: for some pairs the result depends on the
- * argument order, so it relies on V8 and Java using the same sort algorithm (TimSort).
+ * Orders matching ACL entries by their precedence in 5.3.x. This is not a total order: for some pairs the result
+ * depends on the order of the arguments. Getting the same result as Apache RocketMQ therefore relies on V8 and Java
+ * using the same sort algorithm (TimSort).
  */
-function comparePlaces(a: PolicyEntry, b: PolicyEntry): number {
+function comparePrecedence(a: PolicyEntry, b: PolicyEntry): number {
   const left = a.resource;
   const right = b.resource;
   if (left.resourceType !== right.resourceType) {

@@ -3,7 +3,7 @@
 export const userTypes = ['Super', 'Normal'] as const;
 export const userStatuses = ['enable', 'disable'] as const;
 export const policyTypes = ['Custom', 'Default'] as const;
-export const decisions = ['Allow', 'Deny'] as const;
+export const aclDecisions = ['Allow', 'Deny'] as const;
 export const resourceTypes = ['Any', 'Cluster', 'Namespace', 'Topic', 'Group'] as const;
 export const resourcePatterns = ['any', 'literal', 'prefixed'] as const;
 export const actionNames = ['All', 'Any', 'Pub', 'Sub', 'Create', 'Update', 'Delete', 'Get', 'List'] as const;
@@ -11,7 +11,7 @@ export const actionNames = ['All', 'Any', 'Pub', 'Sub', 'Create', 'Update', 'Del
 export type UserType = (typeof userTypes)[number];
 export type UserStatus = (typeof userStatuses)[number];
 export type PolicyType = (typeof policyTypes)[number];
-export type AclDecision = (typeof decisions)[number];
+export type AclDecision = (typeof aclDecisions)[number];
 export type ResourceType = (typeof resourceTypes)[number];
 export type ResourcePattern = (typeof resourcePatterns)[number];
 export type ActionName = (typeof actionNames)[number];

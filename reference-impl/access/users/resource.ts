@@ -5,7 +5,7 @@ import { findNameIgnoringCase, type ResourcePattern, type ResourceType, resource
 export interface Resource {
   readonly resourceType: ResourceType;
   readonly resourcePattern: ResourcePattern;
-  /** Null for the pattern `any`. For a prefix, excludes the trailing `*`. */
+  /** The resource's name, or null if the pattern is `any`. A prefix is stored without its trailing `*`. */
   readonly resourceName: string | null;
 }
 

@@ -34,23 +34,26 @@ export function parseRequestCodes(list: string): ReadonlySet<number> {
  */
 export function initialUsers(config: BrokerConfig): User[] {
   return [
-    userIn('initAuthenticationUser', config.initAuthenticationUser, 'username', 'password'),
+    parseUserSetting('initAuthenticationUser', config.initAuthenticationUser, 'username', 'password'),
     innerUsers(config),
   ].flat();
 }
 
 /** The account with which a broker signs its own requests, or null if none is set. Throws CONFIG_FILE_UNREADABLE. */
-export function innerAccount(config: BrokerConfig): Account | null {
+export function innerClientAccount(config: BrokerConfig): Account | null {
   const [user] = innerUsers(config);
   return user === undefined ? null : { accessKey: user.username, secretKey: user.password };
 }
 
 function innerUsers({ innerClientAuthenticationCredentials: value }: BrokerConfig): User[] {
-  return userIn('innerClientAuthenticationCredentials', value, 'accessKey', 'secretKey');
+  return parseUserSetting('innerClientAuthenticationCredentials', value, 'accessKey', 'secretKey');
 }
 
-/** Errors never include the value, which contains a password. */
-function userIn(key: string, value: string, nameField: string, passwordField: string): User[] {
+/**
+ * Parses the Super user that a setting describes in JSON, or returns an empty list if the setting is blank. Errors
+ * never include the setting's value, which contains a password.
+ */
+function parseUserSetting(key: string, value: string, nameField: string, passwordField: string): User[] {
   if (value.trim() === '') return [];
   try {
     const fields = fieldsOf(parseFastjson(value), key);

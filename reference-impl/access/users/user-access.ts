@@ -5,11 +5,11 @@ import { RequestCode, ResponseCode } from '../../remoting/codes.ts';
 import type { Connection, RequestGuard, RemotingCommand, RequestHandler } from '../../remoting/types.ts';
 import type { AccessControl, AccessDependencies } from '../access-control.ts';
 import { AccountTables } from './account-tables.ts';
-import { aclRequests } from './acl-requests.ts';
+import { aclRequestHandlers } from './acl-requests.ts';
 import { Authentication } from './authentication.ts';
 import { Authorization } from './authorization.ts';
 import { configuredClass, parseRequestCodes, initialUsers } from './settings.ts';
-import { userRequests } from './user-requests.ts';
+import { userRequestHandlers } from './user-requests.ts';
 
 const notConfigured = 'The authenticationMetadataProvider is not configured';
 
@@ -22,8 +22,9 @@ export async function openUserAccess(dependencies: AccessDependencies): Promise<
   const config = dependencies.config();
   const users = initialUsers(config);
   if (configuredClass(config, 'authenticationMetadataProvider') === '') {
-    if (isOn(config) && users.length > 0) throw new SwitchlabError('CONFIG_FILE_UNREADABLE', `${notConfigured}.`);
-    if (isOn(config)) log.error({}, `${notConfigured}: every request is refused`);
+    if (isAccessControlEnabled(config) && users.length > 0)
+      throw new SwitchlabError('CONFIG_FILE_UNREADABLE', `${notConfigured}.`);
+    if (isAccessControlEnabled(config)) log.error({}, `${notConfigured}: every request is refused`);
     return withoutUsers(config);
   }
   const tables = new AccountTables(join(config.storePathRootDir, 'config'), disk);
@@ -36,18 +37,21 @@ export async function openUserAccess(dependencies: AccessDependencies): Promise<
   return new UserAccess(dependencies, tables);
 }
 
-function isOn({ authenticationEnabled, authorizationEnabled }: BrokerConfig): boolean {
+function isAccessControlEnabled({ authenticationEnabled, authorizationEnabled }: BrokerConfig): boolean {
   return authenticationEnabled || authorizationEnabled;
 }
 
-/** Without a metadata provider there are no users, so enabled access control refuses every request. */
+/**
+ * Returns the access control of a broker that has no metadata provider, and therefore no users. If authentication or
+ * authorization is enabled, it refuses every request.
+ */
 function withoutUsers(config: BrokerConfig): AccessControl {
   const codes = Object.values(RequestCode).filter(
     (code) => code >= RequestCode.AUTH_CREATE_USER && code <= RequestCode.AUTH_LIST_ACL,
   );
   const answer = () => ({ code: ResponseCode.SYSTEM_ERROR, remark: notConfigured });
   return {
-    guard: isOn(config) ? () => ({ code: ResponseCode.NO_PERMISSION, remark: notConfigured }) : null,
+    guard: isAccessControlEnabled(config) ? () => ({ code: ResponseCode.NO_PERMISSION, remark: notConfigured }) : null,
     handlers: Object.fromEntries(codes.map((code) => [code, answer])),
     start() {},
     stop() {},
@@ -62,9 +66,9 @@ class UserAccess implements AccessControl {
   readonly #config: BrokerConfig;
   readonly #authentication: Authentication;
   readonly #authorization: Authorization;
-  /** Request codes exempt from authentication (`#unsigned`) and from authorization (`#unjudged`). */
-  readonly #unsigned: ReadonlySet<number>;
-  readonly #unjudged: ReadonlySet<number>;
+  /** The request codes that are exempt from authentication, and those that are exempt from authorization. */
+  readonly #authenticationExemptCodes: ReadonlySet<number>;
+  readonly #authorizationExemptCodes: ReadonlySet<number>;
 
   constructor(dependencies: AccessDependencies, tables: AccountTables) {
     const config = dependencies.config();
@@ -72,15 +76,15 @@ class UserAccess implements AccessControl {
     this.#config = config;
     this.#authentication = new Authentication(dependencies, tables);
     this.#authorization = new Authorization(dependencies, tables);
-    this.#unsigned = parseRequestCodes(config.authenticationWhitelist);
-    this.#unjudged = parseRequestCodes(config.authorizationWhitelist);
+    this.#authenticationExemptCodes = parseRequestCodes(config.authenticationWhitelist);
+    this.#authorizationExemptCodes = parseRequestCodes(config.authorizationWhitelist);
     this.guard = (request, connection) => {
       const remark = this.#refusal(request, connection);
       return remark === null ? null : { code: ResponseCode.NO_PERMISSION, remark };
     };
     const isSuper = (request: RemotingCommand) =>
-      !isOn(config) || this.#authentication.signer(request)?.userType === 'Super';
-    this.handlers = { ...userRequests(tables, isSuper), ...aclRequests(tables) };
+      !isAccessControlEnabled(config) || this.#authentication.signer(request)?.userType === 'Super';
+    this.handlers = { ...userRequestHandlers(tables, isSuper), ...aclRequestHandlers(tables) };
   }
 
   start(): void {}
@@ -91,16 +95,19 @@ class UserAccess implements AccessControl {
     this.#tables.close();
   }
 
-  /** A request that names a user is authenticated before authorization, even if signing is optional. */
+  /**
+   * Returns why a request is refused, or null. A request that names a user is authenticated before it is authorized,
+   * even if signing is optional.
+   */
   #refusal(request: RemotingCommand, connection: Connection): string | null {
     const { code, extFields } = request;
     const user = this.#tables.user(extFields?.AccessKey ?? '');
-    const isUnsigned = this.#unsigned.has(code);
-    const isJudged = this.#config.authorizationEnabled && !this.#unjudged.has(code);
-    if ((this.#config.authenticationEnabled && !isUnsigned) || (isJudged && extFields?.AccessKey)) {
+    const isUnsigned = this.#authenticationExemptCodes.has(code);
+    const needsAuthorization = this.#config.authorizationEnabled && !this.#authorizationExemptCodes.has(code);
+    if ((this.#config.authenticationEnabled && !isUnsigned) || (needsAuthorization && extFields?.AccessKey)) {
       const refusal = this.#authentication.refusal(request, connection);
       if (refusal !== null) return refusal;
     }
-    return isJudged ? this.#authorization.refusal(request, connection, user, isUnsigned) : null;
+    return needsAuthorization ? this.#authorization.refusal(request, connection, user, isUnsigned) : null;
   }
 }

@@ -1,11 +1,14 @@
-// AUTH_CREATE_USER (3001), AUTH_UPDATE_USER (3002)  ext fields username; body UserInfo
-// AUTH_DELETE_USER (3003)                           ext fields username; also succeeds if there is no such user
-// AUTH_GET_USER (3004), AUTH_LIST_USER (3005)       ext fields username; filter, a part of the names. No body: none found
+// Handlers for the ACL 2.0 requests that manage users:
+// - AUTH_CREATE_USER (3001) and AUTH_UPDATE_USER (3002) have the ext field `username` and a UserInfo body.
+// - AUTH_DELETE_USER (3003) has the ext field `username`. It also succeeds if there is no such user.
+// - AUTH_GET_USER (3004) has the ext field `username`.\n- AUTH_LIST_USER (3005) has the ext field `filter`, which
+//   matches a substring of the names.
+// The response to a get or list request has no body if no user was found.
 import { RequestCode, ResponseCode } from '../../remoting/codes.ts';
 import { writeFastjson } from '../../base/fastjson-writer.ts';
 import type { ExtFields, RemotingCommand, RequestHandler, ResponseInit } from '../../remoting/types.ts';
-import { readUserInfo, userInfo } from './account-bodies.ts';
-import { AccountRefusal, catchingRefusals, success } from './account-refusal.ts';
+import { readUserInfo, toUserInfoBody } from './account-bodies.ts';
+import { AccountRefusal, catchingRefusals, successResponse } from './account-refusal.ts';
 import type { AccountTables } from './account-tables.ts';
 import type { User } from './user.ts';
 
@@ -13,8 +16,11 @@ const blankUsername: ResponseInit = { code: ResponseCode.INVALID_PARAMETER, rema
 const blankName = 'username can not be blank';
 const onlySuper = 'The super user can only be update by super user';
 
-/** @param isSuper whether the sender has the privileges of a Super user */
-export function userRequests(
+/**
+ * Returns the handlers for the user requests, by request code.
+ * @param isSuper whether the sender of a request has the privileges of a Super user
+ */
+export function userRequestHandlers(
   tables: AccountTables,
   isSuper: (request: RemotingCommand) => boolean,
 ): Readonly<Record<number, RequestHandler>> {
@@ -25,7 +31,7 @@ export function userRequests(
       return { code: ResponseCode.SYSTEM_ERROR, remark: 'The super user can only be create by super user' };
     }
     createUser(tables, { username, ...given });
-    return success;
+    return successResponse;
   };
 
   const update = ({ username = '' }: ExtFields, request: RemotingCommand): ResponseInit => {
@@ -37,25 +43,29 @@ export function userRequests(
     if (user === undefined) throw new AccountRefusal('The user is not exist');
     if (user.userType === 'Super' && !isSuper(request)) throw new AccountRefusal(onlySuper);
     tables.putUser({ ...user, ...given });
-    return success;
+    return successResponse;
   };
 
   const remove = ({ username = '' }: ExtFields, request: RemotingCommand): ResponseInit => {
     if (username.trim() === '') throw new AccountRefusal(blankName);
     if (tables.user(username)?.userType === 'Super' && !isSuper(request)) throw new AccountRefusal(onlySuper);
     tables.deleteUser(username);
-    return success;
+    return successResponse;
   };
 
   const get = ({ username = '' }: ExtFields): ResponseInit => {
     if (username.trim() === '') return blankUsername;
     const user = tables.user(username);
-    return user === undefined ? success : { ...success, body: Buffer.from(writeFastjson(userInfo(user))) };
+    return user === undefined
+      ? successResponse
+      : { ...successResponse, body: Buffer.from(writeFastjson(toUserInfoBody(user))) };
   };
 
   const list = ({ filter = '' }: ExtFields): ResponseInit => {
     const users = tables.users().filter(({ username }) => filter.trim() === '' || username.includes(filter));
-    return users.length === 0 ? success : { ...success, body: Buffer.from(writeFastjson(users.map(userInfo))) };
+    return users.length === 0
+      ? successResponse
+      : { ...successResponse, body: Buffer.from(writeFastjson(users.map(toUserInfoBody))) };
   };
 
   return {
@@ -67,7 +77,10 @@ export function userRequests(
   };
 }
 
-/** Throws `AccountRefusal`. */
+/**
+ * Adds a user, who is Normal and enabled by default. Throws `AccountRefusal` if the name or password is blank, or the
+ * user already exists.
+ */
 export function createUser(tables: AccountTables, given: Partial<User> & Pick<User, 'username'>): void {
   const { username, password = '' } = given;
   if (username.trim() === '') throw new AccountRefusal(blankName);

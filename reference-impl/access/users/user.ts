@@ -1,6 +1,6 @@
 // A user in Apache RocketMQ's database: key is the name, value
 //   {"password","subjectType":1,"userStatus":1 enable 2 disable,"userType":1 Super 2 Normal,"username"}
-import { type Fields, textField } from '../../remoting/bodies/fields.ts';
+import { type BodyFields, textField } from '../../remoting/bodies/fields.ts';
 import { writeFastjson } from '../../base/fastjson-writer.ts';
 import { enumName, enumNumber, type UserStatus, type UserType, userStatuses, userTypes } from './names.ts';
 
@@ -12,7 +12,7 @@ export interface User {
   readonly userStatus: UserStatus;
 }
 
-export function storedUser({ username, password, userStatus, userType }: User): string {
+export function serializeUser({ username, password, userStatus, userType }: User): string {
   return writeFastjson({
     password,
     subjectType: 1,
@@ -22,7 +22,7 @@ export function storedUser({ username, password, userStatus, userType }: User): 
   });
 }
 
-export function readStoredUser(username: string, fields: Fields): User {
+export function readStoredUser(username: string, fields: BodyFields): User {
   return {
     username,
     password: textField(fields, 'password') ?? '',

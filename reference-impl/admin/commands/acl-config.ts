@@ -1,73 +1,76 @@
 // Commands for ACL 1.0 accounts (`aclEnable`). Release 5.3.3 removed them.
 import { javaHashCode } from '../../base/bytes.ts';
 import { clusterAddresses, clusterMasters } from '../cluster.ts';
-import { padCell, timeText } from '../columns.ts';
-import { type AdminCommand, type AdminContext, requiredValue, optionalValue } from '../command.ts';
-import { option, type OptionSpec, requiredOption } from '../options.ts';
+import { padCell, formatLocalTime } from '../columns.ts';
+import { type AdminCommand, type AdminContext, requiredOptionValue, optionValueOrNull } from '../command.ts';
+import { valueOption, type OptionSpec, requiredOption } from '../options.ts';
 
-const places = (broker: string, cluster: string): OptionSpec[] => [
-  { ...option('b', 'brokerAddr', broker), group: 'where' },
-  { ...option('c', 'clusterName', cluster), group: 'where' },
+const brokerOrClusterOptions = (broker: string, cluster: string): OptionSpec[] => [
+  { ...valueOption('b', 'brokerAddr', broker), group: 'where' },
+  { ...valueOption('c', 'clusterName', cluster), group: 'where' },
 ];
 
 async function addressesOf(context: AdminContext, ofCluster: typeof clusterAddresses): Promise<readonly string[]> {
-  const address = optionalValue(context, 'b');
-  return address === null ? await ofCluster(context, requiredValue(context, 'c')) : [address];
+  const address = optionValueOrNull(context, 'b');
+  return address === null ? await ofCluster(context, requiredOptionValue(context, 'c')) : [address];
 }
 
-/** Sends request 50 to one broker, or to all brokers of a cluster, including slaves. */
+/** Creates or updates an account (request 50) on one broker, or on all brokers of a cluster, including slaves. */
 export const updateAclConfig: AdminCommand = {
   name: 'updateAclConfig',
   description: 'Update acl config yaml file in broker.',
   javaClass: 'UpdateAccessConfigSubCommand',
   releases: ['old'],
   options: () => [
-    ...places('update acl config file to which broker', 'update acl config file to which cluster'),
+    ...brokerOrClusterOptions('update acl config file to which broker', 'update acl config file to which cluster'),
     requiredOption('a', 'accessKey', 'set accessKey in acl config file'),
     requiredOption('s', 'secretKey', 'set secretKey in acl config file'),
-    option('w', 'whiteRemoteAddress', 'set white ip Address for account in acl config file'),
-    option('i', 'defaultTopicPerm', 'set default topicPerm in acl config file'),
-    option('u', 'defaultGroupPerm', 'set default GroupPerm in acl config file'),
-    option('t', 'topicPerms', 'set topicPerms list,eg: topicA=DENY,topicD=SUB'),
-    option('g', 'groupPerms', 'set groupPerms list,eg: groupD=DENY,groupD=SUB'),
-    option('m', 'admin', 'set admin flag in acl config file'),
+    valueOption('w', 'whiteRemoteAddress', 'set white ip Address for account in acl config file'),
+    valueOption('i', 'defaultTopicPerm', 'set default topicPerm in acl config file'),
+    valueOption('u', 'defaultGroupPerm', 'set default GroupPerm in acl config file'),
+    valueOption('t', 'topicPerms', 'set topicPerms list,eg: topicA=DENY,topicD=SUB'),
+    valueOption('g', 'groupPerms', 'set groupPerms list,eg: groupD=DENY,groupD=SUB'),
+    valueOption('m', 'admin', 'set admin flag in acl config file'),
   ],
   async run(context) {
     const { operator, print } = context;
-    const accessKey = requiredValue(context, 'a');
+    const accessKey = requiredOptionValue(context, 'a');
     const account = {
       accessKey,
-      secretKey: requiredValue(context, 's'),
-      whiteRemoteAddress: optionalValue(context, 'w'),
-      defaultTopicPerm: optionalValue(context, 'i'),
-      defaultGroupPerm: optionalValue(context, 'u'),
-      topicPerms: optionalValue(context, 't'),
-      groupPerms: optionalValue(context, 'g'),
-      admin: optionalValue(context, 'm')?.toLowerCase() === 'true',
+      secretKey: requiredOptionValue(context, 's'),
+      whiteRemoteAddress: optionValueOrNull(context, 'w'),
+      defaultTopicPerm: optionValueOrNull(context, 'i'),
+      defaultGroupPerm: optionValueOrNull(context, 'u'),
+      topicPerms: optionValueOrNull(context, 't'),
+      groupPerms: optionValueOrNull(context, 'g'),
+      admin: optionValueOrNull(context, 'm')?.toLowerCase() === 'true',
     };
     for (const address of await addressesOf(context, clusterAddresses)) {
       await operator.putAccount(address, account);
       print(`create or update plain access config to ${address} success.\n`);
     }
-    // Mimics Java's default `Object.toString`.
+    // Print the account as Java's default `Object.toString` would: the class name and a hash code.
     const hash = (javaHashCode(accessKey) >>> 0).toString(16);
     print(`org.apache.rocketmq.common.PlainAccessConfig@${hash}`);
   },
 };
 
-/** Sends request 51 to one broker, or to all brokers of a cluster. */
+/** Deletes an account (request 51) on one broker, or on all brokers of a cluster. */
 export const deleteAclConfig: AdminCommand = {
   name: 'deleteAclConfig',
   description: 'Delete Acl Config Account in broker.',
   javaClass: 'DeleteAccessConfigSubCommand',
   releases: ['old'],
   options: () => [
-    ...places('delete acl config account from which broker', 'delete acl config account from which cluster'),
+    ...brokerOrClusterOptions(
+      'delete acl config account from which broker',
+      'delete acl config account from which cluster',
+    ),
     requiredOption('a', 'accessKey', 'set accessKey in acl config file for deleting which account'),
   ],
   async run(context) {
     const { operator, print } = context;
-    const accessKey = requiredValue(context, 'a');
+    const accessKey = requiredOptionValue(context, 'a');
     for (const address of await addressesOf(context, clusterAddresses)) {
       await operator.deleteAccount(address, accessKey);
       print(`delete plain access config account from ${address} success.\n`);
@@ -76,21 +79,24 @@ export const deleteAclConfig: AdminCommand = {
   },
 };
 
-/** Sends request 53 to one broker, or to all brokers of a cluster. */
+/** Replaces the global address allow list (request 53) on one broker, or on all brokers of a cluster. */
 export const updateGlobalWhiteAddr: AdminCommand = {
   name: 'updateGlobalWhiteAddr',
   description: 'Update global white address for acl Config File in broker.',
   javaClass: 'UpdateGlobalWhiteAddrSubCommand',
   releases: ['old'],
   options: () => [
-    ...places('update global white address to which broker', 'update global white address to which cluster'),
+    ...brokerOrClusterOptions(
+      'update global white address to which broker',
+      'update global white address to which cluster',
+    ),
     requiredOption('g', 'globalWhiteRemoteAddresses', 'set globalWhiteRemoteAddress list,eg: 10.10.103.*,192.168.0.*'),
-    option('p', 'aclFileFullPath', 'update global white address of specified acl file,eg: /xxx/plain_test.yml'),
+    valueOption('p', 'aclFileFullPath', 'update global white address of specified acl file,eg: /xxx/plain_test.yml'),
   ],
   async run(context) {
     const { operator, print } = context;
     for (const address of await addressesOf(context, clusterAddresses)) {
-      await operator.putWhiteAddresses(address, requiredValue(context, 'g'), optionalValue(context, 'p'));
+      await operator.putWhiteAddresses(address, requiredOptionValue(context, 'g'), optionValueOrNull(context, 'p'));
       print(`update global white remote addresses to ${address} success.\n`);
     }
   },
@@ -99,16 +105,20 @@ export const updateGlobalWhiteAddr: AdminCommand = {
 const versionRow = (...cells: readonly string[]) =>
   `${cells.map((text, i) => padCell(text, [-16, -22, -22, -20, -22, -22][i]!)).join('  ')}\n`;
 
-/** Sends request 52 to one broker, or to all masters of a cluster. */
+/** Prints the versions of the ACL files (request 52) of one broker, or of all masters of a cluster. */
 export const clusterAclConfigVersion: AdminCommand = {
   name: 'clusterAclConfigVersion',
   description: 'List all of acl config version information in cluster.',
   javaClass: 'ClusterAclConfigVersionListSubCommand',
   releases: ['old'],
-  options: () => places('query acl config version for which broker', 'query acl config version for specified cluster'),
+  options: () =>
+    brokerOrClusterOptions(
+      'query acl config version for which broker',
+      'query acl config version for specified cluster',
+    ),
   async run(context) {
     const { operator, print } = context;
-    const isOne = optionalValue(context, 'b') !== null;
+    const isOne = optionValueOrNull(context, 'b') !== null;
     const addresses = await addressesOf(context, clusterMasters);
     if (!isOne)
       print(
@@ -124,7 +134,16 @@ export const clusterAclConfigVersion: AdminCommand = {
     for (const address of addresses) {
       const { clusterName, brokerName, brokerAddr, files } = await operator.accountVersions(address);
       for (const [file, { counter, timestamp }] of files)
-        print(versionRow(clusterName, brokerName, brokerAddr, file, String(counter), timeText(timestamp).slice(0, 19)));
+        print(
+          versionRow(
+            clusterName,
+            brokerName,
+            brokerAddr,
+            file,
+            String(counter),
+            formatLocalTime(timestamp).slice(0, 19),
+          ),
+        );
     }
     print(`get ${isOne ? "broker's" : "cluster's"} plain access config version success.\n`);
   },
@@ -141,13 +160,19 @@ const accountFields = [
   'groupPerms',
 ];
 
-/** Sends request 54 to one broker, or to all masters of a cluster. The output includes secrets. */
+/**
+ * Prints the accounts (request 54) of one broker, or of all masters of a cluster. The output includes their secrets.
+ */
 export const getAclConfig: AdminCommand = {
   name: 'getAclConfig',
   description: 'List all of acl config information in cluster.',
   javaClass: 'GetAccessConfigSubCommand',
   releases: ['old'],
-  options: () => places('query acl config version for which broker', 'query acl config version for specified cluster'),
+  options: () =>
+    brokerOrClusterOptions(
+      'query acl config version for which broker',
+      'query acl config version for specified cluster',
+    ),
   async run(context) {
     const { operator, print } = context;
     for (const address of await addressesOf(context, clusterMasters)) {

@@ -1,9 +1,9 @@
 import { clusterAddresses } from '../cluster.ts';
 import { padCell } from '../columns.ts';
-import { type AdminCommand, type AdminContext, optionalValue } from '../command.ts';
-import { option, type OptionSpec } from '../options.ts';
+import { type AdminCommand, type AdminContext, optionValueOrNull } from '../command.ts';
+import { valueOption, type OptionSpec } from '../options.ts';
 
-/** Sends request 28 to one broker, or to all brokers of a cluster. */
+/** Prints the runtime statistics (request 28) of one broker, or of all brokers of a cluster. */
 export const brokerStatus: AdminCommand = {
   name: 'brokerStatus',
   description: 'Fetch broker runtime status data.',
@@ -11,14 +11,14 @@ export const brokerStatus: AdminCommand = {
   releases: ['old', 'new'],
   options(release) {
     const where: OptionSpec[] = [
-      option('b', 'brokerAddr', 'Broker address'),
-      option('c', 'clusterName', 'which cluster'),
+      valueOption('b', 'brokerAddr', 'Broker address'),
+      valueOption('c', 'clusterName', 'which cluster'),
     ];
     return release === 'new' ? where.map((spec) => Object.assign(spec, { group: 'where' })) : where;
   },
   async run(context) {
-    const address = optionalValue(context, 'b');
-    const clusterName = optionalValue(context, 'c');
+    const address = optionValueOrNull(context, 'b');
+    const clusterName = optionValueOrNull(context, 'c');
     if (address !== null) return printStatus(context, address, false);
     if (clusterName === null) return;
     for (const each of await clusterAddresses(context, clusterName)) {

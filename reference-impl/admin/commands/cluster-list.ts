@@ -1,8 +1,8 @@
 import type { Release } from '../../base/release.ts';
 import { type ClusterBroker, clusterBrokers } from '../cluster.ts';
 import { padCell } from '../columns.ts';
-import { type AdminCommand, type AdminContext, optionalValue } from '../command.ts';
-import { option, switchOption } from '../options.ts';
+import { type AdminCommand, type AdminContext, optionValueOrNull } from '../command.ts';
+import { valueOption, flagOption } from '../options.ts';
 
 type RuntimeInfo = Readonly<Record<string, string>>;
 
@@ -14,13 +14,13 @@ export const clusterList: AdminCommand = {
   releases: ['old', 'new'],
   repeats: true,
   options: (release) => [
-    switchOption('m', 'moreStats', 'Print more stats'),
-    option('i', 'interval', 'specify intervals numbers, it is in seconds'),
-    ...(release === 'new' ? [option('c', 'clusterName', 'which cluster')] : []),
+    flagOption('m', 'moreStats', 'Print more stats'),
+    valueOption('i', 'interval', 'specify intervals numbers, it is in seconds'),
+    ...(release === 'new' ? [valueOption('c', 'clusterName', 'which cluster')] : []),
   ],
   async run(context) {
     const more = context.options.has('m');
-    const brokers = await clusterBrokers(context, optionalValue(context, 'c'));
+    const brokers = await clusterBrokers(context, optionValueOrNull(context, 'c'));
     context.print(more ? moreHeading : heading[context.release]);
     for (const broker of brokers) {
       const info = await runtimeInfo(context, broker.address);
@@ -125,7 +125,10 @@ function waits(info: RuntimeInfo, pool: string): string {
   return `${size},${info[`${pool}ThreadPoolQueueHeadWaitTimeMills`] ?? ''}ms`;
 }
 
-/** Formats the 10-second rate, the first of the three in "10s 1m 10m". */
+/**
+ * Formats the rate over the last 10 seconds. `figures` holds three rates separated by spaces: over 10 seconds, 1 minute
+ * and 10 minutes.
+ */
 function tps(figures: string | undefined): string {
   return number(figures?.split(' ')[0]).toFixed(2).padStart(9);
 }

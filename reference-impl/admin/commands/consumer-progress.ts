@@ -2,39 +2,42 @@ import { RefusedError } from '../../client/refused.ts';
 import type { Release } from '../../base/release.ts';
 import type { ConsumerConnection, QueueProgress } from '../../client/group-calls.ts';
 import { versionText } from '../version-text.ts';
-import { padCell, timeText } from '../columns.ts';
-import { type AdminCommand, type AdminContext, optionalValue } from '../command.ts';
+import { padCell, formatLocalTime } from '../columns.ts';
+import { type AdminCommand, type AdminContext, optionValueOrNull } from '../command.ts';
 import { topicMasters } from '../masters.ts';
-import { option } from '../options.ts';
+import { valueOption } from '../options.ts';
 
 const retryPrefix = '%RETRY%';
 
-/** Uses requests 105 and 208 for one group. Without -g, lists the groups (206) and adds request 203 for each. */
+/**
+ * Prints a consumer group's progress, from the route of its retry topic (request 105) and its consume statistics (208).
+ * Without -g, it finds all groups in the topic list (206), and also reads the connections of each (203).
+ */
 export const consumerProgress: AdminCommand = {
   name: 'consumerProgress',
   description: "Query consumer's progress, speed.",
   javaClass: 'ConsumerProgressSubCommand',
   releases: ['old', 'new'],
   options: (release) => [
-    option('g', 'groupName', 'consumer group name'),
-    option('s', 'showClientIP', 'Show Client IP per Queue'),
+    valueOption('g', 'groupName', 'consumer group name'),
+    valueOption('s', 'showClientIP', 'Show Client IP per Queue'),
     ...(release === 'new'
       ? [
-          option('t', 'topicName', 'topic name'),
-          option('c', 'cluster', 'Cluster name or lmq parent topic, lmq is used to find the route.'),
+          valueOption('t', 'topicName', 'topic name'),
+          valueOption('c', 'cluster', 'Cluster name or lmq parent topic, lmq is used to find the route.'),
         ]
       : []),
   ],
   notBuilt: ['s', 'c'],
   async run(context) {
-    const group = optionalValue(context, 'g');
+    const group = optionValueOrNull(context, 'g');
     await (group === null ? printGroups(context) : printGroup(context, group));
   },
 };
 
 async function printGroup(context: AdminContext, group: string): Promise<void> {
   const { release, print } = context;
-  const { queues, consumeTps } = await groupStats(context, group, optionalValue(context, 't'));
+  const { queues, consumeTps } = await groupStats(context, group, optionValueOrNull(context, 't'));
   print(groupHeading[release]);
   let diffTotal = 0;
   let inflightTotal = 0;
@@ -55,8 +58,8 @@ async function printGroups(context: AdminContext): Promise<void> {
   for (const topic of await operator.topicList()) {
     if (!topic.startsWith(retryPrefix)) continue;
     const group = topic.slice(retryPrefix.length);
-    const stats = await orNull(groupStats(context, group, null));
-    const connection = await orNull(connectionOf(context, topic, group));
+    const stats = await nullIfRefused(groupStats(context, group, null));
+    const connection = await nullIfRefused(connectionOf(context, topic, group));
     const diffTotal = (stats?.queues ?? []).reduce((sum, row) => sum + row.brokerOffset - row.consumerOffset, 0);
     const online = connection?.connectionSet ?? [];
     // Like Apache's mqadmin, show the lowest version among the group's clients.
@@ -90,8 +93,11 @@ async function connectionOf(
   return address === undefined ? null : context.operator.consumerConnection(address, group);
 }
 
-/** Turns a refusal into null, so that a group without online consumers still gets a row. */
-async function orNull<T>(asked: Promise<T>): Promise<T | null> {
+/**
+ * Returns the result of a request, or null if the broker refuses it, so that a group without online consumers still
+ * gets a row.
+ */
+async function nullIfRefused<T>(asked: Promise<T>): Promise<T | null> {
   try {
     return await asked;
   } catch (thrown) {
@@ -105,7 +111,7 @@ function typeText(connection: ConsumerConnection | null): string {
   return connection.consumeType === 'CONSUME_ACTIVELY' ? 'PULL' : 'PUSH';
 }
 
-/** The message model is blank for pull consumers. */
+/** Returns the text of the message model column, which is blank for pull consumers. */
 function modelText(connection: ConsumerConnection | null): string {
   return connection === null || connection.consumeType === 'CONSUME_ACTIVELY' ? '' : connection.messageModel;
 }
@@ -117,7 +123,7 @@ const groupHeading: Record<Release, string> = {
 
 function groupRow(row: QueueProgress, diff: number, inflight: number | null): string {
   const { queue, brokerOffset, consumerOffset, lastTimestamp } = row;
-  const lastTime = lastTimestamp === 0 ? 'N/A' : timeText(lastTimestamp).slice(0, 19);
+  const lastTime = lastTimestamp === 0 ? 'N/A' : formatLocalTime(lastTimestamp).slice(0, 19);
   const end = inflight === null ? `${padCell(diff, -20)}  ` : `${padCell(diff, -20)} ${padCell(inflight, -20)} `;
   return `${groupColumns(queue.topic, queue.brokerName, queue.queueId, brokerOffset, consumerOffset)}  ${end}${lastTime}\n`;
 }

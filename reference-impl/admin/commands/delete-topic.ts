@@ -1,8 +1,8 @@
-import { type AdminCommand, requiredValue } from '../command.ts';
+import { type AdminCommand, requiredOptionValue } from '../command.ts';
 import { requiredOption } from '../options.ts';
 import { deleteTopicOfCluster } from '../topic-deletion.ts';
 
-/** Sends request 215 to all masters of the cluster, then 216 to every NameServer. */
+/** Deletes a topic from all masters of the cluster (request 215), and then from every NameServer (216). */
 export const deleteTopic: AdminCommand = {
   name: 'deleteTopic',
   description: 'Delete topic from broker and NameServer.',
@@ -12,5 +12,5 @@ export const deleteTopic: AdminCommand = {
     requiredOption('t', 'topic', 'topic name'),
     requiredOption('c', 'clusterName', 'delete topic from which cluster'),
   ],
-  run: (context) => deleteTopicOfCluster(context, requiredValue(context, 't'), requiredValue(context, 'c')),
+  run: (context) => deleteTopicOfCluster(context, requiredOptionValue(context, 't'), requiredOptionValue(context, 'c')),
 };

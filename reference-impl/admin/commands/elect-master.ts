@@ -1,7 +1,10 @@
-import { type AdminCommand, requiredValue, integerValue } from '../command.ts';
+import { type AdminCommand, requiredOptionValue, integerOptionValue } from '../command.ts';
 import { requiredOption } from '../options.ts';
 
-/** Finds the controller leader (request 1005) and sends it request 1002 with `designateElect`. */
+/**
+ * Makes the given broker the master: finds the controller leader (request 1005) and sends it CONTROLLER_ELECT_MASTER
+ * (1002) with `designateElect`.
+ */
 export const electMaster: AdminCommand = {
   name: 'electMaster',
   description: 'Re-elect the specified broker as master.',
@@ -14,15 +17,16 @@ export const electMaster: AdminCommand = {
     requiredOption('c', 'clusterName', 'the clusterName of broker'),
   ],
   async run(context) {
-    const clusterName = requiredValue(context, 'c');
-    const brokerName = requiredValue(context, 'bn');
+    const clusterName = requiredOptionValue(context, 'c');
+    const brokerName = requiredOptionValue(context, 'bn');
     const elected = await context.operator.electMaster({
-      controllerAddress: requiredValue(context, 'a').split(';')[0]!,
+      controllerAddress: requiredOptionValue(context, 'a').split(';')[0]!,
       clusterName,
       brokerName,
-      brokerId: integerValue(context, 'b'),
+      brokerId: integerOptionValue(context, 'b'),
     });
-    // The source of 5.3.3 has a line for each broker of the group, but never prints it.
+    // Print the same lines as Apache's mqadmin 5.3.3. Its source code also has a line for each broker of the group, but
+    // that line is never printed.
     context.print(`\n#ClusterName\t${clusterName}`);
     context.print(`\n#BrokerName\t${brokerName}`);
     context.print(`\n#BrokerMasterAddr\t${elected.masterAddress}`);

@@ -1,19 +1,24 @@
 import type { ClusterBroker } from '../cluster.ts';
 import { brokersOfNamedCluster } from '../cluster.ts';
-import { type AdminCommand, type AdminContext, optionalValue } from '../command.ts';
+import { type AdminCommand, type AdminContext, optionValueOrNull } from '../command.ts';
 import { configText } from '../config-text.ts';
-import { option } from '../options.ts';
+import { valueOption } from '../options.ts';
 
-/** Sends request 26 to one broker, or to all brokers of a cluster, each master before its slaves. */
+/**
+ * Prints the configuration (request 26) of one broker, or of all brokers of a cluster, each master before its slaves.
+ */
 export const getBrokerConfig: AdminCommand = {
   name: 'getBrokerConfig',
   description: 'Get broker config by cluster or special broker.',
   javaClass: 'GetBrokerConfigCommand',
   releases: ['old', 'new'],
-  options: () => [option('b', 'brokerAddr', 'get which broker'), option('c', 'clusterName', 'get which cluster')],
+  options: () => [
+    valueOption('b', 'brokerAddr', 'get which broker'),
+    valueOption('c', 'clusterName', 'get which cluster'),
+  ],
   async run(context) {
-    const address = optionalValue(context, 'b');
-    const clusterName = optionalValue(context, 'c');
+    const address = optionValueOrNull(context, 'b');
+    const clusterName = optionValueOrNull(context, 'c');
     if (address !== null) return printConfig(context, address, address);
     if (clusterName === null) return;
     const brokers = await brokersOfNamedCluster(context, clusterName);
@@ -25,7 +30,10 @@ async function printConfig({ operator, print }: AdminContext, address: string, h
   print(`${configText(heading, await operator.config('broker', address))}\n`);
 }
 
-/** Prints NO_MASTER for a slave whose group currently has no master. */
+/**
+ * Returns the heading above a broker's configuration. A slave's heading names its master, or NO_MASTER if its group
+ * currently has none.
+ */
 function headingOf({ brokerName, brokerId, address }: ClusterBroker, brokers: readonly ClusterBroker[]): string {
   if (brokerId === 0) return `Master: ${address}`;
   const master = brokers.find((broker) => broker.brokerName === brokerName && broker.brokerId === 0);

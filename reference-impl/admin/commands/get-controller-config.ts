@@ -1,9 +1,9 @@
 import { splitAddresses } from '../../base/address.ts';
-import { type AdminCommand, requiredValue } from '../command.ts';
+import { type AdminCommand, requiredOptionValue } from '../command.ts';
 import { configText } from '../config-text.ts';
 import { requiredOption } from '../options.ts';
 
-/** Sends request 1010 to every controller given by -a. */
+/** Prints the configuration (request 1010) of every controller given by -a. */
 export const getControllerConfig: AdminCommand = {
   name: 'getControllerConfig',
   description: 'Get controller config.',
@@ -13,7 +13,7 @@ export const getControllerConfig: AdminCommand = {
     requiredOption('a', 'controllerAddress', 'Controller address list, eg: 192.168.0.1:9878;192.168.0.2:9878'),
   ],
   async run(context) {
-    for (const address of splitAddresses(requiredValue(context, 'a'))) {
+    for (const address of splitAddresses(requiredOptionValue(context, 'a'))) {
       context.print(configText(address, await context.operator.config('controller', address)));
     }
   },

@@ -1,7 +1,7 @@
-import { type AdminCommand, requiredValue } from '../command.ts';
+import { type AdminCommand, requiredOptionValue } from '../command.ts';
 import { requiredOption } from '../options.ts';
 
-/** Sends request 1005 to the first controller given by -a. */
+/** Prints the controller group's leader and peers, as reported by the first controller given by -a (request 1005). */
 export const getControllerMetaData: AdminCommand = {
   name: 'getControllerMetaData',
   description: "Get controller cluster's metadata.",
@@ -9,7 +9,7 @@ export const getControllerMetaData: AdminCommand = {
   releases: ['new'],
   options: () => [requiredOption('a', 'controllerAddress', 'the address of controller')],
   async run(context) {
-    const controller = requiredValue(context, 'a').split(';')[0]!;
+    const controller = requiredOptionValue(context, 'a').split(';')[0]!;
     const metadata = await context.operator.controllerMetadata(controller);
     context.print(`\n#ControllerGroup\t${metadata.group}`);
     context.print(`\n#ControllerLeaderId\t${metadata.controllerLeaderId}`);

@@ -1,7 +1,7 @@
 import type { AdminCommand } from '../command.ts';
 import { configText } from '../config-text.ts';
 
-/** Sends request 319 to every NameServer. */
+/** Prints the configuration (request 319) of every NameServer. */
 export const getNamesrvConfig: AdminCommand = {
   name: 'getNamesrvConfig',
   description: 'Get configs of name server.',

@@ -1,9 +1,12 @@
 import type { ReplicaIdentity, ReplicasInfoResponse } from '../../client/controller-calls.ts';
 import { clusterBrokerNames } from '../cluster.ts';
-import { type AdminCommand, requiredValue, optionalValue } from '../command.ts';
-import { option, requiredOption } from '../options.ts';
+import { type AdminCommand, requiredOptionValue, optionValueOrNull } from '../command.ts';
+import { valueOption, requiredOption } from '../options.ts';
 
-/** Finds the controller leader (request 1005) and sends it request 1006 for one group or all groups of a cluster. */
+/**
+ * Prints the SyncStateSet of one broker group, or of all groups of a cluster. It finds the controller leader (request
+ * 1005) and asks it for the sets (1006).
+ */
 export const getSyncStateSet: AdminCommand = {
   name: 'getSyncStateSet',
   description: 'Fetch syncStateSet for target brokers.',
@@ -13,14 +16,15 @@ export const getSyncStateSet: AdminCommand = {
   anyOf: ['b', 'c'],
   options: () => [
     requiredOption('a', 'controllerAddress', 'the address of controller'),
-    option('c', 'clusterName', 'which cluster'),
-    option('b', 'brokerName', 'which broker to fetch'),
-    option('i', 'interval', 'the interval(second) of get info'),
+    valueOption('c', 'clusterName', 'which cluster'),
+    valueOption('b', 'brokerName', 'which broker to fetch'),
+    valueOption('i', 'interval', 'the interval(second) of get info'),
   ],
   async run(context) {
-    const brokerName = optionalValue(context, 'b');
-    const names = brokerName === null ? await clusterBrokerNames(context, requiredValue(context, 'c')) : [brokerName];
-    const controller = requiredValue(context, 'a').split(';')[0]!;
+    const brokerName = optionValueOrNull(context, 'b');
+    const names =
+      brokerName === null ? await clusterBrokerNames(context, requiredOptionValue(context, 'c')) : [brokerName];
+    const controller = requiredOptionValue(context, 'a').split(';')[0]!;
     const sets = await context.operator.syncStateSet(controller, names);
     for (const [name, info] of sets) context.print(setText(name, info));
   },

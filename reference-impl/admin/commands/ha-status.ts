@@ -1,10 +1,10 @@
 import type { HaStatus } from '../../client/broker-calls.ts';
 import { clusterMasters } from '../cluster.ts';
-import { padCell, timeText } from '../columns.ts';
-import { type AdminCommand, optionalValue } from '../command.ts';
-import { option } from '../options.ts';
+import { padCell, formatLocalTime } from '../columns.ts';
+import { type AdminCommand, optionValueOrNull } from '../command.ts';
+import { valueOption } from '../options.ts';
 
-/** Sends request 907 to one broker, or to all masters of a cluster. */
+/** Prints the replication status (request 907) of one broker, or of all masters of a cluster. */
 export const haStatus: AdminCommand = {
   name: 'haStatus',
   description: 'Fetch ha runtime status data.',
@@ -13,13 +13,13 @@ export const haStatus: AdminCommand = {
   repeats: true,
   anyOf: ['b', 'c'],
   options: () => [
-    option('c', 'clusterName', 'which cluster'),
-    option('b', 'brokerAddr', 'which broker to fetch'),
-    option('i', 'interval', 'the interval(second) of get info'),
+    valueOption('c', 'clusterName', 'which cluster'),
+    valueOption('b', 'brokerAddr', 'which broker to fetch'),
+    valueOption('i', 'interval', 'the interval(second) of get info'),
   ],
   async run(context) {
-    const address = optionalValue(context, 'b');
-    const clusterName = optionalValue(context, 'c');
+    const address = optionValueOrNull(context, 'b');
+    const clusterName = optionValueOrNull(context, 'c');
     const addresses = address === null ? await clusterMasters(context, clusterName!) : [address];
     for (const each of addresses) context.print(statusText(each, await context.operator.haStatus(each)));
   },
@@ -56,8 +56,8 @@ function slaveText({ haClientRuntimeInfo: client }: HaStatus): string {
     `\n#MasterAddr\t${client.masterAddr}`,
     `\n#CommitLogMaxOffset\t${client.maxOffset}`,
     `\n#TransferSpeed(KB/s)\t${kilobytes(client.transferredByteInSecond)}`,
-    `\n#LastReadTime\t${timeText(client.lastReadTimestamp)}`,
-    `\n#LastWriteTime\t${timeText(client.lastWriteTimestamp)}`,
+    `\n#LastReadTime\t${formatLocalTime(client.lastReadTimestamp)}`,
+    `\n#LastWriteTime\t${formatLocalTime(client.lastWriteTimestamp)}`,
     `\n#MasterFlushOffset\t${client.masterFlushOffset}\n`,
   ].join('');
 }

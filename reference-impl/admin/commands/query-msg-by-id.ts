@@ -1,8 +1,11 @@
-import { type AdminCommand, requiredValue } from '../command.ts';
+import { type AdminCommand, requiredOptionValue } from '../command.ts';
 import { printMessage } from '../message-text.ts';
-import { option, requiredOption } from '../options.ts';
+import { valueOption, requiredOption } from '../options.ts';
 
-/** Sends request 33 to the broker whose address is encoded in the id. The resend options are not implemented. */
+/**
+ * Fetches a message (request 33) from the broker whose address is encoded in the message id. The resend options are not
+ * implemented.
+ */
 export const queryMsgById: AdminCommand = {
   name: 'queryMsgById',
   description: 'Query Message by Id.',
@@ -11,20 +14,20 @@ export const queryMsgById: AdminCommand = {
   options: (release) => [
     ...(release === 'new' ? [requiredOption('t', 'topic', 'topic name')] : []),
     requiredOption('i', 'msgId', 'Message Id'),
-    option('g', 'consumerGroup', 'consumer group name'),
-    option('d', 'clientId', "The consumer's client id"),
-    option('s', 'sendMessage', 'resend message'),
-    option('u', 'unitName', 'unit name'),
+    valueOption('g', 'consumerGroup', 'consumer group name'),
+    valueOption('d', 'clientId', "The consumer's client id"),
+    valueOption('s', 'sendMessage', 'resend message'),
+    valueOption('u', 'unitName', 'unit name'),
     ...(release === 'new'
       ? [
-          option('f', 'bodyFormat', 'print message body by the specified format'),
-          option('c', 'cluster', 'Cluster name or lmq parent topic, lmq is used to find the route.'),
+          valueOption('f', 'bodyFormat', 'print message body by the specified format'),
+          valueOption('c', 'cluster', 'Cluster name or lmq parent topic, lmq is used to find the route.'),
         ]
       : []),
   ],
   notBuilt: ['g', 'd', 's', 'u', 'f', 'c'],
   async run(context) {
-    for (const id of requiredValue(context, 'i').split(',')) {
+    for (const id of requiredOptionValue(context, 'i').split(',')) {
       await printMessage(context, await context.operator.viewMessage(id.trim()));
     }
   },

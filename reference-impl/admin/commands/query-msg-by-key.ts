@@ -3,13 +3,16 @@ import type { StoredMessage } from '../../message/types.ts';
 import { refusalCode } from '../../client/refused.ts';
 import { ResponseCode } from '../../remoting/codes.ts';
 import { padCell } from '../columns.ts';
-import { type AdminCommand, type AdminContext, requiredValue, integerValue } from '../command.ts';
+import { type AdminCommand, type AdminContext, requiredOptionValue, integerOptionValue } from '../command.ts';
 import { ToolFailure } from '../failure.ts';
 import { topicMasters } from '../masters.ts';
 import { shownMsgId } from '../message-text.ts';
-import { option, requiredOption } from '../options.ts';
+import { valueOption, requiredOption } from '../options.ts';
 
-/** Sends request 12 to all masters of the topic, and filters out hash collisions. */
+/**
+ * Searches for a message key (request 12) on all masters of the topic, and drops messages that matched only through a
+ * hash collision.
+ */
 export const queryMsgByKey: AdminCommand = {
   name: 'queryMsgByKey',
   description: 'Query Message by Key.',
@@ -20,17 +23,17 @@ export const queryMsgByKey: AdminCommand = {
     requiredOption('k', 'msgKey', 'Message Key'),
     ...(release === 'new'
       ? [
-          option('b', 'beginTimestamp', 'Begin timestamp(ms). default:0, eg:1676730526212'),
-          option('e', 'endTimestamp', 'End timestamp(ms). default:Long.MAX_VALUE, eg:1676730526212'),
-          option('m', 'maxNum', 'The maximum number of messages returned by the query, default:64'),
-          option('c', 'cluster', 'Cluster name or lmq parent topic, lmq is used to find the route.'),
+          valueOption('b', 'beginTimestamp', 'Begin timestamp(ms). default:0, eg:1676730526212'),
+          valueOption('e', 'endTimestamp', 'End timestamp(ms). default:Long.MAX_VALUE, eg:1676730526212'),
+          valueOption('m', 'maxNum', 'The maximum number of messages returned by the query, default:64'),
+          valueOption('c', 'cluster', 'Cluster name or lmq parent topic, lmq is used to find the route.'),
         ]
       : []),
   ],
   notBuilt: ['c'],
   async run(context) {
-    const topic = requiredValue(context, 't');
-    const key = requiredValue(context, 'k');
+    const topic = requiredOptionValue(context, 't');
+    const key = requiredOptionValue(context, 'k');
     const found: StoredMessage[] = [];
     for (const address of await topicMasters(context, topic))
       found.push(...(await query(context, address, topic, key)));
@@ -44,14 +47,14 @@ export const queryMsgByKey: AdminCommand = {
 
 async function query(context: AdminContext, address: string, topic: string, key: string): Promise<StoredMessage[]> {
   const range = {
-    beginTimestamp: integerValue(context, 'b', 0),
-    endTimestamp: integerValue(context, 'e', Number.MAX_SAFE_INTEGER),
+    beginTimestamp: integerOptionValue(context, 'b', 0),
+    endTimestamp: integerOptionValue(context, 'e', Number.MAX_SAFE_INTEGER),
   };
   try {
     const messages = await context.operator.queryMessage(address, {
       topic,
       key,
-      maxNum: integerValue(context, 'm', 64),
+      maxNum: integerOptionValue(context, 'm', 64),
       ...range,
     });
     return messages.filter((message) => keysOf(message).includes(key));

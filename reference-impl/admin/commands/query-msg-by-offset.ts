@@ -1,9 +1,9 @@
 import { SwitchlabError } from '../../base/errors.ts';
 import { TOOLS_CONSUMER } from '../../client/pull.ts';
-import { brokerAddress } from '../../client/queues.ts';
-import { type AdminCommand, requiredValue, integerValue } from '../command.ts';
+import { brokerAddressInRoute } from '../../client/queues.ts';
+import { type AdminCommand, requiredOptionValue, integerOptionValue } from '../command.ts';
 import { printMessage } from '../message-text.ts';
-import { option, requiredOption } from '../options.ts';
+import { valueOption, requiredOption } from '../options.ts';
 
 /** Pulls one message from the master. Prints nothing if there is none at the offset. */
 export const queryMsgByOffset: AdminCommand = {
@@ -16,19 +16,19 @@ export const queryMsgByOffset: AdminCommand = {
     requiredOption('b', 'brokerName', 'Broker Name'),
     requiredOption('i', 'queueId', 'Queue Id'),
     requiredOption('o', 'offset', 'Queue Offset'),
-    ...(release === 'new' ? [option('f', 'bodyFormat', 'print message body by the specified format')] : []),
+    ...(release === 'new' ? [valueOption('f', 'bodyFormat', 'print message body by the specified format')] : []),
   ],
   notBuilt: ['f'],
   async run(context) {
-    const topic = requiredValue(context, 't');
-    const brokerName = requiredValue(context, 'b');
-    const address = brokerAddress(await context.operator.topicRoute(topic), brokerName, 0);
+    const topic = requiredOptionValue(context, 't');
+    const brokerName = requiredOptionValue(context, 'b');
+    const address = brokerAddressInRoute(await context.operator.topicRoute(topic), brokerName, 0);
     if (address === null) throw new SwitchlabError('CONSUMER_NO_BROKER', `The broker[${brokerName}] not exist`);
     const { messages, minOffset, maxOffset } = await context.operator.pull(address, {
       consumerGroup: TOOLS_CONSUMER,
       topic,
-      queueId: integerValue(context, 'i'),
-      queueOffset: integerValue(context, 'o'),
+      queueId: integerOptionValue(context, 'i'),
+      queueOffset: integerOptionValue(context, 'o'),
       maxMsgNums: 1,
       suspendTimeoutMillis: 0,
     });

@@ -1,16 +1,22 @@
 import { SwitchlabError } from '../../base/errors.ts';
-import { brokerAddress, type MessageQueue, publishQueues } from '../../client/queues.ts';
+import { brokerAddressInRoute, type MessageQueue, writableQueues } from '../../client/queues.ts';
 import { refusalCode } from '../../client/refused.ts';
 import { ResponseCode } from '../../remoting/codes.ts';
 import type { TopicRouteData } from '../../remoting/commands/namesrv/get-routeinfo-by-topic.ts';
 import { padCell } from '../columns.ts';
-import { type AdminCommand, type AdminContext, requiredValue, integerValue, optionalValue } from '../command.ts';
+import {
+  type AdminCommand,
+  type AdminContext,
+  requiredOptionValue,
+  integerOptionValue,
+  optionValueOrNull,
+} from '../command.ts';
 import { ToolFailure } from '../failure.ts';
-import { option, requiredOption } from '../options.ts';
+import { valueOption, requiredOption } from '../options.ts';
 
 /**
- * Sends request 310 to the queue given by -b and -i, or to a random one. Makes one attempt, whereas Apache's mqadmin
- * makes three without -i.
+ * Sends a message (request 310) to the queue given by -b and -i, or to a random queue. It makes one attempt, whereas
+ * Apache's mqadmin makes three if -i is not given.
  */
 export const sendMessage: AdminCommand = {
   name: 'sendMessage',
@@ -21,26 +27,26 @@ export const sendMessage: AdminCommand = {
   options: () => [
     requiredOption('t', 'topic', 'Topic name'),
     requiredOption('p', 'body', 'UTF-8 string format of the message body'),
-    option('k', 'key', 'Message keys'),
-    option('c', 'tags', 'Message tags'),
-    option('b', 'broker', 'Send message to target broker'),
-    option('i', 'qid', 'Send message to target queue'),
-    option('m', 'msgTraceEnable', 'Message Trace Enable, Default: false'),
+    valueOption('k', 'key', 'Message keys'),
+    valueOption('c', 'tags', 'Message tags'),
+    valueOption('b', 'broker', 'Send message to target broker'),
+    valueOption('i', 'qid', 'Send message to target queue'),
+    valueOption('m', 'msgTraceEnable', 'Message Trace Enable, Default: false'),
   ],
   async run(context) {
     const { operator, print, nowMs } = context;
     if (context.options.has('i') && !context.options.has('b')) {
       return print('Broker name must be set if the queue is chosen!');
     }
-    const topic = requiredValue(context, 't');
+    const topic = requiredOptionValue(context, 't');
     const route = await routeFor(context, topic);
     const queue = chosenQueue(context, topic) ?? anyQueue(topic, route);
-    const address = brokerAddress(route, queue.brokerName, 0);
+    const address = brokerAddressInRoute(route, queue.brokerName, 0);
     if (address === null) throw new SwitchlabError('CONSUMER_NO_BROKER', `The broker[${queue.brokerName}] not exist`);
     const message = {
-      body: Buffer.from(requiredValue(context, 'p')),
-      keys: optionalValue(context, 'k') ?? undefined,
-      tags: optionalValue(context, 'c') ?? undefined,
+      body: Buffer.from(requiredOptionValue(context, 'p')),
+      keys: optionValueOrNull(context, 'k') ?? undefined,
+      tags: optionValueOrNull(context, 'c') ?? undefined,
     };
     // Like Apache's mqadmin, use the current time as the producer group.
     const { outcome, msgId } = await operator.send(address, String(nowMs), queue, message);
@@ -63,13 +69,13 @@ async function routeFor({ operator }: AdminContext, topic: string): Promise<Topi
 }
 
 function chosenQueue(context: AdminContext, topic: string): MessageQueue | null {
-  const brokerName = optionalValue(context, 'b');
-  const isGiven = brokerName !== null && optionalValue(context, 'i') !== null;
-  return isGiven ? { topic, brokerName, queueId: integerValue(context, 'i') } : null;
+  const brokerName = optionValueOrNull(context, 'b');
+  const isGiven = brokerName !== null && optionValueOrNull(context, 'i') !== null;
+  return isGiven ? { topic, brokerName, queueId: integerOptionValue(context, 'i') } : null;
 }
 
 function anyQueue(topic: string, route: TopicRouteData): MessageQueue {
-  const queues = publishQueues(topic, route);
+  const queues = writableQueues(topic, route);
   const queue = queues[Math.floor(Math.random() * queues.length)];
   if (queue === undefined) throw new ToolFailure(ResponseCode.TOPIC_NOT_EXIST, `No route info of this topic: ${topic}`);
   return queue;

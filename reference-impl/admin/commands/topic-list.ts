@@ -2,15 +2,18 @@ import { RefusedError } from '../../client/refused.ts';
 import { clusterBrokers } from '../cluster.ts';
 import { padCell } from '../columns.ts';
 import type { AdminCommand, AdminContext } from '../command.ts';
-import { switchOption } from '../options.ts';
+import { flagOption } from '../options.ts';
 
-/** Sends request 206. With -c, also looks up each topic's cluster (106, 105) and consumer groups (300). */
+/**
+ * Lists all topics (request 206). With -c, it also looks up each topic's cluster (requests 106 and 105) and consumer
+ * groups (300).
+ */
 export const topicList: AdminCommand = {
   name: 'topicList',
   description: 'Fetch all topic list from name server.',
   javaClass: 'TopicListSubCommand',
   releases: ['old', 'new'],
-  options: () => [switchOption('c', 'clusterModel', 'clusterModel')],
+  options: () => [flagOption('c', 'clusterModel', 'clusterModel')],
   async run(context) {
     const { operator, options, print } = context;
     if (options.has('c')) return listWithGroups(context);
@@ -26,14 +29,14 @@ async function listWithGroups(context: AdminContext): Promise<void> {
   print(`${padCell('#Cluster Name', -20)}  ${padCell('#Topic', -48)}  ${padCell('#Consumer Group', -48)}\n`);
   for (const topic of await operator.topicList()) {
     if (topic.startsWith('%RETRY%') || topic.startsWith('%DLQ%')) continue;
-    const { cluster, groups } = await whereAndWho(context, topic, clusterOf);
+    const { cluster, groups } = await clusterAndConsumerGroups(context, topic, clusterOf);
     for (const group of groups.length === 0 ? [''] : groups) {
       print(`${padCell(cluster, -20)}  ${padCell(topic, -64)}  ${padCell(group, -64)}\n`);
     }
   }
 }
 
-async function whereAndWho(
+async function clusterAndConsumerGroups(
   { operator }: AdminContext,
   topic: string,
   clusterOf: ReadonlyMap<string, string>,

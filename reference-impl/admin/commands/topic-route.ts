@@ -1,21 +1,18 @@
 import type { Release } from '../../base/release.ts';
 import type { TopicRouteData } from '../../remoting/commands/namesrv/get-routeinfo-by-topic.ts';
 import { padCell } from '../columns.ts';
-import { type AdminCommand, requiredValue } from '../command.ts';
-import { requiredOption, switchOption } from '../options.ts';
+import { type AdminCommand, requiredOptionValue } from '../command.ts';
+import { requiredOption, flagOption } from '../options.ts';
 
-/** Sends request 105, and prints the route like fastjson's pretty printer, or with -l as a table. */
+/** Fetches a topic's route (request 105), and prints it like fastjson's pretty printer, or as a table with -l. */
 export const topicRoute: AdminCommand = {
   name: 'topicRoute',
   description: 'Examine topic route info.',
   javaClass: 'TopicRouteSubCommand',
   releases: ['old', 'new'],
-  options: () => [
-    requiredOption('t', 'topic', 'topic name'),
-    switchOption('l', 'list', 'Use list format to print data'),
-  ],
+  options: () => [requiredOption('t', 'topic', 'topic name'), flagOption('l', 'list', 'Use list format to print data')],
   async run(context) {
-    const route = await context.operator.topicRoute(requiredValue(context, 't'));
+    const route = await context.operator.topicRoute(requiredOptionValue(context, 't'));
     context.print(context.options.has('l') ? listText(route) : `${prettyText(route, context.release)}\n`);
   },
 };

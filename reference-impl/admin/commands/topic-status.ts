@@ -1,10 +1,10 @@
 import type { TopicOffset } from '../../client/broker-calls.ts';
-import { padCell, doubleText, timeText } from '../columns.ts';
-import { type AdminCommand, requiredValue } from '../command.ts';
+import { padCell, formatJavaDouble, formatLocalTime } from '../columns.ts';
+import { type AdminCommand, requiredOptionValue } from '../command.ts';
 import { topicMasters } from '../masters.ts';
-import { option, requiredOption } from '../options.ts';
+import { valueOption, requiredOption } from '../options.ts';
 
-/** Sends request 202 to all masters of the topic. */
+/** Prints the offset range of each queue of a topic, as reported by all masters of the topic (request 202). */
 export const topicStatus: AdminCommand = {
   name: 'topicStatus',
   description: 'Examine topic Status info.',
@@ -13,12 +13,12 @@ export const topicStatus: AdminCommand = {
   options: (release) => [
     requiredOption('t', 'topic', 'topic name'),
     ...(release === 'new'
-      ? [option('c', 'cluster', 'cluster name or lmq parent topic, lmq is used to find the route.')]
+      ? [valueOption('c', 'cluster', 'cluster name or lmq parent topic, lmq is used to find the route.')]
       : []),
   ],
   async run(context) {
     const { operator, release, print } = context;
-    const topic = requiredValue(context, 't');
+    const topic = requiredOptionValue(context, 't');
     const rows: TopicOffset[] = [];
     let putTps = 0;
     for (const address of await topicMasters(context, topic)) {
@@ -27,10 +27,10 @@ export const topicStatus: AdminCommand = {
     }
     print(statusRow('#Broker Name', '#QID', '#Min Offset', '#Max Offset', '#Last Updated'));
     for (const { queue, minOffset, maxOffset, lastUpdateTimestamp } of rows.sort(byQueue)) {
-      const updated = lastUpdateTimestamp > 0 ? timeText(lastUpdateTimestamp) : '';
+      const updated = lastUpdateTimestamp > 0 ? formatLocalTime(lastUpdateTimestamp) : '';
       print(statusRow(queue.brokerName, queue.queueId, minOffset, maxOffset, updated));
     }
-    if (release === 'new') print(`\nTopic Put TPS: ${doubleText(putTps)}\n`);
+    if (release === 'new') print(`\nTopic Put TPS: ${formatJavaDouble(putTps)}\n`);
   },
 };
 

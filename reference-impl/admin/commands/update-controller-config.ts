@@ -1,9 +1,9 @@
 import { splitAddresses } from '../../base/address.ts';
-import { type AdminCommand, requiredValue } from '../command.ts';
+import { type AdminCommand, requiredOptionValue } from '../command.ts';
 import { configUpdateText, updateConfigs } from '../config-text.ts';
 import { requiredOption } from '../options.ts';
 
-/** Sends request 1009 to every controller given by -a. */
+/** Changes a setting (request 1009) on every controller given by -a. */
 export const updateControllerConfig: AdminCommand = {
   name: 'updateControllerConfig',
   description: 'Update controller config.',
@@ -15,7 +15,7 @@ export const updateControllerConfig: AdminCommand = {
     requiredOption('v', 'value', 'config value'),
   ],
   async run(context) {
-    const controllers = splitAddresses(requiredValue(context, 'a'));
+    const controllers = splitAddresses(requiredOptionValue(context, 'a'));
     await updateConfigs(context, 'controller', controllers);
     context.print(`update controller config success!${configUpdateText(context, controllers)}`);
   },

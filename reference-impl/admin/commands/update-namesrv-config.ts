@@ -2,7 +2,7 @@ import type { AdminCommand } from '../command.ts';
 import { configUpdateText, updateConfigs } from '../config-text.ts';
 import { requiredOption } from '../options.ts';
 
-/** Sends request 318 to every NameServer. */
+/** Changes a setting (request 318) on every NameServer. */
 export const updateNamesrvConfig: AdminCommand = {
   name: 'updateNamesrvConfig',
   description: 'Update configs of name server.',

@@ -1,7 +1,13 @@
 import type { SubscriptionGroup } from '../../client/subscription-group.ts';
 import { clusterMasters } from '../cluster.ts';
-import { type AdminCommand, type AdminContext, requiredValue, integerValue, optionalValue } from '../command.ts';
-import { longOption, option, type OptionSpec, requiredOption } from '../options.ts';
+import {
+  type AdminCommand,
+  type AdminContext,
+  requiredOptionValue,
+  integerOptionValue,
+  optionValueOrNull,
+} from '../command.ts';
+import { longOption, valueOption, type OptionSpec, requiredOption } from '../options.ts';
 import { readRetryPolicy, subscriptionGroupText } from '../subscription-group-text.ts';
 
 const retryPolicyHelp = `the json string of retry policy ( exp: ${[
@@ -9,7 +15,7 @@ const retryPolicyHelp = `the json string of retry policy ( exp: ${[
   '{"type":"CUSTOMIZED","customizedRetryPolicy":{"next":[1000,5000,10000]}}',
 ].join(' ')} )`;
 
-/** Sends request 200 to one broker, or to all masters of a cluster. */
+/** Creates or updates a subscription group (request 200) on one broker, or on all masters of a cluster. */
 export const updateSubGroup: AdminCommand = {
   name: 'updateSubGroup',
   description: 'Update or create subscription group.',
@@ -18,18 +24,18 @@ export const updateSubGroup: AdminCommand = {
   anyOf: ['b', 'c'],
   notBuilt: ['attributes'],
   options: (release) => [
-    option('b', 'brokerAddr', 'create subscription group to which broker'),
-    option('c', 'clusterName', 'create subscription group to which cluster'),
+    valueOption('b', 'brokerAddr', 'create subscription group to which broker'),
+    valueOption('c', 'clusterName', 'create subscription group to which cluster'),
     requiredOption('g', 'groupName', 'consumer group name'),
-    option('s', 'consumeEnable', 'consume enable'),
-    option('m', 'consumeFromMinEnable', 'from min offset'),
-    option('d', 'consumeBroadcastEnable', 'broadcast'),
+    valueOption('s', 'consumeEnable', 'consume enable'),
+    valueOption('m', 'consumeFromMinEnable', 'from min offset'),
+    valueOption('d', 'consumeBroadcastEnable', 'broadcast'),
     ...(release === 'new' ? newOptions : []),
-    option('q', 'retryQueueNums', 'retry queue nums'),
-    option('r', 'retryMaxTimes', 'retry max times'),
-    option('i', 'brokerId', 'consumer from which broker id'),
-    option('w', 'whichBrokerWhenConsumeSlowly', 'which broker id when consume slowly'),
-    option('a', 'notifyConsumerIdsChanged', 'notify consumerId changed'),
+    valueOption('q', 'retryQueueNums', 'retry queue nums'),
+    valueOption('r', 'retryMaxTimes', 'retry max times'),
+    valueOption('i', 'brokerId', 'consumer from which broker id'),
+    valueOption('w', 'whichBrokerWhenConsumeSlowly', 'which broker id when consume slowly'),
+    valueOption('a', 'notifyConsumerIdsChanged', 'notify consumerId changed'),
   ],
   async run(context) {
     const { operator, release, print, warn } = context;
@@ -38,26 +44,30 @@ export const updateSubGroup: AdminCommand = {
       await operator.createSubscriptionGroup(address, group);
       print(`create subscription group to ${address} success.\n`);
     };
-    const address = optionalValue(context, 'b');
+    const address = optionValueOrNull(context, 'b');
     if (address !== null) await create(address);
     else
-      for (const master of await clusterMasters(context, requiredValue(context, 'c'))) await create(master).catch(warn);
+      for (const master of await clusterMasters(context, requiredOptionValue(context, 'c')))
+        await create(master).catch(warn);
     print(subscriptionGroupText(group, release));
   },
 };
 
 const newOptions: readonly OptionSpec[] = [
-  option('o', 'consumeMessageOrderly', 'consume message orderly'),
-  option('p', 'groupRetryPolicy', retryPolicyHelp),
+  valueOption('o', 'consumeMessageOrderly', 'consume message orderly'),
+  valueOption('p', 'groupRetryPolicy', retryPolicyHelp),
   longOption('attributes', 'attribute(+a=b,+c=d,-e)'),
 ];
 
-/** `consumeFromMinEnable` and `consumeBroadcastEnable` default to false here, unlike for an auto-created group. */
+/**
+ * Builds the subscription group that the options describe. `consumeFromMinEnable` and `consumeBroadcastEnable` default
+ * to false here, unlike in a group that the broker creates automatically.
+ */
 function groupOf(context: AdminContext): SubscriptionGroup {
-  const flag = (short: string, fallback: boolean) => (optionalValue(context, short) ?? String(fallback)) === 'true';
-  const number = (short: string, fallback: number) => integerValue(context, short, fallback);
+  const flag = (short: string, fallback: boolean) => (optionValueOrNull(context, short) ?? String(fallback)) === 'true';
+  const number = (short: string, fallback: number) => integerOptionValue(context, short, fallback);
   const shared = {
-    groupName: requiredValue(context, 'g'),
+    groupName: requiredOptionValue(context, 'g'),
     consumeEnable: flag('s', true),
     consumeFromMinEnable: flag('m', false),
     consumeBroadcastEnable: flag('d', false),
@@ -70,7 +80,7 @@ function groupOf(context: AdminContext): SubscriptionGroup {
   if (context.release === 'old') return shared;
   const added = {
     consumeMessageOrderly: flag('o', false),
-    groupRetryPolicy: readRetryPolicy(optionalValue(context, 'p')),
+    groupRetryPolicy: readRetryPolicy(optionValueOrNull(context, 'p')),
     groupSysFlag: 0,
     consumeTimeoutMinute: 15,
     attributes: {},

@@ -2,11 +2,18 @@ import type { TopicConfig } from '../../client/broker-calls.ts';
 import { SwitchlabError } from '../../base/errors.ts';
 import type { Release } from '../../base/release.ts';
 import { clusterBrokers, clusterMasters } from '../cluster.ts';
-import { type AdminCommand, type AdminContext, requiredValue, integerValue, optionalValue } from '../command.ts';
-import { option, requiredOption } from '../options.ts';
+import {
+  type AdminCommand,
+  type AdminContext,
+  requiredOptionValue,
+  integerOptionValue,
+  optionValueOrNull,
+} from '../command.ts';
+import { valueOption, requiredOption } from '../options.ts';
 
 /**
- * Sends request 17 to one broker, or to all masters of a cluster. With `-o true`, also sends 100 to every NameServer.
+ * Creates or updates a topic (request 17) on one broker, or on all masters of a cluster. With `-o true`, it also stores
+ * the topic's order configuration on every NameServer (request 100).
  */
 export const updateTopic: AdminCommand = {
   name: 'updateTopic',
@@ -14,24 +21,24 @@ export const updateTopic: AdminCommand = {
   javaClass: 'UpdateTopicSubCommand',
   releases: ['old', 'new'],
   options: (release) => [
-    { ...option('b', 'brokerAddr', 'create topic to which broker'), group: 'where' },
-    { ...option('c', 'clusterName', 'create topic to which cluster'), group: 'where' },
+    { ...valueOption('b', 'brokerAddr', 'create topic to which broker'), group: 'where' },
+    { ...valueOption('c', 'clusterName', 'create topic to which cluster'), group: 'where' },
     requiredOption('t', 'topic', 'topic name'),
-    option('r', 'readQueueNums', 'set read queue nums'),
-    option('w', 'writeQueueNums', 'set write queue nums'),
-    option('p', 'perm', "set topic's permission(2|4|6), intro[2:W 4:R; 6:RW]"),
-    option('o', 'order', "set topic's order(true|false)"),
-    option('u', 'unit', 'is unit topic (true|false)'),
-    option('s', 'hasUnitSub', 'has unit sub (true|false)'),
-    ...(release === 'new' ? [option('a', 'attributes', 'attribute(+a=b,+c=d,-e)')] : []),
+    valueOption('r', 'readQueueNums', 'set read queue nums'),
+    valueOption('w', 'writeQueueNums', 'set write queue nums'),
+    valueOption('p', 'perm', "set topic's permission(2|4|6), intro[2:W 4:R; 6:RW]"),
+    valueOption('o', 'order', "set topic's order(true|false)"),
+    valueOption('u', 'unit', 'is unit topic (true|false)'),
+    valueOption('s', 'hasUnitSub', 'has unit sub (true|false)'),
+    ...(release === 'new' ? [valueOption('a', 'attributes', 'attribute(+a=b,+c=d,-e)')] : []),
   ],
   async run(context) {
     const { operator, release, print } = context;
     const topic = topicOf(context);
-    const address = optionalValue(context, 'b');
+    const address = optionValueOrNull(context, 'b');
     if (topic.order && address !== null)
       throw new SwitchlabError('NOT_BUILT', 'mqadmin updateTopic takes no -o true with -b here: name a cluster by -c.');
-    const masters = address === null ? await clusterMasters(context, requiredValue(context, 'c')) : [address];
+    const masters = address === null ? await clusterMasters(context, requiredOptionValue(context, 'c')) : [address];
     for (const master of masters) {
       await operator.createTopic(master, topic);
       print(`create topic to ${master} success.\n`);
@@ -45,7 +52,7 @@ export const updateTopic: AdminCommand = {
 async function setOrder(context: AdminContext, { topicName, writeQueueNums, order }: TopicConfig): Promise<void> {
   const { operator, namesrvAddrs, print } = context;
   const names = new Set(
-    (await clusterBrokers(context, requiredValue(context, 'c'))).map(({ brokerName }) => brokerName),
+    (await clusterBrokers(context, requiredOptionValue(context, 'c'))).map(({ brokerName }) => brokerName),
   );
   const orderConf = Array.from(names, (name) => `${name}:${writeQueueNums}`).join(';');
   for (const namesrv of namesrvAddrs) await operator.putKvConfig(namesrv, 'ORDER_TOPIC_CONFIG', topicName, orderConf);
@@ -53,16 +60,16 @@ async function setOrder(context: AdminContext, { topicName, writeQueueNums, orde
 }
 
 function topicOf(context: AdminContext): TopicConfig {
-  const flag = (short: string) => optionalValue(context, short)?.toLowerCase() === 'true';
-  const readQueueNums = integerValue(context, 'r', 8);
+  const flag = (short: string) => optionValueOrNull(context, short)?.toLowerCase() === 'true';
+  const readQueueNums = integerOptionValue(context, 'r', 8);
   return {
-    topicName: requiredValue(context, 't'),
+    topicName: requiredOptionValue(context, 't'),
     readQueueNums,
-    writeQueueNums: integerValue(context, 'w', 8),
-    perm: integerValue(context, 'p', 6),
+    writeQueueNums: integerOptionValue(context, 'w', 8),
+    perm: integerOptionValue(context, 'p', 6),
     order: flag('o'),
     topicSysFlag: (flag('u') ? 1 : 0) | (flag('s') ? 2 : 0),
-    attributes: context.release === 'new' ? (optionalValue(context, 'a') ?? '') : undefined,
+    attributes: context.release === 'new' ? (optionValueOrNull(context, 'a') ?? '') : undefined,
   };
 }
 

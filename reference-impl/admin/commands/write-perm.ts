@@ -1,10 +1,10 @@
 import type { AdminContext, AdminCommand } from '../command.ts';
-import { requiredValue } from '../command.ts';
+import { requiredOptionValue } from '../command.ts';
 import { requiredOption } from '../options.ts';
 
 const options = () => [requiredOption('b', 'brokerName', 'broker name')];
 
-/** Sends request 205 to every NameServer. */
+/** Removes a broker's write permission (request 205) on every NameServer. */
 export const wipeWritePerm: AdminCommand = {
   name: 'wipeWritePerm',
   description: 'Wipe write perm of broker in all name server you defined in the -n param.',
@@ -14,7 +14,7 @@ export const wipeWritePerm: AdminCommand = {
   run: (context) => everyNamesrv(context, 'wipe', (address, name) => context.operator.wipeWritePerm(address, name)),
 };
 
-/** Sends request 327 to every NameServer. */
+/** Restores a broker's write permission (request 327) on every NameServer. */
 export const addWritePerm: AdminCommand = {
   name: 'addWritePerm',
   description: 'Add write perm of broker in all name server you defined in the -n param.',
@@ -29,7 +29,7 @@ async function everyNamesrv(
   verb: 'wipe' | 'add',
   change: (address: string, brokerName: string) => Promise<number>,
 ): Promise<void> {
-  const brokerName = requiredValue(context, 'b');
+  const brokerName = requiredOptionValue(context, 'b');
   for (const address of context.namesrvAddrs) {
     const text = `${verb} write perm of broker[${brokerName}] in name server[${address}]`;
     try {

@@ -5,10 +5,10 @@ import { encodeFrame } from '../../remoting/frame-writer.ts';
 import { decodeFrame } from '../../remoting/frame.ts';
 import { FrameSplitter } from '../../remoting/frame-splitter.ts';
 import { SerializeType } from '../../remoting/types.ts';
-import { clientTls } from '../../tls/client-tls.ts';
+import { createClientTls } from '../../tls/client-tls.ts';
 import { readTlsSettings } from '../../tls/settings.ts';
 
-const tls = clientTls(readTlsSettings(new Map([['tls.config.file', '/none']]), 'new'));
+const tls = createClientTls(readTlsSettings(new Map([['tls.config.file', '/none']]), 'new'));
 /** A response that takes longer than this is considered lost. */
 const deadlineMs = 20_000;
 const nobodysCode = 9999;

@@ -12,7 +12,7 @@ import { controllerConfig } from '../../config/controller.ts';
 import { namesrvConfig } from '../../config/namesrv.ts';
 import { startController } from '../../controller/start.ts';
 import { startNamesrv } from '../../namesrv/start.ts';
-import { processTls } from '../../tls/process-tls.ts';
+import { createProcessTls } from '../../tls/process-tls.ts';
 import { fuzzingAccount } from './requests.fixture.ts';
 
 const [folder, ...roles] = process.argv.slice(2) as [string, ...FuzzedRole[]];
@@ -23,7 +23,7 @@ const nobody = createServer((socket) => socket.destroy()).listen(0, '127.0.0.1')
 await once(nobody, 'listening');
 const { port } = nobody.address() as { port: number };
 const addressBook: AddressBook = { dial: () => ({ host: '127.0.0.1', port }) };
-const tls = processTls(new Map([['tls.config.file', '/none']]), {
+const tls = createProcessTls(new Map([['tls.config.file', '/none']]), {
   release: 'new',
   log,
   isBroker: false,

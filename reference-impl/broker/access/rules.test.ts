@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { directDial } from '../../base/address.ts';
+import { directAddressBook } from '../../base/address.ts';
 import { silentLog } from '../../base/log.ts';
 import { createRemotingClient } from '../../remoting/client.ts';
 import type { RemotingClient } from '../../remoting/types.ts';
@@ -33,7 +33,7 @@ test('user and ACL requests are accepted in exactly the spellings that 5.3.3 acc
     const account = { accessKey, secretKey: '12345678' };
     const client =
       clients.get(accessKey) ??
-      createRemotingClient({ release: 'new', log: silentLog, addressBook: directDial, account });
+      createRemotingClient({ release: 'new', log: silentLog, addressBook: directAddressBook, account });
     clients.set(accessKey, client);
     return client;
   };

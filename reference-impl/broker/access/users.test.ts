@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
-import { directDial } from '../../base/address.ts';
+import { directAddressBook } from '../../base/address.ts';
 import { systemClock } from '../../base/clock.ts';
 import { silentLog } from '../../base/log.ts';
 import type { BrokerConfig } from '../../config/broker.ts';
@@ -28,7 +28,7 @@ const initial: Partial<BrokerConfig> = {
 /** Returns a function that sends requests signed by `username`, with the password `secret of <username>`. */
 function asUser(t: TestContext, lab: TestBroker, username: string) {
   const account = { accessKey: username, secretKey: `secret of ${username}` };
-  const client = createRemotingClient({ release: 'new', log: silentLog, addressBook: directDial, account });
+  const client = createRemotingClient({ release: 'new', log: silentLog, addressBook: directAddressBook, account });
   t.after(() => client.close());
   return (code: number, extFields: ExtFields = {}, body: object | null = null) =>
     client.invoke(lab.address, { code, extFields, body: body && Buffer.from(JSON.stringify(body)) }, 10_000);

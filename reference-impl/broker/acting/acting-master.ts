@@ -13,7 +13,7 @@ import type { RemotingClient } from '../../remoting/types.ts';
 import type { BrokerRole } from '../role/types.ts';
 
 const requestTimeoutMs = 3000;
-const firstMs = 1000;
+const firstCheckDelayMs = 1000;
 
 export interface ActingMasterOptions {
   readonly release: Release;
@@ -24,12 +24,12 @@ export interface ActingMasterOptions {
 }
 
 /**
- * With `enableSlaveActingMaster`, the slave with the lowest id acts for an offline master. NameServers list it as the
- * master for consumers, but it accepts no writes.
+ * Decides whether this slave acts as master. With `enableSlaveActingMaster`, the slave with the lowest id acts for an
+ * offline master: NameServers list it as the master for consumers, but it accepts no writes.
  */
 export class ActingMaster {
   readonly #options: ActingMasterOptions;
-  readonly #changed: (() => void)[] = [];
+  readonly #changeListeners: (() => void)[] = [];
   #isActing = false;
   #timer: Timer | undefined;
 
@@ -42,7 +42,7 @@ export class ActingMaster {
   }
 
   onChange(listener: () => void): void {
-    this.#changed.push(listener);
+    this.#changeListeners.push(listener);
   }
 
   start(): void {
@@ -51,8 +51,8 @@ export class ActingMaster {
     this.#timer = everyConfiguredPeriod(
       clock,
       () => config().syncBrokerMemberGroupPeriod,
-      () => void this.#look(),
-      firstMs,
+      () => void this.#updateActingState(),
+      firstCheckDelayMs,
     );
   }
 
@@ -75,19 +75,21 @@ export class ActingMaster {
     return null;
   }
 
-  async #look(): Promise<void> {
+  async #updateActingState(): Promise<void> {
     const { role } = this.#options;
     const members = await this.members();
-    // Without a NameServer's response, it is unknown whether the master is offline.
+    // Change nothing if no NameServer has answered, because it is then unknown whether the master is offline.
     if (members === null || members.size === 0) return;
     const isActing = role.brokerId !== 0 && Math.min(...members.keys()) === role.brokerId;
     if (isActing === this.#isActing) return;
     this.#isActing = isActing;
-    for (const listener of this.#changed) listener();
+    for (const listener of this.#changeListeners) listener();
   }
 
   /**
-   * Release 4 NameServers have no member group request, so compatible mode reads the route of a per-group system topic.
+   * Asks one NameServer for the addresses of the broker group. Release 4 NameServers do not support
+   * GET_BROKER_MEMBER_GROUP, so with `compatibleWithOldNameSrv` this reads the route of the group's system topic
+   * instead.
    */
   async #membersAt(address: string): Promise<ReadonlyMap<number, string> | null> {
     const { config, remotingClient } = this.#options;

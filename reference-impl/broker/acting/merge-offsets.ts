@@ -20,15 +20,18 @@ export async function mergeOffsetsFromSlaves(broker: Broker): Promise<void> {
         { code: RequestCode.GET_ALL_CONSUMER_OFFSET },
         requestTimeoutMs,
       );
-      advance(broker, parseFields(answer.body, 'offsets').offsetTable);
+      mergeOffsetTable(broker, parseFields(answer.body, 'offsets').offsetTable);
     } catch (thrown) {
       log.warn({ member, reason: errorText(thrown) }, 'consumer offsets of a slave could not be taken over');
     }
   }
 }
 
-/** Keeps the larger offset, which is the newer one because offsets cannot be reset on a slave. */
-function advance({ offsets }: Broker, table: unknown): void {
+/**
+ * Merges a slave's offset table into this broker's. For each queue it keeps the larger offset, which is the newer one
+ * because offsets cannot be reset on a slave.
+ */
+function mergeOffsetTable({ offsets }: Broker, table: unknown): void {
   for (const [key, queues] of Object.entries((table ?? {}) as Record<string, Record<string, unknown>>)) {
     const at = key.indexOf('@');
     const topic = key.slice(0, at);

@@ -14,7 +14,7 @@ export interface ClientChannel {
 export type ClientIdentity = Omit<ClientChannel, 'lastUpdateMs'>;
 
 /** Interval of the scan for clients that have been silent for `channelExpiredTimeout`. */
-export const channelScanMs = 10_000;
+export const channelScanIntervalMs = 10_000;
 
 /** Adds or renews a client. Returns true if its connection is new to the group. */
 export function renewChannel(

@@ -4,7 +4,7 @@ import type { BrokerConfig } from '../../config/broker.ts';
 import { notifyConsumerIdsChanged } from '../../remoting/commands/consume/notify-consumer-ids-changed.ts';
 import { encodeHeader } from '../../remoting/header.ts';
 import type { Connection } from '../../remoting/types.ts';
-import { channelScanMs, type ClientIdentity } from './channel.ts';
+import { channelScanIntervalMs, type ClientIdentity } from './channel.ts';
 import { type ConsumerGroup, ConsumerRegistry } from './consumer-registry.ts';
 import type { ConsumerData, ClientHeartbeat } from './heartbeat.ts';
 import { ProducerRegistry } from './producer-registry.ts';
@@ -22,10 +22,10 @@ type ClientsConfig = Pick<
 >;
 
 /** Interval of batched change notifications, with `realTimeNotifyConsumerChange=false`. */
-const changesMs = 15_000;
+const batchedNotificationIntervalMs = 15_000;
 
-/** The V2 heartbeat fields that apply to all its subscriptions. */
-type Subscribed = Pick<ClientHeartbeat, 'fingerprint' | 'withoutSub'>;
+/** The fields of a V2 heartbeat that apply to all subscriptions in it. */
+type HeartbeatV2Fields = Pick<ClientHeartbeat, 'fingerprint' | 'withoutSub'>;
 
 /** Tracks online clients, and notifies consumers when their group changes. */
 export class Clients {
@@ -34,7 +34,10 @@ export class Clients {
   readonly requested = new RequestedSubscriptions();
   readonly #release: Release;
   readonly #clock: Clock;
-  /** Whether a group is notified of joins and unregistrations. It is always notified of a lost connection. */
+  /**
+   * Returns whether a group's members are notified when a consumer joins or unregisters. They are always notified of a
+   * lost connection.
+   */
   readonly #notifies: (group: string) => boolean;
   readonly #config: () => ClientsConfig;
   readonly #watched = new WeakSet<Connection>();
@@ -59,8 +62,8 @@ export class Clients {
 
   start(): void {
     this.#timers = [
-      this.#clock.every(channelScanMs, () => this.#closeExpired()),
-      this.#clock.every(changesMs, () => this.#tellChanged()),
+      this.#clock.every(channelScanIntervalMs, () => this.#closeExpired()),
+      this.#clock.every(batchedNotificationIntervalMs, () => this.#sendBatchedNotifications()),
     ];
   }
 
@@ -79,10 +82,15 @@ export class Clients {
   }
 
   /**
-   * Registers one consumer group of a heartbeat. Returns whether the client must send its subscriptions next time.
-   * Unlike Apache RocketMQ, this also requests them if they are missing, as after a restart.
+   * Registers one consumer group of a heartbeat. Returns whether the client must send its subscriptions in its next
+   * heartbeat. Unlike Apache RocketMQ, this also returns true if the broker does not have the subscriptions, as after a
+   * restart.
    */
-  registerConsumer(data: ConsumerData, identity: ClientIdentity, { withoutSub, fingerprint }: Subscribed): boolean {
+  registerConsumer(
+    data: ConsumerData,
+    identity: ClientIdentity,
+    { withoutSub, fingerprint }: HeartbeatV2Fields,
+  ): boolean {
     const { groupName } = data;
     const known = this.#fingerprints.get(groupName) ?? fingerprint;
     this.#fingerprints.set(groupName, fingerprint);
@@ -93,7 +101,10 @@ export class Clients {
     return fingerprint === 0 || known !== fingerprint || isMissing;
   }
 
-  /** In release 5, registration can be disabled if transactional messages are rejected too. */
+  /**
+   * Registers or renews a producer. In release 5, a new producer is not added if `enableRegisterProducer` is off and
+   * `rejectTransactionMessage` is on.
+   */
   registerProducer(group: string, identity: ClientIdentity): void {
     const { enableRegisterProducer, rejectTransactionMessage } = this.#config();
     const mayJoin = this.#release === 'old' || enableRegisterProducer || !rejectTransactionMessage;
@@ -101,7 +112,7 @@ export class Clients {
     this.producers.register(group, identity, this.#clock.nowMs(), mayJoin);
   }
 
-  /** Notifies the remaining members even if the client was not a member. */
+  /** Removes a consumer from a group. The remaining members are notified even if the client was not a member. */
   unregisterConsumer(group: string, connection: Connection): void {
     const wasMember = this.consumers.unregister(group, connection);
     if (this.consumers.get(group) === undefined) {
@@ -121,20 +132,23 @@ export class Clients {
     });
   }
 
-  /** Notifies all members, including the one that caused the change. Release 5 skips broadcasting groups. */
+  /**
+   * Notifies all members of a group that it has changed, including the member that caused the change. Release 5 does
+   * not notify broadcasting groups.
+   */
   #notify(name: string): void {
     const group = this.consumers.get(name)!;
     if (this.#release === 'new' && !this.#config().realTimeNotifyConsumerChange) this.#changed.add(name);
-    else this.#tell(group);
+    else this.#sendChangeNotification(group);
   }
 
-  #tellChanged(): void {
+  #sendBatchedNotifications(): void {
     const groups = [...this.#changed].map((name) => this.consumers.get(name));
     this.#changed.clear();
-    for (const group of groups) if (group !== undefined) this.#tell(group);
+    for (const group of groups) if (group !== undefined) this.#sendChangeNotification(group);
   }
 
-  #tell(group: ConsumerGroup): void {
+  #sendChangeNotification(group: ConsumerGroup): void {
     if (!this.#config().notifyConsumerIdsChangedEnable) return;
     if (this.#release === 'new' && group.messageModel === 'BROADCASTING') return;
     const { code, request } = notifyConsumerIdsChanged;

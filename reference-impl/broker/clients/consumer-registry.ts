@@ -38,7 +38,7 @@ export class ConsumerRegistry {
     return joined || resubscribed;
   }
 
-  /** Returns true if the client was a member. */
+  /** Removes a client from a group. Returns true if the client was a member. */
   unregister(group: string, connection: Connection): boolean {
     const known = this.#groups.get(group);
     if (known === undefined || !known.channels.delete(connection)) return false;

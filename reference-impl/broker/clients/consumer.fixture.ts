@@ -1,5 +1,5 @@
 import type { Release } from '../../base/release.ts';
-import { directDial } from '../../base/address.ts';
+import { directAddressBook } from '../../base/address.ts';
 import { silentLog } from '../../base/log.ts';
 import { createRemotingClient } from '../../remoting/client.ts';
 import { RequestCode } from '../../remoting/codes.ts';
@@ -29,7 +29,7 @@ export function heartbeatBody(
 
 /** The consumer has its own connection. `seen.notified` counts its change notifications. */
 export function testConsumer(lab: TestBroker, release: Release) {
-  const client: RemotingClient = createRemotingClient({ release, log: silentLog, addressBook: directDial });
+  const client: RemotingClient = createRemotingClient({ release, log: silentLog, addressBook: directAddressBook });
   const seen = { notified: 0 };
   client.handle(RequestCode.NOTIFY_CONSUMER_IDS_CHANGED, () => {
     seen.notified++;

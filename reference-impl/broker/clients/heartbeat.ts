@@ -3,7 +3,7 @@
 //   | heartbeatFingerprint int (new) | producerDataSet [{groupName}] | withoutSub bool (new)
 import { SwitchlabError } from '../../base/errors.ts';
 import type { Release } from '../../base/release.ts';
-import { type Fields, parseFields, textField } from '../../remoting/bodies/fields.ts';
+import { type BodyFields, parseFields, textField } from '../../remoting/bodies/fields.ts';
 import { readSubscription, type SubscriptionData } from './subscription.ts';
 
 export interface ConsumerData {
@@ -25,7 +25,7 @@ export interface ClientHeartbeat {
   readonly withoutSub: boolean;
 }
 
-/** Throws BODY_MALFORMED. */
+/** Parses the body of a HEART_BEAT request. Throws BODY_MALFORMED. */
 export function readHeartbeat(body: Buffer | null, release: Release = 'new'): ClientHeartbeat {
   if (body === null) throw new SwitchlabError('BODY_MALFORMED', 'A heartbeat without a body.');
   const fields = parseFields(body, 'HeartbeatData');
@@ -39,19 +39,19 @@ export function readHeartbeat(body: Buffer | null, release: Release = 'new'): Cl
   };
 }
 
-function readConsumer(fields: Fields): ConsumerData {
+function readConsumer(fields: BodyFields): ConsumerData {
   return {
     groupName: groupNameOf(fields),
-    consumeType: constant(fields, 'consumeType', 'CONSUME_PASSIVELY'),
-    messageModel: constant(fields, 'messageModel', 'CLUSTERING'),
-    consumeFromWhere: constant(fields, 'consumeFromWhere', 'CONSUME_FROM_LAST_OFFSET'),
+    consumeType: readEnumField(fields, 'consumeType', 'CONSUME_PASSIVELY'),
+    messageModel: readEnumField(fields, 'messageModel', 'CLUSTERING'),
+    consumeFromWhere: readEnumField(fields, 'consumeFromWhere', 'CONSUME_FROM_LAST_OFFSET'),
     unitMode: fields.unitMode === true,
-    subscriptions: listOf(fields, 'subscriptionDataSet').map(readOfTopic),
+    subscriptions: listOf(fields, 'subscriptionDataSet').map(readSubscriptionWithTopic),
   };
 }
 
 /** The constants of the Java enums, in ordinal order. */
-const constants = {
+const enumConstants = {
   consumeType: ['CONSUME_ACTIVELY', 'CONSUME_PASSIVELY', 'CONSUME_POP'],
   messageModel: ['BROADCASTING', 'CLUSTERING'],
   consumeFromWhere: [
@@ -64,24 +64,27 @@ const constants = {
   ],
 } as const;
 
-/** Like fastjson, accepts an enum name in any case (Go sends `BroadCasting`) or its ordinal (as C++ sends). */
-function constant(fields: Fields, key: keyof typeof constants, fallback: string): string {
+/**
+ * Reads an enum field. Like fastjson, it accepts the name in any case (the Go client sends `BroadCasting`) or the
+ * ordinal (which the C++ client sends).
+ */
+function readEnumField(fields: BodyFields, key: keyof typeof enumConstants, fallback: string): string {
   const value = fields[key];
-  const name = typeof value === 'number' ? constants[key][value] : textField(fields, key);
+  const name = typeof value === 'number' ? enumConstants[key][value] : textField(fields, key);
   return (name ?? fallback).toUpperCase();
 }
 
-function groupNameOf(fields: Fields): string {
+function groupNameOf(fields: BodyFields): string {
   return needed(textField(fields, 'groupName'), 'groupName');
 }
 
-function readOfTopic(fields: Fields): SubscriptionData {
+function readSubscriptionWithTopic(fields: BodyFields): SubscriptionData {
   needed(textField(fields, 'topic'), 'topic');
   return readSubscription(fields);
 }
 
-/** A missing list is empty, but an explicit null is rejected. */
-function listOf(fields: Fields, name: string): Fields[] {
+/** Reads a list field. A missing list is treated as empty, but an explicit null is rejected. */
+function listOf(fields: BodyFields, name: string): BodyFields[] {
   const value = needed(fields[name] === undefined ? [] : fields[name], name);
   return Array.isArray(value) ? value : [];
 }

@@ -11,7 +11,10 @@ interface ProducerGroup {
 export class ProducerRegistry {
   readonly #release: Release;
   readonly #groups = new Map<string, ProducerGroup>();
-  /** Connections by client id, for reply messages, which name no group. */
+  /**
+   * The producers' connections by client id. A reply message is routed with this map, because it names no producer
+   * group.
+   */
   readonly #connections = new Map<string, Connection>();
 
   constructor(release: Release) {
@@ -31,7 +34,10 @@ export class ProducerRegistry {
     return this.#connections.get(clientId) ?? null;
   }
 
-  /** @param mayJoin whether a producer that is not yet a member is added */
+  /**
+   * Adds a producer to a group, or renews it if it is already a member.
+   * @param mayJoin whether a producer that is not yet a member is added
+   */
   register(group: string, identity: ClientIdentity, nowMs: number, mayJoin: boolean): void {
     const member = this.#groups.get(group)?.channels.get(identity.connection);
     // An existing member keeps its original client id.

@@ -9,7 +9,7 @@ import {
   fieldsOf,
   numberField,
   parseFields,
-  requiredFields,
+  parseRequiredBody,
   textField,
 } from '../../remoting/bodies/fields.ts';
 
@@ -23,7 +23,10 @@ export interface LockRequest {
   readonly clientId: string;
   readonly consumerGroup: string;
   readonly mqSet: readonly MessageQueue[];
-  /** Lock only here, without a quorum. Set when another replica forwards the request. */
+  /**
+   * True if the queues are to be locked only on this broker, without a quorum. It is set when another replica forwards
+   * the request.
+   */
   readonly onlyThisBroker: boolean;
 }
 
@@ -66,7 +69,10 @@ export class QueueLocks {
     if (locks?.size === 0) this.#groups.delete(consumerGroup);
   }
 
-  /** Whether the group holds any lock. If so, release 5 sends its failed retries straight to the DLQ. */
+  /**
+   * Whether the consumer group holds any unexpired lock. If it does, release 5 sends the messages that the group fails
+   * to consume straight to the DLQ.
+   */
   anyHeld(group: string): boolean {
     const nowMs = this.#clock.nowMs();
     const locks = this.#groups.get(group);
@@ -76,7 +82,7 @@ export class QueueLocks {
 
 /** Decodes a lock or unlock request. A lock request without queues may omit the group. Throws BODY_MALFORMED. */
 export function readLockRequest(body: Buffer | null, code: 41 | 42): LockRequest {
-  const fields = requiredFields(body, 'LockBatchRequestBody');
+  const fields = parseRequiredBody(body, 'LockBatchRequestBody');
   const consumerGroup = textField(fields, 'consumerGroup');
   const queues = fields.mqSet ?? (fields.mqSet === undefined ? [] : null);
   if (!Array.isArray(queues)) throw new SwitchlabError('BODY_MALFORMED', '"mqSet" is not a list.');

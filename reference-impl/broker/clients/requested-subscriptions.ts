@@ -1,6 +1,6 @@
 import { type SubscriptionData, parseSubscription } from './subscription.ts';
 
-interface Requested {
+interface RequestedSubscription {
   readonly expression: string | null;
   readonly expressionType: string | null;
   readonly data: SubscriptionData;
@@ -10,11 +10,11 @@ interface Requested {
 
 /** Subscriptions seen in pull and POP requests, for admin tools. Some consumers never send them in a heartbeat. */
 export class RequestedSubscriptions {
-  readonly #groups = new Map<string, Map<string, Requested>>();
+  readonly #groups = new Map<string, Map<string, RequestedSubscription>>();
 
-  /** An invalid subscription is ignored. */
+  /** Records the subscription that a request used. An invalid subscription is ignored. */
   note(group: string, topic: string, expression: string | null, expressionType: string | null, nowMs: number): void {
-    const topics = this.#groups.get(group) ?? new Map<string, Requested>();
+    const topics = this.#groups.get(group) ?? new Map<string, RequestedSubscription>();
     const known = topics.get(topic);
     if (known !== undefined && known.expression === expression && known.expressionType === expressionType) {
       known.atMs = nowMs;

@@ -1,5 +1,5 @@
 import type { Timer } from '../../base/clock.ts';
-import { viewOf } from '../../base/bytes.ts';
+import { dataViewOf } from '../../base/bytes.ts';
 import { physicalOffsetOf } from '../../message/record.ts';
 import { type Broker, isSlave } from '../broker.ts';
 import type { BrokerService } from '../service.ts';
@@ -29,7 +29,7 @@ function disableSlow(broker: Broker): void {
   for (const [topic, name] of stats.readers()) {
     const group = groups.get(name);
     if (!group?.consumeEnable) continue;
-    const bytes = behind(broker, topic, name);
+    const bytes = lagBytes(broker, topic, name);
     if (bytes <= consumerFallbehindThreshold) continue;
     log.warn({ group: name, topic, bytes }, 'the group reads too slowly: it may not consume any more');
     groups.put({ ...group, consumeEnable: false });
@@ -37,13 +37,13 @@ function disableSlow(broker: Broker): void {
 }
 
 /** The group's lag in commit log bytes, measured in its slowest queue. */
-function behind({ store, offsets, topics }: Broker, topic: string, group: string): number {
+function lagBytes({ store, offsets, topics }: Broker, topic: string, group: string): number {
   let first = store.maxPhyOffset;
   for (let queueId = 0; queueId < (topics.get(topic)?.readQueueNums ?? 0); queueId++) {
     const offset = Math.max(offsets.query(group, topic, queueId), offsets.pulled(group, topic, queueId));
     if (offset === -1) continue;
     const record = store.recordAt(topic, queueId, Math.max(offset, store.minOffsetInQueue(topic, queueId)));
-    if (record !== null) first = Math.min(first, physicalOffsetOf(viewOf(record), 0));
+    if (record !== null) first = Math.min(first, physicalOffsetOf(dataViewOf(record), 0));
   }
   return store.maxPhyOffset - first;
 }

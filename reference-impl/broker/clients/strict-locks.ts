@@ -14,7 +14,7 @@ import { queueLockKey, type LockRequest, type MessageQueue, type QueueLocks, rea
 
 const memberTimeoutMs = 1000;
 
-export interface StrictLocksOptions {
+export interface QuorumQueueLocksOptions {
   readonly config: () => BrokerConfig;
   readonly locks: QueueLocks;
   readonly brokerAddress: string;
@@ -26,16 +26,16 @@ export interface StrictLocksOptions {
  * Queue locks with `lockInStrictMode`. A lock needs a majority of `totalReplicas`, so that two clients cannot hold the
  * same queue during a network partition.
  */
-export class StrictLocks {
-  readonly #options: StrictLocksOptions;
+export class QuorumQueueLocks {
+  readonly #options: QuorumQueueLocksOptions;
   /** The other replicas' addresses, as last reported by a NameServer. */
   #others: readonly string[] = [];
 
-  constructor(options: StrictLocksOptions) {
+  constructor(options: QuorumQueueLocksOptions) {
     this.#options = options;
   }
 
-  /** Locks or renews on every reachable replica, and returns the queues that a majority granted. */
+  /** Locks or renews the queues on every reachable replica, and returns the queues that a majority granted. */
   async lock(request: LockRequest): Promise<readonly MessageQueue[]> {
     const { config, locks } = this.#options;
     const lockedHere = locks.lock(request);
@@ -56,8 +56,10 @@ export class StrictLocks {
     if (request.onlyThisBroker || !config().lockInStrictMode || config().totalReplicas <= 1) return;
     const unlock = { code: RequestCode.UNLOCK_BATCH_MQ, body: bodyOf(request) };
     // Ignore failures: the lock expires after a minute anyway.
-    const told = (await this.#members()).map((address) => remotingClient.invoke(address, unlock, memberTimeoutMs));
-    await Promise.allSettled(told);
+    const unlockRequests = (await this.#members()).map((address) =>
+      remotingClient.invoke(address, unlock, memberTimeoutMs),
+    );
+    await Promise.allSettled(unlockRequests);
   }
 
   /** Returns the keys of the queues that one replica grants, or none if it fails. */
@@ -85,7 +87,8 @@ export class StrictLocks {
         memberTimeoutMs,
       );
       const members = Array.from(decodeBrokerMemberGroup(answer.body).brokerAddrs.values());
-      // A NameServer that has just started knows no brokers yet, so wait for another.
+      // Reject a response that does not list this broker, and wait for another NameServer: one that has just started
+      // knows no brokers yet.
       if (!members.includes(brokerAddress)) throw new Error(`${address} does not know this broker`);
       return members;
     });

@@ -1,13 +1,20 @@
-// SubscriptionData (heartbeat 34, code 203): classFilterMode bool | codeSet [int] | expressionType | subString |
-// subVersion long
-// | tagsSet [text] | topic
+// A consumer's subscription to one topic, as in a heartbeat (request 34) and in the response to request 203. Its JSON
+// fields are:
+// classFilterMode bool | codeSet [int] | expressionType | subString | subVersion long | tagsSet [text] | topic
 import { javaHashCode } from '../../base/bytes.ts';
-import { booleanField, type Fields, fieldsOf, numberField, textField, textList } from '../../remoting/bodies/fields.ts';
+import {
+  booleanField,
+  type BodyFields,
+  fieldsOf,
+  numberField,
+  textField,
+  readStringList,
+} from '../../remoting/bodies/fields.ts';
 
 export interface SubscriptionData {
   readonly topic: string;
   readonly subString: string;
-  /** `TAG`, `SQL92`, or any other string that the client sent. */
+  /** `TAG_EXPRESSION_TYPE`, `SQL92_EXPRESSION_TYPE`, or any other string that the client sent. */
   readonly expressionType: string;
   readonly subVersion: number;
   readonly tagsSet: readonly string[];
@@ -15,12 +22,15 @@ export interface SubscriptionData {
   readonly classFilterMode: boolean;
 }
 
-export const TAG = 'TAG';
-export const SQL92 = 'SQL92';
+export const TAG_EXPRESSION_TYPE = 'TAG';
+export const SQL92_EXPRESSION_TYPE = 'SQL92';
 
-/** Whether a subscription filters by tag. A pull with an empty type counts as one, with no tags. */
+/**
+ * Whether a subscription of this expression type filters by tag. A pull with an empty type counts as a tag subscription
+ * without tags.
+ */
 export function isTagType(type: string): boolean {
-  return type === TAG || type === '';
+  return type === TAG_EXPRESSION_TYPE || type === '';
 }
 
 /**
@@ -32,8 +42,8 @@ export function parseSubscription(
   expression: string | null,
   type: string | null,
 ): SubscriptionData | null {
-  const expressionType = type ?? TAG;
-  const isOfTags = expressionType === TAG;
+  const expressionType = type ?? TAG_EXPRESSION_TYPE;
+  const isOfTags = expressionType === TAG_EXPRESSION_TYPE;
   const isAll = !expression || expression === '*';
   if (!isOfTags && !expression) return null;
   const parts = isAll || !isOfTags ? [] : expression.split('||');
@@ -57,16 +67,19 @@ export function readSubscription(value: unknown): SubscriptionData {
     topic: textField(fields, 'topic') ?? '',
     subString: textField(fields, 'subString') ?? '',
     // The Go client sends an empty type if the selector has none.
-    expressionType: textField(fields, 'expressionType') || TAG,
+    expressionType: textField(fields, 'expressionType') || TAG_EXPRESSION_TYPE,
     subVersion: subVersionOf(fields),
-    tagsSet: textList(fields.tagsSet, 'tagsSet'),
-    codeSet: textList(fields.codeSet, 'codeSet').map(Number),
+    tagsSet: readStringList(fields.tagsSet, 'tagsSet'),
+    codeSet: readStringList(fields.codeSet, 'codeSet').map(Number),
     classFilterMode: booleanField(fields, 'classFilterMode'),
   };
 }
 
-/** The Go client sends nanoseconds, beyond 2^53. They are rounded like the pull header that they are compared with. */
-function subVersionOf(fields: Fields): number {
+/**
+ * Reads `subVersion` as a number. The Go client sends nanoseconds, which exceed 2^53. The value is rounded in the same
+ * way as the field of the pull header with which it is compared.
+ */
+function subVersionOf(fields: BodyFields): number {
   const { subVersion } = fields;
   return typeof subVersion === 'bigint' ? Number(subVersion) : numberField(fields, 'subVersion', 0);
 }

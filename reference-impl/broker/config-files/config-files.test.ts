@@ -16,7 +16,7 @@ import { GroupTable } from '../groups/group-table.ts';
 import { OffsetTable } from '../offsets/offset-table.ts';
 import { TopicTable } from '../topics/topic-table.ts';
 import { ConfigFile } from '../../base/config-file.ts';
-import { type FileValue, writePretty } from './pretty.ts';
+import { type ConfigFileValue, writePrettyJson } from './pretty.ts';
 import { ConfigFolder } from './config-folder.ts';
 import { StallableDisk } from '../../base/stallable-disk.fixture.ts';
 import { until } from '../test-broker.fixture.ts';
@@ -43,7 +43,7 @@ function rewritten(root: string, name: string, release: Release): string {
     'consumerOffset.json': () => new OffsetTable(new ConfigFolder(root, silentLog), release),
     'delayOffset.json': () => delayOffsets(root),
   };
-  return writePretty(tables[name]!().fields() as FileValue);
+  return writePrettyJson(tables[name]!().fields() as ConfigFileValue);
 }
 
 function delayOffsets(root: string) {
@@ -111,8 +111,8 @@ test('a corrupt or empty file is loaded from its .bak, and loading fails if both
   inFolder((root) => {
     const file = new ConfigFile(join(root, 'config', 'x.json'), silentLog);
     assert.equal(file.load(), null);
-    file.save(writePretty({ a: 1 }));
-    file.save(writePretty({ a: 2 }));
+    file.save(writePrettyJson({ a: 1 }));
+    file.save(writePrettyJson({ a: 2 }));
     assert.deepEqual(file.load(), { a: 2 });
     writeFileSync(file.path, '');
     assert.deepEqual(file.load(), { a: 1 });
@@ -133,7 +133,7 @@ test('any offset table round-trips through its file format', () => {
       const maps = Object.entries(table).map(([key, queues]) => {
         return [key, new Map(Object.entries(queues).map(([id, at]) => [Number(id), at]))] as const;
       });
-      const text = writePretty({ offsetTable: Object.fromEntries(maps) });
+      const text = writePrettyJson({ offsetTable: Object.fromEntries(maps) });
       const read = parseFastjson(text) as { offsetTable: Record<string, Record<string, number>> };
       const plain = (value: unknown) => JSON.stringify(value);
       assert.equal(plain(read.offsetTable), plain(Object.fromEntries(Object.entries(table))));

@@ -12,7 +12,7 @@ export class ConfigFolder {
   readonly clock: Clock;
   readonly #root: string;
 
-  /** @param root store root directory */
+  /** @param root the store's root directory, which contains the `config` folder */
   constructor(root: string, log: Log, disk = systemDisk, clock = systemClock) {
     this.#root = root;
     this.log = log;

@@ -1,15 +1,16 @@
 // Computes a group's bit positions in the filter bitmap (`BloomFilter.createByFn`). This broker writes no bitmaps, but
 // saves the positions in consumerFilter.json so that an Apache broker can load the file.
-export interface Bloom {
+export interface BloomFilter {
   readonly bitNum: number;
   positions(text: string): number[];
 }
 
 /**
- * @param errorRate the false positive rate in percent (`maxErrorRateOfBloomFilter`)
- * @param groups `expectConsumerNumUseFilter`
+ * Creates the Bloom filter for these settings.
+ * @param errorRate the false positive rate in percent (`maxErrorRateOfBloomFilter`)\n@param groups the expected number
+ * of consumer groups with a filter (`expectConsumerNumUseFilter`)
  */
-export function bloom(errorRate: number, groups: number): Bloom {
+export function createBloomFilter(errorRate: number, groups: number): BloomFilter {
   const hashes = Math.ceil(Math.log2(100 / errorRate));
   const bitNum = 8 * Math.ceil(Math.ceil(groups * Math.log2(100 / errorRate) * Math.LOG2E) / 8);
   return {

@@ -6,11 +6,11 @@ import type { Release } from '../../base/release.ts';
 import type { BrokerConfig } from '../../config/broker.ts';
 import { fieldsOf, numberField, textField } from '../../remoting/bodies/fields.ts';
 import type { MessageFilter } from '../../store/types.ts';
-import { SQL92, type SubscriptionData } from '../clients/subscription.ts';
+import { SQL92_EXPRESSION_TYPE, type SubscriptionData } from '../clients/subscription.ts';
 import type { ConfigFile } from '../../base/config-file.ts';
 import type { ConfigFolder } from '../config-files/config-folder.ts';
-import { writePretty } from '../config-files/pretty.ts';
-import { type Bloom, bloom } from './bloom.ts';
+import { writePrettyJson } from '../config-files/pretty.ts';
+import { type BloomFilter, createBloomFilter } from './bloom.ts';
 import { subscriptionFilter } from './subscription-filter.ts';
 
 /** One group's SQL92 subscription to one topic. */
@@ -36,22 +36,25 @@ export interface FilterTableDependencies {
 }
 
 const persistMs = 10_000;
-/** After loading, groups are assumed to have left this long ago. */
+/** When the file is loaded, its groups are assumed to have gone offline this long ago. */
 const leftBeforeLoadMs = 30_000;
 
-/** The SQL92 filters registered by heartbeats. A pull refers to one only by its version. */
+/**
+ * The SQL92 filters that consumers have registered in heartbeats. A pull request identifies its filter only by the
+ * subscription's version.
+ */
 export class FilterTable {
   readonly #parts: FilterTableDependencies;
-  readonly #bloom: Bloom;
+  readonly #bloom: BloomFilter;
   readonly #file: ConfigFile;
   readonly #topics = new Map<string, Map<string, RegisteredFilter>>();
   #timer: Timer | undefined;
 
-  /** Loads the file; throws STORE_CORRUPT. */
+  /** Loads the filters from `consumerFilter.json`. Throws STORE_CORRUPT. */
   constructor(parts: FilterTableDependencies) {
     this.#parts = parts;
     const { maxErrorRateOfBloomFilter, expectConsumerNumUseFilter } = parts.config();
-    this.#bloom = bloom(maxErrorRateOfBloomFilter, expectConsumerNumUseFilter);
+    this.#bloom = createBloomFilter(maxErrorRateOfBloomFilter, expectConsumerNumUseFilter);
     this.#file = parts.folder.file('consumerFilter.json');
     this.#load();
   }
@@ -71,15 +74,19 @@ export class FilterTable {
   /** A filter's entry as JSON text, or the string `null` if there is none. */
   textOf(topic: string, group: string): string {
     const registered = this.get(topic, group);
-    return registered === undefined ? 'null' : writePretty(this.#fields(registered));
+    return registered === undefined ? 'null' : writePrettyJson(this.#fields(registered));
   }
 
-  /** Registers a heartbeat's subscriptions. One that does not compile is skipped, so its pulls are refused. */
+  /**
+   * Registers the SQL92 subscriptions of a heartbeat. A subscription that does not compile is skipped, so its pulls are
+   * refused.
+   */
   register(group: string, subscriptions: readonly SubscriptionData[]): void {
     const subscribed = new Set<string>();
     for (const subscription of subscriptions) {
       subscribed.add(subscription.topic);
-      if (subscription.expressionType === SQL92 && subscription.subString !== '') this.#register(group, subscription);
+      if (subscription.expressionType === SQL92_EXPRESSION_TYPE && subscription.subString !== '')
+        this.#register(group, subscription);
     }
     this.#leave(group, (topic) => !subscribed.has(topic));
   }
@@ -94,7 +101,7 @@ export class FilterTable {
       const entries = Array.from(groups, ([group, registered]) => [group, this.#fields(registered)] as const);
       return [topic, { groupFilterData: Object.fromEntries(entries), topic }] as const;
     });
-    this.#file.save(writePretty({ filterDataByTopic: Object.fromEntries(byTopic) }));
+    this.#file.save(writePrettyJson({ filterDataByTopic: Object.fromEntries(byTopic) }));
   }
 
   #register(group: string, subscription: SubscriptionData): void {
@@ -118,11 +125,11 @@ export class FilterTable {
     const { release, log } = this.#parts;
     const place = { topic, group: consumerGroup, expression: subString };
     try {
-      let isTold = false;
+      let hasWarned = false;
       const failed = (reason: unknown) => {
-        if (!isTold)
+        if (!hasWarned)
           log.warn({ ...place, reason: errorText(reason) }, 'messages that do not fit the filter are left out');
-        isTold = true;
+        hasWarned = true;
       };
       const filter = subscriptionFilter({ expressionType, subString, codeSet: [] }, release, failed);
       const groups = this.#topics.get(topic) ?? new Map<string, RegisteredFilter>();
@@ -157,7 +164,10 @@ export class FilterTable {
     return { bloomFilterData, ...times, expression, expressionType, topic };
   }
 
-  /** Like Apache RocketMQ, ignores the whole file if it was written with other Bloom filter settings. */
+  /**
+   * Loads the stored filters. Like Apache RocketMQ, it ignores the whole file if the file was written with different
+   * Bloom filter settings.
+   */
   #load(): void {
     const stored = this.#file.load();
     if (stored === null) return;

@@ -6,7 +6,7 @@ import { decodeRecords } from '../../message/record.ts';
 import { parseFastjson } from '../../base/fastjson.ts';
 import { decodeSingleFrame, readGolden } from '../../remoting/golden.ts';
 import { type TestBroker, startTestBroker } from '../test-broker.fixture.ts';
-import { bloom } from './bloom.ts';
+import { createBloomFilter } from './bloom.ts';
 import { RequestCode } from '../../remoting/codes.ts';
 
 const filterOn = { enablePropertyFilter: true };
@@ -15,9 +15,9 @@ test("Bloom filter bit positions match Apache RocketMQ's", () => {
   const [defaults, others] = readGolden('filter/bit-maps.json').map(
     ({ decoded }) => decoded as unknown as BitPositions[],
   );
-  for (const { text, bitPos } of defaults!) assert.deepEqual(bloom(20, 32).positions(text), bitPos, text);
-  for (const { text, bitPos } of others!) assert.deepEqual(bloom(10, 128).positions(text), bitPos, text);
-  assert.deepEqual([bloom(20, 32).bitNum, bloom(10, 128).bitNum], [112, 616]);
+  for (const { text, bitPos } of defaults!) assert.deepEqual(createBloomFilter(20, 32).positions(text), bitPos, text);
+  for (const { text, bitPos } of others!) assert.deepEqual(createBloomFilter(10, 128).positions(text), bitPos, text);
+  assert.deepEqual([createBloomFilter(20, 32).bitNum, createBloomFilter(10, 128).bitNum], [112, 616]);
 });
 
 interface BitPositions {
@@ -97,7 +97,7 @@ describe('SQL92', { concurrency: true }, () => {
     const { bornTime, deadTime, ...entry } = (filterDataByTopic!.T as Stored).groupFilterData.CG!;
     assert.ok(Number(deadTime) >= Number(bornTime));
     assert.deepEqual(entry, {
-      bloomFilterData: { bitNum: 112, bitPos: bloom(20, 32).positions('CG#T') },
+      bloomFilterData: { bitNum: 112, bitPos: createBloomFilter(20, 32).positions('CG#T') },
       clientVersion: 1,
       consumerGroup: 'CG',
       dead: true,

@@ -10,12 +10,15 @@ import type { PullRequest } from '../pull/pull-request.ts';
 import { RETRY_PREFIX } from '../topics/topic-name.ts';
 import { subscriptionFilter } from './subscription-filter.ts';
 
-type Filtered = { readonly filter: MessageFilter | null } | { readonly refusal: ResponseInit };
+type FilterOrRefusal = { readonly filter: MessageFilter | null } | { readonly refusal: ResponseInit };
 
-/** The filter sent with a pull. As in Apache RocketMQ, one that does not compile matches everything. */
-export function requestedFilter(broker: Broker, subscription: SubscriptionData): Filtered {
+/**
+ * Returns the filter for a subscription that was sent with the pull request. As in Apache RocketMQ, an expression that
+ * does not compile matches every message.
+ */
+export function filterFromRequest(broker: Broker, subscription: SubscriptionData): FilterOrRefusal {
   if (isTagType(subscription.expressionType)) return { filter: subscriptionFilter(subscription) };
-  if (!broker.config.enablePropertyFilter) return { refusal: filterRefusal(subscription) };
+  if (!broker.config.enablePropertyFilter) return { refusal: unsupportedFilterResponse(subscription) };
   try {
     return { filter: subscriptionFilter(subscription, broker.release) };
   } catch (thrown) {
@@ -24,7 +27,11 @@ export function requestedFilter(broker: Broker, subscription: SubscriptionData):
   }
 }
 
-export function registeredFilter(broker: Broker, pull: PullRequest, subscription: SubscriptionData): Filtered {
+export function filterFromHeartbeat(
+  broker: Broker,
+  pull: PullRequest,
+  subscription: SubscriptionData,
+): FilterOrRefusal {
   if (isTagType(subscription.expressionType)) return { filter: subscriptionFilter(subscription) };
   const { topic, consumerGroup, subVersion } = pull;
   const registered = broker.filters.get(topic, consumerGroup);
@@ -36,7 +43,7 @@ export function registeredFilter(broker: Broker, pull: PullRequest, subscription
     const remark = "the consumer's consumer filter data not latest";
     return { refusal: { code: ResponseCode.FILTER_DATA_NOT_LATEST, remark, extFields: {} } };
   }
-  if (!broker.config.enablePropertyFilter) return { refusal: filterRefusal(subscription) };
+  if (!broker.config.enablePropertyFilter) return { refusal: unsupportedFilterResponse(subscription) };
   const isRetried = broker.config.filterSupportRetry && topic.startsWith(RETRY_PREFIX);
   return { filter: isRetried ? filterOfRetried(broker, consumerGroup) : registered.filter };
 }
@@ -50,7 +57,7 @@ function filterOfRetried({ filters }: Broker, group: string): MessageFilter {
   return { matchesTagsCode: () => true, matchesRecord };
 }
 
-export function filterRefusal({ expressionType }: Pick<SubscriptionData, 'expressionType'>): ResponseInit {
+export function unsupportedFilterResponse({ expressionType }: Pick<SubscriptionData, 'expressionType'>): ResponseInit {
   const remark = `The broker does not support consumer to filter message by ${expressionType}`;
   return { code: ResponseCode.SYSTEM_ERROR, remark, extFields: {} };
 }

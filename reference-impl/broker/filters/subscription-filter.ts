@@ -2,7 +2,7 @@ import type { Release } from '../../base/release.ts';
 import { compileSqlFilter, type SqlFilter } from '../../filter/sql-filter.ts';
 import { recordProperties } from '../../message/record.ts';
 import type { MessageFilter } from '../../store/types.ts';
-import { isTagType, SQL92, type SubscriptionData } from '../clients/subscription.ts';
+import { isTagType, SQL92_EXPRESSION_TYPE, type SubscriptionData } from '../clients/subscription.ts';
 
 /**
  * Builds a subscription's filter, or returns null if it matches every message. Tags are compared only by hash; the
@@ -16,7 +16,7 @@ export function subscriptionFilter(
   release: Release = 'new',
   failed: (reason: unknown) => void = () => {},
 ): MessageFilter | null {
-  if (expressionType === SQL92) return sqlMessageFilter(compiledFilter(subString, release), failed);
+  if (expressionType === SQL92_EXPRESSION_TYPE) return sqlMessageFilter(compiledFilter(subString, release), failed);
   if (!isTagType(expressionType) || subString === '*') return null;
   const codes = new Set(codeSet);
   return { matchesTagsCode: (tagsCode) => codes.has(tagsCode), matchesRecord: null };
@@ -34,7 +34,10 @@ function sqlMessageFilter(filter: SqlFilter, failed: (reason: unknown) => void):
   return { matchesTagsCode: () => true, matchesRecord };
 }
 
-/** Caches compiled expressions, since every pull resends its own. Long ones are not cached, to bound memory. */
+/**
+ * A cache of compiled expressions, because every pull sends its expression again. Long expressions are not cached, to
+ * limit memory use.
+ */
 const compiled: Record<Release, Map<string, SqlFilter>> = { old: new Map(), new: new Map() };
 const compiledMax = 100;
 const keptLengthMax = 10_000;

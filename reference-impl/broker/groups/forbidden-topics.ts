@@ -1,11 +1,13 @@
-// `forbiddenTable` of subscriptionGroup.json (new):  {"<group>":{"<topic>":<permissions that the group lacks>}}
+// The topics that each group may not read. In the new release they are stored as `forbiddenTable` in
+// subscriptionGroup.json:
+//   {"<group>":{"<topic>":<permissions that the group lacks>}}
 import { fieldsOf, numberField } from '../../remoting/bodies/fields.ts';
 import { Perm } from '../topics/topic-config.ts';
 
 export class ForbiddenTopics {
   #groups = new Map<string, Map<string, number>>();
 
-  /** Throws BODY_MALFORMED. */
+  /** Replaces all entries with those of a parsed `forbiddenTable`. Throws BODY_MALFORMED. */
   replace(table: unknown): void {
     const groups = Object.entries(fieldsOf(table, 'forbiddenTable')).map(([group, value]) => {
       const topics = fieldsOf(value, 'forbiddenTable');
@@ -18,7 +20,10 @@ export class ForbiddenTopics {
     return this.#groups.size > 0 && (this.#lacks(group, topic) & Perm.READ) !== 0;
   }
 
-  /** Changes only this topic, whereas Apache RocketMQ clears all the group's topics when one becomes readable. */
+  /**
+   * Forbids or allows a group to read a topic. Only this topic changes, whereas Apache RocketMQ clears all of the
+   * group's forbidden topics when one of them becomes readable.
+   */
   set(group: string, topic: string, isBarred: boolean): void {
     const lacks = isBarred ? this.#lacks(group, topic) | Perm.READ : this.#lacks(group, topic) & ~Perm.READ;
     const topics = this.#groups.get(group) ?? new Map<string, number>();

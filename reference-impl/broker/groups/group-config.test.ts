@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { groupConfig, readGroupConfig } from './group-config.ts';
+import { defaultGroupConfig, readGroupConfig } from './group-config.ts';
 
 test('missing or null fields get their defaults, and numeric strings are accepted', () => {
   const group = readGroupConfig({ groupName: 'G', retryMaxTimes: '3', brokerId: null, unknown: 1 }, '');
-  assert.deepEqual(group, { ...groupConfig('G'), retryMaxTimes: 3 });
+  assert.deepEqual(group, { ...defaultGroupConfig('G'), retryMaxTimes: 3 });
 });
 
 for (const retryMaxTimes of [Infinity, 'many', {}]) {

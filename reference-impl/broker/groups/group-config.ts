@@ -3,7 +3,7 @@
 // subscriptionDataSet.
 import type { Release } from '../../base/release.ts';
 import { SwitchlabError } from '../../base/errors.ts';
-import { booleanField, type Fields, fieldsOf, numberField, textField } from '../../remoting/bodies/fields.ts';
+import { booleanField, type BodyFields, fieldsOf, numberField, textField } from '../../remoting/bodies/fields.ts';
 
 export interface GroupConfig {
   readonly groupName: string;
@@ -23,8 +23,8 @@ export interface GroupConfig {
   readonly attributes: Readonly<Record<string, string>>;
 }
 
-/** A group with the defaults of the Java class. */
-export function groupConfig(groupName: string): GroupConfig {
+/** Returns a group configuration with the defaults of Java's SubscriptionGroupConfig. */
+export function defaultGroupConfig(groupName: string): GroupConfig {
   return {
     groupName,
     consumeEnable: true,
@@ -50,7 +50,7 @@ export function groupConfig(groupName: string): GroupConfig {
  */
 export function readGroupConfig(value: unknown, name: string): GroupConfig {
   const received = fieldsOf(value, 'SubscriptionGroupConfig');
-  const group: Record<string, unknown> = { ...groupConfig(name) };
+  const group: Record<string, unknown> = { ...defaultGroupConfig(name) };
   for (const [key, fallback] of Object.entries(group)) {
     const field = received[key] ?? null;
     if (key === 'groupRetryPolicy' && key in received) group[key] = retryPolicy(field);
@@ -63,7 +63,7 @@ export function readGroupConfig(value: unknown, name: string): GroupConfig {
   return group as unknown as GroupConfig;
 }
 
-/** The fields that `release` writes, in its order. */
+/** Returns the group's fields that `release` writes, in the order in which it writes them. */
 export function groupConfigFields(group: GroupConfig, release: Release): Record<string, unknown> {
   const { attributes, consumeMessageOrderly, consumeTimeoutMinute, groupRetryPolicy, groupSysFlag, ...shared } = group;
   const { subscriptionDataSet, ...old } = shared;
@@ -73,8 +73,8 @@ export function groupConfigFields(group: GroupConfig, release: Release): Record<
   return Object.fromEntries(names.filter((name) => known[name] !== null).map((name) => [name, known[name]]));
 }
 
-/** Stricter than `booleanField`: rejects a string that is not a recognized boolean. */
-function flagField(fields: Fields, name: string, fallback: boolean): boolean {
+/** Reads a boolean field. Unlike `booleanField`, it rejects a string that is not a recognized boolean. */
+function flagField(fields: BodyFields, name: string, fallback: boolean): boolean {
   const value = fields[name];
   if (value === '') return fallback;
   if (typeof value === 'string' && !/^(true|false|1|0|y|n|t|f)$/i.test(value)) {
@@ -84,7 +84,7 @@ function flagField(fields: Fields, name: string, fallback: boolean): boolean {
 }
 
 /** Reads a Java int, truncating decimals and rejecting values out of range. */
-function intField(fields: Fields, name: string, fallback: number): number {
+function intField(fields: BodyFields, name: string, fallback: number): number {
   const number = Math.trunc(numberField(fields, name, fallback));
   if (number === (number | 0)) return number | 0;
   throw new SwitchlabError('BODY_MALFORMED', `"${name}" is ${number}, which is no 32-bit number.`);
@@ -99,7 +99,7 @@ const retryPolicies = {
 } as const;
 
 /** Fills in a retry policy's defaults, and drops an unknown type. */
-function retryPolicy(value: unknown): Fields | null {
+function retryPolicy(value: unknown): BodyFields | null {
   if (value === null) return null;
   const fields = fieldsOf(value, 'groupRetryPolicy');
   const policies = Object.entries(retryPolicies).flatMap(([name, defaults]) => {

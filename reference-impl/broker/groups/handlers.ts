@@ -1,20 +1,20 @@
 import { SwitchlabError } from '../../base/errors.ts';
-import { type Fields, fieldsOf, requiredFields, textField } from '../../remoting/bodies/fields.ts';
+import { type BodyFields, fieldsOf, parseRequiredBody, textField } from '../../remoting/bodies/fields.ts';
 import { RequestCode, ResponseCode } from '../../remoting/codes.ts';
 import { deleteSubscriptionGroup } from '../../remoting/commands/admin/delete-subscription-group.ts';
 import { getSubscriptionGroupConfig } from '../../remoting/commands/admin/get-subscription-group-config.ts';
 import { updateAndGetGroupForbidden } from '../../remoting/commands/admin/update-and-get-group-forbidden.ts';
 import { decodeHeader, required } from '../../remoting/header.ts';
 import type { ExtFields, RemotingCommand, ResponseInit } from '../../remoting/types.ts';
-import { jsonResponse, slaveRefusal } from '../answers.ts';
-import type { Broker, Handlers } from '../broker.ts';
+import { jsonResponse, refuseConfigChangeOnSlave } from '../answers.ts';
+import type { Broker, RequestHandlersByCode } from '../broker.ts';
 import { AttributeRefusal, alterAttributes, groupAttributes } from '../topics/attributes.ts';
 import { type GroupConfig, groupConfigFields, readGroupConfig } from './group-config.ts';
 
-export function groupHandlers(broker: Broker): Handlers {
-  const shared: Handlers = {
+export function groupHandlers(broker: Broker): RequestHandlersByCode {
+  const shared: RequestHandlersByCode = {
     [RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP]: (request) => {
-      return update(broker, [requiredFields(request.body, 'SubscriptionGroupConfig')]);
+      return update(broker, [parseRequiredBody(request.body, 'SubscriptionGroupConfig')]);
     },
     [RequestCode.DELETE_SUBSCRIPTIONGROUP]: ({ extFields }) => remove(broker, extFields),
     [RequestCode.GET_ALL_SUBSCRIPTIONGROUP_CONFIG]: () => jsonResponse(broker.groups.fields()),
@@ -23,22 +23,22 @@ export function groupHandlers(broker: Broker): Handlers {
   return {
     ...shared,
     [RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP_LIST]: (request) => update(broker, groupList(request)),
-    [RequestCode.GET_SUBSCRIPTIONGROUP_CONFIG]: ({ extFields }) => oneGroup(broker, extFields),
-    [RequestCode.UPDATE_AND_GET_GROUP_FORBIDDEN]: ({ extFields }) => barFromTopic(broker, extFields),
+    [RequestCode.GET_SUBSCRIPTIONGROUP_CONFIG]: ({ extFields }) => getGroupConfig(broker, extFields),
+    [RequestCode.UPDATE_AND_GET_GROUP_FORBIDDEN]: ({ extFields }) => updateAndGetForbidden(broker, extFields),
   };
 }
 
-function groupList(request: RemotingCommand): Fields[] {
-  const list = requiredFields(request.body, 'SubscriptionGroupList').groupConfigList;
+function groupList(request: RemotingCommand): BodyFields[] {
+  const list = parseRequiredBody(request.body, 'SubscriptionGroupList').groupConfigList;
   if (!Array.isArray(list)) throw new SwitchlabError('BODY_MALFORMED', 'There is no groupConfigList.');
   return list.map((group) => fieldsOf(group, 'SubscriptionGroupConfig'));
 }
 
-function update(broker: Broker, bodies: readonly Fields[]): ResponseInit {
-  const refusal = slaveRefusal(broker);
+function update(broker: Broker, bodies: readonly BodyFields[]): ResponseInit {
+  const refusal = refuseConfigChangeOnSlave(broker);
   if (refusal !== null) return refusal;
   const groups = bodies.map((body) => readGroupConfig(body, required(textField(body, 'groupName'), 'groupName')));
-  // 4.9 has no attributes.
+  // Release 4.9 has no group attributes, so store the groups as they are.
   if (broker.release === 'old') {
     broker.groups.put(...groups);
     return { code: ResponseCode.SUCCESS };
@@ -61,7 +61,7 @@ function withAltered(broker: Broker, group: GroupConfig): GroupConfig {
 }
 
 function remove(broker: Broker, extFields: ExtFields | null): ResponseInit {
-  const refusal = slaveRefusal(broker);
+  const refusal = refuseConfigChangeOnSlave(broker);
   if (refusal !== null) return refusal;
   const header = decodeHeader(deleteSubscriptionGroup.request, extFields);
   const group = required(header.groupName, 'groupName');
@@ -71,7 +71,7 @@ function remove(broker: Broker, extFields: ExtFields | null): ResponseInit {
   return { code: ResponseCode.SUCCESS };
 }
 
-function oneGroup(broker: Broker, extFields: ExtFields | null): ResponseInit {
+function getGroupConfig(broker: Broker, extFields: ExtFields | null): ResponseInit {
   const name = required(decodeHeader(getSubscriptionGroupConfig.request, extFields).group, 'group');
   // Apache RocketMQ auto-creates the group even for this read request.
   const group = broker.groups.findOrCreate(name);
@@ -80,7 +80,7 @@ function oneGroup(broker: Broker, extFields: ExtFields | null): ResponseInit {
 }
 
 /** Sets whether a group may read a topic if `readable` is given, and returns the current state. */
-function barFromTopic({ groups }: Broker, extFields: ExtFields | null): ResponseInit {
+function updateAndGetForbidden({ groups }: Broker, extFields: ExtFields | null): ResponseInit {
   const header = decodeHeader(updateAndGetGroupForbidden.request, extFields);
   const group = required(header.group, 'group');
   const { topic, readable } = header;

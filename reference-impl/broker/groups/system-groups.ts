@@ -14,6 +14,6 @@ export const systemGroups: readonly string[] = [
 const others = ['DEFAULT_CONSUMER', 'SCHEDULE_CONSUMER', '__MONITOR_CONSUMER'];
 
 /** Whether a group is exempt from `rejectPullConsumerEnable`. */
-export function mayAlwaysPull(group: string): boolean {
+export function isExemptFromPullRejection(group: string): boolean {
   return group.startsWith(systemGroupPrefix) || systemGroups.includes(group) || others.includes(group);
 }

@@ -1,32 +1,33 @@
-// Broker metrics, named and labelled as in 5.3.3 (`golden/broker/metrics-5.3.3.txt`). They have three sources:
-//   counted per request and message: `requests`, `traffic`, `outcomes`
-//   derived from the queues of internal topics: `log-events`
-//   computed on each scrape: `gauges`, `consumer-lag`, `client-connections`
+// The broker's Prometheus metrics, named and labelled as in 5.3.3 (`golden/broker/metrics-5.3.3.txt`). They come from
+// three kinds of module in this folder:
+// - `requests`, `traffic` and `outcomes` count each request and message.
+// - `log-events` derives metrics from the queues of internal topics.
+// - `gauges`, `consumer-lag` and `client-connections` compute their values on each scrape.
 import { assert } from '../../base/assert.ts';
 import type { Release } from '../../base/release.ts';
 import type { BrokerConfig } from '../../config/broker.ts';
-import { PropertyName, propertyOf, propertyPattern } from '../../message/properties.ts';
+import { PropertyName, findProperty, propertyPattern } from '../../message/properties.ts';
 import { WHEEL_TOPIC } from '../../message/pending/timer-messages.ts';
 import { type MetricFamily, type Labels, prometheusText } from '../../metrics/families.ts';
 import { configuredLabels } from '../../metrics/labels.ts';
-import { counterSeries, countTable } from '../../metrics/series-table.ts';
+import { counterSeries, counterTable } from '../../metrics/series-table.ts';
 import { RequestCode, ResponseCode } from '../../remoting/codes.ts';
 import type { RemotingCommand, ResponseInit } from '../../remoting/types.ts';
 import type { MessageStore } from '../../store/types.ts';
 import type { Broker } from '../broker.ts';
 import type { StatsListener } from '../stats/broker-stats.ts';
 import { SCHEDULE_TOPIC } from '../topics/topic-name.ts';
-import { clientConnections } from './client-connections.ts';
-import { consumerLag } from './consumer-lag.ts';
-import { countedStore } from './counted-store.ts';
+import { clientConnectionMetrics } from './client-connections.ts';
+import { consumerLagMetrics } from './consumer-lag.ts';
+import { withAppendListener } from './counted-store.ts';
 import { brokerGauges } from './gauges.ts';
-import { LogEvents } from './log-events.ts';
-import { DELAY, messageTypeOf } from './message-type.ts';
+import { InternalTopicMetrics } from './log-events.ts';
+import { DELAY_MESSAGE_TYPE, messageTypeOf } from './message-type.ts';
 import { OutcomeMetrics } from './outcomes.ts';
 import { RequestMetrics } from './requests.ts';
 import { storageLabels } from './storage-labels.ts';
-import { type SystemNames, systemNames } from './system-names.ts';
-import { isGroupTopic, TrafficMetrics } from './traffic.ts';
+import { type SystemNameClassifier, createSystemNameClassifier } from './system-names.ts';
+import { isRetryOrDlqTopic, TrafficMetrics } from './traffic.ts';
 import type { ExportedMetrics } from './types.ts';
 
 export interface MetricsSources {
@@ -42,7 +43,7 @@ const sends: ReadonlySet<number> = new Set([
 ]);
 const realTopic = propertyPattern(PropertyName.REAL_TOPIC);
 
-/** Returns null unless the Prometheus exporter is enabled. */
+/** Creates the broker's metrics, or returns null if the Prometheus exporter is not enabled. */
 export function brokerMetrics(release: Release, sources: MetricsSources): BrokerMetrics | null {
   return release === 'new' && sources.config.metricsExporterType === 'PROM' ? new BrokerMetrics(sources) : null;
 }
@@ -54,10 +55,10 @@ export class BrokerMetrics implements StatsListener, ExportedMetrics {
   readonly timerStore: MessageStore;
   readonly #labels: Labels;
   readonly #seriesMax: number;
-  readonly #system: SystemNames;
+  readonly #system: SystemNameClassifier;
   readonly #traffic: TrafficMetrics;
   readonly #outcomes: OutcomeMetrics;
-  readonly #events: LogEvents;
+  readonly #events: InternalTopicMetrics;
   readonly #delivered;
   #broker: Broker | null = null;
   /** The result of the current pull, to be counted when its response is sent. */
@@ -73,13 +74,13 @@ export class BrokerMetrics implements StatsListener, ExportedMetrics {
       ...configuredLabels(config),
     };
     this.#seriesMax = seriesMax;
-    const system = systemNames(config);
+    const system = createSystemNameClassifier(config);
     const traffic = new TrafficMetrics(system, seriesMax);
     this.#system = system;
     this.#traffic = traffic;
     this.#outcomes = new OutcomeMetrics(store, system, seriesMax);
-    this.#events = new LogEvents({ store, brokerName, isMaster, system, traffic, seriesMax });
-    this.#delivered = countTable(['topic', ...storageLabels.names], seriesMax);
+    this.#events = new InternalTopicMetrics({ store, brokerName, isMaster, system, traffic, seriesMax });
+    this.#delivered = counterTable(['topic', ...storageLabels.names], seriesMax);
     const pulled = (_: RemotingCommand, response: ResponseInit) => this.#pulled(response);
     this.requests = new RequestMetrics(
       seriesMax,
@@ -93,12 +94,12 @@ export class BrokerMetrics implements StatsListener, ExportedMetrics {
         ],
       ]),
     );
-    this.scheduleStore = countedStore(store, ({ topic }, { size }) => {
+    this.scheduleStore = withAppendListener(store, ({ topic }, { size }) => {
       traffic.out(SCHEDULE_TOPIC, 'SCHEDULE_CONSUMER', 1, size);
-      traffic.in(topic, DELAY, 1, size);
+      traffic.in(topic, DELAY_MESSAGE_TYPE, 1, size);
     });
-    this.timerStore = countedStore(store, ({ topic, properties }) => {
-      const real = topic === WHEEL_TOPIC ? (propertyOf(properties, realTopic) ?? topic) : topic;
+    this.timerStore = withAppendListener(store, ({ topic, properties }) => {
+      const real = topic === WHEEL_TOPIC ? (findProperty(properties, realTopic) ?? topic) : topic;
       this.#delivered.at(real, ...storageLabels.values).value++;
     });
   }
@@ -124,8 +125,8 @@ export class BrokerMetrics implements StatsListener, ExportedMetrics {
       },
       ...[
         ...brokerGauges(broker, waitingSends),
-        ...consumerLag(broker, this.#events.inFlight, this.#system),
-        ...clientConnections(broker.clients, this.#system),
+        ...consumerLagMetrics(broker, this.#events.inFlight, this.#system),
+        ...clientConnectionMetrics(broker.clients, this.#system),
       ].map((family) => this.#limited(family)),
     ];
     return prometheusText(families, this.#labels);
@@ -134,7 +135,7 @@ export class BrokerMetrics implements StatsListener, ExportedMetrics {
   /** Counts sent messages. As in Apache RocketMQ, transaction commits and send-backs are not counted. */
   put(topic: string, count: number, bytes: number): void {
     const { current } = this.requests;
-    if ((current !== null && !sends.has(current.code)) || isGroupTopic(topic)) return;
+    if ((current !== null && !sends.has(current.code)) || isRetryOrDlqTopic(topic)) return;
     this.#traffic.in(topic, messageTypeOf(topic, current), count, bytes);
   }
 
@@ -148,12 +149,15 @@ export class BrokerMetrics implements StatsListener, ExportedMetrics {
 
   #pulled({ code }: ResponseInit): void {
     const { topic, group, count, bytes } = this.#pull;
-    if (code === ResponseCode.SUCCESS && count > 0 && !isGroupTopic(topic))
+    if (code === ResponseCode.SUCCESS && count > 0 && !isRetryOrDlqTopic(topic))
       this.#traffic.out(topic, group, count, bytes);
     this.#pull.count = 0;
   }
 
-  /** Counts popped messages. The body has them in the order of `msgOffsetInfo`: `<retry> <queueId> <offset>,…;…`. */
+  /**
+   * Counts the messages in a POP response. The body holds them in the order given by the header field `msgOffsetInfo`,
+   * whose format is `<retry> <queueId> <offset>,…;…`.
+   */
   #popped({ extFields }: RemotingCommand, response: ResponseInit): void {
     const { body } = response;
     if (response.code !== ResponseCode.SUCCESS || !body) return;

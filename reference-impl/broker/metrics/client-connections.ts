@@ -1,10 +1,10 @@
 import type { MetricFamily } from '../../metrics/families.ts';
-import { counterSeries, countTable } from '../../metrics/series-table.ts';
+import { counterSeries, counterTable } from '../../metrics/series-table.ts';
 import { languageName } from '../../remoting/language.ts';
 import type { ClientChannel } from '../clients/channel.ts';
 import type { Clients } from '../clients/clients.ts';
-import { clientVersion } from './client-version.ts';
-import type { SystemNames } from './system-names.ts';
+import { clientVersionLabel } from './client-version.ts';
+import type { SystemNameClassifier } from './system-names.ts';
 
 const consumeModes: Readonly<Record<string, string>> = {
   CONSUME_ACTIVELY: 'pull',
@@ -12,12 +12,15 @@ const consumeModes: Readonly<Record<string, string>> = {
   CONSUME_POP: 'pop',
 };
 
-export function clientConnections({ producers, consumers }: Clients, system: SystemNames): MetricFamily[] {
+export function clientConnectionMetrics(
+  { producers, consumers }: Clients,
+  system: SystemNameClassifier,
+): MetricFamily[] {
   const kind = ['language', 'version', 'protocol_type'];
-  const ofProducers = countTable(kind);
+  const ofProducers = counterTable(kind);
   for (const [, channels] of producers.all())
     for (const channel of channels) ofProducers.at(...kindOf(channel)).value++;
-  const ofConsumers = countTable([...kind, 'consumer_group', 'consume_mode', 'is_system']);
+  const ofConsumers = counterTable([...kind, 'consumer_group', 'consume_mode', 'is_system']);
   for (const { groupName, consumeType, channels } of consumers.all()) {
     const group = [groupName, consumeModes[consumeType] ?? consumeType.toLowerCase(), String(system.group(groupName))];
     for (const channel of channels.values()) ofConsumers.at(...kindOf(channel), ...group).value++;
@@ -30,5 +33,5 @@ export function clientConnections({ producers, consumers }: Clients, system: Sys
 }
 
 function kindOf({ language, version }: ClientChannel): string[] {
-  return [(languageName(language) ?? 'other').toLowerCase(), clientVersion(version), 'remoting'];
+  return [(languageName(language) ?? 'other').toLowerCase(), clientVersionLabel(version), 'remoting'];
 }

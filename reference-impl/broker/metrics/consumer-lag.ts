@@ -3,10 +3,10 @@ import type { MessageFilter } from '../../store/types.ts';
 import { FilterError } from '../../filter/filter-error.ts';
 import type { Broker } from '../broker.ts';
 import { subscriptionFilter } from '../filters/subscription-filter.ts';
-import type { InFlight } from './in-flight.ts';
-import { matchCount } from './match-count.ts';
+import type { InFlightPopMessages } from './in-flight.ts';
+import { estimateMatchingMessages } from './match-count.ts';
 import { type SubscribedTopic, subscribedTopics } from './subscribed-topics.ts';
-import type { SystemNames } from './system-names.ts';
+import type { SystemNameClassifier } from './system-names.ts';
 
 /** A group's lag in one topic: message counts, and the store times of the oldest unconsumed and unfetched messages. */
 interface Progress {
@@ -25,7 +25,11 @@ const gauges = [
   ['rocketmq_consumer_ready_messages', 'ready'],
 ] as const;
 
-export function consumerLag(broker: Broker, inFlight: InFlight, system: SystemNames): MetricFamily[] {
+export function consumerLagMetrics(
+  broker: Broker,
+  inFlight: InFlightPopMessages,
+  system: SystemNameClassifier,
+): MetricFamily[] {
   const nowMs = broker.clock.nowMs();
   const series = gauges.map((): Series<number>[] => []);
   const add = ({ group, topic }: SubscribedTopic, isRetry: boolean, progress: Progress) => {
@@ -46,15 +50,23 @@ export function consumerLag(broker: Broker, inFlight: InFlight, system: SystemNa
   return gauges.map(([name], i) => ({ name, type: 'gauge', help: 'default view for gauge.', series: series[i]! }));
 }
 
-/** @param topic the subscribed topic or its retry topic; null if the retry topic does not exist yet */
-function progressIn(broker: Broker, inFlight: InFlight, subscribed: SubscribedTopic, topic: string | null): Progress {
+/**
+ * Sums a group's lag over all queues of one topic.
+ * @param topic the subscribed topic or its retry topic; null if the retry topic does not exist yet
+ */
+function progressIn(
+  broker: Broker,
+  inFlight: InFlightPopMessages,
+  subscribed: SubscribedTopic,
+  topic: string | null,
+): Progress {
   const none = Number.POSITIVE_INFINITY;
   const sum: Progress = { lag: 0, inflight: 0, ready: 0, unconsumedMs: none, unfetchedMs: none };
   if (topic === null) return sum;
   const queues = broker.topics.get(topic)?.writeQueueNums ?? 0;
   const filter = topic === subscribed.topic ? filterOf(broker, subscribed) : null;
   for (let queueId = 0; queueId < queues; queueId++) {
-    const { consumed, fetched, inHand, end } = placeIn(broker, inFlight, subscribed, topic, queueId);
+    const { consumed, fetched, inHand, end } = positionInQueue(broker, inFlight, subscribed, topic, queueId);
     const count = (from: number, to: number) => countOf(broker, topic, queueId, from, to, filter);
     const inflight = inHand ?? count(consumed, fetched);
     sum.inflight += inflight;
@@ -66,8 +78,17 @@ function progressIn(broker: Broker, inFlight: InFlight, subscribed: SubscribedTo
   return sum;
 }
 
-/** A group's next offsets to consume and to fetch in one queue. Without a committed offset, both are at the end. */
-function placeIn(broker: Broker, inFlight: InFlight, subscribed: SubscribedTopic, topic: string, queueId: number) {
+/**
+ * Returns the offsets that a group will consume and fetch next in one queue. Without a committed offset, both are at
+ * the end of the queue.
+ */
+function positionInQueue(
+  broker: Broker,
+  inFlight: InFlightPopMessages,
+  subscribed: SubscribedTopic,
+  topic: string,
+  queueId: number,
+) {
   const { store, offsets } = broker;
   const { group, retryTopic } = subscribed;
   const end = Math.max(0, store.maxOffsetInQueue(topic, queueId));
@@ -92,7 +113,7 @@ function countOf(
   if (to <= from) return 0;
   if (filter === null) return to - from;
   const first = Math.max(from, store.minOffsetInQueue(topic, queueId));
-  return first < to ? matchCount(store, topic, queueId, first, to, filter) : 0;
+  return first < to ? estimateMatchingMessages(store, topic, queueId, first, to, filter) : 0;
 }
 
 /** The store time of the message at an offset, or of the first later one that has not expired. */
@@ -101,7 +122,10 @@ function storedMs({ store }: Broker, topic: string, queueId: number, offset: num
   return storedMs > 0 ? storedMs : Number.POSITIVE_INFINITY;
 }
 
-/** Returns null, which counts every message, if `estimateAccumulation` is off or the expression is invalid. */
+/**
+ * Returns the filter with which a group's lag is counted. It is null, so that every message counts, if
+ * `estimateAccumulation` is off or the expression is invalid.
+ */
 function filterOf({ config }: Broker, { subscription }: SubscribedTopic): MessageFilter | null {
   if (!config.estimateAccumulation || subscription === null) return null;
   try {

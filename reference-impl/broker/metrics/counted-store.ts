@@ -2,7 +2,7 @@ import type { MessageToStore } from '../../message/types.ts';
 import type { AppendResult, MessageStore } from '../../store/types.ts';
 
 /** Wraps a store so that `appended` is called for each successful append made through the wrapper. */
-export function countedStore(
+export function withAppendListener(
   store: MessageStore,
   appended: (message: MessageToStore, result: AppendResult) => void,
 ): MessageStore {

@@ -6,9 +6,12 @@ import { fieldsOf, numberField, parseFields } from '../../remoting/bodies/fields
 import type { Broker } from '../broker.ts';
 import { REVIVE_GROUP } from '../pop/revival.ts';
 import { storageLabels } from './storage-labels.ts';
-import { snapshotBounds, timerSnapshot } from './timer-snapshot.ts';
+import { snapshotBoundsSeconds, countTimerMessagesByBucket } from './timer-snapshot.ts';
 
-/** Apache RocketMQ's other request queues. They are always reported empty, since only sends wait in this broker. */
+/**
+ * The names of Apache RocketMQ's request queues other than `send`. They are always reported as empty, because only
+ * sends wait in this broker.
+ */
 const processors = `async_put pull ack query_message client_manager heartbeat lite_pull transaction consumer_manager
   admin reply`.split(/\s+/);
 
@@ -18,7 +21,10 @@ function gauge(name: string, series: readonly Series<number>[]): MetricFamily {
 
 const singleGauge = (name: string, value: number, labels: Labels = {}) => gauge(name, [{ labels, value }]);
 
-/** @param waitingSends the number of sends that await their response */
+/**
+ * Computes the broker's gauges for one scrape.
+ * @param waitingSends the number of sends that await their response
+ */
 export function brokerGauges(broker: Broker, waitingSends: number): MetricFamily[] {
   const { config, topics, groups } = broker;
   const idle = processors.map((processor) => ({ labels: { processor }, value: 0 }));
@@ -27,7 +33,7 @@ export function brokerGauges(broker: Broker, waitingSends: number): MetricFamily
     singleGauge('rocketmq_broker_permission', config.brokerPermission),
     singleGauge('rocketmq_topic_number', topics.size),
     singleGauge('rocketmq_consumer_group_number', [...groups.all()].length),
-    // Checkpoints are written straight to the log, so these buffers are always empty.
+    // This broker writes POP checkpoints straight to the log, so these buffers are always empty.
     singleGauge('rocketmq_pop_offset_buffer_size', 0),
     singleGauge('rocketmq_pop_checkpoint_buffer_size', 0),
     gauge('rocketmq_half_messages', halfMessages(broker)),
@@ -68,7 +74,7 @@ function ofTimer({ store, timer, config, clock }: Broker): MetricFamily[] {
   const { notTaken, waiting, lateMs } = timer.backlog();
   const end = store.maxOffsetInQueue(WHEEL_TOPIC, 0);
   const untakenMs = notTaken === 0 ? nowMs : store.storeTimestampAt(WHEEL_TOPIC, 0, end - notTaken);
-  const counts = timerSnapshot(join(config.storePathRootDir, 'timerwheel'), timer.precisionMs, nowMs);
+  const counts = countTimerMessagesByBucket(join(config.storePathRootDir, 'timerwheel'), timer.precisionMs, nowMs);
   const { timingCount } = parseFields(Buffer.from(timer.metricsText()), 'timer metrics');
   const topics = Object.entries(fieldsOf(timingCount ?? {}, 'timingCount')).map(([topic, count]) => ({
     labels: { ...labels, topic },
@@ -82,7 +88,10 @@ function ofTimer({ store, timer, config, clock }: Broker): MetricFamily[] {
     gauge('rocketmq_timing_messages', topics),
     gauge(
       'rocketmq_timer_message_snapshot',
-      snapshotBounds.map((bound, i) => ({ labels: { ...labels, timer_bound_s: String(bound) }, value: counts[i]! })),
+      snapshotBoundsSeconds.map((bound, i) => ({
+        labels: { ...labels, timer_bound_s: String(bound) },
+        value: counts[i]!,
+      })),
     ),
   ];
 }

@@ -1,4 +1,4 @@
-import { type Acknowledgement, batchId, type CheckPoint } from '../pop/check-point.ts';
+import { type PopAcknowledgement, batchId, type CheckPoint } from '../pop/check-point.ts';
 
 interface Queue {
   /** Unacknowledged offsets, by batch. */
@@ -7,7 +7,7 @@ interface Queue {
 }
 
 /** Counts in-flight POP messages, from the checkpoints and acknowledgements logged since this broker started. */
-export class InFlight {
+export class InFlightPopMessages {
   readonly #queues = new Map<string, Queue>();
 
   handedOut(checkPoint: CheckPoint): void {
@@ -20,7 +20,7 @@ export class InFlight {
     this.#queues.set(id, queue);
   }
 
-  acknowledged(acknowledgement: Acknowledgement): void {
+  acknowledged(acknowledgement: PopAcknowledgement): void {
     const queue = this.#queues.get(idOf(acknowledgement));
     const missing = queue?.batches.get(batchId(acknowledgement));
     if (queue === undefined || missing === undefined) return;
@@ -34,7 +34,7 @@ export class InFlight {
     if (queue !== undefined) this.#forget(queue, checkPoint);
   }
 
-  /** Forgets all batches, for when this broker is not the master. */
+  /** Forgets all batches. Called when this broker is not the master. */
   clear(): void {
     this.#queues.clear();
   }
@@ -43,7 +43,7 @@ export class InFlight {
     return this.#queues.get(idOf({ group, topic, queueId }))?.count ?? 0;
   }
 
-  #forget(queue: Queue, batch: CheckPoint | Acknowledgement): void {
+  #forget(queue: Queue, batch: CheckPoint | PopAcknowledgement): void {
     const id = batchId(batch);
     queue.count -= queue.batches.get(id)?.size ?? 0;
     queue.batches.delete(id);

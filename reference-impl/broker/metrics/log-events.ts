@@ -3,53 +3,59 @@ import { decodeProperties, PropertyName } from '../../message/properties.ts';
 import { decodeRecord } from '../../message/record.ts';
 import type { StoredMessage } from '../../message/types.ts';
 import type { MetricFamily } from '../../metrics/families.ts';
-import { counterSeries, countTable, histogramTable } from '../../metrics/series-table.ts';
+import { counterSeries, counterTable, histogramTable } from '../../metrics/series-table.ts';
 import type { DispatchEvent, MessageStore } from '../../store/types.ts';
 import { type CheckPoint, CheckPointTag, readAcknowledgement, readCheckPoint } from '../pop/check-point.ts';
 import { REVIVED_FROM } from '../pop/retry-message.ts';
 import { originalTopic, retryTopic } from '../pop/retry-topic.ts';
 import { REVIVE_GROUP } from '../pop/revival.ts';
 import { DLQ_PREFIX, RETRY_PREFIX } from '../topics/topic-name.ts';
-import { InFlight } from './in-flight.ts';
+import { InFlightPopMessages } from './in-flight.ts';
 import { storageLabels } from './storage-labels.ts';
-import type { SystemNames } from './system-names.ts';
+import type { SystemNameClassifier } from './system-names.ts';
 import type { TrafficMetrics } from './traffic.ts';
 
 const delaySeconds = [60, 600, 3600, 43_200, 86_400, 259_200];
 
-export interface LogEventSources {
+export interface InternalTopicMetricSources {
   readonly store: Pick<MessageStore, 'recordAt' | 'onDispatch'>;
   readonly brokerName: string;
-  /** A slave does not count most replicated messages, since its master has counted them. */
+  /**
+   * Whether this broker is the master. A slave does not count most replicated messages, because its master has already
+   * counted them.
+   */
   readonly isMaster: () => boolean;
-  readonly system: SystemNames;
+  readonly system: SystemNameClassifier;
   readonly traffic: TrafficMetrics;
   readonly seriesMax: number;
 }
 
 /** Derives timer, POP, retry and dead-letter metrics from the messages dispatched to internal topics. */
-export class LogEvents {
-  readonly inFlight = new InFlight();
-  readonly #sources: LogEventSources;
+export class InternalTopicMetrics {
+  readonly inFlight = new InFlightPopMessages();
+  readonly #sources: InternalTopicMetricSources;
   readonly #deadLetters;
   readonly #timed;
   readonly #delays;
   readonly #revivedIn;
   readonly #revivedOut;
   readonly #returned;
-  /** The group and topic of each POP retry topic. The name cannot be split, since both may contain the separator. */
+  /**
+   * Maps each POP retry topic to its group and original topic. The retry topic's name cannot be split into these,
+   * because both may contain the separator.
+   */
   readonly #owners = new Map<string, readonly [group: string, topic: string]>();
 
-  constructor(sources: LogEventSources) {
+  constructor(sources: InternalTopicMetricSources) {
     const { seriesMax } = sources;
     this.#sources = sources;
-    this.#deadLetters = countTable(['topic', 'consumer_group', 'is_system'], seriesMax);
-    this.#timed = countTable(['topic', ...storageLabels.names], seriesMax);
+    this.#deadLetters = counterTable(['topic', 'consumer_group', 'is_system'], seriesMax);
+    this.#timed = counterTable(['topic', ...storageLabels.names], seriesMax);
     this.#delays = histogramTable(delaySeconds, ['topic', ...storageLabels.names], seriesMax);
     const ofGroup = ['consumer_group', 'topic'];
-    this.#revivedIn = countTable([...ofGroup, 'revive_message_type', 'put_status'], seriesMax);
-    this.#revivedOut = countTable([...ofGroup, 'queue_id', 'revive_message_type'], seriesMax);
-    this.#returned = countTable([...ofGroup, 'put_status'], seriesMax);
+    this.#revivedIn = counterTable([...ofGroup, 'revive_message_type', 'put_status'], seriesMax);
+    this.#revivedOut = counterTable([...ofGroup, 'queue_id', 'revive_message_type'], seriesMax);
+    this.#returned = counterTable([...ofGroup, 'put_status'], seriesMax);
     sources.store.onDispatch((event) => this.#dispatched(event));
   }
 
@@ -78,17 +84,17 @@ export class LogEvents {
   }
 
   #counterOf(topic: string): ((message: StoredMessage) => void) | null {
-    if (topic === WHEEL_TOPIC) return (message) => this.#taken(message);
+    if (topic === WHEEL_TOPIC) return (message) => this.#countTimerMessage(message);
     if (!this.#sources.isMaster()) {
       this.inFlight.clear();
       return null;
     }
-    if (topic.startsWith(DLQ_PREFIX)) return (message) => this.#buried(message);
-    if (topic.startsWith(RETRY_PREFIX)) return (message) => this.#cameBack(message);
-    return topic.startsWith(REVIVE_TOPIC_PREFIX) ? (message) => this.#due(message) : null;
+    if (topic.startsWith(DLQ_PREFIX)) return (message) => this.#countDeadLetter(message);
+    if (topic.startsWith(RETRY_PREFIX)) return (message) => this.#countRevivedMessage(message);
+    return topic.startsWith(REVIVE_TOPIC_PREFIX) ? (message) => this.#countReviveDelivery(message) : null;
   }
 
-  #taken(message: StoredMessage): void {
+  #countTimerMessage(message: StoredMessage): void {
     const properties = decodeProperties(message.properties);
     const topic = properties.get(PropertyName.REAL_TOPIC) ?? '';
     const labels = [topic, ...storageLabels.values];
@@ -105,7 +111,7 @@ export class LogEvents {
   }
 
   /** Counts a checkpoint or acknowledgement that the timer has delivered to the revive topic. */
-  #due(message: StoredMessage): void {
+  #countReviveDelivery(message: StoredMessage): void {
     const { traffic } = this.#sources;
     traffic.out(message.topic, REVIVE_GROUP, 1, message.size);
     const tag = decodeProperties(message.properties).get(PropertyName.TAGS);
@@ -121,16 +127,16 @@ export class LogEvents {
     const { brokerName } = this.#sources;
     const isCheckPoint = tag === CheckPointTag.CHECK_POINT;
     const checkPoint = isCheckPoint ? readCheckPoint(body, brokerName) : null;
-    if (checkPoint !== null) this.#own(checkPoint);
+    if (checkPoint !== null) this.#rememberRetryTopics(checkPoint);
     return { checkPoint, acknowledgement: isCheckPoint ? null : readAcknowledgement(body, brokerName) };
   }
 
-  #own({ group, topic }: CheckPoint): void {
+  #rememberRetryTopics({ group, topic }: CheckPoint): void {
     const original = originalTopic(topic, group);
     for (const kind of ['1', '2'] as const) this.#owners.set(retryTopic(original, group, kind), [group, original]);
   }
 
-  #cameBack({ topic, properties }: StoredMessage): void {
+  #countRevivedMessage({ topic, properties }: StoredMessage): void {
     const from = decodeProperties(properties).get(REVIVED_FROM);
     const owner = this.#owners.get(topic);
     if (from === undefined || owner === undefined) return;
@@ -138,7 +144,7 @@ export class LogEvents {
     this.#returned.at(group, from.startsWith('0 ') ? original : topic, 'PUT_OK').value++;
   }
 
-  #buried({ topic, properties }: StoredMessage): void {
+  #countDeadLetter({ topic, properties }: StoredMessage): void {
     const { system } = this.#sources;
     const group = topic.slice(DLQ_PREFIX.length);
     const original = decodeProperties(properties).get(PropertyName.RETRY_TOPIC) ?? topic;

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { GetMessageResult, MessageFilter } from '../../store/types.ts';
-import { matchCount } from './match-count.ts';
+import { estimateMatchingMessages } from './match-count.ts';
 
 /** A fake queue in which each entry's tags code is its offset. Each read covers 800 entries. */
 const queue = {
@@ -15,10 +15,10 @@ const even: MessageFilter = { matchesTagsCode: (code) => code % 2 === 0, matches
 const thirds: MessageFilter = { matchesTagsCode: () => true, matchesRecord: (record) => Number(record) % 3 === 0 };
 
 test('matchCount counts the matching messages in the given range', () => {
-  assert.equal(matchCount(queue, 'T', 0, 10, 20, even), 5);
-  assert.equal(matchCount(queue, 'T', 0, 0, 900, thirds), 300);
+  assert.equal(estimateMatchingMessages(queue, 'T', 0, 10, 20, even), 5);
+  assert.equal(estimateMatchingMessages(queue, 'T', 0, 0, 900, thirds), 300);
 });
 
 test('matchCount extrapolates a long range from its beginning', () => {
-  assert.equal(matchCount(queue, 'T', 0, 0, 10_000_000, even), 5_000_000);
+  assert.equal(estimateMatchingMessages(queue, 'T', 0, 0, 10_000_000, even), 5_000_000);
 });

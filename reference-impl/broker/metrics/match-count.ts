@@ -1,6 +1,9 @@
 import type { MessageFilter, MessageStore } from '../../store/types.ts';
 
-/** Sample sizes: for a filter on tags only, and for one that must read each record. */
+/**
+ * How many messages are sampled at most: `tagsMax` for a filter that looks only at tags, and `recordsMax` for a filter
+ * that must read each record.
+ */
 const tagsMax = 20_000;
 const recordsMax = 1000;
 
@@ -8,7 +11,7 @@ const recordsMax = 1000;
  * Counts the messages in `[from, to)` of a queue that match a filter. A long range is extrapolated from a sample at its
  * beginning.
  */
-export function matchCount(
+export function estimateMatchingMessages(
   store: Pick<MessageStore, 'getMessages'>,
   topic: string,
   queueId: number,

@@ -2,7 +2,7 @@ import type { RemotingCommand, ResponseInit } from '../../remoting/types.ts';
 import type { Connection } from '../../remoting/types.ts';
 import { RewritingConnection } from '../static-topics/rewriting-connection.ts';
 
-/** Bounds the table of pending requests, some of which never get a response. */
+/** The maximum size of the table of pending requests. A limit is needed because some requests never get a response. */
 const waitingMax = 65_536;
 
 /**
@@ -19,7 +19,10 @@ export type ResponseListener = (
 export class MeasuredConnection extends RewritingConnection {
   readonly isForwarded: boolean;
   readonly #answered: ResponseListener;
-  /** Arrival time of each pending request, by opaque. Negated once the request is suspended. */
+  /**
+   * The arrival time of each pending request, keyed by its `opaque` id. The time is negated once the request is
+   * suspended.
+   */
   readonly #waiting = new Map<number, number>();
 
   constructor(inner: Connection, answered: ResponseListener) {

@@ -1,12 +1,12 @@
-import { PropertyName, propertyOf, propertyPattern } from '../../message/properties.ts';
+import { PropertyName, findProperty, propertyPattern } from '../../message/properties.ts';
 import { decodeRecord } from '../../message/record.ts';
 import { SysFlag } from '../../message/types.ts';
 import type { MetricFamily } from '../../metrics/families.ts';
-import { counterSeries, countTable, histogramTable } from '../../metrics/series-table.ts';
+import { counterSeries, counterTable, histogramTable } from '../../metrics/series-table.ts';
 import { RequestCode, ResponseCode } from '../../remoting/codes.ts';
 import type { MessageStore } from '../../store/types.ts';
 import type { ResponseListener } from './measured-connection.ts';
-import type { SystemNames } from './system-names.ts';
+import type { SystemNameClassifier } from './system-names.ts';
 
 const createdMs = [10, 100, 1000, 3000, 5000];
 const finishedSeconds = [5, 60, 600, 3600, 43_200, 86_400];
@@ -21,11 +21,11 @@ export class OutcomeMetrics {
   readonly #rollbacks;
   readonly #latency;
 
-  constructor(store: Pick<MessageStore, 'lookMessage'>, system: SystemNames, seriesMax: number) {
+  constructor(store: Pick<MessageStore, 'lookMessage'>, system: SystemNameClassifier, seriesMax: number) {
     this.#topics = histogramTable(createdMs, ['invocation_status', 'is_system'], seriesMax);
     this.#groups = histogramTable(createdMs, ['invocation_status'], seriesMax);
-    this.#commits = countTable(['topic'], seriesMax);
-    this.#rollbacks = countTable(['topic'], seriesMax);
+    this.#commits = counterTable(['topic'], seriesMax);
+    this.#rollbacks = counterTable(['topic'], seriesMax);
     this.#latency = histogramTable(finishedSeconds, ['topic'], seriesMax);
     const topic: ResponseListener = ({ extFields }, { code }, elapsedMs) => {
       this.#topics.at(statusOf(code), String(system.topic(extFields?.topic ?? ''))).observe(elapsedMs);
@@ -71,7 +71,7 @@ export class OutcomeMetrics {
     const record = code === ResponseCode.SUCCESS ? store.lookMessage(Number(fields.commitLogOffset)) : null;
     if (record === null) return;
     const { properties, bornTimestamp } = decodeRecord(record);
-    const topic = propertyOf(properties, realTopic) ?? '';
+    const topic = findProperty(properties, realTopic) ?? '';
     if (Number(fields.commitOrRollback) === SysFlag.TRANSACTION_COMMIT) {
       this.#commits.at(topic).value++;
       this.#latency.at(topic).observe(Math.max(0, Math.trunc((Date.now() - bornTimestamp) / 1000)));

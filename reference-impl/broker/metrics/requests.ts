@@ -13,17 +13,17 @@ const failed: ResponseInit = { code: ResponseCode.SYSTEM_ERROR };
 
 /** Measures the latency of a broker's requests, and passes each response to the listener for its code. */
 export class RequestMetrics implements RequestInstrumentation {
-  /** The request being handled. Null between requests, and while a suspended one is being completed. */
+  /** The request whose handler is running. Null between requests, and while a suspended request is being completed. */
   current: RemotingCommand | null = null;
   /** Set if the current handler found no message. */
   foundNothing = false;
   readonly #latency;
   /** Histogram cache, keyed by request code, response code, and the oneway and long-polling flags. */
-  readonly #known = new Map<number, Histogram>();
+  readonly #histogramCache = new Map<number, Histogram>();
   readonly #connections = new WeakMap<Connection, MeasuredConnection>();
   readonly #answered: ResponseListener;
 
-  /** @param listeners keyed by request code */
+  /** @param listeners the functions to call with each response, keyed by request code */
   constructor(seriesMax: number, listeners: ReadonlyMap<number, ResponseListener>) {
     this.#latency = histogramTable(boundsMs, labels, seriesMax);
     this.#answered = (request, response, elapsedMs, wasHeld) => {
@@ -41,7 +41,8 @@ export class RequestMetrics implements RequestInstrumentation {
       const refusal = guard?.(request, connection) ?? null;
       const isUnknown = handlers[request.code] === undefined;
       const code = refusal?.code ?? ResponseCode.REQUEST_CODE_NOT_SUPPORTED;
-      // Bypass `#known`: clients can send arbitrary codes, which would make it grow without bound.
+      // Count refused and unknown requests without using `#histogramCache`: clients can send arbitrary codes, which
+      // would make the cache grow without bound.
       if (refusal !== null || isUnknown) this.#latency.at(...labelsOf(request, code, false)).observe(0);
       return refusal;
     };
@@ -90,10 +91,10 @@ export class RequestMetrics implements RequestInstrumentation {
 
   #histogram(request: RemotingCommand, code: number, wasHeld: boolean): Histogram {
     const key = (request.code * 16_384 + code + 2048) * 4 + (request.flag & flagOneway) + Number(wasHeld);
-    const known = this.#known.get(key);
+    const known = this.#histogramCache.get(key);
     if (known !== undefined) return known;
     const opened = this.#latency.at(...labelsOf(request, code, wasHeld));
-    this.#known.set(key, opened);
+    this.#histogramCache.set(key, opened);
     return opened;
   }
 }

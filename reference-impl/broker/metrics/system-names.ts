@@ -2,12 +2,12 @@ import type { BrokerConfig } from '../../config/broker.ts';
 import { userTopicPredicate } from '../topics/system-topics.ts';
 
 /** Classifies topics and groups as internal, for the label `is_system`. */
-export interface SystemNames {
+export interface SystemNameClassifier {
   topic(topic: string): boolean;
   group(group: string): boolean;
 }
 
-export function systemNames(config: BrokerConfig): SystemNames {
+export function createSystemNameClassifier(config: BrokerConfig): SystemNameClassifier {
   const isOfUsers = userTopicPredicate(config, 'new');
   return {
     topic: (topic) => !isOfUsers(topic),

@@ -1,9 +1,9 @@
 import type { Histogram } from '../../metrics/histogram.ts';
 import type { MetricFamily } from '../../metrics/families.ts';
-import { type CounterValue, counterSeries, countTable, histogramTable } from '../../metrics/series-table.ts';
+import { type CounterValue, counterSeries, counterTable, histogramTable } from '../../metrics/series-table.ts';
 import { DLQ_PREFIX, RETRY_PREFIX } from '../topics/topic-name.ts';
 import { type MessageType, messageTypes } from './message-type.ts';
-import type { SystemNames } from './system-names.ts';
+import type { SystemNameClassifier } from './system-names.ts';
 
 interface In {
   readonly messages: CounterValue;
@@ -17,10 +17,11 @@ const inLabels = ['topic', 'message_type', 'is_system'];
 const outLabels = ['topic', 'consumer_group', 'is_system'];
 
 /**
- * Counters of incoming and outgoing messages. On the hot path, so an update costs only two lookups and a few additions.
+ * Counters of incoming and outgoing messages. They are updated for every message, so an update is limited to two
+ * lookups and a few additions.
  */
 export class TrafficMetrics {
-  readonly #system: SystemNames;
+  readonly #system: SystemNameClassifier;
   readonly #messagesIn;
   readonly #bytesIn;
   readonly #sizes;
@@ -31,16 +32,16 @@ export class TrafficMetrics {
   readonly #in = new Map<string, (In | undefined)[]>();
   readonly #out = new Map<string, Map<string, Out>>();
 
-  constructor(system: SystemNames, seriesMax: number) {
+  constructor(system: SystemNameClassifier, seriesMax: number) {
     this.#system = system;
-    this.#messagesIn = countTable(inLabels, seriesMax);
-    this.#bytesIn = countTable(inLabels, seriesMax);
+    this.#messagesIn = counterTable(inLabels, seriesMax);
+    this.#bytesIn = counterTable(inLabels, seriesMax);
     this.#sizes = histogramTable(sizeBounds, inLabels, seriesMax);
-    this.#messagesOut = countTable(outLabels, seriesMax);
-    this.#bytesOut = countTable(outLabels, seriesMax);
+    this.#messagesOut = counterTable(outLabels, seriesMax);
+    this.#bytesOut = counterTable(outLabels, seriesMax);
     const popLabels = [...outLabels, 'is_retry'];
-    this.#popMessages = countTable(popLabels, seriesMax);
-    this.#popBytes = countTable(popLabels, seriesMax);
+    this.#popMessages = counterTable(popLabels, seriesMax);
+    this.#popBytes = counterTable(popLabels, seriesMax);
   }
 
   in(topic: string, type: MessageType, count: number, bytes: number): void {
@@ -109,6 +110,6 @@ export class TrafficMetrics {
 }
 
 /** Whether a topic is a group's retry or dead-letter topic, which send and pull metrics exclude. */
-export function isGroupTopic(topic: string): boolean {
+export function isRetryOrDlqTopic(topic: string): boolean {
   return topic.startsWith(RETRY_PREFIX) || topic.startsWith(DLQ_PREFIX);
 }

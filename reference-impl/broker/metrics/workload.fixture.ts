@@ -1,4 +1,4 @@
-import { directDial } from '../../base/address.ts';
+import { directAddressBook } from '../../base/address.ts';
 import { javaHashCode } from '../../base/bytes.ts';
 import { silentLog } from '../../base/log.ts';
 import { encodeBatch } from '../../message/batch.ts';
@@ -19,7 +19,7 @@ const invisibleTime = '60000';
  * @param look scrapes the metrics while the client is still connected
  */
 export async function runMetricsWorkload(address: string, look: () => Promise<string>): Promise<string> {
-  const client = createRemotingClient({ release: 'new', log: silentLog, addressBook: directDial });
+  const client = createRemotingClient({ release: 'new', log: silentLog, addressBook: directAddressBook });
   const ask = (code: number, extFields: ExtFields, body: string | Uint8Array | null = null) =>
     client.invoke(address, { code, extFields, body: body === null ? null : Buffer.from(body) }, timeoutMs);
   // Set fixed-length ids, since the length of a broker-generated id depends on its address.

@@ -3,10 +3,10 @@ import { REVIVE_GROUP } from '../pop/revival.ts';
 import type { OffsetTable } from './offset-table.ts';
 
 /**
- * Moves back the consumer offsets that point into the truncated part of a queue. The queue reuses those offsets, so
- * this broker would skip messages if it were elected before it has copied the master's offsets.
+ * Moves back the consumer offsets that point into the truncated part of a queue. New messages will reuse those offsets,
+ * so this broker would skip them if it were elected before it had copied the master's offsets.
  */
-export function rewindOffsets(offsets: OffsetTable, shortened: readonly ShortenedQueue[]): void {
+export function rewindTruncatedOffsets(offsets: OffsetTable, shortened: readonly ShortenedQueue[]): void {
   const groups = offsets.groupsByTopic();
   for (const { topic, queueId, maxOffset } of shortened)
     for (const group of groups.get(topic) ?? []) {
@@ -17,12 +17,12 @@ export function rewindOffsets(offsets: OffsetTable, shortened: readonly Shortene
 }
 
 /**
- * Does the same for every queue after a power loss or a failover, which offsets can survive although their messages do
- * not.
+ * Moves back every consumer offset that points past the end of its queue. This is needed after a power loss or a
+ * failover, because offsets can survive these although their messages are lost.
  */
 export function rewindOffsetsToLog(offsets: OffsetTable, store: Pick<MessageStore, 'queues' | 'countQueues'>): void {
   store.countQueues();
-  rewindOffsets(
+  rewindTruncatedOffsets(
     offsets,
     Array.from(store.queues(), ({ topic, queueId, nextOffset }) => ({ topic, queueId, maxOffset: nextOffset })),
   );

@@ -4,9 +4,9 @@ import { queryCorrectionOffset } from '../../remoting/commands/offsets/query-cor
 import { decodeHeader, required } from '../../remoting/header.ts';
 import type { ExtFields, ResponseInit } from '../../remoting/types.ts';
 import { jsonResponse } from '../answers.ts';
-import type { Broker, Handlers } from '../broker.ts';
+import type { Broker, RequestHandlersByCode } from '../broker.ts';
 
-export function offsetToolHandlers(broker: Broker): Handlers {
+export function offsetToolHandlers(broker: Broker): RequestHandlersByCode {
   return {
     [RequestCode.QUERY_CORRECTION_OFFSET]: ({ extFields }) => correctionOffsets(broker, extFields),
     [RequestCode.CLONE_GROUP_OFFSET]: ({ extFields }) => cloneOffsets(broker, extFields),
@@ -16,8 +16,9 @@ export function offsetToolHandlers(broker: Broker): Handlers {
 const longMax = 2n ** 63n - 1n;
 
 /**
- * Returns each queue's smallest offset over all groups, or Long.MAX_VALUE if `compareGroup` is below it. `filterGroups`
- * are only excluded here, whereas Apache RocketMQ deletes their offsets.
+ * Returns each queue's smallest offset over all groups, or Long.MAX_VALUE if the offset of `compareGroup` is smaller
+ * still. The groups in `filterGroups` are merely left out of the calculation, whereas Apache RocketMQ deletes their
+ * offsets.
  */
 function correctionOffsets({ offsets, store, release }: Broker, extFields: ExtFields | null): ResponseInit {
   const header = decodeHeader(queryCorrectionOffset.request, extFields);

@@ -10,10 +10,10 @@ import { RequestCode, ResponseCode } from '../../remoting/codes.ts';
 import { decodeHeader } from '../../remoting/header.ts';
 import type { ExtFields, ResponseInit } from '../../remoting/types.ts';
 import { jsonResponse } from '../answers.ts';
-import type { Broker, Handlers } from '../broker.ts';
+import type { Broker, RequestHandlersByCode } from '../broker.ts';
 import type { LiveBrokerSettings } from '../settings.ts';
 
-export function coldDataHandlers({ release, settings }: Broker): Handlers {
+export function coldDataHandlers({ release, settings }: Broker): RequestHandlersByCode {
   if (release === 'old') return {};
   const thresholds = new Map<string, bigint>();
   const done: ResponseInit = { code: ResponseCode.SUCCESS };
@@ -35,7 +35,9 @@ export function coldDataHandlers({ release, settings }: Broker): Handlers {
   };
 }
 
-/** Only records the setting. The operating system's read-ahead is not changed. */
+/**
+ * Handles SET_COMMITLOG_READ_MODE. It only records the setting, and does not change the operating system's read-ahead.
+ */
 function setReadMode(settings: LiveBrokerSettings, extFields: ExtFields | null): ResponseInit {
   const answer = (code: ResponseCode, end: string) => ({ code, remark: `set commitlog readahead mode ${end}` });
   if (extFields === null) return answer(ResponseCode.SYSTEM_ERROR, 'param error');
@@ -48,7 +50,10 @@ function setReadMode(settings: LiveBrokerSettings, extFields: ExtFields | null):
 
 const longMax = 2n ** 63n - 1n;
 
-/** Skips lines whose value is not a Java long. Throws CONFIG_FILE_UNREADABLE. */
+/**
+ * Parses the `group=bytes` lines of a request, skipping lines whose value is not a Java long. Throws
+ * CONFIG_FILE_UNREADABLE.
+ */
 function readThresholds(body: Buffer | null): [group: string, threshold: bigint][] {
   const lines = parseProperties(body?.toString('latin1') ?? '', 'UPDATE_COLD_DATA_FLOW_CTR_CONFIG');
   return lines.flatMap(({ key, value }) => {

@@ -1,14 +1,16 @@
-// UPDATE_BROKER_CONFIG (25)  body `key=value` lines in properties syntax; empty response
-// GET_BROKER_CONFIG (26)     response ext version (DataVersion as JSON), body `key=value` lines
+// Handlers for the broker's settings:
+// - UPDATE_BROKER_CONFIG (25) has a body of `key=value` lines in properties syntax, and an empty response.
+// - GET_BROKER_CONFIG (26) responds with the ext field `version` (a DataVersion as JSON) and a body of `key=value`
+//   lines.
 import { errorText } from '../../base/errors.ts';
 import { RequestCode, ResponseCode } from '../../remoting/codes.ts';
 import { writeFastjson } from '../../base/fastjson-writer.ts';
 import type { RemotingCommand, ResponseInit } from '../../remoting/types.ts';
-import { type Broker, type Handlers, isSlave } from '../broker.ts';
-import { blackListed, parseConfigUpdate } from '../settings.ts';
-import { updateRefusal } from './update-refusal.ts';
+import { type Broker, type RequestHandlersByCode, isSlave } from '../broker.ts';
+import { hasBlacklistedKey, parseConfigUpdate } from '../settings.ts';
+import { configUpdateRefusal } from './update-refusal.ts';
 
-export function configHandlers(broker: Broker): Handlers {
+export function configHandlers(broker: Broker): RequestHandlersByCode {
   const { settings, release } = broker;
   return {
     [RequestCode.UPDATE_BROKER_CONFIG]: (request) => update(broker, request),
@@ -25,10 +27,10 @@ function update(broker: Broker, request: RemotingCommand): ResponseInit {
   if (!request.body?.length) return { code: ResponseCode.SUCCESS };
   try {
     const pairs = parseConfigUpdate(request.body);
-    if (release === 'new' && blackListed(broker.config, pairs)) {
+    if (release === 'new' && hasBlacklistedKey(broker.config, pairs)) {
       return { code: ResponseCode.NO_PERMISSION, remark: 'Can not update config in black list.' };
     }
-    const remark = updateRefusal(broker, pairs);
+    const remark = configUpdateRefusal(broker, pairs);
     if (remark !== null) return { code: ResponseCode.SYSTEM_ERROR, remark };
     const before = role.name;
     settings.update(pairs);

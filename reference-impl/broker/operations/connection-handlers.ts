@@ -6,20 +6,20 @@ import { getConsumerRunningInfo } from '../../remoting/commands/consume/get-cons
 import { getProducerConnectionList } from '../../remoting/commands/produce/get-producer-connection-list.ts';
 import { decodeHeader, required } from '../../remoting/header.ts';
 import type { ExtFields, RemotingCommand, ResponseInit } from '../../remoting/types.ts';
-import type { Broker, Handlers } from '../broker.ts';
+import type { Broker, RequestHandlersByCode } from '../broker.ts';
 import type { ClientChannel } from '../clients/channel.ts';
 import { subscriptionFields } from '../clients/subscription.ts';
 import { jsonResponse } from '../answers.ts';
 import { withStoredMessage } from './consume-directly.ts';
-import { consumerStatus } from './consumer-status.ts';
+import { collectConsumerStatus } from './consumer-status.ts';
 
 const forwardTimeoutMs = 10_000;
 
-export function connectionHandlers(broker: Broker): Handlers {
-  const shared: Handlers = {
+export function connectionHandlers(broker: Broker): RequestHandlersByCode {
+  const shared: RequestHandlersByCode = {
     [RequestCode.GET_CONSUMER_CONNECTION_LIST]: ({ extFields }) => consumers(broker, extFields),
     [RequestCode.GET_PRODUCER_CONNECTION_LIST]: ({ extFields }) => producers(broker, extFields),
-    [RequestCode.INVOKE_BROKER_TO_GET_CONSUMER_STATUS]: ({ extFields }) => consumerStatus(broker, extFields),
+    [RequestCode.INVOKE_BROKER_TO_GET_CONSUMER_STATUS]: ({ extFields }) => collectConsumerStatus(broker, extFields),
     [RequestCode.GET_CONSUMER_RUNNING_INFO]: (request) => forward(broker, request),
     [RequestCode.CONSUME_MESSAGE_DIRECTLY]: (request) => forward(broker, withStoredMessage(broker, request)),
     [RequestCode.GET_ALL_PRODUCER_INFO]: () => {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { directDial } from '../../base/address.ts';
+import { directAddressBook } from '../../base/address.ts';
 import { silentLog } from '../../base/log.ts';
 import { decodeRecord } from '../../message/record.ts';
 import { createRemotingClient } from '../../remoting/client.ts';
@@ -11,7 +11,7 @@ for (const release of ['old', 'new'] as const) {
   test(`${release}: CONSUME_MESSAGE_DIRECTLY forwards a stored message to the named consumer`, async () => {
     await using lab = await startTestBroker(release);
     const { extFields: sent } = await lab.send('T', '', { body: 'again' });
-    const consumer = createRemotingClient({ release, log: silentLog, addressBook: directDial });
+    const consumer = createRemotingClient({ release, log: silentLog, addressBook: directAddressBook });
     consumer.handle(RequestCode.CONSUME_MESSAGE_DIRECTLY, ({ extFields, body }) => {
       const answer = `${extFields!.brokerName}: ${decodeRecord(Buffer.from(body!)).body.toString()}`;
       return { code: 0, body: Buffer.from(answer) };

@@ -1,6 +1,6 @@
-// ConsumeStats (208, 317):
-// {"consumeTps":double,"offsetTable":{<queue>:{"brokerOffset","consumerOffset","lastTimestamp", "pullOffset" (new)}}};
-// the keys are MessageQueue objects.
+// The ConsumeStats body of the responses to requests 208 and 317:
+// {"consumeTps":double,"offsetTable":{<queue>:{"brokerOffset","consumerOffset","lastTimestamp","pullOffset"}}}
+// The keys of `offsetTable` are MessageQueue objects. Only the new release has `pullOffset`.
 import { JavaDouble } from '../../base/fastjson-writer.ts';
 import type { Broker } from '../broker.ts';
 import type { MessageQueue } from '../clients/queue-locks.ts';
@@ -10,7 +10,7 @@ export interface OffsetWrapper {
   readonly consumerOffset: number;
   /** The store time of the last consumed message in ms, or 0 if there is none. */
   readonly lastTimestamp: number;
-  /** Release 5 only. */
+  /** The offset that the group will pull next. Only release 5 reports it. */
   readonly pullOffset?: number;
 }
 
@@ -23,7 +23,12 @@ export interface ConsumeStats {
  * Computes a group's progress in `topics`, which must exist.
  * @param ofBroker true for GET_BROKER_CONSUME_STATS, which covers the write queues and reports no pull offsets
  */
-export function consumeStats(broker: Broker, group: string, topics: readonly string[], ofBroker = false): ConsumeStats {
+export function computeConsumeStats(
+  broker: Broker,
+  group: string,
+  topics: readonly string[],
+  ofBroker = false,
+): ConsumeStats {
   const offsetTable = new Map<MessageQueue, OffsetWrapper>();
   let tps = 0;
   for (const topic of topics) {
@@ -31,7 +36,10 @@ export function consumeStats(broker: Broker, group: string, topics: readonly str
     for (let queueId = 0; queueId < (ofBroker ? writeQueueNums : readQueueNums); queueId++) {
       const offsets = offsetsOf(broker, group, topic, queueId);
       const isPullKnown = !ofBroker || offsets.pullOffset === undefined;
-      offsetTable.set(messageQueue(broker, topic, queueId), isPullKnown ? offsets : { ...offsets, pullOffset: 0 });
+      offsetTable.set(
+        brokerMessageQueue(broker, topic, queueId),
+        isPullKnown ? offsets : { ...offsets, pullOffset: 0 },
+      );
     }
     tps += broker.stats.consumeTps(topic, group);
   }
@@ -39,7 +47,7 @@ export function consumeStats(broker: Broker, group: string, topics: readonly str
 }
 
 /** Builds a MessageQueue with its fields in the order of the Java class. */
-export function messageQueue({ config }: Broker, topic: string, queueId: number): MessageQueue {
+export function brokerMessageQueue({ config }: Broker, topic: string, queueId: number): MessageQueue {
   return { brokerName: config.brokerName, queueId, topic };
 }
 
@@ -49,7 +57,8 @@ function offsetsOf(
   topic: string,
   queueId: number,
 ): OffsetWrapper {
-  // For a static topic, -1 lets mqadmin find the physical queue in which the group has an offset.
+  // Choose the offset to report if the group has none. For a static topic it is -1, which lets mqadmin find the
+  // physical queue in which the group does have an offset.
   const none = mappings.get(topic) === undefined ? 0 : -1;
   const consumerOffset = Math.max(none, offsets.query(group, topic, queueId));
   const shared = {

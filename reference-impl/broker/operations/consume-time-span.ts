@@ -3,14 +3,14 @@
 //   Each timestamp is repeated as text in a …Str field, and is -1 if there is no such message.
 import { required } from '../../remoting/header.ts';
 import type { ExtFields, ResponseInit } from '../../remoting/types.ts';
-import { jsonResponse, topicNotExist } from '../answers.ts';
+import { jsonResponse, topicNotExistResponse } from '../answers.ts';
 import type { Broker } from '../broker.ts';
-import { messageQueue } from './consume-stats.ts';
+import { brokerMessageQueue } from './consume-stats.ts';
 
-export function consumeTimeSpan(broker: Broker, extFields: ExtFields | null): ResponseInit {
+export function queryConsumeTimeSpan(broker: Broker, extFields: ExtFields | null): ResponseInit {
   const name = required(extFields?.topic ?? null, 'topic');
   const topic = broker.topics.get(name);
-  if (topic === undefined) return topicNotExist(name);
+  if (topic === undefined) return topicNotExistResponse(name);
   const group = extFields?.group ?? '';
   const spans = Array.from({ length: topic.writeQueueNums }, (_, queueId) => spanOf(broker, group, name, queueId));
   return jsonResponse({ consumeTimeSpanSet: spans });
@@ -30,13 +30,13 @@ function spanOf(broker: Broker, group: string, topic: string, queueId: number): 
     delayTime: consumed < maxOffset ? clock.nowMs() - timeAt(consumed) : 0,
     maxTimeStamp,
     maxTimeStampStr: timeText(maxTimeStamp),
-    messageQueue: messageQueue(broker, topic, queueId),
+    messageQueue: brokerMessageQueue(broker, topic, queueId),
     minTimeStamp,
     minTimeStampStr: timeText(minTimeStamp),
   };
 }
 
-/** `2026-12-21#08:12:11:537`, in local time. */
+/** Formats a time like `2026-12-21#08:12:11:537`, in local time. */
 function timeText(timeMs: number): string {
   const date = new Date(timeMs);
   const text = (value: number, length = 2) => String(value).padStart(length, '0');

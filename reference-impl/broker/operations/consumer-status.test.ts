@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { directDial } from '../../base/address.ts';
+import { directAddressBook } from '../../base/address.ts';
 import { silentLog } from '../../base/log.ts';
 import { createRemotingClient } from '../../remoting/client.ts';
 import type { ExtFields } from '../../remoting/types.ts';
@@ -16,7 +16,7 @@ test("consumer status collects each consumer's offsets, and omits one that refus
     ['c2', { code: 1, body: null }],
   ] as const;
   const consumers = told.map(([clientID, answer]) => {
-    const consumer = createRemotingClient({ release: 'new', log: silentLog, addressBook: directDial });
+    const consumer = createRemotingClient({ release: 'new', log: silentLog, addressBook: directAddressBook });
     consumer.handle(RequestCode.GET_CONSUMER_STATUS_FROM_CLIENT, ({ extFields }) =>
       extFields?.topic === 'T' ? answer : { code: 1 },
     );

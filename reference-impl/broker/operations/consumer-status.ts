@@ -15,7 +15,7 @@ import type { ClientChannel } from '../clients/channel.ts';
 const clientTimeoutMs = 5000;
 
 /** Collects the queue offsets from a group's consumers, omitting any that do not respond. */
-export async function consumerStatus(broker: Broker, extFields: ExtFields | null): Promise<ResponseInit> {
+export async function collectConsumerStatus(broker: Broker, extFields: ExtFields | null): Promise<ResponseInit> {
   const group = required(extFields?.group ?? null, 'group');
   const members = [...(broker.clients.consumers.get(group)?.channels.values() ?? [])];
   if (members.length === 0) {
@@ -24,8 +24,8 @@ export async function consumerStatus(broker: Broker, extFields: ExtFields | null
   const clientId = extFields?.clientAddr?.trim() ?? '';
   const asked = members.filter((member) => clientId === '' || member.clientId === clientId);
   const request = { group, ...(extFields?.topic === undefined ? {} : { topic: extFields.topic }) };
-  const told = await Promise.all(asked.map((member) => askOne(broker, member, request)));
-  const consumerTable = Object.fromEntries(told.filter((entry) => entry !== null));
+  const statuses = await Promise.all(asked.map((member) => askOne(broker, member, request)));
+  const consumerTable = Object.fromEntries(statuses.filter((entry) => entry !== null));
   return { ...jsonResponse({ consumerTable, messageQueueTable: {} }), remark: unsetRemark };
 }
 

@@ -12,7 +12,10 @@ import { jsonResponse, unsetRemark } from '../answers.ts';
 import type { Broker } from '../broker.ts';
 import { subscriptionFields } from '../clients/subscription.ts';
 
-/** Limits per response: entries, and message bytes read, since each entry is derived from its message. */
+/**
+ * The most entries that one response lists, and the most message bytes that are read for it. Messages must be read
+ * because each entry is derived from its message.
+ */
 const queueUnitsMax = 1024;
 const messageBytesMax = 64 * 1024 * 1024;
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
 import { freePort } from '../../base/free-port.fixture.ts';
-import { directDial } from '../../base/address.ts';
+import { directAddressBook } from '../../base/address.ts';
 import { type Clock, systemClock } from '../../base/clock.ts';
 import { systemDisk } from '../../base/disk.ts';
 import { ManualClock } from '../../base/manual-clock.fixture.ts';
@@ -122,7 +122,14 @@ test('a DLedger broker also deletes expired messages, but an hour later', async 
 /** Creates a broker without starting it. */
 async function openBroker(t: TestContext, clock: Clock, overrides: Partial<BrokerConfig>): Promise<Broker> {
   const config = brokerConfig('new', { ...(await testBrokerSettings(temporaryFolder(t))), ...sizes, ...overrides });
-  const parts = { config, clock, release: 'new', log: silentLog, addressBook: directDial, defect: null } as const;
+  const parts = {
+    config,
+    clock,
+    release: 'new',
+    log: silentLog,
+    addressBook: directAddressBook,
+    defect: null,
+  } as const;
   const broker = await createBroker(parts);
   t.after(() => broker.store.close());
   return broker;

@@ -4,18 +4,19 @@ import { dirname } from 'node:path';
 import { versionName, versionOrdinal } from '../../base/release.ts';
 import { RequestCode } from '../../remoting/codes.ts';
 import { JavaDouble, writeFastjson } from '../../base/fastjson-writer.ts';
-import type { Broker, Handlers } from '../broker.ts';
-import type { Acknowledgements } from '../send/acknowledgements.ts';
+import type { Broker, RequestHandlersByCode } from '../broker.ts';
+import type { SendAcknowledger } from '../send/acknowledgements.ts';
 import type { MessageTotals } from '../stats/rates.ts';
 import { jsonResponse } from '../answers.ts';
 
-export function runtimeInfoHandlers(broker: Broker, acknowledgements: Acknowledgements): Handlers {
+export function runtimeInfoHandlers(broker: Broker, acknowledgements: SendAcknowledger): RequestHandlersByCode {
   return {
-    [RequestCode.GET_BROKER_RUNTIME_INFO]: () => jsonResponse({ table: runtimeInfo(broker, acknowledgements) }),
+    [RequestCode.GET_BROKER_RUNTIME_INFO]: () =>
+      jsonResponse({ table: brokerRuntimeInfoTable(broker, acknowledgements) }),
   };
 }
 
-export function runtimeInfo(broker: Broker, acknowledgements: Acknowledgements): Record<string, string> {
+export function brokerRuntimeInfoTable(broker: Broker, acknowledgements: SendAcknowledger): Record<string, string> {
   const values = {
     ...identity(broker),
     ...traffic(broker),
@@ -38,7 +39,8 @@ function identity({ release, bootTimestamp, config, clock }: Broker) {
 
 function traffic({ stats, release }: Broker) {
   const { rates, putDays, getDays, putLatencies, getLatencies } = stats;
-  // Always write both spaces, even with missing values, because tools split on them.
+  // Formats the rates over 10 seconds, 1 minute and 10 minutes. Both separating spaces are written even if values are
+  // missing, because tools split the text on them.
   const tps = (amount: (totals: MessageTotals) => number, missing = '') => {
     const [seconds = missing, minute = missing, tenMinutes = missing] = rates.of(amount).map(javaDouble);
     return `${seconds} ${minute} ${tenMinutes}`;
@@ -79,7 +81,8 @@ function storage({ store, config, schedule, release }: Broker) {
     commitLogMaxOffset: store.maxPhyOffset,
     dispatchBehindBytes: Math.max(0, store.maxPhyOffset - store.confirmOffset),
     dispatchMaxBuffer: 0,
-    // Release 4.9 reads past the first message, and reports -1 if the log is too short for that.
+    // To find this timestamp, release 4.9 reads beyond the first message, and it reports -1 if the log is too short for
+    // that read.
     earliestMessageTimeStamp:
       release === 'old' && logBytes < 2 * config.maxMessageSize ? -1 : store.earliestStoreTimestamp(),
     // Appends are single-threaded, so there is no lock to wait for.
@@ -94,12 +97,12 @@ function storage({ store, config, schedule, release }: Broker) {
   };
 }
 
-function queues({ config, clock }: Broker, acknowledgements: Acknowledgements) {
+function queues({ config, clock }: Broker, acknowledgements: SendAcknowledger) {
   return {
     sendThreadPoolQueueSize: acknowledgements.size,
     sendThreadPoolQueueCapacity: config.sendThreadPoolQueueCapacity,
     sendThreadPoolQueueHeadWaitTimeMills: acknowledgements.oldestWaitMs(clock.nowMs()),
-    // Suspended pulls wait for messages, not in a request queue.
+    // The pull request queue is always empty: suspended pulls wait for messages, not in that queue.
     pullThreadPoolQueueSize: 0,
     pullThreadPoolQueueCapacity: config.pullThreadPoolQueueCapacity,
     pullThreadPoolQueueHeadWaitTimeMills: 0,

@@ -6,21 +6,21 @@ import { queryTopicConsumeByWho } from '../../remoting/commands/offsets/query-to
 import { queryTopicsByConsumer } from '../../remoting/commands/offsets/query-topics-by-consumer.ts';
 import { viewBrokerStatsData } from '../../remoting/commands/admin/view-broker-stats-data.ts';
 import { JavaDouble } from '../../base/fastjson-writer.ts';
-import { decodeHeader, javaText, required } from '../../remoting/header.ts';
+import { decodeHeader, textOrNullLiteral, required } from '../../remoting/header.ts';
 import type { ExtFields, ResponseInit } from '../../remoting/types.ts';
-import type { Broker, Handlers } from '../broker.ts';
+import type { Broker, RequestHandlersByCode } from '../broker.ts';
 import type { StatsWindow } from '../stats/stats-item.ts';
-import { jsonResponse, topicNotExist } from '../answers.ts';
-import { consumeStats, messageQueue } from './consume-stats.ts';
-import { consumeTimeSpan } from './consume-time-span.ts';
+import { jsonResponse, topicNotExistResponse } from '../answers.ts';
+import { computeConsumeStats, brokerMessageQueue } from './consume-stats.ts';
+import { queryConsumeTimeSpan } from './consume-time-span.ts';
 
-export function statisticsHandlers(broker: Broker): Handlers {
-  const shared: Handlers = {
+export function statisticsHandlers(broker: Broker): RequestHandlersByCode {
+  const shared: RequestHandlersByCode = {
     [RequestCode.GET_TOPIC_STATS_INFO]: ({ extFields }) => topicStats(broker, extFields),
     [RequestCode.GET_CONSUME_STATS]: ({ extFields }) => groupStats(broker, extFields),
     [RequestCode.GET_BROKER_CONSUME_STATS]: ({ extFields }) => brokerStats(broker, extFields),
     [RequestCode.QUERY_TOPIC_CONSUME_BY_WHO]: ({ extFields }) => consumersOf(broker, extFields),
-    [RequestCode.QUERY_CONSUME_TIME_SPAN]: ({ extFields }) => consumeTimeSpan(broker, extFields),
+    [RequestCode.QUERY_CONSUME_TIME_SPAN]: ({ extFields }) => queryConsumeTimeSpan(broker, extFields),
     [RequestCode.VIEW_BROKER_STATS_DATA]: ({ extFields }) => statsData(broker, extFields),
   };
   if (broker.release === 'old') return shared;
@@ -31,14 +31,14 @@ function topicStats(broker: Broker, extFields: ExtFields | null): ResponseInit {
   const { store, topics, stats, release } = broker;
   const name = required(decodeHeader(getTopicStatsInfo.request, extFields).topic, 'topic');
   const topic = topics.get(name);
-  if (topic === undefined) return topicNotExist(name);
+  if (topic === undefined) return topicNotExistResponse(name);
   const offsetTable = new Map<object, object>();
   const count = release === 'old' ? topic.writeQueueNums : Math.max(topic.readQueueNums, topic.writeQueueNums);
   for (let queueId = 0; queueId < count; queueId++) {
     const maxOffset = Math.max(0, store.maxOffsetInQueue(name, queueId));
     const minOffset = Math.max(0, store.minOffsetInQueue(name, queueId));
     const lastUpdateTimestamp = maxOffset > 0 ? Math.max(0, store.storeTimestampAt(name, queueId, maxOffset - 1)) : 0;
-    offsetTable.set(messageQueue(broker, name, queueId), { lastUpdateTimestamp, maxOffset, minOffset });
+    offsetTable.set(brokerMessageQueue(broker, name, queueId), { lastUpdateTimestamp, maxOffset, minOffset });
   }
   if (release === 'old') return jsonResponse({ offsetTable });
   const topicPutTps = new JavaDouble(stats.item('TOPIC_PUT_NUMS', name)?.snapshot('statsMinute').tps ?? 0);
@@ -52,9 +52,9 @@ function groupStats(broker: Broker, extFields: ExtFields | null): ResponseInit {
   const listed = release === 'new' && header.topicList ? header.topicList.split(';') : [];
   const asked = header.topic ? [header.topic] : offsets.topicsOf(group);
   // Omit the topics that an online group does not subscribe to, unless `topicList` names them.
-  const told = listed.length > 0 ? listed : asked.filter((topic) => !broker.clients.isUnsubscribed(group, topic));
-  const known = told.filter((topic) => topics.get(topic) !== undefined);
-  return jsonResponse(consumeStats(broker, group, known));
+  const reported = listed.length > 0 ? listed : asked.filter((topic) => !broker.clients.isUnsubscribed(group, topic));
+  const known = reported.filter((topic) => topics.get(topic) !== undefined);
+  return jsonResponse(computeConsumeStats(broker, group, known));
 }
 
 function brokerStats(broker: Broker, extFields: ExtFields | null): ResponseInit {
@@ -68,7 +68,7 @@ function brokerStats(broker: Broker, extFields: ExtFields | null): ResponseInit 
       ({ order, topicName }) =>
         (header.isOrder !== true || order) && !broker.clients.isUnsubscribed(groupName, topicName),
     );
-    const list = wanted.map((topic) => consumeStats(broker, groupName, [topic.topicName], true));
+    const list = wanted.map((topic) => computeConsumeStats(broker, groupName, [topic.topicName], true));
     for (const { offsetTable } of list) {
       for (const { brokerOffset, consumerOffset, pullOffset = consumerOffset } of offsetTable.values()) {
         totalDiff += brokerOffset - consumerOffset;
@@ -87,8 +87,8 @@ function topicsOf({ config, offsets }: Broker, extFields: ExtFields | null): Res
 }
 
 /**
- * Lists the groups that subscribe to a topic or have offsets in it. 5.3.3 has a bug, not reproduced here, that lists
- * the topic's name in place of the online groups.
+ * Lists the groups that subscribe to a topic or have offsets in it. Apache RocketMQ 5.3.3 has a bug that makes it list
+ * the topic's name in place of the online groups; this broker does not copy the bug.
  */
 function consumersOf(broker: Broker, extFields: ExtFields | null): ResponseInit {
   const topic = required(decodeHeader(queryTopicConsumeByWho.request, extFields).topic, 'topic');
@@ -99,8 +99,8 @@ function consumersOf(broker: Broker, extFields: ExtFields | null): ResponseInit 
 
 function statsData(broker: Broker, extFields: ExtFields | null): ResponseInit {
   const header = decodeHeader(viewBrokerStatsData.request, extFields);
-  const name = javaText(header.statsName);
-  const key = javaText(header.statsKey);
+  const name = textOrNullLiteral(header.statsName);
+  const key = textOrNullLiteral(header.statsKey);
   const item = broker.stats.item(name, key);
   if (item === undefined) {
     return { code: ResponseCode.SYSTEM_ERROR, remark: `The stats <${name}> <${key}> not exist` };

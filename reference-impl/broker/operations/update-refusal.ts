@@ -5,10 +5,10 @@ import type { PropertyLine } from '../../config/properties.ts';
 import type { Broker } from '../broker.ts';
 
 /**
- * Returns why a config update is refused, with a sentence for each key that needs a restart or is unsupported, or null
- * if all keys take effect. Apache RocketMQ instead accepts and shows such values, but ignores them.
+ * Returns why a configuration update is refused, with a sentence for each key that needs a restart or is unsupported.
+ * Returns null if all keys can take effect. Apache RocketMQ instead accepts and displays such values, but ignores them.
  */
-export function updateRefusal({ release, config, timer }: Broker, pairs: readonly PropertyLine[]): string | null {
+export function configUpdateRefusal({ release, config, timer }: Broker, pairs: readonly PropertyLine[]): string | null {
   const { values } = applyProperties(brokerFileKeys, release, pairs);
   const reasons = Object.entries(values).flatMap(([key, value]) => {
     if (value === config[key as keyof BrokerConfig]) return [];
@@ -23,7 +23,10 @@ export function updateRefusal({ release, config, timer }: Broker, pairs: readonl
   return reasons.length === 0 ? null : `Nothing was changed. ${reasons.join(' ')}`;
 }
 
-/** Only a fixed-role broker with id 0 may change `brokerRole` at runtime. */
+/**
+ * Returns why `brokerRole` may not be changed at runtime, or null if it may. Only a broker with a fixed role and id 0
+ * may change it.
+ */
 function roleRefusal({ enableControllerMode, enableDLegerCommitLog, brokerId }: BrokerConfig): string | null {
   if (enableControllerMode) return 'brokerRole has no effect in controller mode: the controllers choose the master.';
   if (enableDLegerCommitLog) return 'brokerRole has no effect in DLedger mode: the members elect the master.';

@@ -2,36 +2,41 @@
 // offset,
 //   "q":queue,"rq":reviveQid,"pt":ms,"it":ms,"b":Base64 of a bit set: bit n, lowest first, is offset so + n}]}
 import { SwitchlabError } from '../../base/errors.ts';
-import { type Fields, fieldsOf, numberField, parseFields, textField } from '../../remoting/bodies/fields.ts';
+import { type BodyFields, fieldsOf, numberField, parseFields, textField } from '../../remoting/bodies/fields.ts';
 import { ResponseCode } from '../../remoting/codes.ts';
 import { ackMessage } from '../../remoting/commands/consume/ack-message.ts';
 import { decodeHeader, required } from '../../remoting/header.ts';
 import type { Connection, RemotingCommand, ResponseInit } from '../../remoting/types.ts';
-import { storeRefusal } from '../send/refusals.ts';
+import { roleWriteRefusal } from '../send/refusals.ts';
 import type { StoreOutcome } from '../send/storing.ts';
-import type { Acknowledgement } from './check-point.ts';
-import { afterAck, nextOffset } from './order-info.ts';
-import { checkPopped } from './pop-checks.ts';
-import type { PopParts } from './pop-parts.ts';
+import type { PopAcknowledgement } from './check-point.ts';
+import { orderInfoAfterAck, orderlyCommitOffset } from './order-info.ts';
+import { checkPoppedMessage } from './pop-checks.ts';
+import type { PopComponents } from './pop-parts.ts';
 import { orderlyReviveQid, readReceiptHandle, type ReceiptHandle } from './receipt-handle.ts';
 import { originalTopic, topicForRetryKind } from './retry-topic.ts';
 
 const success: ResponseInit = { code: ResponseCode.SUCCESS };
-/** The response if an acknowledgement is not replicated in time, so that the message may be redelivered. */
-export const ackNotReplicated: ResponseInit = {
+/**
+ * The response that is sent if an acknowledgement is not replicated in time. The message may then be delivered again.
+ */
+export const ackNotReplicatedResponse: ResponseInit = {
   code: ResponseCode.FLUSH_SLAVE_TIMEOUT,
   remark: 'the acknowledgement is not replicated: the message may come again',
 };
 
 /** Handles ACK_MESSAGE (200051) and BATCH_ACK_MESSAGE (200151), which acknowledge popped messages. */
-export class AckPath {
-  readonly #parts: PopParts;
+export class PopAckHandler {
+  readonly #parts: PopComponents;
 
-  constructor(parts: PopParts) {
+  constructor(parts: PopComponents) {
     this.#parts = parts;
   }
 
-  /** Also succeeds for a duplicate or late acknowledgement, since the client could do nothing about an error. */
+  /**
+   * Handles ACK_MESSAGE. A duplicate or late acknowledgement also succeeds, because the client could do nothing about
+   * an error.
+   */
   acknowledge(request: RemotingCommand, connection: Connection): ResponseInit | undefined {
     const { broker } = this.#parts;
     const header = decodeHeader(ackMessage.request, request.extFields);
@@ -41,7 +46,7 @@ export class AckPath {
       queueId: required(header.queueId, 'queueId'),
       offset: required(header.offset, 'offset'),
     };
-    const refusal = checkPopped(broker, place, connection.remoteAddress, 1) ?? storeRefusal(broker);
+    const refusal = checkPoppedMessage(broker, place, connection.remoteAddress, 1) ?? roleWriteRefusal(broker);
     if (refusal !== null) return refusal;
     const handle = readReceiptHandle(header.extraInfo ?? '');
     const { consumerGroup: group, topic, queueId, offset } = place;
@@ -55,7 +60,7 @@ export class AckPath {
   acknowledgeBatches(request: RemotingCommand, connection: Connection): ResponseInit | undefined {
     const { brokerName, acks } = parseFields(request.body, 'BatchAckMessageRequestBody');
     if (!Array.isArray(acks) || acks.length === 0) return { code: ResponseCode.NO_MESSAGE };
-    const refusal = storeRefusal(this.#parts.broker);
+    const refusal = roleWriteRefusal(this.#parts.broker);
     if (refusal !== null) return refusal;
     const { config } = this.#parts.broker;
     const batches = acks.map((ack) => readBatch(ack, typeof brokerName === 'string' ? brokerName : config.brokerName));
@@ -75,7 +80,7 @@ export class AckPath {
   }
 
   /** Stores an acknowledgement. Returns null if the handle is out of range, so that no checkpoint can match. */
-  put(acknowledgement: Acknowledgement, handle: ReceiptHandle, together: boolean): StoreOutcome | null {
+  put(acknowledgement: PopAcknowledgement, handle: ReceiptHandle, together: boolean): StoreOutcome | null {
     const { log, broker, clock, inHand, held } = this.#parts;
     const { reviveQueueNum, timerMaxDelaySec } = broker.config;
     const { reviveQid, popTime, invisibleTime } = handle;
@@ -97,11 +102,13 @@ export class AckPath {
       endOffset = Math.max(endOffset, stored.result.endOffset);
     }
     if (endOffset === 0) return success;
-    this.#parts.confirmed.wait(endOffset, success, ackNotReplicated, (answer) => connection.reply(request, answer));
+    this.#parts.confirmed.wait(endOffset, success, ackNotReplicatedResponse, (answer) =>
+      connection.reply(request, answer),
+    );
     return undefined;
   }
 
-  #existing({ topic, queueId, offsets }: Acknowledgement): number[] {
+  #existing({ topic, queueId, offsets }: PopAcknowledgement): number[] {
     const { store } = this.#parts.broker;
     const min = store.minOffsetInQueue(topic, queueId);
     const max = store.maxOffsetInQueue(topic, queueId);
@@ -109,7 +116,7 @@ export class AckPath {
   }
 
   /** Advances the consumer offset to the first unacknowledged message. Ignores a handle from an earlier POP. */
-  #acknowledgeOrderly(acknowledgement: Acknowledgement, { remoteAddress }: Connection): ResponseInit {
+  #acknowledgeOrderly(acknowledgement: PopAcknowledgement, { remoteAddress }: Connection): ResponseInit {
     const { orders, broker, held } = this.#parts;
     const { offsets } = broker;
     const { group, topic, queueId, popTime } = acknowledgement;
@@ -117,13 +124,13 @@ export class AckPath {
       const committed = offsets.query(group, topic, queueId);
       const info = orders.get(group, topic, queueId);
       if (offset < committed || (info !== undefined && info.popTime !== popTime)) continue;
-      const after = info === undefined ? undefined : afterAck(info, offset);
+      const after = info === undefined ? undefined : orderInfoAfterAck(info, offset);
       if (after === null) {
         const place = `key:${topic}@${group}@${queueId}, old:${committed}, commit:${offset}, next:-1`;
         return { code: ResponseCode.MESSAGE_ILLEGAL, remark: `offset is illegal, ${place}, /${remoteAddress}` };
       }
       if (after !== undefined) orders.set(group, topic, queueId, after);
-      const next = after === undefined ? offset + 1 : nextOffset(after);
+      const next = after === undefined ? offset + 1 : orderlyCommitOffset(after);
       if (!offsets.hasReset(group, topic, queueId)) offsets.commit(group, topic, queueId, next);
     }
     held.wake(group, topic);
@@ -131,9 +138,9 @@ export class AckPath {
   }
 }
 
-/** Throws BODY_MALFORMED. */
-function readBatch(value: unknown, brokerName: string): { batch: Acknowledgement; handle: ReceiptHandle } {
-  const fields: Fields = fieldsOf(value, 'BatchAck');
+/** Parses one entry of a BATCH_ACK_MESSAGE body. Throws BODY_MALFORMED. */
+function readBatch(value: unknown, brokerName: string): { batch: PopAcknowledgement; handle: ReceiptHandle } {
+  const fields: BodyFields = fieldsOf(value, 'BatchAck');
   const group = textField(fields, 'c') ?? '';
   const kind = textField(fields, 'r') ?? '';
   const topic = topicForRetryKind(textField(fields, 't') ?? '', group, kind);

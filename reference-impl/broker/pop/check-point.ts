@@ -6,25 +6,25 @@
 // An acknowledgement belongs to the checkpoint with the same t, c, q, so, pt and bn. Checkpoints of 5.0.0 have no "d",
 // and their offsets are so, so + 1, …
 import { SwitchlabError } from '../../base/errors.ts';
-import { type Fields, numberField, parseFields, textField } from '../../remoting/bodies/fields.ts';
+import { type BodyFields, numberField, parseFields, textField } from '../../remoting/bodies/fields.ts';
 import { writeFastjson } from '../../base/fastjson-writer.ts';
 
 export const CheckPointTag = { CHECK_POINT: 'ck', ACK: 'ack', BATCH_ACK: 'bAck' } as const;
 
 /** Identifies a popped batch in its checkpoint and its acknowledgements. */
-export interface BatchKey {
+export interface PopBatchKey {
   /** The topic that stores the messages: the original topic or a retry topic. */
   readonly topic: string;
   readonly group: string;
   readonly queueId: number;
   readonly startOffset: number;
-  /** ms since the epoch. */
+  /** When the batch was popped, in ms since the epoch. */
   readonly popTime: number;
   readonly brokerName: string;
 }
 
 /** The record of a popped batch, from which unacknowledged messages are redelivered. */
-export interface CheckPoint extends BatchKey {
+export interface CheckPoint extends PopBatchKey {
   readonly invisibleTime: number;
   /** The queue offsets of the batch's messages. */
   readonly offsets: readonly number[];
@@ -32,11 +32,11 @@ export interface CheckPoint extends BatchKey {
   readonly acknowledged: readonly number[];
 }
 
-export interface Acknowledgement extends BatchKey {
+export interface PopAcknowledgement extends PopBatchKey {
   readonly offsets: readonly number[];
 }
 
-export function batchId({ topic, group, queueId, startOffset, popTime, brokerName }: BatchKey): string {
+export function batchId({ topic, group, queueId, startOffset, popTime, brokerName }: PopBatchKey): string {
   return [topic, queueId, startOffset, group, popTime, brokerName].join('@');
 }
 
@@ -59,7 +59,7 @@ export function checkPointBody(checkPoint: CheckPoint): string {
 }
 
 /** Serializes an `ack` body, or a `bAck` body if `together` is set. */
-export function acknowledgementBody(acknowledgement: Acknowledgement, together: boolean): string {
+export function acknowledgementBody(acknowledgement: PopAcknowledgement, together: boolean): string {
   const { topic, group, queueId, startOffset, popTime, brokerName, offsets } = acknowledgement;
   const batch = { bn: brokerName, c: group, pt: popTime, q: queueId, so: startOffset, t: topic };
   return writeFastjson(together ? { ao: -1, aol: offsets, ...batch } : { ao: offsets[0], ...batch });
@@ -67,11 +67,11 @@ export function acknowledgementBody(acknowledgement: Acknowledgement, together: 
 
 /**
  * Parses a checkpoint. Returns null if it is malformed, so that it cannot block other redeliveries.
- * @param ownName the broker name for records that lack one
+ * @param defaultBrokerName the broker name to use if the record has none
  */
-export function readCheckPoint(body: Uint8Array, ownName: string): CheckPoint | null {
+export function readCheckPoint(body: Uint8Array, defaultBrokerName: string): CheckPoint | null {
   return readable(body, (fields) => {
-    const key = readKey(fields, ownName);
+    const key = readKey(fields, defaultBrokerName);
     if (key === null) return null;
     const { startOffset } = key;
     const distances = numbers(fields.d);
@@ -87,16 +87,16 @@ export function readCheckPoint(body: Uint8Array, ownName: string): CheckPoint | 
 }
 
 /** Parses an acknowledgement. Returns null if it is malformed. */
-export function readAcknowledgement(body: Uint8Array, ownName: string): Acknowledgement | null {
+export function readAcknowledgement(body: Uint8Array, defaultBrokerName: string): PopAcknowledgement | null {
   return readable(body, (fields) => {
-    const key = readKey(fields, ownName);
+    const key = readKey(fields, defaultBrokerName);
     if (key === null) return null;
     const list = numbers(fields.aol ?? fields.ackOffsetList);
     return { ...key, offsets: list.length > 0 ? list : [numberOf(fields, 'ao', 'ackOffset')] };
   });
 }
 
-function readable<T>(body: Uint8Array, read: (fields: Fields) => T | null): T | null {
+function readable<T>(body: Uint8Array, read: (fields: BodyFields) => T | null): T | null {
   try {
     return read(parseFields(body, 'record of POP'));
   } catch (thrown) {
@@ -105,7 +105,7 @@ function readable<T>(body: Uint8Array, read: (fields: Fields) => T | null): T | 
   }
 }
 
-function readKey(fields: Fields, ownName: string): BatchKey | null {
+function readKey(fields: BodyFields, defaultBrokerName: string): PopBatchKey | null {
   const topic = textField(fields, 't') ?? textField(fields, 'topic');
   const group = textField(fields, 'c') ?? textField(fields, 'consumerGroup');
   if (topic === null || group === null) return null;
@@ -115,12 +115,12 @@ function readKey(fields: Fields, ownName: string): BatchKey | null {
     queueId: numberOf(fields, 'q', 'queueId'),
     startOffset: numberOf(fields, 'so', 'startOffset'),
     popTime: numberOf(fields, 'pt', 'popTime'),
-    brokerName: textField(fields, 'bn') || textField(fields, 'brokerName') || ownName,
+    brokerName: textField(fields, 'bn') || textField(fields, 'brokerName') || defaultBrokerName,
   };
 }
 
 /** Reads a field by its short name, or by the long name that some acknowledgements use. */
-function numberOf(fields: Fields, short: string, long: string): number {
+function numberOf(fields: BodyFields, short: string, long: string): number {
   return numberField(fields, fields[short] === undefined ? long : short, 0);
 }
 

@@ -1,10 +1,10 @@
 import type { Clock } from '../../base/clock.ts';
 import type { ResponseInit } from '../../remoting/types.ts';
 
-/** The longest wait for replication, the same as for a send. */
+/** The longest time that a response waits for replication. A send waits equally long. */
 const waitMaxMs = 3000;
-/** After this wait, the replicas are considered unresponsive. */
-const lateMs = 500;
+/** If a response has waited this long, the replicas are considered unresponsive. */
+const stalledAfterMs = 500;
 
 interface Waiting {
   readonly endOffset: number;
@@ -28,15 +28,19 @@ export class ConfirmedReplies {
     this.#clock = clock;
   }
 
-  /** Whether replication is stalled. Messages popped now would stay invisible without reaching a consumer. */
+  /**
+   * Whether replication is stalled. If messages were popped now, they would become invisible without reaching a
+   * consumer.
+   */
   get isLate(): boolean {
     const [oldest] = this.#waiting;
-    return oldest !== undefined && this.#clock.nowMs() > oldest.untilMs - waitMaxMs + lateMs;
+    return oldest !== undefined && this.#clock.nowMs() > oldest.untilMs - waitMaxMs + stalledAfterMs;
   }
 
   /**
-   * @param endOffset the end of the last record that the response depends on
-   * @param otherwise the response on timeout, or if this broker stops being the master
+   * Holds a response until the log is safely stored and replicated up to `endOffset`.\n@param endOffset the end of the
+   * last record that the response depends on
+   * @param otherwise the response to send on timeout, or if this broker stops being the master
    */
   wait(endOffset: number, answer: ResponseInit, otherwise: ResponseInit, reply: (answer: ResponseInit) => void): void {
     if (this.#isClosed) return reply(otherwise);

@@ -2,13 +2,13 @@ import type { Clock, Timer } from '../../base/clock.ts';
 import type { DispatchEvent, MessageFilter, MessageStore } from '../../store/types.ts';
 import { retryTopic } from './retry-topic.ts';
 
-export const anyQueue = -1;
+export const anyQueueId = -1;
 
 /** A long-polling request that is suspended until a message arrives. */
-export interface HeldRequest {
+export interface HeldPopRequest {
   readonly group: string;
   readonly topic: string;
-  /** -1 means any queue. */
+  /** The queue that the request waits for, or -1 for any queue. */
   readonly queueId: number;
   readonly filter: MessageFilter | null;
   /** The deadline, in ms since the epoch. */
@@ -19,13 +19,13 @@ export interface HeldRequest {
 }
 
 /** Limits on suspended requests: per queue and group, and in total. */
-export interface HoldingLimits {
+export interface HeldRequestLimits {
   readonly popPollingSize: number;
   readonly maxPopPollingSize: number;
 }
 
 interface Entry {
-  readonly held: HeldRequest;
+  readonly held: HeldPopRequest;
   readonly timer: Timer;
 }
 
@@ -33,21 +33,22 @@ interface Entry {
 type GroupRequests = Map<number, Set<Entry>>;
 
 /**
- * Suspended POP requests (long polling). In each group, a message wakes at most one request for its queue and one for
- * any queue, since more would find nothing. A request is also retried at its deadline.
+ * The suspended POP requests (long polling). In each group, a new message wakes at most one request that waits for its
+ * queue and one that waits for any queue, because further requests would find nothing. A request is also retried at its
+ * deadline.
  */
-export class HeldRequests {
+export class HeldPopRequests {
   readonly #clock: Clock;
   readonly #store: Pick<MessageStore, 'recordAt'>;
-  readonly #limits: () => HoldingLimits;
+  readonly #limits: () => HeldRequestLimits;
   readonly #topics = new Map<string, Map<string, GroupRequests>>();
-  /** The same requests, indexed by their retry topics. */
+  /** The requests in `#topics`, indexed by the retry topics of their group and topic. */
   readonly #retryTopics = new Map<string, GroupRequests>();
   isClosed = false;
   readonly #entries = new Set<Entry>();
-  #woken: HeldRequest[] = [];
+  #woken: HeldPopRequest[] = [];
 
-  constructor(clock: Clock, store: Pick<MessageStore, 'recordAt'>, limits: () => HoldingLimits) {
+  constructor(clock: Clock, store: Pick<MessageStore, 'recordAt'>, limits: () => HeldRequestLimits) {
     this.#clock = clock;
     this.#store = store;
     this.#limits = limits;
@@ -59,7 +60,7 @@ export class HeldRequests {
   }
 
   /** Suspends a request. Returns false if a limit is reached, or after `close`. */
-  hold(held: HeldRequest): boolean {
+  hold(held: HeldPopRequest): boolean {
     const { popPollingSize, maxPopPollingSize } = this.#limits();
     const { group, topic, queueId, untilMs } = held;
     if (this.isClosed || this.#entries.size >= maxPopPollingSize || this.count(group, topic, queueId) >= popPollingSize)
@@ -91,7 +92,7 @@ export class HeldRequests {
     const returned = this.#retryTopics.get(topic);
     if (returned !== undefined) this.#wakeAny(returned);
     for (const requests of this.#topics.get(topic)?.values() ?? []) {
-      this.#wakeFirst(requests.get(anyQueue), isWanted);
+      this.#wakeFirst(requests.get(anyQueueId), isWanted);
       this.#wakeFirst(requests.get(queueId), isWanted);
     }
   }
@@ -102,7 +103,7 @@ export class HeldRequests {
     if (requests !== undefined) this.#wakeAny(requests);
   }
 
-  /** Completes all requests at shutdown, and suspends no more. */
+  /** Completes all suspended requests at shutdown. After this, no request is suspended. */
   close(): void {
     this.isClosed = true;
     this.wakeAll();
@@ -129,7 +130,10 @@ export class HeldRequests {
     }
   }
 
-  /** Retries in a microtask, so that the request sees all messages dispatched in this turn. */
+  /**
+   * Removes a request from the suspended set and retries it in a microtask, so that it sees all messages dispatched in
+   * this turn of the event loop.
+   */
   #wake(entry: Entry): void {
     this.#drop(entry);
     this.#woken.push(entry.held);

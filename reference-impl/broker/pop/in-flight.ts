@@ -1,8 +1,8 @@
 import type { Clock } from '../../base/clock.ts';
 import type { BrokerConfig } from '../../config/broker.ts';
-import { type Acknowledgement, batchId, type CheckPoint } from './check-point.ts';
+import { type PopAcknowledgement, batchId, type CheckPoint } from './check-point.ts';
 
-type InHandConfig = Pick<BrokerConfig, 'enablePopMessageThreshold' | 'popInflightMessageThreshold'>;
+type InFlightConfig = Pick<BrokerConfig, 'enablePopMessageThreshold' | 'popInflightMessageThreshold'>;
 
 interface Batch {
   /** The unacknowledged offsets. */
@@ -22,10 +22,10 @@ interface Queue {
  */
 export class InFlightLimiter {
   readonly #clock: Clock;
-  readonly #config: () => InHandConfig;
+  readonly #config: () => InFlightConfig;
   readonly #queues = new Map<string, Queue>();
 
-  constructor(clock: Clock, config: () => InHandConfig) {
+  constructor(clock: Clock, config: () => InFlightConfig) {
     this.#clock = clock;
     this.#config = config;
   }
@@ -41,7 +41,7 @@ export class InFlightLimiter {
   }
 
   /** Records an acknowledgement. Returns true if it brings the queue back under the threshold. */
-  acknowledged(acknowledgement: Acknowledgement): boolean {
+  acknowledged(acknowledgement: PopAcknowledgement): boolean {
     const { group, topic, queueId, offsets } = acknowledgement;
     const queue = this.#queues.get(idOf(group, topic, queueId));
     const batch = queue?.batches.get(batchId(acknowledgement));
@@ -53,7 +53,10 @@ export class InFlightLimiter {
     return wasFull && !this.#isFull(queue);
   }
 
-  /** Returns 0 if the queue is under the threshold, or else the time at which its next batch expires. */
+  /**
+   * Returns the time at which a queue that is over the threshold can deliver again, which is when its next batch
+   * expires. Returns 0 if the queue is under the threshold.
+   */
   freeAt(group: string, topic: string, queueId: number): number {
     const queue = this.#queues.get(idOf(group, topic, queueId));
     if (queue === undefined) return 0;

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { readGolden } from '../../remoting/golden.ts';
 import { readAcknowledgement, readCheckPoint } from './check-point.ts';
-import { OpenBatches } from './open-batches.ts';
+import { UnackedBatches } from './open-batches.ts';
 
 interface RecordedRecord {
   readonly queueId: number;
@@ -13,7 +13,7 @@ interface RecordedRecord {
 
 /** Returns `<topic> <queueId> <offset>` of each unacknowledged message. */
 function missingIn(records: readonly Pick<RecordedRecord, 'properties' | 'body'>[]): string[] {
-  const batches = new OpenBatches(0);
+  const batches = new UnackedBatches(0);
   for (const [offset, { properties, body }] of records.entries()) {
     const bytes = Buffer.from(body);
     if (properties.TAGS === 'ck') batches.handedOut(readCheckPoint(bytes, 'broker-a')!, offset, 0);

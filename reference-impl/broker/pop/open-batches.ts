@@ -1,9 +1,12 @@
-import { type Acknowledgement, batchId, type CheckPoint } from './check-point.ts';
+import { type PopAcknowledgement, batchId, type CheckPoint } from './check-point.ts';
 
-/** An acknowledgement can precede its checkpoint if both are due together. An unmatched one is kept this many ms. */
-const lonelyMax = 10_000;
+/**
+ * How long an acknowledgement without a matching checkpoint is kept. An acknowledgement can be read before its
+ * checkpoint if both are due at the same time.
+ */
+const unmatchedAckRetentionMs = 10_000;
 
-export interface OpenBatch {
+export interface UnackedBatch {
   readonly checkPoint: CheckPoint;
   readonly missing: Set<number>;
   /** The checkpoint's offset in its revive queue. */
@@ -11,16 +14,19 @@ export interface OpenBatch {
   readonly physicalOffset: number;
 }
 
-interface Lonely {
+interface UnmatchedAck {
   readonly offsets: Set<number>;
   readonly queueOffset: number;
   readonly dueMs: number;
 }
 
-/** Tracks the popped batches of one revive queue that are not fully acknowledged. Must be fed in queue order. */
-export class OpenBatches {
-  readonly #open = new Map<string, OpenBatch>();
-  readonly #lonely = new Map<string, Lonely>();
+/**
+ * Tracks the popped batches of one revive queue that are not fully acknowledged. The queue's records must be passed to
+ * it in queue order.
+ */
+export class UnackedBatches {
+  readonly #open = new Map<string, UnackedBatch>();
+  readonly #unmatchedAcks = new Map<string, UnmatchedAck>();
   /** Next queue offset to read. */
   next: number;
 
@@ -31,8 +37,8 @@ export class OpenBatches {
   /** The queue offset before which all records are fully processed. */
   get finished(): number {
     const [batch] = this.#open.values();
-    const [lonely] = this.#lonely.values();
-    return Math.min(this.next, batch?.queueOffset ?? Infinity, lonely?.queueOffset ?? Infinity);
+    const [unmatchedAck] = this.#unmatchedAcks.values();
+    return Math.min(this.next, batch?.queueOffset ?? Infinity, unmatchedAck?.queueOffset ?? Infinity);
   }
 
   handedOut(checkPoint: CheckPoint, queueOffset: number, physicalOffset: number): void {
@@ -40,13 +46,16 @@ export class OpenBatches {
     if (this.#open.has(id)) return;
     const missing = new Set(checkPoint.offsets);
     for (const offset of checkPoint.acknowledged) missing.delete(offset);
-    for (const offset of this.#lonely.get(id)?.offsets ?? []) missing.delete(offset);
-    this.#lonely.delete(id);
+    for (const offset of this.#unmatchedAcks.get(id)?.offsets ?? []) missing.delete(offset);
+    this.#unmatchedAcks.delete(id);
     if (missing.size > 0) this.#open.set(id, { checkPoint, missing, queueOffset, physicalOffset });
   }
 
-  /** @param dueMs when the batch becomes visible again, ms since the epoch */
-  acknowledged(acknowledgement: Acknowledgement, queueOffset: number, dueMs: number): void {
+  /**
+   * Records an acknowledgement. If its checkpoint has not been read yet, the acknowledgement is kept for later.
+   * @param dueMs when the batch becomes visible again, in ms since the epoch
+   */
+  acknowledged(acknowledgement: PopAcknowledgement, queueOffset: number, dueMs: number): void {
     const id = batchId(acknowledgement);
     const batch = this.#open.get(id);
     if (batch !== undefined) {
@@ -54,16 +63,19 @@ export class OpenBatches {
       if (batch.missing.size === 0) this.#open.delete(id);
       return;
     }
-    const lonely = this.#lonely.get(id) ?? { offsets: new Set(), queueOffset, dueMs };
-    for (const offset of acknowledgement.offsets) lonely.offsets.add(offset);
-    this.#lonely.set(id, lonely);
+    const unmatchedAck = this.#unmatchedAcks.get(id) ?? { offsets: new Set(), queueOffset, dueMs };
+    for (const offset of acknowledgement.offsets) unmatchedAck.offsets.add(offset);
+    this.#unmatchedAcks.set(id, unmatchedAck);
   }
 
-  /** The oldest batch, if its invisible time has expired by `untilMs`. Batches arrive roughly in order of expiry. */
-  due(untilMs: number): OpenBatch | undefined {
-    for (const [id, { dueMs }] of this.#lonely) {
-      if (dueMs + lonelyMax > untilMs) break;
-      this.#lonely.delete(id);
+  /**
+   * Returns the oldest batch if its invisible time has expired by `untilMs`. Only the oldest is checked, because
+   * batches arrive roughly in order of expiry.
+   */
+  due(untilMs: number): UnackedBatch | undefined {
+    for (const [id, { dueMs }] of this.#unmatchedAcks) {
+      if (dueMs + unmatchedAckRetentionMs > untilMs) break;
+      this.#unmatchedAcks.delete(id);
     }
     const [batch] = this.#open.values();
     if (batch === undefined) return undefined;
@@ -72,7 +84,7 @@ export class OpenBatches {
   }
 
   /** Removes a batch whose messages have been redelivered. */
-  close({ checkPoint }: OpenBatch): void {
+  close({ checkPoint }: UnackedBatch): void {
     this.#open.delete(batchId(checkPoint));
   }
 }

@@ -1,12 +1,12 @@
 // The state of orderly POP per queue and group, as stored in config/consumerOrderInfo.json:
 //   {"a":attemptId,"cm":acknowledged bits,"i":invisibleTime,"l":last consume time,"o":[first offset, deltas, …],
 //    "oc":{<offset>:earlier deliveries},"ot":{<offset>:time visible again},"popTime":ms}
-import { type Fields, fieldsOf, readIntKeyedMap, numberField, textField } from '../../remoting/bodies/fields.ts';
+import { type BodyFields, fieldsOf, readIntKeyedMap, numberField, textField } from '../../remoting/bodies/fields.ts';
 
 /** A group's in-flight batch in one queue, for orderly POP. */
 export interface OrderInfo {
   readonly attemptId: string | null;
-  /** ms since the epoch. */
+  /** When the batch was popped, in ms since the epoch. */
   readonly popTime: number;
   readonly invisibleTime: number;
   readonly offsets: readonly number[];
@@ -26,8 +26,8 @@ export interface OrderlyPop {
 }
 
 /**
- * The time (ms since the epoch) until which unacknowledged messages block the queue, or 0 if there are none. The
- * attempt that holds the batch is never blocked, so it can retry.
+ * Returns the time (ms since the epoch) until which unacknowledged messages block the queue, or 0 if there are none.
+ * The POP attempt that received the batch is never blocked, so that it can retry.
  */
 export function orderlyBlockedUntil(info: OrderInfo, attemptId: string | null): number {
   if (info.attemptId !== null && info.attemptId === attemptId) return 0;
@@ -35,7 +35,7 @@ export function orderlyBlockedUntil(info: OrderInfo, attemptId: string | null): 
   return Math.max(0, ...open.map((offset) => info.visibleAt.get(offset) ?? info.popTime + info.invisibleTime));
 }
 
-export function afterPop(former: OrderInfo | undefined, pop: OrderlyPop): OrderInfo {
+export function orderInfoAfterPop(former: OrderInfo | undefined, pop: OrderlyPop): OrderInfo {
   const fresh = {
     ...pop,
     acknowledged: new Set<number>(),
@@ -53,23 +53,26 @@ export function afterPop(former: OrderInfo | undefined, pop: OrderlyPop): OrderI
   };
 }
 
-/** The state after a message is acknowledged, or null if it is not in the batch. */
-export function afterAck(info: OrderInfo, offset: number): OrderInfo | null {
+/** Returns the state after the message at `offset` is acknowledged, or null if that message is not in the batch. */
+export function orderInfoAfterAck(info: OrderInfo, offset: number): OrderInfo | null {
   if (!info.offsets.includes(offset)) return null;
   return { ...info, acknowledged: new Set([...info.acknowledged, offset]) };
 }
 
-export function afterInvisibleTimeChange(info: OrderInfo, offset: number, visibleAtMs: number): OrderInfo {
+export function withNewVisibleTime(info: OrderInfo, offset: number, visibleAtMs: number): OrderInfo {
   return { ...info, visibleAt: new Map([...info.visibleAt, [offset, visibleAtMs]]) };
 }
 
 /** The offset to commit: the first unacknowledged message, or the one after the batch. */
-export function nextOffset({ offsets, acknowledged }: OrderInfo): number {
+export function orderlyCommitOffset({ offsets, acknowledged }: OrderInfo): number {
   return offsets.find((offset) => !acknowledged.has(offset)) ?? offsets.at(-1)! + 1;
 }
 
-/** Formats the redelivery counts for `orderCountInfo`: one per message, then one for the queue. */
-export function orderCounts({ offsets, consumedTimes }: OrderInfo, retry: string, queueId: number): string[] {
+/**
+ * Formats the entries of the response field `orderCountInfo`: the redelivery count of each message, followed by a count
+ * for the queue.
+ */
+export function formatOrderCounts({ offsets, consumedTimes }: OrderInfo, retry: string, queueId: number): string[] {
   const each = Array.from(consumedTimes, ([offset, times]) => `${retry} qo${queueId}%${offset} ${times}`);
   const isAllKnown = consumedTimes.size > 0 && consumedTimes.size === offsets.length;
   return [...each, `${retry} ${queueId} ${isAllKnown ? Math.min(...consumedTimes.values()) : 0}`];
@@ -92,7 +95,7 @@ export function orderInfoFields(info: OrderInfo): object {
 
 /** Returns null for an entry without messages. Throws BODY_MALFORMED. */
 export function readOrderInfo(value: unknown): OrderInfo | null {
-  const fields: Fields = fieldsOf(value, 'order info');
+  const fields: BodyFields = fieldsOf(value, 'order info');
   const [first, ...distances] = Array.isArray(fields.o) ? fields.o.map(Number) : [];
   if (first === undefined) return null;
   const offsets = [first, ...distances.map((distance) => first + distance)];

@@ -1,4 +1,5 @@
-// config/consumerOrderInfo.json:  {"table":{"<topic>@<group>":{<queueId>:{order info},…}}}       bare integer keys
+// The format of config/consumerOrderInfo.json, in which the queue ids are unquoted keys:
+//   {"table":{"<topic>@<group>":{<queueId>:{order info},…}}}
 import { fieldsOf } from '../../remoting/bodies/fields.ts';
 import { writeFastjson } from '../../base/fastjson-writer.ts';
 import type { ConfigFile } from '../../base/config-file.ts';
@@ -6,14 +7,14 @@ import type { ConfigFolder } from '../config-files/config-folder.ts';
 import { orderlyBlockedUntil, type OrderInfo, orderInfoFields, readOrderInfo } from './order-info.ts';
 
 /** A queue's entry is dropped after this many ms without consumption. */
-const unusedMax = 24 * 3600 * 1000;
+const unusedEntryMaxMs = 24 * 3600 * 1000;
 
 /** The in-flight batches of orderly POP consumers. */
-export class OrderTable {
+export class OrderlyPopTable {
   readonly #file: ConfigFile;
   #queues = new Map<string, Map<number, OrderInfo>>();
 
-  /** Loads the file; throws STORE_CORRUPT. */
+  /** Loads the table from `consumerOrderInfo.json`. Throws STORE_CORRUPT. */
   constructor(folder: ConfigFolder) {
     this.#file = folder.file('consumerOrderInfo.json');
     const stored = this.#file.load();
@@ -30,7 +31,10 @@ export class OrderTable {
     this.#queues.set(key, queues.set(queueId, info));
   }
 
-  /** See `orderlyBlockedUntil`. Returns 0 for a queue without an in-flight batch. */
+  /**
+   * Returns the time until which a queue is blocked for this attempt (see `orderlyBlockedUntil`), or 0 if the queue has
+   * no in-flight batch.
+   */
   freeAt(group: string, topic: string, queueId: number, attemptId: string | null): number {
     const info = this.get(group, topic, queueId);
     return info === undefined ? 0 : orderlyBlockedUntil(info, attemptId);
@@ -40,12 +44,15 @@ export class OrderTable {
     this.#queues.get(`${topic}@${group}`)?.delete(queueId);
   }
 
-  /** @param isKnown whether the group and the queue still exist */
+  /**
+   * Drops the entries of queues that have not been consumed for a long time or no longer exist.
+   * @param isKnown whether the group and the queue still exist
+   */
   forgetUnused(nowMs: number, isKnown: (topic: string, group: string, queueId: number) => boolean): void {
     for (const [key, queues] of this.#queues) {
       const [topic = '', group = ''] = key.split('@');
       for (const [queueId, { lastConsumeMs }] of queues) {
-        if (nowMs - lastConsumeMs > unusedMax || !isKnown(topic, group, queueId)) queues.delete(queueId);
+        if (nowMs - lastConsumeMs > unusedEntryMaxMs || !isKnown(topic, group, queueId)) queues.delete(queueId);
       }
       if (queues.size === 0) this.#queues.delete(key);
     }
@@ -71,7 +78,7 @@ export class OrderTable {
   }
 
   persist(): void {
-    // Apache RocketMQ pretty-prints this file, but also reads compact JSON.
+    // Write compact JSON. Apache RocketMQ pretty-prints this file, but it can also read the compact form.
     this.#file.save(writeFastjson(this.fields()));
   }
 }

@@ -1,29 +1,29 @@
 import { ResponseCode } from '../../remoting/codes.ts';
-import { notification } from '../../remoting/commands/consume/notification.ts';
+import { popNotification } from '../../remoting/commands/consume/notification.ts';
 import { peekMessage } from '../../remoting/commands/consume/peek-message.ts';
 import { pollingInfo } from '../../remoting/commands/consume/polling-info.ts';
 import { decodeHeader, encodeHeader, required } from '../../remoting/header.ts';
 import type { Connection, ExtFields, RemotingCommand, ResponseInit } from '../../remoting/types.ts';
 import { unsetRemark } from '../answers.ts';
 import { joinRecords } from '../pull/pull-answer.ts';
-import { HeldRequests } from './held-requests.ts';
+import { HeldPopRequests } from './held-requests.ts';
 import { checkPopTarget, type PopTarget, readPermissionRefusal } from './pop-checks.ts';
-import type { PopParts } from './pop-parts.ts';
+import type { PopComponents } from './pop-parts.ts';
 import { retryTopicsToRead } from './retry-topic.ts';
 
 const noRecords = encodeHeader(peekMessage.response, { popTime: 0, invisibleTime: 0, reviveQid: 0, restNum: 0 });
-const noNews = encodeHeader(notification.response, { hasMsg: false, pollingFull: false });
+const emptyNotificationFields = encodeHeader(popNotification.response, { hasMsg: false, pollingFull: false });
 const noneHeld = encodeHeader(pollingInfo.response, { pollingNum: 0 });
 
 /** Handles the read-only POP requests: PEEK_MESSAGE (200052), NOTIFICATION (200054) and POLLING_INFO (200055). */
-export class PeekRequests {
+export class ReadOnlyPopHandler {
   /** Suspended NOTIFICATION requests, which are counted separately from POP requests. */
-  readonly held: HeldRequests;
-  readonly #parts: PopParts;
+  readonly held: HeldPopRequests;
+  readonly #parts: PopComponents;
 
-  constructor(parts: PopParts) {
+  constructor(parts: PopComponents) {
     this.#parts = parts;
-    this.held = new HeldRequests(parts.clock, parts.broker.store, () => parts.broker.config);
+    this.held = new HeldPopRequests(parts.clock, parts.broker.store, () => parts.broker.config);
   }
 
   /** Responds with the messages that a POP would deliver next. */
@@ -49,20 +49,23 @@ export class PeekRequests {
     return { code: ResponseCode.SUCCESS, remark: 'FOUND', extFields: answer, body: joinRecords(records) };
   }
 
-  /** Responds with whether a POP would find messages, long polling until it would. */
+  /**
+   * Handles NOTIFICATION, which asks whether a POP would find messages. If it would not, the request is suspended (long
+   * polling) until it would or the poll time ends.
+   */
   notify(request: RemotingCommand, connection: Connection): ResponseInit | undefined {
     const { clock } = this.#parts;
-    const header = decodeHeader(notification.request, request.extFields);
+    const header = decodeHeader(popNotification.request, request.extFields);
     const place = placeOf(header, request.extFields);
-    const refusal = this.#refusal(place, connection, noNews);
+    const refusal = this.#refusal(place, connection, emptyNotificationFields);
     if (refusal !== null) return refusal;
     const nowMs = clock.nowMs();
     const pollTime = header.pollTime ?? 0;
     const untilMs = Math.min((header.bornTime || nowMs) + pollTime, nowMs + pollTime);
     const attemptId = header.order === true ? { attemptId: header.attemptId } : null;
     const look = (): ResponseInit | undefined => {
-      if (this.#hasMessages(place, attemptId)) return news(true, false);
-      if (pollTime <= 0 || untilMs <= clock.nowMs() || this.held.isClosed) return news(false, false);
+      if (this.#hasMessages(place, attemptId)) return notificationResponse(true, false);
+      if (pollTime <= 0 || untilMs <= clock.nowMs() || this.held.isClosed) return notificationResponse(false, false);
       const { consumerGroup: group, topic, queueId } = place;
       const isHeld = this.held.hold({
         group,
@@ -76,7 +79,7 @@ export class PeekRequests {
           if (answer !== undefined) connection.reply(request, answer);
         },
       });
-      return isHeld ? undefined : news(false, true);
+      return isHeld ? undefined : notificationResponse(false, true);
     };
     return look();
   }
@@ -101,7 +104,10 @@ export class PeekRequests {
     return 'refusal' in checked ? checked.refusal : null;
   }
 
-  /** @param orderly set for an orderly consumer, for which queues blocked by another attempt count as empty */
+  /**
+   * Whether any of the request's queues has a message to deliver.
+   * @param orderly set for an orderly consumer, for which a queue that is blocked by another attempt counts as empty
+   */
   #hasMessages(place: PopTarget, orderly: { readonly attemptId: string | null } | null): boolean {
     const { broker, orders, clock } = this.#parts;
     const { consumerGroup: group } = place;
@@ -138,7 +144,7 @@ function placeOf(
   };
 }
 
-function news(hasMsg: boolean, pollingFull: boolean): ResponseInit {
-  const extFields = encodeHeader(notification.response, { hasMsg, pollingFull });
+function notificationResponse(hasMsg: boolean, pollingFull: boolean): ResponseInit {
+  const extFields = encodeHeader(popNotification.response, { hasMsg, pollingFull });
   return { code: ResponseCode.SUCCESS, remark: unsetRemark, extFields };
 }

@@ -2,25 +2,31 @@ import type { TopicConfig } from '../../remoting/bodies/topic-config.ts';
 import { ResponseCode } from '../../remoting/codes.ts';
 import type { ExtFields, ResponseInit } from '../../remoting/types.ts';
 import type { Broker } from '../broker.ts';
-import { withFaq } from '../help-link.ts';
+import { appendFaqLink } from '../help-link.ts';
 import { Perm } from '../topics/topic-config.ts';
 
 export interface PopTarget {
   readonly consumerGroup: string;
   readonly topic: string;
-  /** A negative id means any queue. */
+  /** The queue to read. A negative id means any queue. */
   readonly queueId: number;
 }
 
-type Checked = { readonly topic: TopicConfig } | { readonly refusal: ResponseInit };
+type TopicOrRefusal = { readonly topic: TopicConfig } | { readonly refusal: ResponseInit };
 
 /**
- * The checks shared by POP, PEEK, NOTIFICATION and POLLING_INFO, in Apache RocketMQ's order.
- * @param zeros the header fields of a refusal
+ * Runs the checks that POP, PEEK, NOTIFICATION and POLLING_INFO share, in Apache RocketMQ's order. Returns the topic's
+ * configuration or a refusal.
+ * @param refusalFields the header fields to send with a refusal
  */
-export function checkPopTarget(broker: Broker, place: PopTarget, consumer: string, zeros: ExtFields): Checked {
+export function checkPopTarget(
+  broker: Broker,
+  place: PopTarget,
+  consumer: string,
+  refusalFields: ExtFields,
+): TopicOrRefusal {
   const { release, groups, topics } = broker;
-  const refuse = (code: ResponseCode, remark: string) => ({ refusal: { code, remark, extFields: zeros } });
+  const refuse = (code: ResponseCode, remark: string) => ({ refusal: { code, remark, extFields: refusalFields } });
   const topic = topics.get(place.topic);
   if (topic === undefined) return refuse(ResponseCode.TOPIC_NOT_EXIST, unknownTopic(broker, place.topic));
   if ((topic.perm & Perm.READ) === 0) {
@@ -31,7 +37,7 @@ export function checkPopTarget(broker: Broker, place: PopTarget, consumer: strin
   }
   const group = groups.findOrCreate(place.consumerGroup);
   if (group === undefined) {
-    const remark = withFaq(`subscription group [${place.consumerGroup}] does not exist, `, release);
+    const remark = appendFaqLink(`subscription group [${place.consumerGroup}] does not exist, `, release);
     return refuse(ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST, remark);
   }
   if (!group.consumeEnable) {
@@ -44,10 +50,10 @@ export function checkPopTarget(broker: Broker, place: PopTarget, consumer: strin
  * Returns a refusal if the broker lacks read permission, or null.
  * @param what the operation to name in the remark
  */
-export function readPermissionRefusal({ config }: Broker, what: string, zeros: ExtFields): ResponseInit | null {
+export function readPermissionRefusal({ config }: Broker, what: string, refusalFields: ExtFields): ResponseInit | null {
   if ((config.brokerPermission & Perm.READ) !== 0) return null;
   const remark = `the broker[${config.brokerIP1}] ${what} message is forbidden`;
-  return { code: ResponseCode.NO_PERMISSION, remark, extFields: zeros };
+  return { code: ResponseCode.NO_PERMISSION, remark, extFields: refusalFields };
 }
 
 /** A popped message, as identified by an acknowledgement or an invisible time change. */
@@ -56,10 +62,10 @@ export interface PoppedMessageRef extends PopTarget {
 }
 
 /**
- * The checks shared by ACK_MESSAGE and CHANGE_MESSAGE_INVISIBLETIME.
- * @param offsetEnd 1 to also accept the queue's max offset
+ * Runs the checks that ACK_MESSAGE and CHANGE_MESSAGE_INVISIBLETIME share. Returns a refusal, or null.
+ * @param offsetEnd 1 to accept the queue's max offset as well, otherwise 0
  */
-export function checkPopped(
+export function checkPoppedMessage(
   broker: Broker,
   place: PoppedMessageRef,
   consumer: string,
@@ -80,7 +86,7 @@ export function checkPopped(
 }
 
 function unknownTopic({ release }: Broker, topic: string): string {
-  return withFaq(`topic[${topic}] not exist, apply first please! `, release);
+  return appendFaqLink(`topic[${topic}] not exist, apply first please! `, release);
 }
 
 function illegalQueue({ queueId }: PopTarget, { topicName, readQueueNums }: TopicConfig, consumer: string): string {

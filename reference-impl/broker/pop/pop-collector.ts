@@ -1,14 +1,14 @@
-import { readInt64, viewOf } from '../../base/bytes.ts';
+import { readInt64, dataViewOf } from '../../base/bytes.ts';
 import { WHEEL_TOPIC } from '../../message/pending/timer-messages.ts';
-import { recordPosition } from '../../message/record.ts';
+import { recordFieldPositions } from '../../message/record.ts';
 import type { ResponseInit } from '../../remoting/types.ts';
 import type { GetMessageResult, GetMessageStatus, MessageFilter, MessageStore } from '../../store/types.ts';
 import type { OffsetTable } from '../offsets/offset-table.ts';
 import type { CheckPoint } from './check-point.ts';
 import type { PopOffsets } from './pop-offsets.ts';
 import type { InFlightLimiter } from './in-flight.ts';
-import { afterPop, orderCounts } from './order-info.ts';
-import type { OrderTable } from './order-table.ts';
+import { orderInfoAfterPop, formatOrderCounts } from './order-info.ts';
+import type { OrderlyPopTable } from './order-table.ts';
 import { retryRecordForClient } from './retry-record.ts';
 import { retryKindOf } from './retry-topic.ts';
 import type { ReviveLog } from './revive-log.ts';
@@ -18,7 +18,7 @@ export interface PopCollectorSources {
   readonly offsets: Pick<OffsetTable, 'commit' | 'takeReset'>;
   readonly handedOut: PopOffsets;
   readonly inHand: InFlightLimiter;
-  readonly orders: OrderTable;
+  readonly orders: OrderlyPopTable;
   readonly log: Pick<ReviveLog, 'checkPoint'>;
   /** Whether a queue is so recent that a new group reads it from the start, even if it asks for the latest offset. */
   readonly isYoung: (topic: string, queueId: number) => boolean;
@@ -41,7 +41,7 @@ export interface PopParameters {
 }
 
 /** Statuses that mean the offset is outside the queue, usually because it has expired. */
-const isElsewhere: ReadonlySet<GetMessageStatus> = new Set([
+const offsetOutOfRangeStatuses: ReadonlySet<GetMessageStatus> = new Set([
   'OFFSET_TOO_SMALL',
   'OFFSET_OVERFLOW_BADLY',
   'OFFSET_FOUND_NULL',
@@ -50,32 +50,34 @@ const isElsewhere: ReadonlySet<GetMessageStatus> = new Set([
 export class PopCollector {
   readonly records: Buffer[] = [];
   /**
-   * Response fields, per queue: `<retry> <queueId> <first offset>`, `<retry> <queueId> <offset>,…`, and `orderCounts`.
+   * The entries of three response fields, for each queue that was read. `startOffsets` has
+   * `<retry> <queueId> <first offset>`, `messageOffsets` has `<retry> <queueId> <offset>,…`, and `formatOrderCounts` has the
+   * result of `formatOrderCounts`.
    */
   readonly startOffsets: string[] = [];
   readonly messageOffsets: string[] = [];
   readonly orderCounts: string[] = [];
   /** The number of messages remaining in the queues. */
   restNum = 0;
-  /** The log end offset of the last checkpoint written. */
+  /** The commit log offset at which the last checkpoint written for this request ends. */
   endOffset = 0;
-  /** Set if a checkpoint could not be stored, in which case its messages are not delivered. */
+  /** The error response if a checkpoint could not be stored. The messages of that checkpoint are not delivered. */
   refusal: ResponseInit | null = null;
   /**
-   * When to retry even if no message arrives (ms since the epoch): a queue is blocked until then, or was only partly
-   * scanned.
+   * When to retry the request even if no message arrives, in ms since the epoch. It is set if a queue is blocked until
+   * then, or was only partly scanned.
    */
   againAtMs = Infinity;
   readonly #sources: PopCollectorSources;
-  readonly #terms: PopParameters;
+  readonly #parameters: PopParameters;
 
   constructor(sources: PopCollectorSources, terms: PopParameters) {
     this.#sources = sources;
-    this.#terms = terms;
+    this.#parameters = terms;
   }
 
   get isFull(): boolean {
-    return this.records.length >= this.#terms.maxMsgNums;
+    return this.records.length >= this.#parameters.maxMsgNums;
   }
 
   /**
@@ -84,7 +86,7 @@ export class PopCollector {
    */
   takeFrom(topic: string, queueId: number): void {
     const { store, orders } = this.#sources;
-    const { group, order, attemptId, popTime } = this.#terms;
+    const { group, order, attemptId, popTime } = this.#parameters;
     let start = this.#start(topic, queueId);
     if (order) {
       const atMs = orders.freeAt(group, topic, queueId, attemptId);
@@ -100,19 +102,19 @@ export class PopCollector {
       return;
     }
     let found = this.#read(topic, queueId, start);
-    if (isElsewhere.has(found.status) && found.nextBeginOffset !== start) {
+    if (offsetOutOfRangeStatuses.has(found.status) && found.nextBeginOffset !== start) {
       start = this.#correct(topic, queueId, found.nextBeginOffset);
       found = this.#read(topic, queueId, start);
     }
     this.restNum += Math.max(0, found.maxOffset - found.nextBeginOffset);
     if (found.records.length > 0) this.#take(topic, queueId, start, found);
-    else if (found.nextBeginOffset > start) this.#passBy(topic, queueId, found.nextBeginOffset);
+    else if (found.nextBeginOffset > start) this.#skipTo(topic, queueId, found.nextBeginOffset);
   }
 
   /** Returns the offset to read from. A group's first POP of a queue commits its initial offset. */
   #start(topic: string, queueId: number): number {
     const { store, offsets, handedOut, inHand, orders, isYoung } = this.#sources;
-    const { group, fromLast } = this.#terms;
+    const { group, fromLast } = this.#parameters;
     const reset = offsets.takeReset(group, topic, queueId);
     if (reset !== null) {
       handedOut.reset(group, topic, queueId);
@@ -132,27 +134,27 @@ export class PopCollector {
   }
 
   #read(topic: string, queueId: number, start: number): GetMessageResult {
-    const { maxMsgNums, filter } = this.#terms;
+    const { maxMsgNums, filter } = this.#parameters;
     return this.#sources.store.getMessages(topic, queueId, start, maxMsgNums - this.records.length, filter);
   }
 
   #correct(topic: string, queueId: number, start: number): number {
     const { handedOut, offsets } = this.#sources;
-    handedOut.reset(this.#terms.group, topic, queueId);
-    offsets.commit(this.#terms.group, topic, queueId, start);
+    handedOut.reset(this.#parameters.group, topic, queueId);
+    offsets.commit(this.#parameters.group, topic, queueId, start);
     return start;
   }
 
   #take(topic: string, queueId: number, startOffset: number, { records, nextBeginOffset }: GetMessageResult): void {
-    const { group, order, popTime, invisibleTime, attemptId, reviveQid, brokerName } = this.#terms;
-    const offsets = records.map((record) => readInt64(viewOf(record), recordPosition.queueOffset));
+    const { group, order, popTime, invisibleTime, attemptId, reviveQid, brokerName } = this.#parameters;
+    const offsets = records.map((record) => readInt64(dataViewOf(record), recordFieldPositions.queueOffset));
     const retry = retryKindOf(topic);
     if (order) {
       const { orders } = this.#sources;
-      const info = afterPop(orders.get(group, topic, queueId), { attemptId, popTime, invisibleTime, offsets });
+      const info = orderInfoAfterPop(orders.get(group, topic, queueId), { attemptId, popTime, invisibleTime, offsets });
       orders.set(group, topic, queueId, info);
       this.#sources.offsets.commit(group, topic, queueId, startOffset);
-      this.orderCounts.push(...orderCounts(info, retry, queueId));
+      this.orderCounts.push(...formatOrderCounts(info, retry, queueId));
     } else {
       const batch = {
         topic,
@@ -165,11 +167,11 @@ export class PopCollector {
         offsets,
         acknowledged: [],
       };
-      if (!this.#keep(batch, nextBeginOffset)) return;
+      if (!this.#writeCheckPoint(batch, nextBeginOffset)) return;
     }
     this.startOffsets.push(`${retry} ${queueId} ${startOffset}`);
     this.messageOffsets.push(`${retry} ${queueId} ${offsets.join(',')}`);
-    const { topic: original, keepsRetryTopic } = this.#terms;
+    const { topic: original, keepsRetryTopic } = this.#parameters;
     if (retry === '0' || topic === original || keepsRetryTopic) this.records.push(...records);
     else {
       const handle = { startOffset, popTime, invisibleTime, reviveQid, brokerName };
@@ -177,11 +179,14 @@ export class PopCollector {
     }
   }
 
-  /** Writes the checkpoint, without which unacknowledged messages would never be redelivered. */
-  #keep(checkPoint: CheckPoint, next: number): boolean {
+  /**
+   * Writes a batch's checkpoint, and returns false if that fails. Without the checkpoint, unacknowledged messages would
+   * never be redelivered.
+   */
+  #writeCheckPoint(checkPoint: CheckPoint, next: number): boolean {
     const { handedOut, inHand, log } = this.#sources;
     const { topic, group, queueId, offsets } = checkPoint;
-    const stored = log.checkPoint(checkPoint, this.#terms.reviveQid);
+    const stored = log.checkPoint(checkPoint, this.#parameters.reviveQid);
     if ('refusal' in stored) {
       this.refusal = stored.refusal;
       this.restNum += offsets.length;
@@ -198,8 +203,8 @@ export class PopCollector {
   }
 
   /** Skips to `next`, because no earlier message matches the group's filter. */
-  #passBy(topic: string, queueId: number, next: number): void {
-    const { group, order, popTime } = this.#terms;
+  #skipTo(topic: string, queueId: number, next: number): void {
+    const { group, order, popTime } = this.#parameters;
     if (next < this.#sources.store.maxOffsetInQueue(topic, queueId)) this.againAtMs = popTime;
     if (order) this.#sources.offsets.commit(group, topic, queueId, next);
     else this.#sources.handedOut.move(group, topic, queueId, next, null);

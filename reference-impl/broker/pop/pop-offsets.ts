@@ -1,18 +1,19 @@
 import { decodeRecord } from '../../message/record.ts';
 import { REVIVE_TOPIC_PREFIX, WHEEL_TOPIC } from '../../message/pending/timer-messages.ts';
-import { PropertyName, propertyOf, propertyPattern } from '../../message/properties.ts';
+import { PropertyName, findProperty, propertyPattern } from '../../message/properties.ts';
 import type { MessageStore } from '../../store/types.ts';
 import type { OffsetTable } from '../offsets/offset-table.ts';
 import { type CheckPoint, CheckPointTag, readCheckPoint } from './check-point.ts';
 
 /**
- * This group's offset in the timer topic marks which checkpoints the consumer offsets already reflect. As an ordinary
- * offset, it is saved and replicated together with them.
+ * An internal consumer group whose offset in the timer topic is a marker: the consumer offsets already reflect all
+ * checkpoints before it. Because the marker is an ordinary consumer offset, it is saved and replicated together with
+ * the others.
  */
-export const HANDED_OUT_GROUP = 'CID_RMQ_SYS_POP_HANDED_OUT';
+export const CHECKPOINT_MARKER_GROUP = 'CID_RMQ_SYS_POP_HANDED_OUT';
 
 /** The assumed maximum age, in ms, of consumer offsets loaded from disk or copied from an Apache master. */
-const tableAgeMax = 120_000;
+const offsetTableAgeMaxMs = 120_000;
 /** The number of records that one step of `takeOver` reads. */
 const stepMax = 4096;
 const batchMax = 32;
@@ -21,7 +22,7 @@ const tags = propertyPattern(PropertyName.TAGS);
 const realTopic = propertyPattern(PropertyName.REAL_TOPIC);
 const rolled = propertyPattern('TIMER_ROLL_TIMES');
 
-export interface HandedOutOptions {
+export interface PopOffsetsOptions {
   readonly store: Pick<
     MessageStore,
     'getMessages' | 'maxOffsetInQueue' | 'storeTimestampAt' | 'offsetByTime' | 'confirmOffset' | 'maxPhyOffset'
@@ -39,18 +40,19 @@ interface Move {
   readonly queueId: number;
   readonly next: number;
   readonly position: Position;
-  /** The log offset that must be confirmed first, or 0 for a move without a checkpoint. */
+  /** The log offset that must be confirmed before this move is committed, or 0 if the move has no checkpoint. */
   readonly endOffset: number;
   /** The checkpoint's offset in the timer topic, or -1 if there is none. */
   readonly timerOffset: number;
 }
 
 /**
- * Tracks how far each group has popped each queue. The consumer offset advances only once the checkpoint is confirmed:
- * slaves can copy offsets ahead of the log, and a message skipped without a checkpoint would be lost.
+ * Tracks how far each group has popped each queue. The consumer offset advances only once the checkpoint is confirmed,
+ * because a slave can copy the offsets before it has the log. A new master would then skip messages for which it has no
+ * checkpoint, and they would be lost.
  */
 export class PopOffsets {
-  readonly #options: HandedOutOptions;
+  readonly #options: PopOffsetsOptions;
   /** Pop positions that are ahead of the committed offsets. */
   readonly #ahead = new Map<string, Position>();
   #waiting: Move[] = [];
@@ -59,7 +61,7 @@ export class PopOffsets {
   /** The end of the log when this broker became master, or null while it is not the master. */
   #takeOverEnd: number | null = null;
 
-  constructor(options: HandedOutOptions) {
+  constructor(options: PopOffsetsOptions) {
     this.#options = options;
   }
 
@@ -107,7 +109,7 @@ export class PopOffsets {
     for (const move of this.#waiting.splice(0, late === -1 ? this.#waiting.length : late)) {
       const { group, topic, queueId, next, position, timerOffset } = move;
       const id = idOf(group, topic, queueId);
-      if (timerOffset >= 0) offsets.commit(HANDED_OUT_GROUP, WHEEL_TOPIC, 0, timerOffset + 1);
+      if (timerOffset >= 0) offsets.commit(CHECKPOINT_MARKER_GROUP, WHEEL_TOPIC, 0, timerOffset + 1);
       if (this.#ahead.get(id) !== position) continue;
       if (!offsets.hasReset(group, topic, queueId)) offsets.commit(group, topic, queueId, next);
       if (position.next === next) this.#ahead.delete(id);
@@ -122,14 +124,14 @@ export class PopOffsets {
   }
 
   /**
-   * Advances the consumer offsets past the checkpoints in the log that they do not yet reflect. Returns false while
-   * records remain to be read or confirmed; nothing may be popped until then.
+   * Called on a new master. Advances the consumer offsets past the checkpoints in the log that they do not yet reflect.
+   * Returns false while records remain to be read or confirmed; nothing may be popped until it returns true.
    */
   takeOver(): boolean {
     const { store } = this.#options;
     if (this.#takeOverEnd === null) {
       this.#takeOverEnd = store.maxPhyOffset;
-      this.#takeOverFrom = this.#firstUncounted();
+      this.#takeOverFrom = this.#firstCheckPointToReplay();
     }
     if (this.#takeOverFrom === null) return true;
     const isWhole = store.confirmOffset >= this.#takeOverEnd;
@@ -137,7 +139,7 @@ export class PopOffsets {
     for (let read = 0; this.#takeOverFrom < end; read += batchMax) {
       if (read >= stepMax) return false;
       const { records, nextBeginOffset } = store.getMessages(WHEEL_TOPIC, 0, this.#takeOverFrom, batchMax, null);
-      for (const record of records) this.#count(record);
+      for (const record of records) this.#replayRecord(record);
       if (nextBeginOffset <= this.#takeOverFrom) break;
       this.#takeOverFrom = nextBeginOffset;
     }
@@ -146,28 +148,29 @@ export class PopOffsets {
   }
 
   /**
-   * The first checkpoint to replay: the saved mark, but at most `tableAgeMax` back, since Apache brokers keep no mark.
+   * Returns the timer topic offset from which to replay checkpoints. This is the saved marker, but no more than
+   * `offsetTableAgeMaxMs` before the last record, because Apache brokers keep no marker.
    */
-  #firstUncounted(): number {
+  #firstCheckPointToReplay(): number {
     const { store, offsets } = this.#options;
     const end = store.maxOffsetInQueue(WHEEL_TOPIC, 0);
     const lastMs = store.storeTimestampAt(WHEEL_TOPIC, 0, end - 1);
     if (lastMs < 0) return end;
-    const oldest = store.offsetByTime(WHEEL_TOPIC, 0, lastMs - tableAgeMax, 'LOWER');
-    return Math.max(oldest, offsets.query(HANDED_OUT_GROUP, WHEEL_TOPIC, 0));
+    const oldest = store.offsetByTime(WHEEL_TOPIC, 0, lastMs - offsetTableAgeMaxMs, 'LOWER');
+    return Math.max(oldest, offsets.query(CHECKPOINT_MARKER_GROUP, WHEEL_TOPIC, 0));
   }
 
-  #count(record: Buffer): void {
+  #replayRecord(record: Buffer): void {
     const { properties, body } = decodeRecord(record);
     const isCheckPoint =
-      propertyOf(properties, tags) === CheckPointTag.CHECK_POINT &&
-      propertyOf(properties, realTopic)?.startsWith(REVIVE_TOPIC_PREFIX) === true &&
-      propertyOf(properties, rolled) === undefined;
+      findProperty(properties, tags) === CheckPointTag.CHECK_POINT &&
+      findProperty(properties, realTopic)?.startsWith(REVIVE_TOPIC_PREFIX) === true &&
+      findProperty(properties, rolled) === undefined;
     const checkPoint = isCheckPoint ? readCheckPoint(body, '') : null;
-    if (checkPoint !== null) this.#passBy(checkPoint);
+    if (checkPoint !== null) this.#advancePast(checkPoint);
   }
 
-  #passBy({ group, topic, queueId, offsets: handedOut }: CheckPoint): void {
+  #advancePast({ group, topic, queueId, offsets: handedOut }: CheckPoint): void {
     const { offsets } = this.#options;
     const next = (handedOut.at(-1) ?? -1) + 1;
     if (next > offsets.query(group, topic, queueId)) offsets.commit(group, topic, queueId, next);
@@ -178,7 +181,11 @@ function idOf(group: string, topic: string, queueId: number): string {
   return `${topic}@${group}@${queueId}`;
 }
 
-/** Call before merging a master's offsets. They can be older than this broker's mark, and have none of their own. */
-export function resetHandedOutMark(offsets: HandedOutOptions['offsets']): void {
-  if (offsets.query(HANDED_OUT_GROUP, WHEEL_TOPIC, 0) > 0) offsets.commit(HANDED_OUT_GROUP, WHEEL_TOPIC, 0, 0);
+/**
+ * Resets the checkpoint marker. Call this before merging a master's offsets, because those can be older than this
+ * broker's marker and contain no marker themselves.
+ */
+export function resetCheckpointMarker(offsets: PopOffsetsOptions['offsets']): void {
+  if (offsets.query(CHECKPOINT_MARKER_GROUP, WHEEL_TOPIC, 0) > 0)
+    offsets.commit(CHECKPOINT_MARKER_GROUP, WHEEL_TOPIC, 0, 0);
 }

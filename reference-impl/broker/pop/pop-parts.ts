@@ -2,18 +2,18 @@ import type { Clock } from '../../base/clock.ts';
 import type { Broker } from '../broker.ts';
 import type { ConfirmedReplies } from './confirmed-replies.ts';
 import type { PopOffsets } from './pop-offsets.ts';
-import type { HeldRequests } from './held-requests.ts';
+import type { HeldPopRequests } from './held-requests.ts';
 import type { InFlightLimiter } from './in-flight.ts';
-import type { OrderTable } from './order-table.ts';
+import type { OrderlyPopTable } from './order-table.ts';
 import type { ReviveLog } from './revive-log.ts';
 
-export interface PopParts {
+export interface PopComponents {
   readonly broker: Broker;
   readonly clock: Clock;
   readonly handedOut: PopOffsets;
-  readonly orders: OrderTable;
+  readonly orders: OrderlyPopTable;
   readonly log: ReviveLog;
-  readonly held: HeldRequests;
+  readonly held: HeldPopRequests;
   readonly inHand: InFlightLimiter;
   readonly confirmed: ConfirmedReplies;
 }

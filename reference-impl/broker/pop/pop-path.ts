@@ -1,19 +1,19 @@
 import { errorText, SwitchlabError } from '../../base/errors.ts';
 import { FilterError } from '../../filter/sql-filter.ts';
-import { viewOf } from '../../base/bytes.ts';
+import { dataViewOf } from '../../base/bytes.ts';
 import { physicalOffsetOf } from '../../message/record.ts';
 import { ResponseCode } from '../../remoting/codes.ts';
 import { popMessage } from '../../remoting/commands/consume/pop-message.ts';
 import { decodeHeader, encodeHeader, required } from '../../remoting/header.ts';
 import type { Connection, RemotingCommand, ResponseInit } from '../../remoting/types.ts';
 import type { MessageFilter } from '../../store/types.ts';
-import { isTagType, SQL92, parseSubscription } from '../clients/subscription.ts';
+import { isTagType, SQL92_EXPRESSION_TYPE, parseSubscription } from '../clients/subscription.ts';
 import { subscriptionFilter } from '../filters/subscription-filter.ts';
-import { inMemory, joinRecords } from '../pull/pull-answer.ts';
-import { storeRefusal } from '../send/refusals.ts';
+import { isAssumedInMemory, joinRecords } from '../pull/pull-answer.ts';
+import { roleWriteRefusal } from '../send/refusals.ts';
 import { PopCollector, type PopCollectorSources, type PopParameters } from './pop-collector.ts';
 import { checkPopTarget, type PopTarget, readPermissionRefusal } from './pop-checks.ts';
-import type { PopParts } from './pop-parts.ts';
+import type { PopComponents } from './pop-parts.ts';
 import { orderlyReviveQid } from './receipt-handle.ts';
 import { retryTopic, retryTopicsToRead } from './retry-topic.ts';
 
@@ -31,22 +31,30 @@ interface PopRequest extends PopTarget {
 
 const maxMsgNumsMax = 32;
 /** A request that arrives more than this many ms past its deadline is refused. */
-const lateMax = 500;
+const pastDeadlineMaxMs = 500;
 const initModeLast = 1;
 /** How often a suspended request checks whether replication has resumed. */
-const lookAgainMs = 200;
-/** Coprime with 100, so that the retry-first requests are spread evenly over every 100 turns. */
-const spread = 7;
-const zeros = encodeHeader(popMessage.response, { popTime: 0, invisibleTime: 0, reviveQid: 0, restNum: 0 });
+const replicationRecheckMs = 200;
+/**
+ * The multiplier that selects which requests read the retry topic first. It is coprime with 100, so that these requests
+ * are spread evenly over every 100 requests.
+ */
+const retryFirstStride = 7;
+const zeroResponseFields = encodeHeader(popMessage.response, {
+  popTime: 0,
+  invisibleTime: 0,
+  reviveQid: 0,
+  restNum: 0,
+});
 
 /** Handles POP_MESSAGE (200050): delivers messages and hides them from the rest of the group for the invisible time. */
-export class PopPath {
-  readonly #parts: PopParts;
+export class PopMessageHandler {
+  readonly #parts: PopComponents;
   readonly #sources: PopCollectorSources;
   /** A request counter that rotates which queue, or retry topic, is read first, to prevent starvation. */
   #turn = 0;
 
-  constructor(parts: PopParts) {
+  constructor(parts: PopComponents) {
     const { broker, handedOut, inHand, orders, log } = parts;
     const { store, offsets } = broker;
     this.#parts = parts;
@@ -57,7 +65,7 @@ export class PopPath {
       inHand,
       orders,
       log,
-      isYoung: (topic, queueId) => this.#isYoung(topic, queueId),
+      isYoung: (topic, queueId) => this.#isFirstMessageInMemory(topic, queueId),
     };
   }
 
@@ -70,11 +78,15 @@ export class PopPath {
     // A missing `bornTime` means now, and an invalid one means long ago.
     const bornTime = request.extFields?.bornTime === undefined ? 0 : (header.bornTime ?? -1);
     const untilMs = (bornTime || nowMs) + pollTime;
-    const refuse = (code: ResponseCode, remark: string): ResponseInit => ({ code, remark, extFields: zeros });
-    if (nowMs - untilMs > lateMax) {
+    const refuse = (code: ResponseCode, remark: string): ResponseInit => ({
+      code,
+      remark,
+      extFields: zeroResponseFields,
+    });
+    if (nowMs - untilMs > pastDeadlineMaxMs) {
       return refuse(ResponseCode.POLLING_TIMEOUT, `the broker[${config.brokerIP1}] pop message is timeout too much`);
     }
-    const forbidden = readPermissionRefusal(broker, 'pop', zeros);
+    const forbidden = readPermissionRefusal(broker, 'pop', zeroResponseFields);
     if (forbidden !== null) return forbidden;
     const maxMsgNums = header.maxMsgNums ?? 0;
     if (maxMsgNums < 0) throw new SwitchlabError('HEADER_FIELD_ILLEGAL', `maxMsgNums is ${maxMsgNums}.`);
@@ -102,7 +114,7 @@ export class PopPath {
       attemptId: header.attemptId,
       filter: filter === 'ILLEGAL' ? null : filter,
     };
-    const checked = checkPopTarget(broker, pop, connection.remoteAddress, zeros);
+    const checked = checkPopTarget(broker, pop, connection.remoteAddress, zeroResponseFields);
     if ('refusal' in checked) return checked.refusal;
     if (filter === 'ILLEGAL') {
       return refuse(ResponseCode.SUBSCRIPTION_PARSE_FAILED, "parse the consumer's subscription failed");
@@ -120,17 +132,17 @@ export class PopPath {
 
   #run(pop: PopRequest, request: RemotingCommand, connection: Connection): ResponseInit | undefined {
     const { broker, handedOut, confirmed, held } = this.#parts;
-    const refusal = storeRefusal(broker);
-    if (refusal !== null) return { ...refusal, extFields: zeros };
+    const refusal = roleWriteRefusal(broker);
+    if (refusal !== null) return { ...refusal, extFields: zeroResponseFields };
     const turn = this.#turn++;
     const terms = this.#termsOf(pop, turn);
     const found = new PopCollector(this.#sources, terms);
-    if (confirmed.isLate) found.againAtMs = terms.popTime + lookAgainMs;
+    if (confirmed.isLate) found.againAtMs = terms.popTime + replicationRecheckMs;
     else if (!held.isClosed && handedOut.takeOver()) this.#gather(pop, found, turn);
     handedOut.settle();
     const { records, restNum, endOffset } = found;
     if (records.length === 0) {
-      if (found.refusal !== null) return { ...found.refusal, extFields: zeros };
+      if (found.refusal !== null) return { ...found.refusal, extFields: zeroResponseFields };
       return this.#hold(pop, terms, found, request, connection);
     }
     const body = joinRecords(records);
@@ -138,8 +150,8 @@ export class PopPath {
     if (restNum > 0) held.wake(pop.consumerGroup, pop.topic);
     const answer = { ...answerOf(ResponseCode.SUCCESS, 'FOUND', terms, found), body };
     if (pop.order) return answer;
-    // If replication fails, respond with no messages: a new master may deliver them, or they return after the invisible
-    // time.
+    // Hold the response until the checkpoints are replicated. If replication fails, respond with no messages: either a
+    // new master delivers them, or they are redelivered after the invisible time.
     const nothing = answerOf(
       ResponseCode.POLLING_TIMEOUT,
       'NO_MESSAGE_IN_QUEUE',
@@ -166,14 +178,14 @@ export class PopPath {
 
   #gather(pop: PopRequest, found: PopCollector, turn: number): void {
     const { topic, queueId, order } = pop;
-    const retryFirst = (spread * turn) % 100 < this.#parts.broker.config.popFromRetryProbability;
-    if (retryFirst && !order) this.#gatherReturned(pop, found, turn);
+    const retryFirst = (retryFirstStride * turn) % 100 < this.#parts.broker.config.popFromRetryProbability;
+    if (retryFirst && !order) this.#gatherFromRetryTopics(pop, found, turn);
     if (queueId >= 0) found.takeFrom(topic, queueId);
     else this.#gatherAll(topic, found, turn);
-    if (!retryFirst && !order && !found.isFull) this.#gatherReturned(pop, found, turn);
+    if (!retryFirst && !order && !found.isFull) this.#gatherFromRetryTopics(pop, found, turn);
   }
 
-  #gatherReturned({ topic, consumerGroup }: PopRequest, found: PopCollector, turn: number): void {
+  #gatherFromRetryTopics({ topic, consumerGroup }: PopRequest, found: PopCollector, turn: number): void {
     const { config } = this.#parts.broker;
     for (const name of retryTopicsToRead(config, topic, consumerGroup)) this.#gatherAll(name, found, turn);
   }
@@ -210,7 +222,7 @@ export class PopPath {
   /** Retries a suspended request, repeating the checks since permissions may have changed. */
   #again(pop: PopRequest, request: RemotingCommand, connection: Connection): void {
     try {
-      const checked = checkPopTarget(this.#parts.broker, pop, connection.remoteAddress, zeros);
+      const checked = checkPopTarget(this.#parts.broker, pop, connection.remoteAddress, zeroResponseFields);
       const answer = 'refusal' in checked ? checked.refusal : this.#run(pop, request, connection);
       if (answer !== undefined) connection.reply(request, answer);
     } catch (thrown) {
@@ -219,12 +231,12 @@ export class PopPath {
   }
 
   /** Whether the queue's first message is still in memory, in which case a new group always starts at offset 0. */
-  #isYoung(topic: string, queueId: number): boolean {
+  #isFirstMessageInMemory(topic: string, queueId: number): boolean {
     const { broker } = this.#parts;
     const { store, config } = broker;
     if (!config.initPopOffsetByCheckMsgInMem || store.minOffsetInQueue(topic, queueId) > 0) return false;
     const [first] = store.getMessages(topic, queueId, 0, 1, null).records;
-    return first !== undefined && inMemory(broker, physicalOffsetOf(viewOf(first), 0));
+    return first !== undefined && isAssumedInMemory(broker, physicalOffsetOf(dataViewOf(first), 0));
   }
 }
 
@@ -233,7 +245,8 @@ function filterOf(topic: string, exp: string | null, expType: string | null): Me
   if (exp === null || exp === '') return null;
   const subscription = parseSubscription(topic, exp, expType);
   if (subscription === null) return 'ILLEGAL';
-  if (!isTagType(subscription.expressionType) && subscription.expressionType !== SQL92) return 'ILLEGAL';
+  if (!isTagType(subscription.expressionType) && subscription.expressionType !== SQL92_EXPRESSION_TYPE)
+    return 'ILLEGAL';
   try {
     return subscriptionFilter(subscription);
   } catch (thrown) {

@@ -2,21 +2,21 @@ import type { Timer } from '../../base/clock.ts';
 import { REVIVE_TOPIC_PREFIX } from '../../message/pending/timer-messages.ts';
 import { RequestCode, ResponseCode } from '../../remoting/codes.ts';
 import { unsetRemark } from '../answers.ts';
-import type { Broker, Handlers } from '../broker.ts';
-import { countedStore } from '../metrics/counted-store.ts';
+import type { Broker, RequestHandlersByCode } from '../broker.ts';
+import { withAppendListener } from '../metrics/counted-store.ts';
 import { storeMessage } from '../send/storing.ts';
 import type { BrokerService } from '../service.ts';
 import { ensureInternalTopic } from '../topics/internal-topic.ts';
-import { AckPath } from './ack-path.ts';
+import { PopAckHandler } from './ack-path.ts';
 import { assignmentHandlers } from './assignment/assignments.ts';
 import { ConfirmedReplies } from './confirmed-replies.ts';
 import { PopOffsets } from './pop-offsets.ts';
-import { HeldRequests } from './held-requests.ts';
+import { HeldPopRequests } from './held-requests.ts';
 import { InFlightLimiter } from './in-flight.ts';
-import { InvisibleTimePath } from './invisible-time-path.ts';
-import { PeekRequests } from './peek-requests.ts';
-import type { PopParts } from './pop-parts.ts';
-import { PopPath } from './pop-path.ts';
+import { ChangeInvisibleTimeHandler } from './invisible-time-path.ts';
+import { ReadOnlyPopHandler } from './peek-requests.ts';
+import type { PopComponents } from './pop-parts.ts';
+import { PopMessageHandler } from './pop-path.ts';
 import { PopReviveService } from './revival.ts';
 import { ReviveLog } from './revive-log.ts';
 
@@ -25,26 +25,26 @@ const persistMs = 10_000;
 
 /** POP consumption (release 5): delivered messages stay invisible until they are acknowledged or redelivered. */
 export class PopService implements BrokerService {
-  readonly handlers: Handlers;
-  readonly mainPortHandlers: Handlers;
-  readonly #parts: PopParts;
+  readonly handlers: RequestHandlersByCode;
+  readonly mainPortHandlers: RequestHandlersByCode;
+  readonly #parts: PopComponents;
   readonly #revival: PopReviveService;
-  readonly #looking: PeekRequests;
+  readonly #readOnlyHandler: ReadOnlyPopHandler;
   #timers: Timer[] = [];
   #stopped = false;
   #roleStamp: string;
 
-  /** Loads its files; throws STORE_CORRUPT. */
+  /** Builds the POP handlers and the revive service, and loads their files. Throws STORE_CORRUPT. */
   constructor(broker: Broker) {
     const { store, offsets, config, release, clock, log, storeHost, topics, role, timer } = broker;
     const reviveTopic = `${REVIVE_TOPIC_PREFIX}${config.brokerClusterName}`;
-    const parts: PopParts = {
+    const parts: PopComponents = {
       broker,
       clock,
       handedOut: new PopOffsets({ store, offsets }),
       orders: broker.orders,
       log: new ReviveLog({ release, clock, reviveTopic, storeHost, put: (message) => storeMessage(broker, message) }),
-      held: new HeldRequests(clock, broker.store, () => broker.config),
+      held: new HeldPopRequests(clock, broker.store, () => broker.config),
       inHand: new InFlightLimiter(clock, () => broker.config),
       confirmed: new ConfirmedReplies(() => Math.min(store.safeOffset, store.confirmOffset), clock),
     };
@@ -61,7 +61,7 @@ export class PopService implements BrokerService {
       release,
       log,
       clock,
-      store: countedStore(store, ({ topic }, { size }) => broker.stats.delivered(topic, 1, size)),
+      store: withAppendListener(store, ({ topic }, { size }) => broker.stats.delivered(topic, 1, size)),
       offsets,
       reviveTopic,
       storeHost,
@@ -70,11 +70,11 @@ export class PopService implements BrokerService {
       hasTopic: (topic) => topics.get(topic) !== undefined,
       openRetryTopic: (topic) => ensureInternalTopic(broker, topic),
     });
-    const pops = new PopPath(parts);
-    const acks = new AckPath(parts);
-    const times = new InvisibleTimePath(parts, acks);
-    const looking = new PeekRequests(parts);
-    this.#looking = looking;
+    const pops = new PopMessageHandler(parts);
+    const acks = new PopAckHandler(parts);
+    const times = new ChangeInvisibleTimeHandler(parts, acks);
+    const looking = new ReadOnlyPopHandler(parts);
+    this.#readOnlyHandler = looking;
     this.mainPortHandlers = {
       [RequestCode.POP_MESSAGE]: (request, connection) => pops.receive(request, connection),
       [RequestCode.NOTIFICATION]: (request, connection) => looking.notify(request, connection),
@@ -114,7 +114,7 @@ export class PopService implements BrokerService {
     this.#stopped = true;
     confirmed.close();
     held.close();
-    this.#looking.held.close();
+    this.#readOnlyHandler.held.close();
   }
 
   persist(): void {
@@ -158,7 +158,7 @@ export class PopService implements BrokerService {
     this.#revival.leave();
     confirmed.abandon();
     held.wakeAll();
-    this.#looking.held.wakeAll();
+    this.#readOnlyHandler.held.wakeAll();
   }
 
   #stampOfRole(): string {

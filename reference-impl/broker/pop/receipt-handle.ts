@@ -1,5 +1,6 @@
-// Format: `<startOffset> <popTime> <invisibleTime> <reviveQid> <retry> <brokerName> <queueId> <offset>`, which a proxy
-// may extend. The broker reads the first six fields, and takes the queue and offset from the request.
+// A receipt handle has the format
+// `<startOffset> <popTime> <invisibleTime> <reviveQid> <retry> <brokerName> <queueId> <offset>`, which a proxy may
+// extend. The broker reads the first six fields, and takes the queue and offset from the request.
 import { SwitchlabError } from '../../base/errors.ts';
 import type { RetryKind } from './retry-topic.ts';
 
@@ -10,7 +11,7 @@ export const orderlyReviveQid = 999;
 export interface ReceiptHandle {
   /** The first offset of the message's batch. */
   readonly startOffset: number;
-  /** ms since the epoch. */
+  /** When the message was popped, in ms since the epoch. */
   readonly popTime: number;
   readonly invisibleTime: number;
   /** The revive queue that holds the checkpoint, or `orderlyReviveQid` if there is none. */
@@ -21,7 +22,7 @@ export interface ReceiptHandle {
 const wordsMin = 6;
 const integer = /^[+-]?\d{1,18}$/;
 
-/** Throws HEADER_FIELD_ILLEGAL. */
+/** Parses the receipt handle in a request's `extraInfo` field. Throws HEADER_FIELD_ILLEGAL. */
 export function readReceiptHandle(extraInfo: string): ReceiptHandle {
   const words = extraInfo.split(' ');
   if (words.length < wordsMin) throw illegal(extraInfo, `has ${words.length} of at least ${wordsMin} words`);
@@ -38,7 +39,7 @@ export function readReceiptHandle(extraInfo: string): ReceiptHandle {
   };
 }
 
-export function receiptHandle(handle: ReceiptHandle, retry: RetryKind, queueId: number, offset: number): string {
+export function formatReceiptHandle(handle: ReceiptHandle, retry: RetryKind, queueId: number, offset: number): string {
   const { startOffset, popTime, invisibleTime, reviveQid, brokerName } = handle;
   return [startOffset, popTime, invisibleTime, reviveQid, retry, brokerName, queueId, offset].join(' ');
 }

@@ -1,7 +1,7 @@
-import { viewOf } from '../../base/bytes.ts';
+import { dataViewOf } from '../../base/bytes.ts';
 import { decodeProperties, encodeProperties } from '../../message/properties.ts';
 import { decodeRecord, encodeRecord, magicV1, magicV2, recordSizeBound } from '../../message/record.ts';
-import { type ReceiptHandle, receiptHandle } from './receipt-handle.ts';
+import { type ReceiptHandle, formatReceiptHandle } from './receipt-handle.ts';
 import { retryKindOf } from './retry-topic.ts';
 import { REVIVED_FROM } from './retry-message.ts';
 
@@ -13,12 +13,23 @@ export function retryRecordForClient(record: Buffer, topic: string, handle: Rece
   const { queueId, queueOffset, physicalOffset, storeTimestamp } = message;
   const properties = decodeProperties(message.properties);
   properties.delete(REVIVED_FROM);
-  properties.set('POP_CK', receiptHandle(handle, retryKindOf(message.topic), queueId, queueOffset));
+  properties.set('POP_CK', formatReceiptHandle(handle, retryKindOf(message.topic), queueId, queueOffset));
   const renamed = { ...message, topic, properties: encodeProperties(properties, 'new') };
   const name = Buffer.from(topic);
   const bytes = Buffer.alloc(recordSizeBound(renamed, name));
   const magic = name.length > topicSizeMaxV1 ? magicV2 : magicV1;
-  const size = encodeRecord(bytes, viewOf(bytes), 0, renamed, name, magic, queueOffset, physicalOffset, storeTimestamp);
-  // If the handle does not fit into the properties, return the record unchanged: the client can derive it.
+  const size = encodeRecord(
+    bytes,
+    dataViewOf(bytes),
+    0,
+    renamed,
+    name,
+    magic,
+    queueOffset,
+    physicalOffset,
+    storeTimestamp,
+  );
+  // If the receipt handle does not fit into the properties, return the record unchanged. The client can derive the
+  // handle itself.
   return size === -1 ? record : bytes.subarray(0, size);
 }

@@ -14,7 +14,10 @@ export function retryTopic(topic: string, group: string, kind: Exclude<RetryKind
 
 type RetrySettings = Pick<BrokerConfig, 'enableRetryTopicV2' | 'retrieveMessageFromPopRetryTopicV1'>;
 
-/** The retry topics that a POP reads. With V2 names, optionally also the V1 topic, which may have older retries. */
+/**
+ * Returns the retry topics that a POP reads. With V2 names, the V1 topic can be included too, because it may hold older
+ * retries.
+ */
 export function retryTopicsToRead(settings: RetrySettings, topic: string, group: string): string[] {
   const { enableRetryTopicV2, retrieveMessageFromPopRetryTopicV1 } = settings;
   const older = retryTopic(topic, group, '1');

@@ -1,27 +1,30 @@
 import type { Clock } from '../../base/clock.ts';
 import type { Release } from '../../base/release.ts';
 import { encodeProperties, PropertyName } from '../../message/properties.ts';
-import type { Host, MessageToStore } from '../../message/types.ts';
+import type { IpEndpoint, MessageToStore } from '../../message/types.ts';
 import type { StoreOutcome } from '../send/storing.ts';
 import {
-  type Acknowledgement,
+  type PopAcknowledgement,
   acknowledgementBody,
-  type BatchKey,
+  type PopBatchKey,
   type CheckPoint,
   checkPointBody,
   CheckPointTag,
 } from './check-point.ts';
 
 /** A checkpoint is due this many ms before its batch expires, so that it precedes its acknowledgements. */
-const ahead = 1000;
-/** A minimum delay in ms, so that every checkpoint passes through the timer topic, where a new master looks for it. */
-const dueInMin = 50;
+const checkPointLeadMs = 1000;
+/**
+ * The minimum delay of a checkpoint. It makes every checkpoint pass through the timer topic, where a new master looks
+ * for it.
+ */
+const checkPointDelayMinMs = 50;
 
 export interface ReviveLogOptions {
   readonly release: Release;
   readonly clock: Clock;
   readonly reviveTopic: string;
-  readonly storeHost: Host;
+  readonly storeHost: IpEndpoint;
   /** Stores a timer message. */
   readonly put: (message: MessageToStore) => StoreOutcome;
 }
@@ -36,18 +39,24 @@ export class ReviveLog {
 
   checkPoint(checkPoint: CheckPoint, reviveQid: number): StoreOutcome {
     const { popTime, invisibleTime, startOffset } = checkPoint;
-    const dueMs = Math.max(popTime + invisibleTime - ahead, this.#options.clock.nowMs() + dueInMin);
+    const dueMs = Math.max(
+      popTime + invisibleTime - checkPointLeadMs,
+      this.#options.clock.nowMs() + checkPointDelayMinMs,
+    );
     const key = keyOf(checkPoint, startOffset, 'ck');
     return this.#put(reviveQid, CheckPointTag.CHECK_POINT, key, dueMs, checkPointBody(checkPoint));
   }
 
-  /** @param dueMs when the batch becomes visible again, according to the receipt handle */
-  acknowledge(acknowledgement: Acknowledgement, reviveQid: number, dueMs: number): StoreOutcome {
+  /**
+   * Writes the acknowledgement of one message.
+   * @param dueMs when the batch becomes visible again, according to the receipt handle
+   */
+  acknowledge(acknowledgement: PopAcknowledgement, reviveQid: number, dueMs: number): StoreOutcome {
     const key = keyOf(acknowledgement, acknowledgement.offsets[0]!, 'ack');
     return this.#put(reviveQid, CheckPointTag.ACK, key, dueMs, acknowledgementBody(acknowledgement, false));
   }
 
-  acknowledgeTogether(acknowledgement: Acknowledgement, reviveQid: number, dueMs: number): StoreOutcome {
+  acknowledgeTogether(acknowledgement: PopAcknowledgement, reviveQid: number, dueMs: number): StoreOutcome {
     const key = keyOf(acknowledgement, -1, 'ack');
     return this.#put(reviveQid, CheckPointTag.BATCH_ACK, key, dueMs, acknowledgementBody(acknowledgement, true));
   }
@@ -75,6 +84,6 @@ export class ReviveLog {
   }
 }
 
-function keyOf({ topic, queueId, group, popTime, brokerName }: BatchKey, offset: number, kind: string): string {
+function keyOf({ topic, queueId, group, popTime, brokerName }: PopBatchKey, offset: number, kind: string): string {
   return [topic, queueId, offset, group, popTime, brokerName, kind].join('@');
 }

@@ -5,13 +5,18 @@ import { encodeHeader } from '../../remoting/header.ts';
 import type { ResponseInit } from '../../remoting/types.ts';
 import type { GetMessageResult, GetMessageStatus } from '../../store/types.ts';
 import { type Broker, isSlave } from '../broker.ts';
-import type { PullGrant } from './pull-checks.ts';
+import type { ValidatedPull } from './pull-checks.ts';
 import type { PullRequest } from './pull-request.ts';
 
 /** The result of a pull: from the store, or from a server-side offset reset. */
 export type PullResult = Omit<GetMessageResult, 'status'> & { readonly status: GetMessageStatus | 'OFFSET_RESET' };
 
-export function pullResponse(broker: Broker, pull: PullRequest, grant: PullGrant, result: PullResult): ResponseInit {
+export function pullResponse(
+  broker: Broker,
+  pull: PullRequest,
+  grant: ValidatedPull,
+  result: PullResult,
+): ResponseInit {
   const release = broker.release;
   const slow = result.suggestPullingFromSlave && broker.config.slaveReadEnable;
   const suggestWhichBrokerId = slow ? grant.group.whichBrokerWhenConsumeSlowly : grant.group.brokerId;
@@ -26,9 +31,9 @@ export function pullResponse(broker: Broker, pull: PullRequest, grant: PullGrant
     groupSysFlag: release === 'new' ? grant.group.groupSysFlag : null,
   });
   return {
-    // If a slave has no messages, the consumer retries on the master at once.
+    // If a slave that redirects the consumer has found no messages, make the consumer retry on the master at once.
     code: redirected && result.status !== 'FOUND' ? ResponseCode.PULL_RETRY_IMMEDIATELY : code,
-    // Apache RocketMQ creates a queue on first access, so it reports a missing queue as empty.
+    // Report a missing queue as empty, like Apache RocketMQ, which creates a queue on first access.
     remark: result.status === 'NO_MATCHED_LOGIC_QUEUE' ? 'NO_MESSAGE_IN_QUEUE' : result.status,
     extFields,
     bodyParts: result.status === 'FOUND' ? bodyParts(result.records) : null,
@@ -52,7 +57,7 @@ function pullCode(broker: Broker, pull: PullRequest, status: PullResult['status'
 }
 
 /** Statuses that mean the offset is outside the queue. */
-const notThere: ReadonlySet<PullResult['status']> = new Set([
+const offsetOutOfRangeStatuses: ReadonlySet<PullResult['status']> = new Set([
   'NO_MATCHED_LOGIC_QUEUE',
   'NO_MESSAGE_IN_QUEUE',
   'OFFSET_TOO_SMALL',
@@ -60,16 +65,19 @@ const notThere: ReadonlySet<PullResult['status']> = new Set([
 ]);
 
 function nextOffset(broker: Broker, { queueOffset }: PullRequest, { status, nextBeginOffset }: PullResult): number {
-  return notThere.has(status) && !correctsOffsets(broker) ? queueOffset : nextBeginOffset;
+  return offsetOutOfRangeStatuses.has(status) && !correctsOffsets(broker) ? queueOffset : nextBeginOffset;
 }
 
-/** A slave does not correct offsets by default, since the missing messages may still be replicating. */
+/**
+ * Whether this broker corrects a pull offset that is outside the queue. By default a slave does not, because the
+ * missing messages may still be replicating.
+ */
 function correctsOffsets(broker: Broker): boolean {
   return !isSlave(broker) || broker.config.offsetCheckInSlave;
 }
 
 /** Whether a record is close enough to the end of the log for Apache RocketMQ to assume that it is in memory. */
-export function inMemory(broker: Broker, physicalOffset: number): boolean {
+export function isAssumedInMemory(broker: Broker, physicalOffset: number): boolean {
   const memory = totalmem() * (broker.config.accessMessageInMemoryMaxRatio / 100);
   return broker.store.maxPhyOffset - physicalOffset <= memory;
 }

@@ -19,11 +19,11 @@ export interface PullRequest {
   readonly expressionType: string | null;
   /** Identifies a request from a Proxy. Null for a direct consumer. */
   readonly requestSource: number | null;
-  /** The client on whose behalf a Proxy pulls. The misspelling is the protocol's. */
+  /** The client on whose behalf a Proxy pulls. The name is misspelled in RocketMQ's protocol. */
   readonly proxyFrowardClientId: string | null;
 }
 
-/** Throws HEADER_FIELD_ILLEGAL. */
+/** Decodes the header of a pull request. Throws HEADER_FIELD_ILLEGAL. */
 export function readPullRequest(request: RemotingCommand): PullRequest {
   const header = decodeHeader(pullMessage.request, request.extFields);
   // These fields are optional, but must be numeric if present.

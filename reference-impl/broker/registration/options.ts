@@ -4,7 +4,7 @@ import type { Release } from '../../base/release.ts';
 import type { BrokerConfig } from '../../config/broker.ts';
 import type { RemotingClient } from '../../remoting/types.ts';
 import type { BrokerRole } from '../role/types.ts';
-import type { MappingTable } from '../static-topics/mapping-table.ts';
+import type { StaticTopicMappings } from '../static-topics/mapping-table.ts';
 import type { TopicTable } from '../topics/topic-table.ts';
 
 export interface RegistrationOptions {
@@ -15,7 +15,7 @@ export interface RegistrationOptions {
   /** The address advertised to clients. */
   readonly brokerAddress: string;
   readonly topics: TopicTable;
-  readonly mappings: MappingTable;
+  readonly mappings: StaticTopicMappings;
   readonly role: BrokerRole;
   readonly remotingClient: RemotingClient;
 }

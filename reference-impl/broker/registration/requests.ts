@@ -13,8 +13,8 @@ import { ReadWrite } from '../topics/topic-config.ts';
 import type { RegistrationOptions } from './options.ts';
 
 /**
- * Builds the requests that register `topics`, to be sent in order: one, or with `enableSplitRegistration` one per
- * `splitRegistrationSize` topics.
+ * Builds the requests that register `topics`; they must be sent in order. There is a single request, or with
+ * `enableSplitRegistration` one request for every `splitRegistrationSize` topics.
  */
 export function registrationRequests(
   options: RegistrationOptions,
@@ -26,8 +26,8 @@ export function registrationRequests(
   const { counter, stateVersion, timestamp } = options.topics.version;
   return Array.from({ length: parts }, (_, i) => {
     const part = parts === 1 ? topics : topics.slice(i * size, (i + 1) * size);
-    // A NameServer ignores changes under a version it already has, so each part needs its own. The last has the
-    // table's.
+    // Give each part a different data version, because a NameServer ignores changes under a version that it already
+    // has. The last part gets the topic table's version.
     return registrationRequest(options, part, { counter: counter + parts - 1 - i, stateVersion, timestamp });
   });
 }
@@ -59,7 +59,8 @@ function registrationRequest(
     brokerId: role.brokerId,
     enableActingMaster: release === 'new' ? isActing : null,
     heartbeatTimeoutMillis: isActing ? settings.brokerNotActiveTimeoutMillis : null,
-    // Set the flag truthfully. 5.3.3 has a bug that compresses the body but sends false, making it unreadable.
+    // Say truthfully whether the body is compressed. Apache RocketMQ 5.3.3 has a bug: it compresses the body but sends
+    // false, so the body cannot be read.
     compressed: settings.compressedRegister,
     bodyCrc32: crc32(bytes) & 0x7fffffff,
   });

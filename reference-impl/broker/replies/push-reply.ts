@@ -1,4 +1,4 @@
-import { hostText } from '../../message/host.ts';
+import { formatHost } from '../../message/host.ts';
 import { encodeProperties } from '../../message/properties.ts';
 import { ResponseCode } from '../../remoting/codes.ts';
 import { pushReplyMessageToClient } from '../../remoting/commands/produce/push-reply-message-to-client.ts';
@@ -6,7 +6,7 @@ import type { SendMessageHeader } from '../../remoting/commands/produce/send-mes
 import { encodeHeader } from '../../remoting/header.ts';
 import type { Broker } from '../broker.ts';
 
-export interface Reply {
+export interface ReplyMessage {
   readonly header: SendMessageHeader;
   readonly body: Buffer;
   readonly properties: ReadonlyMap<string, string>;
@@ -17,7 +17,7 @@ export interface Reply {
 const answerTimeoutMs = 10_000;
 
 /** Pushes a reply to the producer that awaits it. Returns null on success, or else Apache RocketMQ's remark. */
-export async function pushReply(broker: Broker, reply: Reply): Promise<string | null> {
+export async function pushReplyToProducer(broker: Broker, reply: ReplyMessage): Promise<string | null> {
   const clientId = reply.properties.get('REPLY_TO_CLIENT');
   if (clientId === undefined) return 'reply message properties[REPLY_TO_CLIENT] is null';
   const connection = broker.clients.producers.connectionOf(clientId);
@@ -29,7 +29,7 @@ export async function pushReply(broker: Broker, reply: Reply): Promise<string | 
     ...reply.header,
     properties: encodeProperties(properties, broker.release),
     bornHost: reply.replier,
-    storeHost: hostText(broker.storeHost),
+    storeHost: formatHost(broker.storeHost),
     storeTimestamp: nowMs,
   });
   const isTaken = await connection.request({ code, extFields, body: reply.body }, answerTimeoutMs).then(

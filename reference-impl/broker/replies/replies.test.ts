@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { directDial } from '../../base/address.ts';
+import { directAddressBook } from '../../base/address.ts';
 import { silentLog } from '../../base/log.ts';
 import { decodeProperties } from '../../message/properties.ts';
 import { decodeRecords } from '../../message/record.ts';
@@ -16,7 +16,7 @@ const replyTopic = 'LabCluster_REPLY_TOPIC';
 
 /** A client that responds to pushed replies with the code from `answers`, or not at all if that is undefined. */
 function requester(lab: TestBroker, answers: () => number | undefined) {
-  const client = createRemotingClient({ release: 'new', log: silentLog, addressBook: directDial });
+  const client = createRemotingClient({ release: 'new', log: silentLog, addressBook: directAddressBook });
   const pushed: RemotingCommand[] = [];
   client.handle(RequestCode.PUSH_REPLY_MESSAGE_TO_CLIENT, (request): ResponseInit | undefined => {
     pushed.push({ ...request, body: Buffer.from(request.body ?? '') });

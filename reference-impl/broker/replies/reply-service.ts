@@ -5,11 +5,11 @@ import { RequestCode, ResponseCode } from '../../remoting/codes.ts';
 import { decodeSendMessage, type SendMessageHeader } from '../../remoting/commands/produce/send-message.ts';
 import { decodeHeader, required } from '../../remoting/header.ts';
 import type { Connection, ExtFields, RemotingCommand, ResponseInit } from '../../remoting/types.ts';
-import type { Broker, Handlers } from '../broker.ts';
-import { overloadResponse, storeRefusal } from '../send/refusals.ts';
-import { queueRefusal, targetTopic } from '../send/target-topic.ts';
+import type { Broker, RequestHandlersByCode } from '../broker.ts';
+import { overloadResponse, roleWriteRefusal } from '../send/refusals.ts';
+import { illegalQueueIdRefusal, resolveTargetTopic } from '../send/target-topic.ts';
 import type { BrokerService } from '../service.ts';
-import { pushReply } from './push-reply.ts';
+import { pushReplyToProducer } from './push-reply.ts';
 import { storeReply } from './store-reply.ts';
 
 /**
@@ -17,10 +17,10 @@ import { storeReply } from './store-reply.ts';
  * not the push succeeded. The response reports the result of the push.
  */
 export class ReplyService implements BrokerService {
-  readonly handlers: Handlers;
+  readonly handlers: RequestHandlersByCode;
   readonly #broker: Broker;
   readonly #storeHostHex: string;
-  /** The number of replies that await their requester's response. */
+  /** The number of replies that have been pushed to their requesters and still await a response. */
   #waiting = 0;
   #stopped = false;
 
@@ -58,20 +58,20 @@ export class ReplyService implements BrokerService {
     const sent = request.extFields;
     required(sent?.[isV1 ? 'bornTimestamp' : 'g'] ?? null, 'bornTimestamp');
     if (request.body === null) throw new SwitchlabError('BODY_MALFORMED', 'A reply without a body.');
-    // A reply may omit its flags.
+    // Default `sysFlag` to 0, because a reply may omit it.
     const fields = { f: '0', ...sent, sysFlag: String(decodeHeader({ sysFlag: 'int' }, sent).sysFlag ?? 0) };
     const header = decodeSendMessage(isV1 ? RequestCode.SEND_MESSAGE : RequestCode.SEND_MESSAGE_V2, fields);
     // Copy the body, since the receive buffer is reused while waiting for the requester.
     const body = Buffer.from(request.body);
-    const target = targetTopic(broker, header);
+    const target = resolveTargetTopic(broker, header);
     if ('refusal' in target) return target.refusal;
     const { topic } = target;
-    const illegalQueue = queueRefusal(broker, topic, header.queueId, connection.remoteAddress);
+    const illegalQueue = illegalQueueIdRefusal(broker, topic, header.queueId, connection.remoteAddress);
     if (illegalQueue !== null) return illegalQueue;
     if (target.created) await broker.registration.announce([topic]);
     const queueId = header.queueId >= 0 ? header.queueId : Math.floor(Math.random() * topic.writeQueueNums);
     const reply = { header, body, properties: this.#properties(header), replier: connection.remoteAddress };
-    const failure = await pushReply(broker, reply);
+    const failure = await pushReplyToProducer(broker, reply);
     const stored = this.#mayStore ? storeReply(broker, reply, queueId) : null;
     const code = failure === null ? ResponseCode.SUCCESS : ResponseCode.SYSTEM_ERROR;
     if (stored !== null) {
@@ -84,7 +84,7 @@ export class ReplyService implements BrokerService {
   }
 
   get #mayStore(): boolean {
-    return !this.#stopped && this.#broker.config.storeReplyMessageEnable && storeRefusal(this.#broker) === null;
+    return !this.#stopped && this.#broker.config.storeReplyMessageEnable && roleWriteRefusal(this.#broker) === null;
   }
 
   #properties({ properties }: SendMessageHeader): Map<string, string> {

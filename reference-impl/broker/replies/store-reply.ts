@@ -3,10 +3,13 @@ import { encodeProperties } from '../../message/properties.ts';
 import type { AppendResult } from '../../store/types.ts';
 import type { Broker } from '../broker.ts';
 import { storeMessage } from '../send/storing.ts';
-import type { Reply } from './push-reply.ts';
+import type { ReplyMessage } from './push-reply.ts';
 
-/** Stores a copy in the reply topic. Returns null if the store refuses it, which does not affect the requester. */
-export function storeReply(broker: Broker, reply: Reply, queueId: number): AppendResult | null {
+/**
+ * Stores a copy of a reply in the reply topic. Returns null if the store refuses it; that does not affect the
+ * requester.
+ */
+export function storeReply(broker: Broker, reply: ReplyMessage, queueId: number): AppendResult | null {
   const { header, body, properties, replier } = reply;
   const { topic, flag, sysFlag, bornTimestamp, reconsumeTimes } = header;
   const stored = storeMessage(broker, {

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
-import { directDial } from '../../base/address.ts';
+import { directAddressBook } from '../../base/address.ts';
 import type { LabDefect } from '../../base/defect.ts';
 import { silentLog } from '../../base/log.ts';
 import type { Release } from '../../base/release.ts';
@@ -31,7 +31,7 @@ async function dependencies(
 ): Promise<RoleDependencies> {
   const folder = mkdtempSync(join(tmpdir(), 'role-'));
   const store = await openStore(storeOptions(folder, { release, confirmOffsetLimitsDispatch: release === 'new' }));
-  const client = createRemotingClient({ release, log: silentLog, addressBook: directDial });
+  const client = createRemotingClient({ release, log: silentLog, addressBook: directAddressBook });
   t.after(async () => {
     await client.close();
     await store.close();
@@ -47,7 +47,7 @@ async function dependencies(
   });
   // Use an ephemeral port, since `brokerConfig` would derive one from `listenPort`.
   const current = { ...settings, haListenPort: 0 };
-  return { release, config: () => current, store, client, addressBook: directDial, log: silentLog, defect };
+  return { release, config: () => current, store, client, addressBook: directAddressBook, log: silentLog, defect };
 }
 
 async function roleOf(t: TestContext, given: RoleDependencies): Promise<ConfiguredRole> {

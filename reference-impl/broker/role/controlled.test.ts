@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { WHEEL_TOPIC } from '../../message/pending/timer-messages.ts';
 import { decodeRecords } from '../../message/record.ts';
 import { RequestCode } from '../../remoting/codes.ts';
-import { HANDED_OUT_GROUP } from '../pop/pop-offsets.ts';
+import { CHECKPOINT_MARKER_GROUP } from '../pop/pop-offsets.ts';
 import { until } from '../test-broker.fixture.ts';
 import { Cluster } from '../../bin/cluster.fixture.ts';
 
@@ -96,12 +96,12 @@ test("a slave resets its mark of POP checkpoints when it copies its master's off
   await cluster.startController();
   await cluster.startBroker('one');
   await cluster.inSync(1);
-  cluster.storeOffsets('two', { [`${WHEEL_TOPIC}@${HANDED_OUT_GROUP}`]: { 0: 5 } });
+  cluster.storeOffsets('two', { [`${WHEEL_TOPIC}@${CHECKPOINT_MARKER_GROUP}`]: { 0: 5 } });
   const two = await cluster.startBroker('two');
   const table = async () =>
     (await cluster.client.invoke(two, { code: RequestCode.GET_ALL_CONSUMER_OFFSET }, 5000)).body;
   await until(
-    async () => String(await table()).includes(`@${HANDED_OUT_GROUP}":{0:0}`),
+    async () => String(await table()).includes(`@${CHECKPOINT_MARKER_GROUP}":{0:0}`),
     () => 'the mark stays',
   );
 });

@@ -3,10 +3,10 @@ import { sameMembers } from '../../ha/sync-state.ts';
 import type { ProposalResult, SyncStateSet } from '../../ha/types.ts';
 import {
   booleanField,
-  fieldsList,
+  readObjectList,
   fieldsOf,
   numberField,
-  requiredFields,
+  parseRequiredBody,
   textField,
 } from '../../remoting/bodies/fields.ts';
 import { decodeSyncStateSet, encodeSyncStateSet } from '../../remoting/bodies/sync-state-set.ts';
@@ -22,8 +22,8 @@ import { notifyBrokerRoleChanged } from '../../remoting/commands/controller/noti
 import { decodeHeader, encodeHeader } from '../../remoting/header.ts';
 import type { RemotingCommand, RequestInit } from '../../remoting/types.ts';
 import type { ControllerList } from './controller-list.ts';
-import type { AppliedIdentity } from './identity.ts';
-import type { ReplicaGroup } from './role-decision.ts';
+import type { ClaimedIdentity } from './identity.ts';
+import type { ReplicaGroupState } from './role-decision.ts';
 
 export interface CallerIdentity {
   readonly clusterName: string;
@@ -38,7 +38,7 @@ export interface HeartbeatState {
   readonly confirmOffset: number;
   readonly heartbeatTimeoutMills: number;
   readonly electionPriority: number;
-  /** Null omits the field. */
+  /** True if this broker is an async learner. If it is null, the field is left out of the heartbeat. */
   readonly asyncLearner: true | null;
 }
 
@@ -51,12 +51,15 @@ export interface RegisteredReplica {
 }
 
 export interface GroupReplicas {
-  /** 0 if the group is unknown, or has never had a master. */
+  /** The group's master epoch. It is 0 if the group is unknown or has never had a master. */
   readonly masterEpoch: number;
   readonly replicas: readonly RegisteredReplica[];
 }
 
-/** The requests that a broker sends to its controllers. Each rejects like `ControllerList.ask`. */
+/**
+ * The requests that a broker sends to its controllers. Each method can reject for the same reasons as
+ * `ControllerList.ask`.
+ */
 export class BrokerControllerCalls {
   readonly #controllers: ControllerList;
   readonly #caller: CallerIdentity;
@@ -76,7 +79,7 @@ export class BrokerControllerCalls {
   }
 
   /** Claims a broker id (request 1013). Returns true if granted, false if it is taken, and null if undecided. */
-  async applyBrokerId({ brokerId: appliedBrokerId, registerCheckCode }: AppliedIdentity): Promise<boolean | null> {
+  async applyBrokerId({ brokerId: appliedBrokerId, registerCheckCode }: ClaimedIdentity): Promise<boolean | null> {
     const { clusterName, brokerName } = this.#caller;
     const values = { clusterName, brokerName, appliedBrokerId, registerCheckCode };
     const extFields = encodeHeader(controllerApplyBrokerId.request, values);
@@ -86,7 +89,7 @@ export class BrokerControllerCalls {
   }
 
   /** Registers the broker (request 1003). Returns the group with its live master, if any, or null on failure. */
-  async register(brokerId: number): Promise<ReplicaGroup | null> {
+  async register(brokerId: number): Promise<ReplicaGroupState | null> {
     const { clusterName, brokerName, brokerAddress } = this.#caller;
     const values = { clusterName, brokerName, brokerId, brokerAddress, invokeTime: Date.now() };
     const extFields = encodeHeader(controllerRegisterBroker.request, values);
@@ -97,7 +100,7 @@ export class BrokerControllerCalls {
   }
 
   /** Requests an election (1002). Returns the group, whose master may be unchanged, or null if none was elected. */
-  async elect(brokerId: number): Promise<ReplicaGroup | null> {
+  async elect(brokerId: number): Promise<ReplicaGroupState | null> {
     const answer = await this.#requestElection(brokerId);
     const { SUCCESS, CONTROLLER_MASTER_STILL_EXIST } = ResponseCode;
     if (answer?.code !== SUCCESS && answer?.code !== CONTROLLER_MASTER_STILL_EXIST) return null;
@@ -107,8 +110,8 @@ export class BrokerControllerCalls {
   }
 
   /**
-   * Requests an election as the controller itself does when a master is gone (1002). Returns true if nobody could be
-   * elected, which ends the master epoch.
+   * Requests an election in the way that the controller does itself when a master is gone (request 1002). Returns true
+   * if no broker could be elected, which ends the master epoch.
    */
   async endMasterEpoch(): Promise<boolean> {
     return (await this.#requestElection(-1))?.code === ResponseCode.CONTROLLER_MASTER_NOT_AVAILABLE;
@@ -126,10 +129,10 @@ export class BrokerControllerCalls {
     const { brokerName } = this.#caller;
     const names = Buffer.from(JSON.stringify([brokerName]));
     const body = await this.#read({ code: RequestCode.CONTROLLER_GET_SYNC_STATE_DATA, body: names });
-    const { replicasInfoTable } = requiredFields(body, 'BrokerReplicasInfo');
+    const { replicasInfoTable } = parseRequiredBody(body, 'BrokerReplicasInfo');
     const group = fieldsOf(fieldsOf(replicasInfoTable, 'replicasInfoTable')[brokerName], brokerName);
     const listed = (name: string, isInSync: boolean) =>
-      fieldsList(group[name], name).map((replica) => ({
+      readObjectList(group[name], name).map((replica) => ({
         brokerId: numberField(replica, 'brokerId', -1),
         address: textField(replica, 'brokerAddress') ?? '',
         isMaster: replica.brokerId === group.masterBrokerId,
@@ -153,7 +156,7 @@ export class BrokerControllerCalls {
   }
 
   /** Fetches the group's state (request 1004). Returns NOT_REGISTERED for an unknown group, and null on failure. */
-  async replicaGroup(): Promise<ReplicaGroup | 'NOT_REGISTERED' | null> {
+  async replicaGroup(): Promise<ReplicaGroupState | 'NOT_REGISTERED' | null> {
     const { brokerName } = this.#caller;
     const extFields = encodeHeader(controllerGetReplicaInfo.request, { brokerName });
     const answer = await this.#controllers.ask({ code: controllerGetReplicaInfo.code, extFields });
@@ -180,12 +183,13 @@ export class BrokerControllerCalls {
       const answer = await this.#controllers.ask({ code: controllerAlterSyncStateSet.code, extFields, body });
       return answer === null ? 'REFUSED' : proposalAnswer(answer);
     } catch (thrown) {
-      // A request that was never sent was not applied. One that was sent may have been.
+      // If the connection failed, the request was never sent and so was not applied. After any other error it may have
+      // been applied.
       return thrown instanceof SwitchlabError && thrown.code === 'REMOTING_CONNECT_FAILED' ? 'REFUSED' : 'UNKNOWN';
     }
   }
 
-  /** Sends a heartbeat (904) to every controller. Resolves once the leader's is sent. */
+  /** Sends a heartbeat (request 904) to every controller. Resolves once the heartbeat to the leader has been sent. */
   heartbeat(state: HeartbeatState, timeoutMs: number): Promise<void> {
     const { clusterName, brokerName, brokerAddress: brokerAddr } = this.#caller;
     const extFields = encodeHeader(brokerHeartbeat.request, { clusterName, brokerName, brokerAddr, ...state });
@@ -194,7 +198,7 @@ export class BrokerControllerCalls {
 }
 
 /** Decodes the group state in a role change notification (1008). Throws BODY_MALFORMED. */
-export function notifiedGroup(notification: RemotingCommand): ReplicaGroup {
+export function decodeRoleNotification(notification: RemotingCommand): ReplicaGroupState {
   const header = decodeHeader(notifyBrokerRoleChanged.request, notification.extFields);
   return groupOf(header, decodeSyncStateSet(notification.body));
 }
@@ -210,7 +214,7 @@ interface GroupBody {
   readonly syncStateSetEpoch: number;
 }
 
-function groupOf(header: GroupHeader, body: GroupBody): ReplicaGroup {
+function groupOf(header: GroupHeader, body: GroupBody): ReplicaGroupState {
   const { masterBrokerId, masterAddress, masterEpoch } = header;
   return { masterBrokerId, masterAddress, masterEpoch: masterEpoch ?? 0, syncStateSet: setOf(body) };
 }
@@ -221,7 +225,8 @@ function setOf({ syncStateSet, syncStateSetEpoch }: GroupBody): SyncStateSet {
 
 function proposalAnswer(answer: RemotingCommand): ProposalResult {
   if (answer.code === ResponseCode.SUCCESS) return setOf(decodeSyncStateSet(answer.body));
-  // ALTER_SYNC_STATE_SET_FAILED is also returned if the set is unchanged, so an earlier attempt may have been applied.
+  // Treat ALTER_SYNC_STATE_SET_FAILED as an unknown outcome. The controller also returns it if the set is unchanged, so
+  // an earlier attempt may have been applied.
   const { CONTROLLER_FENCED_MASTER_EPOCH, CONTROLLER_ALTER_SYNC_STATE_SET_FAILED } = ResponseCode;
   const refused = answer.code >= CONTROLLER_FENCED_MASTER_EPOCH && answer.code < CONTROLLER_ALTER_SYNC_STATE_SET_FAILED;
   return refused ? 'REFUSED' : 'UNKNOWN';

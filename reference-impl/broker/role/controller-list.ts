@@ -1,5 +1,5 @@
 import { promises as dns } from 'node:dns';
-import { directDial, splitAddressesUntrimmed } from '../../base/address.ts';
+import { directAddressBook, splitAddressesUntrimmed } from '../../base/address.ts';
 import type { Clock } from '../../base/clock.ts';
 import { errorText } from '../../base/errors.ts';
 import { failpointAsync } from '../../base/failpoints.ts';
@@ -10,8 +10,11 @@ import { controllerGetMetadataInfo } from '../../remoting/commands/controller/co
 import { decodeHeader } from '../../remoting/header.ts';
 import type { RemotingClient, RemotingCommand, RequestInit } from '../../remoting/types.ts';
 
-/** How often addresses are reread: 2 minutes as in `ReplicasManager`, capped at 12 × `syncControllerMetadataPeriod`. */
-const addressesMs = ({ syncControllerMetadataPeriod }: BrokerConfig) =>
+/**
+ * How often the controller addresses are read again: every 2 minutes as in `ReplicasManager`, or every 12 ×
+ * `syncControllerMetadataPeriod` if that is shorter.
+ */
+const addressRefreshMs = ({ syncControllerMetadataPeriod }: BrokerConfig) =>
   Math.min(120_000, 12 * syncControllerMetadataPeriod);
 
 /**
@@ -58,8 +61,9 @@ export class ControllerList {
   }
 
   /**
-   * Sends a request to the leader, finding it first if necessary. Returns null, with no effect, if there is no leader
-   * or it has stepped down. Rejects like `RemotingClient.invoke`. After either failure, the leader is looked up again.
+   * Sends a request to the leader, finding the leader first if necessary. Returns null if there is no leader or it has
+   * stepped down; the request then had no effect. Rejects like `RemotingClient.invoke`. After either kind of failure,
+   * the next request looks up the leader again.
    */
   async ask(request: RequestInit): Promise<RemotingCommand | null> {
     const leader = this.#leader ?? (await this.findLeader());
@@ -75,14 +79,17 @@ export class ControllerList {
     return null;
   }
 
-  /** Sends a oneway request to every controller, ignoring failures. Resolves once the leader's is sent. */
+  /**
+   * Sends a oneway request to every controller, ignoring failures. Resolves once the request to the leader has been
+   * sent.
+   */
   async broadcast(request: RequestInit, timeoutMs: number): Promise<void> {
     const tell = (address: string) => this.#client.invokeOneway(address, request, timeoutMs).catch(() => {});
     const addresses = new Set(await this.#read());
     const leader = this.#leader;
     if (leader !== null) addresses.add(leader);
-    const told = new Map(Array.from(addresses, (address) => [address, tell(address)]));
-    if (leader !== null) await told.get(leader);
+    const sends = new Map(Array.from(addresses, (address) => [address, tell(address)]));
+    if (leader !== null) await sends.get(leader);
   }
 
   #forget(leader: string): void {
@@ -97,7 +104,7 @@ export class ControllerList {
   /** Returns the cached addresses, refreshing them in the background. Waits for DNS only while there are none. */
   async #read(): Promise<readonly string[]> {
     const { controllerAddr, fetchControllerAddrByDnsLookup } = this.#config();
-    if (this.#clock.nowMs() - this.#readMs >= addressesMs(this.#config()) || this.#addresses.length === 0) {
+    if (this.#clock.nowMs() - this.#readMs >= addressRefreshMs(this.#config()) || this.#addresses.length === 0) {
       if (!fetchControllerAddrByDnsLookup) this.#keep(splitAddressesUntrimmed(controllerAddr));
       else this.#reading ??= this.#lookUp(controllerAddr).finally(() => (this.#reading = null));
     }
@@ -110,7 +117,10 @@ export class ControllerList {
     this.#readMs = this.#clock.nowMs();
   }
 
-  /** As in Apache RocketMQ, `name` must be a single `host:port`. A list fails to resolve. */
+  /**
+   * Looks up the controllers' addresses in DNS. As in Apache RocketMQ, `name` must be a single `host:port`; a list
+   * fails to resolve.
+   */
   async #lookUp(name: string): Promise<void> {
     try {
       await failpointAsync('look-up-controllers');
@@ -122,7 +132,7 @@ export class ControllerList {
   }
 
   async #resolve(name: string): Promise<string[]> {
-    const { host, port } = directDial.dial(name);
+    const { host, port } = directAddressBook.dial(name);
     return (await this.#lookup(host)).map((address) => `${address}:${port}`);
   }
 }

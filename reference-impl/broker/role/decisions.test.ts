@@ -6,14 +6,14 @@ import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
 import { mostFrequentAnswer } from './controller-list.ts';
 import {
-  formatAppliedIdentity,
+  formatClaimedIdentity,
   formatIdentity,
   IdentityFiles,
-  parseAppliedIdentity,
+  parseClaimedIdentity,
   parseIdentity,
 } from './identity.ts';
-import { acksNeeded, inSyncCount, slaveAvailable } from './replication-rules.ts';
-import { decideRole, mustVerifyNotification, isNewerGroupState, type ReplicaGroup } from './role-decision.ts';
+import { requiredAckCount, inSyncCount, isSlaveAvailable } from './replication-rules.ts';
+import { decideRole, mustVerifyNotification, isNewerGroupState, type ReplicaGroupState } from './role-decision.ts';
 
 const golden = new URL('../../../golden/controller/', import.meta.url);
 
@@ -28,10 +28,10 @@ test('identity files are byte for byte those that 5.3.3 wrote', () => {
   assert.deepEqual(parseIdentity(final), { clusterName: 'DefaultCluster', brokerName: 'broker-a', brokerId: 1 });
   assert.equal(formatIdentity(parseIdentity(final)!), final);
   const temporary = readFileSync(new URL('brokerIdentity-temp', golden), 'utf8');
-  assert.equal(parseAppliedIdentity(temporary)?.registerCheckCode, '127.0.0.1:41010;1795462008267');
-  assert.equal(formatAppliedIdentity(parseAppliedIdentity(temporary)!), temporary);
+  assert.equal(parseClaimedIdentity(temporary)?.registerCheckCode, '127.0.0.1:41010;1795462008267');
+  assert.equal(formatClaimedIdentity(parseClaimedIdentity(temporary)!), temporary);
   for (const text of ['', 'a#b', 'a#b#0', 'a#b#x', 'a#b#1#c']) assert.equal(parseIdentity(text), null);
-  for (const text of ['a#b#1', 'a#b#1#']) assert.equal(parseAppliedIdentity(text), null);
+  for (const text of ['a#b#1', 'a#b#1#']) assert.equal(parseClaimedIdentity(text), null);
 });
 
 test('a broker id is requested, claimed with a check code, and persisted', (t) => {
@@ -56,7 +56,7 @@ test('a corrupt temporary identity file is ignored', (t) => {
   assert.deepEqual(new IdentityFiles(systemDisk, path, 'C', 'b').step(), { next: 'ASK_NEXT_ID' });
 });
 
-function group(masterBrokerId: number | null, masterEpoch: number, setEpoch = masterEpoch): ReplicaGroup {
+function group(masterBrokerId: number | null, masterEpoch: number, setEpoch = masterEpoch): ReplicaGroupState {
   const members = new Set(masterBrokerId === null ? [] : [masterBrokerId]);
   const masterAddress = masterBrokerId === null ? null : `127.0.0.1:${masterBrokerId}`;
   return { masterBrokerId, masterAddress, masterEpoch, syncStateSet: { members, epoch: setEpoch } };
@@ -108,23 +108,23 @@ test('the number of required acks follows the documented parameter table', () =>
     haMaxGapNotInSync: 1000,
   };
   // Without acting master mode, only `inSyncReplicas` matters.
-  assert.equal(acksNeeded({ ...plain, minInSyncReplicas: 5, enableAutoInSyncReplicas: true }, 1), 2);
+  assert.equal(requiredAckCount({ ...plain, minInSyncReplicas: 5, enableAutoInSyncReplicas: true }, 1), 2);
   const acting = { ...plain, enableSlaveActingMaster: true };
-  assert.equal(acksNeeded(acting, 2), 2);
-  assert.equal(acksNeeded(acting, 1), null);
-  assert.equal(acksNeeded({ ...acting, enableAutoInSyncReplicas: true }, 1), 1);
-  assert.equal(acksNeeded({ ...acting, enableAutoInSyncReplicas: true, minInSyncReplicas: 2 }, 1), null);
+  assert.equal(requiredAckCount(acting, 2), 2);
+  assert.equal(requiredAckCount(acting, 1), null);
+  assert.equal(requiredAckCount({ ...acting, enableAutoInSyncReplicas: true }, 1), 1);
+  assert.equal(requiredAckCount({ ...acting, enableAutoInSyncReplicas: true, minInSyncReplicas: 2 }, 1), null);
   assert.equal(inSyncCount(acting, 5000, [4001, 4000]), 2);
 });
 
 test('in release 4.9, a slave is available while it is connected and within the lag limit', () => {
-  assert.equal(slaveAvailable(1000, 0, 1000, 100), false);
-  assert.equal(slaveAvailable(1000, 1, 900, 100), false);
-  assert.equal(slaveAvailable(1000, 2, 901, 100), true);
+  assert.equal(isSlaveAvailable(1000, 0, 1000, 100), false);
+  assert.equal(isSlaveAvailable(1000, 1, 900, 100), false);
+  assert.equal(isSlaveAvailable(1000, 2, 901, 100), true);
 });
 
 test('a notification for an epoch that this broker has already started must be verified with the controller', () => {
-  const told = (masterBrokerId: number, masterEpoch: number): ReplicaGroup => ({
+  const told = (masterBrokerId: number, masterEpoch: number): ReplicaGroupState => ({
     masterBrokerId,
     masterAddress: 'h:1',
     masterEpoch,

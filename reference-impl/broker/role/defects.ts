@@ -1,8 +1,9 @@
-// Deliberate defects in a broker's role handling; see base/defect.ts. Without a defect, all members are no-ops.
+// The planted defects in a broker's role handling; see base/defect.ts. If no defect is enabled, the flags are false and
+// the methods do nothing.
 import type { LabDefect } from '../../base/defect.ts';
 import { systemClock, type Timer } from '../../base/clock.ts';
-import { viewOf } from '../../base/bytes.ts';
-import { bodyLengthPosition, propertiesLengthPosition, recordPosition } from '../../message/record.ts';
+import { dataViewOf } from '../../base/bytes.ts';
+import { bodyLengthPosition, propertiesLengthPosition, recordFieldPositions } from '../../message/record.ts';
 import type { MessageStore } from '../../store/types.ts';
 
 export interface RoleDefects {
@@ -16,7 +17,10 @@ export interface RoleDefects {
   beforeFirstSlave(store: MessageStore): void;
 }
 
-/** More than a client has in flight, so that some of the dropped records have been acknowledged. */
+/**
+ * How many records at the end of the log a defect destroys. This is more than a client has in flight, so some of those
+ * records have been acknowledged.
+ */
 const recordsDropped = 64;
 const nothing = () => {};
 
@@ -30,7 +34,7 @@ export function roleDefects(defect: LabDefect | null): RoleDefects {
 }
 
 /** Calls `promote` once a previously connected master has been gone for `goneMs`. */
-export function watchMaster(connected: () => boolean, goneMs: number, promote: () => void): Timer {
+export function promoteWhenMasterGone(connected: () => boolean, goneMs: number, promote: () => void): Timer {
   let lostMs: number | null = null;
   let seen = false;
   const timer = systemClock.every(Math.max(10, goneMs / 10), () => {
@@ -60,11 +64,11 @@ function forgetTail(store: MessageStore): void {
   const [from] = starts;
   if (from === undefined) return;
   const tail = Buffer.from(store.readRaw(from, end - from)!);
-  const view = viewOf(tail);
+  const view = dataViewOf(tail);
   for (const [i, start] of starts.entries()) {
     const at = start - from;
     const size = (starts[i + 1] ?? end) - start;
-    const bodyAt = at + bodyLengthPosition(view.getInt32(at + recordPosition.sysFlag)) + 4;
+    const bodyAt = at + bodyLengthPosition(view.getInt32(at + recordFieldPositions.sysFlag)) + 4;
     tail.fill(0, bodyAt, bodyAt + view.getInt32(bodyAt - 4));
     tail.fill(0, propertiesLengthPosition(view, at, size) + 2, at + size);
   }

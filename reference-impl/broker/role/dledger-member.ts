@@ -1,7 +1,7 @@
 import { parseAddress, splitAddressesUntrimmed } from '../../base/address.ts';
 import { steadyClock } from '../../base/clock.ts';
 import { seededRandom } from '../../base/random.ts';
-import { brokerMembers } from '../../config/broker.ts';
+import { brokerDLedgerMembers } from '../../config/broker.ts';
 import type { DLedgerMembers } from '../../config/members.ts';
 import { RaftDriver } from '../../dledger/driver.ts';
 import { handleDLedgerAdminRequests } from '../../dledger/client-protocol.ts';
@@ -23,13 +23,16 @@ export class DLedgerMember {
   readonly #dependencies: RoleDependencies;
   readonly #driver: RaftDriver;
   readonly #server: RemotingServer;
-  /** Release 4.9 members never use TLS with each other, so a group that enforces TLS cannot elect a leader. */
+  /**
+   * A client without TLS, used in release 4.9, whose members never use TLS with each other. A 4.9 group that enforces
+   * TLS therefore cannot elect a leader.
+   */
   readonly #plainClient: RemotingClient | null;
 
   constructor(dependencies: RoleDependencies, log: DLedgerLog) {
     const { config, store, release, tls, addressBook } = dependencies;
     const { dLegerGroup, mappedFileSizeCommitLog, serverChannelMaxIdleTimeSeconds: idleSeconds } = config();
-    const members = brokerMembers(config());
+    const members = brokerDLedgerMembers(config());
     const timings = raftTimings(raftHeartbeatOverrideMs());
     const raft: RaftOptions = {
       group: dLegerGroup,
@@ -97,7 +100,10 @@ export class DLedgerMember {
   }
 }
 
-/** DLedger binds to all interfaces. This binds to loopback if the member's own address is a loopback address. */
+/**
+ * Returns the address and port to listen on. Apache's DLedger binds to all interfaces; this server binds only to
+ * loopback if the member's address is a loopback address.
+ */
 function listening({ selfAddress }: DLedgerMembers): { bindAddress: string; port: number } {
   const { host, port } = parseAddress(selfAddress);
   return { bindAddress: host.startsWith('127.') ? '127.0.0.1' : '0.0.0.0', port };

@@ -7,13 +7,16 @@ import { roleIntervals } from './ha-options.ts';
 import { MasterSearch } from './master-search.ts';
 import type { BrokerRole, BrokerRoleName, MajorityFailureResponses, RoleDependencies, RoleHost } from './types.ts';
 
-/** After this many registrations still name the previous master, accept it as the current one. */
+/**
+ * After a leader change, the registration responses may keep naming the previous master. After this many such
+ * responses, it is accepted as the current master.
+ */
 const oldMasterAnswersMax = 8;
 
 /**
  * A role decided by the DLedger group (`DLedgerRoleChangeHandler` in 4.9.7). The leader becomes master once its whole
- * log is committed and dispatched. All other members are slaves, including one without a role yet, which 4.9.7
- * registers as broker -1.
+ * log is committed and dispatched. All other members are slaves. That includes a member that has no role yet, which
+ * 4.9.7 registers as broker -1.
  */
 export class DLedgerRole implements BrokerRole {
   readonly controllerBrokerId = null;
@@ -21,10 +24,13 @@ export class DLedgerRole implements BrokerRole {
   readonly fenced = false;
   readonly ha = null;
   readonly replicas = [];
-  /** DLedger has its own timeout for reaching a majority, and ignores `slaveTimeout`. */
+  /**
+   * The timeout and the responses for a send that does not reach a majority. DLedger has a timeout of its own for this,
+   * and ignores `slaveTimeout`.
+   */
   readonly majority: MajorityFailureResponses = {
     timeoutMs: 2500,
-    // Not FLUSH_SLAVE_TIMEOUT, which clients treat as a success.
+    // Do not respond with FLUSH_SLAVE_TIMEOUT, because clients treat that as a success.
     late: { code: ResponseCode.SYSTEM_ERROR, remark: '[PC_SYNCHRONIZED]broker busy, start flow control for a while' },
     roleChanged: { code: ResponseCode.SYSTEM_ERROR, remark: 'UNKNOWN_ERROR' },
   };
@@ -40,7 +46,7 @@ export class DLedgerRole implements BrokerRole {
   #host: RoleHost | null = null;
   #search: MasterSearch | null = null;
 
-  /** Throws DLEDGER_PEERS_ILLEGAL or DLEDGER_SELF_ID_ILLEGAL. */
+  /** Creates the role and its DLedger member. Throws DLEDGER_PEERS_ILLEGAL or DLEDGER_SELF_ID_ILLEGAL. */
   constructor(dependencies: RoleDependencies) {
     const { store, config } = dependencies;
     assert(store.dledger !== null, 'a DLedger role needs a DLedger log');
@@ -62,7 +68,7 @@ export class DLedgerRole implements BrokerRole {
     return this.#name === 'SLAVE' ? this.#masterAddress : null;
   }
 
-  /** Registered with NameServers, although nothing listens there. */
+  /** The HA address that is registered with NameServers, although nothing listens on it in DLedger mode. */
   get haServerAddress(): string {
     const { brokerIP2, haListenPort } = this.#dependencies.config();
     return `${brokerIP2}:${haListenPort}`;
@@ -87,7 +93,7 @@ export class DLedgerRole implements BrokerRole {
     if (this.#name !== 'SLAVE' || masterAddress === null || masterAddress === this.#masterAddress) return;
     if (masterAddress === this.#host?.brokerAddress) return;
     this.#masterAddress = masterAddress;
-    this.#tell();
+    this.#notifyListeners();
   }
 
   async start(host: RoleHost): Promise<void> {
@@ -105,12 +111,13 @@ export class DLedgerRole implements BrokerRole {
     const leads = role === 'LEADER' && serving;
     if (this.#name !== 'SLAVE' && !(leads && currTerm === this.#term)) this.#changeTo('SLAVE');
     if (leads && this.#name === 'SLAVE') this.#lead(currTerm);
-    if (role === 'FOLLOWER' && leaderId !== this.#leaderId) this.#followAnother();
+    if (role === 'FOLLOWER' && leaderId !== this.#leaderId) this.#searchForNewMaster();
     this.#leaderId = leaderId;
   }
 
   /**
-   * The whole log is committed and dispatched, so the next queue offsets can be recomputed (`recoverTopicQueueTable`).
+   * Makes this broker the master. Its whole log is committed and dispatched by now, so the next queue offsets can be
+   * recomputed (`recoverTopicQueueTable`).
    */
   #lead(term: number): void {
     this.#search?.stop();
@@ -119,8 +126,11 @@ export class DLedgerRole implements BrokerRole {
     this.#changeTo('SYNC_MASTER');
   }
 
-  /** Polls NameServers for the new master's address, since it may register slightly later. */
-  #followAnother(): void {
+  /**
+   * Polls the NameServers for the new master's address, because the new master may register slightly after it is
+   * elected.
+   */
+  #searchForNewMaster(): void {
     if (this.#host === null) return;
     this.#search?.stop();
     const before = this.#masterAddress;
@@ -133,12 +143,12 @@ export class DLedgerRole implements BrokerRole {
 
   #changeTo(name: BrokerRoleName): void {
     this.#name = name;
-    this.#tell();
+    this.#notifyListeners();
     if (name !== 'SLAVE') this.#host?.roleTaken(this.masterEpoch);
     void this.#host?.registerToNamesrv();
   }
 
-  #tell(): void {
+  #notifyListeners(): void {
     for (const listener of this.#changed) listener();
   }
 }

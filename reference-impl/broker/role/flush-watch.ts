@@ -1,7 +1,7 @@
 import type { StoreProgress } from '../../store/types.ts';
 
-/** Detects a stalled disk, from samples of a store that flushes every write. */
-export class FlushWatch {
+/** Detects a stalled disk by sampling the progress of a store that flushes every write. */
+export class FlushStallDetector {
   #waiting: { readonly flushedOffset: number; readonly sinceMs: number } | null = null;
 
   /** Takes a sample. Returns for how long the store has had unflushed data without completing a flush. */

@@ -3,8 +3,8 @@ import type { HaOptions } from '../../ha/types.ts';
 import type { RoleDependencies } from './types.ts';
 
 /**
- * Intervals in ms that are constants in Apache RocketMQ. Each is capped by a related setting, so that a profile with
- * short intervals shortens these too. With default settings they match Apache RocketMQ.
+ * Intervals in ms that are constants in Apache RocketMQ. All but the controller timeout are capped by a related
+ * setting, so that a profile with short intervals shortens these too. With default settings they match Apache RocketMQ.
  */
 export interface RoleIntervals {
   /** A slave's reconnect delay: 5 s as in `HAClient`, capped at `haSendHeartbeatInterval`. */
@@ -26,7 +26,7 @@ export function roleIntervals(config: BrokerConfig): RoleIntervals {
   };
 }
 
-/** Settings that can change at runtime are getters. */
+/** Builds the options of the HA service. Settings that can change at runtime are passed as getters. */
 export function haOptions(dependencies: RoleDependencies, identifyMaster: HaOptions['identifyMaster']): HaOptions {
   const { config, addressBook, log, clock, disk, haNetwork: network } = dependencies;
   const current = config();

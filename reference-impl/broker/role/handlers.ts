@@ -20,23 +20,23 @@ import type { BrokerRole, ControlledBrokerRole } from './types.ts';
 
 const longMax = 9223372036854775807n;
 
-export interface RoleView {
+export interface RoleHandlerSources {
   readonly config: () => Readonly<BrokerConfig>;
   readonly role: BrokerRole | ControlledBrokerRole;
   readonly store: StoreProgress & { readonly maxPhyOffset: number };
-  /** `brokerIP1:listenPort` */
+  /** The broker's address, as `brokerIP1:listenPort`. */
   readonly address: string;
 }
 
 /** Handlers for the role requests, which only release 5 supports. */
-export function roleHandlers(view: RoleView): Readonly<Record<number, RequestHandler>> {
+export function roleHandlers(view: RoleHandlerSources): Readonly<Record<number, RequestHandler>> {
   const { role, store } = view;
   const initialOffset = store.maxPhyOffset;
   return {
     [RequestCode.GET_BROKER_HA_STATUS]: () =>
       role.ha === null
         ? { code: ResponseCode.SYSTEM_ERROR, remark: 'A broker of a DLedger group has no HA service.' }
-        : { code: ResponseCode.SUCCESS, body: Buffer.from(haStatus(view)) },
+        : { code: ResponseCode.SUCCESS, body: Buffer.from(haStatusBody(view)) },
     [RequestCode.GET_BROKER_EPOCH_CACHE]: () =>
       isControlled(role)
         ? { code: ResponseCode.SUCCESS, body: Buffer.from(epochCacheBody(view, role)) }
@@ -54,13 +54,20 @@ export function roleHandlers(view: RoleView): Readonly<Record<number, RequestHan
   };
 }
 
-/** Sets the master's HA address if the request has one. Otherwise a master responds with its own. */
-function exchangeHaInfo({ role, address }: RoleView, initialOffset: number, extFields: ExtFields | null): ResponseInit {
+/**
+ * Handles EXCHANGE_BROKER_HA_INFO. If the request has a master's HA address, this broker records it. Otherwise, if this
+ * broker is the master, it responds with its own HA address.
+ */
+function exchangeHaInfo(
+  { role, address }: RoleHandlerSources,
+  initialOffset: number,
+  extFields: ExtFields | null,
+): ResponseInit {
   const { masterAddress, masterHaAddress } = decodeHeader(exchangeBrokerHaInfo.request, extFields);
   if (masterHaAddress !== null) role.masterFromNamesrv(masterAddress, masterHaAddress);
   if (masterHaAddress !== null || role.brokerId !== 0) return { code: ResponseCode.SUCCESS, extFields: {} };
-  const told = { masterAddress: address, masterFlushOffset: initialOffset, masterHaAddress: role.haServerAddress };
-  return { code: ResponseCode.SUCCESS, extFields: encodeHeader(exchangeBrokerHaInfo.response, told) };
+  const haInfo = { masterAddress: address, masterFlushOffset: initialOffset, masterHaAddress: role.haServerAddress };
+  return { code: ResponseCode.SUCCESS, extFields: encodeHeader(exchangeBrokerHaInfo.response, haInfo) };
 }
 
 function isControlled(role: BrokerRole | ControlledBrokerRole): role is ControlledBrokerRole {
@@ -71,7 +78,7 @@ function isControlled(role: BrokerRole | ControlledBrokerRole): role is Controll
  * The GET_BROKER_HA_STATUS body. A slave is in sync if it is in the SyncStateSet, or without a controller if it lags
  * less than `haMaxGapNotInSync`.
  */
-export function haStatus({ config, role, store }: RoleView): string {
+export function haStatusBody({ config, role, store }: RoleHandlerSources): string {
   const master = role.name !== 'SLAVE';
   assert(role.ha !== null, 'a broker of a DLedger group has no HA service');
   const { slave } = role.ha;
@@ -103,7 +110,7 @@ export function haStatus({ config, role, store }: RoleView): string {
   });
 }
 
-export function epochCacheBody({ config, store }: RoleView, role: ControlledBrokerRole): string {
+export function epochCacheBody({ config, store }: RoleHandlerSources, role: ControlledBrokerRole): string {
   const { brokerName, brokerClusterName } = config();
   const epochList = role.ha.epochs.map(({ epoch, startOffset, endOffset }) => ({
     endOffset: endOffset === Infinity ? longMax : endOffset,

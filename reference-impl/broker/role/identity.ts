@@ -4,7 +4,7 @@
 // The temporary file exists while an id is being claimed, so that the claim can be repeated after a crash. Source:
 // BrokerMetadata, TempBrokerMetadata, ReplicasManager, 5.3.3.
 import type { Disk } from '../../base/disk.ts';
-import { replaceDurably } from '../../base/durable-file.ts';
+import { replaceFileDurably } from '../../base/durable-file.ts';
 import { SwitchlabError } from '../../base/errors.ts';
 
 export interface BrokerIdentity {
@@ -13,8 +13,8 @@ export interface BrokerIdentity {
   readonly brokerId: number;
 }
 
-/** An id that was claimed but not yet granted. */
-export interface AppliedIdentity extends BrokerIdentity {
+/** A broker id that this broker has claimed, but that the controllers have not granted yet. */
+export interface ClaimedIdentity extends BrokerIdentity {
   readonly registerCheckCode: string;
 }
 
@@ -22,7 +22,7 @@ export function formatIdentity({ clusterName, brokerName, brokerId }: BrokerIden
   return `${clusterName}#${brokerName}#${brokerId}`;
 }
 
-export function formatAppliedIdentity(applied: AppliedIdentity): string {
+export function formatClaimedIdentity(applied: ClaimedIdentity): string {
   return `${formatIdentity(applied)}#${applied.registerCheckCode}`;
 }
 
@@ -31,8 +31,8 @@ export function parseIdentity(text: string): BrokerIdentity | null {
   return fields.length === 3 ? identityOf(fields) : null;
 }
 
-/** Returns null if the text is malformed or lacks a check code. */
-export function parseAppliedIdentity(text: string): AppliedIdentity | null {
+/** Parses the content of the temporary identity file. Returns null if the text is malformed or has no check code. */
+export function parseClaimedIdentity(text: string): ClaimedIdentity | null {
   const fields = text.split('#');
   const identity = fields.length === 4 && fields[3] !== '' ? identityOf(fields) : null;
   return identity && { ...identity, registerCheckCode: fields[3]! };
@@ -45,7 +45,7 @@ function identityOf([clusterName, brokerName, id]: string[]): BrokerIdentity | n
 
 export type IdentityStep =
   | { readonly next: 'DONE'; readonly brokerId: number }
-  | { readonly next: 'APPLY'; readonly applied: AppliedIdentity }
+  | { readonly next: 'APPLY'; readonly applied: ClaimedIdentity }
   | { readonly next: 'ASK_NEXT_ID' };
 
 export class IdentityFiles {
@@ -54,7 +54,7 @@ export class IdentityFiles {
   readonly #clusterName: string;
   readonly #brokerName: string;
 
-  /** @param path storePathBrokerIdentity */
+  /** @param path the path of the identity file, from the setting `storePathBrokerIdentity` */
   constructor(disk: Disk, path: string, clusterName: string, brokerName: string) {
     this.#disk = disk;
     this.#path = path;
@@ -62,11 +62,17 @@ export class IdentityFiles {
     this.#brokerName = brokerName;
   }
 
-  /** Throws STORE_CORRUPT when the identity belongs to another cluster or broker name, or cannot be read. */
+  /**
+   * Reads the identity files, and returns the next step towards having a broker id. Throws STORE_CORRUPT if the
+   * identity belongs to another cluster or broker name, or cannot be read.
+   */
   step(): IdentityStep {
     if (this.#disk.exists(this.#path))
-      return { next: 'DONE', brokerId: this.#own(parseIdentity(this.#disk.readText(this.#path))).brokerId };
-    const applied = this.#disk.exists(this.#temp) ? parseAppliedIdentity(this.#disk.readText(this.#temp)) : null;
+      return {
+        next: 'DONE',
+        brokerId: this.#requireOwnIdentity(parseIdentity(this.#disk.readText(this.#path))).brokerId,
+      };
+    const applied = this.#disk.exists(this.#temp) ? parseClaimedIdentity(this.#disk.readText(this.#temp)) : null;
     if (applied === null || applied.clusterName !== this.#clusterName || applied.brokerName !== this.#brokerName) {
       return { next: 'ASK_NEXT_ID' };
     }
@@ -74,15 +80,15 @@ export class IdentityFiles {
   }
 
   /** Persists a claim. Must be called before the claim is sent. */
-  begin(brokerId: number, registerCheckCode: string): AppliedIdentity {
+  begin(brokerId: number, registerCheckCode: string): ClaimedIdentity {
     const applied = { clusterName: this.#clusterName, brokerName: this.#brokerName, brokerId, registerCheckCode };
-    replaceDurably(this.#disk, this.#temp, formatAppliedIdentity(applied));
+    replaceFileDurably(this.#disk, this.#temp, formatClaimedIdentity(applied));
     return applied;
   }
 
   /** Atomically writes the granted identity, and then removes the temporary file. */
-  grant(applied: AppliedIdentity): void {
-    replaceDurably(this.#disk, this.#path, formatIdentity(applied));
+  grant(applied: ClaimedIdentity): void {
+    replaceFileDurably(this.#disk, this.#path, formatIdentity(applied));
     this.#disk.remove(this.#temp);
   }
 
@@ -94,7 +100,7 @@ export class IdentityFiles {
     return `${this.#path}-temp`;
   }
 
-  #own(identity: BrokerIdentity | null): BrokerIdentity {
+  #requireOwnIdentity(identity: BrokerIdentity | null): BrokerIdentity {
     if (identity?.clusterName === this.#clusterName && identity.brokerName === this.#brokerName) return identity;
     const expected = `${this.#clusterName}#${this.#brokerName}`;
     throw new SwitchlabError('STORE_CORRUPT', `${this.#path} is not the identity of a broker of ${expected}.`);

@@ -8,7 +8,7 @@ import { type BrokerConfig, brokerConfig } from '../../config/broker.ts';
 import { startTestNamesrv } from '../../namesrv/test-namesrv.fixture.ts';
 import { RequestCode } from '../../remoting/codes.ts';
 import { startTestBroker, type TestBroker, until } from '../test-broker.fixture.ts';
-import { brokerBehind, identifyMaster } from './master-identity.ts';
+import { expectedMasterAt, verifyMasterIdentity } from './master-identity.ts';
 
 const ofGroupA = brokerConfig('new', { brokerName: 'broker-a', brokerClusterName: 'DefaultCluster' });
 const secured: Partial<BrokerConfig> = {
@@ -34,16 +34,19 @@ async function startNamesrv(t: TestContext): Promise<string> {
 test('a broker is the master only with the names of the group, and the HA address that was dialled', async () => {
   await using master = await startTestBroker('old');
   const { client, address } = master;
-  await identifyMaster(client, ofGroupA, { address, haAddress: haAddressOf(master) });
+  await verifyMasterIdentity(client, ofGroupA, { address, haAddress: haAddressOf(master) });
   await assert.rejects(
-    identifyMaster(client, { ...ofGroupA, brokerName: 'broker-b' }, { address }),
+    verifyMasterIdentity(client, { ...ofGroupA, brokerName: 'broker-b' }, { address }),
     /belongs to DefaultCluster\/broker-a, not to DefaultCluster\/broker-b/,
   );
   await assert.rejects(
-    identifyMaster(client, { ...ofGroupA, brokerClusterName: 'Other' }, { address }),
+    verifyMasterIdentity(client, { ...ofGroupA, brokerClusterName: 'Other' }, { address }),
     /not to Other/,
   );
-  await assert.rejects(identifyMaster(client, ofGroupA, { address, haAddress: '127.0.0.1:9' }), /not at 127.0.0.1:9/);
+  await assert.rejects(
+    verifyMasterIdentity(client, ofGroupA, { address, haAddress: '127.0.0.1:9' }),
+    /not at 127.0.0.1:9/,
+  );
 });
 
 test('in controller mode, a replica of the group that is not elected is not the master', async () => {
@@ -54,24 +57,24 @@ test('in controller mode, a replica of the group that is not elected is not the 
     syncBrokerMetadataPeriod: 50,
   });
   const expected = { address: replica.address, isElected: true };
-  await assert.rejects(identifyMaster(replica.client, ofGroupA, expected), /is not a master/);
+  await assert.rejects(verifyMasterIdentity(replica.client, ofGroupA, expected), /is not a master/);
 });
 
 test('a master that denies access is identified by the NameServers', async (t) => {
   const namesrvAddr = await startNamesrv(t);
   await using master = await startTestBroker('new', { ...secured, namesrvAddr });
   const { client, address } = master;
-  await identifyMaster(client, { ...ofGroupA, namesrvAddr }, { address });
+  await verifyMasterIdentity(client, { ...ofGroupA, namesrvAddr }, { address });
   const ofGroupB = { ...ofGroupA, namesrvAddr, brokerName: 'broker-b' };
-  await assert.rejects(identifyMaster(client, ofGroupB, { address }), /the NameServers do not confirm/);
-  await assert.rejects(identifyMaster(client, ofGroupA, { address }), /the NameServers do not confirm/);
+  await assert.rejects(verifyMasterIdentity(client, ofGroupB, { address }), /the NameServers do not confirm/);
+  await assert.rejects(verifyMasterIdentity(client, ofGroupA, { address }), /the NameServers do not confirm/);
 });
 
 test('haMasterAddress may be another name for the master', () => {
   const announced = { address: '10.0.0.1:10911', haAddress: '10.0.0.1:10920' };
-  assert.deepEqual(brokerBehind('10.0.0.1:10920', announced), announced);
-  assert.deepEqual(brokerBehind('service:30920', announced), { address: 'service:30911' });
-  assert.deepEqual(brokerBehind('service:10912', null), { address: 'service:10911' });
+  assert.deepEqual(expectedMasterAt('10.0.0.1:10920', announced), announced);
+  assert.deepEqual(expectedMasterAt('service:30920', announced), { address: 'service:30911' });
+  assert.deepEqual(expectedMasterAt('service:10912', null), { address: 'service:10911' });
 });
 
 test("a slave with a fixed role copies neither log nor topics from a stranger at its master's address", async (t) => {

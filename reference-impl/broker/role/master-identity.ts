@@ -1,13 +1,14 @@
-// Another broker can take a master's address, as pods do. Neither replication protocol names a group, and every log
-// begins with epoch 1 at offset 0, so a slave asks who is at the address. Apache's brokers answer these requests too.
+// Lets a slave check which broker is at its master's address. Another broker can take over that address, as happens
+// with Kubernetes pods. Replication would not notice: neither replication protocol names the broker group, and every
+// log begins with epoch 1 at offset 0. Apache's brokers also answer the requests that the check uses.
 import { parseAddress, splitAddresses } from '../../base/address.ts';
 import type { BrokerConfig } from '../../config/broker.ts';
 import { type BrokerData, MASTER_ID } from '../../remoting/bodies/broker-data.ts';
-import { numberField, requiredFields } from '../../remoting/bodies/fields.ts';
+import { numberField, parseRequiredBody } from '../../remoting/bodies/fields.ts';
 import { RequestCode } from '../../remoting/codes.ts';
 import { decodeClusterInfo } from '../../remoting/commands/namesrv/get-broker-cluster-info.ts';
 import type { RemotingClient } from '../../remoting/types.ts';
-import { bodyOf, deniesAccess, peerTimeoutMs } from './peer-response.ts';
+import { requireResponseBody, isAccessDenied, peerTimeoutMs } from './peer-response.ts';
 
 type Client = Pick<RemotingClient, 'invoke'>;
 
@@ -21,7 +22,10 @@ interface ExpectedMaster {
   readonly address: string;
   /** The HA address that the broker must announce, if the caller has connected to one. */
   readonly haAddress?: string;
-  /** Whether the broker must have been elected. A slave of the group has a log that may be shorter. */
+  /**
+   * Whether the broker must be the elected master. This matters because a slave of the same group may have a shorter
+   * log.
+   */
   readonly isElected?: boolean;
 }
 
@@ -29,26 +33,34 @@ interface ExpectedMaster {
  * Resolves if the broker at the address is the expected one, and belongs to the group in `config`. Otherwise rejects
  * with the reason.
  */
-export async function identifyMaster(client: Client, config: BrokerConfig, expected: ExpectedMaster): Promise<void> {
+export async function verifyMasterIdentity(
+  client: Client,
+  config: BrokerConfig,
+  expected: ExpectedMaster,
+): Promise<void> {
   const { address } = expected;
   const ask = (code: number) => client.invoke(address, { code }, peerTimeoutMs);
   const [settings, epochs] = await Promise.all([
     ask(RequestCode.GET_BROKER_CONFIG),
     expected.isElected ? ask(RequestCode.GET_BROKER_EPOCH_CACHE) : null,
   ]);
-  if (deniesAccess(settings)) return await identifyByNamesrvs(client, config, address);
-  requireSettings(bodyOf(settings, address), config, expected);
+  if (isAccessDenied(settings)) return await identifyByNamesrvs(client, config, address);
+  requireSettings(requireResponseBody(settings, address), config, expected);
   if (epochs === null) return;
-  const brokerId = numberField(requiredFields(bodyOf(epochs, address), 'EpochEntryCache'), 'brokerId', -1);
+  const brokerId = numberField(
+    parseRequiredBody(requireResponseBody(epochs, address), 'EpochEntryCache'),
+    'brokerId',
+    -1,
+  );
   if (brokerId !== MASTER_ID) throw new Error(`the broker at ${address} is not a master`);
 }
 
 /**
- * The broker behind the HA address of a slave with a fixed role. `haMasterAddress` may be another name for the master,
- * such as that of a service. The main port is then expected at the same distance from the HA port as the master
- * announces, or else just below it.
+ * Returns the broker that a slave with a fixed role expects behind an HA address. `haMasterAddress` may be another name
+ * for the master, such as the name of a service. The main port is then assumed to be as far from the HA port as in the
+ * addresses that the master announces, or directly below the HA port if it has announced none.
  */
-export function brokerBehind(haAddress: string, announced: AnnouncedMaster | null): ExpectedMaster {
+export function expectedMasterAt(haAddress: string, announced: AnnouncedMaster | null): ExpectedMaster {
   if (announced?.haAddress === haAddress) return announced;
   const portOf = (address: string) => parseAddress(address).port;
   const distance = announced === null ? 1 : portOf(announced.haAddress) - portOf(announced.address);
@@ -56,7 +68,7 @@ export function brokerBehind(haAddress: string, announced: AnnouncedMaster | nul
 }
 
 function requireSettings(body: Buffer, config: BrokerConfig, { address, haAddress }: ExpectedMaster): void {
-  // The lines are not escaped as those of a properties file are.
+  // Split the body into lines directly, because its values are not escaped as they are in a properties file.
   const lines = body.toString('utf8').split('\n');
   const valueOf = (key: keyof BrokerConfig) => lines.find((line) => line.startsWith(`${key}=`))?.slice(key.length + 1);
   const group = `${valueOf('brokerClusterName')}/${valueOf('brokerName')}`;
@@ -68,8 +80,9 @@ function requireSettings(body: Buffer, config: BrokerConfig, { address, haAddres
 }
 
 /**
- * Brokers without an account replicate too. They rely on the NameServers, of which one must confirm the address and
- * none dispute it.
+ * Checks the master's identity through the NameServers, so that a broker that has no account on the master can still
+ * replicate. At least one NameServer must list the address as this group's master, and none may list it under another
+ * group.
  */
 async function identifyByNamesrvs(client: Client, config: BrokerConfig, address: string): Promise<void> {
   const listings = await Promise.all(
@@ -87,7 +100,7 @@ async function identifyByNamesrvs(client: Client, config: BrokerConfig, address:
 async function groupsListedBy(client: Client, namesrv: string): Promise<BrokerData[]> {
   try {
     const response = await client.invoke(namesrv, { code: RequestCode.GET_BROKER_CLUSTER_INFO }, peerTimeoutMs);
-    return [...decodeClusterInfo(bodyOf(response, namesrv)).brokerAddrTable.values()];
+    return [...decodeClusterInfo(requireResponseBody(response, namesrv)).brokerAddrTable.values()];
   } catch {
     return []; // A NameServer that does not respond confirms nothing.
   }

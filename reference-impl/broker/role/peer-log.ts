@@ -1,32 +1,46 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { LogHistory } from '../../ha/epoch-list.ts';
-import type { LogSource } from '../../ha/types.ts';
-import { type Fields, fieldsList, numberField, requiredFields, textField } from '../../remoting/bodies/fields.ts';
+import type { ReplicaLogSource } from '../../ha/types.ts';
+import {
+  type BodyFields,
+  readObjectList,
+  numberField,
+  parseRequiredBody,
+  textField,
+} from '../../remoting/bodies/fields.ts';
 import { RequestCode } from '../../remoting/codes.ts';
 import { viewMessageById } from '../../remoting/commands/admin/view-message-by-id.ts';
 import { encodeHeader } from '../../remoting/header.ts';
 import type { RemotingClient } from '../../remoting/types.ts';
-import { bodyOf, peerTimeoutMs } from './peer-response.ts';
+import { requireResponseBody, peerTimeoutMs } from './peer-response.ts';
 
-/** The replica that the controllers have registered at `address`. Another broker may have taken that address since. */
-export interface Peer {
+/**
+ * A replica that the controllers have registered at `address`. Another broker may have taken over that address since.
+ */
+export interface PeerReplica {
   readonly address: string;
   readonly clusterName: string;
   readonly brokerName: string;
   readonly brokerId: number;
-  /** Whether it sends heartbeats, and no other replica is registered at its address. */
+  /**
+   * Whether the replica is known to be at its address: it sends heartbeats, and no other replica is registered at the
+   * same address.
+   */
   readonly holdsAddress: boolean;
 }
 
 /**
- * Reads another replica's log with requests that Apache's brokers answer too, in any role. Rejects if it does not
- * respond, or if the response may be from another broker.
+ * Opens another replica's log for reading, using requests that Apache's brokers also answer, whatever their role.
+ * Rejects if the replica does not respond, or if the response may be from a different broker.
  */
-export async function openPeerLog(client: Pick<RemotingClient, 'invoke'>, peer: Peer): Promise<LogSource> {
+export async function openPeerLog(
+  client: Pick<RemotingClient, 'invoke'>,
+  peer: PeerReplica,
+): Promise<ReplicaLogSource> {
   const { address } = peer;
   const readHistory = async () => {
     const response = await client.invoke(address, { code: RequestCode.GET_BROKER_EPOCH_CACHE }, peerTimeoutMs);
-    const fields = requiredFields(bodyOf(response, address), 'EpochEntryCache');
+    const fields = parseRequiredBody(requireResponseBody(response, address), 'EpochEntryCache');
     requireIdentity(fields, peer);
     return decodeHistory(fields);
   };
@@ -36,8 +50,10 @@ export async function openPeerLog(client: Pick<RemotingClient, 'invoke'>, peer: 
     async recordAt(offset) {
       const extFields = encodeHeader(viewMessageById.request, { offset });
       const response = await client.invoke(address, { code: viewMessageById.code, extFields }, peerTimeoutMs);
-      // The protocol has no response code for a missing record.
-      return response.remark?.startsWith('can not find message') ? null : Buffer.from(bodyOf(response, address));
+      // Recognize a missing record by the remark, because the protocol has no response code for it.
+      return response.remark?.startsWith('can not find message')
+        ? null
+        : Buffer.from(requireResponseBody(response, address));
     },
     async isUnchangedUpTo(offset) {
       const { epochs, maxOffset } = await readHistory();
@@ -46,7 +62,10 @@ export async function openPeerLog(client: Pick<RemotingClient, 'invoke'>, peer: 
   };
 }
 
-function requireIdentity(fields: Fields, { address, clusterName, brokerName, brokerId, holdsAddress }: Peer): void {
+function requireIdentity(
+  fields: BodyFields,
+  { address, clusterName, brokerName, brokerId, holdsAddress }: PeerReplica,
+): void {
   const cluster = textField(fields, 'clusterName');
   const name = textField(fields, 'brokerName');
   if (cluster !== clusterName || name !== brokerName)
@@ -54,15 +73,16 @@ function requireIdentity(fields: Fields, { address, clusterName, brokerName, bro
   const stated = numberField(fields, 'brokerId', -1);
   if (stated === brokerId) return;
   if (stated > 0) throw new Error(`the broker at ${address} has the brokerId ${stated}, not ${brokerId}`);
-  // A master states 0, and a broker without a role 0 or -1.
+  // The response does not identify the replica: a master reports id 0, and a broker without a role reports 0 or -1.
+  // Trust it only if the replica is known to be at this address.
   if (!holdsAddress)
     throw new Error(
       `the broker at ${address} may not be replica ${brokerId}, which sends no heartbeats or shares its address with another`,
     );
 }
 
-function decodeHistory(fields: Fields): LogHistory {
-  const epochs = fieldsList(fields.epochList, 'epochList').map((entry) => ({
+function decodeHistory(fields: BodyFields): LogHistory {
+  const epochs = readObjectList(fields.epochList, 'epochList').map((entry) => ({
     epoch: numberField(entry, 'epoch', 0),
     startOffset: numberField(entry, 'startOffset', 0),
   }));

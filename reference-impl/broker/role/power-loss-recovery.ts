@@ -1,17 +1,20 @@
 import { errorText } from '../../base/errors.ts';
-import type { AutoSwitchHaService, LogSource } from '../../ha/types.ts';
+import type { AutoSwitchHaService, ReplicaLogSource } from '../../ha/types.ts';
 import type { BrokerControllerCalls, GroupReplicas, RegisteredReplica } from './controller-calls.ts';
 import { openPeerLog } from './peer-log.ts';
 import type { RoleDependencies } from './types.ts';
 
 /**
- * Makes a replica electable again after a power loss, if its group has no other master. With one, the replica only has
- * to catch up as a slave. docs/development/protocol.md has the rules.
+ * Makes a replica electable again after a power loss, if its group has no other master. If the group does have another
+ * master, the replica only needs to catch up as a slave. The rules are in docs/development/protocol.md.
  */
 export class PowerLossRecovery {
   readonly #dependencies: RoleDependencies;
   readonly #ha: AutoSwitchHaService;
-  /** The master epoch after this process has ended the previous one, or 0. */
+  /**
+   * The group's master epoch after this process made the controllers end the previous epoch, or 0 if it has not done
+   * so.
+   */
   #endedEpoch = 0;
 
   constructor(dependencies: RoleDependencies, ha: AutoSwitchHaService) {
@@ -23,7 +26,7 @@ export class PowerLossRecovery {
     return !this.#dependencies.store.tail.mayBeLost && masterEpoch > this.#endedEpoch;
   }
 
-  /** Makes one attempt, if the log may be incomplete. Never rejects. */
+  /** Makes one attempt to restore the log, if it may be incomplete. Never rejects. */
   async attempt(calls: BrokerControllerCalls, brokerId: number): Promise<void> {
     const { store, log } = this.#dependencies;
     try {
@@ -38,14 +41,15 @@ export class PowerLossRecovery {
 
   async #restore(calls: BrokerControllerCalls, brokerId: number): Promise<boolean> {
     let group = await calls.replicas();
-    // The controllers know of no earlier master, so they also know no replica to ask.
+    // If the group has never had a master, there is nothing to restore from: the controllers know of no replica to ask.
     if (group.masterEpoch === 0) return true;
     const otherMaster = group.replicas.find((replica) => replica.isMaster && replica.brokerId !== brokerId);
     if (otherMaster?.isAlive) return false;
     const isUnclean = await calls.electsUncleanMaster();
     if (!isUnclean && (otherMaster !== undefined || !isMember(group, brokerId))) return false;
-    // In its old epoch, this broker would write new records at offsets where a slave has others. The request also
-    // proves that the controller still leads, and so knows the current set.
+    // End the master epoch first. If this broker continued in its old epoch, it would write new records at offsets
+    // where a slave has different ones. The request also proves that the controller is still the leader, and therefore
+    // knows the current SyncStateSet.
     if (hasMaster(group) || this.#endedEpoch === 0) {
       if (!(await calls.endMasterEpoch())) return false;
       group = await calls.replicas();
@@ -59,12 +63,14 @@ export class PowerLossRecovery {
   }
 
   /**
-   * Opens the logs of the replicas that respond. Rejects if one is missing that may have the only copy of a message.
+   * Opens the logs of the replicas that respond. Rejects if a replica that does not respond may have the only copy of a
+   * message.
    */
-  async #openLogs({ replicas }: GroupReplicas, brokerId: number, isUnclean: boolean): Promise<LogSource[]> {
+  async #openLogs({ replicas }: GroupReplicas, brokerId: number, isUnclean: boolean): Promise<ReplicaLogSource[]> {
     const { client, config } = this.#dependencies;
     const peers = replicas.filter((replica) => replica.brokerId !== brokerId);
-    // An election leaves only the winner in the set, so any replica may have been a member until then.
+    // If no other replica is in the SyncStateSet, `allAckInSyncStateSet` requires the logs of all of them. An election
+    // leaves only the winner in the set, so any replica may have been a member until then.
     const needsAll = config().allAckInSyncStateSet && !peers.some(({ isInSync }) => isInSync);
     const { brokerClusterName: clusterName, brokerName } = config();
     const open = (peer: RegisteredReplica) => {

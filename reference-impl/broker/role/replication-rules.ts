@@ -9,8 +9,11 @@ export interface ReplicationRules {
   readonly haMaxGapNotInSync: number;
 }
 
-/** The number of replicas, including the master, that a send waits for. Null if too few are in sync to accept it. */
-export function acksNeeded(rules: ReplicationRules, inSync: number): number | null {
+/**
+ * Returns the number of replicas, including the master, that a send waits for. Returns null if too few replicas are in
+ * sync to accept the send.
+ */
+export function requiredAckCount(rules: ReplicationRules, inSync: number): number | null {
   const { inSyncReplicas, minInSyncReplicas, enableAutoInSyncReplicas, enableSlaveActingMaster } = rules;
   if (!enableSlaveActingMaster) return inSyncReplicas;
   const needed = enableAutoInSyncReplicas
@@ -25,10 +28,11 @@ export function inSyncCount(rules: ReplicationRules, masterEnd: number, acks: re
 }
 
 /**
- * In release 4.9, a send waits for replication only if a slave is connected and not too far behind.
+ * Whether a slave is connected and not too far behind. In release 4.9, a send waits for replication only if this is
+ * true.
  * @param acked the highest offset that any slave has acknowledged
  */
-export function slaveAvailable(
+export function isSlaveAvailable(
   masterEnd: number,
   slaves: number,
   acked: number,

@@ -1,7 +1,7 @@
 import type { SyncStateSet } from '../../ha/types.ts';
 
 /** A broker group's state, as reported by the controller. */
-export interface ReplicaGroup {
+export interface ReplicaGroupState {
   /** Null while the group has no master. */
   readonly masterBrokerId: number | null;
   readonly masterAddress: string | null;
@@ -11,10 +11,10 @@ export interface ReplicaGroup {
 
 export interface KnownRole {
   readonly brokerId: number;
-  /** The epoch of the last role taken, or 0 before the first. */
+  /** The master epoch in which the broker last took a role, or 0 if it has not had a role yet. */
   readonly masterEpoch: number;
   readonly isMaster: boolean;
-  /** The master being followed. Null for a master or a broker without a role. */
+  /** The address of the master that the broker follows. Null if the broker is the master or has no role. */
   readonly masterAddress: string | null;
   /** A learner never becomes master: it neither asks for an election nor accepts its result. */
   readonly asyncLearner: boolean;
@@ -25,17 +25,19 @@ export type RoleDecision =
   | { readonly take: 'SET' | 'ELECTION' | 'DECLINE' | 'NOTHING' };
 
 /**
- * Decides by the master epoch. A higher one assigns a role, an equal one can only update the SyncStateSet or the
- * master's address, and a lower one is stale.
+ * Decides what a broker does with the group state that a controller has reported, by comparing master epochs. A higher
+ * epoch assigns a role, an equal epoch can only update the SyncStateSet or the master's address, and a lower epoch is
+ * stale.
  */
-export function decideRole(known: KnownRole, told: ReplicaGroup): RoleDecision {
-  const { masterBrokerId, masterAddress, masterEpoch } = told;
+export function decideRole(known: KnownRole, reported: ReplicaGroupState): RoleDecision {
+  const { masterBrokerId, masterAddress, masterEpoch } = reported;
   if (masterEpoch < known.masterEpoch) return { take: 'NOTHING' };
   if (masterBrokerId === null || masterAddress === null) return { take: known.asyncLearner ? 'NOTHING' : 'ELECTION' };
   const self = masterBrokerId === known.brokerId;
   if (masterEpoch === known.masterEpoch) {
     if (self || known.isMaster) return { take: self && known.isMaster ? 'SET' : 'NOTHING' };
-    // A master that restarted at a new address during a controller outage keeps its epoch.
+    // The master's address can change within an epoch: a master that restarts at a new address during a controller
+    // outage keeps its epoch. Do nothing unless that has happened.
     if (masterAddress === known.masterAddress) return { take: 'NOTHING' };
   }
   if (self && known.asyncLearner) return { take: 'DECLINE' };
@@ -43,15 +45,15 @@ export function decideRole(known: KnownRole, told: ReplicaGroup): RoleDecision {
 }
 
 /**
- * Whether a notification must be verified with the controllers. One that makes this broker master of an epoch it has
- * already started may be a delayed message from before a restart. Its SyncStateSet may then lack members that joined
- * later, and the master would acknowledge messages that only it has.
+ * Whether a role notification must be verified with the controllers. If it makes this broker the master of an epoch
+ * that the broker has already started, it may be a delayed message from before a restart. Its SyncStateSet may then
+ * lack members that joined later, and the master would acknowledge messages that no other replica has.
  * @param lastEpoch the last entry of the epoch file
  */
-export function mustVerifyNotification(known: KnownRole, lastEpoch: number, told: ReplicaGroup): boolean {
-  return !known.isMaster && told.masterBrokerId === known.brokerId && told.masterEpoch <= lastEpoch;
+export function mustVerifyNotification(known: KnownRole, lastEpoch: number, reported: ReplicaGroupState): boolean {
+  return !known.isMaster && reported.masterBrokerId === known.brokerId && reported.masterEpoch <= lastEpoch;
 }
 
-export function isNewerGroupState(a: ReplicaGroup, b: ReplicaGroup): boolean {
+export function isNewerGroupState(a: ReplicaGroupState, b: ReplicaGroupState): boolean {
   return a.masterEpoch === b.masterEpoch ? a.syncStateSet.epoch > b.syncStateSet.epoch : a.masterEpoch > b.masterEpoch;
 }

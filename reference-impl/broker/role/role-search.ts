@@ -4,14 +4,17 @@ import type { Log } from '../../base/log.ts';
 import type { BrokerControllerCalls } from './controller-calls.ts';
 import type { ControllerList } from './controller-list.ts';
 import type { IdentityFiles } from './identity.ts';
-import type { ReplicaGroup } from './role-decision.ts';
+import type { ReplicaGroupState } from './role-decision.ts';
 
 /** The initial backoff between attempts. It doubles up to `retryMs`. */
 const firstPauseMs = 50;
-/** Bounds the steps of one attempt to obtain an id, since a refused claim starts over. */
+/**
+ * The most steps that one attempt to obtain a broker id may take. A limit is needed because a refused claim starts the
+ * procedure again.
+ */
 const identityStepsMax = 8;
 
-export interface RoleSearchOptions {
+export interface InitialRoleSearchOptions {
   readonly log: Log;
   readonly clock: Clock;
   readonly calls: BrokerControllerCalls;
@@ -25,26 +28,27 @@ export interface RoleSearchOptions {
   /** Tries to restore the log after a power loss. */
   readonly recover: (brokerId: number) => Promise<void>;
   readonly heartbeat: () => Promise<void>;
-  readonly learn: (group: ReplicaGroup) => Promise<void>;
+  readonly learn: (group: ReplicaGroupState) => Promise<void>;
   readonly found: () => boolean;
 }
 
 /**
- * Obtains a broker's first role, retrying indefinitely: find the leader, get an id, register, send a heartbeat, elect.
+ * Obtains a broker's first role, retrying indefinitely. Each attempt finds the controller leader, gets a broker id,
+ * registers, sends a heartbeat and requests an election.
  */
-export class RoleSearch {
-  readonly #options: RoleSearchOptions;
+export class InitialRoleSearch {
+  readonly #options: InitialRoleSearchOptions;
   #stopped = false;
   #pause: { readonly timer: Timer; readonly end: () => void } | null = null;
 
-  constructor(options: RoleSearchOptions) {
+  constructor(options: InitialRoleSearchOptions) {
     this.#options = options;
   }
 
   /** Resolves once a role is found, or after `retryMs`, in which case the search continues in the background. */
   run(): Promise<void> {
-    const patience = new Promise<void>((end) => void this.#options.clock.after(this.#options.retryMs, end));
-    return Promise.race([this.#tryForEver(), patience]);
+    const timeout = new Promise<void>((end) => void this.#options.clock.after(this.#options.retryMs, end));
+    return Promise.race([this.#tryForEver(), timeout]);
   }
 
   stop(): void {

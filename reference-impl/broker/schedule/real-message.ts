@@ -1,4 +1,4 @@
-import { PropertyName, propertyOf, propertyPattern } from '../../message/properties.ts';
+import { PropertyName, findProperty, propertyPattern } from '../../message/properties.ts';
 import { type MessageToStore, type StoredMessage, toMessageToStore } from '../../message/types.ts';
 
 const realTopic = propertyPattern(PropertyName.REAL_TOPIC);
@@ -6,19 +6,20 @@ const realQueueId = propertyPattern(PropertyName.REAL_QID);
 const uniqKey = propertyPattern(PropertyName.UNIQ_KEY);
 
 /**
- * An id shared by a delayed message and its delivered copy. UNIQ_KEY alone is not enough, since release 4 may omit it.
+ * Returns an id that a delayed message and its delivered copy share. UNIQ_KEY alone is not enough, because release 4
+ * may omit it.
  */
 export function deliveryId({ bornTimestamp, reconsumeTimes, bodyCrc, properties }: StoredMessage): string {
-  return [propertyOf(properties, uniqKey), bornTimestamp, reconsumeTimes, bodyCrc].join(' ');
+  return [findProperty(properties, uniqKey), bornTimestamp, reconsumeTimes, bodyCrc].join(' ');
 }
 
 /** Restores a delayed message's real topic and queue. The DELAY, REAL_TOPIC and REAL_QID properties are kept. */
-export function realMessage(message: StoredMessage): MessageToStore {
+export function restoreRealDestination(message: StoredMessage): MessageToStore {
   const { preparedTransactionOffset, properties } = message;
   return {
     ...toMessageToStore(message),
-    topic: propertyOf(properties, realTopic) ?? message.topic,
-    queueId: Number(propertyOf(properties, realQueueId) ?? 0),
+    topic: findProperty(properties, realTopic) ?? message.topic,
+    queueId: Number(findProperty(properties, realQueueId) ?? 0),
     preparedTransactionOffset,
   };
 }

@@ -5,10 +5,10 @@ import { brokerConfig } from '../../config/broker.ts';
 import { ResponseCode } from '../../remoting/codes.ts';
 import type { Connection, RemotingCommand } from '../../remoting/types.ts';
 import type { BrokerRole } from '../role/types.ts';
-import { type AcknowledgedWhen, Acknowledgements } from './acknowledgements.ts';
+import { type AcknowledgedWhen, SendAcknowledger } from './acknowledgements.ts';
 import { type PendingSend, PendingSendQueue } from './pending-sends.ts';
 
-/** Creates `Acknowledgements` on a fake store and role, and records its responses. */
+/** Creates `SendAcknowledger` on a fake store and role, and records its responses. */
 function bench(flushDiskType: 'ASYNC_FLUSH' | 'SYNC_FLUSH') {
   const config = brokerConfig('new', { flushDiskType, syncFlushTimeout: 5000, slaveTimeout: 3000 });
   const store = { writtenOffset: 0, flushedOffset: 0, safeOffset: 0, confirmOffset: 0, writeable: true };
@@ -20,7 +20,7 @@ function bench(flushDiskType: 'ASYNC_FLUSH' | 'SYNC_FLUSH') {
     majority: null as BrokerRole['majority'],
   };
   const answers: { endOffset: number; code: number }[] = [];
-  const acknowledgements = new Acknowledgements({
+  const acknowledgements = new SendAcknowledger({
     config: () => config,
     store,
     role: role as unknown as BrokerRole,

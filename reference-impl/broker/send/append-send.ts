@@ -4,17 +4,17 @@ import {
   decodeProperties,
   encodeProperties,
   PropertyName,
-  propertyOf,
+  findProperty,
   propertyPattern,
 } from '../../message/properties.ts';
 import type { MessageToStore } from '../../message/types.ts';
 import { ResponseCode } from '../../remoting/codes.ts';
 import type { SendMessageHeader } from '../../remoting/commands/produce/send-message.ts';
 import type { Connection, RemotingCommand, ResponseInit } from '../../remoting/types.ts';
-import { innerBatch, isInnerBatch } from '../../store/batch-queues/inner-batch.ts';
+import { markAsInnerBatch, isInnerBatch } from '../../store/batch-queues/inner-batch.ts';
 import type { AppendRefusal, AppendResult } from '../../store/types.ts';
 import type { Broker } from '../broker.ts';
-import { halfMessage } from '../transactions/half-message.ts';
+import { toHalfMessage } from '../transactions/half-message.ts';
 import { ensureInternalTopic } from '../topics/internal-topic.ts';
 import { RETRY_PREFIX } from '../topics/topic-name.ts';
 import { topicFitsInRecord } from './delayed.ts';
@@ -42,7 +42,7 @@ export type AppendOutcome =
   | { readonly refusal: ResponseInit };
 
 /** Appends one message to its topic, or to the half, delay, timer or dead-letter topic as required. */
-export function appendSingle(
+export function appendSingleMessage(
   broker: Broker,
   send: SendInProgress,
   message: MessageToStore,
@@ -89,12 +89,15 @@ export function appendSentBatch(
 export function appendInnerBatch(broker: Broker, message: MessageToStore, sent: SentProperties): AppendOutcome {
   const count = decodeBatch(message.body as Buffer).length;
   if (count === 0 || sent.delayLevel > 0 || sent.half) return refused(broker, 'MESSAGE_ILLEGAL');
-  const result = broker.store.append(innerBatch(message, count));
+  const result = broker.store.append(markAsInnerBatch(message, count));
   if (typeof result === 'string') return refused(broker, result);
   return { topic: message.topic, results: [result], recallHandle: null, batchUniqId: sent.uniqKey };
 }
 
-/** A retried message is not a half message, although clients before 4.6.1 keep its transaction properties. */
+/**
+ * Whether a send is a transactional half message. A retried message is not, although clients before 4.6.1 keep its
+ * transaction properties.
+ */
 function isHalf({ header }: SendInProgress, { half, delayLevel }: SentProperties): boolean {
   return half && !header.topic.startsWith(RETRY_PREFIX) && !(header.reconsumeTimes > 0 && delayLevel > 0);
 }
@@ -107,7 +110,7 @@ function placeHalf(broker: Broker, message: MessageToStore, sent: SentProperties
     return { refusal: { code: ResponseCode.NO_PERMISSION, remark } };
   }
   if (!topicFitsInRecord(message, release)) return refused(broker, 'MESSAGE_ILLEGAL');
-  const result = transactions.place(halfMessage(message, propertyOf(sent.text, waitProperty), release));
+  const result = transactions.place(toHalfMessage(message, findProperty(sent.text, waitProperty), release));
   return typeof result === 'string'
     ? refused(broker, result)
     : { topic: HALF_TOPIC, results: [result], recallHandle: null };

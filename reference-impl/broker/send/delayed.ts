@@ -4,7 +4,10 @@ import { recordMagic } from '../../message/record.ts';
 import type { MessageToStore } from '../../message/types.ts';
 import { SCHEDULE_TOPIC } from '../topics/topic-name.ts';
 
-/** Whether a message's topic fits into a record. If not, it must be refused rather than fail at delivery time. */
+/**
+ * Whether a message's topic name fits into a record. If it does not, the message must be refused now, so that it does
+ * not fail when it is delivered.
+ */
 export function topicFitsInRecord({ topic }: MessageToStore, release: Release): boolean {
   return recordMagic(topic, Buffer.from(topic), release) !== null;
 }

@@ -3,23 +3,29 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import { directDial } from '../../base/address.ts';
+import { directAddressBook } from '../../base/address.ts';
 import { silentLog } from '../../base/log.ts';
 import { brokerConfig } from '../../config/broker.ts';
 import { RequestCode, ResponseCode } from '../../remoting/codes.ts';
 import type { Connection, RemotingCommand, ResponseInit } from '../../remoting/types.ts';
 import { testMessage } from '../../store/store.fixture.ts';
-import type { Broker, Handlers } from '../broker.ts';
+import type { Broker, RequestHandlersByCode } from '../broker.ts';
 import { createBroker } from '../create.ts';
 import { testBrokerSettings, sendFields } from '../test-broker.fixture.ts';
 import { sendBackHandlers } from './send-back.ts';
-import { SendPath } from './send-path.ts';
+import { SendMessageHandler } from './send-path.ts';
 
 /** Creates a broker whose topic registration and role the test controls. */
 async function slowlyAnnouncing(t: TestContext) {
   const root = mkdtempSync(join(tmpdir(), 'announced-'));
   const config = brokerConfig('new', await testBrokerSettings(root));
-  const broker = await createBroker({ config, release: 'new', log: silentLog, addressBook: directDial, defect: null });
+  const broker = await createBroker({
+    config,
+    release: 'new',
+    log: silentLog,
+    addressBook: directAddressBook,
+    defect: null,
+  });
   t.after(async () => {
     await broker.store.close();
     rmSync(root, { recursive: true });
@@ -40,7 +46,7 @@ function bound(owner: object, value: unknown): unknown {
   return typeof value === 'function' ? (value as (...args: unknown[]) => unknown).bind(owner) : value;
 }
 
-function ask(handler: Handlers[number], request: object): Promise<ResponseInit> {
+function ask(handler: RequestHandlersByCode[number], request: object): Promise<ResponseInit> {
   const { promise, resolve } = Promise.withResolvers<ResponseInit>();
   const connection = {
     remoteAddress: '127.0.0.1:1',
@@ -50,7 +56,7 @@ function ask(handler: Handlers[number], request: object): Promise<ResponseInit> 
   return promise;
 }
 
-function send(path: SendPath): Promise<ResponseInit> {
+function send(path: SendMessageHandler): Promise<ResponseInit> {
   const code = RequestCode.SEND_MESSAGE_V2;
   const request = { code, extFields: sendFields('Fresh', '', {}), body: Buffer.from('body'), version: 0 };
   return ask(path.handlers()[code]!, request);
@@ -58,7 +64,7 @@ function send(path: SendPath): Promise<ResponseInit> {
 
 test('a broker that becomes a slave while registering a new topic does not store the send', async (t) => {
   const { broker, announced, changed } = await slowlyAnnouncing(t);
-  const answer = send(new SendPath(broker));
+  const answer = send(new SendMessageHandler(broker));
   changed.name = 'SLAVE';
   announced.resolve();
   const { code, remark } = await answer;
@@ -76,7 +82,7 @@ for (const [whom, majority] of Object.entries(majorities))
   test(`a send-back to ${whom} is acknowledged only once it is replicated`, async (t) => {
     const { broker, changed } = await slowlyAnnouncing(t);
     Object.assign(changed, { majority, replicatedOffset: 0 });
-    const path = new SendPath(broker);
+    const path = new SendMessageHandler(broker);
     broker.groups.findOrCreate('G');
     const first = broker.store.append(testMessage());
     assert.ok(typeof first === 'object');
@@ -98,7 +104,7 @@ for (const [whom, majority] of Object.entries(majorities))
 
 test('a send fails if the registration of its new topic throws', async (t) => {
   const { broker, announced } = await slowlyAnnouncing(t);
-  const answer = send(new SendPath(broker));
+  const answer = send(new SendMessageHandler(broker));
   announced.reject(new Error('nobody there'));
   assert.deepEqual(await answer, { code: ResponseCode.SYSTEM_ERROR, remark: 'nobody there', extFields: {} });
   assert.equal(broker.store.maxPhyOffset, 0);

@@ -1,9 +1,9 @@
 import { SwitchlabError } from '../../base/errors.ts';
 import { decodeBatch } from '../../message/batch.ts';
 import { parseHost } from '../../message/host.ts';
-import { uniqKeySource } from '../../message/ids.ts';
+import { createUniqKeyGenerator } from '../../message/ids.ts';
 import { joinProperties } from '../../message/properties.ts';
-import { type Host, type MessageToStore, SysFlag } from '../../message/types.ts';
+import { type IpEndpoint, type MessageToStore, SysFlag } from '../../message/types.ts';
 import type { TopicConfig } from '../../remoting/bodies/topic-config.ts';
 import type { SendMessageHeader } from '../../remoting/commands/produce/send-message.ts';
 import type { Connection, RemotingCommand } from '../../remoting/types.ts';
@@ -15,14 +15,14 @@ const noBody = Buffer.alloc(0);
 export class MessageBuilder {
   readonly #broker: Broker;
   readonly #policy: () => { readonly policy: PropertiesPolicy; readonly suffix: string };
-  readonly #bornHosts = new WeakMap<Connection, Host>();
+  readonly #bornHosts = new WeakMap<Connection, IpEndpoint>();
   /** The properties of the most recently scanned message. */
   readonly sent = new SentProperties();
 
   constructor(broker: Broker) {
     const { release, settings, storeHost } = broker;
     this.#broker = broker;
-    const newUniqKey = uniqKeySource(storeHost.ip, broker.clock);
+    const newUniqKey = createUniqKeyGenerator(storeHost.ip, broker.clock);
     this.#policy = settings.derive(({ brokerClusterName: cluster, regionId, traceOn }) => {
       const policy = { release, cluster, regionId, traceOn, newUniqKey };
       const suffix = brokerProperties(policy).map(([name, value]) => `${name}\u0001${value}\u0002`);
@@ -68,7 +68,7 @@ export class MessageBuilder {
     throw new SwitchlabError('BODY_MALFORMED', 'A message without a body.');
   }
 
-  #bornHost(connection: Connection): Host {
+  #bornHost(connection: Connection): IpEndpoint {
     let host = this.#bornHosts.get(connection);
     if (host === undefined) {
       host = parseHost(connection.remoteAddress);

@@ -4,9 +4,9 @@ import type { Connection, RemotingCommand } from '../../remoting/types.ts';
 export interface PendingSend {
   readonly request: RemotingCommand;
   readonly connection: Pick<Connection, 'reply'>;
-  /** The log end offset of its last record. */
+  /** The commit log offset at which the send's last record ends. */
   readonly endOffset: number;
-  /** When it began to wait, ms since the epoch. */
+  /** When the send began to wait, in ms since the epoch. */
   readonly sinceMs: number;
   /** The code on success: SUCCESS, or SLAVE_NOT_AVAILABLE in release 4.9. */
   readonly code: number;
@@ -16,7 +16,7 @@ export interface PendingSend {
   /** For a batch, the physical offset of each message. */
   readonly physicalOffsets: readonly number[] | null;
   readonly transactionId: string | null;
-  /** Set for a timer message. */
+  /** The handle with which a timer message can be recalled. Null for other messages. */
   readonly recallHandle: string | null;
   /** UNIQ_KEY of an inner batch. */
   readonly batchUniqId?: string | null;
@@ -26,7 +26,10 @@ export interface PendingSend {
 
 const initialCapacity = 1024;
 
-/** A FIFO ring buffer of waiting sends. They are in log order, so the releasable ones are always at the head. */
+/**
+ * A FIFO ring buffer of waiting sends. The sends are in log order, so those that can be acknowledged are always at the
+ * head.
+ */
 export class PendingSendQueue {
   readonly capacity: number;
   #ring: (PendingSend | undefined)[];
@@ -50,7 +53,7 @@ export class PendingSendQueue {
     return this.#size === 0 ? undefined : this.#ring[this.#head];
   }
 
-  /** Must not be called while `full`. */
+  /** Adds a send to the end of the queue. Must not be called while the queue is `full`. */
   push(answer: PendingSend): void {
     if (this.#size === this.#ring.length) this.#grow();
     this.#ring[(this.#head + this.#size) % this.#ring.length] = answer;

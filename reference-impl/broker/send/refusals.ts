@@ -31,7 +31,10 @@ export function notAvailable({ store }: Broker): ResponseInit {
   return { code: ResponseCode.SERVICE_NOT_AVAILABLE, remark };
 }
 
-/** Reports a usage of -1.00 if the disk cannot be queried, which may be the very cause of the refusal. */
+/**
+ * Returns the disk usage in percent. If the disk cannot be queried, which may be the very cause of the refusal, it
+ * returns -100, which the remark shows as -1.00.
+ */
 function usedPercent({ oldFiles }: Broker['store']): ReturnType<typeof oldFiles.usedPercent> {
   try {
     return oldFiles.usedPercent();
@@ -42,13 +45,16 @@ function usedPercent({ oldFiles }: Broker['store']): ReturnType<typeof oldFiles.
 
 const pageCacheBusy = '[PC_SYNCHRONIZED]broker busy, start flow control for a while';
 
-export const timerNotEnabled: ResponseInit = {
+export const timerNotEnabledResponse: ResponseInit = {
   code: ResponseCode.SYSTEM_ERROR,
   remark: 'accurate timer message is not enabled, timerWheelEnable is false',
 };
 
-/** The refusal for a due time that is invalid or too far away, or that has passed for a recall. */
-export function timerIllegal(timerMaxDelaySec: number): ResponseInit {
+/**
+ * Returns the refusal for a timer message whose due time is invalid or too far away, and for the recall of a message
+ * whose due time has passed.
+ */
+export function illegalTimerResponse(timerMaxDelaySec: number): ResponseInit {
   const remark =
     `timer message illegal, the delay time should not be bigger than the max delay ${1000 * timerMaxDelaySec}ms; ` +
     'or if set del msg, the delay time should be bigger than the current time';
@@ -56,14 +62,14 @@ export function timerIllegal(timerMaxDelaySec: number): ResponseInit {
 }
 
 /** The refusal for more messages in one timer slot than `timerCongestNumEachSlot` allows. */
-export function timerCongested(limit: number): ResponseInit {
+export function timerCongestedResponse(limit: number): ResponseInit {
   const remark =
     `timer message is under flow control, max num limit is ${2 * limit} or the current value is greater than ${limit} ` +
     `and less than ${2 * limit}, trigger random flow control`;
   return { code: ResponseCode.SYSTEM_ERROR, remark };
 }
 
-export const keyMissing: ResponseInit = {
+export const keyMissingResponse: ResponseInit = {
   code: ResponseCode.MESSAGE_ILLEGAL,
   remark: 'Required message key is missing',
 };
@@ -72,8 +78,11 @@ export function retryBatchRefusal(topic: string): ResponseInit {
   return { code: ResponseCode.MESSAGE_ILLEGAL, remark: `batch request does not support retry group ${topic}` };
 }
 
-/** The refusal if the broker's role forbids all writes, or null. */
-export function storeRefusal(broker: Broker): ResponseInit | null {
+/**
+ * Returns the response that refuses a write because of the broker's role (slave or fenced), or null if the role allows
+ * writes.
+ */
+export function roleWriteRefusal(broker: Broker): ResponseInit | null {
   if (isSlave(broker)) return broker.release === 'new' ? rejectRequestResponse : notAvailable(broker);
   return broker.role.fenced ? notAvailable(broker) : null;
 }

@@ -1,8 +1,8 @@
 import { offsetMsgId } from '../../message/ids.ts';
 import { writeFastjson } from '../../base/fastjson-writer.ts';
 import { writeQuoted } from '../../remoting/json-header.ts';
-import { FixedText, writeHex32, writeInteger } from '../../remoting/text-writer.ts';
-import type { ExtFields, JsonFields, ResponseInit } from '../../remoting/types.ts';
+import { PreencodedText, writeHex32, writeInteger } from '../../remoting/text-writer.ts';
+import type { ExtFields, JsonFieldsWriter, ResponseInit } from '../../remoting/types.ts';
 import type { PendingSend } from './pending-sends.ts';
 
 const quote = 0x22;
@@ -15,27 +15,28 @@ const characterBytesMax = 6;
 /** The pre-encoded constant parts of a send response. */
 export class SendResponseTemplate {
   readonly hostHex: string;
-  /** TRACE_ON and MSG_REGION. */
+  /** The ext fields TRACE_ON and MSG_REGION, which every send response has. */
   readonly region: ExtFields;
-  readonly queueId = new FixedText('{"queueId":"');
-  readonly middle: FixedText;
-  readonly queueOffset = new FixedText('","queueOffset":"');
-  readonly transactionId = new FixedText('","transactionId":');
+  readonly queueId = new PreencodedText('{"queueId":"');
+  readonly middle: PreencodedText;
+  readonly queueOffset = new PreencodedText('","queueOffset":"');
+  readonly transactionId = new PreencodedText('","transactionId":');
 
   /** @param hostHex the store host, as encoded by `hostHex` */
   constructor(hostHex: string, region: ExtFields) {
     this.hostHex = hostHex;
     this.region = region;
     const middle = Buffer.from(`",${writeFastjson(region).slice(1, -1)},"msgId":"${hostHex}`);
-    this.middle = new FixedText(middle.toString('latin1'));
+    this.middle = new PreencodedText(middle.toString('latin1'));
   }
 }
 
 /**
- * A send response. `jsonFields` writes a JSON header's fields straight into the frame, and `extFields` provides the
- * same fields to other readers. Both are getters, so that a spread copy, as static topics make, omits them.
+ * The response to a send. `jsonFields` writes the fields of a JSON header straight into the frame, and `extFields`
+ * provides the same fields to other code. Both are getters, so that they are left out when the response is copied with
+ * spread syntax, as the code for static topics does.
  */
-export class SendResponse implements ResponseInit, JsonFields {
+export class SendResponse implements ResponseInit, JsonFieldsWriter {
   readonly code: number;
   readonly #texts: SendResponseTemplate;
   readonly #waiting: PendingSend;
@@ -46,8 +47,8 @@ export class SendResponse implements ResponseInit, JsonFields {
     this.#waiting = waiting;
   }
 
-  /** The fast path. Null for batches and timer messages, which are rare. */
-  get jsonFields(): JsonFields | null {
+  /** The fast way to write the header's fields. Null for batches and timer messages, which are rare. */
+  get jsonFields(): JsonFieldsWriter | null {
     const { physicalOffsets, recallHandle, batchUniqId } = this.#waiting;
     return physicalOffsets === null && recallHandle === null && !batchUniqId ? this : null;
   }

@@ -15,18 +15,19 @@ const names = new Uint32Array(2 * comparedNamesMax);
  */
 export class SentProperties {
   text = '';
-  /** False only if `WAIT` is `false`. */
+  /** Whether the send waits for flushing and replication. False only if the property `WAIT` is `false`. */
   waits = true;
   uniqKey: string | null = null;
-  /** 0 without DELAY, and NaN if DELAY is not a number. */
+  /** The value of the property DELAY. It is 0 if the property is missing, and NaN if it is not a number. */
   delayLevel = 0;
   half = false;
   timer = false;
   /** Whether the message declares its body to be a batch (INNER_NUM). */
   innerBatch = false;
   /**
-   * Whether appending to the text is not enough, because it has a name that the broker sets or removes, a duplicate
-   * name, or an entry with an empty name or value, which Apache RocketMQ drops.
+   * Whether the properties must be decoded into a map, because appending the broker's properties to the text is not
+   * enough. That is so if the text has a name that the broker sets or removes, a duplicate name, or an entry with an
+   * empty name or value, which Apache RocketMQ drops.
    */
   needsMap = false;
   #count = 0;
@@ -54,7 +55,10 @@ export class SentProperties {
     }
   }
 
-  /** Whether a name is a duplicate. Also true beyond `comparedNamesMax` names. */
+  /**
+   * Whether a property name has already occurred in the text. Also returns true once `comparedNamesMax` names have been
+   * seen.
+   */
   #isRepeated(start: number, end: number): boolean {
     if (this.#count === comparedNamesMax) return true;
     const { text } = this;

@@ -3,18 +3,18 @@ import { hasConsumeQueueEntry, type MessageToStore } from '../../message/types.t
 import type { ResponseInit } from '../../remoting/types.ts';
 import type { AppendRefusal, AppendResult } from '../../store/types.ts';
 import type { Broker } from '../broker.ts';
-import { dueTime } from '../timer/due-time.ts';
-import { recallHandle } from '../timer/recall-handle.ts';
-import { canBeDelivered, toTimerMessage } from '../timer/timer-message.ts';
+import { computeDueTime } from '../timer/due-time.ts';
+import { formatRecallHandle } from '../timer/recall-handle.ts';
+import { hasRoomForDeliveryProperties, toTimerMessage } from '../timer/timer-message.ts';
 import { RETRY_PREFIX } from '../topics/topic-name.ts';
 import { toDelayedMessage, topicFitsInRecord } from './delayed.ts';
-import { appendRefusal, timerCongested, timerIllegal, timerNotEnabled } from './refusals.ts';
+import { appendRefusal, timerCongestedResponse, illegalTimerResponse, timerNotEnabledResponse } from './refusals.ts';
 import { SentProperties } from './sent-properties.ts';
 
 export type RequestedDelay = Pick<SentProperties, 'delayLevel' | 'timer'>;
 
 export interface AppendedMessage {
-  /** The topic under which it was stored. For a delayed message, this is an internal topic. */
+  /** The topic under which the message was stored. For a delayed message, this is an internal topic. */
   readonly topic: string;
   readonly result: AppendResult;
   /** For a timer message, the handle with which its producer can recall it. */
@@ -42,25 +42,32 @@ export function storeMessage(
   return append(broker, message, null);
 }
 
-/** Stores a message with a `TIMER_*` property, directly if it is already due. */
+/**
+ * Stores a message that has a `TIMER_*` property in the timer topic, or directly in its real topic if it is already
+ * due.
+ */
 function storeTimed(broker: Broker, message: MessageToStore): StoreOutcome {
   const { config, release, timer, clock } = broker;
   const properties = decodeProperties(message.properties);
   const { timerMaxDelaySec } = config;
-  const outMs = dueTime(message, properties, clock.nowMs(), { timerMaxDelaySec, timerPrecisionMs: timer.precisionMs });
+  const outMs = computeDueTime(message, properties, clock.nowMs(), {
+    timerMaxDelaySec,
+    timerPrecisionMs: timer.precisionMs,
+  });
   if (outMs === 'NOT_TIMED') return append(broker, message, null);
-  if (!config.timerWheelEnable) return { refusal: timerNotEnabled };
+  if (!config.timerWheelEnable) return { refusal: timerNotEnabledResponse };
   if (outMs === 'DUE') return append(broker, message, null);
-  if (outMs === 'ILLEGAL') return { refusal: timerIllegal(timerMaxDelaySec) };
-  if (timer.isCongested(outMs)) return { refusal: timerCongested(config.timerCongestNumEachSlot) };
+  if (outMs === 'ILLEGAL') return { refusal: illegalTimerResponse(timerMaxDelaySec) };
+  if (timer.isCongested(outMs)) return { refusal: timerCongestedResponse(config.timerCongestNumEachSlot) };
   const stored = toTimerMessage(message, properties, outMs, release);
-  if (!topicFitsInRecord(message, release) || !canBeDelivered(stored)) return refused(broker, 'MESSAGE_ILLEGAL');
+  if (!topicFitsInRecord(message, release) || !hasRoomForDeliveryProperties(stored))
+    return refused(broker, 'MESSAGE_ILLEGAL');
   const uniqKey = properties.get(PropertyName.UNIQ_KEY) ?? '';
   const mayBeRecalled = !message.topic.startsWith(RETRY_PREFIX);
   return append(
     broker,
     stored,
-    mayBeRecalled ? recallHandle(message.topic, config.brokerName, outMs + 1, uniqKey) : null,
+    mayBeRecalled ? formatRecallHandle(message.topic, config.brokerName, outMs + 1, uniqKey) : null,
   );
 }
 

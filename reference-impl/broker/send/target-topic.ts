@@ -4,17 +4,23 @@ import type { SendMessageHeader } from '../../remoting/commands/produce/send-mes
 import type { TopicConfig } from '../../remoting/bodies/topic-config.ts';
 import type { ResponseInit } from '../../remoting/types.ts';
 import type { Broker } from '../broker.ts';
-import { withFaq } from '../help-link.ts';
-import { Perm, ReadWrite, topicConfig, topicConfigText } from '../topics/topic-config.ts';
-import { AUTO_CREATE_TEMPLATE, notAllowedToSend, RETRY_PREFIX, topicNameRefusal } from '../topics/topic-name.ts';
+import { appendFaqLink } from '../help-link.ts';
+import { Perm, ReadWrite, newTopicConfig, topicConfigText } from '../topics/topic-config.ts';
+import { AUTO_CREATE_TEMPLATE, topicsClosedToSends, RETRY_PREFIX, topicNameRefusal } from '../topics/topic-name.ts';
 
-/** A send's topic, or the refusal. A `created` topic is not yet registered with the NameServers. */
+/**
+ * The topic that a send goes to, or the response that refuses the send. If `created` is true, the topic is not yet
+ * registered with the NameServers.
+ */
 export type TargetTopic =
   | { readonly topic: TopicConfig; readonly created: boolean }
   | { readonly refusal: ResponseInit };
 
-/** Validates a send's topic in Apache RocketMQ's order, and auto-creates it if allowed. */
-export function targetTopic(broker: Broker, header: SendMessageHeader): TargetTopic {
+/**
+ * Validates a send's topic, making the checks in the same order as Apache RocketMQ, and creates the topic if
+ * auto-creation is allowed.
+ */
+export function resolveTargetTopic(broker: Broker, header: SendMessageHeader): TargetTopic {
   const { config, topics, release } = broker;
   if (config.startAcceptSendRequestTimeStamp > 0 && broker.clock.nowMs() < config.startAcceptSendRequestTimeStamp) {
     const since = localTime(config.startAcceptSendRequestTimeStamp);
@@ -24,17 +30,17 @@ export function targetTopic(broker: Broker, header: SendMessageHeader): TargetTo
   if ((config.brokerPermission & Perm.WRITE) === 0 && known?.order === true) {
     return refuse(ResponseCode.NO_PERMISSION, `the broker[${config.brokerIP1}] sending message is forbidden`);
   }
-  if (known !== undefined && !notAllowedToSend.has(header.topic)) return { topic: known, created: false };
+  if (known !== undefined && !topicsClosedToSends.has(header.topic)) return { topic: known, created: false };
   const illegal = topicNameRefusal(header.topic);
   if (illegal !== null) return refuse(invalidParameterCode(broker), illegal);
-  if (notAllowedToSend.has(header.topic)) {
+  if (topicsClosedToSends.has(header.topic)) {
     return refuse(ResponseCode.NO_PERMISSION, `Sending message to topic[${header.topic}] is forbidden.`);
   }
   const topic = createTopic(broker, header);
   if (topic !== null) return { topic, created: true };
   return refuse(
     ResponseCode.TOPIC_NOT_EXIST,
-    withFaq(`topic[${header.topic}] not exist, apply first please!`, release),
+    appendFaqLink(`topic[${header.topic}] not exist, apply first please!`, release),
   );
 }
 
@@ -45,7 +51,7 @@ function localTime(ms: number): string {
   return date.toISOString().replace('T', ' ').replace('.', ',').slice(0, -1);
 }
 
-export function queueRefusal(
+export function illegalQueueIdRefusal(
   broker: Broker,
   topic: TopicConfig,
   queueId: number,
@@ -65,7 +71,8 @@ export function invalidParameterCode(broker: Broker): ResponseCode {
 function createTopic(broker: Broker, header: SendMessageHeader): TopicConfig | null {
   const { topics, config } = broker;
   let template = topics.get(header.defaultTopic);
-  // As in Apache RocketMQ, the template stays unusable even after `autoCreateTopicEnable` is turned on again.
+  // If auto-creation is off, remove the INHERIT permission from the template topic. As in Apache RocketMQ, the template
+  // then stays unusable even after `autoCreateTopicEnable` is turned on again.
   if (template?.topicName === AUTO_CREATE_TEMPLATE && !config.autoCreateTopicEnable && template.perm !== ReadWrite) {
     template = { ...template, perm: ReadWrite };
     topics.put(template);
@@ -75,14 +82,14 @@ function createTopic(broker: Broker, header: SendMessageHeader): TopicConfig | n
       throw new SwitchlabError('HEADER_FIELD_ILLEGAL', 'The header does not say how many queues the new topic has.');
     }
     const queues = Math.max(0, Math.min(header.defaultTopicQueueNums, template.writeQueueNums));
-    const plain = topicConfig(header.topic, queues, template.perm & ~Perm.INHERIT, header.unitMode ? 1 : 0);
+    const plain = newTopicConfig(header.topic, queues, template.perm & ~Perm.INHERIT, header.unitMode ? 1 : 0);
     const created = { ...plain, topicFilterType: template.topicFilterType };
     topics.put(created);
     return created;
   }
   if (!header.topic.startsWith(RETRY_PREFIX)) return null;
-  // A consumer whose send-back fails sends directly to its retry topic, so that is always created.
-  const retryTopic = topicConfig(header.topic, 1, ReadWrite, header.unitMode ? 2 : 0);
+  // Always create a retry topic, because a consumer whose send-back fails sends the message directly to that topic.
+  const retryTopic = newTopicConfig(header.topic, 1, ReadWrite, header.unitMode ? 2 : 0);
   topics.put(retryTopic);
   return retryTopic;
 }

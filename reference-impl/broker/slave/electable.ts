@@ -1,22 +1,27 @@
-// Switchlab's protocol extensions between a master and the slaves that can replace it:
-// GET_ALL_TOPIC_CONFIG (21), slave -> master  ext copyingBrokerId  body DataVersion of the slave's topics
-//   response body: with "since":DataVersion, only the changes since then, and "deletedTopics":[name,…]
-// GET_ALL_CONSUMER_OFFSET (43), slave -> master  ext copyingBrokerId
-//   response body: adds "deletedOffsets":["<topic>@<group>",…] and the pending resets,
-//   "resetTable":{"<topic>@<group>":{<queueId>:<offset>,…}}, and the master's "confirmOffset"
-//   With ext logStart, it also adds the queues that have no message from that offset on:
-//   "queueEnds":[{"topic","queueId","isBatch","maxOffset"},…]
-// GET_ALL_TOPIC_CONFIG (21), master -> slave over the slave's connection: a change notification
-//   ext tables: the request codes of other changed tables  body: like the response to the slave's own 21
-//   response 0 once the slave has copied everything
+// Switchlab's protocol extensions between a master and the slaves that can replace it.
+// - GET_ALL_TOPIC_CONFIG (21), from slave to master, has the ext field `copyingBrokerId`, and the DataVersion of the
+//   slave's topics as its body. If the response body has "since":DataVersion, it holds only the changes since that
+//   version, and "deletedTopics":[name,…].
+// - GET_ALL_CONSUMER_OFFSET (43), from slave to master, has the ext field `copyingBrokerId`. The response body adds
+//   "deletedOffsets":["<topic>@<group>",…], the pending resets as
+//   "resetTable":{"<topic>@<group>":{<queueId>:<offset>,…}}, and the master's "confirmOffset". With the ext field
+//   `logStart`, it also lists the queues that have no message from that offset on, as
+//   "queueEnds":[{"topic","queueId","isBatch","maxOffset"},…].
+// - GET_ALL_TOPIC_CONFIG (21), from master to slave over the slave's connection, is a change notification. The ext
+//   field `tables` has the request codes of the other changed tables, and the body is like the response to the slave's
+//   request 21. The slave responds with 0 once it has copied everything.
 import { type DataVersion, dataVersionFields, readDataVersion } from '../../remoting/bodies/data-version.ts';
-import { booleanField, fieldsList, numberField, parseFields, textField } from '../../remoting/bodies/fields.ts';
+import { booleanField, readObjectList, numberField, parseFields, textField } from '../../remoting/bodies/fields.ts';
 import { RequestCode } from '../../remoting/codes.ts';
 import type { RemotingCommand, RequestInit } from '../../remoting/types.ts';
 import type { QueueEnd } from '../../store/retention/types.ts';
 
 /** Marks a request as coming from an electable slave, which subscribes it to change notifications. */
-export function electableRequest(request: RequestInit, brokerId: number, topicsVersion: DataVersion): RequestInit {
+export function asElectableSlaveRequest(
+  request: RequestInit,
+  brokerId: number,
+  topicsVersion: DataVersion,
+): RequestInit {
   const extFields = { ...request.extFields, copyingBrokerId: String(brokerId) };
   if (request.code !== RequestCode.GET_ALL_TOPIC_CONFIG) return { ...request, extFields };
   return { ...request, extFields, body: Buffer.from(JSON.stringify(dataVersionFields(topicsVersion, 'new'))) };
@@ -36,7 +41,7 @@ export function changedTableCodes({ extFields }: RemotingCommand): number[] {
 }
 
 export function readQueueEnds(value: unknown): QueueEnd[] {
-  return fieldsList(value, 'queueEnds').map((end) => ({
+  return readObjectList(value, 'queueEnds').map((end) => ({
     topic: textField(end, 'topic') ?? '',
     queueId: numberField(end, 'queueId', -1),
     isBatch: booleanField(end, 'isBatch'),

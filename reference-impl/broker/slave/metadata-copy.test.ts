@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { freePort } from '../../base/free-port.fixture.ts';
-import { directDial } from '../../base/address.ts';
+import { directAddressBook } from '../../base/address.ts';
 import { type Clock, systemClock } from '../../base/clock.ts';
 import { ManualClock } from '../../base/manual-clock.fixture.ts';
 import { silentLog } from '../../base/log.ts';
@@ -20,8 +20,8 @@ import { jsonResponse } from '../answers.ts';
 import type { Broker } from '../broker.ts';
 import { createBroker } from '../create.ts';
 import { type TestBroker, startTestBroker, testBrokerSettings, sendFields, until } from '../test-broker.fixture.ts';
-import { topicConfig } from '../topics/topic-config.ts';
-import { MetadataCopy } from './metadata-copy.ts';
+import { newTopicConfig } from '../topics/topic-config.ts';
+import { SlaveMetadataCopier } from './metadata-copy.ts';
 import { adminChanges, keptQueueFields, topicFields, readTopicTable } from './operator-changes.fixture.ts';
 
 async function table(lab: TestBroker, code: number): Promise<Record<string, Record<string, unknown>>> {
@@ -58,7 +58,7 @@ async function controllerLab(t: TestContext): Promise<Partial<BrokerConfig>> {
       mappedFileSize: 65536,
     }),
     log: silentLog,
-    addressBook: directDial,
+    addressBook: directAddressBook,
   });
   const namesrv = await startTestNamesrv('new');
   t.after(async () => {
@@ -262,7 +262,14 @@ async function slaveOf(
   const folder = mkdtempSync(join(tmpdir(), 'copy-'));
   t.after(() => rmSync(folder, { recursive: true, force: true }));
   const config = brokerConfig('new', { ...(await testBrokerSettings(folder)), enableControllerMode: true });
-  const options = { config, release: 'new', log: silentLog, addressBook: directDial, clock, defect: null } as const;
+  const options = {
+    config,
+    release: 'new',
+    log: silentLog,
+    addressBook: directAddressBook,
+    clock,
+    defect: null,
+  } as const;
   const broker = await createBroker(options);
   t.after(() => broker.store.close());
   t.after(() => broker.remotingClient.close());
@@ -272,7 +279,9 @@ async function slaveOf(
   await master.start();
   t.after(() => master.stop());
   const role = { name: 'SLAVE', masterAddress: `127.0.0.1:${master.port}`, masterEpoch: 5, majority: null };
-  const copy = new MetadataCopy(Object.assign(broker, { role: Object.assign(role, { onChange() {} }) }) as Broker);
+  const copy = new SlaveMetadataCopier(
+    Object.assign(broker, { role: Object.assign(role, { onChange() {} }) }) as Broker,
+  );
   copy.start();
   t.after(() => copy.stop());
   return broker;
@@ -293,7 +302,7 @@ test('a slave deletes no topics or groups based on a master that has not yet tak
       subscriptionGroupTable: {},
     }),
   });
-  broker.topics.put(topicConfig('Mine', 1));
+  broker.topics.put(newTopicConfig('Mine', 1));
   broker.groups.findOrCreate('GID_mine');
 
   await until(

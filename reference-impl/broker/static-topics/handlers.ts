@@ -5,12 +5,15 @@ import { updateAndCreateTopic } from '../../remoting/commands/admin/update-and-c
 import { decodeHeader } from '../../remoting/header.ts';
 import type { RemotingCommand, ResponseInit } from '../../remoting/types.ts';
 import { unsetRemark } from '../answers.ts';
-import type { Broker, Handlers } from '../broker.ts';
-import { topicConfigFromHeader, nameRefusal } from '../topics/handlers.ts';
+import type { Broker, RequestHandlersByCode } from '../broker.ts';
+import { topicConfigFromHeader, illegalTopicRefusal } from '../topics/handlers.ts';
 import { MappingRefusal } from './merged-mapping.ts';
 
-/** Handles request 513, which mqadmin's `updateStaticTopic` and `remappingStaticTopic` send to every broker. */
-export function staticTopicHandlers(broker: Broker): Handlers {
+/**
+ * Handles UPDATE_AND_CREATE_STATIC_TOPIC (513), which mqadmin's `updateStaticTopic` and `remappingStaticTopic` send to
+ * every broker.
+ */
+export function staticTopicHandlers(broker: Broker): RequestHandlersByCode {
   return { [RequestCode.UPDATE_AND_CREATE_STATIC_TOPIC]: (request) => updateStaticTopic(broker, request) };
 }
 
@@ -18,7 +21,7 @@ async function updateStaticTopic(broker: Broker, { extFields, body }: RemotingCo
   const { topics, mappings, registration, config } = broker;
   const header = decodeHeader(updateAndCreateTopic.request, extFields);
   const name = header.topic ?? '';
-  const illegal = nameRefusal(broker, name);
+  const illegal = illegalTopicRefusal(broker, name);
   if (illegal !== null) return illegal;
   const mapping = readMappingDetail(parseFields(body, 'TopicQueueMappingDetail'));
   if (mapping.topic !== name || mapping.bname !== config.brokerName) {

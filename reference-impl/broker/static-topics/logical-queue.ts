@@ -34,19 +34,21 @@ export class LogicalQueue {
   }
 }
 
-/** Returns undefined if this broker does not host the queue. */
-export function logicalQueue(detail: TopicQueueMappingDetail, globalId: number): LogicalQueue | undefined {
+/**
+ * Returns the logical queue with this id from a static topic's mapping, or undefined if this broker does not host it.
+ */
+export function findLogicalQueue(detail: TopicQueueMappingDetail, globalId: number): LogicalQueue | undefined {
   const items = detail.hostedQueues.get(globalId);
   return items === undefined || items.length === 0 ? undefined : new LogicalQueue(globalId, items);
 }
 
 /** Converts a physical offset to a logical one. Returns -1 if the queue has no logical offset yet. */
-export function toLogical({ logicOffset, startOffset, endOffset }: Item, physicalOffset: number): number {
+export function toLogicalOffset({ logicOffset, startOffset, endOffset }: Item, physicalOffset: number): number {
   if (logicOffset < 0) return -1;
   const end = endOffset > startOffset ? endOffset : Infinity;
   return logicOffset + Math.min(Math.max(physicalOffset, startOffset), end) - startOffset;
 }
 
-export function toPhysical({ logicOffset, startOffset }: Item, offset: number): number {
+export function toPhysicalOffset({ logicOffset, startOffset }: Item, offset: number): number {
   return offset - logicOffset + startOffset;
 }

@@ -5,16 +5,16 @@ import type {
 } from '../../remoting/bodies/topic-queue-mapping-detail.ts';
 import { RequestCode, ResponseCode } from '../../remoting/codes.ts';
 import type { Connection, ExtFields, RemotingCommand, RequestHandler, ResponseInit } from '../../remoting/types.ts';
-import type { Handlers } from '../broker.ts';
+import type { RequestHandlersByCode } from '../broker.ts';
 import { PullSysFlag } from '../pull/pull-request.ts';
 import { RewritingConnection } from './rewriting-connection.ts';
-import { type LogicalQueue, logicalQueue, toLogical, toPhysical } from './logical-queue.ts';
-import type { MappingTable } from './mapping-table.ts';
-import type { OtherBrokers } from './other-brokers.ts';
+import { type LogicalQueue, findLogicalQueue, toLogicalOffset, toPhysicalOffset } from './logical-queue.ts';
+import type { StaticTopicMappings } from './mapping-table.ts';
+import type { BrokerForwarder } from './other-brokers.ts';
 import { logicalPullResponse } from './pull-answer.ts';
 
 /** A request for a logical queue that this broker leads. */
-interface Logical {
+interface LogicalQueueRequest {
   readonly request: RemotingCommand;
   readonly connection: Connection;
   readonly queue: LogicalQueue;
@@ -31,17 +31,17 @@ type Answer = ReturnType<RequestHandler>;
  * Adapts handlers for physical queues to static topics, by translating queue ids and offsets in requests and responses.
  * Requests for earlier parts of a logical queue are forwarded to their brokers.
  */
-export class LogicalRequests {
-  readonly #mappings: MappingTable;
-  readonly #others: OtherBrokers;
+export class StaticTopicRequestAdapter {
+  readonly #mappings: StaticTopicMappings;
+  readonly #others: BrokerForwarder;
 
-  constructor(mappings: MappingTable, others: OtherBrokers) {
+  constructor(mappings: StaticTopicMappings, others: BrokerForwarder) {
     this.#mappings = mappings;
     this.#others = others;
   }
 
   /** Wraps the handlers of requests that address a single queue. */
-  wrap(handlers: Handlers): Handlers {
+  wrap(handlers: RequestHandlersByCode): RequestHandlersByCode {
     const wrapped: Record<number, RequestHandler> = { ...handlers };
     for (const [code, answer] of answers) {
       const handler = handlers[code];
@@ -50,19 +50,23 @@ export class LogicalRequests {
     return wrapped;
   }
 
-  #wrapped(handler: RequestHandler, handlers: Handlers, answer: (logical: Logical) => Answer): RequestHandler {
+  #wrapped(
+    handler: RequestHandler,
+    handlers: RequestHandlersByCode,
+    answer: (logical: LogicalQueueRequest) => Answer,
+  ): RequestHandler {
     const mappings = this.#mappings;
     return (request, connection) => {
       if (mappings.size === 0) return handler(request, connection);
       const fields = request.extFields ?? {};
-      const mapping = mappings.get(fields[isShort(request) ? 'b' : 'topic'] ?? '');
+      const mapping = mappings.get(fields[hasShortFieldNames(request) ? 'b' : 'topic'] ?? '');
       // `lo=false` marks a forwarded request whose ids are already physical.
       if (mapping === undefined || (fields.lo ?? 'true').toLowerCase() !== 'true') return handler(request, connection);
       const queue = queueOf(mapping, request);
       if (queue === undefined || queue.leader?.bname !== mapping.bname) return notLeader(mapping, request);
       const ask = (item: LogicQueueMappingItem, more: ExtFields, code = request.code) =>
         this.#ask(mapping, handlers, { ...request, code }, connection, item, more);
-      const handle: Logical['handle'] = (more, rewrite) => {
+      const handle: LogicalQueueRequest['handle'] = (more, rewrite) => {
         const physical = { ...request, extFields: { ...fields, ...more, lo: 'false' } };
         const response = handler(physical, new RewritingConnection(connection, rewrite));
         return response instanceof Promise ? response.then(rewrite) : response && rewrite(response);
@@ -73,7 +77,7 @@ export class LogicalRequests {
 
   async #ask(
     mapping: TopicQueueMappingDetail,
-    handlers: Handlers,
+    handlers: RequestHandlersByCode,
     request: RemotingCommand,
     connection: Connection,
     item: LogicQueueMappingItem,
@@ -98,25 +102,25 @@ export class LogicalRequests {
 const shortSends: ReadonlySet<number> = new Set([RequestCode.SEND_MESSAGE_V2, RequestCode.SEND_BATCH_MESSAGE]);
 
 /** Whether the request uses single-letter field names. */
-function isShort({ code }: RemotingCommand): boolean {
+function hasShortFieldNames({ code }: RemotingCommand): boolean {
   return shortSends.has(code);
 }
 
 function queueIdOf(request: RemotingCommand): string | undefined {
-  return request.extFields?.[isShort(request) ? 'e' : 'queueId'];
+  return request.extFields?.[hasShortFieldNames(request) ? 'e' : 'queueId'];
 }
 
 /** Finds the request's logical queue. For a send with a negative queue id, picks one that this broker leads. */
 function queueOf(mapping: TopicQueueMappingDetail, request: RemotingCommand): LogicalQueue | undefined {
   const globalId = Number(queueIdOf(request));
-  const isSend = isShort(request) || request.code === RequestCode.SEND_MESSAGE;
+  const isSend = hasShortFieldNames(request) || request.code === RequestCode.SEND_MESSAGE;
   const isPull = request.code === RequestCode.PULL_MESSAGE || request.code === RequestCode.LITE_PULL_MESSAGE;
   if (!Number.isInteger(globalId) && (isSend || isPull)) {
     throw new SwitchlabError('HEADER_FIELD_ILLEGAL', `queueId is "${queueIdOf(request)}".`);
   }
-  if (!isSend || globalId >= 0) return logicalQueue(mapping, globalId);
+  if (!isSend || globalId >= 0) return findLogicalQueue(mapping, globalId);
   const led = [...mapping.hostedQueues].find(([, items]) => items.at(-1)?.bname === mapping.bname);
-  return led && logicalQueue(mapping, led[0]);
+  return led && findLogicalQueue(mapping, led[0]);
 }
 
 function notLeader({ topic, bname }: TopicQueueMappingDetail, request: RemotingCommand): ResponseInit {
@@ -132,7 +136,7 @@ function notLeader({ topic, bname }: TopicQueueMappingDetail, request: RemotingC
   return { code: ResponseCode.NOT_LEADER_FOR_QUEUE, remark };
 }
 
-const answers = new Map<number, (logical: Logical) => Answer>([
+const answers = new Map<number, (logical: LogicalQueueRequest) => Answer>([
   [RequestCode.SEND_MESSAGE, send],
   [RequestCode.SEND_MESSAGE_V2, send],
   [RequestCode.SEND_BATCH_MESSAGE, send],
@@ -146,25 +150,26 @@ const answers = new Map<number, (logical: Logical) => Answer>([
   [RequestCode.UPDATE_CONSUMER_OFFSET, commitOffset],
 ]);
 
-function send({ request, queue, handle }: Logical): Answer {
+function send({ request, queue, handle }: LogicalQueueRequest): Answer {
   const leader = queue.leader!;
-  return handle({ [isShort(request) ? 'e' : 'queueId']: String(leader.queueId) }, (response) => {
+  return handle({ [hasShortFieldNames(request) ? 'e' : 'queueId']: String(leader.queueId) }, (response) => {
     const { extFields } = response;
     if (!extFields?.queueOffset) return response;
-    const queueOffset = String(toLogical(leader, Number(extFields.queueOffset)));
+    const queueOffset = String(toLogicalOffset(leader, Number(extFields.queueOffset)));
     return { ...response, extFields: { ...extFields, queueId: String(queue.globalId), queueOffset } };
   });
 }
 
-function pull({ queue, fields, ask, handle }: Logical): Answer {
+function pull({ queue, fields, ask, handle }: LogicalQueueRequest): Answer {
   const item = queue.itemAt(Number(fields.queueOffset));
   if (item === undefined)
     return { code: ResponseCode.PULL_NOT_FOUND, remark: 'the place of the queue is not decided yet' };
-  const queueOffset = toPhysical(item, Number(fields.queueOffset));
+  const queueOffset = toPhysicalOffset(item, Number(fields.queueOffset));
   const rewrite = (response: ResponseInit) => logicalPullResponse(queue, item, queueOffset, response);
-  const commitOffset = toPhysical(item, Number(fields.commitOffset ?? 0));
+  const commitOffset = toPhysicalOffset(item, Number(fields.commitOffset ?? 0));
   let sysFlag = Number(fields.sysFlag);
-  // Skip the commit if it belongs to an earlier queue. Consumers also commit with separate requests.
+  // Do not commit the offset with this pull if it belongs to an earlier physical queue. Consumers also commit their
+  // offsets with separate requests.
   if (commitOffset < item.startOffset) sysFlag &= ~PullSysFlag.COMMIT_OFFSET;
   // An earlier physical queue gets no new messages, so do not suspend the pull.
   if (item !== queue.leader) sysFlag &= ~(PullSysFlag.SUSPEND | PullSysFlag.COMMIT_OFFSET);
@@ -179,13 +184,16 @@ function pull({ queue, fields, ask, handle }: Logical): Answer {
   return ask(item, physical).then(rewrite);
 }
 
-async function oneOffset({ ask }: Logical, item: LogicQueueMappingItem | undefined): Promise<ResponseInit> {
+async function oneOffset({ ask }: LogicalQueueRequest, item: LogicQueueMappingItem | undefined): Promise<ResponseInit> {
   if (item === undefined) return offsetAnswer(0);
   return logicalOffset(item, await ask(item, {}));
 }
 
-/** LOWER finds the first message at or after the timestamp, and UPPER the last one at or before it. */
-async function offsetByTime({ queue, fields, ask }: Logical): Promise<ResponseInit> {
+/**
+ * Finds the logical offset for a timestamp. With the boundary type LOWER it is that of the first message at or after
+ * the timestamp, and with UPPER that of the last message at or before it.
+ */
+async function offsetByTime({ queue, fields, ask }: LogicalQueueRequest): Promise<ResponseInit> {
   const { decided } = queue;
   const isUpper = fields.boundaryType?.toUpperCase() === 'UPPER';
   let answer = offsetAnswer(0);
@@ -204,7 +212,7 @@ async function offsetByTime({ queue, fields, ask }: Logical): Promise<ResponseIn
 }
 
 /** Returns the group's offset from the newest physical queue in which it has one. */
-async function committedOffset({ queue, ask, handle }: Logical): Promise<ResponseInit> {
+async function committedOffset({ queue, ask, handle }: LogicalQueueRequest): Promise<ResponseInit> {
   const { decided } = queue;
   const [only] = decided;
   if (decided.length === 1 && only!.logicOffset === 0) {
@@ -222,17 +230,17 @@ async function committedOffset({ queue, ask, handle }: Logical): Promise<Respons
   };
 }
 
-function commitOffset({ queue, fields, ask }: Logical): Answer {
+function commitOffset({ queue, fields, ask }: LogicalQueueRequest): Answer {
   const offset = Number(fields.commitOffset);
   const item = queue.itemAt(offset);
   if (item === undefined) return { code: ResponseCode.SUCCESS };
-  return ask(item, { commitOffset: String(toPhysical(item, offset)) });
+  return ask(item, { commitOffset: String(toPhysicalOffset(item, offset)) });
 }
 
 function logicalOffset(item: LogicQueueMappingItem, answer: ResponseInit): ResponseInit {
   const offset = answer.extFields?.offset;
   if (answer.code !== ResponseCode.SUCCESS || offset === undefined) return answer;
-  return { ...answer, extFields: { ...answer.extFields, offset: String(toLogical(item, Number(offset))) } };
+  return { ...answer, extFields: { ...answer.extFields, offset: String(toLogicalOffset(item, Number(offset))) } };
 }
 
 function offsetAnswer(offset: number): ResponseInit {

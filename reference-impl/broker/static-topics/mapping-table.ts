@@ -9,22 +9,22 @@ import type { TopicQueueMappingInfo } from '../../remoting/bodies/topic-queue-ma
 import type { ConfigFile } from '../../base/config-file.ts';
 import type { ConfigFolder } from '../config-files/config-folder.ts';
 import type { TableVersion } from '../config-files/data-version.ts';
-import { type FileValue, writePretty } from '../config-files/pretty.ts';
-import { mergedMapping } from './merged-mapping.ts';
+import { type ConfigFileValue, writePrettyJson } from '../config-files/pretty.ts';
+import { mergeQueueMapping } from './merged-mapping.ts';
 
 /** The broker's static topic mappings, saved to `config/topicQueueMapping.json` on each change. */
-export class MappingTable {
+export class StaticTopicMappings {
   readonly version: TableVersion;
   readonly #file: ConfigFile;
   readonly #mappings = new Map<string, TopicQueueMappingDetail>();
   readonly #listeners: (() => void)[] = [];
 
-  /** Loads the file; throws STORE_CORRUPT. */
+  /** Loads the mappings from `topicQueueMapping.json`. Throws STORE_CORRUPT. */
   constructor(folder: ConfigFolder) {
     this.version = folder.newVersion();
     this.#file = folder.file('topicQueueMapping.json');
     const stored = this.#file.load();
-    if (stored !== null) this.#take(stored.topicQueueMappingInfoMap, readDataVersion(stored.dataVersion, 'new'));
+    if (stored !== null) this.#addMappings(stored.topicQueueMappingInfoMap, readDataVersion(stored.dataVersion, 'new'));
   }
 
   /** Registers a listener that runs after each change, since a queue's leader may have moved. */
@@ -45,7 +45,7 @@ export class MappingTable {
    * @param force skip the checks against the existing mapping
    */
   update(mapping: TopicQueueMappingDetail, force: boolean): void {
-    this.#mappings.set(mapping.topic, mergedMapping(this.#mappings.get(mapping.topic), mapping, force));
+    this.#mappings.set(mapping.topic, mergeQueueMapping(this.#mappings.get(mapping.topic), mapping, force));
     this.#changed();
   }
 
@@ -56,7 +56,7 @@ export class MappingTable {
   /** On a slave, replaces the table and its version with the master's. */
   replace(table: unknown, version: DataVersion): void {
     this.#mappings.clear();
-    this.#take(table, version);
+    this.#addMappings(table, version);
     this.#persist();
   }
 
@@ -82,10 +82,10 @@ export class MappingTable {
 
   #persist(): void {
     const fields = { dataVersion: this.version.fields('new'), topicQueueMappingInfoMap: this.fields() };
-    this.#file.save(writePretty(fields as FileValue));
+    this.#file.save(writePrettyJson(fields as ConfigFileValue));
   }
 
-  #take(table: unknown, version: DataVersion | null): void {
+  #addMappings(table: unknown, version: DataVersion | null): void {
     for (const [topic, mapping] of readStringKeyedMap(table, 'topicQueueMappingInfoMap', readMappingDetail)) {
       this.#mappings.set(topic, mapping);
     }

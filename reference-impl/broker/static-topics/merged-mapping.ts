@@ -2,7 +2,7 @@ import type {
   LogicQueueMappingItem,
   TopicQueueMappingDetail,
 } from '../../remoting/bodies/topic-queue-mapping-detail.ts';
-import { toLogical } from './logical-queue.ts';
+import { toLogicalOffset } from './logical-queue.ts';
 
 type Item = LogicQueueMappingItem;
 
@@ -15,7 +15,7 @@ export class MappingRefusal extends Error {
  * (`TopicQueueMappingManager.updateTopicQueueMapping`). A queue's history may change only with `force`. Throws
  * `MappingRefusal`.
  */
-export function mergedMapping(
+export function mergeQueueMapping(
   known: TopicQueueMappingDetail | undefined,
   sent: TopicQueueMappingDetail,
   force: boolean,
@@ -63,7 +63,7 @@ function checkOrder(globalId: number, items: readonly Item[]): void {
     if (next === undefined) return;
     if (logicOffset < 0) refuse(`queue ${globalId}: only the newest place may be without a logical offset`);
     if (gen >= next.gen) refuse(`queue ${globalId}: generations do not grow`);
-    const end = toLogical(item, Math.max(endOffset, startOffset));
+    const end = toLogicalOffset(item, Math.max(endOffset, startOffset));
     if (next.logicOffset !== -1 && end >= next.logicOffset) refuse(`queue ${globalId}: logical offsets do not grow`);
   });
 }

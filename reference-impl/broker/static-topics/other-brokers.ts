@@ -9,7 +9,7 @@ import type { RemotingClient, RemotingCommand, RequestInit } from '../../remotin
 const routeTimeoutMs = 3000;
 
 /** Sends requests to other brokers by name, resolving them through a topic's route. */
-export class OtherBrokers {
+export class BrokerForwarder {
   readonly #config: () => BrokerConfig;
   readonly #client: RemotingClient;
   /** Cached addresses, by broker name. */
@@ -20,7 +20,10 @@ export class OtherBrokers {
     this.#client = client;
   }
 
-  /** Rejects with the client's errors, or with CONSUMER_NO_BROKER if no NameServer knows the broker. */
+  /**
+   * Sends a request to the broker with this name. Rejects with the client's errors, or with CONSUMER_NO_BROKER if no
+   * NameServer knows the broker.
+   */
   async ask(brokerName: string, topic: string, request: RequestInit): Promise<RemotingCommand> {
     const known = this.#addresses.get(brokerName);
     if (known !== undefined) {

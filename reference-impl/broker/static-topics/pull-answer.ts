@@ -1,7 +1,7 @@
 import type { LogicQueueMappingItem } from '../../remoting/bodies/topic-queue-mapping-detail.ts';
 import { ResponseCode } from '../../remoting/codes.ts';
 import type { ExtFields, ResponseInit } from '../../remoting/types.ts';
-import { type LogicalQueue, toLogical } from './logical-queue.ts';
+import { type LogicalQueue, toLogicalOffset } from './logical-queue.ts';
 
 /**
  * Translates a physical queue's pull response to logical offsets. At the end of one physical queue, redirects the
@@ -24,7 +24,7 @@ export function logicalPullResponse(
   const isEnd = answer.code !== ResponseCode.SUCCESS && queueOffset >= maxOffset && !isLater;
   const next = isEnd ? decided[decided.indexOf(item) + 1] : undefined;
   if (next !== undefined) {
-    const begin = toLogical(next, next.startOffset);
+    const begin = toLogicalOffset(next, next.startOffset);
     return {
       ...answer,
       code: ResponseCode.PULL_RETRY_IMMEDIATELY,
@@ -32,9 +32,9 @@ export function logicalPullResponse(
       extFields: logicalFields(extFields, queue, next, begin, begin, begin),
     };
   }
-  const min = toLogical(item, minOffset);
-  const max = toLogical(item, maxOffset);
-  const begin = toLogical(item, Number(extFields.nextBeginOffset));
+  const min = toLogicalOffset(item, minOffset);
+  const max = toLogicalOffset(item, maxOffset);
+  const begin = toLogicalOffset(item, Number(extFields.nextBeginOffset));
   return {
     ...answer,
     // Drop a failure's remark, which describes the physical queue.
@@ -44,7 +44,10 @@ export function logicalPullResponse(
   };
 }
 
-/** Expired messages give PULL_OFFSET_MOVED only in the first physical queue. In later ones they are just skipped. */
+/**
+ * Chooses the response code of a pull. A pull of expired messages gets PULL_OFFSET_MOVED only in the first physical
+ * queue; in later queues those messages are simply skipped.
+ */
 function codeOf(code: number, isGone: boolean, isFirst: boolean): number {
   if (code === ResponseCode.SUCCESS || !isGone) return code;
   return isFirst ? ResponseCode.PULL_OFFSET_MOVED : ResponseCode.PULL_RETRY_IMMEDIATELY;

@@ -12,9 +12,9 @@ import { writeFastjson } from '../../base/fastjson-writer.ts';
 import type { Connection, ExtFields, RemotingCommand } from '../../remoting/types.ts';
 import { ConfigFolder } from '../config-files/config-folder.ts';
 import { type TestBroker, startTestBroker, until } from '../test-broker.fixture.ts';
-import { LogicalRequests } from './logical-requests.ts';
-import { MappingTable } from './mapping-table.ts';
-import type { OtherBrokers } from './other-brokers.ts';
+import { StaticTopicRequestAdapter } from './logical-requests.ts';
+import { StaticTopicMappings } from './mapping-table.ts';
+import type { BrokerForwarder } from './other-brokers.ts';
 
 type Place = readonly [bname: string, queueId: number, logicOffset: number];
 
@@ -196,10 +196,10 @@ test('a pull of an earlier local physical queue is handled synchronously', () =>
   const places = ['broker-a', 'broker-b', 'broker-a'];
   const items = places.map((bname, gen) => ({ bname, gen, queueId: gen, logicOffset: gen }));
   const detail = { topic: 'ST', bname: 'broker-a', hostedQueues: new Map([[0, items]]) };
-  const mappings = { size: 1, get: () => detail } as unknown as MappingTable;
+  const mappings = { size: 1, get: () => detail } as unknown as StaticTopicMappings;
   const answer = { code: ResponseCode.SUCCESS };
   const code = RequestCode.PULL_MESSAGE;
-  const handlers = new LogicalRequests(mappings, {} as OtherBrokers).wrap({ [code]: () => answer });
+  const handlers = new StaticTopicRequestAdapter(mappings, {} as BrokerForwarder).wrap({ [code]: () => answer });
   const request = { code, extFields: { topic: 'ST', queueId: '0', queueOffset: '0', sysFlag: '0' } };
   assert.equal(handlers[code]!(request as unknown as RemotingCommand, {} as Connection), answer);
 });
@@ -243,7 +243,7 @@ test('topicQueueMapping.json from 5.3.3 round-trips', (t) => {
   const path = join(root, 'config', 'topicQueueMapping.json');
   mkdirSync(dirname(path));
   writeFileSync(path, text);
-  const table = new MappingTable(new ConfigFolder(root, silentLog));
+  const table = new StaticTopicMappings(new ConfigFolder(root, silentLog));
   assert.deepEqual(table.infos(['ST']).get('ST')!.currIdMap.size, 4);
   rmSync(path);
   table.replace((parseFastjson(text) as Record<string, unknown>).topicQueueMappingInfoMap, table.version);

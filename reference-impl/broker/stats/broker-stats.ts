@@ -1,6 +1,6 @@
 import type { Clock, Timer } from '../../base/clock.ts';
-import { Latencies } from './latencies.ts';
-import { Rates, type MessageTotals } from './rates.ts';
+import { LatencyHistogram } from './latencies.ts';
+import { MessageRates, type MessageTotals } from './rates.ts';
 import { StatsItem, type StatsWindow, statsWindows } from './stats-item.ts';
 
 /** The statistics that VIEW_BROKER_STATS_DATA offers. Each has one counter per key. */
@@ -39,9 +39,9 @@ const latencyWindowMs = 60_000;
 
 /** A broker's counters. An update costs a map lookup and an addition; rates are sampled by timers. */
 export class BrokerStats {
-  readonly rates = new Rates();
-  readonly putLatencies = new Latencies();
-  readonly getLatencies = new Latencies();
+  readonly rates = new MessageRates();
+  readonly putLatencies = new LatencyHistogram();
+  readonly getLatencies = new LatencyHistogram();
   readonly putDays: DayTotals = { now: 0, yesterdayMorning: 0, todayMorning: 0 };
   readonly getDays: DayTotals = { now: 0, yesterdayMorning: 0, todayMorning: 0 };
   putTimes = 0;
@@ -50,7 +50,7 @@ export class BrokerStats {
   readonly #cluster: string;
   readonly #clock: Clock;
   readonly #nameOf: (name: string) => string;
-  readonly #isOfUsers: ((topic: string) => boolean) | null;
+  readonly #isUserTopic: ((topic: string) => boolean) | null;
   readonly #listener: StatsListener | null;
   readonly #items: StatsItems;
   #totals = { put: 0, getFound: 0, getMiss: 0, getTransferred: 0 };
@@ -58,15 +58,16 @@ export class BrokerStats {
   #today: number;
 
   /**
+   * Creates the counters.
    * @param cluster the key of the broker-wide counters
-   * @param isOfUsers whether a topic counts in `…_WITHOUT_SYSTEM_TOPIC` and the daily totals. Null in release 4.9,
+   * @param isUserTopic whether a topic counts in `…_WITHOUT_SYSTEM_TOPIC` and the daily totals. Null in release 4.9,
    * where all topics count in the daily totals.
    * @param nameOf maps a topic or group to its statistics key
    */
   constructor(
     cluster: string,
     clock: Clock,
-    isOfUsers: ((topic: string) => boolean) | null,
+    isUserTopic: ((topic: string) => boolean) | null,
     nameOf: (name: string) => string,
     listener: StatsListener | null = null,
   ) {
@@ -74,7 +75,7 @@ export class BrokerStats {
     this.#nameOf = nameOf;
     this.#cluster = cluster;
     this.#clock = clock;
-    this.#isOfUsers = isOfUsers;
+    this.#isUserTopic = isUserTopic;
     this.#items = Object.fromEntries(statsNames.map((name) => [name, new Map()])) as StatsItems;
     this.#today = dayOf(clock.nowMs());
   }
@@ -106,7 +107,7 @@ export class BrokerStats {
     this.delivered(topic, count, bytes);
   }
 
-  /** Like `put`, for delayed messages delivered by the broker itself. The listener is not called. */
+  /** Counts delayed messages that the broker itself has delivered. It is like `put`, but does not call the listener. */
   delivered(topic: string, count: number, bytes: number): void {
     this.#totals.put += count;
     this.putTimes += count;
@@ -166,10 +167,10 @@ export class BrokerStats {
   }
 
   #addOfUsers(name: StatsName, days: DayTotals, topic: string, count: number): void {
-    const isOfUsers = this.#isOfUsers?.(topic) ?? null;
-    if (isOfUsers === false) return;
+    const isUserTopic = this.#isUserTopic?.(topic) ?? null;
+    if (isUserTopic === false) return;
     days.now += count;
-    if (isOfUsers) this.#add(name, this.#cluster, count);
+    if (isUserTopic) this.#add(name, this.#cluster, count);
   }
 
   #keyOf(topic: string, group: string): string {

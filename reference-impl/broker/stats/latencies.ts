@@ -18,7 +18,7 @@ const ranges = [
 ] as const;
 
 /** A latency histogram in whole milliseconds, which reports the last complete minute. */
-export class Latencies {
+export class LatencyHistogram {
   max = 0;
   #counts = new Uint32Array(finestMs + 2);
   #previous = new Uint32Array(finestMs + 2);

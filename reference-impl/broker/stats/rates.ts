@@ -8,8 +8,8 @@ interface Sample {
 const samplesMax = 601;
 const windowsSeconds = [10, 60, 600] as const;
 
-/** One sample of the totals per second, for the rates of GET_BROKER_RUNTIME_INFO. */
-export class Rates {
+/** Samples the message totals once a second, and computes from them the rates that GET_BROKER_RUNTIME_INFO reports. */
+export class MessageRates {
   readonly #samples: Sample[] = [];
 
   sample(nowMs: number, totals: MessageTotals): void {

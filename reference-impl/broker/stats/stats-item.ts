@@ -1,6 +1,6 @@
 export interface StatsSnapshot {
   readonly sum: number;
-  /** Per second. */
+  /** The average amount per second. */
   readonly tps: number;
   /** The average amount per call of `add`. */
   readonly avgpt: number;
@@ -32,7 +32,10 @@ export class StatsItem {
     this.#times += 1;
   }
 
-  /** Takes a sample for one window. The first is preceded by a zero sample, dated one period earlier. */
+  /**
+   * Takes a sample for one window. Before the window's first sample, a sample of zero is inserted, dated one period
+   * earlier.
+   */
   sample(name: StatsWindow, nowMs: number): void {
     const samples = this.#samples[name];
     if (samples.length === 0) samples.push({ atMs: nowMs - statsWindows[name].everyMs, value: 0, times: 0 });

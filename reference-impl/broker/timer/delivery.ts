@@ -8,29 +8,30 @@ import type { MessageStore } from '../../store/types.ts';
 import { PreviousDeliveries } from './previous-deliveries.ts';
 import { TimerSlotReader } from './slot.ts';
 import type { TimerFiles } from './files/timer-files.ts';
-import { MovedUnits } from './overdue-rolls.ts';
-import { slotOf } from './slots.ts';
+import { OverdueRollUnits } from './overdue-rolls.ts';
+import { slotStartMs } from './slots.ts';
 import type { TimerUnit } from './files/timer-unit.ts';
 import { deliveryId, dequeuedMessage } from './timer-message.ts';
 
 /**
- * A message is rolled only if it has this much time left, since it must be stored and enqueued again before it is due.
+ * A message is rolled (stored in the timer topic again) only if at least this much time is left, because it must be
+ * stored and enqueued again before it is due.
  */
-const rollsAheadMs = 60_000;
+const rollLeadMinMs = 60_000;
 
-/** Limits for finishing the current slot at shutdown: the number of turns, and the messages per turn. */
-const lastTurnsMax = 200;
-const lastTurn = 1000;
+/** Limits for finishing the current slot at shutdown: the number of rounds, and the number of messages per round. */
+const shutdownRoundsMax = 200;
+const shutdownRoundMessages = 1000;
 
 /**
- * The result of delivering one unit:
- * - MISSING: the commit log does not have its message
+ * The result of delivering one timer log unit, which is DONE or one of these:
+ * - MISSING: the commit log does not have the unit's message
  * - READING: the scan for previous deliveries is not complete yet
- * - REFUSED: the store refused the append, which is retried
+ * - REFUSED: the store refused the append, which will be retried
  */
-type Outcome = 'DONE' | 'MISSING' | 'READING' | 'REFUSED';
+type DeliveryOutcome = 'DONE' | 'MISSING' | 'READING' | 'REFUSED';
 
-export interface DeliveryOptions {
+export interface TimerDeliveryOptions {
   readonly release: Release;
   readonly store: MessageStore;
   readonly log: Log;
@@ -38,35 +39,40 @@ export interface DeliveryOptions {
   readonly precisionMs: number;
 }
 
-/** Delivers the wheel's slots from `readMs` onward. An instance lives for one uninterrupted period as master. */
+/**
+ * Delivers the slots of the timer wheel from `readMs` onward. An instance is used for one uninterrupted period during
+ * which the broker is master.
+ */
 export class TimerDelivery {
-  readonly #options: DeliveryOptions;
+  readonly #options: TimerDeliveryOptions;
   /** The deliveries made before this broker became master. */
-  readonly #before: PreviousDeliveries;
+  readonly #previousDeliveries: PreviousDeliveries;
   /** The end of the log when this broker became master. */
-  readonly #beforeOffset: number;
+  readonly #takeOverOffset: number;
   #slot: TimerSlotReader | null = null;
-  readonly #moved = new MovedUnits();
-  /** The earliest slot with a moved unit that is not yet delivered. */
+  readonly #moved = new OverdueRollUnits();
+  /** The earliest slot from which a unit was moved to a later slot and has not been delivered yet. */
   #movedSinceMs = Number.POSITIVE_INFINITY;
   /** The next slot to deliver. */
   readMs: number;
   /** The log end offset of the last delivered message. */
   endOffset = 0;
 
-  constructor(options: DeliveryOptions, readMs: number) {
+  constructor(options: TimerDeliveryOptions, readMs: number) {
     const { store } = options;
     this.#options = options;
     this.readMs = readMs;
-    this.#beforeOffset = store.maxPhyOffset;
-    const log = { store, sinceMs: readMs, endOffset: this.#beforeOffset, mark: 'TIMER_OUT_MS' };
-    this.#before = new PreviousDeliveries({
+    this.#takeOverOffset = store.maxPhyOffset;
+    const log = { store, sinceMs: readMs, endOffset: this.#takeOverOffset, mark: 'TIMER_OUT_MS' };
+    this.#previousDeliveries = new PreviousDeliveries({
       ...log,
       identify: ({ properties }) => deliveryId(decodeProperties(properties)),
     });
   }
 
-  /** All slots before this time are completely delivered, including their moved units. */
+  /**
+   * All slots before this time are completely delivered, including the units that were moved from them to later slots.
+   */
   get doneMs(): number {
     return Math.min(this.readMs, this.#movedSinceMs);
   }
@@ -78,7 +84,7 @@ export class TimerDelivery {
 
   /** Whether all of the previous master's records are dispatched, so that its deliveries can be found. */
   get isReady(): boolean {
-    return this.#options.store.confirmOffset >= this.#beforeOffset;
+    return this.#options.store.confirmOffset >= this.#takeOverOffset;
   }
 
   /**
@@ -120,12 +126,12 @@ export class TimerDelivery {
 
   /** Delivers the rest of the current slot, as far as the store accepts it. */
   finishSlot(nowMs: number): void {
-    for (let turn = 0; this.#slot !== null && turn < lastTurnsMax; turn++) {
-      this.deliverDue(lastTurn, this.readMs + this.#options.precisionMs, nowMs);
+    for (let turn = 0; this.#slot !== null && turn < shutdownRoundsMax; turn++) {
+      this.deliverDue(shutdownRoundMessages, this.readMs + this.#options.precisionMs, nowMs);
     }
   }
 
-  #deliver(unit: TimerUnit, slot: TimerSlotReader, nowMs: number): Outcome {
+  #deliver(unit: TimerUnit, slot: TimerSlotReader, nowMs: number): DeliveryOutcome {
     const { store, release, files, log, precisionMs } = this.#options;
     const record = store.lookMessage(unit.physicalOffset);
     const message = record?.length === unit.size ? decodeRecord(record) : null;
@@ -135,18 +141,19 @@ export class TimerDelivery {
     }
     const properties = decodeProperties(message.properties);
     const rolls = slot.rolls(unit);
-    const outMs = slotOf(Number(properties.get('TIMER_OUT_MS')), precisionMs);
-    // A stale unit: its message was truncated, and the one now at that offset has its own unit.
+    const outMs = slotStartMs(Number(properties.get('TIMER_OUT_MS')), precisionMs);
+    // Skip a stale unit. Its message was truncated from the log, and the message that is now at that offset has a
+    // separate unit.
     if (!rolls && outMs > this.readMs) return 'MISSING';
     const realTopic = properties.get(PropertyName.REAL_TOPIC) ?? '';
     if (!rolls && slot.isRecalled(realTopic, properties.get(PropertyName.UNIQ_KEY))) return 'DONE';
     const next = dequeuedMessage(message, properties, { rolls, enqueueMs: unit.writeMs, nowMs }, release);
-    if (message.physicalOffset < this.#beforeOffset) {
+    if (message.physicalOffset < this.#takeOverOffset) {
       const sinceMs = Math.max(message.storeTimestamp, Math.min(outMs, unit.slotMs));
-      if (!this.#before.read(next.topic, next.queueId, sinceMs)) return 'READING';
-      if (this.#before.take(next.topic, next.queueId, deliveryId(properties)!)) return 'DONE';
+      if (!this.#previousDeliveries.read(next.topic, next.queueId, sinceMs)) return 'READING';
+      if (this.#previousDeliveries.take(next.topic, next.queueId, deliveryId(properties)!)) return 'DONE';
     }
-    if (rolls && outMs < nowMs + rollsAheadMs) {
+    if (rolls && outMs < nowMs + rollLeadMinMs) {
       this.#moved.add(Math.max(outMs, this.readMs + precisionMs), slot.position);
       this.#movedSinceMs = Math.min(this.#movedSinceMs, this.readMs);
       return 'DONE';
@@ -156,10 +163,11 @@ export class TimerDelivery {
     return outcome;
   }
 
-  #append(next: MessageToStore, { properties }: StoredMessage): Outcome {
+  #append(next: MessageToStore, { properties }: StoredMessage): DeliveryOutcome {
     const { store, log } = this.#options;
     let result = store.append(next);
-    // If the timer's added properties do not fit, use the original ones. Only another broker could have accepted this.
+    // If the properties that the timer adds do not fit, use the original properties. Only another broker could have
+    // accepted such a message.
     if (result === 'PROPERTIES_SIZE_EXCEEDED') result = store.append({ ...next, properties });
     if (result === 'MESSAGE_ILLEGAL' || result === 'PROPERTIES_SIZE_EXCEEDED') {
       log.error({ topic: next.topic, result }, 'a timer message that no record holds is dropped');

@@ -10,16 +10,19 @@ export interface DueTimeLimits {
   readonly timerMaxDelaySec: number;
 }
 
-/** A time in ms since the epoch, or that the message has no timer, is already due, or has an invalid time. */
+/**
+ * The time at which a message is due, in ms since the epoch. Otherwise NOT_TIMED if the message has no timer, DUE if it
+ * is already due, or ILLEGAL if its time is invalid.
+ */
 export type DueTime = number | 'NOT_TIMED' | 'DUE' | 'ILLEGAL';
 
 const javaLong = /^[+-]?\d{1,19}$/;
 
 /**
- * Computes the time of a timer message's slot (`HookUtils.handleScheduleMessage`). A message that has already been
- * through the timer and is forwarded is not timed again.
+ * Computes the time of a timer message's slot (`HookUtils.handleScheduleMessage`). A message that has already passed
+ * through the timer is not timed again when it is forwarded.
  */
-export function dueTime(
+export function computeDueTime(
   { topic }: Pick<MessageToStore, 'topic'>,
   properties: ReadonlyMap<string, string>,
   nowMs: number,

@@ -1,7 +1,7 @@
 import { javaHashCode } from '../../base/bytes.ts';
 import type { Log } from '../../base/log.ts';
 import { WHEEL_TOPIC } from '../../message/pending/timer-messages.ts';
-import { PropertyName, propertyOf, propertyPattern } from '../../message/properties.ts';
+import { PropertyName, findProperty, propertyPattern } from '../../message/properties.ts';
 import { decodeRecord } from '../../message/record.ts';
 import type { StoredMessage } from '../../message/types.ts';
 import type { MessageStore } from '../../store/types.ts';
@@ -16,7 +16,7 @@ const recalledOf = propertyPattern('TIMER_DEL_UNIQKEY');
 const batchMax = 32;
 const distanceMaxMs = 20 * 86_400_000;
 
-export interface IntakeOptions {
+export interface TimerEnqueuerOptions {
   readonly store: MessageStore;
   readonly log: Log;
   readonly files: TimerFiles;
@@ -32,23 +32,24 @@ export interface WheelTime {
 }
 
 /** Whether a unit's message is in the commit log, or was removed from it by retention. */
-export function isInLog(store: MessageStore, { physicalOffset, size }: TimerUnit): boolean {
+export function isUnitInLogOrExpired(store: MessageStore, { physicalOffset, size }: TimerUnit): boolean {
   if (physicalOffset < store.minPhyOffset) return true;
   const record = store.lookMessage(physicalOffset);
   return record !== null && record.length === size && decodeRecord(record).topic === WHEEL_TOPIC;
 }
 
-/** Enqueues the timer topic's records into the wheel, once each and in order. */
+/** Enqueues the timer topic's records into the timer wheel, in order and each exactly once. */
 export class TimerEnqueuer {
-  readonly #options: IntakeOptions;
+  readonly #options: TimerEnqueuerOptions;
   queueOffset = 0;
   /** The commit log offset of the last record that has a unit. */
-  #lastTaken = -1;
+  #lastEnqueuedOffset = -1;
 
-  constructor(options: IntakeOptions) {
+  constructor(options: TimerEnqueuerOptions) {
     const { isCut, check } = options.files;
     this.#options = options;
-    // Use the checkpoint too: Apache RocketMQ writes no unit for a message that is already due when it is enqueued.
+    // Resume no earlier than the checkpoint's queue offset. The units alone are not enough, because Apache RocketMQ
+    // writes no unit for a message that is already due when it is enqueued.
     this.#resume(isCut || check === null ? 0 : check.lastTimerQueueOffset);
   }
 
@@ -61,13 +62,13 @@ export class TimerEnqueuer {
   /** Resumes after the last unit whose record is still in the log. */
   #resume(marked: number): void {
     const { store, files } = this.#options;
-    this.#lastTaken = -1;
+    this.#lastEnqueuedOffset = -1;
     for (const unit of files.units.backwards()) {
-      if (!isInLog(store, unit)) continue;
-      this.#lastTaken = unit.physicalOffset;
+      if (!isUnitInLogOrExpired(store, unit)) continue;
+      this.#lastEnqueuedOffset = unit.physicalOffset;
       break;
     }
-    this.queueOffset = Math.min(Math.max(this.#firstBehind(this.#lastTaken), marked), this.end);
+    this.queueOffset = Math.min(Math.max(this.#firstQueueOffsetAfter(this.#lastEnqueuedOffset), marked), this.end);
   }
 
   /** The end of the timer queue, which contains only confirmed records. */
@@ -87,7 +88,7 @@ export class TimerEnqueuer {
         Math.min(batchMax, end - this.queueOffset),
         null,
       );
-      for (const record of found.records) this.#hang(decodeRecord(record), time);
+      for (const record of found.records) this.#enqueue(decodeRecord(record), time);
       taken += found.records.length;
       // No progress is possible: the records were removed by retention.
       if (found.nextBeginOffset === this.queueOffset) return true;
@@ -96,29 +97,30 @@ export class TimerEnqueuer {
     return this.queueOffset >= end;
   }
 
-  #hang(message: StoredMessage, { writeMs, openMs }: WheelTime): void {
+  #enqueue(message: StoredMessage, { writeMs, openMs }: WheelTime): void {
     const { physicalOffset, size, properties, queueOffset } = message;
     const { files, precisionMs, windowSlots, log } = this.#options;
-    if (physicalOffset <= this.#lastTaken) return;
-    const outMs = Number(propertyOf(properties, outMsOf));
-    const topic = propertyOf(properties, realTopicOf);
+    if (physicalOffset <= this.#lastEnqueuedOffset) return;
+    const outMs = Number(findProperty(properties, outMsOf));
+    const topic = findProperty(properties, realTopicOf);
     if (!Number.isFinite(outMs) || topic === undefined) {
       log.warn({ queueOffset }, `a message in ${WHEEL_TOPIC} that no broker put there is passed over`);
       return;
     }
     const place = slotPlacementOf(outMs, writeMs, windowSlots, precisionMs);
     const slotMs = files.wheel.freeFrom(Math.max(place.slotMs, openMs), openMs);
-    const drops = propertyOf(properties, recalledOf) !== undefined;
+    const drops = findProperty(properties, recalledOf) !== undefined;
     const magic = UnitMagic.MESSAGE | (place.rolls ? UnitMagic.ROLLS : 0) | (drops ? UnitMagic.DROPS : 0);
-    // A unit stores its delay in 31 bits, so after weeks of downtime the enqueue time is moved earlier.
+    // Limit the distance between the enqueue time and the slot, because a unit stores it in 31 bits. After weeks of
+    // downtime, this moves the enqueue time earlier.
     const takenMs = Math.min(writeMs, slotMs + distanceMaxMs);
     files.addUnit({ magic, writeMs: takenMs, slotMs, physicalOffset, size, topicHash: javaHashCode(topic) });
     files.metrics.add(topic, drops ? -1 : 1, writeMs);
-    this.#lastTaken = physicalOffset;
+    this.#lastEnqueuedOffset = physicalOffset;
   }
 
   /** The first queue offset whose record is after `physicalOffset` in the commit log. */
-  #firstBehind(physicalOffset: number): number {
+  #firstQueueOffsetAfter(physicalOffset: number): number {
     const { store } = this.#options;
     let low = store.minOffsetInQueue(WHEEL_TOPIC, 0);
     let high = this.end;

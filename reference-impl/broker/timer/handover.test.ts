@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { directDial } from '../../base/address.ts';
+import { directAddressBook } from '../../base/address.ts';
 import { ManualClock } from '../../base/manual-clock.fixture.ts';
 import { silentLog } from '../../base/log.ts';
 import { createRemotingClient } from '../../remoting/client.ts';
@@ -11,7 +11,7 @@ import { decodeTimerCheckpoint } from './files/timer-checkpoint.ts';
 test('a graceful shutdown waits until an Apache slave has the final timer checkpoint', async () => {
   const clock = new ManualClock(Date.now());
   await using lab = await startTestBroker('new', {}, undefined, undefined, clock);
-  const slave = createRemotingClient({ release: 'new', log: silentLog, addressBook: directDial });
+  const slave = createRemotingClient({ release: 'new', log: silentLog, addressBook: directAddressBook });
   const ask = async () => {
     const { body } = await slave.invoke(lab.address, { code: RequestCode.GET_TIMER_CHECK_POINT }, 5000);
     return decodeTimerCheckpoint(body!);

@@ -1,17 +1,17 @@
 import type { Clock } from '../../base/clock.ts';
 
-/** An Apache slave polls the timer checkpoint every 3 s. */
-const askMs = 3000;
-const askLateMs = 1000;
+/** The interval at which an Apache slave polls the master's timer checkpoint. */
+const slavePollIntervalMs = 3000;
+const slavePollSlackMs = 1000;
 
 /**
- * Delays a graceful shutdown until each Apache slave has fetched the final timer checkpoint. Such slaves trust their
- * copy when they become master, and would otherwise deliver messages twice.
+ * Delays a graceful shutdown until each Apache slave has fetched the final timer checkpoint. An Apache slave trusts its
+ * copy of the checkpoint when it becomes master, and would deliver messages twice if that copy were out of date.
  */
 export class TimerHandover {
   readonly #clock: Clock;
   /** The time of each slave's last poll, by address. */
-  readonly #askedMs = new Map<string, number>();
+  readonly #lastPollMs = new Map<string, number>();
   /** The slaves that still lack the final checkpoint. Null until shutdown. */
   #waitingFor: Set<string> | null = null;
   #done = () => {};
@@ -26,7 +26,7 @@ export class TimerHandover {
    * @param isLast whether the response contains the final checkpoint
    */
   asked(address: string, isLast: boolean): void {
-    this.#askedMs.set(address, this.#clock.nowMs());
+    this.#lastPollMs.set(address, this.#clock.nowMs());
     if (isLast && this.#waitingFor?.delete(address) === true && this.#waitingFor.size === 0) this.#done();
   }
 
@@ -36,12 +36,12 @@ export class TimerHandover {
   }
 
   async #wait(): Promise<void> {
-    const sinceMs = this.#clock.nowMs() - askMs - askLateMs;
-    const slaves = [...this.#askedMs].filter(([, askedMs]) => askedMs >= sinceMs).map(([address]) => address);
+    const sinceMs = this.#clock.nowMs() - slavePollIntervalMs - slavePollSlackMs;
+    const slaves = [...this.#lastPollMs].filter(([, askedMs]) => askedMs >= sinceMs).map(([address]) => address);
     if (slaves.length === 0) return;
     this.#waitingFor = new Set(slaves);
     await new Promise<void>((resolve) => {
-      const late = this.#clock.after(askMs + askLateMs, resolve);
+      const late = this.#clock.after(slavePollIntervalMs + slavePollSlackMs, resolve);
       this.#done = () => {
         late.cancel();
         resolve();

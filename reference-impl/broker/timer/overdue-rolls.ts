@@ -1,8 +1,8 @@
 /**
- * Units that should roll, but after a long downtime are due too soon for that. They are treated as part of their due
- * slot, which is also where a recall would be. Kept only in memory.
+ * Holds timer units that should be rolled, but that after a long downtime are due too soon for that. Each is treated as
+ * part of the slot in which it is due, which is also where its recall would be. This is kept only in memory.
  */
-export class MovedUnits {
+export class OverdueRollUnits {
   /** Positions in the timer log, by slot. */
   readonly #positions = new Map<number, number[]>();
   /** The slot times, in descending order. */

@@ -1,4 +1,4 @@
-import { viewOf } from '../../base/bytes.ts';
+import { dataViewOf } from '../../base/bytes.ts';
 import { decodeRecord, physicalOffsetOf } from '../../message/record.ts';
 import type { StoredMessage } from '../../message/types.ts';
 import type { MessageStore } from '../../store/types.ts';
@@ -19,33 +19,33 @@ interface Deliveries {
   readonly unread: { next: number; readonly end: number }[];
 }
 
-export interface DeliveriesOptions {
+export interface PreviousDeliveriesOptions {
   readonly store: Store;
   /** The store time to scan from: the earliest due time of a message that may have been delivered. */
   readonly sinceMs: number;
   /** The end of the log when this broker became master. Earlier records must already be dispatched. */
   readonly endOffset: number;
-  /** A string in every delivery's properties, used to skip other records cheaply. */
+  /** A string that occurs in the properties of every delivered message. It is used to skip other records cheaply. */
   readonly mark: string;
   /** Returns the identity that a delayed message and its delivery share, or null for other messages. */
   readonly identify: (message: StoredMessage) => string | null;
 }
 
 /**
- * Finds the deliveries made by a previous master, or by this broker before a kill, so that they are not repeated. The
- * log is exact, whereas saved or copied progress always lags.
+ * Finds the deliveries made by a previous master, or by this broker before it was killed, so that they are not
+ * repeated. It searches the log, which is exact, whereas saved or copied progress always lags behind.
  */
 export class PreviousDeliveries {
-  readonly #options: DeliveriesOptions;
+  readonly #options: PreviousDeliveriesOptions;
   readonly #queues = new Map<string, Deliveries>();
 
-  constructor(options: DeliveriesOptions) {
+  constructor(options: PreviousDeliveriesOptions) {
     this.#options = options;
   }
 
   /**
-   * Scans more of a queue. Returns false while records remain.
-   * @param sinceMs an earlier start time than the default, for a message that was due earlier
+   * Scans the next part of a queue for deliveries. Returns false while records remain.
+   * @param sinceMs a start time earlier than the default, for a message that was due earlier
    */
   read(topic: string, queueId: number, sinceMs = this.#options.sinceMs): boolean {
     const { store } = this.#options;
@@ -65,7 +65,10 @@ export class PreviousDeliveries {
     return deliveries.unread.length === 0;
   }
 
-  /** Whether a message was already delivered to a fully scanned queue. Each call consumes one matching delivery. */
+  /**
+   * Whether a message has already been delivered to a queue, which must be fully scanned. Each call that returns true
+   * uses up one matching delivery.
+   */
   take(topic: string, queueId: number, identity: string): boolean {
     const counts = this.#queues.get(`${topic} ${queueId}`)!.counts;
     const count = counts.get(identity) ?? 0;
@@ -81,7 +84,7 @@ export class PreviousDeliveries {
     let isRead = nextBeginOffset <= range.next || nextBeginOffset >= range.end;
     range.next = nextBeginOffset;
     for (const record of records) {
-      const isOwn = physicalOffsetOf(viewOf(record), 0) >= endOffset;
+      const isOwn = physicalOffsetOf(dataViewOf(record), 0) >= endOffset;
       isRead ||= isOwn;
       const identity = !isOwn && record.includes(mark) ? identify(decodeRecord(record)) : null;
       if (identity !== null) counts.set(identity, (counts.get(identity) ?? 0) + 1);

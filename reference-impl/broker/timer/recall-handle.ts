@@ -1,15 +1,16 @@
-// URL-safe Base64, padded, of:  v1 <topic> <brokerName> <TIMER_OUT_MS + 1> <UNIQ_KEY>
+// A recall handle is this text, encoded as padded URL-safe Base64:
+//   v1 <topic> <brokerName> <TIMER_OUT_MS + 1> <UNIQ_KEY>
 
 /** Identifies a timer message for recall. Returned in the send response. */
 export interface RecallHandle {
   readonly topic: string;
   readonly brokerName: string;
-  /** Not validated as a number. */
+  /** The timestamp in the handle, as text. It has not been checked to be a number. */
   readonly timestamp: string;
   readonly uniqKey: string;
 }
 
-export function recallHandle(topic: string, brokerName: string, timestampMs: number, uniqKey: string): string {
+export function formatRecallHandle(topic: string, brokerName: string, timestampMs: number, uniqKey: string): string {
   const bytes = Buffer.from(`v1 ${topic} ${brokerName} ${timestampMs} ${uniqKey}`);
   return bytes.toString('base64').replaceAll('+', '-').replaceAll('/', '_');
 }

@@ -7,7 +7,7 @@ import { decodeHeader, required } from '../../remoting/header.ts';
 import type { Connection, RemotingCommand, ResponseInit } from '../../remoting/types.ts';
 import { unsetRemark } from '../answers.ts';
 import { type Broker, isSlave } from '../broker.ts';
-import type { Acknowledgements } from '../send/acknowledgements.ts';
+import type { SendAcknowledger } from '../send/acknowledgements.ts';
 import { overloadResponse } from '../send/refusals.ts';
 import { storeMessage } from '../send/storing.ts';
 import { Perm } from '../topics/topic-config.ts';
@@ -26,9 +26,9 @@ const notAvailable = 'recall failed, broker service not available';
  * Handles RECALL_MESSAGE (370) by storing a deletion marker in the timer message's slot. Does not check that the
  * message exists.
  */
-export function recall(
+export function handleRecallMessage(
   broker: Broker,
-  acknowledgements: Acknowledgements,
+  acknowledgements: SendAcknowledger,
   request: RemotingCommand,
   connection: Connection,
 ): ResponseInit | undefined {
@@ -50,7 +50,7 @@ export function recall(
   const illegal = handle === null ? 'recall handle is invalid' : handleRefusal(broker, topic, handle);
   if (handle === null || illegal !== null) return refuse(ResponseCode.ILLEGAL_OPERATION, illegal!);
   if (acknowledgements.full) return { ...overloadResponse, extFields: region };
-  const stored = storeMessage(broker, order(broker, handle, header.producerGroup ?? '', connection));
+  const stored = storeMessage(broker, buildDeletionMarker(broker, handle, header.producerGroup ?? '', connection));
   const failed = refuse(ResponseCode.SYSTEM_ERROR, 'recall failed, execute error');
   if ('refusal' in stored) return failed;
   stats.put(stored.topic, 1, stored.result.size);
@@ -76,10 +76,15 @@ function handleRefusal({ config, clock }: Broker, topic: string, handle: RecallH
 }
 
 /**
- * Builds the deletion marker: a timer message with the same due time. Its key includes the topic, as in 5.3.2 and
- * 5.3.3.
+ * Builds the deletion marker, which is a timer message with the same due time as the recalled message. The marker's key
+ * includes the topic, as in 5.3.2 and 5.3.3.
  */
-function order(broker: Broker, handle: RecallHandle, group: string, { remoteAddress }: Connection): MessageToStore {
+function buildDeletionMarker(
+  broker: Broker,
+  handle: RecallHandle,
+  group: string,
+  { remoteAddress }: Connection,
+): MessageToStore {
   const { release, storeHost, clock } = broker;
   const { topic, uniqKey, timestamp } = handle;
   const nowMs = clock.nowMs();

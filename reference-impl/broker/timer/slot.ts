@@ -12,20 +12,22 @@ export class TimerSlotReader {
   readonly #slotMs: number;
   readonly #units: TimerLog;
   readonly #store: MessageStore;
-  /** Timer log positions, newest first, so the last is next. */
+  /** The timer log positions of the slot's units, newest first. The last element is the next to be delivered. */
   readonly #positions: number[] = [];
   readonly #recalled = new Set<string>();
   /** The position of the next unit in the chain, or -1 after the oldest. */
   #chain: number;
   #oldestOffset = Number.POSITIVE_INFINITY;
   /**
-   * The delivered commit log offsets. Tracked only if a message has two units, as Apache RocketMQ causes after a kill.
+   * The commit log offsets of the delivered messages. They are tracked only if some message has two units, which Apache
+   * RocketMQ can cause after it is killed.
    */
   #delivered: Set<number> | null = null;
 
   /**
-   * @param lastPos the position of the newest unit, or -1 if there is none
-   * @param moved the positions of units from other slots that are treated as part of this one
+   * Creates a reader for one slot.
+   * @param lastPos the position of the slot's newest unit, or -1 if there is none
+   * @param moved the positions of units from other slots that are treated as part of this slot
    */
   constructor(slotMs: number, units: TimerLog, store: MessageStore, lastPos: number, moved: readonly number[]) {
     this.#slotMs = slotMs;
@@ -35,7 +37,10 @@ export class TimerSlotReader {
     for (const pos of moved) this.#add(units.read(pos)!, pos);
   }
 
-  /** The current unit, until `taken` is called. Null at the end, and MORE while the chain is still being read. */
+  /**
+   * Returns the current unit, which stays the same until `taken` is called. Returns null at the end of the slot, and
+   * MORE while the slot's chain of units is still being read.
+   */
   next(): TimerUnit | 'MORE' | null {
     if (this.#chain >= 0) {
       for (let read = 0; read < readMax && this.#chain >= 0; read++) this.#follow();
@@ -51,7 +56,8 @@ export class TimerSlotReader {
 
   /**
    * Advances past the current unit.
-   * @param wasThere whether its message was in the log. If not, another unit with this offset may be valid.
+   * @param wasThere whether the unit's message was in the log. If it was not, another unit with the same offset may be
+   * valid.
    */
   taken(wasThere: boolean): void {
     const pos = this.#positions.pop()!;
@@ -68,7 +74,10 @@ export class TimerSlotReader {
     return this.#positions.at(-1)!;
   }
 
-  /** Depending on the release, a recall's key does or does not include the topic. */
+  /**
+   * Whether the slot has a recall for this message. Both forms of a recall's key are checked, because only some
+   * releases include the topic in it.
+   */
   isRecalled(topic: string, uniqKey: string | undefined): boolean {
     if (this.#recalled.size === 0 || uniqKey === undefined) return false;
     return this.#recalled.has(uniqKey) || this.#recalled.has(`${topic}+${uniqKey}`);

@@ -1,6 +1,6 @@
 import type { Release } from '../../base/release.ts';
 import { encodeProperties, PropertyName } from '../../message/properties.ts';
-import { propertiesSizeMax } from '../../message/record.ts';
+import { maxPropertiesBytes } from '../../message/record.ts';
 import { type MessageToStore, type StoredMessage, toMessageToStore } from '../../message/types.ts';
 import { WHEEL_TOPIC } from '../../message/pending/timer-messages.ts';
 
@@ -24,14 +24,14 @@ export function toTimerMessage(
 }
 
 /** Whether the properties have room for those added at delivery. If not, the message must be refused. */
-export function canBeDelivered(message: MessageToStore): boolean {
-  return Buffer.byteLength(message.properties) + addedByDelivery <= propertiesSizeMax;
+export function hasRoomForDeliveryProperties(message: MessageToStore): boolean {
+  return Buffer.byteLength(message.properties) + addedByDelivery <= maxPropertiesBytes;
 }
 
 export interface DequeueInfo {
-  /** Whether it is due beyond the wheel's window, and is enqueued again. */
+  /** Whether the message is due beyond the wheel's window, and is therefore enqueued again. */
   readonly rolls: boolean;
-  /** When it was enqueued, in ms since the epoch. */
+  /** When the message was enqueued, in ms since the epoch. */
   readonly enqueueMs: number;
   readonly nowMs: number;
 }
@@ -55,7 +55,10 @@ export function dequeuedMessage(
   };
 }
 
-/** Identifies one delivery or roll. Null for a message that never went through the timer. */
+/**
+ * Returns an id for one delivery or roll of a timer message. Returns null for a message that never passed through the
+ * timer.
+ */
 export function deliveryId(properties: ReadonlyMap<string, string>): string | null {
   const outMs = properties.get('TIMER_OUT_MS');
   if (outMs === undefined) return null;

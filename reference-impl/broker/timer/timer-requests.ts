@@ -1,30 +1,31 @@
 import { RequestCode, ResponseCode } from '../../remoting/codes.ts';
 import type { Broker } from '../broker.ts';
-import type { Acknowledgements } from '../send/acknowledgements.ts';
+import type { SendAcknowledger } from '../send/acknowledgements.ts';
 import type { BrokerService } from '../service.ts';
 import { TimerHandover } from './handover.ts';
 import { TimerCheckpointSync } from './timer-sync.ts';
-import { recall } from './recall.ts';
+import { handleRecallMessage } from './recall.ts';
 import { encodeTimerCheckpoint } from './files/timer-checkpoint.ts';
 
 /** Handles the timer checkpoint, timer metrics and recall requests (60, 61, 370). `broker.timer` does the delivery. */
-export function timerRequests(broker: Broker, acknowledgements: Acknowledgements): BrokerService {
+export function timerRequestService(broker: Broker, acknowledgements: SendAcknowledger): BrokerService {
   const { timer } = broker;
   const copy = new TimerCheckpointSync(broker);
   const handover = new TimerHandover(broker.clock);
   const off = (remark: string) => ({ code: ResponseCode.SYSTEM_ERROR, remark });
-  const told = (body: Buffer) => ({ code: ResponseCode.SUCCESS, body });
+  const success = (body: Buffer) => ({ code: ResponseCode.SUCCESS, body });
   return {
     handlers: {
       [RequestCode.GET_TIMER_CHECK_POINT]({ extFields }, { remoteAddress }) {
         if (!timer.isOn) return off('The checkpoint is null');
         const body = encodeTimerCheckpoint(timer.check());
         if (extFields?.checksLog === undefined) handover.asked(remoteAddress, timer.isAtRest);
-        return told(body);
+        return success(body);
       },
       [RequestCode.GET_TIMER_METRICS]: () =>
-        timer.isOn ? told(Buffer.from(timer.metricsText())) : off('The timer message store is null'),
-      [RequestCode.RECALL_MESSAGE]: (request, connection) => recall(broker, acknowledgements, request, connection),
+        timer.isOn ? success(Buffer.from(timer.metricsText())) : off('The timer message store is null'),
+      [RequestCode.RECALL_MESSAGE]: (request, connection) =>
+        handleRecallMessage(broker, acknowledgements, request, connection),
     },
     start: () => copy.start(),
     async handOver() {

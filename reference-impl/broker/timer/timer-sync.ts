@@ -5,10 +5,11 @@ import { type Broker, isSlave } from '../broker.ts';
 import { askMaster } from '../slave/ask-master.ts';
 import { decodeTimerCheckpoint } from './files/timer-checkpoint.ts';
 
-const lookMs = 3000;
+const pollIntervalMs = 3000;
 const metricsMs = 60_000;
 /**
- * Tells the master that this slave finds duplicates in the log, so shutdown need not wait for it. Apache ignores it.
+ * An ext field that tells the master that this slave detects duplicate deliveries from its log, so the master's
+ * shutdown need not wait for it. Apache's brokers ignore the field.
  */
 const extFields = { checksLog: 'true' };
 
@@ -19,21 +20,21 @@ export class TimerCheckpointSync {
   #asking = false;
   #metricsSinceMs = 0;
   /** The last master found to have no timer, so that the warning is logged once. */
-  #silentMaster: string | null = null;
+  #masterWithoutTimer: string | null = null;
 
   constructor(broker: Broker) {
     this.#broker = broker;
   }
 
   start(): void {
-    this.#timer = this.#broker.clock.every(lookMs, () => void this.#look());
+    this.#timer = this.#broker.clock.every(pollIntervalMs, () => void this.#poll());
   }
 
   stop(): void {
     this.#timer?.cancel();
   }
 
-  async #look(): Promise<void> {
+  async #poll(): Promise<void> {
     const { timer, role, clock } = this.#broker;
     const master = role.masterAddress;
     if (!isSlave(this.#broker) || master === null || this.#asking || !timer.isOn) return;
@@ -51,8 +52,9 @@ export class TimerCheckpointSync {
     try {
       const answer = await askMaster(this.#broker, master, { code, extFields });
       if (answer.code !== ResponseCode.SUCCESS || answer.body === null) {
-        if (this.#silentMaster !== master) log.warn({ master, code, remark: answer.remark }, 'the master has no timer');
-        this.#silentMaster = master;
+        if (this.#masterWithoutTimer !== master)
+          log.warn({ master, code, remark: answer.remark }, 'the master has no timer');
+        this.#masterWithoutTimer = master;
       } else if (isSlave(this.#broker) && role.masterAddress === master) take(answer.body);
     } catch (thrown) {
       log.warn({ master, code, reason: errorText(thrown) }, 'marks of the timer could not be copied');

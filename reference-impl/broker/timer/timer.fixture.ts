@@ -10,7 +10,7 @@ import { decodeRecord } from '../../message/record.ts';
 import { openStore } from '../../store/open.ts';
 import { testMessage, assertAppended, storeOptions, temporaryFolder } from '../../store/store.fixture.ts';
 import type { MessageStore, StoreOptions } from '../../store/types.ts';
-import { dueTime } from './due-time.ts';
+import { computeDueTime } from './due-time.ts';
 import { TimerService } from './timer-service.ts';
 import { toTimerMessage } from './timer-message.ts';
 
@@ -92,7 +92,7 @@ export class TestTimer {
     const properties = new Map(Object.entries({ UNIQ_KEY: key, TIMER_DELIVER_MS: deliverMs, ...more }));
     const limits = { timerPrecisionMs: this.timer.precisionMs, timerMaxDelaySec: 259_200 };
     const sent = testMessage();
-    const outMs = dueTime(sent, properties, this.clock.nowMs(), limits) as number;
+    const outMs = computeDueTime(sent, properties, this.clock.nowMs(), limits) as number;
     return assertAppended(this.store.append(toTimerMessage(sent, properties, outMs, 'new'))).endOffset;
   }
 

@@ -5,22 +5,22 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { testVariants } from '../../base/full-run.fixture.ts';
 import { temporaryFolder } from '../../store/store.fixture.ts';
-import { unitBytes } from './files/timer-unit.ts';
+import { timerUnitBytes } from './files/timer-unit.ts';
 import { TestTimer } from './timer.fixture.ts';
 
-const segmentSize = 100 * unitBytes + 16;
+const segmentSize = 100 * timerUnitBytes + 16;
 
 test('a message with a torn timer log entry is still delivered exactly once', async (t) => {
   const lab = await TestTimer.open(t);
   for (const key of ['a', 'b', 'c']) lab.put(key, 3000);
   lab.pass(500);
   await lab.stop();
-  const lengths = [39, 37, ...Array.from({ length: unitBytes - 1 }, (_, i) => i + 1)];
+  const lengths = [39, 37, ...Array.from({ length: timerUnitBytes - 1 }, (_, i) => i + 1)];
   for (const length of testVariants(lengths)) {
     const root = join(temporaryFolder(t), 'store');
     execFileSync('cp', ['-r', '--sparse=always', lab.root, root]);
     const log = join(root, 'timerlog', '0'.repeat(20));
-    truncateSync(log, 2 * unitBytes + length);
+    truncateSync(log, 2 * timerUnitBytes + length);
     truncateSync(log, segmentSize);
     const next = await TestTimer.open(t, { root, clock: lab.clock });
     next.clock.advance(1);

@@ -4,7 +4,7 @@ export class AttributeRefusal extends Error {
 }
 
 interface Attribute {
-  /** Whether it can be added, changed or removed on an existing topic or group. */
+  /** Whether the attribute can be added, changed or removed on an existing topic or group. */
   readonly changeable: boolean;
   readonly refusal: (value: string) => string | null;
 }

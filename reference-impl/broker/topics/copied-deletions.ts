@@ -1,16 +1,16 @@
-// config/deletedTopics.json, which Apache's broker ignores: {"deletedTopics":{"<topic>":<time of the deletion on the
-// master, in ms>}}
+// The format of config/deletedTopics.json, which Apache's broker ignores:
+// {"deletedTopics":{"<topic>":<time of the deletion on the master, in ms>}}
 import type { ConfigFile } from '../../base/config-file.ts';
 import type { ConfigFolder } from '../config-files/config-folder.ts';
 
-/** The last messages of a deleted topic can reach a slave this long after the deletion has. */
+/** How long after a topic's deletion has reached a slave the topic's last messages can still arrive there. */
 const messagesLateMs = 3_600_000;
 
 /**
- * The topics whose deletion a slave has copied. Their messages stay in its log, from which it would restore them as
- * master, so the deletions must survive a restart.
+ * The topic deletions that a slave has copied from its master. The messages of a deleted topic stay in the slave's log,
+ * and the slave would restore the topic from them if it became master. The deletions must therefore survive a restart.
  */
-export class CopiedDeletions {
+export class CopiedTopicDeletions {
   readonly #file: ConfigFile;
   readonly #deletedMs: Map<string, number>;
 

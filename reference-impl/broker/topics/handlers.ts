@@ -1,5 +1,5 @@
 import { SwitchlabError } from '../../base/errors.ts';
-import { requiredFields } from '../../remoting/bodies/fields.ts';
+import { parseRequiredBody } from '../../remoting/bodies/fields.ts';
 import { mappingDetailFields } from '../../remoting/bodies/topic-queue-mapping-detail.ts';
 import type { DataVersion } from '../../remoting/bodies/data-version.ts';
 import { readTopicConfig, type TopicConfig, topicConfigFields } from '../../remoting/bodies/topic-config.ts';
@@ -7,20 +7,20 @@ import { RequestCode, ResponseCode } from '../../remoting/codes.ts';
 import { deleteTopicInBroker } from '../../remoting/commands/admin/delete-topic-in-broker.ts';
 import { getTopicConfig } from '../../remoting/commands/admin/get-topic-config.ts';
 import { updateAndCreateTopic } from '../../remoting/commands/admin/update-and-create-topic.ts';
-import { decodeHeader, type HeaderOf, required } from '../../remoting/header.ts';
+import { decodeHeader, type DecodedHeader, required } from '../../remoting/header.ts';
 import type { ExtFields, RemotingCommand, ResponseInit } from '../../remoting/types.ts';
-import { jsonResponse, slaveRefusal, topicNotExist, unsetRemark } from '../answers.ts';
-import type { Broker, Handlers } from '../broker.ts';
+import { jsonResponse, refuseConfigChangeOnSlave, topicNotExistResponse, unsetRemark } from '../answers.ts';
+import type { Broker, RequestHandlersByCode } from '../broker.ts';
 import { invalidParameterCode } from '../send/target-topic.ts';
 import { slaveTopicsVersion } from '../slave/electable.ts';
 import { AttributeRefusal, alterAttributes, parseAttributeChanges, topicAttributes } from './attributes.ts';
-import { systemPrefix, systemTopicNames } from './system-topics.ts';
+import { systemTopicPrefix, systemTopicNames } from './system-topics.ts';
 import { retryTopic } from '../pop/retry-topic.ts';
 import { topicNameRefusal } from './topic-name.ts';
 
-export function topicHandlers(broker: Broker): Handlers {
+export function topicHandlers(broker: Broker): RequestHandlersByCode {
   const { release } = broker;
-  const shared: Handlers = {
+  const shared: RequestHandlersByCode = {
     [RequestCode.UPDATE_AND_CREATE_TOPIC]: ({ extFields }) => createTopic(broker, extFields),
     [RequestCode.DELETE_TOPIC_IN_BROKER]: ({ extFields }) => deleteTopic(broker, extFields),
     [RequestCode.GET_ALL_TOPIC_CONFIG]: (request) => allTopicsResponse(broker, slaveTopicsVersion(request)),
@@ -37,15 +37,15 @@ export function topicHandlers(broker: Broker): Handlers {
 }
 
 async function createTopic(broker: Broker, extFields: ExtFields | null): Promise<ResponseInit> {
-  const refusal = slaveRefusal(broker);
+  const refusal = refuseConfigChangeOnSlave(broker);
   if (refusal !== null) return refusal;
   const header = decodeHeader(updateAndCreateTopic.request, extFields);
   const topicName = broker.release === 'new' ? required(header.topic, 'topic') : (header.topic ?? '');
-  const illegal = nameRefusal(broker, topicName);
+  const illegal = illegalTopicRefusal(broker, topicName);
   if (illegal !== null) return illegal;
   const sent = topicConfigFromHeader(header, topicName);
   if (broker.release === 'new') {
-    return await refusing(async () =>
+    return await catchingAttributeRefusals(async () =>
       storeAltered(broker, [{ ...sent, attributes: parseAttributeChanges(header.attributes) }]),
     );
   }
@@ -55,7 +55,7 @@ async function createTopic(broker: Broker, extFields: ExtFields | null): Promise
 }
 
 export function topicConfigFromHeader(
-  header: HeaderOf<typeof updateAndCreateTopic.request>,
+  header: DecodedHeader<typeof updateAndCreateTopic.request>,
   topicName: string,
 ): TopicConfig {
   return {
@@ -84,17 +84,20 @@ function legalFilterType(type: string | null): string {
   throw new SwitchlabError('HEADER_FIELD_ILLEGAL', `topicFilterType is ${type}, not SINGLE_TAG or MULTI_TAG.`);
 }
 
-/** As in 5.3.3, a list that contains an unchanged topic succeeds without being applied. */
+/**
+ * Handles UPDATE_AND_CREATE_TOPIC_LIST. As in 5.3.3, if the list contains a topic that is unchanged, the request
+ * succeeds but nothing is applied.
+ */
 async function createTopics(broker: Broker, request: RemotingCommand): Promise<ResponseInit> {
-  const fields = requiredFields(request.body, 'CreateTopicListRequestBody').topicConfigList;
+  const fields = parseRequiredBody(request.body, 'CreateTopicListRequestBody').topicConfigList;
   if (!Array.isArray(fields)) throw new SwitchlabError('BODY_MALFORMED', 'There is no topicConfigList.');
   const topics = fields.map((topic) => withFilterType(readTopicConfig(topic, '')));
   for (const { topicName } of topics) {
-    const illegal = nameRefusal(broker, topicName);
+    const illegal = illegalTopicRefusal(broker, topicName);
     if (illegal !== null) return illegal;
   }
   const repeated = topics.some((topic) => sameTopic(topic, broker.topics.get(topic.topicName)));
-  return repeated ? created : await refusing(() => storeAltered(broker, topics));
+  return repeated ? created : await catchingAttributeRefusals(() => storeAltered(broker, topics));
 }
 
 const created: ResponseInit = { code: ResponseCode.SUCCESS, remark: unsetRemark };
@@ -113,7 +116,7 @@ async function storeAltered(broker: Broker, sent: readonly TopicConfig[]): Promi
   return created;
 }
 
-async function refusing(work: () => Promise<ResponseInit>): Promise<ResponseInit> {
+async function catchingAttributeRefusals(work: () => Promise<ResponseInit>): Promise<ResponseInit> {
   try {
     return await work();
   } catch (thrown) {
@@ -130,12 +133,12 @@ async function store(broker: Broker, topics: readonly TopicConfig[]): Promise<vo
 }
 
 function deleteTopic(broker: Broker, extFields: ExtFields | null): ResponseInit {
-  const refusal = slaveRefusal(broker);
+  const refusal = refuseConfigChangeOnSlave(broker);
   if (refusal !== null) return refusal;
   const topic = decodeHeader(deleteTopicInBroker.request, extFields).topic ?? '';
   // Release 5 skips name validation here, so that long retry topics can be deleted.
   const isNew = broker.release === 'new' && topic.trim() !== '';
-  const illegal = isNew ? systemRefusal(broker, topic) : nameRefusal(broker, topic);
+  const illegal = isNew ? systemRefusal(broker, topic) : illegalTopicRefusal(broker, topic);
   if (illegal !== null) return illegal;
   for (const deleted of [...retryTopicsOf(broker, topic), topic]) deleteOne(broker, deleted);
   return { code: ResponseCode.SUCCESS };
@@ -158,7 +161,10 @@ function retryTopicsOf({ release, config, offsets, topics }: Broker, topic: stri
   return names.filter((name) => topics.get(name) !== undefined);
 }
 
-/** @param known a slave's version, to send only the changes since then, or null to send all topics */
+/**
+ * Builds the response to GET_ALL_TOPIC_CONFIG.
+ * @param known the version of a slave's table, to send only the changes since then; or null to send all topics
+ */
 export function allTopicsResponse(broker: Broker, known: DataVersion | null): ResponseInit {
   const fields = known === null ? broker.topics.fields() : broker.topics.fieldsSince(known);
   if (broker.release === 'old') return { ...jsonResponse(fields), extFields: {} };
@@ -174,20 +180,21 @@ export function allTopicsResponse(broker: Broker, known: DataVersion | null): Re
 function oneTopic(broker: Broker, extFields: ExtFields | null): ResponseInit {
   const name = required(decodeHeader(getTopicConfig.request, extFields).topic, 'topic');
   const topic = broker.topics.get(name);
-  if (topic === undefined) return { ...topicNotExist(name), remark: `No topic in this broker. topic: ${name}` };
+  if (topic === undefined) return { ...topicNotExistResponse(name), remark: `No topic in this broker. topic: ${name}` };
   const mapping = extFields?.lo === 'true' ? broker.mappings.get(name) : undefined;
   const mappingDetail = mapping && mappingDetailFields(mapping);
   return jsonResponse({ mappingDetail, ...topicConfigFields(topic, 'new') });
 }
 
-export function nameRefusal(broker: Broker, topic: string): ResponseInit | null {
+export function illegalTopicRefusal(broker: Broker, topic: string): ResponseInit | null {
   const illegal = topicNameRefusal(topic);
   return illegal === null ? systemRefusal(broker, topic) : { code: invalidParameterCode(broker), remark: illegal };
 }
 
 function systemRefusal(broker: Broker, topic: string): ResponseInit | null {
   const checked = broker.release === 'old' || broker.config.validateSystemTopicWhenUpdateTopic;
-  const isSystem = topic.startsWith(systemPrefix) || systemTopicNames(broker.config, broker.release).includes(topic);
+  const isSystem =
+    topic.startsWith(systemTopicPrefix) || systemTopicNames(broker.config, broker.release).includes(topic);
   if (!checked || !isSystem) return null;
   return { code: invalidParameterCode(broker), remark: `The topic[${topic}] is conflict with system topic.` };
 }

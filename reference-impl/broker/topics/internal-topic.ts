@@ -1,12 +1,12 @@
 import type { TopicConfig } from '../../remoting/bodies/topic-config.ts';
 import type { Broker } from '../broker.ts';
-import { ReadWrite, topicConfig } from './topic-config.ts';
+import { ReadWrite, newTopicConfig } from './topic-config.ts';
 
 export interface InternalTopicOptions {
-  /** Defaults to 1. */
+  /** The number of queues of a new topic. Defaults to 1. */
   readonly queues?: number;
   readonly unitMode?: boolean;
-  /** By default, an existing topic keeps its flag and a new one is unordered. */
+  /** Whether the topic is ordered. By default, an existing topic keeps its flag and a new topic is unordered. */
   readonly order?: boolean;
 }
 
@@ -23,7 +23,7 @@ export function ensureInternalTopic(
 ): TopicConfig {
   const known = broker.topics.get(name);
   if (known !== undefined && (order === undefined || order === known.order)) return known;
-  const asked = known ?? topicConfig(name, queues, ReadWrite, unitMode ? unitSubFlag : 0);
+  const asked = known ?? newTopicConfig(name, queues, ReadWrite, unitMode ? unitSubFlag : 0);
   const topic = { ...asked, order: order ?? asked.order };
   broker.topics.put(topic);
   void broker.registration.announce([topic]);

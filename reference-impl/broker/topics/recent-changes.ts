@@ -6,13 +6,16 @@ const keptMax = 10_000;
 export class RecentChanges {
   #changes: { readonly from: DataVersion; readonly names: readonly string[] }[] = [];
 
-  /** @param from the version before the change */
+  /**
+   * Records the names that one change affected.
+   * @param from the table's version before the change
+   */
   add(from: DataVersion, names: readonly string[]): void {
     if (this.#changes.length === keptMax) this.#changes = this.#changes.slice(keptMax / 2);
     this.#changes.push({ from, names });
   }
 
-  /** Clears the history, after a change whose names are unknown. */
+  /** Clears the history. Called after a change for which the affected names are not known. */
   forget(): void {
     this.#changes = [];
   }

@@ -3,13 +3,13 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import { directDial } from '../../base/address.ts';
+import { directAddressBook } from '../../base/address.ts';
 import { silentLog } from '../../base/log.ts';
 import { brokerConfig } from '../../config/broker.ts';
 import type { Broker } from '../broker.ts';
 import { createBroker } from '../create.ts';
 import { testBrokerSettings } from '../test-broker.fixture.ts';
-import { topicConfig } from './topic-config.ts';
+import { newTopicConfig } from './topic-config.ts';
 import { restoreTopicsFromLog } from './restore-topics.ts';
 
 const host = { ip: Buffer.from([127, 0, 0, 1]), port: 1 };
@@ -20,7 +20,13 @@ async function brokerWithMessages(t: TestContext): Promise<Broker> {
   const folder = mkdtempSync(join(tmpdir(), 'topics-'));
   t.after(() => rmSync(folder, { recursive: true, force: true }));
   const config = brokerConfig('new', { ...(await testBrokerSettings(folder)), enableControllerMode: true });
-  const broker = await createBroker({ config, release: 'new', log: silentLog, addressBook: directDial, defect: null });
+  const broker = await createBroker({
+    config,
+    release: 'new',
+    log: silentLog,
+    addressBook: directAddressBook,
+    defect: null,
+  });
   t.after(() => broker.store.close());
   t.after(() => broker.remotingClient.close());
   for (const queueId of [0, 5]) {
@@ -47,7 +53,7 @@ for (const isConfirmed of [true, false]) {
   const which = isConfirmed ? 'messages' : 'messages that consumers may not get yet';
   test(`a new master restores the queues added since its last table copy, based on its ${which}`, async (t) => {
     const { store, topics, ...broker } = await brokerWithMessages(t);
-    topics.put({ ...topicConfig('Orders', 4), order: true });
+    topics.put({ ...newTopicConfig('Orders', 4), order: true });
     topics.version.timestamp -= minuteMs;
     topics.bumpVersion(2, true);
     if (isConfirmed) store.setConfirmOffset(store.maxPhyOffset);
@@ -59,7 +65,7 @@ for (const isConfirmed of [true, false]) {
 
 test('a new master does not restore queues that an operator removed', async (t) => {
   const broker = await brokerWithMessages(t);
-  broker.topics.put(topicConfig('Orders', 4));
+  broker.topics.put(newTopicConfig('Orders', 4));
   broker.store.setConfirmOffset(broker.store.maxPhyOffset);
   broker.topics.version.timestamp += 2 * minuteMs;
   restoreTopicsFromLog(broker);

@@ -1,16 +1,17 @@
 import type { Broker } from '../broker.ts';
 import type { TopicConfig } from '../../remoting/bodies/topic-config.ts';
 import type { KnownQueue } from '../../store/types.ts';
-import { topicConfig } from './topic-config.ts';
+import { newTopicConfig } from './topic-config.ts';
 
 /** The assumed maximum clock skew between brokers, when comparing store times with the table's timestamp. */
 const clockSkewMs = 60_000;
 
 /**
- * Adds to a new master's table the topics and queues that appear only in its log, so that every acknowledged message
- * has a route. Apache RocketMQ leaves such messages unreachable until the topic is recreated. A topic deleted on the
- * previous master returns only if this broker did not copy the deletion, or has got messages of the topic since.
- * An ordinary topic gets at least the default number of queues, since its last queues may still be empty.
+ * Adds to a new master's topic table the topics and queues that appear only in its log, so that every acknowledged
+ * message has a route. Apache RocketMQ leaves such messages unreachable until the topic is created again. A topic that
+ * was deleted on the previous master comes back only if this broker did not copy the deletion, or has received messages
+ * of the topic since. An ordinary topic gets at least the default number of queues, because its last queues may still
+ * be empty.
  */
 export function restoreTopicsFromLog(broker: Broker): void {
   const { store, topics, log, config } = broker;
@@ -32,7 +33,7 @@ export function restoreTopicsFromLog(broker: Broker): void {
   for (const [name, seen] of queueNums) {
     const queues = queuesOf(name, seen);
     const known = topics.get(name);
-    const topic = topicConfig(name, queues);
+    const topic = newTopicConfig(name, queues);
     if (known !== undefined) {
       made.push({ ...known, readQueueNums: queues, writeQueueNums: Math.max(queues, known.writeQueueNums) });
     } else made.push(batchTopics.has(name) ? { ...topic, attributes: batchQueues } : topic);
@@ -42,7 +43,8 @@ export function restoreTopicsFromLog(broker: Broker): void {
 }
 
 /**
- * Whether the topic was deleted after the queue's last readable message. The previous master's clock gave both times.
+ * Whether the topic was deleted after the queue's last readable message was stored. The two times can be compared
+ * because both come from the previous master's clock.
  */
 function isDeleted({ store, topics }: Broker, { topic, queueId, maxOffset }: KnownQueue): boolean {
   const deletedMs = topics.copiedDeletions.timeOf(topic);
@@ -50,7 +52,10 @@ function isDeleted({ store, topics }: Broker, { topic, queueId, maxOffset }: Kno
   return maxOffset === 0 || store.storeTimestampAt(topic, queueId, maxOffset - 1) <= deletedMs;
 }
 
-/** Whether a queue has messages newer than the table. If not, an operator removed the queue on purpose. */
+/**
+ * Whether a queue has messages that are newer than the topic table. If it has none, an operator must have removed the
+ * queue on purpose.
+ */
 function isNewerThanTable({ store, topics }: Broker, { topic, queueId, maxOffset, nextOffset }: KnownQueue): boolean {
   if (nextOffset > maxOffset) return true;
   return store.storeTimestampAt(topic, queueId, maxOffset - 1) > topics.version.timestamp - clockSkewMs;

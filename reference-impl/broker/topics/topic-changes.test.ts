@@ -7,7 +7,7 @@ import { ManualClock } from '../../base/manual-clock.fixture.ts';
 import { silentLog } from '../../base/log.ts';
 import { temporaryFolder } from '../../store/store.fixture.ts';
 import { ConfigFolder } from '../config-files/config-folder.ts';
-import { topicConfig } from './topic-config.ts';
+import { newTopicConfig } from './topic-config.ts';
 import { TopicTable } from './topic-table.ts';
 
 const size = 1200;
@@ -19,10 +19,10 @@ function changedTable(t: TestContext) {
   const open = () => new TopicTable(new ConfigFolder(folder, silentLog, systemDisk, clock), 'new');
   const file = join(folder, 'config', 'topics.json');
   const table = open();
-  table.put(...Array.from({ length: size }, (_, i) => topicConfig(`Topic-${i}`, 4)));
+  table.put(...Array.from({ length: size }, (_, i) => newTopicConfig(`Topic-${i}`, 4)));
   const written = readFileSync(file, 'utf8');
-  table.put(topicConfig('More', 4));
-  table.put({ ...topicConfig('Topic-1', 8), attributes: new Map([['message.type', 'FIFO']]) });
+  table.put(newTopicConfig('More', 4));
+  table.put({ ...newTopicConfig('Topic-1', 8), attributes: new Map([['message.type', 'FIFO']]) });
   table.delete('Topic-2');
   return { table, open, clock, file, written, changes: join(folder, 'config', 'topics.changes') };
 }
@@ -35,7 +35,7 @@ test('changes to a large table are batched into one write', (t) => {
   assert.match(text, /"More"/);
   assert.doesNotMatch(text, /"Topic-2"/);
   assert.ok(!existsSync(changes));
-  table.put(topicConfig('Later', 4));
+  table.put(newTopicConfig('Later', 4));
   clock.advance(size);
   assert.match(readFileSync(file, 'utf8'), /"Later"/);
 });
@@ -46,7 +46,7 @@ test('journalled changes survive a kill, even if the table was rewritten in the 
   assert.deepEqual(after.fields(), table.fields());
   assert.equal(after.get('Topic-1')!.attributes.get('message.type'), 'FIFO');
   assert.deepEqual(open().fields(), table.fields());
-  after.put(topicConfig('Next', 4));
+  after.put(newTopicConfig('Next', 4));
   const lines = readFileSync(changes);
   clock.advance(size);
   writeFileSync(changes, lines);
@@ -78,7 +78,7 @@ test('a lazily raised version is written later, and a change before that survive
   const { table, open, clock, file, written } = changedTable(t);
   table.bumpVersionLazily(7, false);
   assert.equal(readFileSync(file, 'utf8'), written);
-  table.put(topicConfig('Next', 4));
+  table.put(newTopicConfig('Next', 4));
   assert.deepEqual(open().fields(), table.fields());
   table.bumpVersionLazily(8, false);
   clock.advance(size);

@@ -12,13 +12,13 @@ import type { ConfigFolder } from '../config-files/config-folder.ts';
 export interface TopicChange {
   readonly from: DataVersion;
   readonly to: DataVersion;
-  /** In the format of `topicConfigFields`. */
+  /** The added or changed topics, in the format of `topicConfigFields`. */
   readonly topics: readonly object[];
   readonly deleted: readonly string[];
 }
 
 /** The journal of topic changes, which persists a change without rewriting the whole table. */
-export class TopicChanges {
+export class TopicChangeJournal {
   readonly #folder: ConfigFolder;
   readonly #log: Log;
   readonly #path: string;

@@ -6,7 +6,7 @@ export const Perm = { INHERIT: 1, WRITE: 2, READ: 4 } as const;
 
 export const ReadWrite = Perm.READ | Perm.WRITE;
 
-export function topicConfig(
+export function newTopicConfig(
   topicName: string,
   queues: number,
   perm: number = ReadWrite,

@@ -20,7 +20,7 @@ export function topicNameRefusal(topic: string): string | null {
   return null;
 }
 
-export const notAllowedToSend: ReadonlySet<string> = new Set([
+export const topicsClosedToSends: ReadonlySet<string> = new Set([
   SCHEDULE_TOPIC,
   HALF_TOPIC,
   OP_HALF_TOPIC,

@@ -7,11 +7,11 @@ import { silentLog } from '../../base/log.ts';
 import { readTopicConfig } from '../../remoting/bodies/topic-config.ts';
 import { temporaryFolder } from '../../store/store.fixture.ts';
 import { ConfigFolder } from '../config-files/config-folder.ts';
-import { type FileValue, writePretty } from '../config-files/pretty.ts';
+import { type ConfigFileValue, writePrettyJson } from '../config-files/pretty.ts';
 import { TopicTable } from './topic-table.ts';
 
 /** Round-trips fields through JSON, as a receiver would see them. */
-const received = (fields: object) => JSON.parse(writeFastjson(fields)) as { readonly [key: string]: FileValue };
+const received = (fields: object) => JSON.parse(writeFastjson(fields)) as { readonly [key: string]: ConfigFileValue };
 
 for (const release of ['old', 'new'] as const) {
   test(`${release}: the file matches the table after each change`, (t) => {
@@ -27,7 +27,7 @@ for (const release of ['old', 'new'] as const) {
     for (const change of changes) {
       change();
       const text = readFileSync(join(folder, 'config', 'topics.json'), 'utf8');
-      assert.equal(text, writePretty(received(topics.fields())));
+      assert.equal(text, writePrettyJson(received(topics.fields())));
     }
     assert.match(readFileSync(join(folder, 'config', 'topics.json'), 'utf8'), /"readQueueNums":8/);
   });

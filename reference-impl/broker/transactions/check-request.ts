@@ -1,4 +1,4 @@
-import { viewOf } from '../../base/bytes.ts';
+import { dataViewOf } from '../../base/bytes.ts';
 import type { Release } from '../../base/release.ts';
 import { hostHex, offsetMsgId } from '../../message/ids.ts';
 import { HALF_TOPIC } from '../../message/transaction-topics.ts';
@@ -46,5 +46,5 @@ function realRecord(
   const bytes = Buffer.alloc(recordSizeBound(message, name));
   const magic = recordMagic(topic, name, release) ?? half.magic;
   const place = [queueOffset, physicalOffset, half.storeTimestamp] as const;
-  return bytes.subarray(0, encodeRecord(bytes, viewOf(bytes), 0, message, name, magic, ...place));
+  return bytes.subarray(0, encodeRecord(bytes, dataViewOf(bytes), 0, message, name, magic, ...place));
 }

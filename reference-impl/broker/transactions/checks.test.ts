@@ -9,20 +9,22 @@ import { TRANS_CHECK_MAX_TIME_TOPIC, HALF_TOPIC } from '../../message/transactio
 import type { StoredMessage } from '../../message/types.ts';
 import { freshStore, loopback, testMessage, assertAppended } from '../../store/store.fixture.ts';
 import type { MessageStore } from '../../store/types.ts';
-import { finalMessage, givenUpMessage, halfMessage } from './half-message.ts';
+import { toCommittedMessage, toGivenUpMessage, toHalfMessage } from './half-message.ts';
 import type { TransactionMetrics } from './transaction-metrics.ts';
-import { Transactions } from './transactions.ts';
-import { checkVerdict } from './verdict.ts';
+import { TransactionManager } from './transactions.ts';
+import { decideTransactionCheck } from './verdict.ts';
 
 const startMs = 1_800_000_000_000;
 const limits = { transactionTimeOut: 6000, transactionCheckMax: 3, fileReservedTime: 72 };
 const intervalMs = 30_000;
 
-/** Creates a master's `Transactions` without a broker. `state.online` controls whether a producer is connected. */
+/**
+ * Creates a master's `TransactionManager` without a broker. `state.online` controls whether a producer is connected.
+ */
 function master(store: MessageStore, clock: ManualClock, offsets = new Map<string, number>()) {
   const state = { online: true, mayCheck: true, asked: [] as string[], counts: new Map<string, number>() };
   const add = (topic: string, count: number) => void state.counts.set(topic, (state.counts.get(topic) ?? 0) + count);
-  const transactions = new Transactions({
+  const transactions = new TransactionManager({
     release: 'new',
     brokerName: 'broker-a',
     log: silentLog,
@@ -53,7 +55,7 @@ function master(store: MessageStore, clock: ManualClock, offsets = new Map<strin
 function half(key: string, bornTimestamp: number, more: Readonly<Record<string, string>> = {}) {
   const properties = { UNIQ_KEY: key, PGROUP: 'PG', TRAN_MSG: 'true', ...more };
   const sent = testMessage({ bornTimestamp, properties: encodeProperties(Object.entries(properties), 'new') });
-  return halfMessage(sent, undefined, 'new');
+  return toHalfMessage(sent, undefined, 'new');
 }
 
 function stored(store: MessageStore, topic: string): StoredMessage[] {
@@ -95,9 +97,9 @@ test('a new master with stale offsets checks each open message once, and none th
   assert.equal(copies.length, 8);
   const [, rolledBack, committed, silent] = copies as [StoredMessage, StoredMessage, StoredMessage, StoredMessage];
   first.transactions.end(rolledBack, 'ROLLBACK');
-  assertAppended(store.append(finalMessage(committed, loopback)!));
+  assertAppended(store.append(toCommittedMessage(committed, loopback)!));
   first.transactions.end(committed, 'COMMIT');
-  assertAppended(store.append(finalMessage(silent, loopback)!));
+  assertAppended(store.append(toCommittedMessage(silent, loopback)!));
   store.writeNow();
 
   const second = master(store, clock);
@@ -124,7 +126,7 @@ test('an offset that is ahead of the log loses no half message, and revives none
   first.transactions.place(half('given up', startMs));
   store.writeNow();
   first.transactions.stop();
-  assertAppended(store.append(givenUpMessage(stored(store, HALF_TOPIC)[1]!)));
+  assertAppended(store.append(toGivenUpMessage(stored(store, HALF_TOPIC)[1]!)));
   store.writeNow();
   const second = master(store, clock, new Map([[HALF_TOPIC, 2]]));
   second.round();
@@ -146,7 +148,7 @@ test('sending the same message twice creates two half messages', async (t) => {
 
 test("whether to wait, check or give up depends on a half message's age and check count", () => {
   const born = { bornTimestamp: startMs, immunityMs: null, checkTimes: 0 };
-  const after = (ms: number, more = {}) => checkVerdict({ ...born, ...more }, startMs + ms, limits);
+  const after = (ms: number, more = {}) => decideTransactionCheck({ ...born, ...more }, startMs + ms, limits);
   assert.deepEqual([after(5999), after(6000), after(-1)], ['WAIT', 'ASK', 'ASK']);
   assert.deepEqual([after(59_999, { immunityMs: 60_000 }), after(60_000, { immunityMs: 60_000 })], ['WAIT', 'ASK']);
   assert.deepEqual([after(5999, { immunityMs: 0 }), after(6000, { immunityMs: 0 })], ['WAIT', 'ASK']);

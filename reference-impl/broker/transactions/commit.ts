@@ -3,10 +3,10 @@ import type { StoredMessage } from '../../message/types.ts';
 import { ResponseCode } from '../../remoting/codes.ts';
 import type { Connection, RemotingCommand, ResponseInit } from '../../remoting/types.ts';
 import type { Broker } from '../broker.ts';
-import type { Acknowledgements } from '../send/acknowledgements.ts';
+import type { SendAcknowledger } from '../send/acknowledgements.ts';
 import { appendRefusal, overloadResponse, replicasNotEnough } from '../send/refusals.ts';
 import { storeMessage } from '../send/storing.ts';
-import { finalMessage } from './half-message.ts';
+import { toCommittedMessage } from './half-message.ts';
 
 const committed: ResponseInit = { code: ResponseCode.SUCCESS };
 /** Send response codes that still mean the message was stored. */
@@ -18,12 +18,12 @@ const storedCodes: readonly number[] = [
 ];
 
 /**
- * Stores a half message under its real topic, and responds once it is as durable as its sender requested. Idempotent,
- * because a producer commits twice if a check crosses its commit.
+ * Stores a half message under its real topic, and responds once the message is as durable as its sender requested.
+ * Committing is idempotent, because a producer commits twice if a check request crosses with its commit.
  */
 export function commitTransaction(
   broker: Broker,
-  acknowledgements: Acknowledgements,
+  acknowledgements: SendAcknowledger,
   half: StoredMessage,
   request: RemotingCommand,
   connection: Connection,
@@ -34,7 +34,7 @@ export function commitTransaction(
   const roleRefusal = waits ? role.refusal() : null;
   if (roleRefusal === 'IN_SYNC_REPLICAS_NOT_ENOUGH') return replicasNotEnough;
   if (acknowledgements.full) return overloadResponse;
-  const message = finalMessage(half, broker.storeHost);
+  const message = toCommittedMessage(half, broker.storeHost);
   if (message === null) return commitRefusal(appendRefusal(broker, 'MESSAGE_ILLEGAL'));
   const placed = storeMessage(broker, message);
   if ('refusal' in placed) return commitRefusal(placed.refusal);
@@ -42,11 +42,11 @@ export function commitTransaction(
   const { topic, result } = placed;
   stats.put(topic, 1, result.size);
   const noSlave = roleRefusal === 'SLAVE_NOT_AVAILABLE';
-  const isPatient = waits || role.majority !== null;
+  const waitsForReplicas = waits || role.majority !== null;
   acknowledgements.wait(
     {
       request,
-      connection: answering(connection),
+      connection: withCommitResponses(connection),
       endOffset: result.endOffset,
       sinceMs: broker.clock.nowMs(),
       code: ResponseCode.SUCCESS,
@@ -58,13 +58,16 @@ export function commitTransaction(
       recallHandle: null,
       sentBack: false,
     },
-    !isPatient ? 'written' : noSlave ? 'flushed' : 'replicated',
+    !waitsForReplicas ? 'written' : noSlave ? 'flushed' : 'replicated',
   );
   return undefined;
 }
 
-/** Converts a send response to a commit response, which has no fields and no timeout codes. */
-function answering(connection: Connection): Pick<Connection, 'reply'> {
+/**
+ * Wraps a connection so that a send response is converted to a commit response, which has no header fields and no
+ * timeout codes.
+ */
+function withCommitResponses(connection: Connection): Pick<Connection, 'reply'> {
   return {
     reply(request, { code, remark }) {
       connection.reply(request, storedCodes.includes(code) ? committed : commitRefusal({ code, remark }));

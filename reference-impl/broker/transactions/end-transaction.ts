@@ -4,25 +4,28 @@ import { decodeRecord } from '../../message/record.ts';
 import { type StoredMessage, SysFlag } from '../../message/types.ts';
 import { ResponseCode } from '../../remoting/codes.ts';
 import { endTransaction } from '../../remoting/commands/produce/end-transaction.ts';
-import { decodeHeader, type HeaderOf, required } from '../../remoting/header.ts';
+import { decodeHeader, type DecodedHeader, required } from '../../remoting/header.ts';
 import type { Connection, RemotingCommand, ResponseInit } from '../../remoting/types.ts';
 import { unsetRemark } from '../answers.ts';
 import { type Broker, isSlave } from '../broker.ts';
 import { notAvailable, overloadResponse } from '../send/refusals.ts';
-import type { SendPath } from '../send/send-path.ts';
+import type { SendMessageHandler } from '../send/send-path.ts';
 import { commitTransaction, commitRefusal } from './commit.ts';
 import { toOpenHalfMessage } from './open-half-messages.ts';
 import { isPastImmunityTime } from './verdict.ts';
 
-type Header = HeaderOf<typeof endTransaction.request>;
+type Header = DecodedHeader<typeof endTransaction.request>;
 
 const notFound = failed('Find prepared transaction message failed');
 const rolledBack: ResponseInit = { code: ResponseCode.SUCCESS, remark: unsetRemark };
 
-/** Handles END_TRANSACTION (37), with Apache RocketMQ's checks in order. Undefined means a later response, or none. */
+/**
+ * Handles END_TRANSACTION (37), making the checks in the same order as Apache RocketMQ. Returns undefined if the
+ * response is sent later, or if there is none.
+ */
 export function handleEndTransaction(
   broker: Broker,
-  sendPath: SendPath,
+  sendPath: SendMessageHandler,
   request: RemotingCommand,
   connection: Connection,
 ): ResponseInit | undefined {

@@ -1,18 +1,19 @@
 import type { Release } from '../../base/release.ts';
 import { OP_HALF_TOPIC } from '../../message/transaction-topics.ts';
 import { encodeProperties, PropertyName } from '../../message/properties.ts';
-import type { Host, MessageToStore } from '../../message/types.ts';
+import type { IpEndpoint, MessageToStore } from '../../message/types.ts';
 
-// An op record lists the half queue offsets that are committed or rolled back: `24` in 4.9, `6,7,11,` in release 5.
+// An op record lists the offsets in the half queue of messages that are committed or rolled back. Its body looks like
+// `24` in release 4.9, and like `6,7,11,` in release 5.
 
 /** The most offsets per record. Release 5 limits the body to 4096 bytes. */
 const offsetsMax = { old: 1, new: 200 } as const;
 
-/** Builds the op records that settle `queueOffsets`, in the release's format. */
-export function opRecords(
+/** Builds the op records that mark the half messages at `queueOffsets` as decided, in the release's format. */
+export function buildOpRecords(
   queueOffsets: readonly number[],
   release: Release,
-  host: Host,
+  host: IpEndpoint,
   nowMs: number,
 ): MessageToStore[] {
   const properties: [string, string][] = [
@@ -40,7 +41,7 @@ export function opRecords(
 }
 
 /** Parses the offsets from an op record of either release. */
-export function settledOffsets(body: Uint8Array): number[] {
+export function parseOpRecordOffsets(body: Uint8Array): number[] {
   const texts = Buffer.from(body).toString('latin1').split(',');
   return texts.map((text) => Number.parseInt(text, 10)).filter((offset) => offset >= 0);
 }

@@ -1,10 +1,10 @@
 import { decodeProperties, PropertyName } from '../../message/properties.ts';
-import { halfKey, type HalfRecord } from './half-message.ts';
-import type { WaitingHalf } from './verdict.ts';
+import { halfMessageKey, type HalfRecord } from './half-message.ts';
+import type { HalfMessageCheckState } from './verdict.ts';
 
 /** An undecided half message: the location of its newest record, and the data that a check needs. */
-export interface OpenHalfMessage extends WaitingHalf {
-  /** The `halfKey`, which all its records share. */
+export interface OpenHalfMessage extends HalfMessageCheckState {
+  /** The key that all records of this half message share, from `halfMessageKey`. */
   readonly key: string;
   readonly queueOffset: number;
   readonly physicalOffset: number;
@@ -12,7 +12,10 @@ export interface OpenHalfMessage extends WaitingHalf {
   readonly producerGroup: string;
 }
 
-/** How many commits are remembered. Must exceed the number that can await replication, which the key index lacks. */
+/**
+ * How many recent commits are remembered. This must exceed the number of commits that can be awaiting replication,
+ * because those are not in the key index yet.
+ */
 const committedMax = 20_000;
 
 /** A master's undecided half messages in queue order, and its most recent commits. */
@@ -77,7 +80,7 @@ export function toOpenHalfMessage(record: HalfRecord): OpenHalfMessage {
   const properties = decodeProperties(record.properties);
   const immunity = properties.get(PropertyName.CHECK_IMMUNITY_TIME_IN_SECONDS);
   return {
-    key: halfKey(record, properties),
+    key: halfMessageKey(record, properties),
     queueOffset: record.queueOffset,
     physicalOffset: record.physicalOffset,
     bornTimestamp: record.bornTimestamp,
@@ -88,7 +91,7 @@ export function toOpenHalfMessage(record: HalfRecord): OpenHalfMessage {
   };
 }
 
-/** As in Apache RocketMQ, a non-numeric value is 0. */
+/** Parses a non-negative integer property. As in Apache RocketMQ, a non-numeric value counts as 0. */
 function integer(text: string | undefined): number {
   return text !== undefined && /^\d+$/.test(text) ? Number(text) : 0;
 }

@@ -5,7 +5,7 @@ import type { StoredMessage } from '../../message/types.ts';
 import { RequestCode } from '../../remoting/codes.ts';
 import { checkTransactionState } from '../../remoting/commands/produce/check-transaction-state.ts';
 import { endTransaction } from '../../remoting/commands/produce/end-transaction.ts';
-import { decodeHeader, encodeHeader, type HeaderInit, type HeaderOf } from '../../remoting/header.ts';
+import { decodeHeader, encodeHeader, type HeaderInit, type DecodedHeader } from '../../remoting/header.ts';
 import type { RemotingCommand } from '../../remoting/types.ts';
 import { type TestBroker, until } from '../test-broker.fixture.ts';
 
@@ -20,7 +20,7 @@ export interface SentHalf {
 }
 
 export interface ReceivedCheck {
-  readonly header: HeaderOf<typeof checkTransactionState.request>;
+  readonly header: DecodedHeader<typeof checkTransactionState.request>;
   readonly message: StoredMessage;
   /** The KEYS property. */
   readonly key: string;

@@ -8,25 +8,29 @@ import { resumeCheckHalfMessage } from '../../remoting/commands/produce/resume-c
 import { decodeHeader } from '../../remoting/header.ts';
 import type { RemotingCommand, ResponseInit } from '../../remoting/types.ts';
 import type { Broker } from '../broker.ts';
-import { storeRefusal } from '../send/refusals.ts';
-import { halfCopy } from './half-message.ts';
+import { roleWriteRefusal } from '../send/refusals.ts';
+import { copyHalfRecord } from './half-message.ts';
 
 /**
  * Handles RESUME_CHECK_HALF_MESSAGE (323): returns a given-up half message to its queue, with its check count reset.
  */
-export function resumeCheck(broker: Broker, { extFields }: RemotingCommand): ResponseInit {
+export function resumeHalfMessageCheck(broker: Broker, { extFields }: RemotingCommand): ResponseInit {
   const { msgId } = decodeHeader(resumeCheckHalfMessage.request, extFields);
   const half = recordOf(broker, msgId ?? '');
   if (half === null) return failed(`Exception was thrown when putting message back to ${HALF_TOPIC}.`);
-  // The producer has committed it in the meantime.
+  // There is nothing to resume if the producer has committed the message in the meantime.
   if (broker.transactions.isCommitted(half)) return { code: ResponseCode.SUCCESS };
-  const placed = storeRefusal(broker) === null && broker.transactions.place(halfCopy(half, 0, broker.release));
+  const placed =
+    roleWriteRefusal(broker) === null && broker.transactions.place(copyHalfRecord(half, 0, broker.release));
   return typeof placed === 'object'
     ? { code: ResponseCode.SUCCESS }
     : failed(`Put message back to ${HALF_TOPIC} failed.`);
 }
 
-/** Accepts any record of a half message, although the id should be that of the given-up one. */
+/**
+ * Returns the half message that an offset message id points to, or null. The id should be that of the given-up record,
+ * but any record of a half message is accepted.
+ */
 function recordOf({ store }: Broker, msgId: string): StoredMessage | null {
   const id = parseOffsetMsgId(msgId);
   const record = id === null ? null : store.lookMessage(id.physicalOffset);

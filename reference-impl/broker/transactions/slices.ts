@@ -7,11 +7,14 @@ export type SlicedWork<T> = Generator<number, T, undefined>;
 const sliceMax = 16;
 const pauseMs = 5;
 
-/** Runs `work` in slices while `lasts` is true. `done` gets the result, or null if the work failed or was cancelled. */
+/**
+ * Runs `work` in slices for as long as `shouldContinue` returns true. `done` gets the result, or null if the work
+ * failed or was cancelled.
+ */
 export function runInSlices<T>(
   clock: Clock,
   work: SlicedWork<T>,
-  lasts: () => boolean,
+  shouldContinue: () => boolean,
   failed: (thrown: unknown) => void,
   done: (result: T | null) => void,
 ): void {
@@ -29,7 +32,7 @@ export function runInSlices<T>(
     return done(null);
   }
   clock.after(waitMs, () => {
-    if (lasts()) runInSlices(clock, work, lasts, failed, done);
+    if (shouldContinue()) runInSlices(clock, work, shouldContinue, failed, done);
     else done(null);
   });
 }

@@ -19,7 +19,7 @@ export class TransactionMetrics {
   readonly #file: ConfigFile;
   readonly #counts = new Map<string, TopicCount>();
 
-  /** Loads the file; throws STORE_CORRUPT. */
+  /** Loads the counts from the file `transactionMetrics`. Throws STORE_CORRUPT. */
   constructor(folder: ConfigFolder, clock: Clock) {
     this.#clock = clock;
     this.#version = folder.newVersion();

@@ -1,13 +1,13 @@
 import { everyConfiguredPeriod, type Timer } from '../../base/clock.ts';
 import { RequestCode } from '../../remoting/codes.ts';
 import type { Broker } from '../broker.ts';
-import type { SendPath } from '../send/send-path.ts';
+import type { SendMessageHandler } from '../send/send-path.ts';
 import type { BrokerService } from '../service.ts';
 import { handleEndTransaction } from './end-transaction.ts';
-import { resumeCheck } from './resume-check.ts';
+import { resumeHalfMessageCheck } from './resume-check.ts';
 
 /** Handles END_TRANSACTION and RESUME_CHECK_HALF_MESSAGE, and runs the transaction checks. */
-export function transactionService(broker: Broker, sendPath: SendPath): BrokerService {
+export function transactionService(broker: Broker, sendPath: SendMessageHandler): BrokerService {
   const { transactions, transactionMetrics: metrics, clock, release, role } = broker;
   let timer: Timer | undefined;
   // Release 4.9 has no transaction metrics file.
@@ -16,7 +16,7 @@ export function transactionService(broker: Broker, sendPath: SendPath): BrokerSe
     handlers: {
       [RequestCode.END_TRANSACTION]: (request, connection) =>
         handleEndTransaction(broker, sendPath, request, connection),
-      [RequestCode.RESUME_CHECK_HALF_MESSAGE]: (request) => resumeCheck(broker, request),
+      [RequestCode.RESUME_CHECK_HALF_MESSAGE]: (request) => resumeHalfMessageCheck(broker, request),
     },
     start() {
       transactions.start();

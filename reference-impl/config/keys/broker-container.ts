@@ -1,6 +1,9 @@
 import { type KeyTable, long, bool, text } from '../key-table.ts';
 
-/** Keys of `BrokerContainerConfig`: a process that runs several brokers. Known; not built. */
+/**
+ * Keys of `BrokerContainerConfig`, for a process that runs several brokers. Switchlab knows these keys, but its server
+ * does not implement broker containers.
+ */
 export const brokerContainerKeys = {
   brokerConfigPaths: text('5.0.0-', ''),
   configBlackList: text('5.2.0-', 'configBlackList;brokerConfigPaths'),

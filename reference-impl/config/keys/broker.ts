@@ -1,6 +1,6 @@
 import { type KeyTable, int, long, double, bool, text, oneOf, unread } from '../key-table.ts';
 
-/** Keys of `BrokerConfig` and `BrokerIdentity`: the broker itself. */
+/** Keys of `BrokerConfig` and `BrokerIdentity`, which configure the broker apart from its store and network. */
 export const brokerKeys = {
   rocketmqHome: text('4.2.0-', ({ env }) => env.ROCKETMQ_HOME ?? ''),
   namesrvAddr: text('4.2.0-', ({ env }) => env.NAMESRV_ADDR ?? ''),

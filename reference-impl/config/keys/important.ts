@@ -1,8 +1,8 @@
 import type { BrokerConfig } from '../broker.ts';
 
 /**
- * Keys that `mqbroker -m` prints: fields marked `@ImportantField` in 5.3.3. Those that 4.9.7 knows are marked there
- * too.
+ * The keys that `mqbroker -m` prints, which are the fields marked `@ImportantField` in 5.3.3. Those of them that exist
+ * in 4.9.7 are marked there too.
  */
 export const brokerImportantKeys: readonly (keyof BrokerConfig)[] = [
   'namesrvAddr',

@@ -1,6 +1,9 @@
 import { type KeyTable, int, text } from '../key-table.ts';
 
-/** Keys of `JraftConfig`: the jRaft kernel of the controller. Known, so that files name them correctly; not built. */
+/**
+ * Keys of `JraftConfig`, which configures the controller's jRaft implementation. They are listed so that they are
+ * recognized in files, but Switchlab's server does not implement jRaft.
+ */
 export const jraftKeys = {
   jRaftElectionTimeoutMs: int('5.2.0-', 1000),
   jRaftScanWaitTimeoutMs: int('5.2.0-', 1000),

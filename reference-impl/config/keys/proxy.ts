@@ -1,6 +1,9 @@
 import { type KeyTable, int, long, bool, text, oneOf, unread } from '../key-table.ts';
 
-/** Keys of `ProxyConfig`, the file `rmq-proxy.json`. Known; not built. */
+/**
+ * Keys of `ProxyConfig`, which is read from `rmq-proxy.json`. Switchlab knows these keys, but its server does not
+ * implement a proxy.
+ */
 export const proxyKeys = {
   aclCacheExpiredSeconds: int('5.3.0-', 300),
   aclCacheMaxNum: int('5.3.0-', 20000),

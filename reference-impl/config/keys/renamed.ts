@@ -1,5 +1,8 @@
-/** Keys that another release calls differently, older name first. The value carries over as it is. */
-export const renamed: readonly (readonly [older: string, newer: string])[] = [
+/**
+ * Keys that have different names in different releases, as pairs with the older name first. A value can be carried over
+ * to the other name unchanged.
+ */
+export const renamedKeys: readonly (readonly [older: string, newer: string])[] = [
   ['mapedFileSizeCommitLog', 'mappedFileSizeCommitLog'],
   ['mapedFileSizeConsumeQueue', 'mappedFileSizeConsumeQueue'],
   ['haSlaveFallbehindMax', 'haMaxGapNotInSync'],

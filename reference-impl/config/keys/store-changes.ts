@@ -1,21 +1,22 @@
-// The broker keys whose value an existing store depends on, from reading Apache RocketMQ's store and broker of 5.5.1.
-// Paths, names and the replication mode are not listed: with another value, a broker opens a different store.
+// The broker keys on whose values an existing store depends. The list comes from reading the store and broker code of
+// Apache RocketMQ 5.5.1. Paths, names and the replication mode are not listed, because with another value for those a
+// broker opens a different store.
 import type { BrokerConfig } from '../broker.ts';
 
-/** What a change damages. */
+/** The kind of damage that changing a setting does to an existing store. */
 export type StoreHazard =
-  /** Recovery takes the first message without the expected property for the end of the log. */
+  /** Recovery treats the first message that lacks the expected property as the end of the log. */
   | 'log truncated'
   | 'log unreadable'
   /** The files that the broker derives from its log have another size or format. */
   | 'files unreadable'
-  /** The broker looks for queues, tables or keys in another place. */
+  /** The broker looks for its queues, tables or keys in a different place, and so does not find the existing data. */
   | 'data hidden'
   | 'pending messages';
 
-/** A broker's settings, as its release reads them. */
-type Values = (key: string) => string;
-type IsUnsafe = (from: string, to: string, after: Values) => boolean;
+/** Returns the value of a broker's setting, as the broker's release reads it. */
+type SettingLookup = (key: string) => string;
+type IsUnsafe = (from: string, to: string, after: SettingLookup) => boolean;
 
 const changed: IsUnsafe = () => true;
 const turnedOn: IsUnsafe = (_, to) => to === 'true';
@@ -56,7 +57,8 @@ const storeChanges: Readonly<Record<string, readonly [StoreHazard, IsUnsafe]>> =
   enableLmq: ['data hidden', turnedOff],
   enableMultiDispatch: ['data hidden', turnedOff],
 
-  // A delayed message is stored under the position of its level, so levels can only be appended.
+  // A delayed message is stored under the position of its level in this list, so the only safe change is to append
+  // levels.
   messageDelayLevel: ['pending messages', (from, to) => !to.startsWith(`${from} `)],
   timerPrecisionMs: ['pending messages', changed],
   timerWheelEnable: ['pending messages', turnedOff],
@@ -78,8 +80,11 @@ export interface UnsafeStoreChange {
   readonly hazard: StoreHazard;
 }
 
-/** The differences that make it unsafe to open, with the settings `after`, a store that was written with `before`. */
-export function unsafeStoreChanges(before: Values, after: Values): UnsafeStoreChange[] {
+/**
+ * Returns the changes that make it unsafe to open a store with the settings `after` if it was written with the settings
+ * `before`.
+ */
+export function unsafeStoreChanges(before: SettingLookup, after: SettingLookup): UnsafeStoreChange[] {
   return Object.entries(storeChanges).flatMap(([key, [hazard, isUnsafe]]) => {
     const from = before(key).trim();
     const to = after(key).trim();
@@ -87,5 +92,5 @@ export function unsafeStoreChanges(before: Values, after: Values): UnsafeStoreCh
   });
 }
 
-/** The listed keys, other than the switches that are always safe to turn on. */
-export const storeShapingKeys = Object.keys(storeChanges).filter((key) => storeChanges[key]![1] !== turnedOff);
+/** The keys on which an existing store depends, except the switches that are always safe to turn on. */
+export const storeFormatKeys = Object.keys(storeChanges).filter((key) => storeChanges[key]![1] !== turnedOff);

@@ -1,4 +1,4 @@
-/** Releases whose configuration classes the tables beside this file were read from, oldest first. */
+/** The releases from whose configuration classes the key tables in this folder were generated, oldest first. */
 export const tabledReleases = [
   '4.2.0',
   '4.3.0',

@@ -1,6 +1,9 @@
 import { type KeyTable, int, long, double, bool, text, oneOf, unread } from '../key-table.ts';
 
-/** Keys of `TieredMessageStoreConfig`: a broker reads them from its own file with that plug-in. Known; not built. */
+/**
+ * Keys of `TieredMessageStoreConfig`, which a broker with the tiered store plug-in reads from its configuration file.
+ * Switchlab knows these keys, but its server does not implement tiered storage.
+ */
 export const tieredStoreKeys = {
   brokerClusterName: text('5.1.0-', 'DefaultCluster'),
   brokerName: text('5.1.0-', ({ hostName }) => hostName),

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
 import { freePort } from '../../base/free-port.fixture.ts';
-import { directDial } from '../../base/address.ts';
+import { directAddressBook } from '../../base/address.ts';
 import { silentLog } from '../../base/log.ts';
 import type { RunningServer } from '../../base/running.ts';
 import { type ControllerConfig, controllerConfig } from '../../config/controller.ts';
@@ -34,7 +34,7 @@ async function start(t: TestContext, more: Partial<ControllerConfig>): Promise<R
     metricsPromExporterHost: '127.0.0.1',
     ...more,
   });
-  running = await startController({ config, log: silentLog, addressBook: directDial });
+  running = await startController({ config, log: silentLog, addressBook: directAddressBook });
   return running;
 }
 

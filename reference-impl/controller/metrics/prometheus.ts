@@ -9,11 +9,11 @@ import { join } from 'node:path';
 import type { ControllerConfig, ControllerMembers } from '../../config/controller.ts';
 import { type Labels, prometheusText, type Series } from '../../metrics/families.ts';
 import { configuredLabels } from '../../metrics/labels.ts';
-import { counterSeries, countTable, histogramTable } from '../../metrics/series-table.ts';
+import { counterSeries, counterTable, histogramTable } from '../../metrics/series-table.ts';
 import type { RaftStatus } from '../../raft/node.ts';
 import { ResponseCode } from '../../remoting/codes.ts';
 import type { ControllerMetrics } from './metrics.ts';
-import { requestTypes } from './request-types.ts';
+import { requestTypeLabels } from './request-types.ts';
 
 /** Supplies the gauge values at scrape time. */
 export interface MetricSources {
@@ -21,21 +21,24 @@ export interface MetricSources {
   activeBrokers(): readonly { readonly clusterName: string; readonly brokerName: string; readonly count: number }[];
 }
 
-/** The role numbers in Apache's source. 5.3.3 actually exports the difference from FOLLOWER, so its leader shows 1. */
+/**
+ * The values of the `role` gauge, as defined in Apache RocketMQ's source. Release 5.3.3 actually exports each value
+ * minus that of FOLLOWER, so its leader shows 1.
+ */
 const roleValues = { CANDIDATE: 1, FOLLOWER: 2, LEADER: 3 } as const;
 
 const latencyBucketsUs = [1, 10, 100, 1e3, 1e4, 1e5, 1e6].flatMap((unit) => [unit, 3 * unit, 5 * unit]).concat(1e7);
-const operation = ['dledger_operation', 'dLedger_operation_status'];
+const operationLabelNames = ['dledger_operation', 'dLedger_operation_status'];
 
 export class PrometheusMetrics implements ControllerMetrics {
   readonly #sources: MetricSources;
   readonly #storePath: string;
   readonly #labels: Labels;
-  readonly #requests = countTable(['request_type', 'request_handle_status']);
+  readonly #requests = counterTable(['request_type', 'request_handle_status']);
   readonly #requestLatency = histogramTable(latencyBucketsUs, ['request_type']);
-  readonly #appends = countTable(operation);
-  readonly #appendLatency = histogramTable(latencyBucketsUs, operation);
-  readonly #elections = countTable(['cluster', 'broker_set', 'election_result']);
+  readonly #appends = counterTable(operationLabelNames);
+  readonly #appendLatency = histogramTable(latencyBucketsUs, operationLabelNames);
+  readonly #elections = counterTable(['cluster', 'broker_set', 'election_result']);
 
   constructor(config: ControllerConfig, members: ControllerMembers, sources: MetricSources) {
     this.#sources = sources;
@@ -86,7 +89,7 @@ export class PrometheusMetrics implements ControllerMetrics {
           name: 'dledger_disk_usage_bytes',
           type: 'gauge',
           help: 'size of the Raft log',
-          series: singleSeries(sizeOf(this.#storePath)),
+          series: singleSeries(folderSizeBytes(this.#storePath)),
         },
         { name: 'active_broker_num', type: 'gauge', help: 'living brokers', series: living },
       ],
@@ -95,7 +98,7 @@ export class PrometheusMetrics implements ControllerMetrics {
   }
 
   requested(code: number, elapsedMs: number, outcome: 'success' | 'failed'): void {
-    const type = requestTypes[code];
+    const type = requestTypeLabels[code];
     if (type === undefined) return;
     this.#requests.at(type, outcome).value++;
     if (outcome === 'success') this.#requestLatency.at(type).observe(microseconds(elapsedMs));
@@ -124,7 +127,7 @@ function microseconds(elapsedMs: number): number {
 }
 
 /** Total size in bytes of the files under `folder`. Sparse files count at full size, as in Apache RocketMQ. */
-function sizeOf(folder: string): number {
+function folderSizeBytes(folder: string): number {
   const files = readdirSync(folder, { withFileTypes: true, recursive: true }).filter((entry) => entry.isFile());
   return files.reduce((sum, { parentPath, name }) => sum + (statSync(join(parentPath, name)).size ?? 0), 0);
 }

@@ -12,7 +12,7 @@ const codes = [
 ] as const;
 
 /** Maps request codes to values of the `request_type` label. Some values differ from the name of the request code. */
-export const requestTypes: Readonly<Record<number, string>> = {
+export const requestTypeLabels: Readonly<Record<number, string>> = {
   ...Object.fromEntries(codes.map((name) => [RequestCode[name], name])),
   [RequestCode.BROKER_HEARTBEAT]: 'CONTROLLER_BROKER_HEARTBEAT',
   [RequestCode.UPDATE_CONTROLLER_CONFIG]: 'CONTROLLER_UPDATE_CONTROLLER_CONFIG',

@@ -1,4 +1,4 @@
-import { directDial } from '../../base/address.ts';
+import { directAddressBook } from '../../base/address.ts';
 import { silentLog } from '../../base/log.ts';
 import { createRemotingClient } from '../../remoting/client.ts';
 import { RequestCode, ResponseCode } from '../../remoting/codes.ts';
@@ -13,7 +13,7 @@ const brokers = ['1', '2'] as const;
  * @param look scrapes the metrics while the brokers are still connected
  */
 export async function runControllerMetricsWorkload(address: string, look: () => Promise<string>): Promise<string> {
-  const client = createRemotingClient({ release: 'new', log: silentLog, addressBook: directDial });
+  const client = createRemotingClient({ release: 'new', log: silentLog, addressBook: directAddressBook });
   const ask = (code: number, extFields: Record<string, string>, body: string | null = null) =>
     client.invoke(address, { code, extFields, body: body === null ? null : Buffer.from(body) }, timeoutMs);
   try {

@@ -1,16 +1,22 @@
 import { encodeSyncStateSet, type SyncStateSet } from '../../remoting/bodies/sync-state-set.ts';
 import { ResponseCode } from '../../remoting/codes.ts';
 import { controllerAlterSyncStateSet } from '../../remoting/commands/controller/controller-alter-sync-state-set.ts';
-import { encodeHeader, type HeaderOf, required } from '../../remoting/header.ts';
-import { successDecision, type Decision, type DecisionContext, errorDecision, withEvent } from './decision.ts';
+import { encodeHeader, type DecodedHeader, required } from '../../remoting/header.ts';
+import {
+  successDecision,
+  type ControllerDecision,
+  type DecisionContext,
+  errorDecision,
+  withEvent,
+} from './decision.ts';
 
-type Request = HeaderOf<typeof controllerAlterSyncStateSet.request>;
+type Request = DecodedHeader<typeof controllerAlterSyncStateSet.request>;
 
 /**
  * Handles CONTROLLER_ALTER_SYNC_STATE_SET (1001) from a master. The order of the checks determines which error a stale
  * master gets.
  */
-export function alterSyncStateSet(context: DecisionContext, request: Request, body: SyncStateSet): Decision {
+export function alterSyncStateSet(context: DecisionContext, request: Request, body: SyncStateSet): ControllerDecision {
   const brokerName = required(request.brokerName, 'brokerName');
   const set = context.replicas.set(brokerName);
   if (set === undefined)
@@ -53,10 +59,10 @@ export function alterSyncStateSet(context: DecisionContext, request: Request, bo
   return withEvent(successDecision(header, granted), event);
 }
 
-function reject(code: number, because: string): Decision {
+function reject(code: number, because: string): ControllerDecision {
   return fail(code, `Rejecting alter syncStateSet request because ${because}`);
 }
 
-function fail(code: number, remark: string): Decision {
+function fail(code: number, remark: string): ControllerDecision {
   return errorDecision(code, remark, encodeHeader(controllerAlterSyncStateSet.response, { newSyncStateSetEpoch: 0 }));
 }

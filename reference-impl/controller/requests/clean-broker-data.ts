@@ -1,23 +1,29 @@
 import { ResponseCode } from '../../remoting/codes.ts';
 import type { cleanBrokerData } from '../../remoting/commands/controller/clean-broker-data.ts';
-import { type HeaderOf, required } from '../../remoting/header.ts';
-import { successDecision, type Decision, type DecisionContext, errorDecision, withEvent } from './decision.ts';
+import { type DecodedHeader, required } from '../../remoting/header.ts';
+import {
+  successDecision,
+  type ControllerDecision,
+  type DecisionContext,
+  errorDecision,
+  withEvent,
+} from './decision.ts';
 import { masterLostEvent } from './elect-master.ts';
 
 /**
- * Handles CLEAN_BROKER_DATA (1011): removes some brokers or a whole group. `isCleanLivingBroker` always removes the
- * whole group.
+ * Handles CLEAN_BROKER_DATA (1011): removes some brokers or a whole group. If `isCleanLivingBroker` is set, the whole
+ * group is always removed.
  */
-export function cleanBrokers(
+export function decideBrokerCleanup(
   { replicas, living }: DecisionContext,
-  request: HeaderOf<typeof cleanBrokerData.request>,
-): Decision {
+  request: DecodedHeader<typeof cleanBrokerData.request>,
+): ControllerDecision {
   const brokerName = required(request.brokerName, 'brokerName');
   const set = replicas.set(brokerName);
   const asked = request.isCleanLivingBroker ? '' : (request.brokerControllerIdsToClean ?? '');
   const ids = asked.trim() === '' ? '' : asked;
   const hasMaster = set !== undefined && set.masterBrokerId !== null;
-  if (!request.isCleanLivingBroker && ids === '' && hasMaster) return alive(brokerName);
+  if (!request.isCleanLivingBroker && ids === '' && hasMaster) return stillAliveError(brokerName);
   // Trailing empty items are dropped, as in Java. A list of only separators is invalid and must not remove the whole
   // group.
   const brokerIds = ids === '' ? [] : ids.replace(/;+$/, '').split(';');
@@ -29,7 +35,7 @@ export function cleanBrokers(
   const brokerIdSetToClean = brokerIds.map(Number);
   const isLiving = (id: number) => living(required(request.clusterName, 'clusterName'), brokerName, id) !== undefined;
   const livingId = brokerIdSetToClean.find(isLiving);
-  if (livingId !== undefined) return alive(`[${brokerName},  ${livingId}]`);
+  if (livingId !== undefined) return stillAliveError(`[${brokerName},  ${livingId}]`);
   if (set === undefined) return fail(`Broker ${brokerName} is not existed,clean broker data failure.`);
   const event = { brokerName, brokerIdSetToClean: ids === '' ? null : brokerIdSetToClean };
   const removesMaster = set.masterBrokerId !== null && brokerIdSetToClean.includes(set.masterBrokerId);
@@ -38,10 +44,10 @@ export function cleanBrokers(
   return withEvent(before, { eventType: 'CLEAN_BROKER_DATA_EVENT', ...event });
 }
 
-function alive(who: string): Decision {
+function stillAliveError(who: string): ControllerDecision {
   return fail(`Broker ${who} is still alive, clean up failure`);
 }
 
-function fail(remark: string): Decision {
+function fail(remark: string): ControllerDecision {
   return errorDecision(ResponseCode.CONTROLLER_INVALID_CLEAN_BROKER_METADATA, remark);
 }

@@ -12,19 +12,19 @@ export interface DecisionContext {
 }
 
 /** A response, and the events that must be committed before it is sent. */
-export interface Decision {
+export interface ControllerDecision {
   readonly response: ResponseInit;
   readonly events: readonly ControllerEvent[];
 }
 
-export function successDecision(extFields: ExtFields | null, body: Uint8Array | null = null): Decision {
+export function successDecision(extFields: ExtFields | null, body: Uint8Array | null = null): ControllerDecision {
   return { response: { code: ResponseCode.SUCCESS, extFields, body }, events: [] };
 }
 
-export function errorDecision(code: number, remark: string, extFields: ExtFields | null = null): Decision {
+export function errorDecision(code: number, remark: string, extFields: ExtFields | null = null): ControllerDecision {
   return { response: { code, remark, extFields }, events: [] };
 }
 
-export function withEvent(decision: Decision, event: ControllerEvent): Decision {
+export function withEvent(decision: ControllerDecision, event: ControllerEvent): ControllerDecision {
   return { ...decision, events: [...decision.events, event] };
 }

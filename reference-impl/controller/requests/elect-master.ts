@@ -1,14 +1,20 @@
 import { ResponseCode } from '../../remoting/codes.ts';
 import { controllerElectMaster } from '../../remoting/commands/controller/controller-elect-master.ts';
 import { writeFastjson } from '../../base/fastjson-writer.ts';
-import { encodeHeader, type HeaderOf } from '../../remoting/header.ts';
+import { encodeHeader, type DecodedHeader } from '../../remoting/header.ts';
 import { electMaster } from '../state/election.ts';
 import type { ControllerEvent } from '../state/events.ts';
-import type { BrokerSet } from '../state/replicas.ts';
-import { successDecision, type Decision, type DecisionContext, errorDecision, withEvent } from './decision.ts';
+import type { BrokerGroupState } from '../state/replicas.ts';
+import {
+  successDecision,
+  type ControllerDecision,
+  type DecisionContext,
+  errorDecision,
+  withEvent,
+} from './decision.ts';
 
 export type ElectMasterRequest = Pick<
-  HeaderOf<typeof controllerElectMaster.request>,
+  DecodedHeader<typeof controllerElectMaster.request>,
   'brokerName' | 'brokerId' | 'designateElect'
 >;
 
@@ -16,23 +22,25 @@ export type ElectMasterRequest = Pick<
 export const controllerInitiatedBrokerId = -1;
 
 /** Handles CONTROLLER_ELECT_MASTER (1002) from a broker, an admin tool or the controller itself. */
-export function electMasterOf(context: DecisionContext, request: ElectMasterRequest): Decision {
+export function decideElection(context: DecisionContext, request: ElectMasterRequest): ControllerDecision {
   const brokerName = request.brokerName ?? '';
   const brokerId = request.brokerId ?? controllerInitiatedBrokerId;
   const set = context.replicas.set(brokerName);
-  if (set === undefined) return unregistered("Broker hasn't been registered");
-  const elected = choose(context, set, brokerName, brokerId, request.designateElect ?? false);
-  if (elected === 'UNREGISTERED') return unregistered(`Broker ${brokerId} of ${brokerName} hasn't been registered`);
-  if (elected !== null && elected === set.masterBrokerId) return stillThere(set, brokerName, elected);
-  if (elected !== null) return newMaster(set, brokerName, elected);
-  // Only a controller-initiated election fences the old master. A designated election with id -1 comes from an admin
-  // tool.
+  if (set === undefined) return unregisteredError("Broker hasn't been registered");
+  const elected = chooseMaster(context, set, brokerName, brokerId, request.designateElect ?? false);
+  if (elected === 'UNREGISTERED')
+    return unregisteredError(`Broker ${brokerId} of ${brokerName} hasn't been registered`);
+  if (elected !== null && elected === set.masterBrokerId) return masterStillAliveDecision(set, brokerName, elected);
+  if (elected !== null) return newMasterDecision(set, brokerName, elected);
+  // No master was elected. Only a controller-initiated election goes on to fence the old master. A request with
+  // `designateElect` comes from an admin tool, even if its broker id is -1.
   if (brokerId !== controllerInitiatedBrokerId || request.designateElect === true) {
     return errorDecision(ResponseCode.CONTROLLER_ELECT_MASTER_FAILED, 'Failed to elect a new master', {});
   }
   const remark = 'Old master has down and failed to elect a new broker master';
   const refusal = errorDecision(ResponseCode.CONTROLLER_MASTER_NOT_AVAILABLE, remark, {});
-  // Keep epoch 0: with an empty SyncStateSet, the group can get a master only through the first-election rule.
+  // Do not raise a master epoch of 0. The group's SyncStateSet is still empty, so it can get a master only through the
+  // rule in `chooseMaster` that elects the first requesting broker at epoch 0.
   return set.masterEpoch === 0 ? refusal : withEvent(refusal, masterLostEvent(brokerName));
 }
 
@@ -44,9 +52,9 @@ export function masterLostEvent(brokerName: string): ControllerEvent {
   return { eventType: 'ELECT_MASTER_EVENT', brokerName, newMasterBrokerId: null, newMasterElected: false };
 }
 
-function choose(
+function chooseMaster(
   context: DecisionContext,
-  set: BrokerSet,
+  set: BrokerGroupState,
   brokerName: string,
   brokerId: number,
   designateElect: boolean,
@@ -62,11 +70,11 @@ function choose(
   });
 }
 
-function unregistered(remark: string): Decision {
+function unregisteredError(remark: string): ControllerDecision {
   return errorDecision(ResponseCode.CONTROLLER_BROKER_NEED_TO_BE_REGISTERED, remark, {});
 }
 
-function stillThere(set: BrokerSet, brokerName: string, master: number): Decision {
+function masterStillAliveDecision(set: BrokerGroupState, brokerName: string, master: number): ControllerDecision {
   const remark = `The old master ${master} is still alive, not need to elect new master for broker ${brokerName}`;
   const header = responseHeader(set, master, set.masterEpoch, set.syncStateSetEpoch);
   const body = Buffer.from(writeFastjson({ syncStateSet: set.syncStateSet }));
@@ -74,7 +82,7 @@ function stillThere(set: BrokerSet, brokerName: string, master: number): Decisio
   return { response: { code, remark, extFields: header, body }, events: [] };
 }
 
-function newMaster(set: BrokerSet, brokerName: string, master: number): Decision {
+function newMasterDecision(set: BrokerGroupState, brokerName: string, master: number): ControllerDecision {
   const header = responseHeader(set, master, set.masterEpoch + 1, set.syncStateSetEpoch + 1);
   const addresses = [...set.brokers].sort(([a], [b]) => a - b).map(([id, { address }]) => [id, address] as const);
   const brokerMemberGroup = { brokerAddrs: new Map(addresses), brokerName, cluster: set.clusterName };
@@ -88,7 +96,7 @@ function newMaster(set: BrokerSet, brokerName: string, master: number): Decision
   return withEvent(successDecision(header, body), event);
 }
 
-function responseHeader(set: BrokerSet, masterBrokerId: number, masterEpoch: number, syncStateSetEpoch: number) {
+function responseHeader(set: BrokerGroupState, masterBrokerId: number, masterEpoch: number, syncStateSetEpoch: number) {
   const masterAddress = set.brokers.get(masterBrokerId)?.address;
   return encodeHeader(controllerElectMaster.response, {
     masterBrokerId,

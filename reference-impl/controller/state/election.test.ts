@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { electMaster } from './election.ts';
-import type { BrokerSet } from './replicas.ts';
+import type { BrokerGroupState } from './replicas.ts';
 
 type Rank = readonly [epoch: number, maxOffset: number, electionPriority: number, kind?: 'learner'];
 
@@ -52,7 +52,7 @@ const cases: Record<string, Case> = {
 for (const [name, { inSync, oldMaster, living, designated, unclean, elected }] of Object.entries(cases)) {
   test(name, () => {
     const broker = { address: '', registerCheckCode: '' };
-    const set: BrokerSet = {
+    const set: BrokerGroupState = {
       clusterName: 'c',
       nextBrokerId: 4,
       brokers: new Map([1, 2, 3].map((id) => [id, broker])),

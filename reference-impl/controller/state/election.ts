@@ -1,15 +1,18 @@
 import type { LiveBroker } from './liveness.ts';
-import type { BrokerSet } from './replicas.ts';
+import type { BrokerGroupState } from './replicas.ts';
 
 type Candidate = Pick<LiveBroker, 'epoch' | 'maxOffset' | 'electionPriority' | 'asyncLearner'>;
 
 export interface ElectionRequest {
-  readonly set: BrokerSet;
+  readonly set: BrokerGroupState;
   /** Returns a broker's heartbeat data, or undefined if it is not alive. */
   readonly living: (brokerId: number) => Candidate | undefined;
   /** The only acceptable candidate, for an election with `designateElect`. */
   readonly designated: number | null;
-  /** `enableElectUncleanMaster`: if no in-sync broker is alive, allow one that may lack acknowledged messages. */
+  /**
+   * The `enableElectUncleanMaster` setting. If true and no in-sync broker is alive, a broker that may lack acknowledged
+   * messages can be elected.
+   */
   readonly unclean: boolean;
 }
 

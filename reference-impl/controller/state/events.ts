@@ -77,20 +77,20 @@ export function decodeEvent(body: Uint8Array): ControllerEvent | null {
   if (eventType === undefined) throw new SwitchlabError('BODY_MALFORMED', `Controller event ${id} is unknown.`);
   try {
     const fields = JSON.parse(bytes.toString('utf8', 2)) as object;
-    return { ...absent[eventType], ...fields, eventType } as ControllerEvent;
+    return { ...omittedFieldDefaults[eventType], ...fields, eventType } as ControllerEvent;
   } catch (thrown) {
     throw new SwitchlabError('BODY_MALFORMED', `Controller event ${eventType}: ${errorText(thrown)}.`);
   }
 }
 
 /** Default values of fields that the JSON omits. */
-const absent: Partial<Record<EventType, object>> = {
+const omittedFieldDefaults: Partial<Record<EventType, object>> = {
   ELECT_MASTER_EVENT: { newMasterBrokerId: null, newMasterElected: false },
   CLEAN_BROKER_DATA_EVENT: { brokerIdSetToClean: null },
 };
 
-/** Whether a body decodes as an event. This detects torn writes, which end in zeros. */
-export function isPlausibleBody(body: Uint8Array): boolean {
+/** Returns true if the body of a log entry can be decoded. This detects torn writes, which end in zeros. */
+export function isDecodableEventBody(body: Uint8Array): boolean {
   try {
     decodeEvent(body);
     return true;

@@ -11,9 +11,11 @@ export interface BrokerHeartbeat {
   readonly epoch: number;
   readonly maxOffset: number;
   readonly confirmOffset: number;
-  /** Lower values are preferred. */
+  /** The broker's `brokerElectionPriority`. Elections prefer lower values. */
   readonly electionPriority: number;
-  /** A learner is never elected. Apache's brokers do not report this flag. */
+  /**
+   * True if the broker is an asynchronous learner, which is never elected. Apache's brokers do not report this flag.
+   */
   readonly asyncLearner: boolean;
 }
 

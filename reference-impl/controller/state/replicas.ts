@@ -1,17 +1,23 @@
 import type { ControllerEvent } from './events.ts';
 
-export interface RegisteredIdentity {
+export interface RegisteredBrokerIdentity {
   readonly address: string;
-  /** The token that the broker sent when it applied for its id. It identifies the broker if the request is repeated. */
+  /**
+   * The token that the broker sent when it applied for its id. The controller uses it to recognize a repeated request
+   * from the same broker.
+   */
   readonly registerCheckCode: string;
 }
 
 /** The brokers of one group, keyed by controller-assigned id. */
 export interface BrokerReplicas {
   readonly clusterName: string;
-  /** Incremented for each id granted. It need not exceed the largest id, because a broker may apply for any free id. */
+  /**
+   * The counter from which new broker ids are suggested, incremented for each id granted. It need not exceed the
+   * largest id, because a broker may apply for any free id.
+   */
   readonly nextBrokerId: number;
-  readonly brokers: ReadonlyMap<number, RegisteredIdentity>;
+  readonly brokers: ReadonlyMap<number, RegisteredBrokerIdentity>;
 }
 
 export interface SyncState {
@@ -22,7 +28,7 @@ export interface SyncState {
   readonly syncStateSetEpoch: number;
 }
 
-export type BrokerSet = BrokerReplicas & SyncState;
+export type BrokerGroupState = BrokerReplicas & SyncState;
 
 const firstBrokerId = 1;
 const neverElected: SyncState = { masterBrokerId: null, masterEpoch: 0, syncStateSet: [], syncStateSetEpoch: 0 };
@@ -40,20 +46,24 @@ export class ReplicasInfo {
     return [...this.#replicas.keys()].filter((name) => this.#syncStates.has(name));
   }
 
-  set(brokerName: string): BrokerSet | undefined {
+  set(brokerName: string): BrokerGroupState | undefined {
     const replicas = this.#replicas.get(brokerName);
     const state = this.#syncStates.get(brokerName);
     return replicas && state && { ...replicas, ...state };
   }
 
   /**
-   * Returns a group's brokers, even if `set` no longer finds the group because all its in-sync brokers were removed.
+   * Returns the brokers of a group. Unlike the `set` method, this also finds a group whose in-sync brokers have all
+   * been removed.
    */
   brokers(brokerName: string): BrokerReplicas['brokers'] | undefined {
     return this.#replicas.get(brokerName)?.brokers;
   }
 
-  /** Skips ids that were granted out of order. Otherwise a new broker would keep applying for a taken id forever. */
+  /**
+   * Returns the id to suggest to a new broker of the group. Ids that were granted out of order are skipped, because a
+   * new broker would otherwise keep applying for a taken id forever.
+   */
   nextBrokerId(brokerName: string): number {
     let next = this.#replicas.get(brokerName)?.nextBrokerId ?? firstBrokerId;
     while (this.brokers(brokerName)?.has(next)) next++;
@@ -71,7 +81,7 @@ export class ReplicasInfo {
       case 'APPLY_BROKER_ID_EVENT':
         return this.#addBroker(event);
       case 'ELECT_MASTER_EVENT':
-        return this.#changeState(event.brokerName, (state) => elected(state, event));
+        return this.#changeState(event.brokerName, (state) => stateAfterElection(state, event));
       case 'CLEAN_BROKER_DATA_EVENT':
         return this.#clean(event.brokerName, event.brokerIdSetToClean ?? []);
       case 'UPDATE_BROKER_ADDRESS':
@@ -120,7 +130,8 @@ export class ReplicasInfo {
     const masterGone = state.masterBrokerId !== null && brokerIds.includes(state.masterBrokerId);
     if (brokers.size === 0) this.#replicas.delete(brokerName);
     else this.#replicas.set(brokerName, { ...replicas, brokers });
-    // If all in-sync brokers are removed, the group is recreated by the next id application.
+    // If all in-sync brokers have been removed, drop the group's sync state. The group is recreated when a broker next
+    // applies for an id.
     if (syncStateSet.length === 0) this.#syncStates.delete(brokerName);
     else {
       const masterBrokerId = masterGone ? null : state.masterBrokerId;
@@ -129,7 +140,7 @@ export class ReplicasInfo {
   }
 }
 
-function elected(state: SyncState, event: ControllerEvent & { eventType: 'ELECT_MASTER_EVENT' }): SyncState {
+function stateAfterElection(state: SyncState, event: ControllerEvent & { eventType: 'ELECT_MASTER_EVENT' }): SyncState {
   const masterEpoch = state.masterEpoch + 1;
   if (!event.newMasterElected || event.newMasterBrokerId === null)
     return { ...state, masterBrokerId: null, masterEpoch };

@@ -1,9 +1,9 @@
 import type { StoredMessage } from '../types.ts';
 import { decodeProperties, PropertyName } from '../properties.ts';
-import { newestMessages, type PendingSource } from './source.ts';
+import { readNewestMessages, type PendingMessageSource } from './source.ts';
 import { REVIVE_TOPIC_PREFIX, type PendingTimerMessages } from './timer-messages.ts';
 
-// POP records, distinguished by their tag. All of them reach the revive topic through the timer:
+// The three kinds of POP record, distinguished by their tag. All of them reach the revive topic as timer messages:
 //   ck    delivered messages  {"t":topic,"c":group,"q":queue,"so":start,"pt":ms,"it":ms,"bn":broker,"n":count,
 //                              "d":[offset - so, …]}
 //   ack   one acknowledgement  {"ao":offset}, plus t, c, q, so, pt and bn of its checkpoint
@@ -26,7 +26,7 @@ interface PopBody {
 }
 
 /** Messages of one queue that a consumer group has popped but not acknowledged. */
-export interface OpenCheckPoint {
+export interface UnackedPopCheckPoint {
   readonly topic: string;
   readonly consumerGroup: string;
   readonly queueId: number;
@@ -39,14 +39,14 @@ export interface OpenCheckPoint {
  * Finds the checkpoints that have unacknowledged messages. `inTimer` supplies the records that have not reached the
  * revive topic yet.
  */
-export function openCheckPoints(
-  source: PendingSource,
+export function findUnackedCheckPoints(
+  source: PendingMessageSource,
   inTimer: PendingTimerMessages,
   recordsMax: number,
-): { readonly open: readonly OpenCheckPoint[]; readonly isAll: boolean } {
+): { readonly open: readonly UnackedPopCheckPoint[]; readonly isAll: boolean } {
   const queues = [...source.store.queues()].filter(({ topic }) => topic.startsWith(REVIVE_TOPIC_PREFIX));
   const read = queues.map(({ topic, queueId }) =>
-    newestMessages(source.store, topic, queueId, source.committed(REVIVE_GROUP, topic, queueId), recordsMax),
+    readNewestMessages(source.store, topic, queueId, source.committed(REVIVE_GROUP, topic, queueId), recordsMax),
   );
   const acknowledged = new Map<string, Set<number>>();
   const checkPoints = new Map<string, PopBody>();
@@ -69,7 +69,10 @@ export function openCheckPoints(
   return { open, isAll: inTimer.isAll && read.every(({ isAll }) => isAll) };
 }
 
-/** Early releases omit the list `d`, in which case the offsets are consecutive. */
+/**
+ * Returns the queue offsets of a checkpoint's messages. Early releases omit the list `d`, in which case the offsets are
+ * consecutive.
+ */
 function offsetsOf({ so, n = 0, d = [] }: PopBody): number[] {
   return d.length > 0 ? d.map((distance) => so + distance) : Array.from({ length: n }, (_, i) => so + i);
 }

@@ -11,18 +11,18 @@ export interface StoredQueues {
 }
 
 /** The timer's progress, as last checkpointed by a broker. */
-export interface TimerMarks {
+export interface TimerCheckpoint {
   /** All messages due before this time have been delivered. */
   readonly readTimeMs: number;
   /** Offset of the next message in the timer queue to be added to the wheel. */
   readonly queueOffset: number;
 }
 
-export interface PendingSource {
+export interface PendingMessageSource {
   readonly store: StoredQueues;
   /** Returns a group's committed offset, or -1 if it has none. */
   committed(group: string, topic: string, queueId: number): number;
-  readonly timer: TimerMarks;
+  readonly timer: TimerCheckpoint;
 }
 
 export interface BoundedCount {
@@ -35,7 +35,7 @@ export interface NewestMessages {
   readonly messages: Iterable<StoredMessage>;
   /** Queue offset of the oldest message in the scan. */
   readonly from: number;
-  /** False if the scan excludes older messages. */
+  /** True if the scan covers every message back to the requested start, and false if it excludes older messages. */
   readonly isAll: boolean;
 }
 
@@ -43,7 +43,7 @@ export interface NewestMessages {
  * Reads at most `count` messages of a queue, from its end back to `start`. A record that resolves a message always
  * comes later in the log, so a message that looks pending in this window really is pending.
  */
-export function newestMessages(
+export function readNewestMessages(
   store: StoredQueues,
   topic: string,
   queueId: number,
@@ -59,7 +59,7 @@ export function newestMessages(
 function* backwards(store: StoredQueues, topic: string, queueId: number, from: number, end: number) {
   for (let offset = end - 1; offset >= from; offset--) {
     const message = store.messageAt(topic, queueId, offset);
-    // The log is deleted from its start, so all older messages are gone too.
+    // Stop at the first deleted message. The log is deleted from its start, so all older messages are gone too.
     if (message === null) return;
     yield message;
   }

@@ -1,23 +1,26 @@
 import { decodeProperties, PropertyName } from '../properties.ts';
 import type { StoredMessage } from '../types.ts';
 import type { PendingMessages } from './half-messages.ts';
-import { newestMessages, type PendingSource } from './source.ts';
+import { readNewestMessages, type PendingMessageSource } from './source.ts';
 
 export const WHEEL_TOPIC = 'rmq_sys_wheel_timer';
 export const REVIVE_TOPIC_PREFIX = 'rmq_sys_REVIVE_LOG_';
 
 export interface PendingTimerMessages extends PendingMessages {
-  /** POP records on their way to the revive topic. `messages` holds only the producers' timer messages. */
+  /**
+   * The POP checkpoints and acknowledgements that are waiting in the timer for delivery to the revive topic. They are
+   * not in `messages`, which holds only the producers' timer messages.
+   */
   readonly ofPop: readonly StoredMessage[];
 }
 
 /**
- * Finds undelivered timer messages, newest first. Each is listed once, although one with a long delay is appended to
- * the queue several times. Recalled messages are excluded: a later recall record names their key, which some releases
- * prefix with the topic.
+ * Finds undelivered timer messages, newest first. Each is listed once, although a message with a long delay is appended
+ * to the queue several times. A message is excluded if a later recall record names its key. Some releases prefix that
+ * key with the topic.
  */
-export function pendingTimerMessages({ store, timer }: PendingSource, recordsMax: number): PendingTimerMessages {
-  const newest = newestMessages(store, WHEEL_TOPIC, 0, 0, recordsMax);
+export function pendingTimerMessages({ store, timer }: PendingMessageSource, recordsMax: number): PendingTimerMessages {
+  const newest = readNewestMessages(store, WHEEL_TOPIC, 0, 0, recordsMax);
   const done = new Set<string>();
   const ofPop: StoredMessage[] = [];
   const messages: StoredMessage[] = [];

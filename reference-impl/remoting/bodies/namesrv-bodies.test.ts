@@ -20,7 +20,7 @@ import {
 import { unregisterBroker } from '../commands/namesrv/unregister-broker.ts';
 import { parseFastjson } from '../../base/fastjson.ts';
 import { writeFastjson } from '../../base/fastjson-writer.ts';
-import { type Command, decodeHeader, encodeHeader, type HeaderSchema } from '../header.ts';
+import { type CommandDefinition, decodeHeader, encodeHeader, type HeaderSchema } from '../header.ts';
 import { dataVersionFields, readDataVersion } from './data-version.ts';
 import { fieldsOf, parseFields } from './fields.ts';
 import { decodeKvTable, encodeKvTable } from './kv-table.ts';
@@ -80,7 +80,7 @@ function wrapperText(bytes: Buffer, release: Release): string {
   });
 }
 
-function sameHeader(command: Command<HeaderSchema, HeaderSchema>, { code, extFields }: Frame): void {
+function sameHeader(command: CommandDefinition<HeaderSchema, HeaderSchema>, { code, extFields }: Frame): void {
   assert.equal(code, command.code);
   assert.deepEqual(encodeHeader(command.request, decodeHeader(command.request, extFields)), extFields);
 }

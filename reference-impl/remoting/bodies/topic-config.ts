@@ -17,11 +17,14 @@ export interface TopicConfig {
   readonly perm: number;
   /** SINGLE_TAG or MULTI_TAG. */
   readonly topicFilterType: string;
-  /** Bits: 1 unit, 2 unit-sub. A compressed registration omits this field. */
+  /**
+   * Flag bits: 1 marks a unit topic, and 2 a topic with a unit subscription. A compressed registration omits this
+   * field.
+   */
   readonly topicSysFlag: number;
-  /** A compressed registration omits this field. */
+  /** True for an ordered topic. A compressed registration omits this field. */
   readonly order: boolean;
-  /** Release 5 only. */
+  /** The topic's attributes. Only release 5 has them. */
   readonly attributes: ReadonlyMap<string, string>;
 }
 
@@ -47,7 +50,8 @@ export function topicConfigFields(topic: TopicConfig, release: Release): object 
 }
 
 /**
- * Serializes a topic table several times faster than via `topicConfigFields`, because it can have thousands of topics.
+ * Serializes a topic table to JSON. A table can have thousands of topics, and this is several times faster than using
+ * `topicConfigFields`.
  */
 export function topicTableJson(topics: Iterable<readonly [string, TopicConfig]>, release: Release): RawJson {
   const members = Array.from(topics, ([name, topic]) => `${quoteFastjson(name)}:${topicConfigJson(topic, release)}`);
@@ -55,10 +59,10 @@ export function topicTableJson(topics: Iterable<readonly [string, TopicConfig]>,
 }
 
 function topicConfigJson({ attributes, ...topic }: TopicConfig, release: Release): string {
-  const ofNew =
+  const attributesJson =
     attributes.size === 0 ? '"attributes":{},' : `"attributes":${writeFastjson(mapToRecord(attributes, String))},`;
   return (
-    `{${release === 'old' ? '' : ofNew}"order":${topic.order},"perm":${topic.perm},"readQueueNums":${topic.readQueueNums},` +
+    `{${release === 'old' ? '' : attributesJson}"order":${topic.order},"perm":${topic.perm},"readQueueNums":${topic.readQueueNums},` +
     `"topicFilterType":${quoteFastjson(topic.topicFilterType)},"topicName":${quoteFastjson(topic.topicName)},` +
     `"topicSysFlag":${topic.topicSysFlag},"writeQueueNums":${topic.writeQueueNums}}`
   );

@@ -1,7 +1,7 @@
 // `TopicList` is the response body of request codes 206, 224, 304 and 311-313:  brokerAddr (304 only) | topicList
 // [string]
 import { writeFastjson } from '../../base/fastjson-writer.ts';
-import { parseFields, textField, textList } from './fields.ts';
+import { parseFields, textField, readStringList } from './fields.ts';
 
 export interface TopicList {
   readonly brokerAddr: string | null;
@@ -15,5 +15,5 @@ export function encodeTopicList({ brokerAddr, topicList }: TopicList): Buffer {
 /** Throws BODY_MALFORMED. */
 export function decodeTopicList(body: Uint8Array | null): TopicList {
   const fields = parseFields(body, 'TopicList');
-  return { brokerAddr: textField(fields, 'brokerAddr'), topicList: textList(fields.topicList, 'topicList') };
+  return { brokerAddr: textField(fields, 'brokerAddr'), topicList: readStringList(fields.topicList, 'topicList') };
 }

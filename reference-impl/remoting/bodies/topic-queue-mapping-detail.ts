@@ -5,7 +5,7 @@
 //   bname | endOffset long | gen int | logicOffset long | queueId int | startOffset long | timeOfEnd long
 //   | timeOfStart long
 import { SwitchlabError } from '../../base/errors.ts';
-import { type Fields, fieldsOf, readIntKeyedMap, numberField, textField } from './fields.ts';
+import { type BodyFields, fieldsOf, readIntKeyedMap, numberField, textField } from './fields.ts';
 import { readMappingInfo, type TopicQueueMappingInfo } from './topic-queue-mapping-info.ts';
 
 /** A physical queue that holds the messages of a logical queue, starting at `logicOffset`. */
@@ -44,7 +44,7 @@ function readItems(value: unknown): LogicQueueMappingItem[] {
   return value.map((item) => readItem(fieldsOf(item, 'LogicQueueMappingItem')));
 }
 
-function readItem(fields: Fields): LogicQueueMappingItem {
+function readItem(fields: BodyFields): LogicQueueMappingItem {
   return {
     bname: textField(fields, 'bname') ?? '',
     endOffset: numberField(fields, 'endOffset', -1),

@@ -12,25 +12,25 @@ import { decodeHeader, encodeHeader } from '../../remoting/header.ts';
 import { SimulatedControllerCalls } from './calls.ts';
 import type { SimulatedEndpoint } from '../network.ts';
 import type { SimulatedProcess } from '../virtual-time.ts';
-import type { ControllerWorld } from './world.ts';
+import type { ControllerSimulationContext } from './world.ts';
 
-export const clusterName = 'simulated';
+export const simulatedClusterName = 'simulated';
 const heartbeatMs = 400;
 const heartbeatTimeoutMills = 1000;
 const actionMs = 100;
-/** A broker that knows its master sends a request on one in this many actions, on average. */
+/** A broker that knows its master sends a request on only one in this many ticks of its action timer, on average. */
 const asksEvery = 3;
-/** A broker that has an id restarts at a new address on one in this many starts, on average. */
+/** On average, one in this many restarts of a broker that has an id gives the broker a new address. */
 const movesEvery = 4;
 
-interface Life {
+interface BrokerIncarnation {
   readonly process: SimulatedProcess;
   readonly endpoint: SimulatedEndpoint;
   readonly calls: SimulatedControllerCalls;
 }
 
-/** The pending id application, which a broker persists before it sends it. */
-interface Application {
+/** A pending request for a broker id (CONTROLLER_APPLY_BROKER_ID). A broker persists the request before sending it. */
+interface BrokerIdApplication {
   readonly brokerId: number;
   readonly registerCheckCode: string;
 }
@@ -41,15 +41,17 @@ interface Application {
  */
 export class SimulatedBroker {
   readonly name: string;
-  readonly #world: ControllerWorld;
+  readonly #world: ControllerSimulationContext;
   readonly #controllers: readonly string[];
   #port: number;
   readonly #addresses = new Set<string>();
-  /** The id, the application and the offset model on-disk state and survive a crash. */
+  /**
+   * The broker id, the pending id request and the log offset below represent state on disk, so they survive a crash.
+   */
   #brokerId: number | null = null;
-  #application: Application | null = null;
+  #application: BrokerIdApplication | null = null;
   #maxOffset = 0;
-  #life: Life | null = null;
+  #incarnation: BrokerIncarnation | null = null;
   #registered = false;
   #busy = false;
   #masterEpoch = 0;
@@ -57,7 +59,7 @@ export class SimulatedBroker {
   #syncStateSetEpoch = 0;
 
   /** @param name the broker name, also used as the host name */
-  constructor(world: ControllerWorld, name: string, port: number, controllers: readonly string[]) {
+  constructor(world: ControllerSimulationContext, name: string, port: number, controllers: readonly string[]) {
     this.#world = world;
     this.name = name;
     this.#port = port;
@@ -73,7 +75,7 @@ export class SimulatedBroker {
     return this.#addresses.has(address);
   }
 
-  /** Null until a controller has granted an id. */
+  /** The broker's id, or null until a controller has granted one. */
   get brokerId(): number | null {
     return this.#brokerId;
   }
@@ -82,9 +84,9 @@ export class SimulatedBroker {
     return this.#masterEpoch;
   }
 
-  /** Null while the broker is down. */
+  /** The broker's current process, or null while the broker is down. */
   get process(): SimulatedProcess | null {
-    return this.#life?.process ?? null;
+    return this.#incarnation?.process ?? null;
   }
 
   boot(): void {
@@ -98,7 +100,7 @@ export class SimulatedBroker {
     this.#addresses.add(this.address);
     const endpoint = network.listen(this.address, process);
     const calls = new SimulatedControllerCalls(this.#world, this.#controllers, network.client(endpoint));
-    this.#life = { process, endpoint, calls };
+    this.#incarnation = { process, endpoint, calls };
     this.#registered = false;
     this.#busy = false;
     this.#masterBrokerId = null;
@@ -110,24 +112,24 @@ export class SimulatedBroker {
       return undefined;
     });
     const clock = time.clockOf(process);
-    clock.every(heartbeatMs, () => this.#beat(calls));
+    clock.every(heartbeatMs, () => this.#sendHeartbeats(calls));
     clock.every(actionMs, () => void this.#act(calls));
   }
 
   crash(): void {
-    if (this.#life === null) return;
+    if (this.#incarnation === null) return;
     this.#world.note(`${this.address} crashes`);
     this.#world.count('brokerCrashes');
-    this.#life.process.alive = false;
-    this.#world.network.hangUp(this.#life.endpoint);
-    this.#life = null;
+    this.#incarnation.process.alive = false;
+    this.#world.network.hangUp(this.#incarnation.endpoint);
+    this.#incarnation = null;
   }
 
-  #beat({ client, controllers }: SimulatedControllerCalls): void {
+  #sendHeartbeats({ client, controllers }: SimulatedControllerCalls): void {
     if (this.#brokerId === null || !this.#registered) return;
     this.#maxOffset += this.#world.random.int(100);
     const extFields = encodeHeader(brokerHeartbeat.request, {
-      clusterName,
+      clusterName: simulatedClusterName,
       brokerAddr: this.address,
       brokerName: this.name,
       brokerId: this.#brokerId,
@@ -152,7 +154,7 @@ export class SimulatedBroker {
   }
 
   async #applyForId(calls: SimulatedControllerCalls): Promise<void> {
-    const set = { clusterName, brokerName: this.name };
+    const set = { clusterName: simulatedClusterName, brokerName: this.name };
     if (this.#application === null) {
       const next = await calls.call(controllerGetNextBrokerId, set);
       if (next?.code !== ResponseCode.SUCCESS) return;
@@ -167,7 +169,7 @@ export class SimulatedBroker {
   }
 
   async #register(calls: SimulatedControllerCalls, brokerId: number): Promise<void> {
-    const header = { clusterName, brokerName: this.name, brokerId, brokerAddress: this.address };
+    const header = { clusterName: simulatedClusterName, brokerName: this.name, brokerId, brokerAddress: this.address };
     const answer = await calls.call(controllerRegisterBroker, header);
     if (answer?.code !== ResponseCode.SUCCESS) return;
     this.#registered = true;
@@ -176,7 +178,7 @@ export class SimulatedBroker {
   }
 
   async #elect(calls: SimulatedControllerCalls, brokerId: number): Promise<void> {
-    const header = { clusterName, brokerName: this.name, brokerId, designateElect: false };
+    const header = { clusterName: simulatedClusterName, brokerName: this.name, brokerId, designateElect: false };
     const answer = await calls.call(controllerElectMaster, header);
     // The election response has no SyncStateSet body in the usual format, so poll for it.
     if (answer?.code === ResponseCode.SUCCESS || answer?.code === ResponseCode.CONTROLLER_MASTER_STILL_EXIST)

@@ -1,8 +1,8 @@
 import { ResponseCode } from '../../remoting/codes.ts';
-import { type Command, encodeHeader, type HeaderInit, type HeaderSchema } from '../../remoting/header.ts';
+import { type CommandDefinition, encodeHeader, type HeaderInit, type HeaderSchema } from '../../remoting/header.ts';
 import type { RemotingCommand } from '../../remoting/types.ts';
 import type { SimulatedClient } from '../network.ts';
-import type { ControllerWorld } from './world.ts';
+import type { ControllerSimulationContext } from './world.ts';
 
 const callTimeoutMs = 400;
 
@@ -13,7 +13,7 @@ export class SimulatedControllerCalls {
   /** Index of the controller that gets the next request. */
   #asked: number;
 
-  constructor(world: ControllerWorld, controllers: readonly string[], client: SimulatedClient) {
+  constructor(world: ControllerSimulationContext, controllers: readonly string[], client: SimulatedClient) {
     this.controllers = controllers;
     this.client = client;
     this.#asked = world.random.int(controllers.length);
@@ -24,7 +24,7 @@ export class SimulatedControllerCalls {
    * next controller.
    */
   async call<Q extends HeaderSchema>(
-    command: Command<Q, HeaderSchema>,
+    command: CommandDefinition<Q, HeaderSchema>,
     header: HeaderInit<Q>,
     body: Uint8Array | null = null,
   ): Promise<RemotingCommand | null> {

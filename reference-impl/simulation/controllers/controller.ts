@@ -2,29 +2,32 @@ import { SwitchlabError } from '../../base/errors.ts';
 import { silentLog } from '../../base/log.ts';
 import { controllerConfig, type ControllerMembers, controllerMembers } from '../../config/controller.ts';
 import { controllerKeys } from '../../config/keys/controller.ts';
-import { liveConfig } from '../../config/live.ts';
+import { createLiveConfig } from '../../config/live.ts';
 import type { RaftStatus } from '../../raft/node.ts';
 import { assembleController } from '../../controller/assemble.ts';
 import { DLedgerStore } from '../../dledger/dledger-store.ts';
 import type { RaftDriver } from '../../dledger/driver.ts';
-import { type ControllerEvent, encodeEvent, isPlausibleBody } from '../../controller/state/events.ts';
+import { type ControllerEvent, encodeEvent, isDecodableEventBody } from '../../controller/state/events.ts';
 import { ReplicasInfo } from '../../controller/state/replicas.ts';
 import { ControllerDisk } from './disk.ts';
 import type { SimulatedEndpoint } from '../network.ts';
 import type { SimulatedProcess } from '../virtual-time.ts';
 import { ControllerObserver } from './observer.ts';
-import type { ControllerWorld } from './world.ts';
+import type { ControllerSimulationContext } from './world.ts';
 
-/** Segments are small so that one schedule fills several of them. */
+/** The size of a Raft log segment. It is small, so that one simulated run fills several segments. */
 const segmentBytes = 2048;
 const intervals = { scanNotActiveBrokerInterval: 300, scanInactiveMasterInterval: 500 };
 const defaults = controllerConfig({ ...intervals, controllerDLegerGroup: 'grp', mappedFileSize: segmentBytes });
 /** On average, one flush in this many triggers a power failure. */
 const crashAtFlushEvery = 75;
-/** The power fails within this time after the flush starts, so the flush may or may not have completed. */
+/**
+ * When a flush triggers a power failure, the failure occurs within this time after the flush starts. The flush may or
+ * may not have completed by then.
+ */
 const crashInFlushMs = 30;
 
-interface Life {
+interface ControllerIncarnation {
   readonly process: SimulatedProcess;
   readonly endpoint: SimulatedEndpoint;
   readonly store: DLedgerStore;
@@ -32,7 +35,7 @@ interface Life {
   readonly replicas: ReplicasInfo;
 }
 
-export function controllerGroup(world: ControllerWorld, size: number): SimulatedController[] {
+export function createControllerGroup(world: ControllerSimulationContext, size: number): SimulatedController[] {
   const ids = Array.from({ length: size }, (_, i) => `n${i}`);
   const peers = ids.map((id, i) => `${id}-controller:${9870 + i}`).join(';');
   return ids.map((id) => new SimulatedController(world, id, peers));
@@ -41,16 +44,16 @@ export function controllerGroup(world: ControllerWorld, size: number): Simulated
 /** Runs the real controller code on a simulated disk, clock and network. */
 export class SimulatedController {
   readonly id: string;
-  readonly #world: ControllerWorld;
+  readonly #world: ControllerSimulationContext;
   readonly #watch: ControllerObserver;
   readonly #members: ControllerMembers;
   readonly #disk: ControllerDisk;
-  #life: Life | null = null;
+  #incarnation: ControllerIncarnation | null = null;
   #applied = 0;
   /** The last index reported to the invariant checker as committed since this controller started. */
-  #shownIndex = -1;
+  #lastReportedIndex = -1;
 
-  constructor(world: ControllerWorld, id: string, peers: string) {
+  constructor(world: ControllerSimulationContext, id: string, peers: string) {
     this.id = id;
     this.#world = world;
     this.#watch = new ControllerObserver(id, world);
@@ -66,13 +69,13 @@ export class SimulatedController {
     return this.#members.selfAddress;
   }
 
-  /** Null while the controller is down. */
+  /** The controller's current process, or null while the controller is down. */
   get process(): SimulatedProcess | null {
-    return this.#life?.process ?? null;
+    return this.#incarnation?.process ?? null;
   }
 
   get status(): RaftStatus | null {
-    return this.#life?.driver.status ?? null;
+    return this.#incarnation?.driver.status ?? null;
   }
 
   /** The number of events applied since the controller started. */
@@ -81,7 +84,7 @@ export class SimulatedController {
   }
 
   get replicas(): ReplicasInfo | null {
-    return this.#life?.replicas ?? null;
+    return this.#incarnation?.replicas ?? null;
   }
 
   boot(): void {
@@ -91,13 +94,13 @@ export class SimulatedController {
     const endpoint = network.listen(this.address, process);
     const store = watch.store(this.#openStore(process));
     this.#applied = 0;
-    this.#shownIndex = -1;
+    this.#lastReportedIndex = -1;
     const replicas = watch.replicas(defect.replicas?.() ?? new ReplicasInfo(), () => this.#applied++);
     const config = { ...defaults, processReadEvent: readsThroughLog, ...defect.config };
     const { driver, elections } = assembleController({
       members: this.#members,
       timings,
-      config: liveConfig(controllerKeys, 'new', config, '', silentLog),
+      config: createLiveConfig(controllerKeys, 'new', config, '', silentLog),
       store,
       replicas,
       clock: time.clockOf(process),
@@ -115,29 +118,29 @@ export class SimulatedController {
       note(`${this.id} leads term ${currTerm}`);
       safety.leads(this.id, currTerm, (index) => store.entry(index));
     });
-    this.#life = { process, endpoint, store, driver, replicas };
+    this.#incarnation = { process, endpoint, store, driver, replicas };
     count('controllerStarts');
     driver.start();
     elections.start();
   }
 
   crash(power: 'KEPT' | 'LOST'): void {
-    if (this.#life === null) return;
+    if (this.#incarnation === null) return;
     this.showCommitted();
     this.#world.note(`${this.id} crashes, power ${power}`);
-    this.#life.process.alive = false;
+    this.#incarnation.process.alive = false;
     this.#disk.crash(power);
-    this.#world.network.hangUp(this.#life.endpoint);
-    this.#life = null;
+    this.#world.network.hangUp(this.#incarnation.endpoint);
+    this.#incarnation = null;
   }
 
   /** Reports the entries that this controller considers committed to the invariant checker. */
   showCommitted(): void {
-    if (this.#life === null) return;
-    const { driver, store } = this.#life;
+    if (this.#incarnation === null) return;
+    const { driver, store } = this.#incarnation;
     const { appliedIndex, currTerm } = driver.status;
-    while (this.#shownIndex < appliedIndex) {
-      this.#world.safety.committed(this.id, store.entry(++this.#shownIndex)!, currTerm);
+    while (this.#lastReportedIndex < appliedIndex) {
+      this.#world.safety.committed(this.id, store.entry(++this.#lastReportedIndex)!, currTerm);
     }
   }
 
@@ -146,9 +149,9 @@ export class SimulatedController {
    * committed.
    */
   async propose(events: readonly ControllerEvent[]): Promise<void> {
-    if (this.#life === null) return;
+    if (this.#incarnation === null) return;
     try {
-      await this.#life.driver.propose(events.map(encodeEvent));
+      await this.#incarnation.driver.propose(events.map(encodeEvent));
     } catch (thrown) {
       if (thrown instanceof SwitchlabError) return; // The proposal failed, for example on a follower, so there is nothing to check.
       throw thrown;
@@ -170,6 +173,6 @@ export class SimulatedController {
       });
     };
     const disk = this.#disk.openedBy(process, onFlush);
-    return new DLedgerStore({ disk, segmentBytes, plausible: isPlausibleBody });
+    return new DLedgerStore({ disk, segmentBytes, plausible: isDecodableEventBody });
   }
 }

@@ -1,7 +1,7 @@
 /**
  * Coverage counters and their labels in the report. They show that a passing run really had faults and made progress.
  */
-export const countNames = {
+export const coverageCounterLabels = {
   controllers: 'controllers',
   controllerStarts: 'starts of a controller',
   processCrashes: 'crashes of a controller, disk kept',
@@ -32,9 +32,9 @@ export const countNames = {
   readsThroughLog: 'of them reads that may not be stale',
 } as const;
 
-export type CountName = keyof typeof countNames;
-export type Counts = Record<CountName, number>;
+export type CoverageCounterName = keyof typeof coverageCounterLabels;
+export type CoverageCounts = Record<CoverageCounterName, number>;
 
-export function zeroCounts(): Counts {
-  return Object.fromEntries(Object.keys(countNames).map((name) => [name, 0])) as Counts;
+export function zeroCounts(): CoverageCounts {
+  return Object.fromEntries(Object.keys(coverageCounterLabels).map((name) => [name, 0])) as CoverageCounts;
 }

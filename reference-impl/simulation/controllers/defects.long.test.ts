@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { type ControllerDefectName, defects } from './defects.ts';
+import { type ControllerDefectName, controllerDefects } from './defects.ts';
 import { runSchedule } from './simulation.ts';
 
 const defectSchedulesMax = 1000;
@@ -37,7 +37,7 @@ const found: Record<ControllerDefectName, RegExp> = {
   STALE_MASTER: /^SyncStateSet: .* another than the master/,
 };
 
-for (const defect of Object.keys(defects) as ControllerDefectName[]) {
+for (const defect of Object.keys(controllerDefects) as ControllerDefectName[]) {
   test(`the simulation detects ${defect}, and the same seed reproduces it`, async (t) => {
     for (let seed = firstSeeds[defect] ?? 1; seed <= defectSchedulesMax; seed++) {
       const outcome = await runSchedule(seed, defect);

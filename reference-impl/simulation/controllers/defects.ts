@@ -8,7 +8,7 @@ import type { RemotingCommand } from '../../remoting/types.ts';
 import type { PushRequest } from '../../raft/messages.ts';
 import type { RaftDriver } from '../../dledger/driver.ts';
 import { decodeRequest, encodeRequest, requestCodes } from '../../dledger/wire.ts';
-import { type BrokerSet, ReplicasInfo } from '../../controller/state/replicas.ts';
+import { type BrokerGroupState, ReplicasInfo } from '../../controller/state/replicas.ts';
 
 interface ControllerDiskDefect extends DiskDefect {
   readonly forgetsVote?: boolean;
@@ -24,14 +24,14 @@ export interface ControllerDefect {
   readonly driver?: (driver: RaftDriver) => void;
 }
 
-class EpochStandsStill extends ReplicasInfo {
-  override set(brokerName: string): BrokerSet | undefined {
+class FrozenEpochReplicasInfo extends ReplicasInfo {
+  override set(brokerName: string): BrokerGroupState | undefined {
     const set = super.set(brokerName);
     return set && { ...set, masterEpoch: Math.min(1, set.masterEpoch) };
   }
 }
 
-export const defects = {
+export const controllerDefects = {
   /** A member loses its vote for the current term in a crash. */
   FORGETS_VOTE: { disk: { forgetsVote: true } },
   /** A member acknowledges entries before they are on disk. */
@@ -87,7 +87,7 @@ export const defects = {
   /** A broker outside the SyncStateSet can be elected. */
   ELECTS_OUTSIDE_SYNC_STATE_SET: { config: { enableElectUncleanMaster: true } },
   /** Elections after the first do not raise `masterEpoch`. */
-  EPOCH_STANDS_STILL: { replicas: () => new EpochStandsStill() },
+  EPOCH_STANDS_STILL: { replicas: () => new FrozenEpochReplicasInfo() },
   /** A SyncStateSet change with a stale epoch is accepted. */
   STALE_SYNC_STATE_SET_EPOCH: {
     request(command, replicas) {
@@ -113,4 +113,4 @@ export const defects = {
   },
 } as const satisfies Record<string, ControllerDefect>;
 
-export type ControllerDefectName = keyof typeof defects;
+export type ControllerDefectName = keyof typeof controllerDefects;

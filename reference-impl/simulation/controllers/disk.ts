@@ -1,26 +1,29 @@
 import type { Disk } from '../../base/disk.ts';
 import { SimulatedDisk } from '../disk.ts';
 import type { SimulatedProcess } from '../virtual-time.ts';
-import type { StoreDisk } from '../../dledger/disk.ts';
-import { folderDisk } from '../../dledger/folder-disk.ts';
-import type { ControllerWorld } from './world.ts';
+import type { DLedgerDisk } from '../../dledger/disk.ts';
+import { openDLedgerFolder } from '../../dledger/folder-disk.ts';
+import type { ControllerSimulationContext } from './world.ts';
 
 const folder = '/controller/dledger';
 
 /** The simulated disk of one controller, holding its log in the real file format. It persists across restarts. */
 export class ControllerDisk {
-  readonly #world: ControllerWorld;
+  readonly #world: ControllerSimulationContext;
   readonly #machine: SimulatedDisk;
 
-  constructor(world: ControllerWorld) {
+  constructor(world: ControllerSimulationContext) {
     const { time, random, defect } = world;
     this.#world = world;
     this.#machine = new SimulatedDisk(time, random, true, defect.disk);
   }
 
-  /** @param onFlush called when a flush starts, which is the most dangerous moment for a crash */
-  openedBy(process: SimulatedProcess, onFlush: () => void): StoreDisk {
-    const store = folderDisk(folder, withFlushes(this.#machine.openedBy(process), onFlush));
+  /**
+   * Returns this disk as seen by one controller process.
+   * @param onFlush called when a flush starts, which is the most dangerous moment for a crash
+   */
+  openedBy(process: SimulatedProcess, onFlush: () => void): DLedgerDisk {
+    const store = openDLedgerFolder(folder, withFlushes(this.#machine.openedBy(process), onFlush));
     if (this.#world.defect.disk?.forgetsVote !== true) return store;
     return { ...store, readText: (name) => store.readText(name)?.replace(/^voteLeader=.*$/m, 'voteLeader=') ?? null };
   }

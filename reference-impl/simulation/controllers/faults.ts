@@ -3,7 +3,7 @@ import type { SimulatedBroker } from './broker.ts';
 import type { SimulatedController } from './controller.ts';
 import type { SimulatedAdminTool } from './tool.ts';
 import { dummyEventBrokerName } from './observer.ts';
-import type { ControllerWorld } from './world.ts';
+import type { ControllerSimulationContext } from './world.ts';
 
 const frozenMaxMs = 2000;
 const pipelineMax = 6;
@@ -11,8 +11,8 @@ const pipelineMax = 6;
 const asksBeforeMs = 50;
 
 /** Injects random faults and operator actions into a schedule, one at a time. */
-export class Faults {
-  readonly #world: ControllerWorld;
+export class ControllerFaultInjector {
+  readonly #world: ControllerSimulationContext;
   readonly #random: Random;
   readonly #controllers: readonly SimulatedController[];
   readonly #brokers: readonly SimulatedBroker[];
@@ -20,7 +20,7 @@ export class Faults {
   #proposed = 0;
 
   constructor(
-    world: ControllerWorld,
+    world: ControllerSimulationContext,
     controllers: readonly SimulatedController[],
     brokers: readonly SimulatedBroker[],
     tool: SimulatedAdminTool,
@@ -46,7 +46,8 @@ export class Faults {
     else if (dice < 44) this.#world.network.heal();
     else if (dice < 46) this.#freeze(this.#oneOf(this.#everyone), this.#random.int(frozenMaxMs));
     else if (dice < 48) {
-      // Freeze the leader long enough for a successor to elect a new master, so that its queued reads would be stale.
+      // Freeze the Raft leader long enough for another controller to take over and elect a new master. The reads that
+      // are queued at the old leader would then be stale if it answered them.
       const forMs = frozenMaxMs / 2 + this.#random.int(frozenMaxMs);
       this.#freeze(leader, forMs);
       broker.crash();
@@ -78,7 +79,10 @@ export class Faults {
     process.frozenUntilMs = this.#world.time.nowMs + forMs;
   }
 
-  /** Partitions two processes, the leader from all others, or two random halves. Some partitions are one-way. */
+  /**
+   * Creates a random partition: between two processes, between the leader and all others, or between two random halves.
+   * Some partitions are one-way.
+   */
   #partition(leader: SimulatedController): void {
     const addresses = this.#everyone.map(({ address }) => address);
     const dice = this.#random.int(10);

@@ -16,17 +16,20 @@ import type { ControllerEvent } from '../../controller/state/events.ts';
 import type { ReplicasInfo } from '../../controller/state/replicas.ts';
 import type { SimulatedClient } from '../network.ts';
 import type { BrokerGroupCounters } from './safety.ts';
-import type { ControllerWorld } from './world.ts';
+import type { ControllerSimulationContext } from './world.ts';
 
-/** The name of a nonexistent broker group, used for the dummy events that fill the pipeline. */
+/**
+ * The name of a nonexistent broker group. It is used in the dummy events that are proposed to fill Raft's replication
+ * pipeline.
+ */
 export const dummyEventBrokerName = 'nobody';
 
 /** Instruments one controller, reporting what it stores, applies, sends and responds to the invariant checker. */
 export class ControllerObserver {
   readonly #id: string;
-  readonly #world: ControllerWorld;
+  readonly #world: ControllerSimulationContext;
 
-  constructor(id: string, world: ControllerWorld) {
+  constructor(id: string, world: ControllerSimulationContext) {
     this.#id = id;
     this.#world = world;
   }
@@ -50,7 +53,10 @@ export class ControllerObserver {
     return store;
   }
 
-  /** @param onApply called for each event; returns the event's sequence number */
+  /**
+   * Wraps a controller's replicated state so that every applied event is reported to the invariant checker.
+   * @param onApply called for each event; returns the event's sequence number
+   */
   replicas(replicas: ReplicasInfo, onApply: () => number): ReplicasInfo {
     const { safety, note } = this.#world;
     const apply = replicas.apply.bind(replicas);
@@ -71,7 +77,7 @@ export class ControllerObserver {
       invokeOneway: (address, request, timeoutMs) => {
         if (request.code === notifyBrokerRoleChanged.code) {
           const brokerName = brokerNameAt(address);
-          this.#told(brokerName, decodeHeader(notifyBrokerRoleChanged.request, request.extFields ?? null));
+          this.#checkNamedMaster(brokerName, decodeHeader(notifyBrokerRoleChanged.request, request.extFields ?? null));
         }
         return client.invokeOneway(address, request, timeoutMs);
       },
@@ -117,8 +123,8 @@ export class ControllerObserver {
       count('answersChecked');
     }
     // The responses to codes 1002, 1003 and 1004 use the same fields for the master.
-    if (tellsMaster.has(code)) {
-      this.#told(brokerName, decodeHeader(controllerElectMaster.response, response.extFields ?? null));
+    if (codesThatNameMaster.has(code)) {
+      this.#checkNamedMaster(brokerName, decodeHeader(controllerElectMaster.response, response.extFields ?? null));
     }
     if (since !== undefined && readsThroughLog) this.#read(code, brokerName, response, since);
   }
@@ -137,7 +143,7 @@ export class ControllerObserver {
     count('readsThroughLog');
   }
 
-  #told(brokerName: string, header: { masterBrokerId: number | null; masterEpoch: number | null }): void {
+  #checkNamedMaster(brokerName: string, header: { masterBrokerId: number | null; masterEpoch: number | null }): void {
     const { masterBrokerId, masterEpoch } = header;
     if (masterBrokerId === null || masterEpoch === null) return;
     this.#world.count('answersChecked');
@@ -165,7 +171,7 @@ function eventText(event: ControllerEvent): string {
   return isPiped ? `number ${event.brokerId} of the pipeline` : JSON.stringify(event);
 }
 
-const tellsMaster = new Set<number>([
+const codesThatNameMaster = new Set<number>([
   RequestCode.CONTROLLER_ELECT_MASTER,
   RequestCode.CONTROLLER_REGISTER_BROKER,
   RequestCode.CONTROLLER_GET_REPLICA_INFO,

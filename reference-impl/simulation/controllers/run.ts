@@ -1,7 +1,7 @@
 // Entry point of `npm run simulate`.
 import { runSimulationProgram } from '../program.ts';
-import { countNames } from './counts.ts';
-import { type ControllerDefectName, defects } from './defects.ts';
+import { coverageCounterLabels } from './counts.ts';
+import { type ControllerDefectName, controllerDefects } from './defects.ts';
 import { runSchedule } from './simulation.ts';
 
 const usage = `usage: npm run simulate -- [--schedules <n>] [--seed <first>] [--defect <name>]
@@ -11,7 +11,7 @@ const usage = `usage: npm run simulate -- [--schedules <n>] [--seed <first>] [--
   --schedules <n>      number of seeds, default 1000
   --seed <first>       the first seed, default 1
   --defect <name>      injects a defect that the simulation must find:
-                       ${Object.keys(defects).join('\n                       ')}
+                       ${Object.keys(controllerDefects).join('\n                       ')}
   --help               prints this text
 Exit codes: 0 all invariants held, or the injected defect was found,
 1 otherwise, 3 usage error.`;
@@ -19,10 +19,10 @@ Exit codes: 0 all invariants held, or the injected defect was found,
 await runSimulationProgram({
   command: 'npm run simulate',
   usage,
-  defects,
+  defects: controllerDefects,
   runSchedule: (seed, defect) => runSchedule(seed, defect as ControllerDefectName | null),
   countsText: (counts) =>
-    Object.entries(countNames)
+    Object.entries(coverageCounterLabels)
       .map(([name, text]) => `${String(counts[name]).padStart(12)}  ${text}`)
       .join('\n'),
 });

@@ -1,18 +1,18 @@
 // Shows that the checker detects a violation of every invariant. Otherwise a passing simulation would prove nothing.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Entry } from '../../raft/entry.ts';
+import type { RaftEntry } from '../../raft/entry.ts';
 import { type ControllerEvent, decodeEvent, encodeEvent } from '../../controller/state/events.ts';
-import type { BrokerSet } from '../../controller/state/replicas.ts';
+import type { BrokerGroupState } from '../../controller/state/replicas.ts';
 import { type SyncStateSetGrant, ControllerInvariantChecker } from './safety.ts';
 
 const brokerName = 'broker-a';
 
-function entry(index: number, term: number, text = 'x'): Entry {
+function entry(index: number, term: number, text = 'x'): RaftEntry {
   return { index, term, pos: index * 49, body: Buffer.from(text) };
 }
 
-function set(changed: Partial<BrokerSet> = {}): BrokerSet {
+function set(changed: Partial<BrokerGroupState> = {}): BrokerGroupState {
   const brokers = new Map([1, 2].map((id) => [id, { address: `h:${id}`, registerCheckCode: `h:${id};1` }] as const));
   const state = { masterBrokerId: 1, masterEpoch: 1, syncStateSet: [1, 2], syncStateSetEpoch: 2 };
   return { clusterName: 'c', nextBrokerId: 3, brokers, ...state, ...changed };

@@ -10,13 +10,13 @@
 //   identity              a broker id belongs to one broker
 //   answers               responses reflect committed state; a read through the log sees everything that was
 //                         committed before the request arrived
-import type { Entry } from '../../raft/entry.ts';
+import type { RaftEntry } from '../../raft/entry.ts';
 import { sameEntry } from '../../raft/entry.ts';
 import { type ControllerEvent, decodeEvent, encodeEvent } from '../../controller/state/events.ts';
-import type { BrokerSet } from '../../controller/state/replicas.ts';
+import type { BrokerGroupState } from '../../controller/state/replicas.ts';
 
 /** The counters of a broker group that must never decrease. */
-export type BrokerGroupCounters = Pick<BrokerSet, 'nextBrokerId' | 'masterEpoch' | 'syncStateSetEpoch'>;
+export type BrokerGroupCounters = Pick<BrokerGroupState, 'nextBrokerId' | 'masterEpoch' | 'syncStateSetEpoch'>;
 
 /** A SyncStateSet change that a master requested and the controller granted. */
 export interface SyncStateSetGrant {
@@ -29,24 +29,24 @@ export interface SyncStateSetGrant {
 }
 
 interface Stored {
-  readonly entry: Entry;
+  readonly entry: RaftEntry;
   readonly previousTerm: number;
 }
 
 interface Committed {
-  readonly entry: Entry;
-  /** The entry was committed in this term or an earlier one. */
+  readonly entry: RaftEntry;
+  /** An upper bound on the term in which the entry was committed. */
   readonly inTerm: number;
 }
 
-interface Agreed {
+interface AgreedEvent {
   readonly event: string;
   readonly state: string;
 }
 
 interface Change {
-  readonly before: BrokerSet;
-  readonly after: BrokerSet;
+  readonly before: BrokerGroupState;
+  readonly after: BrokerGroupState;
 }
 
 const progressNames = ['nextBrokerId', 'masterEpoch', 'syncStateSetEpoch'] as const;
@@ -58,11 +58,11 @@ export class ControllerInvariantChecker {
   readonly #leaders = new Map<number, string>();
   readonly #stored = new Map<string, Stored>();
   readonly #committed: Committed[] = [];
-  readonly #agreed: Agreed[] = [];
+  readonly #agreed: AgreedEvent[] = [];
   readonly #events = new Set<string>();
   #forgotten = 0;
   /** The state of each broker group after the latest committed event. */
-  readonly #sets = new Map<string, BrokerSet>();
+  readonly #sets = new Map<string, BrokerGroupState>();
   /** The master by broker name and master epoch. Null if that election found no candidate. */
   readonly #masters = new Map<string, number | null>();
   /** SyncStateSet changes by broker name and resulting SyncStateSet epoch. */
@@ -95,7 +95,7 @@ export class ControllerInvariantChecker {
     return this.#forgotten;
   }
 
-  set(brokerName: string): BrokerSet | undefined {
+  set(brokerName: string): BrokerGroupState | undefined {
     return this.#sets.get(brokerName);
   }
 
@@ -103,7 +103,7 @@ export class ControllerInvariantChecker {
     if (!condition) this.violation ??= broken;
   }
 
-  leads(memberId: string, term: number, entryAt: (index: number) => Entry | undefined): void {
+  leads(memberId: string, term: number, entryAt: (index: number) => RaftEntry | undefined): void {
     const known = this.#leaders.get(term);
     this.require((known ?? memberId) === memberId, `election safety: ${known} and ${memberId} lead term ${term}`);
     if (known !== undefined) return;
@@ -116,7 +116,7 @@ export class ControllerInvariantChecker {
     }
   }
 
-  stored(memberId: string, entry: Entry, previousTerm: number): void {
+  stored(memberId: string, entry: RaftEntry, previousTerm: number): void {
     const key = `${entry.index}/${entry.term}`;
     const known = this.#stored.get(key);
     if (known === undefined) this.#stored.set(key, { entry, previousTerm });
@@ -127,7 +127,7 @@ export class ControllerInvariantChecker {
   }
 
   /** Records that a member in `currTerm` considers an entry committed. Each member must report its entries in order. */
-  committed(memberId: string, entry: Entry, currTerm: number): void {
+  committed(memberId: string, entry: RaftEntry, currTerm: number): void {
     const { index } = entry;
     const known = this.#committed[index];
     if (known === undefined) this.#committed[index] = { entry, inTerm: currTerm };
@@ -142,10 +142,10 @@ export class ControllerInvariantChecker {
     memberId: string,
     position: number,
     event: ControllerEvent,
-    before: BrokerSet | undefined,
-    after: BrokerSet | undefined,
+    before: BrokerGroupState | undefined,
+    after: BrokerGroupState | undefined,
   ): void {
-    const seen: Agreed = { event: JSON.stringify(event), state: stateText(after) };
+    const seen: AgreedEvent = { event: JSON.stringify(event), state: stateText(after) };
     const agreed = this.#agreed[position];
     if (agreed !== undefined) {
       const same = agreed.event === seen.event && agreed.state === seen.state;
@@ -161,9 +161,9 @@ export class ControllerInvariantChecker {
     this.onAgreed();
   }
 
-  #changed(event: ControllerEvent, before: BrokerSet, after: BrokerSet): void {
+  #changed(event: ControllerEvent, before: BrokerGroupState, after: BrokerGroupState): void {
     const name = event.brokerName;
-    this.require(reaches(after, before), `epochs only grow: ${stateText(before)} became ${stateText(after)}`);
+    this.require(hasNoLowerCounter(after, before), `epochs only grow: ${stateText(before)} became ${stateText(after)}`);
     if (event.eventType === 'ELECT_MASTER_EVENT') this.#elected(name, before, after);
     if (after.syncStateSetEpoch !== before.syncStateSetEpoch) {
       this.#changes.set(`${name}/${after.syncStateSetEpoch}`, { before, after });
@@ -173,7 +173,7 @@ export class ControllerInvariantChecker {
     this.require(inside, `the master is not in its own SyncStateSet: ${stateText(after)}`);
   }
 
-  #elected(name: string, before: BrokerSet, after: BrokerSet): void {
+  #elected(name: string, before: BrokerGroupState, after: BrokerGroupState): void {
     const { masterBrokerId, masterEpoch } = after;
     const key = `${name}/${masterEpoch}`;
     const known = this.#masters.get(key);
@@ -230,16 +230,16 @@ export class ControllerInvariantChecker {
     const what = `${memberId} read ${JSON.stringify(seen)} of ${brokerName}`;
     const { nextBrokerId, masterEpoch, syncStateSetEpoch } = since;
     const agreed = JSON.stringify({ nextBrokerId, masterEpoch, syncStateSetEpoch });
-    this.require(reaches(seen, since), `stale read: ${what}, but ${agreed} was agreed before it was asked`);
+    this.require(hasNoLowerCounter(seen, since), `stale read: ${what}, but ${agreed} was agreed before it was asked`);
   }
 }
 
 /** Whether no counter in `later` is lower than in `earlier`. Missing counters are ignored. */
-function reaches(later: Partial<BrokerGroupCounters>, earlier: BrokerGroupCounters): boolean {
+function hasNoLowerCounter(later: Partial<BrokerGroupCounters>, earlier: BrokerGroupCounters): boolean {
   return progressNames.every((name) => (later[name] ?? Infinity) >= earlier[name]);
 }
 
-function stateText(set: BrokerSet | undefined): string {
+function stateText(set: BrokerGroupState | undefined): string {
   if (set === undefined) return 'no set';
   return JSON.stringify({ ...set, brokers: [...set.brokers] });
 }

@@ -5,19 +5,19 @@ import { errorText } from '../../base/errors.ts';
 import { seededRandom, type Random } from '../../base/random.ts';
 import { raftTimings } from '../../dledger/timings.ts';
 import { SimulatedBroker } from './broker.ts';
-import { controllerGroup, type SimulatedController } from './controller.ts';
-import { type CountName, type Counts, zeroCounts } from './counts.ts';
-import { type ControllerDefectName, type ControllerDefect, defects } from './defects.ts';
-import { Faults } from './faults.ts';
+import { createControllerGroup, type SimulatedController } from './controller.ts';
+import { type CoverageCounterName, type CoverageCounts, zeroCounts } from './counts.ts';
+import { type ControllerDefectName, type ControllerDefect, controllerDefects } from './defects.ts';
+import { ControllerFaultInjector } from './faults.ts';
 import { SimulatedNetwork } from '../network.ts';
 import { ScheduleLog } from '../schedule-log.ts';
 import type { ScheduleOutcome } from '../program.ts';
 import { ControllerInvariantChecker } from './safety.ts';
 import { SimulatedAdminTool } from './tool.ts';
 import { VirtualTime } from '../virtual-time.ts';
-import type { ControllerWorld } from './world.ts';
+import type { ControllerSimulationContext } from './world.ts';
 
-/** On average, one schedule in this many injects faults from the very start. */
+/** On average, one simulated run in this many injects faults from the very start, before the cluster has come up. */
 const coldStartEvery = 4;
 const faultsForMs = 8000;
 const calmAtLeastMs = 1000;
@@ -25,7 +25,9 @@ const calmAtMostMs = 10_000;
 const turnMs = 100;
 const delayMaxMs = 25;
 const lossRateMax = 0.15;
-/** The group size is drawn from this list, so repetitions act as weights. */
+/**
+ * The possible sizes of the controller group. A size is drawn at random from this list, so repetitions act as weights.
+ */
 const sizes = [1, 3, 3, 3, 3, 3, 5, 5];
 /** The number of brokers in each broker group. */
 const brokerSets = new Map([
@@ -34,7 +36,7 @@ const brokerSets = new Map([
 ]);
 
 export async function runSchedule(seed: number, defect: ControllerDefectName | null = null): Promise<ScheduleOutcome> {
-  const schedule = new Schedule(seed, defect === null ? {} : defects[defect]);
+  const schedule = new Schedule(seed, defect === null ? {} : controllerDefects[defect]);
   await schedule.run();
   return schedule.outcome(seed);
 }
@@ -46,21 +48,21 @@ class Schedule {
   readonly #safety = new ControllerInvariantChecker();
   readonly #controllers: readonly SimulatedController[];
   readonly #brokers: readonly SimulatedBroker[];
-  readonly #faults: Faults;
+  readonly #faults: ControllerFaultInjector;
   readonly #notes: ScheduleLog;
-  readonly #counts: Counts = zeroCounts();
+  readonly #counts: CoverageCounts = zeroCounts();
 
   constructor(seed: number, defect: ControllerDefect) {
     this.#random = seededRandom(seed);
     this.#time = new VirtualTime(this.#random);
     this.#notes = new ScheduleLog(this.#time);
-    const count = (name: CountName) => void this.#counts[name]++;
+    const count = (name: CoverageCounterName) => void this.#counts[name]++;
     this.#network = new SimulatedNetwork(this.#time, this.#random, {
       delayMaxMs,
       onFrame: (fate) => count(`frames${fate}`),
     });
     const size = sizes[this.#random.int(sizes.length)]!;
-    const world: ControllerWorld = {
+    const world: ControllerSimulationContext = {
       time: this.#time,
       network: this.#network,
       random: this.#random,
@@ -73,13 +75,18 @@ class Schedule {
       note: (text) => this.#notes.add(text),
       count,
     };
-    this.#controllers = controllerGroup(world, size);
+    this.#controllers = createControllerGroup(world, size);
     this.#counts.controllers = size;
     const addresses = this.#controllers.map(({ address }) => address);
     this.#brokers = [...brokerSets].flatMap(([name, length]) =>
       Array.from({ length }, (_, i) => new SimulatedBroker(world, name, i + 1, addresses)),
     );
-    this.#faults = new Faults(world, this.#controllers, this.#brokers, new SimulatedAdminTool(world, addresses));
+    this.#faults = new ControllerFaultInjector(
+      world,
+      this.#controllers,
+      this.#brokers,
+      new SimulatedAdminTool(world, addresses),
+    );
   }
 
   outcome(seed: number): ScheduleOutcome {
@@ -99,8 +106,8 @@ class Schedule {
   }
 
   /**
-   * Usually lets the cluster start without faults, then injects faults, then heals and waits for convergence. Stops at
-   * the first violation.
+   * Runs the schedule in three phases: startup, which is usually free of faults; fault injection; and healing, followed
+   * by a wait for convergence. Stops at the first violation.
    */
   async run(): Promise<void> {
     try {

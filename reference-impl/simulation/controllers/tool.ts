@@ -4,19 +4,22 @@ import { controllerElectMaster } from '../../remoting/commands/controller/contro
 import { controllerGetReplicaInfo } from '../../remoting/commands/controller/controller-get-replica-info.ts';
 import { encodeHeader } from '../../remoting/header.ts';
 import { SimulatedControllerCalls } from './calls.ts';
-import { clusterName, type SimulatedBroker } from './broker.ts';
-import type { ControllerWorld } from './world.ts';
+import { simulatedClusterName, type SimulatedBroker } from './broker.ts';
+import type { ControllerSimulationContext } from './world.ts';
 
-/** The id of the ghost broker, far above the ids that controllers suggest. */
+/**
+ * The id of the "ghost" broker, which is granted an id but never runs. It is far above the ids that controllers
+ * suggest.
+ */
 const ghostBrokerId = 99;
 const askTimeoutMs = 400;
 
 /** Simulates an operator who runs mqadmin commands at arbitrary times. It never crashes. */
 export class SimulatedAdminTool {
-  readonly #world: ControllerWorld;
+  readonly #world: ControllerSimulationContext;
   readonly #calls: SimulatedControllerCalls;
 
-  constructor(world: ControllerWorld, controllers: readonly string[]) {
+  constructor(world: ControllerSimulationContext, controllers: readonly string[]) {
     this.#world = world;
     const endpoint = world.network.listen('tool:1', { alive: true, frozenUntilMs: 0 });
     this.#calls = new SimulatedControllerCalls(world, controllers, world.network.client(endpoint));
@@ -25,7 +28,12 @@ export class SimulatedAdminTool {
   /** Runs `electMaster` for a designated broker. */
   async designate({ name: brokerName, brokerId }: Pick<SimulatedBroker, 'name' | 'brokerId'>): Promise<void> {
     if (brokerId === null) return;
-    await this.#calls.call(controllerElectMaster, { clusterName, brokerName, brokerId, designateElect: true });
+    await this.#calls.call(controllerElectMaster, {
+      clusterName: simulatedClusterName,
+      brokerName,
+      brokerId,
+      designateElect: true,
+    });
   }
 
   /** Requests the master of a group from one specific controller, which may not be the leader. */
@@ -38,17 +46,17 @@ export class SimulatedAdminTool {
   /** Applies for an id on behalf of a ghost broker, which never registers or sends heartbeats. */
   async admitGhost(brokerName: string): Promise<void> {
     const registerCheckCode = `${brokerName}:99;1`;
-    const ghost = { clusterName, brokerName, appliedBrokerId: ghostBrokerId, registerCheckCode };
+    const ghost = { clusterName: simulatedClusterName, brokerName, appliedBrokerId: ghostBrokerId, registerCheckCode };
     await this.#calls.call(controllerApplyBrokerId, ghost);
   }
 
   /**
-   * Runs `cleanBrokerMetadata` for the ghost broker. Skipped if the group never had a master, where it would drop the
-   * other brokers too.
+   * Runs `cleanBrokerMetadata` to remove the ghost broker, which has an id but never runs. Does nothing if the group
+   * has never had a master, because the command would then drop the other brokers too.
    */
   async forgetGhost(brokerName: string): Promise<void> {
     if (!this.#world.safety.set(brokerName)?.masterEpoch) return;
-    const ghost = { clusterName, brokerName, brokerControllerIdsToClean: `${ghostBrokerId}` };
+    const ghost = { clusterName: simulatedClusterName, brokerName, brokerControllerIdsToClean: `${ghostBrokerId}` };
     await this.#calls.call(cleanBrokerData, { ...ghost, isCleanLivingBroker: false });
   }
 }

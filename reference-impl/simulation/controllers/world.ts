@@ -1,12 +1,12 @@
 import type { Random } from '../../base/random.ts';
 import type { RaftTimings } from '../../raft/options.ts';
-import type { CountName } from './counts.ts';
+import type { CoverageCounterName } from './counts.ts';
 import type { ControllerDefect } from './defects.ts';
 import type { SimulatedNetwork } from '../network.ts';
 import type { ControllerInvariantChecker } from './safety.ts';
 import type { VirtualTime } from '../virtual-time.ts';
 
-export interface ControllerWorld {
+export interface ControllerSimulationContext {
   readonly time: VirtualTime;
   readonly network: SimulatedNetwork;
   readonly random: Random;
@@ -19,5 +19,5 @@ export interface ControllerWorld {
   readonly readsThroughLog: boolean;
   /** Adds a line to the event log that is printed when a schedule fails. */
   readonly note: (text: string) => void;
-  readonly count: (name: CountName) => void;
+  readonly count: (name: CoverageCounterName) => void;
 }

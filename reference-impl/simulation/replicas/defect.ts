@@ -11,13 +11,13 @@ export type InvokingClient = Pick<RemotingClient, 'invoke' | 'invokeOneway'>;
 /** The hooks through which a defect is injected. An absent hook changes nothing. */
 export interface ReplicaDefect {
   readonly disk?: DiskDefect;
-  /** Replaces drawn settings in every schedule. */
+  /** Settings that override the randomly chosen ones in every schedule. */
   readonly settings?: Partial<ScheduleSettings>;
   readonly config?: Partial<BrokerConfig>;
   /** Wraps the store as seen by replication. */
   readonly store?: (store: MessageStore) => MessageStore;
   readonly client?: (client: InvokingClient, fullBrokerIds: () => readonly number[]) => InvokingClient;
-  /** Wraps the role as seen by send acknowledgements. */
+  /** Wraps the broker role that the code for acknowledging sends uses. */
   readonly acknowledgedBy?: (role: ControlledBrokerRole) => ControlledBrokerRole;
   /** Wraps the store as seen by the broker's request handlers and services. */
   readonly served?: (store: MessageStore) => MessageStore;

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { type ReplicaDefectName, defects } from './defects.ts';
+import { type ReplicaDefectName, replicaDefects } from './defects.ts';
 import { runSchedule } from './simulation.ts';
 
 const defectSchedulesMax = 1000;
@@ -46,7 +46,7 @@ const found: Record<ReplicaDefectName, RegExp> = {
   FORGETS_ACKNOWLEDGEMENTS: /applications: pop-\d+ came at \d+, and was acknowledged/,
 };
 
-for (const defect of Object.keys(defects) as ReplicaDefectName[]) {
+for (const defect of Object.keys(replicaDefects) as ReplicaDefectName[]) {
   test(`the simulation detects ${defect}, and the same seed reproduces it`, async (t) => {
     for (let seed = firstSeeds[defect] ?? 1; seed <= defectSchedulesMax; seed++) {
       const outcome = await runSchedule(seed, defect);

@@ -6,7 +6,7 @@ import type { RemotingCommand, RequestInit } from '../../remoting/types.ts';
 import { applicationDefects } from './applications/defects.ts';
 import { type InvokingClient, type ReplicaDefect, withOverrides } from './defect.ts';
 
-export const defects = {
+export const replicaDefects = {
   ...applicationDefects,
   /** A send is acknowledged before every in-sync replica has the message. */
   ACKNOWLEDGES_EARLY: { acknowledgedBy: (role) => withOverrides(role, { replicatedOffset: () => Infinity }) },
@@ -54,7 +54,7 @@ export const defects = {
   /** Every replica is proposed for the SyncStateSet, even if it has not caught up. */
   JOINS_BEFORE_CAUGHT_UP: {
     client: (client, fullBrokerIds) =>
-      altering(client, (request, send) => {
+      withAlteredProposals(client, (request, send) => {
         const { syncStateSet, syncStateSetEpoch } = decodeSyncStateSet(Buffer.from(request.body!));
         const all = [...new Set([...syncStateSet, ...fullBrokerIds()])];
         return send({ ...request, body: encodeSyncStateSet({ syncStateSet: all, syncStateSetEpoch }) });
@@ -63,7 +63,7 @@ export const defects = {
   /** A master shrinks the SyncStateSet to itself before the controller has agreed. */
   SHRINKS_ALONE: {
     client: (client) =>
-      altering(client, (request, send) => {
+      withAlteredProposals(client, (request, send) => {
         const { syncStateSet, syncStateSetEpoch } = decodeSyncStateSet(Buffer.from(request.body!));
         const answer = send(request);
         if (syncStateSet.length > 1) return answer;
@@ -78,10 +78,10 @@ export const defects = {
   FLUSHES_LATER: { settings: { losesPower: true, flushDiskType: 'SYNC_FLUSH' }, disk: { liesAboutFlush: true } },
 } as const satisfies Record<string, ReplicaDefect>;
 
-export type ReplicaDefectName = keyof typeof defects;
+export type ReplicaDefectName = keyof typeof replicaDefects;
 
 /** Wraps a client so that its CONTROLLER_ALTER_SYNC_STATE_SET requests go through `alter`. */
-function altering(
+function withAlteredProposals(
   client: InvokingClient,
   alter: (request: RequestInit, send: (request: RequestInit) => Promise<RemotingCommand>) => Promise<RemotingCommand>,
 ): InvokingClient {

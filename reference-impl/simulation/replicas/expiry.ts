@@ -1,11 +1,17 @@
 import { segmentBytes } from './names.ts';
 import type { WatchedReplica } from './safety.ts';
 
-/** How much of the next segment must be as old as an expired one. */
+/**
+ * A segment expires only if this many bytes at the start of the next segment are also confirmed and flushed on all
+ * replicas.
+ */
 const marginBytes = 100;
 
-/** Deletes old segments, and keeps their bytes for the checks. */
-export class SimulatedExpiry {
+/**
+ * Simulates the expiry of old commit log segments. It keeps the bytes of deleted segments, so that the invariant checks
+ * can still read them.
+ */
+export class SimulatedSegmentExpiry {
   readonly #segments: Buffer[] = [];
 
   /** The offset up to which some replica has deleted the log. */

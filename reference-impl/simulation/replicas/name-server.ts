@@ -3,10 +3,10 @@ import { ResponseCode } from '../../remoting/codes.ts';
 import { registerBroker } from '../../remoting/commands/namesrv/register-broker.ts';
 import { decodeHeader, encodeHeader } from '../../remoting/header.ts';
 import { namesrvAddress } from './names.ts';
-import type { ReplicaWorld } from './world.ts';
+import type { ReplicaSimulationContext } from './world.ts';
 
 /** Starts a minimal NameServer, which only gives slaves the addresses of the most recently registered master. */
-export function startNameServer({ network }: ReplicaWorld): void {
+export function startNameServer({ network }: ReplicaSimulationContext): void {
   const process: SimulatedProcess = { alive: true, frozenUntilMs: 0 };
   let master = { masterAddr: '', haServerAddr: '' };
   network.listen(namesrvAddress, process).handle(registerBroker.code, ({ extFields }) => {

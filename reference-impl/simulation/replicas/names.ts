@@ -3,5 +3,5 @@ export const brokerName = 'broker';
 export const namesrvAddress = 'namesrv:9876';
 export const topic = 'TopicA';
 export const queueCount = 3;
-/** Segments are small so that one schedule fills many of them. */
+/** The size of a commit log segment. It is small, so that one simulated run fills many segments. */
 export const segmentBytes = 8192;

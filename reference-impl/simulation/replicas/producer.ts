@@ -1,7 +1,7 @@
 import type { MessageToStore } from '../../message/types.ts';
 import type { SimulatedReplica } from './replica.ts';
 import { queueCount, topic } from './names.ts';
-import type { ReplicaWorld } from './world.ts';
+import type { ReplicaSimulationContext } from './world.ts';
 
 const sendMaxMs = 120;
 const delayMaxMs = 20;
@@ -12,13 +12,13 @@ const host = { ip: Uint8Array.of(127, 0, 0, 1), port: 10911 };
 
 /** Sends messages to a replica that believes it is master, or occasionally to any replica, and counts the outcomes. */
 export class SimulatedProducer {
-  readonly #world: ReplicaWorld;
+  readonly #world: ReplicaSimulationContext;
   readonly #number: number;
   readonly #replicas: readonly SimulatedReplica[];
   #count = 0;
   #ended = false;
 
-  constructor(world: ReplicaWorld, number: number, replicas: readonly SimulatedReplica[]) {
+  constructor(world: ReplicaSimulationContext, number: number, replicas: readonly SimulatedReplica[]) {
     this.#world = world;
     this.#number = number;
     this.#replicas = replicas;
@@ -45,7 +45,7 @@ export class SimulatedProducer {
     const to = some[random.int(some.length)]!;
     const key = `p${this.#number}-${this.#count++}`;
     const count = random.int(4) === 0 ? 1 + random.int(batchMax) : 1;
-    // The last queue falls quiet, so that all its messages can expire.
+    // After the first few acknowledged sends, stop using the last queue, so that all of its messages can expire.
     const queueId = random.int(coverage.acknowledged < quietAfter ? queueCount : queueCount - 1);
     const messages = Array.from({ length: count }, (_, i) => this.#message(`${key}.${i}`, queueId));
     time.after(

@@ -1,8 +1,11 @@
 import { type BrokerConfig, brokerConfig } from '../../config/broker.ts';
 import { brokerName, clusterName, namesrvAddress, segmentBytes } from './names.ts';
-import type { ReplicaWorld } from './world.ts';
+import type { ReplicaSimulationContext } from './world.ts';
 
-/** Intervals that are much shorter than the defaults but have similar proportions. */
+/**
+ * The broker's timeouts and intervals in the simulation. They are much shorter than the defaults, but have similar
+ * proportions.
+ */
 const timings: Partial<BrokerConfig> = {
   haSendHeartbeatInterval: 300,
   haHousekeepingInterval: 900,
@@ -31,10 +34,14 @@ const timings: Partial<BrokerConfig> = {
   reviveQueueNum: 2,
 };
 
-export function replicaConfig(world: ReplicaWorld, number: number, learner: boolean): Readonly<BrokerConfig> {
+export function replicaConfig(
+  world: ReplicaSimulationContext,
+  number: number,
+  learner: boolean,
+): Readonly<BrokerConfig> {
   return brokerConfig('new', {
     ...timings,
-    // Far below the default of 10 s, at which little would ever be flushed.
+    // With the default interval of 10 s, little would ever be flushed during a simulated run.
     flushCommitLogThoroughInterval: 1500,
     brokerClusterName: clusterName,
     brokerName,

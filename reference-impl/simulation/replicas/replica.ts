@@ -1,16 +1,16 @@
-import { directDial } from '../../base/address.ts';
+import { directAddressBook } from '../../base/address.ts';
 import { AssertionFailure } from '../../base/assert.ts';
 import type { Clock } from '../../base/clock.ts';
 import type { Disk } from '../../base/disk.ts';
 import { errorText } from '../../base/errors.ts';
 import { type Log, silentLog } from '../../base/log.ts';
-import { type Power, SimulatedDisk } from '../disk.ts';
+import { type PowerAtCrash, SimulatedDisk } from '../disk.ts';
 import type { SimulatedProcess } from '../virtual-time.ts';
 import type { Broker } from '../../broker/broker.ts';
 import { ConfigFolder } from '../../broker/config-files/config-folder.ts';
 import { assembleBroker } from '../../broker/create.ts';
 import { ControlledRole } from '../../broker/role/controlled.ts';
-import { Acknowledgements } from '../../broker/send/acknowledgements.ts';
+import { SendAcknowledger } from '../../broker/send/acknowledgements.ts';
 import type { PendingSend } from '../../broker/send/pending-sends.ts';
 import { LiveBrokerSettings } from '../../broker/settings.ts';
 import { storeOptions } from '../../broker/store-options.ts';
@@ -26,21 +26,21 @@ import type { AppendResult, MessageStore } from '../../store/types.ts';
 import { segmentBytes } from './names.ts';
 import { replicaConfig } from './replica-config.ts';
 import type { SimulatedSend } from './safety.ts';
-import type { ReplicaWorld } from './world.ts';
+import type { ReplicaSimulationContext } from './world.ts';
 
 const sweepMs = 100;
 const registerMs = 1000;
 const fatal = /behind the end of its queue|no record where one should start|the disk failed|dispatching failed/;
 
-export type SendAnswer = 'ACKNOWLEDGED' | 'REFUSED' | 'UNKNOWN';
+export type SendOutcome = 'ACKNOWLEDGED' | 'REFUSED' | 'UNKNOWN';
 
-interface Life {
+interface BrokerIncarnation {
   readonly process: SimulatedProcess;
   readonly endpoint: SimulatedEndpoint;
-  readonly waiting: Map<string, { readonly sent: SimulatedSend; readonly answer: (answer: SendAnswer) => void }>;
+  readonly waiting: Map<string, { readonly sent: SimulatedSend; readonly answer: (answer: SendOutcome) => void }>;
   store: MessageStore | null;
   role: ControlledRole | null;
-  acknowledgements: Acknowledgements | null;
+  acknowledgements: SendAcknowledger | null;
   work: RunningBroker | null;
   stopping: boolean;
 }
@@ -50,13 +50,13 @@ export class SimulatedReplica {
   readonly number: number;
   readonly learner: boolean;
   readonly address: string;
-  readonly #world: ReplicaWorld;
+  readonly #world: ReplicaSimulationContext;
   readonly #disk: SimulatedDisk;
   readonly #config: Readonly<BrokerConfig>;
   readonly #segmentPaths: string[] = [];
-  #life: Life | null = null;
+  #incarnation: BrokerIncarnation | null = null;
 
-  constructor(world: ReplicaWorld, number: number, learner: boolean) {
+  constructor(world: ReplicaSimulationContext, number: number, learner: boolean) {
     this.#world = world;
     this.number = number;
     this.learner = learner;
@@ -65,17 +65,17 @@ export class SimulatedReplica {
     this.#config = replicaConfig(world, number, learner);
   }
 
-  /** Null while the broker is down. */
+  /** The broker's current process, or null while the broker is down. */
   get process(): SimulatedProcess | null {
-    return this.#life?.process ?? null;
+    return this.#incarnation?.process ?? null;
   }
 
   get store(): MessageStore | null {
-    return this.#life?.store ?? null;
+    return this.#incarnation?.store ?? null;
   }
 
   get role(): ControlledRole | null {
-    return this.#life?.role ?? null;
+    return this.#incarnation?.role ?? null;
   }
 
   /** Whether the broker believes that it is master. It may have been deposed. */
@@ -104,7 +104,7 @@ export class SimulatedReplica {
     const { time, network, streams, random } = this.#world;
     const process: SimulatedProcess = { alive: true, frozenUntilMs: 0 };
     const endpoint = network.listen(this.address, process);
-    const life: Life = {
+    const life: BrokerIncarnation = {
       process,
       endpoint,
       waiting: new Map(),
@@ -114,7 +114,7 @@ export class SimulatedReplica {
       work: null,
       stopping: false,
     };
-    this.#life = life;
+    this.#incarnation = life;
     const clock = time.clockOf(process);
     const disk = this.#disk.openedBy(process);
     const config = this.#config;
@@ -137,7 +137,7 @@ export class SimulatedReplica {
       config: () => config,
       store: defect.store?.(store) ?? store,
       client: defect.client?.(client, () => this.#world.safety.fullBrokerIds) ?? client,
-      addressBook: directDial,
+      addressBook: directAddressBook,
       log: this.#log(process),
       defect: null,
       clock,
@@ -160,7 +160,7 @@ export class SimulatedReplica {
   }
 
   #assemble(
-    { process }: Life,
+    { process }: BrokerIncarnation,
     clock: Clock,
     disk: Disk,
     store: MessageStore,
@@ -172,7 +172,8 @@ export class SimulatedReplica {
     const config = this.#config;
     const folder = new ConfigFolder(config.storePathRootDir, log, disk, clock);
     const replicaClock = defect.clock?.(clock) ?? clock;
-    // The simulated network has no connections, and no server changes its address there.
+    // A stub connection that never closes. The simulated network has no real connections, and no server on it changes
+    // its address.
     const connection = { closed: false };
     return assembleBroker({
       release: 'new',
@@ -198,9 +199,9 @@ export class SimulatedReplica {
   }
 
   /** Wires up send acknowledgements as the broker does, plus any injected defect. */
-  #acknowledge(life: Life, store: MessageStore, role: ControlledRole): Acknowledgements {
+  #acknowledge(life: BrokerIncarnation, store: MessageStore, role: ControlledRole): SendAcknowledger {
     const { time, safety, defect, coverage } = this.#world;
-    const acknowledgements = new Acknowledgements({
+    const acknowledgements = new SendAcknowledger({
       config: () => this.#config,
       store,
       role: defect.acknowledgedBy?.(role) ?? role,
@@ -224,8 +225,8 @@ export class SimulatedReplica {
   }
 
   /** Models the broker's send path: admission checks, append, and an acknowledgement once the message is replicated. */
-  send(key: string, messages: readonly MessageToStore[], answer: (answer: SendAnswer) => void): void {
-    const life = this.#life;
+  send(key: string, messages: readonly MessageToStore[], answer: (answer: SendOutcome) => void): void {
+    const life = this.#incarnation;
     const { store = null, role = null, acknowledgements = null } = life ?? {};
     if (life === null || store === null || role === null || acknowledgements === null) return answer('UNKNOWN');
     if (life.stopping || !this.isMaster || acknowledgements.full || role.refusal() !== null) return answer('REFUSED');
@@ -238,7 +239,7 @@ export class SimulatedReplica {
     acknowledgements.wait(waitingAnswer(key, results[0]!, endOffset, queueId, this.#world.time.nowMs), 'replicated');
   }
 
-  #answer(life: Life, { transactionId }: PendingSend, code: number): void {
+  #answer(life: BrokerIncarnation, { transactionId }: PendingSend, code: number): void {
     const waiting = life.waiting.get(transactionId!);
     life.waiting.delete(transactionId!);
     if (waiting === undefined || !life.process.alive) return;
@@ -246,11 +247,14 @@ export class SimulatedReplica {
     waiting.answer(code === ResponseCode.SUCCESS ? 'ACKNOWLEDGED' : 'UNKNOWN');
   }
 
-  /** @param power with LOST, unflushed data may be lost and peers are not told that the connections closed */
-  crash(power: Power, how = ''): void {
-    if (this.#life === null) return;
+  /**
+   * Crashes the broker.
+   * @param power if LOST, unflushed data may be lost, and peers are not notified that the connections have closed
+   */
+  crash(power: PowerAtCrash, how = ''): void {
+    if (this.#incarnation === null) return;
     const { network, streams, coverage } = this.#world;
-    const { process, endpoint } = this.#life;
+    const { process, endpoint } = this.#incarnation;
     this.#world.note(`${this.address} crashes${how}, power ${power}`);
     coverage.crashes++;
     if (power === 'LOST') coverage.powerLosses++;
@@ -270,7 +274,7 @@ export class SimulatedReplica {
 
   /** Shuts down cleanly, which writes a checkpoint. */
   async stop(): Promise<void> {
-    const life = this.#life;
+    const life = this.#incarnation;
     if (life === null || life.work === null || life.stopping) return;
     life.stopping = true;
     const { network, streams } = this.#world;
@@ -287,14 +291,17 @@ export class SimulatedReplica {
   }
 
   #end(): void {
-    const life = this.#life!;
+    const life = this.#incarnation!;
     life.process.alive = false;
     for (const { answer } of life.waiting.values()) answer('UNKNOWN');
     life.waiting.clear();
-    this.#life = null;
+    this.#incarnation = null;
   }
 
-  /** Reads commit log bytes directly from the disk, valid until its next write. Returns null if any are missing. */
+  /**
+   * Reads a range of the commit log directly from the simulated disk. The result is valid until the next write to that
+   * disk. Returns null if any of the bytes are missing.
+   */
   logBytes(from: number, to: number, durable: boolean): Buffer | null {
     const pieces: Buffer[] = [];
     for (let at = from; at < to; ) {

@@ -6,8 +6,9 @@
 //   epochs     every epoch list ascends and lies within its log; no frame spans two epochs
 //   learners   a learner is never in the SyncStateSet and never master
 //
-// The first two need allAckInSyncStateSet, and end once two replicas are recovering at the same time.
-import type { BrokerSet } from '../../controller/state/replicas.ts';
+// The first two invariants are checked only with allAckInSyncStateSet, and only until two replicas are recovering from
+// power losses at the same time.
+import type { BrokerGroupState } from '../../controller/state/replicas.ts';
 import type { ControlledRole } from '../../broker/role/controlled.ts';
 import type { AppendResult, MessageStore } from '../../store/types.ts';
 import { type MasterFrame, masterFrameFormat } from '../../ha/auto-switch-frames.ts';
@@ -36,7 +37,7 @@ export interface WatchedReplica {
 }
 
 /** The last observed state of a replica's store since its start. */
-interface Seen {
+interface ObservedStoreState {
   maxPhyOffset: number;
   confirmOffset: number;
   /** The end of the last complete record before `confirmOffset`, which is what consumers can see. */
@@ -49,10 +50,10 @@ interface Master {
   readonly startOffset: number;
 }
 
-export interface SafetyOptions {
+export interface InvariantCheckerOptions {
   readonly replicas: readonly WatchedReplica[];
-  readonly set: () => BrokerSet | undefined;
-  /** If true, only durable bytes count as present on a member. */
+  readonly set: () => BrokerGroupState | undefined;
+  /** If true, a member of the SyncStateSet counts as having data only once that data is flushed to its disk. */
   readonly needsFlush: boolean;
   readonly allAckInSyncStateSet: boolean;
   /** The offset up to which some replica has deleted the log. */
@@ -61,10 +62,13 @@ export interface SafetyOptions {
 
 export class ReplicaInvariantChecker {
   violation: string | null = null;
-  /** Whether the settings or faults allow a loss. The replicas must still converge. */
+  /**
+   * True if the settings or the faults so far permit the loss of acknowledged messages. The replicas must still
+   * converge.
+   */
   mayLose = false;
   readonly acknowledgedSends: SimulatedSend[] = [];
-  #options: SafetyOptions = {
+  #options: InvariantCheckerOptions = {
     replicas: [],
     set: () => undefined,
     needsFlush: false,
@@ -75,9 +79,9 @@ export class ReplicaInvariantChecker {
   #history = Buffer.alloc(0);
   #historySpace = Buffer.alloc(0);
   readonly #masters = new Map<number, Master>();
-  readonly #seen = new WeakMap<object, Seen>();
+  readonly #seen = new WeakMap<object, ObservedStoreState>();
 
-  watch(options: SafetyOptions): void {
+  watch(options: InvariantCheckerOptions): void {
     this.#options = options;
     this.mayLose = !options.allAckInSyncStateSet;
   }
@@ -94,7 +98,10 @@ export class ReplicaInvariantChecker {
     this.mayLose ||= this.#options.replicas.filter(({ isRecovering }) => isRecovering).length > 1;
   }
 
-  /** Whether the group cannot have a master without `absent`, because it may have the only copy of a message. */
+  /**
+   * Returns true if the group cannot elect a master until the replica `absent` returns, because that replica may have
+   * the only copy of a message.
+   */
   dependsOn(absent: WatchedReplica): boolean {
     const members = this.#members();
     const hasCandidate = members.some((member) => member !== absent && !member.isRecovering);
@@ -115,7 +122,7 @@ export class ReplicaInvariantChecker {
 
   /** Called when a replica has recovered its store. */
   booted(replica: WatchedReplica): void {
-    this.#look(replica);
+    this.#observe(replica);
     if (this.#intactMembers().includes(replica)) this.#hasAll(replica, 'after its start');
   }
 
@@ -137,13 +144,13 @@ export class ReplicaInvariantChecker {
       `masters: epoch ${masterEpoch} of ${replica.address} starts at ${startOffset}, not ${known?.startOffset}`,
     );
     this.#masters.set(masterEpoch, { number: replica.number, startOffset });
-    this.#look(replica);
+    this.#observe(replica);
     // A stale response can make a broker master of an old epoch. That is harmless, because none of its writes get
     // acknowledged.
     if (this.mayLose || masterEpoch !== this.#options.set()?.masterEpoch) return;
     this.#hasAll(replica, `as master of epoch ${masterEpoch}`);
-    // As in Apache RocketMQ, a master that restarts in its own epoch uses the checkpointed confirm offset until
-    // replicas connect.
+    // A new master must expose the whole history to consumers, unless it has restarted in its own epoch. As in Apache
+    // RocketMQ, such a master uses the checkpointed confirm offset until replicas connect.
     const shown = known !== undefined || store.confirmOffset >= this.#history.length;
     this.require(shown, `history: ${replica.address} shows ${store.confirmOffset} of ${this.#history.length}`);
   }
@@ -153,23 +160,24 @@ export class ReplicaInvariantChecker {
     const { store } = replica;
     if (store === null) return;
     const before = this.#seen.get(store);
-    const seen = this.#look(replica);
+    const seen = this.#observe(replica);
     if (before === undefined || seen === null) return;
     if (seen.maxPhyOffset < before.maxPhyOffset && this.#intactMembers().includes(replica)) {
       this.#hasAll(replica, 'after its log was cut');
     }
     const shownBefore = Math.min(before.shownOffset, seen.shownOffset);
-    if (!this.mayLose && seen.shownOffset > shownBefore) this.#shows(replica, shownBefore, seen.shownOffset);
+    if (!this.mayLose && seen.shownOffset > shownBefore)
+      this.#checkExposedBytes(replica, shownBefore, seen.shownOffset);
     const grows = !before.wasMaster || !seen.wasMaster || seen.confirmOffset >= before.confirmOffset;
     this.require(grows, `masters: confirm offset of ${replica.address} fell to ${seen.confirmOffset}`);
   }
 
-  #look(replica: WatchedReplica): Seen | null {
+  #observe(replica: WatchedReplica): ObservedStoreState | null {
     const { store, role } = replica;
     if (store === null || role === null) return null;
     const { maxPhyOffset, confirmOffset } = store;
     const before = this.#seen.get(store)?.shownOffset ?? 0;
-    const shownOffset = wholeRecords(replica, before > confirmOffset ? 0 : before, confirmOffset);
+    const shownOffset = endOfCompleteRecords(replica, before > confirmOffset ? 0 : before, confirmOffset);
     const seen = { maxPhyOffset, confirmOffset, shownOffset, wasMaster: replica.leads };
     this.#seen.set(store, seen);
     let last = { epoch: -1, startOffset: -1 };
@@ -186,11 +194,11 @@ export class ReplicaInvariantChecker {
   }
 
   /**
-   * Checks the bytes that a replica newly exposes to consumers. A master extends the history; a slave must stay within
-   * it.
+   * Checks the bytes that a replica newly exposes to consumers against `#history`, the log that has been acknowledged
+   * or exposed so far. A master may extend the history, but a slave must stay within it.
    */
-  #shows(replica: WatchedReplica, from: number, to: number): void {
-    if (replica.leads && to > this.#history.length) this.#settle(replica, to, `shown by ${replica.address}`);
+  #checkExposedBytes(replica: WatchedReplica, from: number, to: number): void {
+    if (replica.leads && to > this.#history.length) this.#extendHistory(replica, to, `shown by ${replica.address}`);
     const known = Math.min(to, this.#history.length);
     const bytes = replica.logBytes(from, known, false);
     const same = from >= known || (bytes !== null && bytes.equals(this.#history.subarray(from, known)));
@@ -210,11 +218,11 @@ export class ReplicaInvariantChecker {
     const common = this.#history.subarray(from, endOffset);
     const same = replica.logBytes(from, from + common.length, false)?.equals(common) === true;
     this.require(same, `history: ${replica.address} acknowledges ${sent.key} in another log`);
-    if (endOffset > this.#history.length) this.#settle(replica, endOffset, `acknowledged by ${replica.address}`);
+    if (endOffset > this.#history.length) this.#extendHistory(replica, endOffset, `acknowledged by ${replica.address}`);
   }
 
   /** Extends the history with the log of `replica` up to `end`, and checks that all members have those bytes. */
-  #settle(replica: WatchedReplica, end: number, how: string): void {
+  #extendHistory(replica: WatchedReplica, end: number, how: string): void {
     const from = this.#history.length;
     const bytes = replica.logBytes(from, end, false);
     this.require(bytes !== null, `history: ${replica.address} has no bytes up to ${end}, ${how}`);
@@ -355,7 +363,7 @@ export class ReplicaInvariantChecker {
  * Returns the end of the last complete record between `from` (a record boundary) and `to`. Records and end-of-segment
  * markers both start with their size.
  */
-function wholeRecords(replica: WatchedReplica, from: number, to: number): number {
+function endOfCompleteRecords(replica: WatchedReplica, from: number, to: number): number {
   let end = from;
   for (;;) {
     const size = end + 4 > to ? 0 : (replica.logBytes(end, end + 4, false)?.readInt32BE(0) ?? 0);
@@ -364,7 +372,7 @@ function wholeRecords(replica: WatchedReplica, from: number, to: number): number
   }
 }
 
-function idOf(set: BrokerSet, replica: WatchedReplica): number | null {
+function idOf(set: BrokerGroupState, replica: WatchedReplica): number | null {
   for (const [id, { address }] of set.brokers) if (address === replica.address) return id;
   return null;
 }

@@ -4,21 +4,32 @@ import type { Random } from '../../base/random.ts';
 export interface ScheduleSettings {
   readonly flushDiskType: 'ASYNC_FLUSH' | 'SYNC_FLUSH';
   readonly allAckInSyncStateSet: boolean;
-  /** Mostly 1, which is cheaper. Raft has a simulation of its own. */
+  /**
+   * The number of controllers. Most schedules use 1, which is cheaper, because Raft is tested by a separate simulation.
+   */
   readonly controllerCount: 1 | 3;
   readonly losesPower: boolean;
   /** Whether a replica may lose power while another has not recovered from a power loss. */
   readonly overlapsPowerLosses: boolean;
-  /** Whether old segments are deleted. Such a schedule has no pending messages, which would expire too. */
+  /**
+   * Whether old segments are deleted. Such a schedule sends no timer, transactional or POP messages, because pending
+   * messages would expire too.
+   */
   readonly expires: boolean;
-  /** Whether the last replica starts only after the faults. */
+  /** Whether the group's last replica is started only after the fault injection has ended. */
   readonly addsReplica: boolean;
-  /** Whether the group must first acknowledge messages without one of its replicas, after the faults. */
+  /**
+   * Whether one replica is kept down for a while after the faults. The group must acknowledge messages without it
+   * before it is restarted.
+   */
   readonly keepsOneDown: boolean;
 }
 
-/** Each value is drawn independently, so that no combination is avoided. */
-export function drawSettings(random: Random): ScheduleSettings {
+/**
+ * Chooses the settings of a schedule at random. Each value is chosen independently, so that every combination can
+ * occur.
+ */
+export function randomScheduleSettings(random: Random): ScheduleSettings {
   const percent = (chance: number) => random.int(100) < chance;
   return {
     flushDiskType: percent(75) ? 'ASYNC_FLUSH' : 'SYNC_FLUSH',

@@ -7,25 +7,25 @@ import { VirtualTime } from '../virtual-time.ts';
 import { SimulatedNetwork } from '../network.ts';
 import { ScheduleLog } from '../schedule-log.ts';
 import type { ScheduleOutcome } from '../program.ts';
-import { controllerGroup, type SimulatedController } from '../controllers/controller.ts';
+import { createControllerGroup, type SimulatedController } from '../controllers/controller.ts';
 import { ControllerInvariantChecker as ControllerSafety } from '../controllers/safety.ts';
 import { SimulatedAdminTool } from '../controllers/tool.ts';
-import { ApplicationClient, type Application } from './applications/application.ts';
+import { ApplicationClient, type SimulatedApplication } from './applications/application.ts';
 import { PopApplication } from './applications/pop.ts';
 import { TimerApplication } from './applications/timers.ts';
 import { TransactionApplication } from './applications/transactions.ts';
 import type { ReplicaDefect } from './defect.ts';
-import { type ReplicaDefectName, defects } from './defects.ts';
-import { SimulatedExpiry } from './expiry.ts';
-import { drawSettings } from './settings.ts';
-import type { Power } from '../disk.ts';
+import { type ReplicaDefectName, replicaDefects } from './defects.ts';
+import { SimulatedSegmentExpiry } from './expiry.ts';
+import { randomScheduleSettings } from './settings.ts';
+import type { PowerAtCrash } from '../disk.ts';
 import { startNameServer } from './name-server.ts';
 import { SimulatedProducer } from './producer.ts';
 import { SimulatedReplica } from './replica.ts';
 import { ReplicaInvariantChecker } from './safety.ts';
 import { SimulatedStreams } from './streams.ts';
 import { brokerName, namesrvAddress, queueCount, topic } from './names.ts';
-import type { ScheduleCoverage, ReplicaWorld } from './world.ts';
+import type { ScheduleCoverage, ReplicaSimulationContext } from './world.ts';
 
 /** The clock starts above 0, because the store treats a timestamp of 0 as unset. */
 const startMs = 1_000_000;
@@ -35,13 +35,13 @@ const faultEveryMs = 75;
 const trafficForMs = 500;
 const healingMaxMs = 20_000;
 const callTimeoutMs = 400;
-/** The average number of fault turns for which a crashed controller stays down. */
+/** The average number of fault injection steps for which a crashed controller stays down. */
 const controllerDownTurns = 4;
 const frozenMaxMs = 1500;
 const changesMax = 12;
 
 export async function runSchedule(seed: number, defect: ReplicaDefectName | null = null): Promise<ScheduleOutcome> {
-  const schedule = new Schedule(seed, defect === null ? {} : defects[defect]);
+  const schedule = new Schedule(seed, defect === null ? {} : replicaDefects[defect]);
   await schedule.run();
   return schedule.outcome(seed);
 }
@@ -51,14 +51,14 @@ class Schedule {
   readonly #time: VirtualTime;
   readonly #network: SimulatedNetwork;
   readonly #safety = new ReplicaInvariantChecker();
-  readonly #world: ReplicaWorld;
-  readonly #promises = new ControllerSafety();
+  readonly #world: ReplicaSimulationContext;
+  readonly #controllerSafety = new ControllerSafety();
   readonly #controllers: readonly SimulatedController[];
   readonly #tool: SimulatedAdminTool;
   readonly #replicas: readonly SimulatedReplica[];
   readonly #producers: readonly SimulatedProducer[];
-  readonly #applications: readonly Application[];
-  /** The replica that is not started. */
+  readonly #applications: readonly SimulatedApplication[];
+  /** The replica that is deliberately kept down, or null if there is none. */
   #absent: SimulatedReplica | null;
   readonly #notes: ScheduleLog;
   readonly #coverage: ScheduleCoverage = {
@@ -85,12 +85,12 @@ class Schedule {
     this.#time = new VirtualTime(random, startMs);
     this.#notes = new ScheduleLog(this.#time);
     this.#network = new SimulatedNetwork(this.#time, random, { timeoutMaxMs: callTimeoutMs });
-    const settings = { ...drawSettings(random), ...defect.settings };
+    const settings = { ...randomScheduleSettings(random), ...defect.settings };
     this.#notes.add(JSON.stringify(settings));
     const common = { time: this.#time, network: this.#network, random, note: (text: string) => this.#notes.add(text) };
     const controllersWorld = {
       ...common,
-      safety: this.#promises,
+      safety: this.#controllerSafety,
       defect: {},
       timings: raftTimings(100),
       brokerNameAt: () => brokerName,
@@ -98,7 +98,7 @@ class Schedule {
       readsThroughLog: false,
       count() {},
     };
-    this.#controllers = controllerGroup(controllersWorld, settings.controllerCount);
+    this.#controllers = createControllerGroup(controllersWorld, settings.controllerCount);
     const addresses = this.#controllers.map(({ address }) => address);
     this.#tool = new SimulatedAdminTool(controllersWorld, addresses);
     this.#world = {
@@ -108,7 +108,7 @@ class Schedule {
       defect,
       controllers: addresses.join(';'),
       settings,
-      expiry: new SimulatedExpiry(),
+      expiry: new SimulatedSegmentExpiry(),
       coverage: this.#coverage,
     };
     const size = 2 + random.int(3);
@@ -120,12 +120,12 @@ class Schedule {
     this.#absent = settings.addsReplica ? this.#replicas.at(-1)! : null;
     this.#safety.watch({
       replicas: this.#replicas,
-      set: () => this.#promises.set(brokerName),
+      set: () => this.#controllerSafety.set(brokerName),
       needsFlush: settings.flushDiskType === 'SYNC_FLUSH',
       allAckInSyncStateSet: settings.allAckInSyncStateSet,
       expiredOffset: () => this.#world.expiry.endOffset,
     });
-    this.#promises.onAgreed = () => this.#safety.agreed();
+    this.#controllerSafety.onAgreed = () => this.#safety.agreed();
     this.#world.streams.onServed = (stream) => {
       const replica = this.#replicas.find(({ address }) => address === stream.address)!;
       return this.#safety.frames(replica);
@@ -182,19 +182,23 @@ class Schedule {
     if (process === null) return;
     const absent = this.#absent;
     this.#time.after(0, process, () => {
-      // A frozen process gets here after the faults, when the absent replica can be one that still needs the segment.
+      // Skip the deletion if the replica that is kept down has changed. In a frozen process this callback can run after
+      // the faults have ended, when a replica that still needs the segment may be down.
       if (this.#absent !== absent) return;
       if (replica.store?.writeable && this.#world.expiry.expire(replica, this.#present))
         this.#coverage.expiredSegments++;
     });
   }
 
-  /** Requires an acknowledgement while `absent` stays down, unless the protocol has to wait for it. */
+  /**
+   * Keeps the replica `absent` down, and checks that the group acknowledges a send without it. The check is waived if
+   * the protocol requires the group to wait for that replica.
+   */
   async #resumeWithout(absent: SimulatedReplica): Promise<void> {
     this.#absent = absent;
     this.#notes.add(`${absent.address} stays down`);
     absent.crash(this.#powerOf(absent));
-    // Reports that are still in flight can acknowledge a send.
+    // Let one step pass before counting, because offset reports that are still in flight can acknowledge a send.
     await this.#pass();
     const before = this.#coverage.acknowledged;
     for (let ms = 0; ms < healingMaxMs && !this.#failed; ms += faultEveryMs) {
@@ -211,7 +215,7 @@ class Schedule {
     let missing: string | null = null;
     for (let ms = 0; ms < healingMaxMs && !this.#failed; ms += faultEveryMs) {
       await this.#pass();
-      // A crash that was armed before healing may still have fired.
+      // Restart any server that is down, because a crash that was planned before healing may still have happened.
       this.#bootAll();
       if (ms < trafficForMs) continue;
       const serves = this.#coverage.acknowledged > before;
@@ -238,7 +242,7 @@ class Schedule {
   }
 
   get #violation(): string | null {
-    return this.#safety.violation ?? this.#promises.violation;
+    return this.#safety.violation ?? this.#controllerSafety.violation;
   }
 
   async #pass(): Promise<void> {
@@ -294,8 +298,11 @@ class Schedule {
     else if (dice < 66) this.#designate(this.#pick(this.#replicas.filter(({ learner }) => !learner)));
   }
 
-  /** Whether a crash of `replica` is a power loss. */
-  #powerOf(replica: SimulatedReplica, wanted: Power = this.#random.int(4) === 0 ? 'KEPT' : 'LOST'): Power {
+  /** Decides whether a crash of `replica` is a power loss (LOST) or only a process crash (KEPT). */
+  #powerOf(
+    replica: SimulatedReplica,
+    wanted: PowerAtCrash = this.#random.int(4) === 0 ? 'KEPT' : 'LOST',
+  ): PowerAtCrash {
     const { losesPower, overlapsPowerLosses } = this.#world.settings;
     const overlaps = this.#replicas.some((other) => other !== replica && other.isRecovering);
     return losesPower && (overlapsPowerLosses || !overlaps) ? wanted : 'KEPT';
@@ -324,7 +331,7 @@ class Schedule {
 
   /** Simulates an operator who elects `replica` as master. */
   #designate(replica: SimulatedReplica): void {
-    const brokers = this.#promises.set(brokerName)?.brokers ?? [];
+    const brokers = this.#controllerSafety.set(brokerName)?.brokers ?? [];
     const brokerId = [...brokers].find(([, { address }]) => address === replica.address)?.[0] ?? null;
     void this.#tool.designate({ name: brokerName, brokerId });
   }

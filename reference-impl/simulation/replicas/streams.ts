@@ -8,8 +8,8 @@ const delayMaxMs = 15;
 /** Retransmission interval while the connection is partitioned. */
 const retransmitMs = 40;
 /**
- * With `fullBytes` pending, a socket reports a `writableLength` of `fullLength`, above the 1 MiB at which senders
- * pause.
+ * When `fullBytes` bytes are pending, a simulated socket reports `fullLength` as its `writableLength`. That is above
+ * the 1 MiB at which senders pause, so backpressure occurs with little data.
  */
 const fullBytes = 600;
 const fullLength = 2 * 1024 * 1024;
@@ -254,7 +254,7 @@ class SimulatedSocket extends EventEmitter {
     }
   }
 
-  /** The peer is gone: reset this socket, unless a partition blocks the reset. */
+  /** Resets this socket because its peer is gone, unless a partition blocks the reset. */
   #refused(): void {
     this.#sent = [];
     this.#sentBytes = 0;

@@ -3,7 +3,7 @@ import type { VirtualTime } from '../virtual-time.ts';
 import type { SimulatedNetwork } from '../network.ts';
 import type { ReplicaDefect } from './defect.ts';
 import type { ReplicaInvariantChecker } from './safety.ts';
-import type { SimulatedExpiry } from './expiry.ts';
+import type { SimulatedSegmentExpiry } from './expiry.ts';
 import type { ScheduleSettings } from './settings.ts';
 import type { SimulatedStreams } from './streams.ts';
 
@@ -19,8 +19,8 @@ export interface ScheduleCoverage {
   cuts: number;
   expiredSegments: number;
   /**
-   * How often the group acknowledged a message while one replica stayed down, and how often it had to wait for that
-   * one.
+   * `resumedWithOneDown` counts how often the group acknowledged a message while one replica stayed down.
+   * `waitedForOneDown` counts how often the group had to wait for that replica instead.
    */
   resumedWithOneDown: number;
   waitedForOneDown: number;
@@ -35,7 +35,7 @@ export interface ScheduleCoverage {
   popped: number;
 }
 
-export interface ReplicaWorld {
+export interface ReplicaSimulationContext {
   readonly time: VirtualTime;
   readonly network: SimulatedNetwork;
   readonly streams: SimulatedStreams;
@@ -45,7 +45,7 @@ export interface ReplicaWorld {
   /** The value of the brokers' `controllerAddr`. */
   readonly controllers: string;
   readonly settings: ScheduleSettings;
-  readonly expiry: SimulatedExpiry;
+  readonly expiry: SimulatedSegmentExpiry;
   readonly coverage: ScheduleCoverage;
   /** Adds a line to the event log that is printed when a schedule fails. */
   readonly note: (text: string) => void;

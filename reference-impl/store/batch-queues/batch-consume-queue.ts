@@ -1,16 +1,16 @@
 import { join } from 'node:path';
 import { readInt64, writeInt64 } from '../../base/bytes.ts';
-import type { OpenFiles } from '../../base/open-files.ts';
-import { Segments } from '../../base/segments.ts';
-import type { PutResult } from '../queues/consume-queue.ts';
-import { UnitLog, type Units } from '../queues/unit-log.ts';
+import type { OpenFileCache } from '../../base/open-files.ts';
+import { SegmentedLog } from '../../base/segments.ts';
+import type { QueuePutResult } from '../queues/consume-queue.ts';
+import { UnitLog, type UnitRange } from '../queues/unit-log.ts';
 
 // Batch consume queue unit, 46 bytes, big-endian:
 //    0 physicalOffset i64 | 8 size i32 | 12 tagsCode i64 | 20 storeTimestamp i64 | 28 msgBaseOffset i64 | 36 batchNum i16
 //   38 compactedOffset i32 = -1 | 42 reserved i32 = 0
 // There is one unit per record. The unit of an inner batch covers `batchNum` queue offsets from `msgBaseOffset` on.
 
-export const batchUnitSize = 46;
+export const batchUnitBytes = 46;
 const tailUnits = 400;
 const readUnitsMax = 64;
 
@@ -39,15 +39,15 @@ export class BatchConsumeQueue {
   nextOffset = 0;
 
   /** Loads the queue from its files, up to the last complete unit. */
-  constructor(rootDir: string, topic: string, queueId: number, fileSize: number, files: OpenFiles) {
+  constructor(rootDir: string, topic: string, queueId: number, fileSize: number, files: OpenFileCache) {
     this.topic = topic;
     this.queueId = queueId;
     const folders = [join(rootDir, 'batchconsumequeue', topic, String(queueId))];
-    const segmentSize = Math.ceil(fileSize / batchUnitSize) * batchUnitSize;
-    const segments = new Segments({ files, folders, segmentSize });
-    this.files = new UnitLog({ segments, unitBytes: batchUnitSize, tailUnits });
+    const segmentSize = Math.ceil(fileSize / batchUnitBytes) * batchUnitBytes;
+    const segments = new SegmentedLog({ files, folders, segmentSize });
+    this.files = new UnitLog({ segments, unitBytes: batchUnitBytes, tailUnits });
     this.files.recoverEnd(isUnit);
-    this.#learnEnds();
+    this.#readOffsetsFromFiles();
     this.nextOffset = this.maxOffset;
   }
 
@@ -55,7 +55,7 @@ export class BatchConsumeQueue {
    * Appends a record's unit, ignoring duplicates. A later record with queue offset 0 means that the topic was
    * recreated, and resets the queue.
    */
-  put(unit: BatchUnit): PutResult {
+  put(unit: BatchUnit): QueuePutResult {
     const { physicalOffset, size, msgBaseOffset, batchNum } = unit;
     if (physicalOffset + size <= this.maxPhysicOffset) return 'known';
     const again = msgBaseOffset < this.maxOffset;
@@ -79,8 +79,8 @@ export class BatchConsumeQueue {
   }
 
   /**
-   * Moves the end of a queue that has never had a record to `queueOffset`, with a unit that points into the deleted
-   * log.
+   * Advances a queue that has never had a record to `queueOffset`, by adding a placeholder unit that points into the
+   * deleted part of the commit log. Returns false, and does nothing, for any other queue.
    */
   skipTo(queueOffset: number): boolean {
     if (this.nextOffset > 0) return false;
@@ -97,7 +97,7 @@ export class BatchConsumeQueue {
   }
 
   /** Reads units starting at the one that contains or follows `queueOffset`. Returns null if there are none. */
-  units(queueOffset: number): Units | null {
+  units(queueOffset: number): UnitRange | null {
     return this.#from(this.files.search((view, at) => baseOf(view, at) + view.getInt16(at + 36) <= queueOffset));
   }
 
@@ -123,7 +123,7 @@ export class BatchConsumeQueue {
       const timestamp = readInt64(view, at + 20);
       return isUpper ? timestamp <= timestampMs : timestamp < timestampMs;
     });
-    const last = Math.min(isUpper ? found - batchUnitSize : found, end - batchUnitSize);
+    const last = Math.min(isUpper ? found - batchUnitBytes : found, end - batchUnitBytes);
     const { view, at } = this.files.units(Math.max(start, last), 1);
     return Math.max(baseOf(view, at), this.minOffset);
   }
@@ -145,11 +145,11 @@ export class BatchConsumeQueue {
 
   /** Removes the units of records that end after `physicalOffset`. */
   truncateTo(physicalOffset: number): void {
-    // A power failure can leave zeros in place of a unit.
+    // Also cut at the first invalid unit, because a power failure can leave zeros in place of a unit.
     const kept = this.files.search((view, at) => isUnit(view, at) && endOf(view, at) <= physicalOffset);
     if (kept < this.files.end) {
       this.files.cut(kept);
-      this.#learnEnds();
+      this.#readOffsetsFromFiles();
     }
     this.nextOffset = this.maxOffset;
   }
@@ -169,13 +169,13 @@ export class BatchConsumeQueue {
     else if (this.minOffset !== -1) this.minOffset = this.maxOffset;
   }
 
-  #from(position: number): Units | null {
+  #from(position: number): UnitRange | null {
     return position === this.files.end ? null : this.files.units(position, readUnitsMax);
   }
 
-  #learnEnds(): void {
+  #readOffsetsFromFiles(): void {
     const { start, end } = this.files;
-    const last = this.#from(Math.max(start, end - batchUnitSize));
+    const last = this.#from(Math.max(start, end - batchUnitBytes));
     const first = this.#from(start);
     this.maxPhysicOffset = last === null ? 0 : endOf(last.view, last.at);
     this.maxOffset = last === null ? 0 : baseOf(last.view, last.at) + last.view.getInt16(last.at + 36);

@@ -14,7 +14,7 @@ import {
   temporaryFolder,
 } from '../store.fixture.ts';
 import type { MessageStore, QueueType, StoreOptions } from '../types.ts';
-import { innerBatch } from './inner-batch.ts';
+import { markAsInnerBatch } from './inner-batch.ts';
 
 const batchTopics = new Set(['BT']);
 const queueTypeOf = (topic: string): QueueType => (batchTopics.has(topic) ? 'BatchCQ' : 'SimpleCQ');
@@ -45,7 +45,7 @@ const mixed = [3, 0, 2, 1, 0, 4, 5, 1, 0, 0, 7, 2, 2, 1];
 function fill(store: MessageStore, counts: readonly number[], topic = 'BT'): void {
   for (const count of counts) {
     const single = testMessage({ topic, properties: 'UNIQ_KEY\u0001U\u0002' });
-    assertAppended(store.append(count === 0 ? single : innerBatch(single, count)));
+    assertAppended(store.append(count === 0 ? single : markAsInnerBatch(single, count)));
   }
   store.writeNow();
 }
@@ -142,6 +142,6 @@ test("a slave that learns a topic's queue type late ends up with the same queue 
 test('an inner batch is rejected for an ordinary topic or if it has more than 32767 messages', async (t) => {
   const store = await open(temporaryFolder(t));
   t.after(() => store.close());
-  assert.equal(store.append(innerBatch(testMessage(), 2)), 'MESSAGE_ILLEGAL');
-  assert.equal(store.append(innerBatch(testMessage({ topic: 'BT' }), 32768)), 'MESSAGE_ILLEGAL');
+  assert.equal(store.append(markAsInnerBatch(testMessage(), 2)), 'MESSAGE_ILLEGAL');
+  assert.equal(store.append(markAsInnerBatch(testMessage({ topic: 'BT' }), 32768)), 'MESSAGE_ILLEGAL');
 });

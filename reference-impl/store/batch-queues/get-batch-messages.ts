@@ -1,7 +1,7 @@
 import type { CommitLog } from '../commit-log/commit-log.ts';
 import { emptyGetMessageResult, totalMemoryBytes, matchesTagsCode, RecordReader } from '../reads/record-reader.ts';
 import type { GetMessageResult, GetMessageStatus, MessageFilter, TransferLimits } from '../types.ts';
-import { type BatchConsumeQueue, batchUnitSize, readBatchUnit } from './batch-consume-queue.ts';
+import { type BatchConsumeQueue, batchUnitBytes, readBatchUnit } from './batch-consume-queue.ts';
 
 /**
  * Reads records starting at the one that contains `offset`. Inner batches are never split, and the first is returned
@@ -26,14 +26,14 @@ export function getBatchMessages(
   let next = offset;
   let status: GetMessageStatus = 'NO_MATCHED_MESSAGE';
   let lastPhysicalOffset = log.maxOffset;
-  const examinedEnd = offset + Math.max(limits.maxFilterMessageSize, maxMsgNums * batchUnitSize) / batchUnitSize;
+  const examinedEnd = offset + Math.max(limits.maxFilterMessageSize, maxMsgNums * batchUnitBytes) / batchUnitBytes;
   scan: while (next < Math.min(examinedEnd, queue.maxOffset)) {
     const units = queue.units(next);
     if (units === null) break;
     for (let i = 0; i < units.count; i++) {
       const { physicalOffset, size, tagsCode, msgBaseOffset, batchNum } = readBatchUnit(
         units.view,
-        units.at + i * batchUnitSize,
+        units.at + i * batchUnitBytes,
       );
       const onDisk = log.maxOffset - physicalOffset > memoryBytes;
       const countMax = onDisk ? diskCount : memoryCount;

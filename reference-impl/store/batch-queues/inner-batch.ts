@@ -1,4 +1,4 @@
-import { PropertyName, propertyOf, propertyPattern } from '../../message/properties.ts';
+import { PropertyName, findProperty, propertyPattern } from '../../message/properties.ts';
 import { type MessageToStore, SysFlag } from '../../message/types.ts';
 
 // An inner batch is a single record whose body holds several messages as the producer packed them. Its properties give
@@ -6,22 +6,22 @@ import { type MessageToStore, SysFlag } from '../../message/types.ts';
 
 const innerNumProperty = propertyPattern(PropertyName.INNER_NUM);
 
-/** A batch queue unit stores the message count as an i16. */
-export const innerNumMax = 32767;
+/** The maximum number of messages in an inner batch. A batch queue unit stores the message count as an i16. */
+export const maxInnerBatchMessages = 32767;
 
 export function isInnerBatch(sysFlag: number): boolean {
   return (sysFlag & SysFlag.INNER_BATCH) !== 0;
 }
 
 /** Returns the number of queue offsets that a record occupies. */
-export function innerNumOf(sysFlag: number, properties: string): number {
+export function innerMessageCount(sysFlag: number, properties: string): number {
   if (!isInnerBatch(sysFlag)) return 1;
-  const count = Number(propertyOf(properties, innerNumProperty));
+  const count = Number(findProperty(properties, innerNumProperty));
   return Number.isInteger(count) && count > 0 ? count : 1;
 }
 
 /** Marks a message as an inner batch of `count` messages. The store adds INNER_BASE when it appends it. */
-export function innerBatch(message: MessageToStore, count: number): MessageToStore {
+export function markAsInnerBatch(message: MessageToStore, count: number): MessageToStore {
   const sysFlag = message.sysFlag | SysFlag.INNER_BATCH | SysFlag.NEED_UNWRAP;
   return { ...message, sysFlag, properties: withProperty(message.properties, PropertyName.INNER_NUM, count) };
 }

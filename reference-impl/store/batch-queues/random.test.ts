@@ -7,7 +7,7 @@ import { decodeRecord } from '../../message/record.ts';
 import { openStore } from '../open.ts';
 import { crashCopyOf, testMessage, assertAppended, storeOptions, temporaryFolder } from '../store.fixture.ts';
 import type { MessageStore } from '../types.ts';
-import { innerBatch } from './inner-batch.ts';
+import { markAsInnerBatch } from './inner-batch.ts';
 
 interface Expected {
   readonly physicalOffset: number;
@@ -50,7 +50,7 @@ for (const seed of testVariants([...Array.from({ length: 10 }).keys()])) {
           const count = random.int(6);
           const single = testMessage({ topic: 'BT', properties: 'UNIQ_KEY\u0001U\u0002' });
           const { physicalOffset, queueOffset } = assertAppended(
-            store.append(count === 0 ? single : innerBatch(single, count)),
+            store.append(count === 0 ? single : markAsInnerBatch(single, count)),
           );
           expected.push({ physicalOffset, base: queueOffset, count: count || 1 });
         }

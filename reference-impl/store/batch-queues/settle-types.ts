@@ -1,4 +1,4 @@
-import { viewOf } from '../../base/bytes.ts';
+import { dataViewOf } from '../../base/bytes.ts';
 import { lookMessage } from '../reads/queries.ts';
 import type { StoreParts } from '../recovery/recovery.ts';
 
@@ -10,7 +10,7 @@ export function convertMistypedQueues({ log, queues, dispatcher }: StoreParts): 
         for (let offset = queue.minOffset; offset < queue.maxOffset; offset++) {
           const physicalOffset = queue.physicalOffsetAt(offset);
           const record = lookMessage(log, physicalOffset);
-          if (record !== null) dispatcher.record(record, viewOf(record), 0, record.length, physicalOffset);
+          if (record !== null) dispatcher.record(record, dataViewOf(record), 0, record.length, physicalOffset);
         }
       }
     });

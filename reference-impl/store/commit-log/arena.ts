@@ -1,4 +1,4 @@
-import { viewOf } from '../../base/bytes.ts';
+import { dataViewOf } from '../../base/bytes.ts';
 import type { Segment } from '../../base/segments.ts';
 
 /** A range of the commit log in memory. `bytes[i]` is the byte at log offset `startOffset + i`, up to `endOffset`. */
@@ -20,12 +20,12 @@ export class ArenaChunk implements LogWindow {
   startOffset: number;
   used = 0;
   written = 0;
-  /** Whether a reader may hold views of this buffer. If so, it must never be overwritten. */
+  /** True if a reader may still hold views of this buffer, in which case the buffer must never be overwritten. */
   lent = false;
 
   constructor(bytes: Buffer, segment: Segment, startOffset: number) {
     this.bytes = bytes;
-    this.view = viewOf(bytes);
+    this.view = dataViewOf(bytes);
     this.segment = segment;
     this.startOffset = startOffset;
   }
@@ -37,11 +37,12 @@ export class ArenaChunk implements LogWindow {
 
 const chunkSize = 4 * 1048576;
 /** The number of 4 MiB chunks that a broker keeps for reading the tail of the log. */
-export const tailChunks = 8;
+export const defaultTailChunkCount = 8;
 
 /**
- * Holds the tail of the commit log in memory. Records are encoded directly into its chunks, and tail reads are served
- * from them. An evicted chunk is reused unless it was lent to a reader.
+ * Holds the tail of the commit log in memory, in a list of large buffers called chunks. Records are encoded directly
+ * into the chunks, and reads of recent records are served from them. An evicted chunk is reused unless a reader may
+ * still hold views of it.
  */
 export class Arena {
   /** The chunks in ascending order, without gaps within a segment. */

@@ -1,38 +1,43 @@
 import { assert } from '../../base/assert.ts';
 import type { Disk } from '../../base/disk.ts';
-import { OpenFiles } from '../../base/open-files.ts';
-import { type Segment, Segments } from '../../base/segments.ts';
-import { blankSize, encodeRecord, recordSizeBound } from '../../message/record.ts';
+import { OpenFileCache } from '../../base/open-files.ts';
+import { type Segment, SegmentedLog } from '../../base/segments.ts';
+import { blankMarkerBytes, encodeRecord, recordSizeBound } from '../../message/record.ts';
 import type { MessageToStore } from '../../message/types.ts';
-import { Arena, type ArenaChunk, tailChunks } from './arena.ts';
-import { type Framing, plainFraming } from './framing.ts';
+import { Arena, type ArenaChunk, defaultTailChunkCount } from './arena.ts';
+import { type RecordFraming, plainFraming } from './framing.ts';
 import type { LogFolders } from './log-folders.ts';
 import { WrittenLog } from './written-log.ts';
 
 /** Result of `append` and `appendAll`: the properties exceed 32767 bytes. */
-export const propertiesTooLong = -1;
+export const propertiesTooLongResult = -1;
 /** Result of `append` and `appendAll`: the data does not fit in one segment. */
-export const recordTooLong = -2;
+export const recordTooLongResult = -2;
 
-/** A run of this many zeros marks the end of the data. It is twice the largest body, which may itself be all zeros. */
+/**
+ * When a segment is scanned, a run of this many zero bytes marks the end of its data. The run is twice as long as the
+ * largest message body, because a body may itself be all zeros.
+ */
 const zerosEnough = 8 * 1048576;
 
 /**
- * The commit log: consecutive records in fixed-size segments. Records are encoded into the arena, and `write` passes
- * them to the kernel with one call per segment. If fewer than `size + 8` bytes remain in a segment, it is closed with a
- * BLANK marker and the record starts the next one.
+ * The commit log: consecutive records in fixed-size segments. Records are encoded into memory buffers (the `Arena`),
+ * and `write` passes them to the kernel with one call per segment. If fewer than a record's size plus 8 bytes remain in
+ * a segment, the segment is closed with a BLANK marker and the record starts the next segment.
  */
 export class CommitLog {
   readonly segmentSize: number;
-  readonly framing: Framing;
+  readonly framing: RecordFraming;
   /** The written part of the log, for readers. */
   readonly written: WrittenLog;
   /** The directories in which new segments are created. */
   readonly directories: readonly string[];
-  /** The directories that count as full. They are skipped as long as others have room. */
+  /**
+   * The directories that are considered full. No new segment is created in them as long as another directory has room.
+   */
   fullDirectories: readonly string[] = [];
-  readonly #files: OpenFiles;
-  readonly #segments: Segments;
+  readonly #files: OpenFileCache;
+  readonly #segments: SegmentedLog;
   readonly #arena: Arena;
   #chunk: ArenaChunk | null = null;
   #maxOffset: number;
@@ -45,15 +50,15 @@ export class CommitLog {
     disk: Disk,
     { all, writable }: LogFolders,
     segmentSize: number,
-    framing: Framing = plainFraming,
-    chunksMax = tailChunks,
+    framing: RecordFraming = plainFraming,
+    chunksMax = defaultTailChunkCount,
   ) {
     this.#arena = new Arena(chunksMax);
     this.directories = writable;
     this.segmentSize = segmentSize;
     this.framing = framing;
-    this.#files = new OpenFiles(disk);
-    this.#segments = new Segments({ files: this.#files, folders: all, segmentSize, zerosEnough });
+    this.#files = new OpenFileCache(disk);
+    this.#segments = new SegmentedLog({ files: this.#files, folders: all, segmentSize, zerosEnough });
     for (const directory of writable) this.#files.markDirectoryUnsynced(directory);
     this.#maxOffset = this.#segments.last?.endOffset ?? 0;
     this.written = new WrittenLog(this.#segments, this.#arena, this.#maxOffset);
@@ -83,9 +88,8 @@ export class CommitLog {
   }
 
   /**
-   * Appends one record in memory, starting a new segment if necessary. Afterwards the record starts at `maxOffset -
-   * size`.
-   * @returns the record's size, `propertiesTooLong` or `recordTooLong`
+   * Appends one record in memory, starting a new segment if necessary. Afterwards the record starts at
+   * `maxOffset - size`.\n@returns the record's size, `propertiesTooLongResult` or `recordTooLongResult`
    */
   append(message: MessageToStore, topic: Uint8Array, magic: number, queueOffset: number, nowMs: number): number {
     const { framing } = this;
@@ -95,9 +99,9 @@ export class CommitLog {
     let at = chunk.used + prefix;
     const { bytes, view } = chunk;
     let size = encodeRecord(bytes, view, at, message, topic, magic, queueOffset, this.#maxOffset + prefix, nowMs);
-    if (size < 0) return propertiesTooLong;
-    if (prefix + size + blankSize > chunk.segment.endOffset - this.#maxOffset) {
-      if (prefix + size + blankSize > this.segmentSize) return recordTooLong;
+    if (size < 0) return propertiesTooLongResult;
+    if (prefix + size + blankMarkerBytes > chunk.segment.endOffset - this.#maxOffset) {
+      if (prefix + size + blankMarkerBytes > this.segmentSize) return recordTooLongResult;
       this.#closeSegment();
       chunk = this.#room(bound);
       at = chunk.used + prefix;
@@ -136,7 +140,10 @@ export class CommitLog {
     this.#startAt(position);
   }
 
-  /** Creates the segment for the next record in advance. A broker that finds no segment at startup drops all queues. */
+  /**
+   * Creates the segment for the next record in advance. This matters because a broker that finds no segment at startup
+   * drops all its consume queues.
+   */
   beginSegment(): void {
     this.#lastSegment();
   }
@@ -151,8 +158,9 @@ export class CommitLog {
   }
 
   /**
-   * Appends a batch of records to a plain log, all in one segment or not at all. Afterwards they end at `maxOffset`.
-   * @returns the record sizes, `propertiesTooLong` or `recordTooLong`
+   * Appends a batch of records to a log without DLedger framing. Either all records are appended, in the same segment,
+   * or none is. Afterwards the last record ends at `maxOffset`.\n@returns the record sizes, `propertiesTooLongResult`
+   * or `recordTooLongResult`
    */
   appendAll(
     messages: readonly MessageToStore[],
@@ -160,7 +168,7 @@ export class CommitLog {
     magic: number,
     firstQueueOffset: number,
     nowMs: number,
-  ): number[] | typeof propertiesTooLong | typeof recordTooLong {
+  ): number[] | typeof propertiesTooLongResult | typeof recordTooLongResult {
     let bound = 0;
     for (const message of messages) bound += recordSizeBound(message, topic);
     for (;;) {
@@ -179,12 +187,12 @@ export class CommitLog {
           this.#maxOffset + total,
           nowMs,
         );
-        if (size < 0) return propertiesTooLong;
+        if (size < 0) return propertiesTooLongResult;
         sizes.push(size);
         total += size;
       }
-      if (total + blankSize > this.segmentSize) return recordTooLong;
-      if (total + blankSize <= chunk.segment.endOffset - this.#maxOffset) {
+      if (total + blankMarkerBytes > this.segmentSize) return recordTooLongResult;
+      if (total + blankMarkerBytes <= chunk.segment.endOffset - this.#maxOffset) {
         chunk.used += total;
         this.#maxOffset += total;
         return sizes;
@@ -283,10 +291,10 @@ export class CommitLog {
   }
 
   #closeSegment(): void {
-    const chunk = this.#room(blankSize);
+    const chunk = this.#room(blankMarkerBytes);
     const { endOffset } = chunk.segment;
     this.framing.writeFiller(chunk.view, chunk.used, endOffset - this.#maxOffset);
-    chunk.used += blankSize;
+    chunk.used += blankMarkerBytes;
     this.#maxOffset = endOffset;
   }
 

@@ -1,14 +1,14 @@
-import { blankMagic, blankSize, recordSizeAt } from '../../message/record.ts';
+import { blankMagic, blankMarkerBytes, recordSizeAt } from '../../message/record.ts';
 
 /**
  * How records are framed in a commit log: bare, or each inside a DLedger entry. A frame's position and size include its
  * prefix, while message offsets point at the record itself.
  */
-export interface Framing {
+export interface RecordFraming {
   readonly prefixBytes: number;
   /** The number of leading bytes needed to determine a frame's size. */
   readonly headBytes: number;
-  /** Returns the size of the frame at `at`, or `blankRecord`, `notARecord` or `incompleteRecord`. */
+  /** Returns the size of the frame at `at`, or `segmentEndResult`, `invalidRecordSize` or `incompleteRecordResult`. */
   frameSizeAt(view: DataView, at: number, available: number): number;
   /** Reads the size field of the frame at `at` without validating it. `headBytes` bytes must be available. */
   frameBytesAt(view: DataView, at: number): number;
@@ -19,9 +19,9 @@ export interface Framing {
 }
 
 /** Bare consecutive records, in the format of `message/record.ts`. */
-export const plainFraming: Framing = {
+export const plainFraming: RecordFraming = {
   prefixBytes: 0,
-  headBytes: blankSize,
+  headBytes: blankMarkerBytes,
   frameSizeAt: recordSizeAt,
   frameBytesAt: (view, at) => view.getInt32(at),
   writePrefix() {},

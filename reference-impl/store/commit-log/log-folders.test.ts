@@ -3,15 +3,15 @@ import { mkdirSync, readdirSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { systemDisk } from '../../base/disk.ts';
-import { logFolders } from './log-folders.ts';
+import { parseLogFolders } from './log-folders.ts';
 import { openStore } from '../open.ts';
 import { testMessage, assertAppended, storeOptions, temporaryFolder } from '../store.fixture.ts';
 import type { MessageStore } from '../types.ts';
 
 test('read-only paths apply only with several commit log paths, and are excluded from the writable ones', () => {
-  assert.deepEqual(logFolders('/a', '/b'), { all: ['/a'], writable: ['/a'] });
-  assert.deepEqual(logFolders('/b, /a,/c', '/c,/d'), { all: ['/b', '/a', '/c', '/d'], writable: ['/a', '/b'] });
-  assert.throws(() => logFolders('/a,/b', '/b,/a'), { code: 'STORE_READ_ONLY' });
+  assert.deepEqual(parseLogFolders('/a', '/b'), { all: ['/a'], writable: ['/a'] });
+  assert.deepEqual(parseLogFolders('/b, /a,/c', '/c,/d'), { all: ['/b', '/a', '/c', '/d'], writable: ['/a', '/b'] });
+  assert.throws(() => parseLogFolders('/a,/b', '/b,/a'), { code: 'STORE_READ_ONLY' });
 });
 
 test('segments rotate over several directories and are also read from read-only ones', async (t) => {

@@ -8,10 +8,11 @@ export interface LogFolders {
 }
 
 /**
- * Parses the comma-separated `storePathCommitLog`. With several paths, segments are also read from
- * `readOnlyCommitLogStorePaths`, which get no new ones (`MultiPathMappedFileQueue`). Throws STORE_READ_ONLY.
+ * Parses the comma-separated `storePathCommitLog`. If it has several paths, existing segments are also read from
+ * `readOnlyCommitLogStorePaths`, but no new segments are created there (`MultiPathMappedFileQueue`). Throws
+ * STORE_READ_ONLY if no writable directory remains.
  */
-export function logFolders(paths: string, readOnlyPaths: string): LogFolders {
+export function parseLogFolders(paths: string, readOnlyPaths: string): LogFolders {
   const configured = split(paths);
   if (!paths.includes(',')) return { all: configured, writable: configured };
   const readOnly = split(readOnlyPaths);

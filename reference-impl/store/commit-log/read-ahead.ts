@@ -1,21 +1,21 @@
-import { viewOf } from '../../base/bytes.ts';
+import { dataViewOf } from '../../base/bytes.ts';
 import type { LogWindow } from './arena.ts';
 
 const firstBytes = 32 * 1024;
 const mostBytes = 512 * 1024;
-/** The number of cached windows, one per reader at a different position. */
-const windowsMost = 8;
+/** The maximum number of cached windows. Each reader at a different position in the log needs a separate window. */
+const maxWindows = 8;
 
 type Room = Pick<LogWindow, 'bytes' | 'view'>;
 
 export function allocateWindowBuffer(size: number): Room {
   const bytes = Buffer.allocUnsafeSlow(size);
-  return { bytes, view: viewOf(bytes) };
+  return { bytes, view: dataViewOf(bytes) };
 }
 
 /** A cached window. `bytes` may be longer than the data read into it. */
 interface ReadWindow extends LogWindow {
-  /** Whether a reader may hold views of this buffer. If so, it must never be overwritten. */
+  /** True if a reader may still hold views of this buffer, in which case the buffer must never be overwritten. */
   lent: boolean;
 }
 
@@ -24,21 +24,21 @@ interface ReadWindow extends LogWindow {
  * doubles for a sequential reader. The largest buffers are reused, because allocating them costs more than reading into
  * them.
  */
-export class ReadAhead {
+export class ReadAheadCache {
   /** The cached windows, most recently used last. */
   readonly #windows: ReadWindow[] = [];
   /** Evicted windows that the previous reader's records may still point into. */
-  readonly #left: ReadWindow[] = [];
+  readonly #evicted: ReadWindow[] = [];
   #spare: ReadWindow | null = null;
 
   /**
-   * Starts a new read. The previous reader no longer uses the records that it did not keep, so their buffer can be
-   * reused.
+   * Marks the start of a new read. The previous reader has finished with any records that it did not ask to keep, so
+   * the buffers of evicted windows can now be reused.
    */
   begin(): void {
-    if (this.#left.length === 0) return;
-    this.#spare = this.#left.at(-1)!;
-    this.#left.length = 0;
+    if (this.#evicted.length === 0) return;
+    this.#spare = this.#evicted.at(-1)!;
+    this.#evicted.length = 0;
   }
 
   /** Returns a cached window that contains the whole record, or null. */
@@ -81,7 +81,7 @@ export class ReadAhead {
   }
 
   keep({ startOffset, endOffset, bytes, view }: LogWindow, isKept: boolean): void {
-    if (this.#windows.length === windowsMost) this.#leave(this.#windows.shift()!);
+    if (this.#windows.length === maxWindows) this.#evict(this.#windows.shift()!);
     this.#windows.push({ startOffset, endOffset, bytes, view, lent: isKept });
   }
 
@@ -89,7 +89,7 @@ export class ReadAhead {
     this.#windows.length = 0;
   }
 
-  #leave(window: ReadWindow): void {
-    if (!window.lent && window.bytes.length === mostBytes) this.#left.push(window);
+  #evict(window: ReadWindow): void {
+    if (!window.lent && window.bytes.length === mostBytes) this.#evicted.push(window);
   }
 }

@@ -1,6 +1,6 @@
-import { blankRecord, blankSize, incompleteRecord, notARecord } from '../../message/record.ts';
+import { segmentEndResult, blankMarkerBytes, incompleteRecordResult, invalidRecordSize } from '../../message/record.ts';
 import type { CommitLog } from './commit-log.ts';
-import type { Framing } from './framing.ts';
+import type { RecordFraming } from './framing.ts';
 
 /**
  * Called for each record of a scan, with the record's position in `bytes` and its log offset. Returning false stops the
@@ -11,7 +11,7 @@ export type RecordVisitor = (bytes: Buffer, view: DataView, at: number, size: nu
 /**
  * Why a scan stopped: it reached the limit, the next record extends past the limit, or the next bytes are not a record.
  */
-export type ScanEnd = 'limit' | 'incomplete' | 'not a record';
+export type ScanStopReason = 'limit' | 'incomplete' | 'not a record';
 
 /**
  * Visits every complete record from `from`, which must be the start of a frame, up to `limit`.
@@ -22,18 +22,18 @@ export function scanRecords(
   from: number,
   limit: number,
   visit: RecordVisitor,
-): { readonly offset: number; readonly end: ScanEnd } {
+): { readonly offset: number; readonly end: ScanStopReason } {
   const { framing } = log;
   const { prefixBytes } = framing;
   let offset = from;
-  let needed = blankSize;
+  let needed = blankMarkerBytes;
   while (offset < limit) {
     const window = log.written.windowForScan(offset, needed);
     if (window === null) return { offset, end: 'incomplete' };
     const { bytes, view, startOffset } = window;
     const stop = Math.min(window.endOffset, limit) - startOffset;
     let at = offset - startOffset;
-    let size = incompleteRecord;
+    let size = incompleteRecordResult;
     while (at < stop) {
       size = framing.frameSizeAt(view, at, stop - at);
       if (size <= 0) break;
@@ -43,14 +43,14 @@ export function scanRecords(
       at += size;
     }
     offset = startOffset + at;
-    needed = blankSize;
-    if (size === notARecord) return { offset, end: 'not a record' };
+    needed = blankMarkerBytes;
+    if (size === invalidRecordSize) return { offset, end: 'not a record' };
     if (offset >= limit) break;
     const segmentEnd = log.segmentEnd(offset);
-    if (size === blankRecord) {
+    if (size === segmentEndResult) {
       if (segmentEnd > limit) return { offset, end: 'incomplete' };
       offset = segmentEnd;
-    } else if (size === incompleteRecord) {
+    } else if (size === incompleteRecordResult) {
       needed = neededBytes(framing, view, at, stop - at);
       if (offset + needed > Math.min(segmentEnd, limit)) return { offset, end: 'incomplete' };
     }
@@ -58,7 +58,7 @@ export function scanRecords(
   return { offset, end: 'limit' };
 }
 
-function neededBytes(framing: Framing, view: DataView, at: number, available: number): number {
-  if (available < blankSize) return blankSize;
+function neededBytes(framing: RecordFraming, view: DataView, at: number, available: number): number {
+  if (available < blankMarkerBytes) return blankMarkerBytes;
   return available < framing.headBytes ? framing.headBytes : framing.frameBytesAt(view, at);
 }

@@ -1,14 +1,15 @@
-// <root>/unflushed: the boot id of the host, as text. Only a broker in controller mode writes it.
+// The marker file `<root>/unflushed` contains the boot id of the host, as text. Only a broker in controller mode writes
+// it.
 //
-// The file exists while others may rely on log data that this store has not flushed. If it names an earlier boot, the
-// host has lost power, and that data may be gone. See docs/development/protocol.md.
+// The file exists while producers or replicas may rely on log data that this store has not flushed. If it names an
+// earlier boot, the host has lost power, and that data may be gone. See docs/development/protocol.md.
 import { dirname, join } from 'node:path';
 import { systemClock } from '../../base/clock.ts';
 import type { Disk } from '../../base/disk.ts';
-import { replaceDurably } from '../../base/durable-file.ts';
+import { replaceFileDurably } from '../../base/durable-file.ts';
 import type { DiskGuard } from '../disk-guard.ts';
-import { Listeners } from '../listeners.ts';
-import type { LogTail, StoreOptions } from '../types.ts';
+import { ChangeListeners } from '../listeners.ts';
+import type { UnflushedLogTail, StoreOptions } from '../types.ts';
 import type { CommitLog } from './commit-log.ts';
 import type { Flusher } from './flusher.ts';
 
@@ -17,19 +18,19 @@ const unmarkDelayMs = 1;
 /**
  * Decides how much of the written log may be acknowledged or replicated, and records when that includes unflushed data.
  */
-export class UnflushedTail implements LogTail {
+export class UnflushedTail implements UnflushedLogTail {
   readonly #options: StoreOptions;
   readonly #disk: Disk;
   readonly #guard: DiskGuard;
   readonly #log: CommitLog;
   readonly #flusher: Flusher;
-  /** Null outside controller mode. */
+  /** The path of the `unflushed` marker file, or null outside controller mode. */
   readonly #path: string | null;
   #marker: 'NONE' | 'THIS_BOOT' | 'EARLIER_BOOT' = 'NONE';
   #isOnlyCopy = false;
-  /** The end of the data that was released without a flush. */
+  /** The end of the data that was made available for acknowledgement or replication without being flushed. */
   #releasedOffset = 0;
-  readonly #restored = new Listeners();
+  readonly #restored = new ChangeListeners();
 
   constructor(options: StoreOptions, disk: Disk, guard: DiskGuard, log: CommitLog, flusher: Flusher) {
     this.#options = options;
@@ -70,8 +71,8 @@ export class UnflushedTail implements LogTail {
     this.#isOnlyCopy = isOnlyCopy;
     if (!isOnlyCopy) return;
     this.#flusher.start();
-    // Removing the file blocks, so a new master first announces its role. The flush of its first message would remove
-    // it too.
+    // Remove the marker file after a short delay. The removal blocks the process, and a new master should announce its
+    // role first. The flush of its first message would also remove the file.
     (this.#options.clock ?? systemClock).after(unmarkDelayMs, () => this.flushed());
   }
 
@@ -80,13 +81,19 @@ export class UnflushedTail implements LogTail {
     this.#guard.run(() => this.#log.syncNow(this.#flusher.flushedOffset));
   }
 
-  /** Call after each write of the log. */
+  /**
+   * Must be called after each write of the log. Starts a flush if every write must be flushed. Otherwise makes sure
+   * that the marker file exists, and advances `safeOffset`.
+   */
   written(): void {
     if (this.#flushesEveryWrite) this.#flusher.start();
     else if (this.#marker !== 'NONE' || this.#mark()) this.#releasedOffset = this.#log.writtenOffset;
   }
 
-  /** Call after each flush of the log. */
+  /**
+   * Must be called after each flush of the log. If every write is being flushed, removes the marker file once it is no
+   * longer needed.
+   */
   flushed(): void {
     if (this.#flushesEveryWrite) this.unmark();
   }
@@ -95,7 +102,10 @@ export class UnflushedTail implements LogTail {
     this.#releasedOffset = Math.min(this.#releasedOffset, offset);
   }
 
-  /** Removes the file if all released data is flushed. */
+  /**
+   * Removes the `unflushed` marker file if all data that was available for acknowledgement or replication is now
+   * flushed.
+   */
   unmark(): void {
     const path = this.#path;
     if (path === null || this.#marker !== 'THIS_BOOT' || this.#flusher.flushedOffset < this.#releasedOffset) return;
@@ -110,10 +120,10 @@ export class UnflushedTail implements LogTail {
     return this.#isOnlyCopy || this.#options.flushDiskType === 'SYNC_FLUSH';
   }
 
-  /** Returns false if the disk has failed. */
+  /** Writes the `unflushed` marker file with the current boot id. Returns false if the disk has failed. */
   #mark(): boolean {
     return this.#guard.run(() => {
-      if (this.#path !== null) replaceDurably(this.#disk, this.#path, this.#disk.bootId());
+      if (this.#path !== null) replaceFileDurably(this.#disk, this.#path, this.#disk.bootId());
       this.#marker = 'THIS_BOOT';
     });
   }

@@ -1,23 +1,23 @@
 import { assert } from '../../base/assert.ts';
-import { viewOf } from '../../base/bytes.ts';
+import { dataViewOf } from '../../base/bytes.ts';
 import { readFully } from '../../base/file-io.ts';
-import type { Segment, Segments } from '../../base/segments.ts';
+import type { Segment, SegmentedLog } from '../../base/segments.ts';
 import { storeTimestampOf } from '../../message/record.ts';
 import type { Arena, LogWindow } from './arena.ts';
-import { allocateWindowBuffer, ReadAhead } from './read-ahead.ts';
+import { allocateWindowBuffer, ReadAheadCache } from './read-ahead.ts';
 
 const scanWindowSize = 1048576;
 
 /** Read access to the written part of a commit log: recent bytes come from the arena, and older ones from the files. */
 export class WrittenLog {
   endOffset: number;
-  readonly #segments: Segments;
+  readonly #segments: SegmentedLog;
   readonly #arena: Arena;
-  readonly #readAhead = new ReadAhead();
+  readonly #readAhead = new ReadAheadCache();
   readonly #scratch = Buffer.alloc(128);
-  readonly #scratchView = viewOf(this.#scratch);
+  readonly #scratchView = dataViewOf(this.#scratch);
 
-  constructor(segments: Segments, arena: Arena, endOffset: number) {
+  constructor(segments: SegmentedLog, arena: Arena, endOffset: number) {
     this.#segments = segments;
     this.#arena = arena;
     this.endOffset = endOffset;
@@ -53,7 +53,10 @@ export class WrittenLog {
     return this.read(offset, Math.min(end, chunkEnd) - offset);
   }
 
-  /** Starts a new read, which allows the buffers of unkept windows to be reused. See `windowForRead`. */
+  /**
+   * Marks the start of a new read. The buffers of windows that earlier readers did not ask to keep may then be reused.
+   * See `isKept` in `windowForRead`.
+   */
   beginRead(): void {
     this.#readAhead.begin();
   }

@@ -1,15 +1,22 @@
 import { writeInt64 } from '../../base/bytes.ts';
-import { blankRecord, blankSize, incompleteRecord, notARecord, recordSizeMin } from '../../message/record.ts';
+import {
+  segmentEndResult,
+  blankMarkerBytes,
+  incompleteRecordResult,
+  invalidRecordSize,
+  minRecordBytes,
+} from '../../message/record.ts';
 import { entryMagic, fillerMagic } from '../../dledger/entry-format.ts';
-import type { Framing } from '../commit-log/framing.ts';
+import type { RecordFraming } from '../commit-log/framing.ts';
 
 const prefixBytes = 48;
 
 /**
- * In a DLedger commit log, each record is the body of an entry (see dledger/entry-format.ts) and starts 48 bytes after
- * it. The end-of-segment marker has the same two fields as in a plain log, in reverse order.
+ * The framing of a DLedger commit log. Each record is the body of an entry (see dledger/entry-format.ts), and starts 48
+ * bytes after the start of the entry. The end-of-segment marker has the same two fields as in a plain log, in reverse
+ * order.
  */
-export class DLedgerFraming implements Framing {
+export class DLedgerFraming implements RecordFraming {
   readonly prefixBytes = prefixBytes;
   readonly headBytes = prefixBytes;
   /** The index and term for the next entry to be written. */
@@ -17,14 +24,14 @@ export class DLedgerFraming implements Framing {
   term = 0;
 
   frameSizeAt(view: DataView, at: number, available: number): number {
-    if (available < blankSize) return incompleteRecord;
+    if (available < blankMarkerBytes) return incompleteRecordResult;
     const magic = view.getInt32(at);
-    if (magic === fillerMagic) return blankRecord;
+    if (magic === fillerMagic) return segmentEndResult;
     const size = view.getInt32(at + 4);
-    if (magic !== entryMagic || size < prefixBytes + recordSizeMin) return notARecord;
-    if (available < prefixBytes) return incompleteRecord;
-    if (view.getInt32(at + 44) !== size - prefixBytes) return notARecord;
-    return size > available ? incompleteRecord : size;
+    if (magic !== entryMagic || size < prefixBytes + minRecordBytes) return invalidRecordSize;
+    if (available < prefixBytes) return incompleteRecordResult;
+    if (view.getInt32(at + 44) !== size - prefixBytes) return invalidRecordSize;
+    return size > available ? incompleteRecordResult : size;
   }
 
   frameBytesAt(view: DataView, at: number): number {

@@ -1,4 +1,4 @@
-import { viewOf } from '../../base/bytes.ts';
+import { dataViewOf } from '../../base/bytes.ts';
 import type { SegmentedBytes } from '../../dledger/disk.ts';
 import { decodeIndexUnit, type EntryLocation, indexUnitBytes, writeIndexUnit } from '../../dledger/entry-format.ts';
 
@@ -47,7 +47,10 @@ export class DLedgerIndex {
     if (this.#unwritten.length === pendingMax) this.write();
   }
 
-  /** Like `push`, but for recovery: skips the write if the unit is already correct. */
+  /**
+   * Adds an entry's location during recovery. Unlike `push`, it does not write the index unit if the unit on disk is
+   * already correct.
+   */
   confirm(place: EntryLocation): void {
     const known = this.#readAhead(place.index);
     const same = known?.index === place.index && known.pos === place.pos && known.size === place.size;
@@ -91,7 +94,7 @@ export class DLedgerIndex {
     let count = 1;
     while (count < room && places[from + count]?.index === places[from]!.index + count) count++;
     const bytes = Buffer.allocUnsafe(count * indexUnitBytes);
-    const view = viewOf(bytes);
+    const view = dataViewOf(bytes);
     for (let i = 0; i < count; i++) writeIndexUnit(view, i * indexUnitBytes, places[from + i]!);
     this.#bytes.write(position, bytes);
     return from + count;

@@ -1,30 +1,33 @@
 import { assert } from '../../base/assert.ts';
 import { SwitchlabError } from '../../base/errors.ts';
 import type { Segment } from '../../base/segments.ts';
-import type { StoreDisk } from '../../dledger/disk.ts';
+import type { DLedgerDisk } from '../../dledger/disk.ts';
 import type { DurableLog, StateToPersist } from '../../dledger/durable-log.ts';
 import { type EntryLocation, entryLocationAt } from '../../dledger/entry-format.ts';
 import {
-  type Checkpoint,
+  type DLedgerCheckpoint,
   readCheckpoint,
   readCurrTerm,
   writeCheckpoint,
   writeCurrTerm,
 } from '../../dledger/state-file.ts';
-import { type Entry, entryHeaderBytes, entrySize } from '../../raft/entry.ts';
+import { type RaftEntry, entryHeaderBytes, entrySize } from '../../raft/entry.ts';
 import type { HardState } from '../../raft/member.ts';
 import type { ProposalRefusal } from '../../raft/node.ts';
 import type { CommitLog } from '../commit-log/commit-log.ts';
 import type { DLedgerFraming } from './dledger-framing.ts';
 import { DLedgerIndex, indexSegmentBytes } from './dledger-index.ts';
 
-/** Recovery scans at least this many trailing segments. Earlier ones were complete before the next one started. */
+/**
+ * The minimum number of segments, at the end of the log, that recovery scans. Each earlier segment was complete before
+ * the next one was started.
+ */
 const scannedSegments = 3;
 
 /** The part of `RaftDriver` that admits new entries and is notified of them. */
 export interface RaftAppender {
   next(count: number): { readonly index: number; readonly term: number } | ProposalRefusal;
-  append(entry: Entry): void;
+  append(entry: RaftEntry): void;
 }
 
 export interface DLedgerLogOwner {
@@ -42,21 +45,21 @@ export interface DLedgerLogOwner {
  */
 export class DLedgerLog implements DurableLog {
   readonly hardState: HardState;
-  readonly #disk: StoreDisk;
+  readonly #disk: DLedgerDisk;
   readonly #log: CommitLog;
   readonly #framing: DLedgerFraming;
   readonly #index: DLedgerIndex;
-  #checkpoint: Checkpoint;
+  #checkpoint: DLedgerCheckpoint;
   #beginIndex = 0;
   #endIndex = -1;
   #endTerm = -1;
   /** The leader's entries after `endIndex`, which are in the commit log but have not gone through `persist` yet. */
-  #placed: Entry[] = [];
+  #unpersistedEntries: RaftEntry[] = [];
   #owner: DLedgerLogOwner | null = null;
   #appender: RaftAppender | null = null;
 
   /** Throws STORE_CORRUPT. The log is usable only after `recovered` has been called. */
-  constructor(disk: StoreDisk, log: CommitLog, framing: DLedgerFraming) {
+  constructor(disk: DLedgerDisk, log: CommitLog, framing: DLedgerFraming) {
     this.#disk = disk;
     this.#log = log;
     this.#framing = framing;
@@ -77,7 +80,7 @@ export class DLedgerLog implements DurableLog {
     return Math.min(this.#checkpoint.committedIndex, this.#endIndex);
   }
 
-  entry(index: number): Entry | undefined {
+  entry(index: number): RaftEntry | undefined {
     if (index < this.#beginIndex || index > this.#endIndex) return undefined;
     const place = this.#index.at(index);
     const body = place && this.#log.written.read(place.pos + entryHeaderBytes, place.size - entryHeaderBytes);
@@ -99,7 +102,10 @@ export class DLedgerLog implements DurableLog {
     this.#appender = appender;
   }
 
-  /** Prepares the index and term for the store's next append. Returns the reason if this member cannot append now. */
+  /**
+   * Asks Raft for the index and term of the next `count` entries, and sets them for the store's next append. Returns
+   * null on success, or the reason why this member cannot append now.
+   */
   next(count: number): ProposalRefusal | null {
     const next = this.#appender?.next(count) ?? 'NOT_LEADER';
     if (typeof next === 'string') return next;
@@ -113,7 +119,7 @@ export class DLedgerLog implements DurableLog {
     const at = this.#log.maxOffset - size;
     const { index, term } = this.#framing;
     const entry = { index, term, pos: at - entryHeaderBytes, body: this.#log.placed(at, size) };
-    this.#placed.push(entry);
+    this.#unpersistedEntries.push(entry);
     this.#framing.index++;
     this.#appender!.append(entry);
   }
@@ -124,15 +130,15 @@ export class DLedgerLog implements DurableLog {
     if (beginsAnew) this.#beginAnew(entries[0]!);
     let alreadyPlaced = 0;
     for (const entry of entries) {
-      if (this.#placed[alreadyPlaced] === entry) alreadyPlaced++;
+      if (this.#unpersistedEntries[alreadyPlaced] === entry) alreadyPlaced++;
       else {
-        this.#placed.splice(0, alreadyPlaced);
+        this.#unpersistedEntries.splice(0, alreadyPlaced);
         alreadyPlaced = 0;
         this.#place(entry);
       }
       this.#note({ index: entry.index, term: entry.term, pos: entry.pos, size: entrySize(entry.body) });
     }
-    this.#placed.splice(0, alreadyPlaced);
+    this.#unpersistedEntries.splice(0, alreadyPlaced);
     this.#index.write();
     return this.#owner!.write();
   }
@@ -158,7 +164,10 @@ export class DLedgerLog implements DurableLog {
     this.#disk.close();
   }
 
-  /** Moves the start of recovery back from `start` to a segment boundary from which all entries can be verified. */
+  /**
+   * Returns the offset at which recovery must begin its scan: a segment boundary, at or before `start`, from which all
+   * entries can be verified.
+   */
   scanFrom(start: number): number {
     const { segments } = this.#log;
     let from = segments.findLastIndex((segment) => segment.startOffset <= start);
@@ -168,8 +177,8 @@ export class DLedgerLog implements DurableLog {
   }
 
   /**
-   * During recovery, accepts the entry if it follows the previous one. Its record is at `recordAt` in `view` and at
-   * `offset` in the log.
+   * Checks during recovery that an entry follows the previous entry. If it does, adds it to the index and returns true.
+   * The entry's record is at `recordAt` in `view`, and at `offset` in the log.
    */
   follows(view: DataView, recordAt: number, offset: number): boolean {
     const place = entryLocationAt(view, recordAt - entryHeaderBytes);
@@ -210,8 +219,8 @@ export class DLedgerLog implements DurableLog {
    * Appends an entry that is not in the commit log yet, such as one from another leader, replacing any conflicting
    * tail.
    */
-  #place(entry: Entry): void {
-    const lastIndex = this.#endIndex + this.#placed.length;
+  #place(entry: RaftEntry): void {
+    const lastIndex = this.#endIndex + this.#unpersistedEntries.length;
     if (entry.index <= lastIndex) this.#cutTo(entry.index - 1);
     this.#framing.index = entry.index;
     this.#framing.term = entry.term;
@@ -221,15 +230,15 @@ export class DLedgerLog implements DurableLog {
   #cutTo(lastIndex: number): void {
     const kept = Math.min(lastIndex, this.#endIndex);
     assert(kept === lastIndex, `entry ${lastIndex + 1} replaces one whose predecessor is not stored`);
-    this.#placed = [];
+    this.#unpersistedEntries = [];
     this.#owner!.truncateTo(this.endOf(kept));
     this.#index.cut(kept + 1);
     this.#endIndex = kept < this.#beginIndex ? -1 : kept;
     this.#endTerm = this.#index.at(kept)?.term ?? -1;
   }
 
-  #beginAnew({ index, pos }: Entry): void {
-    this.#placed = [];
+  #beginAnew({ index, pos }: RaftEntry): void {
+    this.#unpersistedEntries = [];
     this.#owner!.beginAt(pos);
     this.#index.cut(0);
     this.#beginIndex = index;

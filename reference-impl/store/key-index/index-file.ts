@@ -1,6 +1,6 @@
-import { readInt64, viewOf, writeInt64 } from '../../base/bytes.ts';
+import { readInt64, dataViewOf, writeInt64 } from '../../base/bytes.ts';
 import type { Disk, DiskFile } from '../../base/disk.ts';
-import { createSparse, readFully, writeFully } from '../../base/file-io.ts';
+import { createSparseFile, readFully, writeFully } from '../../base/file-io.ts';
 
 // Key index file, big-endian, 40 + 4 * slots + 20 * entries bytes:
 //   header:   0 beginTimestamp i64 | 8 endTimestamp i64 | 16 beginPhyOffset i64 | 24 endPhyOffset i64
@@ -13,7 +13,10 @@ const headerSize = 40;
 const entrySize = 20;
 /** The number of entries buffered before they are written to the file. */
 const tailEntries = 3200;
-/** The number of entries per read. Entries of a frequent key lie close together. */
+/**
+ * The number of entries that are read from the file at once. The entries of a frequent key lie close together, so one
+ * read often covers several of them.
+ */
 const pageEntries = 200;
 const slotPageSize = 4096;
 const secondsMax = 0x7fffffff;
@@ -28,20 +31,21 @@ export class IndexFile {
   readonly #entryCount: number;
   readonly #file: DiskFile;
   readonly #header = Buffer.alloc(headerSize);
-  readonly #headerView = viewOf(this.#header);
+  readonly #headerView = dataViewOf(this.#header);
   /** The hash slots in their on-disk format. Null unless this file is being written. */
   #slots: DataView | null = null;
   #dirtyPages = new Uint8Array(0);
   /**
-   * The pages of `#slots` that are still only on disk. Reading all of them at a restart would take 20 MB by default.
+   * One flag for each page of `#slots`, set if the page has not been read from disk yet. Pages are read on demand,
+   * because reading all of them at a restart would take 20 MB by default.
    */
   #unreadPages = new Uint8Array(0);
   readonly #tail = Buffer.alloc(tailEntries * entrySize);
-  readonly #tailView = viewOf(this.#tail);
+  readonly #tailView = dataViewOf(this.#tail);
   /** The number of the first entry in `#tail`. */
   #tailFirst = 1;
   /** Cache of the entries read last, starting at entry number `first`. */
-  #page = { first: 1, view: viewOf(Buffer.alloc(0)) };
+  #page = { first: 1, view: dataViewOf(Buffer.alloc(0)) };
 
   private constructor(path: string, slots: number, entries: number, file: DiskFile) {
     this.path = path;
@@ -64,9 +68,12 @@ export class IndexFile {
     return new IndexFile(path, slots, entries, disk.open(path, 'r+'));
   }
 
-  /** @param previous the preceding, full file, whose end values become this file's start values */
+  /**
+   * Creates an empty index file.
+   * @param previous the preceding, full file, whose end timestamp and offset become this file's start values
+   */
   static create(disk: Disk, path: string, slots: number, entries: number, previous: IndexFile | undefined): IndexFile {
-    const file = new IndexFile(path, slots, entries, createSparse(disk, path, IndexFile.size(slots, entries)));
+    const file = new IndexFile(path, slots, entries, createSparseFile(disk, path, IndexFile.size(slots, entries)));
     if (previous !== undefined) {
       writeInt64(file.#headerView, 0, previous.endTimestamp);
       writeInt64(file.#headerView, 8, previous.endTimestamp);
@@ -183,14 +190,14 @@ export class IndexFile {
   }
 
   /**
-   * Restores the state of a `snapshot`, dropping messages from `endOffset` on. The slots are rebuilt from the entries,
-   * so later writes do not matter.
+   * Restores the file to the header that `snapshot` returned, and drops the entries of messages from `endOffset` on.
+   * The hash slots are rebuilt from the entries, so writes made after the snapshot have no effect on the result.
    */
   rewind(header: Uint8Array, endOffset = Infinity): void {
     this.#header.set(header);
     const slots = new DataView(new ArrayBuffer(4 * this.#slotCount));
     const bytes = Buffer.allocUnsafe(tailEntries * entrySize);
-    const view = viewOf(bytes);
+    const view = dataViewOf(bytes);
     const count = this.indexCount;
     let end = 1;
     for (let from = 1; from < count; from += tailEntries) {
@@ -263,7 +270,10 @@ export class IndexFile {
     return bytes.readInt32BE();
   }
 
-  /** Returns 0 for an invalid entry number. A crash can leave slots that are ahead of the header. */
+  /**
+   * Returns `number` if it is the number of an existing entry, and otherwise 0. After a crash, a slot can point to an
+   * entry that the header does not count.
+   */
   #validEntry(number: number): number {
     return number > 0 && number < this.indexCount ? number : 0;
   }
@@ -280,7 +290,7 @@ export class IndexFile {
     const first = Math.max(1, last + 1 - pageEntries);
     const bytes = Buffer.alloc((last + 1 - first) * entrySize);
     readFully(this.#file, bytes, 0, bytes.length, this.#entryPosition(first));
-    this.#page = { first, view: viewOf(bytes) };
+    this.#page = { first, view: dataViewOf(bytes) };
     return { view: this.#page.view, at: bytes.length - entrySize };
   }
 

@@ -49,7 +49,8 @@ export class KeyIndex {
         this.#disk.remove(path);
         continue;
       }
-      // Apache RocketMQ also starts with such a file and finds nothing in it.
+      // Skip a file whose size does not match the settings. Apache RocketMQ also starts with such a file, and finds no
+      // keys in it.
       if (found !== size) {
         log.warn({ path, found, size }, 'not laid out for maxHashSlotNum and maxIndexNum: no key is looked for in it');
         continue;
@@ -80,7 +81,10 @@ export class KeyIndex {
     return this.#files.at(-1)?.endTimestamp ?? 0;
   }
 
-  /** @param javaHash the Java hash code of `topic#key` */
+  /**
+   * Adds an index entry for one key of a message.
+   * @param javaHash the Java hash code of `topic#key`
+   */
   put(javaHash: number, phyOffset: number, storeTimestamp: number): void {
     this.#writable(storeTimestamp).put(indexKeyHash(javaHash), phyOffset, storeTimestamp);
   }
@@ -173,7 +177,10 @@ export class KeyIndex {
     return file;
   }
 
-  /** Returns a path named after the local time, adjusted to sort after the last file because names define the order. */
+  /**
+   * Returns the path for a new index file, which is named after the local time. The names define the order of the
+   * files, so the name is increased if necessary to sort after the last file.
+   */
   #nextPath(nowMs: number): string {
     const stamp = stampOf(new Date(nowMs));
     const last = this.#files.at(-1)?.path;

@@ -1,6 +1,6 @@
-import { readInt64, viewOf } from '../../base/bytes.ts';
+import { readInt64, dataViewOf } from '../../base/bytes.ts';
 import { readFully } from '../../base/file-io.ts';
-import type { OpenFiles } from '../../base/open-files.ts';
+import type { OpenFileCache } from '../../base/open-files.ts';
 import { segmentPath } from '../../base/segments.ts';
 
 // Read-only support for the consume queue extension (`enableConsumeQueueExt`) in
@@ -18,7 +18,7 @@ export function isExtAddress(view: DataView, at: number): boolean {
 }
 
 /** Resolves the address at `at` to its tag hash. Returns null if the extension does not contain it. */
-export function readExtTagsCode(directory: string, files: OpenFiles, view: DataView, at: number): number | null {
+export function readExtTagsCode(directory: string, files: OpenFileCache, view: DataView, at: number): number | null {
   const position = (view.getInt32(at) + 2147483648) * 4294967296 + view.getUint32(at + 4);
   const first = segmentPath(directory, 0);
   if (!files.disk.exists(first)) return null;
@@ -28,5 +28,5 @@ export function readExtTagsCode(directory: string, files: OpenFiles, view: DataV
   if (!files.disk.exists(path)) return null;
   const unit = Buffer.alloc(unitSizeMin);
   const count = readFully(files.open(path), unit, 0, unitSizeMin, position - start);
-  return count === unitSizeMin && unit.readInt16BE(0) >= unitSizeMin ? readInt64(viewOf(unit), 2) : null;
+  return count === unitSizeMin && unit.readInt16BE(0) >= unitSizeMin ? readInt64(dataViewOf(unit), 2) : null;
 }

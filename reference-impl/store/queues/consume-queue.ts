@@ -1,23 +1,25 @@
 import { join } from 'node:path';
 import { readInt64, writeInt64 } from '../../base/bytes.ts';
-import type { OpenFiles } from '../../base/open-files.ts';
-import { Segments } from '../../base/segments.ts';
+import type { OpenFileCache } from '../../base/open-files.ts';
+import { SegmentedLog } from '../../base/segments.ts';
 import { isExtAddress, readExtTagsCode } from './consume-queue-ext.ts';
-import { UnitLog, type Units } from './unit-log.ts';
+import { UnitLog, type UnitRange } from './unit-log.ts';
 
 // Consume queue unit, 20 bytes, big-endian:  0 physicalOffset i64 | 8 size i32 | 12 tagsCode i64
 // A unit's file position is its queue offset times 20, and segment sizes are multiples of 20. If a queue does not start
 // at 0, its first segment is padded with filler units: 0 | 0x7FFFFFFF | 0.
 
-export const consumeQueueUnitSize = 20;
+export const consumeQueueUnitBytes = 20;
 const fillerSize = 0x7fffffff;
 const tailUnits = 800;
 
 /**
- * The result of `put`. `known`: a duplicate. `gap`: appended despite skipped offsets. `again`: the queue was reset to
- * this unit.
+ * The result of adding a unit to a consume queue with `put`.\n- `put`: the unit was appended.
+ * - `known`: the unit is a duplicate, and was ignored.
+ * - `gap`: the unit was appended, although it skips some queue offsets.
+ * - `again`: the queue was reset, and now starts with this unit.
  */
-export type PutResult = 'put' | 'known' | 'gap' | 'again';
+export type QueuePutResult = 'put' | 'known' | 'gap' | 'again';
 
 /**
  * Maps the offsets of one queue to commit log positions. Recovery rebuilds any units lost in a crash, because the
@@ -29,7 +31,7 @@ export class ConsumeQueue {
   readonly queueId: number;
   readonly files: UnitLog;
   readonly #extDirectory: string;
-  readonly #openFiles: OpenFiles;
+  readonly #openFiles: OpenFileCache;
   /** The commit log offset at which the last indexed message ends. */
   maxPhysicOffset = 0;
   /** Queue offset of the oldest message that is still in the commit log. */
@@ -38,27 +40,27 @@ export class ConsumeQueue {
   nextOffset = 0;
 
   /** Loads the queue from its files, up to the last complete unit. */
-  constructor(rootDir: string, topic: string, queueId: number, fileSize: number, files: OpenFiles) {
+  constructor(rootDir: string, topic: string, queueId: number, fileSize: number, files: OpenFileCache) {
     this.topic = topic;
     this.queueId = queueId;
     this.#extDirectory = join(rootDir, 'consumequeue_ext', topic, String(queueId));
     this.#openFiles = files;
     const folders = [join(rootDir, 'consumequeue', topic, String(queueId))];
-    const segments = new Segments({
+    const segments = new SegmentedLog({
       files,
       folders,
-      segmentSize: Math.ceil(fileSize / consumeQueueUnitSize) * consumeQueueUnitSize,
+      segmentSize: Math.ceil(fileSize / consumeQueueUnitBytes) * consumeQueueUnitBytes,
     });
-    this.files = new UnitLog({ segments, unitBytes: consumeQueueUnitSize, tailUnits });
+    this.files = new UnitLog({ segments, unitBytes: consumeQueueUnitBytes, tailUnits });
     this.files.recoverEnd((view, at) => readInt64(view, at) >= 0 && view.getInt32(at + 8) > 0);
-    this.minOffset = this.files.start / consumeQueueUnitSize;
+    this.minOffset = this.files.start / consumeQueueUnitBytes;
     this.maxPhysicOffset = this.#endBefore(this.maxOffset);
     this.nextOffset = this.maxOffset;
   }
 
   /** The queue offset after the last dispatched message. */
   get maxOffset(): number {
-    return this.files.end / consumeQueueUnitSize;
+    return this.files.end / consumeQueueUnitBytes;
   }
 
   /**
@@ -66,13 +68,13 @@ export class ConsumeQueue {
    * appended anyway, as in Apache RocketMQ. A later message with queue offset 0 means that the topic was deleted and
    * recreated, and resets the queue.
    */
-  put(queueOffset: number, physicalOffset: number, size: number, tagsCode: number): PutResult {
+  put(queueOffset: number, physicalOffset: number, size: number, tagsCode: number): QueuePutResult {
     const end = physicalOffset + size;
     if (end <= this.maxPhysicOffset) return 'known';
     if (this.minOffset === this.maxOffset && queueOffset > this.maxOffset) this.#fillUpTo(queueOffset);
     const again = queueOffset < this.maxOffset;
     if (again && queueOffset > 0) return 'known';
-    if (again) this.#beginAgain();
+    if (again) this.#reset();
     const gap = queueOffset > this.maxOffset;
     const at = this.files.add();
     const { view } = this.files;
@@ -89,8 +91,8 @@ export class ConsumeQueue {
    * Reads up to `count` units from `queueOffset`, without crossing a segment boundary. Returns null if that offset has
    * no unit.
    */
-  units(queueOffset: number, count: number): Units | null {
-    const position = queueOffset * consumeQueueUnitSize;
+  units(queueOffset: number, count: number): UnitRange | null {
+    const position = queueOffset * consumeQueueUnitBytes;
     return position >= this.files.end || position < this.files.start ? null : this.files.units(position, count);
   }
 
@@ -110,15 +112,15 @@ export class ConsumeQueue {
   }
 
   nextSegmentOffset(queueOffset: number): number {
-    const position = queueOffset * consumeQueueUnitSize;
+    const position = queueOffset * consumeQueueUnitBytes;
     const { segmentSize } = this.files.segments;
-    return (position - (position % segmentSize) + segmentSize) / consumeQueueUnitSize;
+    return (position - (position % segmentSize) + segmentSize) / consumeQueueUnitBytes;
   }
 
   /** Moves `minOffset` to the first unit that points at or after the start of the commit log. */
   correctMinOffset(minPhysicOffset: number): void {
     const isBefore = (view: DataView, at: number) => isFiller(view, at) || readInt64(view, at) < minPhysicOffset;
-    this.minOffset = this.files.search(isBefore) / consumeQueueUnitSize;
+    this.minOffset = this.files.search(isBefore) / consumeQueueUnitBytes;
   }
 
   /**
@@ -128,21 +130,25 @@ export class ConsumeQueue {
    */
   forgetBefore(minPhysicOffset: number, durableOffset: number): boolean {
     this.correctMinOffset(minPhysicOffset);
-    return this.files.dropBefore(this.minOffset * consumeQueueUnitSize, (view, at) => endOf(view, at) <= durableOffset);
+    return this.files.dropBefore(
+      this.minOffset * consumeQueueUnitBytes,
+      (view, at) => endOf(view, at) <= durableOffset,
+    );
   }
 
   /** Removes the units of messages that end after `physicalOffset`. */
   truncateTo(physicalOffset: number): void {
     const isKept = (view: DataView, at: number) => endOf(view, at) <= physicalOffset;
-    const end = this.files.search(isKept, this.minOffset * consumeQueueUnitSize);
-    if (end < this.files.end) this.#cut(end / consumeQueueUnitSize);
+    const end = this.files.search(isKept, this.minOffset * consumeQueueUnitBytes);
+    if (end < this.files.end) this.#cut(end / consumeQueueUnitBytes);
     this.nextOffset = this.maxOffset;
   }
 
   /** Moves the end of a queue without messages forward to `queueOffset`. Returns whether it moved. */
   skipTo(queueOffset: number): boolean {
     if (this.minOffset < this.nextOffset || queueOffset <= this.maxOffset) return false;
-    // The last filler is added like a unit, so that a file exists even if the queue ends at a segment boundary.
+    // Add the last filler unit through `files.add`, like a real unit, so that a file exists even if the queue ends at a
+    // segment boundary.
     this.#fillUpTo(queueOffset - 1);
     const at = this.files.add();
     const { view } = this.files;
@@ -159,25 +165,25 @@ export class ConsumeQueue {
   }
 
   /**
-   * Starts an empty queue at `queueOffset`, padding with fillers. Files may already exist, with too few fillers after a
-   * crash.
+   * Makes an empty queue start at `queueOffset`, by writing filler units before that offset in its segment. Files may
+   * already exist, because a crash can leave a segment with too few filler units.
    */
   #fillUpTo(queueOffset: number): void {
-    const position = queueOffset * consumeQueueUnitSize;
+    const position = queueOffset * consumeQueueUnitBytes;
     const fillers = Buffer.alloc(position % this.files.segments.segmentSize);
-    for (let at = 0; at < fillers.length; at += consumeQueueUnitSize) fillers.writeInt32BE(fillerSize, at + 8);
+    for (let at = 0; at < fillers.length; at += consumeQueueUnitBytes) fillers.writeInt32BE(fillerSize, at + 8);
     this.files.beginAt(position, fillers);
     this.minOffset = queueOffset;
   }
 
   /** Empties the queue. `nextOffset` is kept, because undispatched messages may already have new offsets. */
-  #beginAgain(): void {
+  #reset(): void {
     this.#cut(0);
     this.minOffset = 0;
   }
 
   #cut(queueOffset: number): void {
-    this.files.cut(queueOffset * consumeQueueUnitSize);
+    this.files.cut(queueOffset * consumeQueueUnitBytes);
     this.maxPhysicOffset = this.#endBefore(queueOffset);
   }
 
@@ -193,8 +199,8 @@ function isFiller(view: DataView, at: number): boolean {
 }
 
 /**
- * Returns the end of a unit's message: 0 for a filler and Infinity for a unit lost in a power failure, which keeps the
- * binary search in `truncateTo` monotonic.
+ * Returns the commit log offset at which a unit's message ends. Returns 0 for a filler unit, and Infinity for a unit
+ * that was lost in a power failure, so that the results ascend for the binary search in `truncateTo`.
  */
 function endOf(view: DataView, at: number): number {
   if (isFiller(view, at)) return 0;

@@ -1,5 +1,5 @@
 import { SwitchlabError } from '../../base/errors.ts';
-import { PropertyName, propertyOf, propertyPattern } from '../../message/properties.ts';
+import { PropertyName, findProperty, propertyPattern } from '../../message/properties.ts';
 
 const unitMs: Readonly<Record<string, number>> = { s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };
 
@@ -31,7 +31,7 @@ export function parseDelayLevels(text: string): readonly number[] {
  * a positive DELAY. A level above the highest is treated as the highest.
  */
 export function dueTimeOf(properties: string, storeTimestamp: number, levels: readonly number[]): number | null {
-  const level = Number(propertyOf(properties, delay) ?? 0);
+  const level = Number(findProperty(properties, delay) ?? 0);
   if (!Number.isInteger(level) || level <= 0) return null;
   return storeTimestamp + (levels[Math.min(level, levels.length) - 1] ?? 1000);
 }

@@ -1,26 +1,26 @@
 import { AssertionFailure } from '../../base/assert.ts';
-import { failpointDefers } from '../../base/failpoints.ts';
+import { isDeferredByFailpoint } from '../../base/failpoints.ts';
 import { isDiskError } from '../disk-guard.ts';
 import { javaHashCode, readInt64 } from '../../base/bytes.ts';
 import type { Log } from '../../base/log.ts';
-import { PropertyName, propertyOf, propertyPattern, tagsCodeOf } from '../../message/properties.ts';
+import { PropertyName, findProperty, propertyPattern, tagsCodeOf } from '../../message/properties.ts';
 import {
   bodyLengthPosition,
   magicV2,
   physicalOffsetOf,
   propertiesLengthPosition,
-  recordPosition,
+  recordFieldPositions,
   storeTimestampOf,
 } from '../../message/record.ts';
 import { hasConsumeQueueEntry, SysFlag } from '../../message/types.ts';
-import { innerNumOf, isInnerBatch } from '../batch-queues/inner-batch.ts';
+import { innerMessageCount, isInnerBatch } from '../batch-queues/inner-batch.ts';
 import type { StoreCheckpoint } from '../recovery/checkpoint.ts';
 import type { CommitLog } from '../commit-log/commit-log.ts';
 import { dueTimeOf } from './delay-levels.ts';
 import type { KeyIndex } from '../key-index/key-index.ts';
 import { lightQueueOffsets } from './light-queues.ts';
 import type { QueueTable, TopicQueues } from './queue-table.ts';
-import { eachWord, hashOfBytes, RecordProperties } from './record-properties.ts';
+import { forEachWord, javaHashOfAscii, RecordPropertyLocator } from './record-properties.ts';
 import { scanRecords } from '../commit-log/scan.ts';
 import type { DispatchEvent } from '../types.ts';
 
@@ -41,14 +41,17 @@ export class Dispatcher {
   offset = 0;
   /** Store timestamp of the last dispatched record in ms, or 0 before the first. */
   storeTimestamp = 0;
-  /** The checkpoint to lower if a record's timestamp falls behind it. Null during recovery. */
+  /**
+   * The store's checkpoint, whose timestamps must be lowered if a newly dispatched record has a timestamp that they
+   * already cover. Null during recovery.
+   */
   checkpoint: StoreCheckpoint | null = null;
   readonly #commitLog: CommitLog;
   readonly #queues: QueueTable;
   readonly #index: KeyIndex;
   readonly #options: DispatcherOptions;
   readonly #listeners: ((event: DispatchEvent) => void)[] = [];
-  readonly #plain = new RecordProperties();
+  readonly #plain = new RecordPropertyLocator();
   #reportedOffset = -1;
 
   constructor(commitLog: CommitLog, queues: QueueTable, index: KeyIndex, options: DispatcherOptions) {
@@ -69,7 +72,7 @@ export class Dispatcher {
   run(limit: number): void {
     if (this.offset >= limit) return;
     try {
-      if (!failpointDefers('dispatch')) this.#scan(limit);
+      if (!isDeferredByFailpoint('dispatch')) this.#scan(limit);
     } catch (thrown) {
       if (thrown instanceof AssertionFailure || isDiskError(thrown)) throw thrown;
       if (this.#reportedOffset !== this.offset)
@@ -95,19 +98,19 @@ export class Dispatcher {
     const { offset } = scanRecords(this.#commitLog, this.offset, limit, (bytes, view, at, size) => {
       const propertiesLengthAt = propertiesLengthPosition(view, at, size);
       if (propertiesLengthAt === -1) return false;
-      const queueId = view.getInt32(at + recordPosition.queueId);
-      const sysFlag = view.getInt32(at + recordPosition.sysFlag);
+      const queueId = view.getInt32(at + recordFieldPositions.queueId);
+      const sysFlag = view.getInt32(at + recordFieldPositions.sysFlag);
       const topic = this.#topicAt(bytes, view, at, propertiesLengthAt);
       if (!hasConsumeQueueEntry(sysFlag) || !isQueueStorable(topic, queueId)) return true;
       const physicalOffset = physicalOffsetOf(view, at);
       if (physicalOffset < topic.bornAt) return true;
       const isInner = isInnerBatch(sysFlag);
       const queue = this.#queues.queue(topic, queueId, isInner);
-      const queueOffset = readInt64(view, at + recordPosition.queueOffset);
-      const count = isInner ? innerNumOf(sysFlag, bytes.toString('utf8', propertiesLengthAt + 2, at + size)) : 1;
+      const queueOffset = readInt64(view, at + recordFieldPositions.queueOffset);
+      const count = isInner ? innerMessageCount(sysFlag, bytes.toString('utf8', propertiesLengthAt + 2, at + size)) : 1;
       queue.nextOffset = queueOffset === 0 ? count : Math.max(queue.nextOffset, queueOffset + count);
       if (this.#options.lightQueues)
-        this.#countLight(topic, bytes.toString('utf8', propertiesLengthAt + 2, at + size), physicalOffset);
+        this.#countLightQueueOffsets(topic, bytes.toString('utf8', propertiesLengthAt + 2, at + size), physicalOffset);
       return true;
     });
     return offset;
@@ -117,7 +120,7 @@ export class Dispatcher {
   readonly record = (bytes: Buffer, view: DataView, at: number, size: number, physicalOffset: number): boolean => {
     const propertiesLengthAt = propertiesLengthPosition(view, at, size);
     if (propertiesLengthAt === -1) return false;
-    const sysFlag = view.getInt32(at + recordPosition.sysFlag);
+    const sysFlag = view.getInt32(at + recordFieldPositions.sysFlag);
     const topic = this.#topicAt(bytes, view, at, propertiesLengthAt);
     const storeTimestamp = storeTimestampOf(view, at);
     const propertiesAt = propertiesLengthAt + 2;
@@ -127,11 +130,11 @@ export class Dispatcher {
       !topic.isSchedule && !isInnerBatch(sysFlag) && this.#plain.read(bytes, view, propertiesAt, at + size);
     const properties = isPlain ? '' : bytes.toString('utf8', propertiesAt, at + size);
     if (hasConsumeQueueEntry(sysFlag)) {
-      const queueId = view.getInt32(at + recordPosition.queueId);
-      const queueOffset = readInt64(view, at + recordPosition.queueOffset);
+      const queueId = view.getInt32(at + recordFieldPositions.queueId);
+      const queueOffset = readInt64(view, at + recordFieldPositions.queueOffset);
       const { from, to } = this.#plain.tags;
-      const tagsCode = isPlain ? hashOfBytes(bytes, from, to) : this.#tagsCode(topic, properties, storeTimestamp);
-      const batchNum = innerNumOf(sysFlag, properties);
+      const tagsCode = isPlain ? javaHashOfAscii(bytes, from, to) : this.#tagsCode(topic, properties, storeTimestamp);
+      const batchNum = innerMessageCount(sysFlag, properties);
       this.#putUnit(topic, queueId, queueOffset, physicalOffset, size, tagsCode, storeTimestamp, sysFlag, batchNum);
       if (this.#options.lightQueues && !isInnerBatch(sysFlag)) {
         for (const { queue, offset } of lightQueueOffsets(
@@ -154,7 +157,7 @@ export class Dispatcher {
     return true;
   };
 
-  #countLight({ topic }: TopicQueues, properties: string, physicalOffset: number): void {
+  #countLightQueueOffsets({ topic }: TopicQueues, properties: string, physicalOffset: number): void {
     for (const { queue: name, offset } of lightQueueOffsets(topic, properties)) {
       const light = this.#queues.topic(name);
       if (!light.isStorable || physicalOffset < light.bornAt) continue;
@@ -164,9 +167,9 @@ export class Dispatcher {
   }
 
   #topicAt(bytes: Buffer, view: DataView, at: number, propertiesLengthAt: number): TopicQueues {
-    const bodyLengthAt = at + bodyLengthPosition(view.getInt32(at + recordPosition.sysFlag));
+    const bodyLengthAt = at + bodyLengthPosition(view.getInt32(at + recordFieldPositions.sysFlag));
     const topicLengthAt = bodyLengthAt + 4 + view.getInt32(bodyLengthAt);
-    const topicAt = topicLengthAt + (view.getInt32(at + recordPosition.magic) === magicV2 ? 2 : 1);
+    const topicAt = topicLengthAt + (view.getInt32(at + recordFieldPositions.magic) === magicV2 ? 2 : 1);
     return this.#queues.topicOfBytes(bytes, topicAt, propertiesLengthAt);
   }
 
@@ -219,7 +222,7 @@ export class Dispatcher {
 
   #tagsCode(topic: TopicQueues, properties: string, storeTimestamp: number): number {
     const dueTime = topic.isSchedule ? dueTimeOf(properties, storeTimestamp, this.#options.delayLevels) : null;
-    return dueTime ?? tagsCodeOf(propertyOf(properties, tagsProperty));
+    return dueTime ?? tagsCodeOf(findProperty(properties, tagsProperty));
   }
 
   #putPlainKeys(topic: TopicQueues, bytes: Buffer, physicalOffset: number, storeTimestamp: number): void {
@@ -228,23 +231,26 @@ export class Dispatcher {
     const { keys, uniqKey } = this.#plain;
     const { keyHashStart } = topic;
     if (uniqKey.to > uniqKey.from)
-      index.put(hashOfBytes(bytes, uniqKey.from, uniqKey.to, keyHashStart), physicalOffset, storeTimestamp);
+      index.put(javaHashOfAscii(bytes, uniqKey.from, uniqKey.to, keyHashStart), physicalOffset, storeTimestamp);
     if (keys.to > keys.from) this.#putWords(bytes, keyHashStart, physicalOffset, storeTimestamp);
   }
 
-  /** A separate method, so that messages without KEYS do not pay for allocating the closure. */
+  /**
+   * Adds each word of the KEYS property to the key index. This is a separate method so that the closure is not
+   * allocated for messages without KEYS.
+   */
   #putWords(bytes: Buffer, keyHashStart: number, physicalOffset: number, storeTimestamp: number): void {
-    eachWord(bytes, this.#plain.keys, (from, to) => {
-      this.#index.put(hashOfBytes(bytes, from, to, keyHashStart), physicalOffset, storeTimestamp);
+    forEachWord(bytes, this.#plain.keys, (from, to) => {
+      this.#index.put(javaHashOfAscii(bytes, from, to, keyHashStart), physicalOffset, storeTimestamp);
     });
   }
 
   #putKeys(topic: TopicQueues, properties: string, physicalOffset: number, storeTimestamp: number): void {
     if (physicalOffset <= this.#index.endPhyOffset) return;
-    const uniqKey = propertyOf(properties, uniqKeyProperty);
+    const uniqKey = findProperty(properties, uniqKeyProperty);
     if (uniqKey !== undefined)
       this.#index.put(javaHashCode(uniqKey, topic.keyHashStart), physicalOffset, storeTimestamp);
-    const keys = propertyOf(properties, keysProperty);
+    const keys = findProperty(properties, keysProperty);
     if (keys === undefined) return;
     let start = 0;
     while (start < keys.length) {

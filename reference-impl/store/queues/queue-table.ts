@@ -2,13 +2,13 @@ import { dirname, join } from 'node:path';
 import { assert } from '../../base/assert.ts';
 import { javaHashCode } from '../../base/bytes.ts';
 import type { Disk } from '../../base/disk.ts';
-import { OpenFiles } from '../../base/open-files.ts';
+import { OpenFileCache } from '../../base/open-files.ts';
 import { BatchConsumeQueue } from '../batch-queues/batch-consume-queue.ts';
 import { ConsumeQueue } from './consume-queue.ts';
 import { scheduleTopic } from './delay-levels.ts';
 import type { QueueType, StoreOptions } from '../types.ts';
 
-export type AnyQueue = ConsumeQueue | BatchConsumeQueue;
+export type AnyConsumeQueue = ConsumeQueue | BatchConsumeQueue;
 
 /** The queues of one topic, with values that are precomputed per topic. */
 export interface TopicQueues {
@@ -18,16 +18,22 @@ export interface TopicQueues {
   /** Java hash of `topic#`, the starting value for hashing an index key. */
   readonly keyHashStart: number;
   readonly isSchedule: boolean;
-  /** False if the name is not a valid directory name or would escape its parent directory. */
+  /**
+   * False if the topic's name is not a valid directory name, or would escape its parent directory. Such a topic cannot
+   * have queues.
+   */
   readonly isStorable: boolean;
-  readonly queues: Map<number, AnyQueue>;
+  readonly queues: Map<number, AnyConsumeQueue>;
   /** The type of the topic's queues, fixed when the first one is created. */
   queueType: QueueType;
-  /** Records before this log offset belong to a deleted topic of the same name. */
+  /**
+   * The commit log offset at which this topic was last deleted, or 0. Earlier records belong to the deleted topic of
+   * the same name, and are not added to the queues.
+   */
   bornAt: number;
 }
 
-const foundMax = 64;
+const topicCacheSlots = 64;
 const folderNameBytesMax = 255;
 
 export type QueueOptions = Pick<StoreOptions, 'storePathRootDir' | 'mappedFileSizeConsumeQueue' | 'queueTypeOf'> &
@@ -41,17 +47,20 @@ const batchFileSize = 13_800_000;
  */
 export class QueueTable {
   readonly #options: QueueOptions;
-  readonly #files: OpenFiles;
+  readonly #files: OpenFileCache;
   readonly #topics = new Map<string, TopicQueues>();
   /** Queues with units that are not written to disk yet. */
-  readonly #unwritten = new Set<AnyQueue>();
+  readonly #unwritten = new Set<AnyConsumeQueue>();
   /** Cache for `topicOfBytes`, hashed by the length and last byte of the name. */
-  readonly #found: (TopicQueues | null)[] = Array.from({ length: foundMax }, () => null);
-  /** The end of the log when each topic was deleted. Earlier records do not belong to a recreated topic. */
+  readonly #topicCache: (TopicQueues | null)[] = Array.from({ length: topicCacheSlots }, () => null);
+  /**
+   * For each deleted topic, the end of the commit log at the time of the deletion. Earlier records do not belong to a
+   * recreated topic of that name.
+   */
   readonly #deletedAt = new Map<string, number>();
 
   constructor(disk: Disk, options: QueueOptions) {
-    this.#files = new OpenFiles(disk);
+    this.#files = new OpenFileCache(disk);
     this.#options = options;
   }
 
@@ -69,7 +78,8 @@ export class QueueTable {
       if (/^\d{1,9}$/.test(queueId)) this.#open(entry, Number(queueId));
     }
     if (other.queues.length === 0) return;
-    // Both types exist, so a crash interrupted `beginBatchQueues`. Keep the queues that cover more of the log.
+    // The topic has queues of both types, which means that a crash interrupted `beginBatchQueues`. Keep the set of
+    // queues that covers more of the log.
     const isWhole = endOf(entry.queues.values()) >= endOf(other.queues);
     const dropped = isWhole ? other.queues : [...entry.queues.values()];
     if (!isWhole) {
@@ -124,11 +134,11 @@ export class QueueTable {
 
   /** Returns the topic whose UTF-8 name is `bytes[from, to)`, usually from a cache without decoding it. */
   topicOfBytes(bytes: Buffer, from: number, to: number): TopicQueues {
-    const slot = to === from ? 0 : (31 * (to - from) + bytes[to - 1]!) % foundMax;
-    const last = this.#found[slot]!;
+    const slot = to === from ? 0 : (31 * (to - from) + bytes[to - 1]!) % topicCacheSlots;
+    const last = this.#topicCache[slot]!;
     if (last !== null && last.bytes.length === to - from && isEqualAt(bytes, from, last.bytes)) return last;
     const found = this.topic(bytes.toString('utf8', from, to));
-    this.#found[slot] = found;
+    this.#topicCache[slot] = found;
     return found;
   }
 
@@ -136,7 +146,7 @@ export class QueueTable {
    * Returns a queue, creating it if necessary.
    * @param holdsInnerBatch decides the queue type if the topic is not configured yet, as can happen on a slave
    */
-  queue(entry: TopicQueues, queueId: number, holdsInnerBatch = false): AnyQueue {
+  queue(entry: TopicQueues, queueId: number, holdsInnerBatch = false): AnyConsumeQueue {
     const queue = entry.queues.get(queueId);
     if (queue !== undefined) return queue;
     if (entry.queues.size === 0) {
@@ -145,18 +155,20 @@ export class QueueTable {
     return this.#open(entry, queueId);
   }
 
-  /** Like `queue`, for a topic that must have ordinary queues. */
+  /**
+   * Returns a queue, creating it if necessary, and asserts that it is an ordinary consume queue and not a batch queue.
+   */
   simpleQueue(entry: TopicQueues, queueId: number): ConsumeQueue {
     const queue = this.queue(entry, queueId);
     assert(!queue.isBatch, `${entry.topic} has batch queues`);
     return queue;
   }
 
-  find(topic: string, queueId: number): AnyQueue | undefined {
+  find(topic: string, queueId: number): AnyConsumeQueue | undefined {
     return this.#topics.get(topic)?.queues.get(queueId);
   }
 
-  *all(): Generator<AnyQueue> {
+  *all(): Generator<AnyConsumeQueue> {
     for (const entry of this.#topics.values()) yield* entry.queues.values();
   }
 
@@ -171,7 +183,7 @@ export class QueueTable {
     return bytes;
   }
 
-  markUnwritten(queue: AnyQueue): void {
+  markUnwritten(queue: AnyConsumeQueue): void {
     this.#unwritten.add(queue);
   }
 
@@ -203,11 +215,11 @@ export class QueueTable {
     this.#deletedAt.set(topic, endOffset);
     this.#deleteFiles(topic, entry.queueType, entry.queues.values());
     this.#topics.delete(topic);
-    this.#found.fill(null);
+    this.#topicCache.fill(null);
   }
 
   /** Deletes one queue. Its next message gets offset 0. */
-  deleteQueue(queue: AnyQueue): void {
+  deleteQueue(queue: AnyConsumeQueue): void {
     const entry = this.#topics.get(queue.topic)!;
     this.#unwritten.delete(queue);
     queue.delete();
@@ -229,7 +241,7 @@ export class QueueTable {
     this.#files.closeAll();
   }
 
-  #deleteFiles(topic: string, type: QueueType, queues: Iterable<AnyQueue>): void {
+  #deleteFiles(topic: string, type: QueueType, queues: Iterable<AnyConsumeQueue>): void {
     for (const queue of queues) {
       this.#unwritten.delete(queue);
       queue.delete();
@@ -237,7 +249,7 @@ export class QueueTable {
     this.#files.disk.remove(join(this.#directoryOf(type), topic));
   }
 
-  #open(entry: TopicQueues, queueId: number): AnyQueue {
+  #open(entry: TopicQueues, queueId: number): AnyConsumeQueue {
     const { storePathRootDir: root, mappedFileSizeConsumeQueue, mapperFileSizeBatchConsumeQueue } = this.#options;
     const batchBytes = mapperFileSizeBatchConsumeQueue ?? batchFileSize;
     const queue =
@@ -258,7 +270,7 @@ export class QueueTable {
   }
 }
 
-function endOf(queues: Iterable<AnyQueue>): number {
+function endOf(queues: Iterable<AnyConsumeQueue>): number {
   let end = 0;
   for (const queue of queues) end = Math.max(end, queue.maxPhysicOffset);
   return end;

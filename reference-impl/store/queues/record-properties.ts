@@ -17,7 +17,7 @@ export interface ByteSpan {
  * Locates TAGS, KEYS and UNIQ_KEY in a record's properties in one pass, without creating strings. One instance is
  * reused for all records.
  */
-export class RecordProperties {
+export class RecordPropertyLocator {
   readonly tags: ByteSpan = { from: 0, to: 0 };
   readonly keys: ByteSpan = { from: 0, to: 0 };
   readonly uniqKey: ByteSpan = { from: 0, to: 0 };
@@ -71,14 +71,14 @@ export class RecordProperties {
 }
 
 /** Computes `javaHashCode` directly from ASCII bytes. */
-export function hashOfBytes(bytes: Buffer, from: number, to: number, start = 0): number {
+export function javaHashOfAscii(bytes: Buffer, from: number, to: number, start = 0): number {
   let hash = start;
   for (let i = from; i < to; i++) hash = (Math.imul(31, hash) + bytes[i]!) | 0;
   return hash;
 }
 
 /** Calls `visit` with the range of each space-separated word in the span. */
-export function eachWord(bytes: Buffer, { from, to }: ByteSpan, visit: (from: number, to: number) => void): void {
+export function forEachWord(bytes: Buffer, { from, to }: ByteSpan, visit: (from: number, to: number) => void): void {
   let start = from;
   for (let at = from; at <= to; at++) {
     if (at < to && bytes[at] !== blank) continue;

@@ -1,12 +1,12 @@
-import { viewOf } from '../../base/bytes.ts';
-import type { Segments } from '../../base/segments.ts';
+import { dataViewOf } from '../../base/bytes.ts';
+import type { SegmentedLog } from '../../base/segments.ts';
 
 /** The number of units per read when scanning at startup. */
 const walkUnits = 3200;
 const firstTailUnits = 50;
 
 /** Consecutive units in `view`, starting at `at`. Valid until more units are added. */
-export interface Units {
+export interface UnitRange {
   readonly view: DataView;
   readonly at: number;
   readonly count: number;
@@ -22,13 +22,13 @@ export type UnitPredicate = (view: DataView, at: number) => boolean;
 export type UnitLengthReader = (view: DataView, at: number, position: number) => number;
 
 export interface UnitLogOptions {
-  readonly segments: Segments;
+  readonly segments: SegmentedLog;
   readonly unitBytes: number;
   /** The number of units kept in memory for readers near the end. */
   readonly tailUnits: number;
   /**
-   * If true, only `write` writes units and the buffer grows as needed. Otherwise a full buffer is written
-   * automatically.
+   * If true, units reach the files only when `write` is called, and the buffer grows as needed. Otherwise a full buffer
+   * is written automatically.
    */
   readonly waitsForWrite?: boolean;
 }
@@ -38,7 +38,7 @@ export interface UnitLogOptions {
  * batches. Positions are byte offsets from the first unit ever written.
  */
 export class UnitLog {
-  readonly segments: Segments;
+  readonly segments: SegmentedLog;
   readonly #unitBytes: number;
   readonly #tailMax: number;
   readonly #waitsForWrite: boolean;
@@ -57,7 +57,7 @@ export class UnitLog {
     this.#tailMax = tailUnits * unitBytes;
     this.#waitsForWrite = waitsForWrite;
     this.#tail = Buffer.allocUnsafe(firstTailUnits * unitBytes);
-    this.view = viewOf(this.#tail);
+    this.view = dataViewOf(this.#tail);
   }
 
   /** The position of the oldest retained unit, or `end` if there is none. */
@@ -82,13 +82,13 @@ export class UnitLog {
   }
 
   /** Reads up to `countMax` units from `position`, which must exist, without crossing a segment boundary. */
-  units(position: number, countMax: number): Units {
+  units(position: number, countMax: number): UnitRange {
     if (position >= this.tailStart) {
       const count = Math.min(countMax, (this.end - position) / this.#unitBytes);
       return { view: this.view, at: position - this.tailStart, count };
     }
     const bytes = this.segments.read(position, Math.min(this.#written - position, countMax * this.#unitBytes));
-    return { view: viewOf(bytes), at: 0, count: Math.floor(bytes.length / this.#unitBytes) };
+    return { view: dataViewOf(bytes), at: 0, count: Math.floor(bytes.length / this.#unitBytes) };
   }
 
   /** Binary search: returns the position of the first unit from `from` on for which `isBefore` is false. */
@@ -106,7 +106,7 @@ export class UnitLog {
 
   /** Scans the files from the unit at `from` and truncates them after the last valid unit. */
   recover(from: number, lengthAt: UnitLengthReader): void {
-    this.#goOnAt(this.walk(from, lengthAt));
+    this.#continueAt(this.walk(from, lengthAt));
     this.segments.cut(this.end);
   }
 
@@ -126,7 +126,7 @@ export class UnitLog {
     for (;;) {
       const bytes = this.segments.read(position, walkUnits * this.#unitBytes);
       if (bytes.length === 0) return position;
-      const view = viewOf(bytes);
+      const view = dataViewOf(bytes);
       for (let at = 0; at < bytes.length; ) {
         const length = lengthAt(view, at, position);
         if (length === 0) return position;
@@ -160,7 +160,7 @@ export class UnitLog {
   beginAt(position: number, before: Uint8Array): void {
     this.segments.clear();
     this.segments.write(position - before.length, before);
-    this.#goOnAt(position);
+    this.#continueAt(position);
   }
 
   /**
@@ -177,7 +177,7 @@ export class UnitLog {
     }
   }
 
-  #goOnAt(position: number): void {
+  #continueAt(position: number): void {
     this.tailStart = position;
     this.end = position;
     this.#written = position;
@@ -198,6 +198,6 @@ export class UnitLog {
     const larger = Buffer.allocUnsafe(2 * this.#tail.length);
     this.#tail.copy(larger, 0, 0, used);
     this.#tail = larger;
-    this.view = viewOf(larger);
+    this.view = dataViewOf(larger);
   }
 }

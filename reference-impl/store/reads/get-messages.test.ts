@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { viewOf } from '../../base/bytes.ts';
+import { dataViewOf } from '../../base/bytes.ts';
 import type { CommitLog } from '../commit-log/commit-log.ts';
-import { consumeQueueUnitSize } from '../queues/consume-queue.ts';
+import { consumeQueueUnitBytes } from '../queues/consume-queue.ts';
 import { getMessages } from './get-messages.ts';
-import type { AnyQueue } from '../queues/queue-table.ts';
+import type { AnyConsumeQueue } from '../queues/queue-table.ts';
 
 const limits = {
   accessMessageInMemoryMaxRatio: 40,
@@ -17,14 +17,20 @@ const limits = {
 
 test('a pull reads only one queue unit more than it needs, unless a filter skips messages', () => {
   const record = Buffer.alloc(10);
-  const view = viewOf(Buffer.alloc(800 * consumeQueueUnitSize));
-  for (let i = 0; i < 800; i++) view.setInt32(i * consumeQueueUnitSize + 8, record.length);
+  const view = dataViewOf(Buffer.alloc(800 * consumeQueueUnitBytes));
+  for (let i = 0; i < 800; i++) view.setInt32(i * consumeQueueUnitBytes + 8, record.length);
   const reads: number[] = [];
   const units = (_offset: number, count: number) => {
     reads.push(count);
     return { view, at: 0, count };
   };
-  const queue = { isBatch: false, minOffset: 0, maxOffset: 5000, units, tagsCodeAt: () => 1 } as unknown as AnyQueue;
+  const queue = {
+    isBatch: false,
+    minOffset: 0,
+    maxOffset: 5000,
+    units,
+    tagsCodeAt: () => 1,
+  } as unknown as AnyConsumeQueue;
   const windowForRead = () => ({ startOffset: 0, endOffset: record.length, bytes: record });
   const written = { windowForRead, beginRead: () => undefined };
   const log = { maxOffset: record.length, written } as unknown as CommitLog;

@@ -1,8 +1,8 @@
 import { readInt64 } from '../../base/bytes.ts';
 import type { CommitLog } from '../commit-log/commit-log.ts';
 import { getBatchMessages } from '../batch-queues/get-batch-messages.ts';
-import { consumeQueueUnitSize, type ConsumeQueue } from '../queues/consume-queue.ts';
-import type { AnyQueue } from '../queues/queue-table.ts';
+import { consumeQueueUnitBytes, type ConsumeQueue } from '../queues/consume-queue.ts';
+import type { AnyConsumeQueue } from '../queues/queue-table.ts';
 import { emptyGetMessageResult, totalMemoryBytes, matchesTagsCode, RecordReader } from './record-reader.ts';
 import type { GetMessageResult, GetMessageStatus, MessageFilter, TransferLimits } from '../types.ts';
 
@@ -12,7 +12,7 @@ import type { GetMessageResult, GetMessageStatus, MessageFilter, TransferLimits 
  */
 export function getMessages(
   log: CommitLog,
-  queue: AnyQueue,
+  queue: AnyConsumeQueue,
   offset: number,
   maxMsgNums: number,
   filter: MessageFilter | null,
@@ -20,7 +20,8 @@ export function getMessages(
   isKept: boolean,
 ): GetMessageResult {
   const { minOffset, maxOffset } = queue;
-  // A consumer may have got these messages from another replica, which confirmed them first.
+  // Do not treat an offset as invalid if its messages are stored here but not dispatched yet. The consumer may have
+  // received them from another replica, which confirmed them first.
   if (offset > maxOffset && offset <= queue.nextOffset)
     return emptyGetMessageResult('OFFSET_OVERFLOW_ONE', offset, minOffset, maxOffset);
   if (maxOffset === 0) return emptyGetMessageResult('NO_MESSAGE_IN_QUEUE', 0, minOffset, maxOffset);
@@ -49,7 +50,7 @@ function scan(
   let next = offset;
   let status: GetMessageStatus = 'NO_MATCHED_MESSAGE';
   let lastPhysicalOffset = log.maxOffset;
-  const examinedEnd = offset + Math.max(Math.ceil(limits.maxFilterMessageSize / consumeQueueUnitSize), maxMsgNums);
+  const examinedEnd = offset + Math.max(Math.ceil(limits.maxFilterMessageSize / consumeQueueUnitBytes), maxMsgNums);
   // Usually `maxMsgNums + 1` units are enough. If a filter skips messages, the remaining units are read in one go.
   let unitsMax = Math.max(1, maxMsgNums + 1);
   scan: while (next < examinedEnd) {
@@ -57,7 +58,7 @@ function scan(
     unitsMax = Infinity;
     if (units === null) break;
     for (let i = 0; i < units.count; i++) {
-      const at = units.at + i * consumeQueueUnitSize;
+      const at = units.at + i * consumeQueueUnitBytes;
       const physicalOffset = readInt64(units.view, at);
       const size = units.view.getInt32(at + 8);
       const onDisk = log.maxOffset - physicalOffset > memoryBytes;

@@ -1,19 +1,22 @@
-import { javaHashCode, readInt64, viewOf } from '../../base/bytes.ts';
+import { javaHashCode, readInt64, dataViewOf } from '../../base/bytes.ts';
 import { decodeProperties, PropertyName } from '../../message/properties.ts';
-import { blankSize, decodeRecord, recordPosition, recordSizeAt } from '../../message/record.ts';
+import { blankMarkerBytes, decodeRecord, recordFieldPositions, recordSizeAt } from '../../message/record.ts';
 import type { CommitLog } from '../commit-log/commit-log.ts';
 import { indexKeyHash, type KeyIndex } from '../key-index/key-index.ts';
-import type { AnyQueue } from '../queues/queue-table.ts';
+import type { AnyConsumeQueue } from '../queues/queue-table.ts';
 import type { TimeBoundary } from '../types.ts';
 
 /** Returns the record that starts at commit log offset `offset`, or null. */
 export function lookMessage(log: CommitLog, offset: number): Buffer | null {
-  const head = log.written.read(offset, blankSize);
+  const head = log.written.read(offset, blankMarkerBytes);
   if (head === null) return null;
-  const size = recordSizeAt(viewOf(head), 0, Infinity);
+  const size = recordSizeAt(dataViewOf(head), 0, Infinity);
   const record = size > 0 ? log.written.read(offset, size) : null;
-  // A record stores its own offset, which rules out an offset that points into the middle of one.
-  return record !== null && readInt64(viewOf(record), recordPosition.physicalOffset) === offset ? record : null;
+  // Compare `offset` with the offset that the record stores in its header. This rejects an offset that points into the
+  // middle of a record.
+  return record !== null && readInt64(dataViewOf(record), recordFieldPositions.physicalOffset) === offset
+    ? record
+    : null;
 }
 
 /**
@@ -32,7 +35,10 @@ export function queryByKey(
   const found: { phyOffset: number; record: Buffer }[] = [];
   if (maxNum <= 0) return [];
   const hash = javaHashCode(`${topic}#${key}`);
-  /** How many more times each record may be returned. A truncation can leave stale duplicate entries for its offset. */
+  /**
+   * For each commit log offset, how many more times its record may be returned. The limit is needed because a
+   * truncation can leave stale duplicate index entries for an offset.
+   */
   const left = new Map<number, number>();
   index.search(hash, beginMs, endMs, (phyOffset) => {
     if (left.get(phyOffset) === 0) return true;
@@ -55,20 +61,20 @@ function timesIndexed(bytes: Buffer, keyHash: number): number {
 }
 
 /** Returns the store timestamp of the message at `queueOffset` in ms, or -1 if there is none. */
-export function storeTimestampAt(log: CommitLog, queue: AnyQueue | undefined, queueOffset: number): number {
+export function storeTimestampAt(log: CommitLog, queue: AnyConsumeQueue | undefined, queueOffset: number): number {
   const physicalOffset = queue === undefined ? -1 : queue.physicalOffsetAt(queueOffset);
   return physicalOffset < 0 ? -1 : log.written.storeTimestampAt(physicalOffset);
 }
 
 /**
- * Finds a queue offset by store timestamp. Returns 0 for an empty queue.
- * LOWER: the first message at or after `timestampMs`, or the maximum offset if all are older.
- * UPPER: the last message at or before `timestampMs`, or the minimum offset if all are newer.
- * NEAREST (release 4.9): the message closest to `timestampMs`, the earlier one on a tie.
+ * Finds a queue offset by store timestamp. Returns 0 for an empty queue. The result depends on `boundary`:\n- LOWER:
+ * the first message at or after `timestampMs`, or the maximum offset if all are older.
+ * - UPPER: the last message at or before `timestampMs`, or the minimum offset if all are newer.
+ * - NEAREST (release 4.9): the message closest to `timestampMs`, or the earlier of two equally close messages.
  */
 export function offsetByTime(
   log: CommitLog,
-  queue: AnyQueue | undefined,
+  queue: AnyConsumeQueue | undefined,
   timestampMs: number,
   boundary: TimeBoundary,
 ): number {

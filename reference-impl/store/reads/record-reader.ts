@@ -12,7 +12,10 @@ export function matchesTagsCode(filter: MessageFilter, tagsCode: number | null):
   return tagsCode === null || filter.matchesTagsCode(tagsCode);
 }
 
-/** Reads the records of one pull, which usually lie close together, from the arena or through a window of the file. */
+/**
+ * Reads the records for one pull request, which usually lie close together. Recent records come from the commit log's
+ * memory buffers, and older records from a cached range of the file.
+ */
 export class RecordReader {
   readonly #log: CommitLog;
   readonly #isKept: boolean;

@@ -1,4 +1,4 @@
-import { readInt64, viewOf, writeInt64 } from '../../base/bytes.ts';
+import { readInt64, dataViewOf, writeInt64 } from '../../base/bytes.ts';
 import type { Disk, DiskFile } from '../../base/disk.ts';
 import { readFully, writeFully } from '../../base/file-io.ts';
 
@@ -11,7 +11,10 @@ const checkpointSize = 4096;
 /** The safety margin that Apache RocketMQ subtracts from the checkpoint's timestamps. */
 const slackMs = 3000;
 
-/** Records up to which store timestamp (ms) each part of the store is durable. Crash recovery starts from there. */
+/**
+ * The store's checkpoint file. For the commit log, the consume queues and the key index, it records the store timestamp
+ * (ms) up to which that part is durable. Crash recovery starts from there.
+ */
 export class StoreCheckpoint {
   /**
    * Counts calls to `lowerTo` and truncations, so that a checkpoint in progress can detect that its timestamps are
@@ -21,7 +24,7 @@ export class StoreCheckpoint {
   readonly path: string;
   readonly #disk: Disk;
   readonly #bytes = Buffer.alloc(checkpointSize);
-  readonly #view = viewOf(this.#bytes);
+  readonly #view = dataViewOf(this.#bytes);
 
   constructor(disk: Disk, path: string) {
     this.#disk = disk;

@@ -59,7 +59,8 @@ export class Checkpointer {
     await this.#flusher.flushed();
     for (const file of files) {
       await syncFile(this.#disk, file);
-      // Directory syncs block the event loop, so spread them out. Many new queues mean many directories.
+      // Sync only two directories after each file. A directory sync blocks the event loop, and there can be many
+      // directories if many queues are new.
       this.#syncNames(directories.splice(0, 2));
     }
     this.#syncNames(directories);

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { makeFolderDurably } from '../../base/durable-file.ts';
 import { type SimulatedBoot, throughPowerFailures } from '../../simulation/power-failure.fixture.ts';
 import { CommitLog } from '../commit-log/commit-log.ts';
-import { logFolders } from '../commit-log/log-folders.ts';
+import { parseLogFolders } from '../commit-log/log-folders.ts';
 import { openStore } from '../open.ts';
 import { testMessage, assertAppended, storeOptions } from '../store.fixture.ts';
 import type { MessageStore, StoreOptions } from '../types.ts';
@@ -68,7 +68,7 @@ for (const type of ['SimpleCQ', 'BatchCQ'] as const) {
 
 test('after a log is reset to a later offset, no older segment survives on any disk', async () => {
   const segmentSize = 4096;
-  const folders = logFolders('/disk-a/commitlog,/disk-b/commitlog', '');
+  const folders = parseLogFolders('/disk-a/commitlog,/disk-b/commitlog', '');
   await throughPowerFailures(
     async ({ disk }) => {
       for (const folder of folders.all) makeFolderDurably(disk, folder);

@@ -1,28 +1,31 @@
 import type { Segment } from '../../base/segments.ts';
 import {
-  blankSize,
+  blankMarkerBytes,
   isBodyIntact,
-  notARecord,
+  invalidRecordSize,
   physicalOffsetOf,
   propertiesLengthPosition,
   recordSizeAt,
-  recordSizeMin,
+  minRecordBytes,
   storeTimestampOf,
 } from '../../message/record.ts';
 import type { StoreCheckpoint } from './checkpoint.ts';
 import type { CommitLog } from '../commit-log/commit-log.ts';
 import type { Dispatcher } from '../queues/dispatcher.ts';
 import type { DLedgerLog } from '../dledger/dledger-log.ts';
-import type { Framing } from '../commit-log/framing.ts';
+import type { RecordFraming } from '../commit-log/framing.ts';
 import type { KeyIndex } from '../key-index/key-index.ts';
 import type { QueueTable } from '../queues/queue-table.ts';
 import { scanRecords } from '../commit-log/scan.ts';
 
-/** A sector that a power failure lost reads as zeros. */
-const sector = Buffer.alloc(512);
-/** One byte less than a sector, because the lost sector may start with the low byte of the length field. */
-const zeros = '\0'.repeat(sector.length - 1);
-/** Valid properties never start with this many zeros. */
+/** A disk sector full of zeros, which is how a sector that was lost in a power failure reads. */
+const zeroSector = Buffer.alloc(512);
+/**
+ * The shortest run of zeros that a lost sector leaves inside a record's properties. It is one byte shorter than a
+ * sector, because the sector may start with the low byte of the properties' length field.
+ */
+const lostSectorZeros = '\0'.repeat(zeroSector.length - 1);
+/** Properties that start with this many zeros are treated as a torn write. Valid properties never start that way. */
 const firstZeros = '\0'.repeat(16);
 
 export interface StoreParts {
@@ -37,9 +40,12 @@ export interface RecoveryOptions {
   /** Whether the abort file was present, which means that the last process crashed. */
   readonly aborted: boolean;
   readonly checkCRCOnRecover: boolean;
-  /** Later records are kept but not dispatched, unless the queues already had them. Infinity for no limit. */
+  /**
+   * Records beyond this offset are kept in the log but not dispatched, unless the queues already had them. Infinity
+   * means no limit.
+   */
   readonly confirmOffset: number;
-  /** Null for a plain commit log. */
+  /** The DLedger log to recover, or null for a plain commit log. */
   readonly dledger: DLedgerLog | null;
 }
 
@@ -61,7 +67,8 @@ export function recoverStore(parts: StoreParts, options: RecoveryOptions): numbe
   // A DLedger log is always scanned, because its entries must be verified in sequence.
   const lastKnown = options.aborted || dledger !== null ? null : lastRecord(parts);
   const start = options.aborted ? startAfterCrash(parts) : (lastKnown ?? startAfterExit(parts));
-  // Consumers may have read everything in the queues. Shorter queues would reset their offsets and cause redelivery.
+  // Dispatch at least as far as the queues already reach, because consumers may have read all of it. Shorter queues
+  // would reset the consumers' offsets and cause redelivery.
   const limit = Math.max(options.confirmOffset, queues.maxPhysicOffset);
   // A crash can leave partial units or holes, so drop the units from `start` on and rebuild them from the log.
   if (options.aborted) {
@@ -101,7 +108,7 @@ function lastRecord({ log, queues }: StoreParts): number | null {
   for (const queue of queues.all()) {
     if (queue.maxPhysicOffset !== end || queue.maxOffset === 0) continue;
     const offset = queue.physicalOffsetAt(queue.maxOffset - 1);
-    const window = offset < 0 ? null : log.written.windowForScan(offset, recordSizeMin);
+    const window = offset < 0 ? null : log.written.windowForScan(offset, minRecordBytes);
     if (window === null) return null;
     const at = offset - window.startOffset;
     const isThere =
@@ -118,8 +125,9 @@ function startAfterExit({ log, queues }: StoreParts): number {
 }
 
 /**
- * Returns the start of the newest segment that begins before the checkpoint and that the queues have reached. The
- * second condition is needed because undispatched records can have old timestamps if the clock was set back.
+ * Returns the offset at which crash recovery starts: the start of the newest segment whose first record is older than
+ * the checkpoint, and which the consume queues have reached. The second condition is needed because undispatched
+ * records can have old timestamps if the clock was set back.
  */
 function startAfterCrash({ log, queues, checkpoint }: StoreParts): number {
   const { minTimestamp } = checkpoint;
@@ -128,27 +136,27 @@ function startAfterCrash({ log, queues, checkpoint }: StoreParts): number {
     const timestamp = firstStoreTimestamp(log, segment);
     return timestamp > 0 && timestamp <= minTimestamp;
   };
-  const vouchedFor = log.segments.findLast(isOldEnough) ?? log.segments[0]!;
+  const checkpointedSegment = log.segments.findLast(isOldEnough) ?? log.segments[0]!;
   const isReached = (segment: Segment) => segment.startOffset <= known && isOldEnough(segment);
   const start = log.segments.findLast(isReached) ?? log.segments[0]!;
-  // The units after `start` are about to be rebuilt. Lower the checkpoint so that an interrupted recovery restarts no
-  // later.
-  if (start !== vouchedFor) checkpoint.lowerTo(firstStoreTimestamp(log, start));
+  // The queue units after `start` are about to be rebuilt. Lower the checkpoint, so that if this recovery is
+  // interrupted, the next one starts no later than `start`.
+  if (start !== checkpointedSegment) checkpoint.lowerTo(firstStoreTimestamp(log, start));
   return start.startOffset;
 }
 
 /** Returns the timestamp of a segment's first record, or 0 if it does not start with one. */
 function firstStoreTimestamp(log: CommitLog, segment: Segment): number {
   const { prefixBytes } = log.framing;
-  const window = log.written.windowForScan(segment.startOffset, prefixBytes + recordSizeMin);
-  if (window === null || log.framing.frameSizeAt(window.view, 0, log.segmentSize) < blankSize) return 0;
+  const window = log.written.windowForScan(segment.startOffset, prefixBytes + minRecordBytes);
+  if (window === null || log.framing.frameSizeAt(window.view, 0, log.segmentSize) < blankMarkerBytes) return 0;
   return storeTimestampOf(window.view, prefixBytes);
 }
 
 /** Whether recovery would mistake a record with these properties for a torn write. */
-export function looksTorn(properties: string): boolean {
+export function hasTornWritePattern(properties: string): boolean {
   if (properties.startsWith(firstZeros) || properties.endsWith('\0')) return true;
-  return properties.length >= zeros.length && properties.includes(zeros);
+  return properties.length >= lostSectorZeros.length && properties.includes(lostSectorZeros);
 }
 
 /**
@@ -157,7 +165,7 @@ export function looksTorn(properties: string): boolean {
  * @param startOffset the log offset of `bytes[0]`; segments start on sector boundaries
  */
 function isTorn(
-  framing: Framing,
+  framing: RecordFraming,
   bytes: Buffer,
   view: DataView,
   propertiesAt: number,
@@ -165,17 +173,17 @@ function isTorn(
   startOffset: number,
 ): boolean {
   const text = propertiesAt + 2;
-  const firstEnd = Math.min(text + sector.length - ((startOffset + text) % sector.length), end);
+  const firstEnd = Math.min(text + zeroSector.length - ((startOffset + text) % zeroSector.length), end);
   const isLong = firstEnd === end || firstEnd - text >= firstZeros.length;
   if (isLong && bytes[text] === 0 && isZero(bytes, text, firstEnd)) return true;
-  if (end - text > sector.length && bytes.subarray(text, end).includes(sector)) return true;
+  if (end - text > zeroSector.length && bytes.subarray(text, end).includes(zeroSector)) return true;
   const lastOfText = end === text ? propertiesAt - 1 : end - 1;
   if (bytes[lastOfText] !== 0) return false;
-  const lastStart = end - 1 - ((startOffset + end - 1) % sector.length);
+  const lastStart = end - 1 - ((startOffset + end - 1) % zeroSector.length);
   if (lastStart > text && isZero(bytes, lastStart, end)) return true;
-  return end + framing.headBytes > bytes.length || framing.frameSizeAt(view, end, Infinity) === notARecord;
+  return end + framing.headBytes > bytes.length || framing.frameSizeAt(view, end, Infinity) === invalidRecordSize;
 }
 
 function isZero(bytes: Buffer, from: number, to: number): boolean {
-  return from < to && bytes.compare(sector, 0, to - from, from, to) === 0;
+  return from < to && bytes.compare(zeroSector, 0, to - from, from, to) === 0;
 }

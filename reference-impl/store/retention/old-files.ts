@@ -1,9 +1,9 @@
 import type { Disk } from '../../base/disk.ts';
-import type { AnyQueue } from '../queues/queue-table.ts';
+import type { AnyConsumeQueue } from '../queues/queue-table.ts';
 import type { Checkpointer } from '../recovery/checkpointer.ts';
 import type { DLedgerLog } from '../dledger/dledger-log.ts';
 import type { StoreParts } from '../recovery/recovery.ts';
-import type { RetentionTarget } from './types.ts';
+import type { RetentionOperations } from './types.ts';
 
 type Parts = Pick<StoreParts, 'log' | 'queues' | 'index'> & { readonly dledger: DLedgerLog | null };
 
@@ -12,9 +12,9 @@ export function createRetentionTarget(
   disk: Disk,
   rootDir: string,
   checkpointer: Pick<Checkpointer, 'durableOffset' | 'start'>,
-): RetentionTarget {
+): RetentionOperations {
   /** Whether all of a queue's messages have been deleted from the log and none awaits dispatch. */
-  const isEmpty = ({ maxPhysicOffset, nextOffset, maxOffset }: AnyQueue) =>
+  const isEmpty = ({ maxPhysicOffset, nextOffset, maxOffset }: AnyConsumeQueue) =>
     maxPhysicOffset > 0 && maxPhysicOffset <= log.minOffset && nextOffset === maxOffset;
   return {
     usedPercent() {
@@ -33,8 +33,8 @@ export function createRetentionTarget(
       const [first, second] = log.segments;
       // Keep the segment with the last record, because the log continues from it.
       if (first === undefined || second === undefined || log.writtenOffset <= second.startOffset) return null;
-      // Wait for a checkpoint. If a crash lost the units of deleted messages, later messages would get different queue
-      // offsets.
+      // Keep the segment until a checkpoint covers it. If a crash lost the consume queue units of deleted messages,
+      // later messages would get different queue offsets.
       if (first.endOffset > checkpointer.durableOffset) {
         checkpointer.start();
         return null;

@@ -16,15 +16,20 @@ import {
 } from './rules.ts';
 
 const firstPassMs = 60_000;
-/** The first pass runs after this many intervals, if that is sooner than `firstPassMs`. */
-const firstPass = 6;
-/** Release 4.9 also checks disk usage between passes, starting shortly after startup. */
-const lookMs = 10_000;
-const firstLookMs = 1000;
+/**
+ * The first cleanup pass runs after this many `cleanResourceInterval` periods, if that is sooner than `firstPassMs`.
+ */
+const firstPassIntervals = 6;
+/**
+ * The interval at which release 4.9 also checks disk usage between cleanup passes. The first check is shortly after
+ * startup.
+ */
+const diskCheckIntervalMs = 10_000;
+const firstDiskCheckMs = 1000;
 /** Retry delay on a nearly full disk, while waiting for a checkpoint or for space to be freed. */
 const nearlyFullMs = 1000;
-/** The number of passes that an admin tool's request forces. */
-const askedPasses = 20;
+/** The number of cleanup passes that run regardless of `deleteWhen` after an admin tool requests a cleanup. */
+const passesPerCleanupRequest = 20;
 /** The number of queues to clean up before yielding to the event loop. */
 const queuesAtOnce = 32;
 
@@ -59,7 +64,7 @@ export class RetentionService {
   /** The timer for the next step of the current pass. */
   #next: Timer | null = null;
   #isRunning = false;
-  #askedPasses = 0;
+  #requestedPassesLeft = 0;
   #isLogDiskFull = false;
   #isQueuesDiskFull = false;
   /** The end of the current segment, or Infinity while the service is stopped. */
@@ -80,12 +85,13 @@ export class RetentionService {
         clock,
         () => config().cleanResourceInterval,
         () => this.#pass(),
-        Math.min(firstPassMs, firstPass * config().cleanResourceInterval),
+        Math.min(firstPassMs, firstPassIntervals * config().cleanResourceInterval),
       ),
     ];
-    if (release === 'old') this.#timers.push(clock.every(lookMs, () => void this.#look(), firstLookMs));
+    if (release === 'old')
+      this.#timers.push(clock.every(diskCheckIntervalMs, () => void this.#checkDiskUsage(), firstDiskCheckMs));
     this.#segmentEnd = this.#endOfSegment();
-    this.#options.store.onProgress(() => this.#grown());
+    this.#options.store.onProgress(() => this.#onLogProgress());
   }
 
   stop(): void {
@@ -96,17 +102,17 @@ export class RetentionService {
 
   /** Makes the next passes delete expired segments regardless of `deleteWhen`. */
   requestCleanup(): void {
-    this.#askedPasses = askedPasses;
+    this.#requestedPassesLeft = passesPerCleanupRequest;
   }
 
   /**
-   * Checks the disk at each new segment. Fast producers can fill a small disk between passes, and a failed write stops
-   * the store.
+   * Checks disk usage whenever the log enters a new segment. Fast producers can fill a small disk between cleanup
+   * passes, and a failed write stops the store.
    */
-  #grown(): void {
+  #onLogProgress(): void {
     if (this.#options.store.writtenOffset < this.#segmentEnd) return;
     this.#segmentEnd = this.#endOfSegment();
-    if (this.#look().some(({ isNearlyFull }) => isNearlyFull)) this.#pass();
+    if (this.#checkDiskUsage().some(({ isNearlyFull }) => isNearlyFull)) this.#pass();
   }
 
   #endOfSegment(): number {
@@ -118,10 +124,10 @@ export class RetentionService {
     if (this.#isRunning) return;
     this.#next?.cancel();
     const { release, clock, config } = this.#options;
-    const pass = { nowMs: clock.nowMs(), disks: this.#look(), neededFrom: 0 };
-    const isAsked = this.#askedPasses > 0;
+    const pass = { nowMs: clock.nowMs(), disks: this.#checkDiskUsage(), neededFrom: 0 };
+    const isAsked = this.#requestedPassesLeft > 0;
     if (!isRetentionDue(release, pass, config(), isAsked)) return;
-    if (isAsked) this.#askedPasses--;
+    if (isAsked) this.#requestedPassesLeft--;
     this.#isRunning = true;
     this.#deleteSegments(pass, config().deleteFileBatchMax, false);
   }
@@ -130,13 +136,14 @@ export class RetentionService {
   #deleteSegments(pass: RetentionPass, left: number, isShorter: boolean): void {
     const { store, log, clock, neededFrom } = this.#options;
     const config = () => this.#limits();
-    const deleted = this.#tried(() => {
+    const deleted = this.#runLoggingErrors(() => {
       const first = left > 0 ? store.oldFiles.firstSegment() : null;
       if (first === null || !mayDeleteSegment(first, { ...pass, neededFrom: neededFrom() }, config())) return false;
       store.oldFiles.deleteFirstSegment();
       return true;
     });
-    if (!deleted) return isShorter ? this.#follow(store.oldFiles.deleteStaleQueueFiles()) : this.#end(nearlyFullMs);
+    if (!deleted)
+      return isShorter ? this.#deleteQueueFiles(store.oldFiles.deleteStaleQueueFiles()) : this.#end(nearlyFullMs);
     log.info({ minPhyOffset: store.minPhyOffset }, 'deleted the oldest file of the commit log');
     this.#next = clock.after(config().deleteCommitLogFilesInterval, () => this.#deleteSegments(pass, left - 1, true));
   }
@@ -148,10 +155,10 @@ export class RetentionService {
     return isDLedger ? { ...limits, fileReservedTime: limits.fileReservedTime + 1 } : limits;
   }
 
-  #follow(queues: Iterator<boolean>): void {
+  #deleteQueueFiles(queues: Iterator<boolean>): void {
     const { clock, config } = this.#options;
     let lostFile = false;
-    const isOver = !this.#tried(() => {
+    const isOver = !this.#runLoggingErrors(() => {
       for (let count = 0; count < queuesAtOnce && !lostFile; count++) {
         const { done, value } = queues.next();
         if (done === true) return false;
@@ -161,18 +168,18 @@ export class RetentionService {
     });
     if (isOver) return this.#end(0);
     const waitMs = lostFile ? config().deleteConsumeQueueFilesInterval : 0;
-    this.#next = clock.after(waitMs, () => this.#follow(queues));
+    this.#next = clock.after(waitMs, () => this.#deleteQueueFiles(queues));
   }
 
   /** Ends a pass. If the disk is still nearly full, the next pass starts early so that sends can resume. */
   #end(pauseMs: number): void {
     this.#isRunning = false;
-    if (!this.#look().some(({ isNearlyFull }) => isNearlyFull)) return;
+    if (!this.#checkDiskUsage().some(({ isNearlyFull }) => isNearlyFull)) return;
     this.#next = this.#options.clock.after(pauseMs, () => this.#pass());
   }
 
   /** Runs `work` and logs any error. A later pass retries the deletion. */
-  #tried(work: () => boolean): boolean {
+  #runLoggingErrors(work: () => boolean): boolean {
     try {
       return work();
     } catch (thrown) {
@@ -182,7 +189,7 @@ export class RetentionService {
   }
 
   /** Measures disk usage and updates the store's `diskFull` flag. */
-  #look(): readonly DiskState[] {
+  #checkDiskUsage(): readonly DiskState[] {
     const { release, store, config, log } = this.#options;
     const limits = config();
     let used: ReturnType<typeof store.oldFiles.usedPercent>;

@@ -8,7 +8,10 @@ export interface RetentionLimits {
   readonly deleteWhen: string;
   readonly fileReservedTime: number;
   readonly diskMaxUsedSpaceRatio: number;
-  /** Release 4.9 has no settings for this ratio and the next, and always uses their defaults. */
+  /**
+   * The disk usage above which segments are deleted regardless of age. Release 4.9 has no setting for this ratio or for
+   * `diskSpaceWarningLevelRatio`, and always uses their defaults.
+   */
   readonly diskSpaceCleanForciblyRatio: number;
   readonly diskSpaceWarningLevelRatio: number;
   readonly cleanFileForciblyEnable: boolean;
@@ -20,11 +23,14 @@ export interface RetentionLimits {
 
 /** The retention thresholds that one disk has exceeded. */
 export interface DiskState {
-  /** Expired segments are deleted at any hour. */
+  /** True if usage exceeds `diskMaxUsedSpaceRatio`. Expired segments are then deleted at any hour. */
   readonly isTight: boolean;
-  /** Segments are deleted regardless of their age and of lagging replicas. */
+  /**
+   * True if usage exceeds the threshold for forced deletion. Segments are then deleted regardless of their age, and
+   * even if a lagging replica needs them.
+   */
   readonly isNearlyFull: boolean;
-  /** New messages are rejected. */
+  /** True if the disk is so full that new messages are rejected. */
   readonly isFull: boolean;
 }
 
@@ -38,6 +44,7 @@ export interface RetentionPass {
 const hourMs = 3_600_000;
 
 /**
+ * Returns which retention thresholds a disk has exceeded.
  * @param usedPercent the disk usage, rounded up
  * @param wasFull the previous `isFull`; in release 5 a disk stays full until usage drops to the forced-deletion ratio
  */
@@ -61,8 +68,8 @@ export function forcedDeletionPercent(release: Release, limits: RetentionLimits)
 }
 
 /**
- * Returns the states for a store on a shared disk. Its own share decides `isTight`, while either the share or the whole
- * disk can be nearly full.
+ * Returns the disk states for a store that shares its disk with other stores, adding a state for the store's share of
+ * the disk. Only that share can set `isTight`. Either the share or the whole disk can set `isNearlyFull`.
  */
 export function sharedDiskStates(
   disks: readonly DiskState[],
@@ -78,8 +85,8 @@ export function sharedDiskStates(
 }
 
 /**
- * Whether a pass should delete anything now. In release 4.9, a nearly full disk counts only if it is also tight.
- * @param isAsked whether an admin tool requested the deletion
+ * Returns true if a cleanup pass should delete anything now. In release 4.9, a disk with `isNearlyFull` triggers
+ * deletion only if it also has `isTight`.\n@param isAsked whether an admin tool requested the deletion
  */
 export function isRetentionDue(
   release: Release,

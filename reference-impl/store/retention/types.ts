@@ -1,10 +1,10 @@
 export interface OldSegment {
   readonly endOffset: number;
-  /** Milliseconds since the epoch. */
+  /** The time at which the segment's file was last modified, in ms since the epoch. */
   readonly modifiedMs: number;
 }
 
-/** Where a queue ends whose messages are no longer in the log. */
+/** The end offset of a consume queue whose messages have all been deleted from the commit log. */
 export interface QueueEnd {
   readonly topic: string;
   readonly queueId: number;
@@ -13,7 +13,7 @@ export interface QueueEnd {
 }
 
 /** The operations that retention performs on an open store. They throw I/O errors, which do not stop the store. */
-export interface RetentionTarget {
+export interface RetentionOperations {
   /**
    * Returns the usage in percent of the commit log's disk (the emptiest, if there are several) and of the queues' disk.
    */
@@ -23,8 +23,8 @@ export interface RetentionTarget {
   /** Returns the store's size as a fraction of its share of a disk that `replicas` stores use. 1 is a full share. */
   diskShareUsed(replicas: number): number;
   /**
-   * Returns the oldest segment if it can be deleted: it is not the last one, and a checkpoint covers it. Starts a
-   * checkpoint if that is all that is missing.
+   * Returns the oldest segment if it can be deleted, and otherwise null. A segment can be deleted if it is not the
+   * last, and a checkpoint covers it. If only the checkpoint is missing, this starts one.
    */
   firstSegment(): OldSegment | null;
   deleteFirstSegment(): void;
@@ -33,12 +33,19 @@ export interface RetentionTarget {
    * file.
    */
   deleteStaleQueueFiles(): Iterator<boolean>;
-  /** Lists the queues that a replica cannot rebuild if its log begins at `logStart`. */
+  /**
+   * Lists the end offsets of the queues whose messages all lie before `logStart`. A replica whose log begins there
+   * cannot rebuild those queues from its log.
+   */
   queueEndsBefore(logStart: number): QueueEnd[];
   /**
-   * Creates the queues of another replica's `queueEndsBefore`, so that their next messages get the same offsets here.
+   * Creates empty queues that end at the offsets returned by another replica's `queueEndsBefore`, so that their next
+   * messages get the same queue offsets on both replicas.
    */
   adoptQueueEnds(ends: readonly QueueEnd[]): void;
-  /** Deletes the queues that have no messages left in the log and that `mayGo` allows. Returns their number. */
+  /**
+   * Deletes each queue that has no messages left in the log and for which `mayGo` returns true. Returns the number of
+   * deleted queues.
+   */
   deleteEmptyQueues(mayGo: (topic: string, queueId: number) => boolean): number;
 }

@@ -7,7 +7,10 @@ export function encodingOf(bytes: Uint8Array): 'utf-8' | 'utf-16le' | 'utf-16be'
   return bytes[0] === 0xfe && bytes[1] === 0xff ? 'utf-16be' : 'utf-8';
 }
 
-/** Turns each lone CR into LF, because few parsers take it for a line end. CRLF is kept. */
+/**
+ * Decodes a text file as UTF-8 or UTF-16. Each lone CR is converted to LF, because few parsers treat it as a line end.
+ * CRLF is kept.
+ */
 export function decodeText(bytes: Uint8Array): string {
   return new TextDecoder(encodingOf(bytes)).decode(bytes).replaceAll(/\r(?!\n)/g, '\n');
 }

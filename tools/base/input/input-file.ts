@@ -1,7 +1,7 @@
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
 import { errorText } from '../../../reference-impl/base/errors.ts';
 import { encodingOf } from './decoded.ts';
-import { limitText } from './input-limits.ts';
+import { formatByteLimit } from './input-limits.ts';
 
 export interface UnreadableInput {
   /** `failed`: a system error. `refused`: the content is over the limit, or is not text. */
@@ -11,14 +11,14 @@ export interface UnreadableInput {
 
 const chunkBytes = 64 * 1024;
 
-export function readInput(file: string, bytesMax: number): Buffer | UnreadableInput {
+export function readInputFile(file: string, bytesMax: number): Buffer | UnreadableInput {
   let bytes: Buffer | null;
   try {
     bytes = readAtMost(file, bytesMax);
   } catch (thrown) {
     return { kind: 'failed', why: readErrorText(thrown) };
   }
-  if (bytes === null) return { kind: 'refused', why: `it is larger than the limit of ${limitText(bytesMax)}` };
+  if (bytes === null) return { kind: 'refused', why: `it is larger than the limit of ${formatByteLimit(bytesMax)}` };
   return isBinary(bytes) ? { kind: 'refused', why: 'it is not a text file' } : bytes;
 }
 
@@ -35,7 +35,8 @@ export function readErrorText(thrown: unknown): string {
 }
 
 /**
- * Returns null if the file is larger than `bytesMax`. Pipes and devices report no size, so the bytes are counted too.
+ * Reads a file, or returns null if it is larger than `bytesMax`. Pipes and devices report no size, so the bytes are
+ * also counted while they are read.
  */
 function readAtMost(file: string, bytesMax: number): Buffer | null {
   const descriptor = openSync(file, 'r');
@@ -56,8 +57,9 @@ function readAtMost(file: string, bytesMax: number): Buffer | null {
 }
 
 /**
- * About a tenth of compressed or random bytes are control characters. Zeros are not counted: UTF-16 text has them, and
- * so has a file that a power loss damaged. The doctor has rules for both.
+ * Guesses whether content is binary from its share of control characters, which is about a tenth in compressed or
+ * random data. Zero bytes are not counted, because they occur in UTF-16 text and in files that a power loss damaged.
+ * The `doctor` command has rules that report both cases.
  */
 function isBinary(bytes: Buffer): boolean {
   if (encodingOf(bytes) !== 'utf-8') return false;

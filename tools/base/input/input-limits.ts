@@ -1,26 +1,29 @@
 const KiB = 1024;
 const MiB = 1024 * KiB;
 
-/** Limits on the files that users give. `docs/limits.md` lists them; a test compares both. */
+/** Limits on the input files that users supply. `docs/limits.md` lists them, and a test checks that the two agree. */
 export const inputLimits = {
-  /** A `.conf`, `.properties` or `rmq-proxy.json` file; a plan, profile, topology or target file. */
+  /**
+   * The maximum size of a `.conf`, `.properties` or `rmq-proxy.json` file, and of a plan, profile, topology or target
+   * file.
+   */
   settingsBytes: MiB,
-  /** Settings in one configuration. A broker has fewer than 700 keys. */
+  /** The maximum number of settings in one configuration. A broker has fewer than 700 keys. */
   settings: 2000,
-  /** A manifest, Compose file, script or other file that describes a deployment. */
+  /** The maximum size of a manifest, Compose file, script or other file that describes a deployment. */
   deploymentBytes: 16 * MiB,
-  /** The nesting depth of folders, of YAML collections, and of variables such as `${A:-${B}}`. */
+  /** The maximum nesting depth of folders, of YAML collections, and of variables such as `${A:-${B}}`. */
   nesting: 64,
-  /** Values that aliases and merges add to a YAML file. */
+  /** The maximum number of values that aliases and merges may add to a YAML file. */
   yamlValues: 200_000,
-  /** Text that variables add to one script, or to one value of a Compose file. */
+  /** The maximum amount of text that variable expansion may add to one script, or to one value of a Compose file. */
   expandedBytes: 256 * KiB,
-  /** Configuration files below one folder. */
+  /** The maximum number of configuration files below one folder. */
   configurations: 5000,
-  /** Files and folders of any kind below one folder. */
+  /** The maximum number of files and folders of any kind below one folder. */
   folderEntries: 500_000,
 } as const;
 
-export function limitText(bytes: number): string {
+export function formatByteLimit(bytes: number): string {
   return bytes < MiB ? `${bytes / KiB} KiB` : `${bytes / MiB} MiB`;
 }

@@ -1,8 +1,8 @@
 import { z } from 'zod';
-import { nearest } from '../../../reference-impl/config/nearest.ts';
+import { findClosestWord } from '../../../reference-impl/config/nearest.ts';
 
 /** Re-exported for code that may not import from `reference-impl`. */
-export { nearest };
+export { findClosestWord };
 
 type Issue = z.core.$ZodRawIssue;
 
@@ -30,7 +30,7 @@ export const schemaErrorMap: z.core.$ZodErrorMap = (issue) => {
 export function mustBeMessage(be: string, words: readonly string[] = []): (issue: Issue) => string {
   return ({ input }) => {
     if (input === undefined) return `must be ${be}, but is missing`;
-    const near = typeof input === 'string' ? nearest(input, words) : undefined;
+    const near = typeof input === 'string' ? findClosestWord(input, words) : undefined;
     return `must be ${be}, not ${shown(input)}${near === undefined ? '' : `: did you mean ${near}?`}`;
   };
 }
@@ -42,7 +42,7 @@ export function notValidMessage(what: string): (issue: Issue) => string {
 function unknownKeys({ inst }: Issue, keys: readonly string[]): string {
   const known = inst instanceof z.ZodObject ? Object.keys(inst.shape) : [];
   const each = keys.map((key) => {
-    const near = nearest(key, known);
+    const near = findClosestWord(key, known);
     return near === undefined ? key : `${key} (did you mean ${near}?)`;
   });
   return `${each.join(', ')}; valid keys are ${known.join(', ')}`;

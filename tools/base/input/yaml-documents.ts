@@ -15,9 +15,12 @@ import {
 import { inputLimits } from './input-limits.ts';
 
 export interface YamlDocuments {
-  /** There is at least one. An empty text has one document without a value. */
+  /** The parsed documents. There is always at least one: an empty text has one document without a value. */
   readonly documents: readonly Document.Parsed[];
-  /** The node that each alias refers to. The library would search the whole document for every alias. */
+  /**
+   * The node that each alias refers to. This is recorded during parsing, because the YAML library would search the
+   * whole document for every alias.
+   */
   readonly targets: ReadonlyMap<Alias, unknown>;
 }
 
@@ -27,10 +30,10 @@ export interface YamlError {
 }
 
 /**
- * Parses YAML, or returns the first syntax error or exceeded limit. Code may walk the result recursively and follow its
- * aliases.
+ * Parses YAML, or returns the first syntax error or exceeded limit. The limits on depth and alias expansion make it
+ * safe to walk the result recursively and follow its aliases.
  */
-export function parseWithinLimits(
+export function parseYamlWithinLimits(
   text: string,
   lines: LineCounter,
   options: { readonly uniqueKeys: boolean },
@@ -45,28 +48,31 @@ export function parseWithinLimits(
     )) {
       const [error] = document.errors;
       if (error !== undefined) {
-        const blank = strayBlankIn(text.split('\n')[lines.linePos(error.pos[0]).line - 1]);
-        throw new Refusal(error.pos[0], blank ?? error.message.split('\n')[0]!);
+        const blank = describeBadWhitespace(text.split('\n')[lines.linePos(error.pos[0]).line - 1]);
+        throw new YamlParseError(error.pos[0], blank ?? error.message.split('\n')[0]!);
       }
       expansion.add(document);
       documents.push(document);
     }
   } catch (thrown) {
-    if (!(thrown instanceof Refusal)) throw thrown;
+    if (!(thrown instanceof YamlParseError)) throw thrown;
     return { line: Math.max(1, lines.linePos(thrown.offset).line), why: thrown.message };
   }
   return { documents, targets: expansion.targets };
 }
 
-/** Names a character that looks like a space, but is not one in YAML; null if the line has none. */
-export function strayBlankIn(line = ''): string | null {
+/**
+ * Describes a tab, no-break space or invisible character in a line, which can be mistaken for a space but is not one in
+ * YAML. Returns null if the line has none.
+ */
+export function describeBadWhitespace(line = ''): string | null {
   if (/^\s*\t/.test(line)) return 'the line is indented with a tab, where only spaces are allowed';
   if (/^ *[^\S \r]/.test(line)) return 'a no-break space in the indentation, where only spaces are allowed';
   if (/[^\S \t\r]/.test(line)) return 'a no-break space in the line';
   return /\p{Cf}/u.test(line) ? 'an invisible character in the line' : null;
 }
 
-class Refusal extends Error {
+class YamlParseError extends Error {
   readonly offset: number;
 
   constructor(offset: number, why: string) {
@@ -77,14 +83,17 @@ class Refusal extends Error {
 
 const tooDeep = `it is nested deeper than the limit of ${inputLimits.nesting} levels`;
 
-/** The library's parser recurses once for each level, so the depth is checked while it runs. */
+/**
+ * Yields the YAML parser's tokens, and throws if the nesting exceeds the limit. The depth is checked during parsing,
+ * because the library's parser recurses once for each level.
+ */
 function* tokens(text: string, lines: LineCounter): Generator<CST.Token> {
   const parser = new Parser(lines.addNewLine);
   lines.addNewLine(0);
   for (const lexeme of new Lexer().lex(text)) {
     yield* parser.next(lexeme);
     // Besides the collections, the stack holds the document and the current scalar.
-    if (parser.stack.length > inputLimits.nesting + 2) throw new Refusal(parser.offset, tooDeep);
+    if (parser.stack.length > inputLimits.nesting + 2) throw new YamlParseError(parser.offset, tooDeep);
   }
   yield* parser.end();
 }
@@ -112,7 +121,10 @@ class Expansion {
     this.#measure(contents);
   }
 
-  /** @param mergedInto the map whose `<<` key has this node */
+  /**
+   * Measures a node with its aliases expanded, and throws if a limit is exceeded.
+   * @param mergedInto the map whose `<<` key has this node as its value
+   */
   #measure(node: unknown, mergedInto?: unknown): Extent {
     if (!isNode(node)) return leaf;
     const offset = node.range?.[0] ?? 0;
@@ -133,7 +145,7 @@ class Expansion {
         );
     }
     const extent = isScalar(node) ? leaf : extentOf(members);
-    if (extent.depth > inputLimits.nesting) throw new Refusal(offset, tooDeep);
+    if (extent.depth > inputLimits.nesting) throw new YamlParseError(offset, tooDeep);
     if (node.anchor !== undefined) this.#extents.set(node, extent);
     return extent;
   }
@@ -152,7 +164,7 @@ class Expansion {
     const extent = this.#extents.get(target);
     // A merge of a map into itself adds nothing, and an alias without an anchor has no value.
     if (target === undefined || target === mergedInto) return leaf;
-    if (extent === undefined) throw new Refusal(offset, `the alias *${alias.source} is inside its own anchor`);
+    if (extent === undefined) throw new YamlParseError(offset, `the alias *${alias.source} is inside its own anchor`);
     if (mergedInto === undefined) this.#count(extent.values, offset);
     return extent;
   }
@@ -160,7 +172,7 @@ class Expansion {
   #count(values: number, offset: number): void {
     this.#added += values;
     if (this.#added > inputLimits.yamlValues)
-      throw new Refusal(offset, `its aliases expand to more than the limit of ${inputLimits.yamlValues} values`);
+      throw new YamlParseError(offset, `its aliases expand to more than the limit of ${inputLimits.yamlValues} values`);
   }
 }
 

@@ -8,11 +8,11 @@ import { projectRoot } from '../paths/project-root.ts';
 import { SetupError } from '../errors.ts';
 import { resolveUserPath } from '../paths/user-folder.ts';
 import { decodeText } from './decoded.ts';
-import { readInput } from './input-file.ts';
+import { readInputFile } from './input-file.ts';
 import { inputLimits } from './input-limits.ts';
 import { schemaErrorMap } from './schema-errors.ts';
-import { didYouMean, nearestFirst } from '../text/nearest.ts';
-import { parseWithinLimits, strayBlankIn } from './yaml-documents.ts';
+import { didYouMean, sortBySimilarity } from '../text/nearest.ts';
+import { parseYamlWithinLimits, describeBadWhitespace } from './yaml-documents.ts';
 
 /**
  * Reads and validates a YAML file. Throws a `SetupError` that lists every error with its file, line and key.
@@ -24,7 +24,7 @@ export function readYaml<S extends z.ZodType>(file: string, schema: S, where = n
 
 export function parseYaml<S extends z.ZodType>(text: string, schema: S, where: string): z.output<S> {
   const lines = new LineCounter();
-  const parsed = parseWithinLimits(text, lines, { uniqueKeys: true });
+  const parsed = parseYamlWithinLimits(text, lines, { uniqueKeys: true });
   if ('why' in parsed) throw new SetupError(`${where}:${parsed.line} ${parsed.why}`);
   const [document, second] = parsed.documents as [Document, Document.Parsed?];
   if (second)
@@ -32,11 +32,11 @@ export function parseYaml<S extends z.ZodType>(text: string, schema: S, where: s
   const { success, data, error } = schema.safeParse(valueOf(document, where), { error: schemaErrorMap });
   if (success) return data;
   const written = text.split('\n');
-  const mistakes = error.issues.flatMap(inside).map((issue) => {
+  const mistakes = error.issues.flatMap(closestIssues).map((issue) => {
     const key = issue.code === 'unrecognized_keys' ? issue.keys.slice(0, 1) : [];
     const line = lineOf(document, [...issue.path, ...key], lines);
-    const blank = strayBlankIn(written[line - 1]);
-    return { line, text: sentence(issue.path, issue.message) + (blank === null ? '' : ` (${blank})`) };
+    const blank = describeBadWhitespace(written[line - 1]);
+    return { line, text: withKeyPath(issue.path, issue.message) + (blank === null ? '' : ` (${blank})`) };
   });
   const inOrder = mistakes.sort((a, b) => a.line - b.line).map(({ line, text }) => `${where}:${line} ${text}`);
   throw new SetupError(inOrder.join('\n'));
@@ -57,30 +57,30 @@ export function readNamedYaml<S extends z.ZodType>(kind: Kind, name: string, sch
   const where = `${folders[kind]}/${name}.yaml`;
   const file = path.join(projectRoot, where);
   // List complete topologies before partial ones, which are in subfolders.
-  const names = namesOf(kind).sort((a, b) => Number(a.includes('/')) - Number(b.includes('/')));
+  const names = builtInFileNames(kind).sort((a, b) => Number(a.includes('/')) - Number(b.includes('/')));
   if (names.includes(name)) return readYaml(file, schema, where);
   const [initial, ...rest] = path.basename(folders[kind]);
-  const shown = nearestFirst(name, names).slice(0, namesMax).join(', ');
+  const shown = sortBySimilarity(name, names).slice(0, namesMax).join(', ');
   const more = names.length > namesMax ? `, and more: ${switchlabCommand('list', path.basename(folders[kind]))}` : '.';
   throw new SetupError(
     `There is no ${kind} "${name}".${didYouMean(name, names)} ${initial!.toUpperCase()}${rest.join('')}: ${shown}${more}`,
   );
 }
 
-/** The file and line of a value in a file that `readNamedYaml` has accepted, such as `plan.yaml:7`. */
-export function placeInNamedYaml(kind: Kind, name: string, keys: readonly PropertyKey[]): string {
+/** Returns the file and line, such as `plan.yaml:7`, of a value in a file that `readNamedYaml` has accepted. */
+export function locateInNamedYaml(kind: Kind, name: string, keys: readonly PropertyKey[]): string {
   const isOwn = /\.ya?ml$/i.test(name);
   const where = isOwn ? name : `${folders[kind]}/${name}.yaml`;
-  return placeInYaml(textOf(isOwn ? resolveUserPath(name) : path.join(projectRoot, where), where), where, keys);
+  return locateInYaml(textOf(isOwn ? resolveUserPath(name) : path.join(projectRoot, where), where), where, keys);
 }
 
-export function placeInYaml(text: string, where: string, keys: readonly PropertyKey[]): string {
+export function locateInYaml(text: string, where: string, keys: readonly PropertyKey[]): string {
   const lines = new LineCounter();
-  const parsed = parseWithinLimits(text, lines, { uniqueKeys: true });
+  const parsed = parseYamlWithinLimits(text, lines, { uniqueKeys: true });
   return `${where}:${'why' in parsed ? parsed.line : lineOf(parsed.documents[0]!, keys, lines)}`;
 }
 
-export function namesOf(kind: Kind): string[] {
+export function builtInFileNames(kind: Kind): string[] {
   const files = globSync('**/*.yaml', { cwd: path.join(projectRoot, folders[kind]) });
   return files.map((file) => file.slice(0, -'.yaml'.length).replaceAll(path.sep, '/')).sort();
 }
@@ -91,7 +91,7 @@ function nameOf(file: string): string {
 }
 
 function textOf(file: string, where: string): string {
-  const content = readInput(file, inputLimits.settingsBytes);
+  const content = readInputFile(file, inputLimits.settingsBytes);
   if (!Buffer.isBuffer(content)) throw new SetupError(`Cannot read ${where}: ${content.why}.`);
   const text = decodeText(content).replaceAll(/\r\n?/g, '\n');
   const foreign = text.indexOf('\ufffd');
@@ -100,15 +100,18 @@ function textOf(file: string, where: string): string {
   throw new SetupError(`${where}:${line} is not valid UTF-8: save the file as UTF-8.`);
 }
 
-/** For a union, returns the errors of the closest alternative. */
-function inside(issue: z.core.$ZodIssue): z.core.$ZodIssue[] {
+/**
+ * Returns the schema errors to report for `issue`. For a failed union, these are the errors of the alternative that
+ * came closest to matching.
+ */
+function closestIssues(issue: z.core.$ZodIssue): z.core.$ZodIssue[] {
   if (issue.code !== 'invalid_union') return [issue];
   const isOther = (within: z.core.$ZodIssue) => within.code === 'invalid_type' && within.path.length === 0;
   const [nearest] = issue.errors.filter((issues) => !issues.some(isOther)).sort((a, b) => a.length - b.length);
   return (
-    nearest?.flatMap(inside).map((within) => Object.assign(within, { path: [...issue.path, ...within.path] })) ?? [
-      issue,
-    ]
+    nearest
+      ?.flatMap(closestIssues)
+      .map((within) => Object.assign(within, { path: [...issue.path, ...within.path] })) ?? [issue]
   );
 }
 
@@ -121,7 +124,10 @@ function valueOf(document: Document, where: string): unknown {
   }
 }
 
-/** Line of the key or the value at that path, or of the nearest mapping or list around it that exists. */
+/**
+ * Returns the line of the key or value at the path `where`. If that does not exist, returns the line of the nearest
+ * enclosing mapping or list.
+ */
 function lineOf(document: Document, where: readonly PropertyKey[], lines: LineCounter): number {
   for (let depth = where.length; depth > 0; depth--) {
     const around = document.getIn(where.slice(0, depth - 1), true);
@@ -133,7 +139,7 @@ function lineOf(document: Document, where: readonly PropertyKey[], lines: LineCo
 }
 
 /** Prefixes a message with the path of its key, such as `brokers[0].replicas: must be …`. */
-function sentence(where: readonly PropertyKey[], message: string): string {
+function withKeyPath(where: readonly PropertyKey[], message: string): string {
   const parts = where.map((part) => (typeof part === 'number' ? `[${part}]` : `.${String(part)}`));
   const subject = parts.join('').replace(/^\./, '');
   return subject === '' ? message : `${subject}: ${message}`;

@@ -7,19 +7,21 @@ export function realPath(file: string): string {
   try {
     return realpathSync(absolute);
   } catch {
-    // The path is missing or inaccessible. The code that uses it will get that error.
+    // The path is missing or inaccessible, so resolve only its parent. The code that uses the path will report the
+    // error.
     return absolute === path.dirname(absolute) ? absolute : realPathOfEntry(absolute);
   }
 }
 
 /**
- * Like `realPath`, but does not follow a link in the last component. This is the directory entry that a delete removes.
+ * Resolves a path like `realPath`, but does not follow a link in the last component. The result is the directory entry
+ * that deleting the path would remove.
  */
 export function realPathOfEntry(file: string): string {
   const absolute = path.resolve(file);
   return path.join(realPath(path.dirname(absolute)), path.basename(absolute));
 }
 
-export function isWithin(file: string, folder: string): boolean {
+export function isWithinFolder(file: string, folder: string): boolean {
   return file === folder || file.startsWith(path.join(folder, path.sep));
 }

@@ -6,7 +6,7 @@ const entities: Readonly<Record<string, string>> = {
   "'": '&#39;',
 };
 
-export function escape(text: string): string {
+export function escapeHtml(text: string): string {
   return text.replaceAll(/[&<>"']/g, (character) => entities[character]!);
 }
 
@@ -29,7 +29,10 @@ class Html {
 
 export type { Html };
 
-/** `null` and `false` leave nothing, so that a part can depend on a condition. */
+/**
+ * A value that can be inserted into an `html` template. `null` and `false` produce no output, so that a part can depend
+ * on a condition.
+ */
 export type HtmlValue = Html | string | number | null | false | readonly HtmlValue[];
 
 /** A template that escapes every value except the result of another template. Attribute values must be quoted. */
@@ -37,7 +40,10 @@ export function html(parts: TemplateStringsArray, ...values: readonly HtmlValue[
   return new Html(parts.reduce((markup, part, i) => markup + markupOf(values[i - 1] ?? null) + part, ''));
 }
 
-/** For a page's own style and script. Never pass it anything that a user or a server wrote. */
+/**
+ * Marks a string as HTML without escaping it, for a page's style and script. Never pass it anything that a user or a
+ * server wrote.
+ */
 export function trustedHtml(markup: string): Html {
   return new Html(markup);
 }
@@ -51,5 +57,5 @@ export function joinedHtml(items: readonly HtmlValue[], separator: HtmlValue): H
 function markupOf(value: HtmlValue): string {
   if (value === null || value === false) return '';
   if (value instanceof Html) return value.toString();
-  return typeof value === 'object' ? value.map(markupOf).join('') : escape(String(value));
+  return typeof value === 'object' ? value.map(markupOf).join('') : escapeHtml(String(value));
 }

@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { parse } from 'yaml';
 import { projectRoot } from '../paths/project-root.ts';
-import { counted } from './units.ts';
+import { countWithNoun } from './units.ts';
 
 export const languages = ['en', 'zh-CN'] as const;
 
@@ -21,7 +21,10 @@ export function inLanguage<T>(language: Language, work: () => T): T {
 
 export const currentLanguage = (): Language => current.getStore()?.language ?? 'en';
 
-/** Marks a text for translation. Outside a function it would be evaluated before the language is known. */
+/**
+ * A template tag that translates a text into the current language. Use it only inside functions: at module level it
+ * would be evaluated before the language is known.
+ */
 export function t(
   pieces: TemplateStringsArray,
   ...values: readonly (string | number | boolean | null | undefined)[]
@@ -30,15 +33,21 @@ export function t(
   return translated(key).replaceAll(/\{(\d)\}/g, (_, i: string) => String(values[Number(i)]));
 }
 
-/** Translates a text that is data, such as the prose of a plan. One without a translation stays as it is. */
+/**
+ * Translates a text that comes from data, such as the prose of a plan. A text without a translation is returned
+ * unchanged.
+ */
 export function translated(text: string): string {
   return current.getStore()?.texts.get(text) ?? text;
 }
 
-/** Like `counted`. Chinese has no plural, so only the singular has a translation. */
+/**
+ * Formats a count with its translated noun, as `countWithNoun` does in English. Chinese has no plural, so only the
+ * singular has a translation.
+ */
 export function translatedCount(count: number, singular: string, plural?: string): string {
   const noun = translated(singular);
-  return counted(count, noun, noun === singular ? plural : noun);
+  return countWithNoun(count, noun, noun === singular ? plural : noun);
 }
 
 export function translationsOf(language: Language): ReadonlyMap<string, string> {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { didYouMean, closestName, nearestFirst } from './nearest.ts';
+import { didYouMean, closestName, sortBySimilarity } from './nearest.ts';
 
 const plans = ['controllers-one-to-three', 'master-slave-aligned', 'master-slave-slave-first', 'rolling-restart'];
 
@@ -18,10 +18,10 @@ test('a mistyped or partial name resolves to the intended one', () => {
 });
 
 test('nearestFirst puts the closest name first and keeps all names', () => {
-  assert.deepEqual(nearestFirst('slave-first', plans), [
+  assert.deepEqual(sortBySimilarity('slave-first', plans), [
     'master-slave-slave-first',
-    ...nearestFirst('slave-first', plans).slice(1),
+    ...sortBySimilarity('slave-first', plans).slice(1),
   ]);
-  assert.deepEqual(nearestFirst('slave-first', plans).sort(), plans);
-  assert.deepEqual(nearestFirst('zzz', ['b', 'a']), ['b', 'a']);
+  assert.deepEqual(sortBySimilarity('slave-first', plans).sort(), plans);
+  assert.deepEqual(sortBySimilarity('zzz', ['b', 'a']), ['b', 'a']);
 });

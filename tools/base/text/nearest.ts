@@ -1,13 +1,13 @@
 import { stringEditDistance } from '../../../reference-impl/base/edit-distance.ts';
 
-/** A name is close if it differs by at most this fraction. */
+/** A name is close to the input if their difference, from 0 to 1, is at most this value. */
 const differenceMax = 1 / 2;
-/** The weight of omitted characters when the input is a substring, which is less than that of typos. */
-const partPrice = 0.3;
+/** The cost of an omitted character when one text is a substring of the other. A mistyped character costs 1. */
+const omissionCost = 0.3;
 /** The minimum length for a substring match. Shorter texts occur in nearly every name. */
-const partLeast = 3;
+const substringLengthMin = 3;
 
-export function nearestFirst(typed: string, names: readonly string[]): string[] {
+export function sortBySimilarity(typed: string, names: readonly string[]): string[] {
   const farOff = (name: string) => {
     const difference = differenceOf(typed, name);
     return difference <= differenceMax ? difference : 1;
@@ -16,7 +16,7 @@ export function nearestFirst(typed: string, names: readonly string[]): string[] 
 }
 
 export function closestName(typed: string, names: readonly string[]): string | null {
-  const [best] = nearestFirst(typed, names);
+  const [best] = sortBySimilarity(typed, names);
   return best !== undefined && differenceOf(typed, best) <= differenceMax ? best : null;
 }
 
@@ -32,14 +32,16 @@ function differenceOf(typed: string, name: string): number {
   const whole = name.toLowerCase();
   const last = whole.slice(whole.lastIndexOf('/') + 1);
   return Math.min(
-    ...[whole, last].map((text) => Math.min(editDistanceRatio(lowerTyped, text), partOff(lowerTyped, text))),
+    ...[whole, last].map((text) =>
+      Math.min(editDistanceRatio(lowerTyped, text), substringDifference(lowerTyped, text)),
+    ),
   );
 }
 
-function partOff(a: string, b: string): number {
+function substringDifference(a: string, b: string): number {
   const [short, long] = a.length < b.length ? [a, b] : [b, a];
-  if (short.length < partLeast || !long.includes(short)) return 1;
-  return partPrice * (1 - short.length / long.length);
+  if (short.length < substringLengthMin || !long.includes(short)) return 1;
+  return omissionCost * (1 - short.length / long.length);
 }
 
 export function editDistanceRatio(a: string, b: string): number {

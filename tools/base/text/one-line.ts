@@ -1,6 +1,6 @@
 import { javaTrim } from '../../../reference-impl/config/convert.ts';
-import { printable } from './printable.ts';
+import { escapeUnprintable } from './printable.ts';
 
-export function oneLine(text: string): string {
-  return printable(javaTrim(text));
+export function toPrintableLine(text: string): string {
+  return escapeUnprintable(javaTrim(text));
 }

@@ -1,4 +1,5 @@
-// The form in which every command ends. The result comes last, so that the last screen of a terminal or a log has it.
+// The common format of every command's final output. The result is printed last, so that it is on the last screen of a
+// terminal or a log.
 import { styleText } from 'node:util';
 import { t } from './language.ts';
 import { wrapForTerminal } from './wrap.ts';
@@ -9,19 +10,22 @@ export interface CommandResult {
   readonly verdict: string;
   /** The figures behind the verdict, one line each. */
   readonly evidence?: readonly string[];
-  /** Clauses without a full stop, which share one line. */
+  /** What the command did not test, as clauses without a full stop. They are printed on one line. */
   readonly notTested?: readonly string[];
   readonly next: NextStep;
-  /** Where the rest is: paths by their labels. */
+  /** The paths of files with further details, keyed by the label to print. */
   readonly files?: Readonly<Record<string, string>>;
 }
 
-/** A sentence, followed by the lines to copy, such as a command. */
+/** What the user should do next: a sentence, followed by the lines to copy, such as a command. */
 export type NextStep = readonly [text: string, ...lines: string[]];
 
 type Terminal = Pick<NodeJS.WriteStream, 'isTTY' | 'columns'>;
 
-/** @param terminal the stream whose width the sentences are wrapped to. Commands and paths stay whole */
+/**
+ * Formats a command's result for printing.
+ * @param terminal the stream to whose width the sentences are wrapped. Commands and paths are never wrapped
+ */
 export function resultText(result: CommandResult, terminal?: Terminal): string {
   const { details = [], verdict, evidence = [], notTested = [], files = {} } = result;
   const [next, ...toCopy] = result.next;
@@ -38,8 +42,11 @@ export function resultText(result: CommandResult, terminal?: Terminal): string {
   return [...details.filter((block) => block !== ''), closing.join('\n')].join('\n\n');
 }
 
-/** Splits a ranked list into the items to print and the rest. An item about a loss is printed whatever its rank. */
-export function fold<T>(
+/**
+ * Splits a ranked list into the items to print and the rest. An item that reports data loss is printed regardless of
+ * its rank.
+ */
+export function splitShownAndFolded<T>(
   items: readonly T[],
   most: number,
   isLoss: (item: T) => boolean,

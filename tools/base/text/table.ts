@@ -10,8 +10,8 @@ interface TableOptions {
 }
 
 /**
- * The lines of a terminal table. Columns are two spaces apart; a heading is an ordinary first row. Colours take no
- * room.
+ * Returns the lines of a table for the terminal. Columns are two spaces apart, and a heading is an ordinary first row.
+ * Colour codes do not count towards a cell's width.
  */
 export function tableLines(
   rows: Rows,
@@ -28,7 +28,10 @@ export function tableLines(
   return rows.map((row) => `${indent}${row.map(padded).join('  ')}`.trimEnd());
 }
 
-/** Cells are Markdown already: the caller escapes users' text. */
+/**
+ * Returns the lines of a Markdown table. The cells must already be Markdown, so the caller has to escape any text from
+ * users.
+ */
 export function markdownTable(heading: readonly string[], rows: Rows): string[] {
   const line = (cells: readonly string[]) => `|${cells.map((cell) => (cell === '' ? ' ' : ` ${cell} `)).join('|')}|`;
   return [line(heading), `|${'---|'.repeat(heading.length)}`, ...rows.map(line)];

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { markdownTable, tableLines } from './table.ts';
-import { bytesText, counted, durationText } from './units.ts';
+import { bytesText, countWithNoun, durationText } from './units.ts';
 import { wrapForTerminal, wrapLines } from './wrap.ts';
 
 test('a duration is shown in a suitable unit, and rounding carries over', () => {
@@ -11,7 +11,7 @@ test('a duration is shown in a suitable unit, and rounding carries over', () => 
 
 test('sizes use binary units, and counts have separators and plurals', () => {
   assert.deepEqual([357, 1536, 3 * 2 ** 30].map(bytesText), ['357 bytes', '1.5 KiB', '3.0 GiB']);
-  assert.deepEqual([counted(1, 'copy', 'copies'), counted(1200, 'message')], ['1 copy', '1,200 messages']);
+  assert.deepEqual([countWithNoun(1, 'copy', 'copies'), countWithNoun(1200, 'message')], ['1 copy', '1,200 messages']);
 });
 
 test('a terminal table aligns its columns and has no trailing spaces', () => {

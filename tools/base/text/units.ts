@@ -19,6 +19,6 @@ export function bytesText(bytes: number): string {
 }
 
 /** Formats a count with its noun: `1 replica`, `1,200 messages`. */
-export function counted(count: number, singular: string, plural = `${singular}s`): string {
+export function countWithNoun(count: number, singular: string, plural = `${singular}s`): string {
   return `${count.toLocaleString('en')} ${count === 1 ? singular : plural}`;
 }

@@ -1,4 +1,6 @@
-/** A word longer than `width`, such as a path, stays whole. */
+/**
+ * Breaks a text between words into lines of at most `width` characters. A longer word, such as a path, is not split.
+ */
 export function wrapLines(text: string, width: number): string[] {
   const lines = [''];
   for (const word of text.split(' ')) {
@@ -9,7 +11,7 @@ export function wrapLines(text: string, width: number): string[] {
   return lines;
 }
 
-export function wrap(text: string, width: number, indent: string): string {
+export function wrapWithIndent(text: string, width: number, indent: string): string {
   return wrapLines(text, width).join(`\n${indent}`);
 }
 
@@ -21,6 +23,6 @@ export function wrapForTerminal(
   if (!isTTY || !columns) return text;
   return text.replaceAll(/^( *)(.*)$/gm, (line, indent: string, rest: string) => {
     const hanging = indent || '  ';
-    return line.length <= columns ? line : indent + wrap(rest, columns - hanging.length, hanging);
+    return line.length <= columns ? line : indent + wrapWithIndent(rest, columns - hanging.length, hanging);
   });
 }

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { allEnded } from './all-ended.ts';
+import { awaitAllThenThrow } from './all-ended.ts';
 
 test('a failure is thrown only when the other tasks have ended, and theirs are handled', async () => {
   const ended: string[] = [];
@@ -10,10 +10,10 @@ test('a failure is thrown only when the other tasks have ended, and theirs are h
     ended.push('later');
     throw new Error('later');
   };
-  await assert.rejects(allEnded([Promise.reject(new Error('first')), failLater()]), /first/);
+  await assert.rejects(awaitAllThenThrow([Promise.reject(new Error('first')), failLater()]), /first/);
   assert.deepEqual(ended, ['later']);
 });
 
 test('the results are in the order of the tasks', async () => {
-  assert.deepEqual(await allEnded([nextTurn(1), 2]), [1, 2]);
+  assert.deepEqual(await awaitAllThenThrow([nextTurn(1), 2]), [1, 2]);
 });

@@ -1,8 +1,8 @@
 /**
- * Like `Promise.all`, but rejects only when every task has ended, with the error of the first in the list that failed.
- * No task then runs on while its caller disposes of what it uses.
+ * Like `Promise.all`, but waits for every task to end before it rejects, with the error of the first failed task in the
+ * list. This ensures that no task is still running when the caller disposes of the task's resources.
  */
-export async function allEnded<T>(tasks: readonly (T | Promise<T>)[]): Promise<T[]> {
+export async function awaitAllThenThrow<T>(tasks: readonly (T | Promise<T>)[]): Promise<T[]> {
   const results = await Promise.allSettled(tasks);
   return results.map((result) => {
     if (result.status === 'rejected') throw result.reason;

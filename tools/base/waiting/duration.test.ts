@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { failureDetails } from '../errors.ts';
 import { assertDuration } from './duration.ts';
-import { starvation } from './starvation.ts';
+import { starvationMonitor } from './starvation.ts';
 
 function failureOf(ms: number) {
   try {
@@ -15,7 +15,7 @@ function failureOf(ms: number) {
 }
 
 test('a duration fails beyond either bound, and only the upper one is lateness', (t) => {
-  t.after(starvation.suspend());
+  t.after(starvationMonitor.suspend());
   assert.equal(failureOf(800), null);
   assert.equal(failureOf(1200), null);
   assert.deepEqual(failureOf(799), { message: 'it took 799 ms, but the minimum is 800 ms.', isLate: undefined });

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { type Deadline, type Describe, throughout, until } from './until.ts';
+import { type Deadline, type DescribePolledValue, assertHoldsThroughout, until } from './until.ts';
 import { failureDetails } from '../errors.ts';
 import type { FailureDetails } from '../failure.ts';
 
@@ -12,7 +12,7 @@ export async function failureOf(failing: Promise<unknown>): Promise<FailureDetai
 export async function timeoutFailure<T>(
   what: string,
   seen: T,
-  describe?: Describe<T>,
+  describe?: DescribePolledValue<T>,
   expected?: string,
 ): Promise<FailureDetails> {
   return await failureOf(
@@ -26,9 +26,13 @@ export async function timeoutFailure<T>(
   );
 }
 
-export async function lapseFailure<T>(what: string, seen: T, describe?: Describe<T>): Promise<FailureDetails> {
+export async function lapseFailure<T>(
+  what: string,
+  seen: T,
+  describe?: DescribePolledValue<T>,
+): Promise<FailureDetails> {
   return await failureOf(
-    throughout(
+    assertHoldsThroughout(
       what,
       () => seen,
       () => false,

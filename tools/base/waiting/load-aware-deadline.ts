@@ -1,5 +1,5 @@
 import { ConditionFailure, type FailureOptions, Inconclusive } from '../errors.ts';
-import { type Starved, starvation } from './starvation.ts';
+import { type Starved, starvationMonitor } from './starvation.ts';
 import { secondsText } from '../text/units.ts';
 
 export interface MachineLoad {
@@ -9,8 +9,8 @@ export interface MachineLoad {
 
 /** A wait never takes longer than this multiple of its deadline. */
 const stretchMax = 6;
-/** A wait that was stretched by this factor or more is inconclusive. */
-export const severeStretch = 3;
+/** A timeout is inconclusive if machine load extended the wait by this factor or more. */
+export const severeSlowdownFactor = 3;
 const reportedStretch = 1.1;
 
 /**
@@ -29,7 +29,7 @@ export class LoadAwareDeadline {
   #usedMs = 0;
   #deadlineMs: number;
 
-  constructor(deadlineMs: number, machine: MachineLoad = starvation) {
+  constructor(deadlineMs: number, machine: MachineLoad = starvationMonitor) {
     this.#deadlineMs = deadlineMs;
     this.#machine = machine;
   }
@@ -49,7 +49,7 @@ export class LoadAwareDeadline {
   }
 
   failure(text: string, details: FailureOptions = {}): ConditionFailure | Inconclusive {
-    const Failure = this.#stretched < severeStretch ? ConditionFailure : Inconclusive;
+    const Failure = this.#stretched < severeSlowdownFactor ? ConditionFailure : Inconclusive;
     return new Failure(text, { ...details, busy: this.busy });
   }
 
@@ -57,7 +57,7 @@ export class LoadAwareDeadline {
     return Math.round(performance.now() - this.#startMs);
   }
 
-  /** What was measured, if the machine was busy enough to mention it. */
+  /** A description of the machine load during this wait, or undefined if the load was too low to mention. */
   get busy(): string | undefined {
     if (this.#stretched < reportedStretch) return undefined;
     return this.#machine.since(this.#fromMs)?.text ?? 'the machine was busy';
@@ -72,7 +72,10 @@ export class LoadAwareDeadline {
     return busy === undefined ? '' : `, stretched to ${waitedText(this.waitedMs)} because ${busy}`;
   }
 
-  /** A clause for an event before the deadline: `, while the machine was busy: …`. Empty on an idle machine. */
+  /**
+   * A clause to append when something happened before the deadline: `, while the machine was busy: …`. Empty on an idle
+   * machine.
+   */
   get whileText(): string {
     const { busy } = this;
     return busy === undefined ? '' : `, while ${busy}`;

@@ -22,34 +22,41 @@ export interface StarvationReport {
   readonly text: string;
 }
 
-export const stretchMax = 10;
+export const slowdownFactorMax = 10;
 /** The number of samples that are averaged, because load changes from second to second. */
-export const windowSize = 12;
-/** The minimum number of samples for a time range that is shorter than `windowSize`. */
-const windowLeast = 4;
+export const averagedSampleCount = 12;
+/** The minimum number of samples to average when a time range has fewer than `averagedSampleCount`. */
+const averagedSampleCountMin = 4;
 /** If timers are this late on average, everything is assumed to take twice as long. */
-const lateOnceMs = 25;
-/** Deadlines allow for this many runnable threads per CPU, since a group under test has several busy ones itself. */
+const doublingLatenessMs = 25;
+/**
+ * Deadlines are not extended up to this many runnable threads per CPU, because the broker group under test itself has
+ * several busy threads.
+ */
 const crowdAllowed = 4;
-/** The stretch from which a period counts as starved. Four busy loops on two CPUs stay below it. */
+/**
+ * A period counts as starved if load slows things down by at least this factor. Four busy loops on two CPUs stay below
+ * it.
+ */
 const starvedStretch = 1.5;
 /** A single delay this long counts as starvation. It is half the broker heartbeat timeout of the fastest profile. */
 const starvedDelayMs = 500;
 
 /**
- * The factor by which load slows things down, from 1 to `stretchMax`. `cpuStalled` saturates as soon as one thread
- * waits, so it only weights `crowd`, which in a container can include the host's other threads.
+ * Returns the factor by which load slows things down, from 1 to `slowdownFactorMax`. The CPU term is `crowd` weighted
+ * by `cpuStalled`, because neither is reliable alone: `cpuStalled` saturates as soon as one thread waits, and in a
+ * container `crowd` can include the host's other threads.
  */
-export function stretchOf(samples: readonly LoadSample[]): number {
+export function slowdownFactor(samples: readonly LoadSample[]): number {
   if (samples.length === 0) return 1;
-  const late = 1 + mean(samples, ({ lateMs }) => lateMs) / lateOnceMs;
+  const late = 1 + mean(samples, ({ lateMs }) => lateMs) / doublingLatenessMs;
   const crowd = mean(samples, ({ crowd, cpuStalled }) => (crowd ?? 0) * (cpuStalled ?? 1)) / crowdAllowed;
-  const disk = 1 / Math.max(1 / stretchMax, 1 - mean(samples, ({ ioStalled }) => ioStalled ?? 0));
-  return Math.min(stretchMax, Math.max(1, late, crowd, disk));
+  const disk = 1 / Math.max(1 / slowdownFactorMax, 1 - mean(samples, ({ ioStalled }) => ioStalled ?? 0));
+  return Math.min(slowdownFactorMax, Math.max(1, late, crowd, disk));
 }
 
 /** The samples that overlap a time range, with their delays capped at the overlap. */
-export function samplesIn(samples: readonly LoadSample[], fromMs: number, toMs: number): LoadSample[] {
+export function samplesInTimeRange(samples: readonly LoadSample[], fromMs: number, toMs: number): LoadSample[] {
   return samples.flatMap((sample) => {
     const commonMs = Math.min(sample.atMs, toMs) - Math.max(sample.fromMs, fromMs);
     const { lateMs, startDelayMs } = sample;
@@ -63,9 +70,9 @@ export function detectStarvation(samples: readonly LoadSample[]): StarvationRepo
   const lateMs = most(({ lateMs }) => lateMs);
   const startDelayMs = most(({ startDelayMs }) => startDelayMs);
   const delayMs = Math.round(Math.max(lateMs, startDelayMs));
-  const size = Math.max(windowLeast, Math.min(windowSize, samples.length));
+  const size = Math.max(averagedSampleCountMin, Math.min(averagedSampleCount, samples.length));
   const windows = samples.map((_, i) => samples.slice(i, i + size)).filter(({ length }) => length === size);
-  const isSlow = windows.some((window) => stretchOf(window) >= starvedStretch);
+  const isSlow = windows.some((window) => slowdownFactor(window) >= starvedStretch);
   if (delayMs < starvedDelayMs && !isSlow) return null;
   const cpu = mean(samples, ({ cpuStalled }) => cpuStalled ?? 0);
   const io = mean(samples, ({ ioStalled }) => ioStalled ?? 0);

@@ -2,17 +2,17 @@ import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { test } from 'node:test';
 import { setTimeout as delay } from 'node:timers/promises';
-import { starvation } from './starvation.ts';
+import { starvationMonitor } from './starvation.ts';
 
 test('a thread that blocks without using CPU is reported as starved, for that period only', async () => {
   await delay(600);
   const stoodFromMs = Date.now();
   spawnSync(process.execPath, ['-e', 'setTimeout(() => {}, 1500)']);
-  const starved = starvation.since(stoodFromMs);
+  const starved = starvationMonitor.since(stoodFromMs);
   assert.ok(starved !== null && starved.delayMs >= 1000, JSON.stringify(starved));
   assert.match(starved.text, /^the machine was busy: Switchlab's timers were up to \d+\.\d s late/);
-  assert.ok(starvation.stretch() > 2);
-  assert.equal(starvation.since(stoodFromMs + 3_600_000), null);
+  assert.ok(starvationMonitor.stretch() > 2);
+  assert.equal(starvationMonitor.since(stoodFromMs + 3_600_000), null);
 });
 
 test('the starvation monitor does not keep the process alive', () => {

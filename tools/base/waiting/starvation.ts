@@ -2,16 +2,19 @@ import { readFileSync } from 'node:fs';
 import { cpus } from 'node:os';
 import {
   type LoadSample,
-  samplesIn,
+  samplesInTimeRange,
   type StarvationReport,
   detectStarvation,
-  stretchOf,
-  windowSize,
+  slowdownFactor,
+  averagedSampleCount,
 } from './starvation-samples.ts';
 
 export type { StarvationReport as Starved };
 
-/** Load is sampled in real time, also after a simulation has replaced the timers. */
+/**
+ * The original `setTimeout`, saved so that load is still sampled in real time after a simulation has replaced the
+ * timers.
+ */
 const { setTimeout } = globalThis;
 const periodMs = 250;
 /** One hour of samples, which is longer than any scenario. */
@@ -26,7 +29,7 @@ class Starvation {
   #startDelayMs = 0;
   #isSuspended = false;
   #lastMs = performance.now();
-  #computedMs = computedMs();
+  #computedMs = usedCpuTimeMs();
   #stalled = { cpu: stalledMs('cpu'), io: stalledMs('io') };
   readonly #processors = cpus().length || 1;
 
@@ -44,12 +47,12 @@ class Starvation {
     const overdueMs = performance.now() - this.#lastMs - periodMs;
     // The thread was stalled and the caller runs before the timer, so take the overdue sample now.
     if (overdueMs > periodMs) this.#sample();
-    return stretchOf(this.#samples.slice(-windowSize));
+    return slowdownFactor(this.#samples.slice(-averagedSampleCount));
   }
 
-  /** The average stretch in a time range within the past hour. Arguments are Unix time in ms. */
+  /** Returns the average slowdown factor in a time range within the past hour. Arguments are Unix time in ms. */
   stretchIn(fromMs: number, toMs: number): number {
-    return stretchOf(samplesIn(this.#samples, fromMs, toMs));
+    return slowdownFactor(samplesInTimeRange(this.#samples, fromMs, toMs));
   }
 
   /**
@@ -58,13 +61,13 @@ class Starvation {
    */
   since(fromMs: number, toMs = Date.now()): StarvationReport | null {
     this.stretch();
-    return detectStarvation(samplesIn(this.#samples, fromMs, toMs));
+    return detectStarvation(samplesInTimeRange(this.#samples, fromMs, toMs));
   }
 
   /**
-   * Call this for every process that the lab spawns.
-   * @param tookMs the time until it had a pid. Only the machine affects that; the time until it is ready would let a
-   * slow target excuse itself.
+   * Records how long a process took to spawn. Call this for every process that the lab starts.
+   * @param tookMs the time until the process had a pid, which depends only on the machine. The time until it is ready
+   * would make a slow target look like machine load.
    */
   started(tookMs: number): void {
     this.#starts.push(tookMs);
@@ -80,7 +83,7 @@ class Starvation {
     return () => {
       this.#isSuspended = false;
       this.#lastMs = performance.now();
-      this.#computedMs = computedMs();
+      this.#computedMs = usedCpuTimeMs();
     };
   }
 
@@ -88,7 +91,7 @@ class Starvation {
     if (this.#isSuspended) return;
     const nowMs = performance.now();
     const passedMs = Math.max(1, nowMs - this.#lastMs);
-    const computed = computedMs();
+    const computed = usedCpuTimeMs();
     const stalled = { cpu: stalledMs('cpu'), io: stalledMs('io') };
     const share = (of: 'cpu' | 'io') => {
       const before = this.#stalled[of];
@@ -100,7 +103,7 @@ class Starvation {
       fromMs: atMs - passedMs,
       atMs,
       lateMs: Math.max(0, passedMs - periodMs - (computed - this.#computedMs)),
-      crowd: perProcessor(this.#processors),
+      crowd: runnableThreadsPerCpu(this.#processors),
       cpuStalled: share('cpu'),
       ioStalled: share('io'),
       startDelayMs: this.#startDelayMs,
@@ -114,7 +117,7 @@ class Starvation {
 }
 
 /** The CPU time of this thread or, before Node 23.9, of the whole process. */
-function computedMs(): number {
+function usedCpuTimeMs(): number {
   const usage = 'threadCpuUsage' in process ? process.threadCpuUsage() : (process as NodeJS.Process).cpuUsage();
   return (usage.user + usage.system) / 1000;
 }
@@ -124,12 +127,12 @@ function computedMs(): number {
  * if unavailable.
  */
 function stalledMs(of: 'cpu' | 'io'): number | null {
-  // some avg10=0.15 avg60=0.13 avg300=0.78 total=20636422
+  // The line has the form `some avg10=0.15 avg60=0.13 avg300=0.78 total=20636422`.
   const total = /^some .*total=(\d+)/.exec(textOf(`/proc/pressure/${of}`))?.[1];
   return total === undefined ? null : Number(total) / 1000;
 }
 
-function perProcessor(processors: number): number | null {
+function runnableThreadsPerCpu(processors: number): number | null {
   // In `2.01 3.71 2.68 3/146 13605`, the fourth field starts with the number of runnable threads.
   const running = / (\d+)\//.exec(textOf('/proc/loadavg'))?.[1];
   return running === undefined ? null : Number(running) / processors;
@@ -143,4 +146,4 @@ function textOf(file: string): string {
   }
 }
 
-export const starvation = new Starvation();
+export const starvationMonitor = new Starvation();

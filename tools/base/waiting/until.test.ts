@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { setTimeout as delay } from 'node:timers/promises';
-import { throughout, until } from './until.ts';
+import { assertHoldsThroughout, until } from './until.ts';
 import { ConditionFailure, Inconclusive, ProcessExit } from '../errors.ts';
 import type { MachineLoad } from './load-aware-deadline.ts';
 
@@ -108,14 +108,14 @@ test('a fatal error ends the wait at once', async () => {
 
 test('throughout fails at the first poll whose value is not accepted', async () => {
   let polls = 0;
-  await throughout(
+  await assertHoldsThroughout(
     'fine',
     () => ++polls,
     () => true,
     { deadlineMs: 500, pollMs: 5, machine: quiet },
   );
   assert.ok(polls > 2);
-  const broken = throughout(
+  const broken = assertHoldsThroughout(
     'fine',
     () => ++polls,
     (seen) => seen < 0,
@@ -125,7 +125,7 @@ test('throughout fails at the first poll whose value is not accepted', async () 
 });
 
 test('throughout is inconclusive if no poll succeeds near the end', async () => {
-  const blind = throughout(
+  const blind = assertHoldsThroughout(
     'dark',
     () => Promise.reject(new Error('refused')),
     () => true,
@@ -136,7 +136,7 @@ test('throughout is inconclusive if no poll succeeds near the end', async () => 
     (thrown) => thrown instanceof Inconclusive && /poll for 0\.1 s.*refused/.test(thrown.message),
   );
   let polls = 0;
-  const soonBlind = throughout(
+  const soonBlind = assertHoldsThroughout(
     'dark',
     () => (polls++ === 0 ? 1 : Promise.reject(new Error('refused'))),
     () => true,
@@ -183,7 +183,7 @@ test('severe load makes a timeout inconclusive, and a lapse too if it depends on
   // Without its bound the wait would take 1000 times the deadline.
   assert.ok(performance.now() - startMs < (50 * 1000) / 2);
   const lasts = (needsHeartbeats: boolean) =>
-    throughout(
+    assertHoldsThroughout(
       'well',
       () => 'ill',
       (seen) => seen === 'well',
@@ -215,7 +215,7 @@ test('a defect of the lab ends a wait at once, and is neither a pass nor a failu
   const plainError = (): boolean => {
     throw new Error('no such column');
   };
-  for (const wait of [until, throughout]) {
+  for (const wait of [until, assertHoldsThroughout]) {
     await assert.rejects(wait('it holds', defect, Boolean, deadline), TypeError);
     await assert.rejects(
       wait('it holds', () => 1, defect, deadline),

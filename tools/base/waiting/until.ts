@@ -11,20 +11,20 @@ import {
   SetupError,
   Unsupported,
 } from '../errors.ts';
-import type { FailedWait, SingleFailure } from '../failure.ts';
+import type { FailedWaitDetails, SingleFailure } from '../failure.ts';
 import { LoadAwareDeadline, type MachineLoad } from './load-aware-deadline.ts';
-import { Late, within } from './within.ts';
+import { DeadlineExceeded, within } from './within.ts';
 
 export interface Deadline {
   /** The deadline on an idle machine. `LoadAwareDeadline` extends it under load. */
   readonly deadlineMs: number;
   /** A longer deadline that applies if no poll has returned by `deadlineMs`. Default: `deadlineMs`. */
   readonly unseenDeadlineMs?: number;
-  /** Default: 50, and up to 150 as the wait goes on. */
+  /** The pause between polls. By default it starts at 50 ms and grows to 150 ms as the wait goes on. */
   readonly pollMs?: number;
-  /** For an expensive poll: the pause grows to a quarter of the time that has passed. */
+  /** If true, the pause between polls grows to a quarter of the time waited so far. Use it for expensive polls. */
   readonly backsOff?: boolean;
-  /** Default: the measured load of this machine. */
+  /** The source of load measurements. Default: the measured load of this machine. */
   readonly machine?: MachineLoad;
   /** The condition as a clause for reports, if `what` is not a clause or contains addresses. */
   readonly expected?: string;
@@ -36,19 +36,23 @@ export interface Deadline {
  * Turns a value that was not accepted into the clause after "Expected that …, but":
  * `the SyncStateSet was {broker-a-0}`.
  */
-export type Describe<T> = (seen: T) => string | Description;
+export type DescribePolledValue<T> = (seen: T) => string | Description;
 
-/** The clause, with the values by which known issues and campaigns distinguish failures of the same wait. */
+/**
+ * A clause that describes the polled value, with the fields by which known issues and campaigns distinguish failures of
+ * the same wait.
+ */
 type Description = Pick<SingleFailure, 'seen' | 'fields' | 'undelivered'>;
 
-const final = [ConditionFailure, Inconclusive, ProcessExit, ScenarioError, SetupError, Unsupported];
+const nonRetryableErrors = [ConditionFailure, Inconclusive, ProcessExit, ScenarioError, SetupError, Unsupported];
 
 function isFinal(thrown: unknown): boolean {
-  return isLabBug(thrown) || final.some((kind) => thrown instanceof kind);
+  return isLabBug(thrown) || nonRetryableErrors.some((kind) => thrown instanceof kind);
 }
 
 /**
- * Runs a predicate. It only inspects a value, so an exception is the lab's fault, unless it is a verdict or `NotYet`.
+ * Applies `accept` to a polled value. The predicate only inspects the value, so an exception is a bug in the lab and
+ * becomes `Inconclusive`, unless it is a verdict or `NotYet`.
  */
 function evaluate<T>(what: string, accept: (seen: T) => boolean, seen: T): boolean {
   try {
@@ -65,19 +69,19 @@ function evaluate<T>(what: string, accept: (seen: T) => boolean, seen: T): boole
 const pollMinMs = 200;
 
 /**
- * Polls until `accept` holds for what was seen, and returns that. A poll that throws counts as not yet, except for
- * errors that no further poll can fix. Throws at the deadline: `ConditionFailure`, or `Inconclusive` on a machine that
+ * Polls until `accept` is true for the polled value, and returns that value. A poll that throws is retried, except for
+ * errors that no further poll can fix. At the deadline it throws `ConditionFailure`, or `Inconclusive` if the machine
  * was too busy.
- * @param what the condition in words, as the failure message begins: `broker-a is online`. Campaigns group failures by
- * it.
- * @param describe for a value that is not readable as it is
+ * @param what the condition in words, such as `broker-a is online`. The failure message begins with it, and campaigns
+ * group failures by it.
+ * @param describe describes a rejected value whose raw form is hard to read
  */
 export async function until<T>(
   what: string,
   poll: () => T | Promise<T>,
   accept: (seen: T) => boolean,
   { deadlineMs, unseenDeadlineMs = deadlineMs, pollMs: fixedPollMs, backsOff, machine, expected, id }: Deadline,
-  describe?: Describe<NoInfer<T>>,
+  describe?: DescribePolledValue<NoInfer<T>>,
 ): Promise<T> {
   const deadline = new LoadAwareDeadline(deadlineMs, machine);
   let allowedMs = deadlineMs;
@@ -86,14 +90,14 @@ export async function until<T>(
   let isCutOff = false;
   for (;;) {
     try {
-      const seen = await within(begun(poll), Math.max(pollMinMs, deadline.leftMs()));
+      const seen = await within(startPoll(poll), Math.max(pollMinMs, deadline.leftMs()));
       if (evaluate(what, accept, seen)) return seen;
       last = rawText(seen);
       rejected = { seen };
       isCutOff = false;
     } catch (thrown) {
       if (isFinal(thrown)) throw thrown;
-      isCutOff = thrown instanceof Late;
+      isCutOff = thrown instanceof DeadlineExceeded;
       if (!isCutOff) {
         last = errorText(thrown);
         rejected = null;
@@ -105,39 +109,46 @@ export async function until<T>(
       deadline.extendTo(allowedMs);
     }
     if (deadline.leftMs() <= pollMs) {
-      const seen = isCutOff ? (last === null ? unended : `${last} (${unended})`) : last;
+      const seen = isCutOff ? (last === null ? unfinishedPollText : `${last} (${unfinishedPollText})`) : last;
       const text = `${what}: not within ${allowedMs / 1000} s${deadline.stretchText}. Last seen: ${seen}`;
       const description =
         last === null ? { seen: 'no poll returned in time' } : rejected && described(rejected.seen, describe);
       const lastPoll = { last: String(seen), lastIsJson: rejected !== null && typeof rejected.seen !== 'string' };
-      const wait: FailedWait = { condition: what, deadlineMs: allowedMs, waitedMs: deadline.waitedMs, ...lastPoll };
+      const wait: FailedWaitDetails = {
+        condition: what,
+        deadlineMs: allowedMs,
+        waitedMs: deadline.waitedMs,
+        ...lastPoll,
+      };
       throw deadline.failure(text, { kind: 'timeout', id, expected, ...description, wait });
     }
     await delay(backsOff ? Math.max(pollMs, Math.min(deadline.waitedMs / 4, deadline.leftMs() - pollMs)) : pollMs);
   }
 }
 
-const unended = 'the last poll did not finish';
+const unfinishedPollText = 'the last poll did not finish';
 
-export interface Span extends Deadline {
-  /** The condition can break merely because CPU-starved servers miss heartbeats and are declared dead. */
+export interface ObservationPeriod extends Deadline {
+  /**
+   * True if the condition can become false merely because CPU-starved servers miss heartbeats and are declared dead.
+   */
   readonly needsHeartbeats?: boolean;
 }
 
 /**
- * Checks that something does not happen: polls for `deadlineMs`, which load does not extend, and throws
+ * Checks that a condition stays true. It polls for `deadlineMs`, which load does not extend, and throws
  * `ConditionFailure` as soon as `accept` is false. With `needsHeartbeats` under severe load, it throws `Inconclusive`
  * instead.
  *
- * A poll that throws is ignored, but one in the last quarter must succeed, because early polls prove nothing. Otherwise
- * it throws `Inconclusive`.
+ * A poll that throws is ignored, but at least one poll in the last quarter of the period must succeed, because early
+ * polls prove nothing. Otherwise it throws `Inconclusive`.
  */
-export async function throughout<T>(
+export async function assertHoldsThroughout<T>(
   what: string,
   poll: () => T | Promise<T>,
   accept: (seen: T) => boolean,
-  { deadlineMs, pollMs = 100, machine, needsHeartbeats = false, expected, id }: Span,
-  describe?: Describe<NoInfer<T>>,
+  { deadlineMs, pollMs = 100, machine, needsHeartbeats = false, expected, id }: ObservationPeriod,
+  describe?: DescribePolledValue<NoInfer<T>>,
 ): Promise<void> {
   const window = new LoadAwareDeadline(deadlineMs, machine);
   const endMs = performance.now() + deadlineMs;
@@ -145,12 +156,12 @@ export async function throughout<T>(
   let last = 'nothing';
   while (performance.now() < endMs) {
     try {
-      const seen = await within(begun(poll), endMs - performance.now() + pollMs);
+      const seen = await within(startPoll(poll), endMs - performance.now() + pollMs);
       const holds = evaluate(what, accept, seen);
       polledMs = performance.now();
       if (!holds) {
         const lastPoll = { last: rawText(seen), lastIsJson: typeof seen !== 'string' };
-        const wait: FailedWait = { condition: what, deadlineMs, waitedMs: window.waitedMs, ...lastPoll };
+        const wait: FailedWaitDetails = { condition: what, deadlineMs, waitedMs: window.waitedMs, ...lastPoll };
         const details = { kind: 'lapse', id, expected, ...described(seen, describe), wait, busy: window.busy } as const;
         const text = `${what}: no longer${window.whileText}. Seen: ${wait.last}`;
         throw needsHeartbeats
@@ -169,12 +180,12 @@ export async function throughout<T>(
   throw new Inconclusive(`${blind}. Last error: ${last}`, { id, busy: window.busy });
 }
 
-/** Converts a synchronous throw into a rejection. */
-async function begun<T>(poll: () => T | Promise<T>): Promise<T> {
+/** Calls `poll`, and converts a synchronous exception into a rejection. */
+async function startPoll<T>(poll: () => T | Promise<T>): Promise<T> {
   return await poll();
 }
 
-function described<T>(seen: T, describe?: Describe<T>): Description {
+function described<T>(seen: T, describe?: DescribePolledValue<T>): Description {
   try {
     const description = describe?.(seen) ?? {};
     return typeof description === 'string' ? { seen: description } : description;

@@ -1,4 +1,4 @@
-export class Late extends Error {
+export class DeadlineExceeded extends Error {
   override name = 'Late';
 }
 
@@ -6,13 +6,13 @@ export class Late extends Error {
 const timerMaxMs = 2 ** 31 - 1;
 
 /**
- * Awaits `work` with a timeout. Throws `Late` after `ms`, or the abort reason if `signal` aborts first. The work is not
- * cancelled, and its later result is discarded.
+ * Awaits `work` with a timeout. Throws `DeadlineExceeded` after `ms`, or the abort reason if `signal` aborts first. The
+ * work is not cancelled, and its later result is discarded.
  */
 export async function within<T>(work: PromiseLike<T>, ms: number, signal?: AbortSignal): Promise<T> {
   const { promise: cut, reject } = Promise.withResolvers<never>();
   const timer = setTimeout(
-    () => reject(new Late(`did not finish within ${Number((ms / 1000).toFixed(3))} s`)),
+    () => reject(new DeadlineExceeded(`did not finish within ${Number((ms / 1000).toFixed(3))} s`)),
     Math.min(Math.max(1, ms), timerMaxMs),
   );
   const stop = () => {

@@ -3,7 +3,7 @@ import { rmSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
 import { startCommand } from '../../base/command.fixture.ts';
-import { measuredClusters } from '../../suite/campaign/failovers/journal.ts';
+import { readMeasuredClusters } from '../../suite/campaign/failovers/journal.ts';
 import { runFolderOf } from '../../suite/conformance/finish.ts';
 
 test('failovers follow each other on one cluster, and a resumed campaign runs only the lacking ones', async (t) => {
@@ -22,7 +22,7 @@ test('failovers follow each other on one cluster, and a resumed campaign runs on
     assert.equal(exitCode, 0, all);
   }
   assert.deepEqual(
-    measuredClusters(folder).map(({ events }) =>
+    readMeasuredClusters(folder).map(({ events }) =>
       events.map((event) => [event.failure, event.lost, event.longLived!.lostTopics]),
     ),
     [rows.map((name) => [name, 0, 0]), [['master loses power', 0, 0]]],

@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Command } from 'commander';
-import { eventNames } from '../../model/known-issues/failovers.ts';
-import { type FailoverOptions, wantedCells, withFailoverOptions } from './campaign-failovers.ts';
+import { failoverEventNames } from '../../model/known-issues/failovers.ts';
+import { type FailoverOptions, selectedFailoverCells, addFailoverOptions } from './campaign-failovers.ts';
 
 function cellsOf(...args: string[]) {
   const program = new Command().exitOverride().configureOutput({ writeErr: () => undefined });
-  withFailoverOptions(program.option('--conf <folder>'));
-  return wantedCells(program.parse(args, { from: 'user' }).opts<FailoverOptions>());
+  addFailoverOptions(program.option('--conf <folder>'));
+  return selectedFailoverCells(program.parse(args, { from: 'user' }).opts<FailoverOptions>());
 }
 
 test('the options of --failovers select a line of the table and its cells', () => {
@@ -15,7 +15,7 @@ test('the options of --failovers select a line of the table and its cells', () =
   assert.deepEqual(cellsOf('--failovers', 'three'), {
     layout: 'three',
     hasTypedTopics: true,
-    rows: eventNames,
+    rows: failoverEventNames,
     events: 3,
   });
   assert.deepEqual(

@@ -25,8 +25,11 @@ export interface CampaignOptions extends FailoverOptions {
   readonly knownFailing?: string;
 }
 
-/** The arguments that give these options. */
-export function commandLine({ shard, ...options }: Partial<CampaignOptions> & { readonly ending?: string }): string {
+/** Converts options back into shell-quoted command-line arguments. */
+export function formatCampaignArguments({
+  shard,
+  ...options
+}: Partial<CampaignOptions> & { readonly ending?: string }): string {
   const asked = { ...options, for: options.for && `${options.for}s`, shard: shard && `${shard.index}/${shard.of}` };
   const words = Object.entries(asked).flatMap(([name, value]) => {
     const flag = `--${name.replace(/[A-Z]/, '-$&').toLowerCase()}`;

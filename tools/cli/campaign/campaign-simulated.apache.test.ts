@@ -9,10 +9,10 @@ import { buildSimulator } from '../../lab/host/simulated/build.ts';
 import { skipWithoutSimulator } from '../../lab/host/simulated/simulator.fixture.ts';
 import { parseOneTarget } from '../../lab/targets/targets.ts';
 import { simulatedIssues } from '../../model/known-issues/simulated-issues.ts';
-import { lastingFaultMs, modeFolders } from '../../model/known-issues/simulations.ts';
+import { lastingFaultMs, configFoldersByMode } from '../../model/known-issues/simulations.ts';
 import { isFault } from '../../suite/campaign/action.ts';
 import { CampaignJournal } from '../../suite/campaign/journal.ts';
-import { Runner } from '../../suite/campaign/simulated/runner.ts';
+import { SimulationRunner } from '../../suite/campaign/simulated/runner.ts';
 import { pairWith } from '../../suite/campaign/simulated/schedule.fixture.ts';
 import { shrinkFinding } from '../../suite/campaign/simulated/shrink-finding.ts';
 import { compareSchedule } from '../../suite/campaign/gate/compare-schedule.ts';
@@ -84,7 +84,16 @@ describe('campaign --simulated', { skip: await skipWithoutSimulator() }, () => {
 
   test('with single faults, a master with a fixed role stops writes for as long as it is down', async () => {
     await using folder = await temporaryFolder();
-    const confArguments = ['--conf', modeFolders['fixed roles'], '--name', 'own', '--parallel', '1', '--for', '1s'];
+    const confArguments = [
+      '--conf',
+      configFoldersByMode['fixed roles'],
+      '--name',
+      'own',
+      '--parallel',
+      '1',
+      '--for',
+      '1s',
+    ];
     const { stdout } = await campaign(folder.path, ...confArguments, '--faults', 'single');
     assert.match(stdout, /Writes stopped[^]*--faults single/);
     const { stops = [] } = new CampaignJournal(`${folder.path}/own`).entries[0]!.simulated!;
@@ -96,11 +105,15 @@ describe('campaign --simulated', { skip: await skipWithoutSimulator() }, () => {
   test('a known loss is new unless the baseline has it too', async (t) => {
     await using folder = await temporaryFolder();
     const runnerOf = async (release: string) =>
-      new Runner({ build: await buildSimulator(parseOneTarget(release)), issues: simulatedIssues(), stop: t.signal });
+      new SimulationRunner({
+        build: await buildSimulator(parseOneTarget(release)),
+        issues: simulatedIssues(),
+        stop: t.signal,
+      });
     await using build = await runnerOf('5.5.1');
     await using other = await runnerOf('5.3.3');
     const known = await build.run({ ...loneMaster, actions: loneMaster.actions.slice(-2) });
-    const worseThan = async (baseline: Runner) =>
+    const worseThan = async (baseline: SimulationRunner) =>
       (
         await compareSchedule(
           known,
@@ -116,7 +129,7 @@ describe('campaign --simulated', { skip: await skipWithoutSimulator() }, () => {
 
   test('a finding shrinks to the fault that causes it, and every rerun is recorded', async (t) => {
     await using folder = await temporaryFolder();
-    await using runner = new Runner({
+    await using runner = new SimulationRunner({
       build: await buildSimulator(parseOneTarget('apache:5.5.1')),
       issues: [],
       stop: t.signal,

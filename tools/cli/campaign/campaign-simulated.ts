@@ -1,4 +1,4 @@
-// `campaign --simulated`: searches with Apache's servers in simulated time.
+// Adds the options of `campaign --simulated`, which searches for bugs by running Apache's servers in simulated time.
 import { hash } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
@@ -6,46 +6,57 @@ import path from 'node:path';
 import { type Command, Option } from 'commander';
 import { SetupError } from '../../base/errors.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
-import { userFolder } from '../../base/paths/user-folder.ts';
+import { userWorkingFolder } from '../../base/paths/user-folder.ts';
 import { shellQuoted, switchlabCommand } from '../../base/text/own-command.ts';
-import { prepareRules } from '../../lab/cluster/prepare-rules.ts';
-import { holdCampaign } from '../../lab/machine/held-folder.ts';
+import { preparePatchesAndRules } from '../../lab/cluster/prepare-rules.ts';
+import { lockCampaignFolder } from '../../lab/machine/held-folder.ts';
 import { untilAborted, withTimeLimit } from '../../lab/machine/interrupts.ts';
-import { watchedScratch } from '../../lab/machine/watcher.ts';
+import { useWatchedScratchFolder } from '../../lab/machine/watcher.ts';
 import { assertSimulatable, buildSimulator } from '../../lab/host/simulated/build.ts';
-import { preferMemoryForScratch, tunedFor } from '../../lab/host/simulated/simulator.ts';
+import { preferMemoryForScratch, tuneBuildForDuration } from '../../lab/host/simulated/simulator.ts';
 import { buildDigest } from '../../lab/targets/build-digest.ts';
-import { type Build, patchedIssues, ruledOutIssues, seriesOf } from '../../lab/targets/build-issues.ts';
+import {
+  type BuildIssueOptions,
+  patchedIssues,
+  ruledOutIssues,
+  patchSeriesDigest,
+} from '../../lab/targets/build-issues.ts';
 import { selectFixes } from '../../lab/targets/fixes.ts';
 import { inheritedRelease, type Target } from '../../lab/targets/target.ts';
-import { absoluteTargets, parseList } from '../../lab/targets/targets.ts';
+import { absoluteTargetList, parseTargetList } from '../../lab/targets/targets.ts';
 import { readKnownFailing } from '../../model/known-issues/known-failing.ts';
 import { CampaignJournal } from '../../suite/campaign/journal.ts';
-import { type Commands, readStory, writeEvidence } from '../../suite/campaign/simulated/evidence.ts';
-import { generateSchedule, spaceOf } from '../../suite/campaign/simulated/generate.ts';
-import { Runner, type SimulatedSetup } from '../../suite/campaign/simulated/runner.ts';
+import { type ReproductionCommands, readStory, writeEvidence } from '../../suite/campaign/simulated/evidence.ts';
+import { generateSchedule, simulatedSearchSpace } from '../../suite/campaign/simulated/generate.ts';
+import { SimulationRunner, type SimulatedSetup } from '../../suite/campaign/simulated/runner.ts';
 import { readSchedule } from '../../suite/campaign/simulated/schedule-file.ts';
 import { searchInSimulation } from '../../suite/campaign/simulated/search.ts';
-import { schedulesOf } from '../../suite/campaign/simulated/seeds.ts';
+import { generateSearchSchedules } from '../../suite/campaign/simulated/seeds.ts';
 import { simulatedExitCode, simulatedSummary } from '../../suite/campaign/simulated/summary.ts';
 import { readUserCluster } from '../../suite/campaign/simulated/user-cluster.ts';
 import { simulatedIssuesOf } from '../../model/known-issues/simulated-issues.ts';
-import { faultSets, profiles, type SimulatedSchedule } from '../../suite/campaign/simulated/vocabulary.ts';
+import { faultSets, simulatedProfiles, type SimulatedSchedule } from '../../suite/campaign/simulated/vocabulary.ts';
 import { runFolderOf } from '../../suite/conformance/finish.ts';
 import { hardwareText, switchlabCommit } from '../../suite/conformance/provenance.ts';
-import { screenOf } from '../../suite/conformance/output/screen.ts';
-import { type CampaignOptions, commandLine } from './campaign-options.ts';
+import { createScreen } from '../../suite/conformance/output/screen.ts';
+import { type CampaignOptions, formatCampaignArguments } from './campaign-options.ts';
 import { replayResult } from '../../suite/campaign/simulated/replay-result.ts';
 import { replayExitCodes } from '../../suite/campaign/simulated/verdict.ts';
-import { type GatedBuild, levelOf, runGate } from '../../suite/campaign/gate/gate.ts';
+import { type GatedBuild, falseAlarmLevelPerShard, runGate } from '../../suite/campaign/gate/gate.ts';
 import type { ScenarioCommand } from '../../suite/campaign/gate/scenario-cases.ts';
-import { buildLines, gateExitCode, gateNextStep, gateVerdict, gateSummary } from '../../suite/campaign/gate/summary.ts';
-import { loneLossBlock } from '../../suite/campaign/gate/lone-losses.ts';
+import {
+  comparedBuildsLines,
+  gateExitCode,
+  gateNextStep,
+  gateVerdict,
+  gateSummary,
+} from '../../suite/campaign/gate/summary.ts';
+import { buildOnlyLossSection } from '../../suite/campaign/gate/lone-losses.ts';
 import { baselineBuild, findBaseline } from '../../suite/conformance/verdict/named-baseline.ts';
 import { resultText } from '../../base/text/result.ts';
 import { campaignNextStep } from '../../suite/campaign/outcome.ts';
 
-export function withSimulationOptions(program: Command): void {
+export function addSimulationOptions(program: Command): void {
   program
     .addOption(
       new Option('--simulated', "run Apache's servers in one JVM with simulated time; needs JDK 25").conflicts([
@@ -81,16 +92,22 @@ export function withSimulationOptions(program: Command): void {
     .option('--known-failing <file>', 'with --simulated: only the known issues in this file explain failures');
 }
 
-/** The time limit of the gate without `--for`. The gate is inconclusive unless it finishes. */
-export const gateSeconds = 60 * 60;
+/** The gate's time limit if `--for` is not given. A gate that does not finish in time is inconclusive. */
+export const gateTimeLimitSeconds = 60 * 60;
 
-/** The grid and the gate's scenarios have clusters and faults of their own, so they do not run with the user's. */
-export function runsGate({ failOn, conf, faults, profile }: CampaignOptions): boolean {
+/**
+ * Returns true if the campaign runs the gate. The gate's grid and scenarios define their own clusters and faults, so it
+ * does not run with `--conf`, `--faults` or `--profile`.
+ */
+export function shouldRunGate({ failOn, conf, faults, profile }: CampaignOptions): boolean {
   return failOn !== undefined && (conf ?? faults ?? profile) === undefined;
 }
 
-/** Returns the exit code. With `skipsSearch`, the run ends with the gate's verdict. Throws `SetupError`. */
-export async function runSimulated(
+/**
+ * Runs a simulated campaign and returns the exit code. With `skipsSearch`, no random search follows the gate. Throws
+ * `SetupError`.
+ */
+export async function runSimulatedCampaign(
   options: CampaignOptions & { readonly name: string },
   { interrupted, skipsSearch }: { readonly interrupted: AbortSignal; readonly skipsSearch: boolean },
 ): Promise<number> {
@@ -101,13 +118,15 @@ export async function runSimulated(
     replay,
     seed,
     shard = null,
-    parallel: workers = Math.min(availableParallelism(), memoryForWorkers(options.failOn ? 2 : 1)),
+    parallel: workers = Math.min(availableParallelism(), workersFittingInMemory(options.failOn ? 2 : 1)),
   } = options;
   const { target, changes } = buildUnderTest(options);
   const user = conf === undefined ? undefined : readUserCluster(conf);
   const given = { ...user?.cluster, ...(profile !== undefined && { profile: simulatedProfile(profile) }) };
   const stored =
-    replay === undefined || /^\d{1,10}$/.test(replay) ? undefined : readSchedule(path.resolve(userFolder(), replay));
+    replay === undefined || /^\d{1,10}$/.test(replay)
+      ? undefined
+      : readSchedule(path.resolve(userWorkingFolder(), replay));
   if (stored !== undefined && (conf ?? profile ?? options.faults) !== undefined)
     throw new SetupError(`${replay} has its own faults, settings and profile: remove --faults, --conf and --profile.`);
   if (faults === 'single' && user === undefined)
@@ -115,22 +134,22 @@ export async function runSimulated(
   if (options.baseline !== undefined && options.failOn === undefined)
     throw new SetupError('--baseline needs --fail-on new.');
   const folder = runFolderOf(options.name);
-  await using _held = await holdCampaign(folder);
+  await using _held = await lockCampaignFolder(folder);
   preferMemoryForScratch();
-  await using _scratch = await watchedScratch();
-  // This comes first, because the patches replace the release's jars.
+  await using _scratch = await useWatchedScratchFolder();
+  // Prepare the baseline first, because applying the patches replaces the release's jars.
   const baseline = options.failOn && (await untilAborted(prepareBaseline(options, target, interrupted), interrupted));
-  await untilAborted(prepareRules([target], { ...changes, labDefect: null }), interrupted);
+  await untilAborted(preparePatchesAndRules([target], { ...changes, labDefect: null }), interrupted);
   const build = await untilAborted(buildSimulator(target), interrupted);
   // With ordinary faults, a stock release gets the patched build's settings, so that a seed gives both the same
   // schedule.
   const isProtected = user === undefined && (faults === 'ordinary' || patchedIssues([target], changes).length > 0);
-  const space = spaceOf(target, build, given, isProtected, faults);
+  const space = simulatedSearchSpace(target, build, given, isProtected, faults);
   const setup = { build, ...issuesOf(target, changes), stop: interrupted, interrupted };
   const commands = commandsFor(options);
   const journal = new CampaignJournal(folder);
-  const screen = screenOf(process.stdout);
-  const aboutBuilds = baseline === undefined ? [] : buildLines(buildDigest(target.jars!), baseline);
+  const screen = createScreen(process.stdout);
+  const aboutBuilds = baseline === undefined ? [] : comparedBuildsLines(buildDigest(target.jars!), baseline);
   for (const note of [...(user?.notes ?? []), ...build.notes, ...aboutBuilds]) screen.say(note);
   if (replay !== undefined)
     return await replayOne(stored ?? generateSchedule(Number(replay), space), setup, folder, commands);
@@ -150,10 +169,10 @@ export async function runSimulated(
   const command: ScenarioCommand = (id, more) =>
     switchlabCommand(
       'conformance',
-      `${id} ${commandLine({ target: options.target, fixes: options.fixes, knownFailing: options.knownFailing, ...more })}`,
+      `${id} ${formatCampaignArguments({ target: options.target, fixes: options.fixes, knownFailing: options.knownFailing, ...more })}`,
     );
   const gate =
-    baseline && runsGate(options)
+    baseline && shouldRunGate(options)
       ? await runGate({
           builds: { build: campaign, baseline },
           folder,
@@ -167,52 +186,56 @@ export async function runSimulated(
           interrupted,
         })
       : undefined;
-  const ofGate = gate === undefined ? 0 : gateExitCode(gate);
+  const gateCode = gate === undefined ? 0 : gateExitCode(gate);
   const secondsLeft = options.for - (gate?.durationMs ?? 0) / 1000;
-  const isOver = skipsSearch || ofGate === 1;
+  const isOver = skipsSearch || gateCode === 1;
   const losses = [...(gate?.losses ?? [])];
   if (gate !== undefined && !isOver && !stop.aborted)
     screen.say(`${gateVerdict(gate)} A random search uses the remaining time.`);
   await searchInSimulation({
     ...setup,
-    build: tunedFor(secondsLeft, build),
+    build: tuneBuildForDuration(secondsLeft, build),
     stop: isOver ? AbortSignal.abort() : stop,
     journal,
     identity,
     origin: {
       target: target.name,
-      series: seriesOf(target, changes),
+      series: patchSeriesDigest(target, changes),
       seed,
       faults,
       profile,
-      conf: conf && path.relative(projectRoot, path.resolve(userFolder(), conf)),
+      conf: conf && path.relative(projectRoot, path.resolve(userWorkingFolder(), conf)),
       hardware: hardwareText(),
       commit: switchlabCommit() ?? undefined,
     },
     baseline: baseline && {
       ...baseline.setup,
-      build: tunedFor(secondsLeft / 2, baseline.setup.build),
-      level: levelOf(shard),
+      build: tuneBuildForDuration(secondsLeft / 2, baseline.setup.build),
+      level: falseAlarmLevelPerShard(shard),
       onLosses: (texts) => losses.push(...texts),
     },
-    schedules: schedulesOf(seed, shard, space),
+    schedules: generateSearchSchedules(seed, shard, space),
     workers,
     commands,
     screen,
   });
   screen.end();
   const hasSearch = gate === undefined || journal.entries.length > 0;
-  const exitCodes = [ofGate, hasSearch ? simulatedExitCode(journal) : 0];
-  const again = (more?: Partial<CampaignOptions>) => switchlabCommand('campaign', commandLine({ ...options, ...more }));
+  const exitCodes = [gateCode, hasSearch ? simulatedExitCode(journal) : 0];
+  const again = (more?: Partial<CampaignOptions>) =>
+    switchlabCommand('campaign', formatCampaignArguments({ ...options, ...more }));
   const next =
     gate !== undefined && !hasSearch
-      ? gateNextStep(gate, { again: again(skipsSearch ? { for: undefined } : {}), search: again({ for: gateSeconds }) })
+      ? gateNextStep(gate, {
+          again: again(skipsSearch ? { for: undefined } : {}),
+          search: again({ for: gateTimeLimitSeconds }),
+        })
       : campaignNextStep(exitCodes.includes(1), again());
   const search = hasSearch ? simulatedSummary(journal, commands) : undefined;
   const outcome = (isWhole: boolean) => {
     const summary =
       gate === undefined
-        ? { ...search!, details: [loneLossBlock(losses), ...(search!.details ?? [])] }
+        ? { ...search!, details: [buildOnlyLossSection(losses), ...(search!.details ?? [])] }
         : gateSummary({ ...gate, losses }, search && { ...search, exitCode: exitCodes[1]! }, isWhole);
     return resultText({ ...summary, evidence: [...aboutBuilds, ...(summary.evidence ?? [])], next });
   };
@@ -222,24 +245,29 @@ export async function runSimulated(
 }
 
 function buildUnderTest(options: CampaignOptions) {
-  const target = simulatedAmong(options.target);
+  const target = pickSimulatedTarget(options.target);
   const fixes = options.fixes === undefined ? [] : selectFixes(options.fixes, [target]);
   assertSimulatable(target, fixes);
   const knownFailing =
-    options.knownFailing === undefined ? undefined : readKnownFailing(path.resolve(userFolder(), options.knownFailing));
+    options.knownFailing === undefined
+      ? undefined
+      : readKnownFailing(path.resolve(userWorkingFolder(), options.knownFailing));
   return { target, changes: { fixes, knownFailing } };
 }
 
-/** The gate's list also names an old release, which no simulated cluster needs. */
-function simulatedAmong(list: string): Target {
-  const named = parseList(list);
+/**
+ * Picks the target to simulate from a target list. The gate's list also names an old release, which no simulated
+ * cluster needs.
+ */
+function pickSimulatedTarget(list: string): Target {
+  const named = parseTargetList(list);
   const target = named.find(({ release }) => release === 'new') ?? named[0]!;
   assertSimulatable(target);
   return target;
 }
 
-function requestedBuild(list: string, { fixes = [], knownFailing }: Build): GatedBuild['requested'] {
-  return { target: absoluteTargets(list), knownFailing, ...(fixes.length > 0 && { fixes }) };
+function requestedBuild(list: string, { fixes = [], knownFailing }: BuildIssueOptions): GatedBuild['requested'] {
+  return { target: absoluteTargetList(list), knownFailing, ...(fixes.length > 0 && { fixes }) };
 }
 
 async function prepareBaseline(
@@ -248,9 +276,9 @@ async function prepareBaseline(
   interrupted: AbortSignal,
 ): Promise<GatedBuild & { readonly target: Target; readonly digest: string; readonly note?: string }> {
   const { target: list, fixes, note } = baselineBuild(options.baseline && findBaseline(options.baseline), tested);
-  const target = simulatedAmong(list);
+  const target = pickSimulatedTarget(list);
   assertSimulatable(target, fixes);
-  await prepareRules([target], { fixes, labDefect: null });
+  await preparePatchesAndRules([target], { fixes, labDefect: null });
   const build = await buildSimulator(target);
   return {
     setup: { build, ...issuesOf(target, { fixes }), stop: interrupted, interrupted },
@@ -261,28 +289,32 @@ async function prepareBaseline(
   };
 }
 
-function issuesOf(target: Target, changes: Build): Pick<SimulatedSetup, 'issues' | 'ruledOut'> {
+function issuesOf(target: Target, changes: BuildIssueOptions): Pick<SimulatedSetup, 'issues' | 'ruledOut'> {
   const release = inheritedRelease(target)!;
   const issues = simulatedIssuesOf(release, ruledOutIssues([target], changes));
   return { issues, ruledOut: simulatedIssuesOf(release, []).filter((issue) => !issues.includes(issue)) };
 }
 
 function simulatedProfile(name: string): string {
-  if (!profiles.includes(name)) throw new SetupError(`--simulated takes --profile ${profiles.join(' or ')}.`);
+  if (!simulatedProfiles.includes(name))
+    throw new SetupError(`--simulated takes --profile ${simulatedProfiles.join(' or ')}.`);
   return name;
 }
 
-/** A simulator needs up to 2.2 GiB in a long search. */
-function memoryForWorkers(builds: number): number {
+/**
+ * Returns how many workers fit into the available memory. A worker runs one simulator per build, and each needs up to
+ * 2.2 GiB in a long search.
+ */
+function workersFittingInMemory(builds: number): number {
   return Math.max(1, Math.floor(process.availableMemory() / 2.5e9 / builds));
 }
 
-function commandsFor({ target, fixes, faults, conf, profile, knownFailing }: CampaignOptions): Commands {
+function commandsFor({ target, fixes, faults, conf, profile, knownFailing }: CampaignOptions): ReproductionCommands {
   return {
     replay: (replay) =>
       switchlabCommand(
         'campaign',
-        commandLine({
+        formatCampaignArguments({
           simulated: true,
           target,
           fixes,
@@ -292,7 +324,10 @@ function commandsFor({ target, fixes, faults, conf, profile, knownFailing }: Cam
         }),
       ),
     confirm: (feature, settings) =>
-      switchlabCommand('conformance', `${shellQuoted(feature)} ${commandLine({ target, fixes, profile: settings })}`),
+      switchlabCommand(
+        'conformance',
+        `${shellQuoted(feature)} ${formatCampaignArguments({ target, fixes, profile: settings })}`,
+      ),
   };
 }
 
@@ -300,9 +335,9 @@ async function replayOne(
   schedule: SimulatedSchedule,
   setup: SimulatedSetup,
   campaign: string,
-  commands: Commands,
+  commands: ReproductionCommands,
 ): Promise<number> {
-  await using runner = new Runner(setup);
+  await using runner = new SimulationRunner(setup);
   const { run, ...judged } = await runner.run(schedule);
   const folder = path.join(campaign, `replay-${run?.digest}`);
   const pointers = run === undefined ? [] : writeEvidence(folder, run, commands);

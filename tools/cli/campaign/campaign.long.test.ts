@@ -4,7 +4,7 @@ import path from 'node:path';
 import { test } from 'node:test';
 import { startCommand } from '../../base/command.fixture.ts';
 import { until } from '../../base/waiting/until.ts';
-import { programsVariable } from '../../lab/targets/reference-programs.ts';
+import { bundleFolderEnvVariable } from '../../lab/targets/reference-programs.ts';
 import { action, fault, recovery, upgrade } from '../../suite/campaign/action.fixture.ts';
 import { parseTargets } from '../../lab/targets/targets.ts';
 import { enumerateCases } from '../../suite/campaign/enumerations.ts';
@@ -13,7 +13,7 @@ import { runAndRecord } from '../../suite/campaign/run-schedules.fixture.ts';
 import type { Schedule } from '../../suite/campaign/schedule.ts';
 import { runFolderOf } from '../../suite/conformance/finish.ts';
 import { plantedDefects } from '../../suite/planted/planted-defect.ts';
-import { changedPrograms } from '../../suite/planted/source-changes.ts';
+import { buildChangedServer } from '../../suite/planted/source-changes.ts';
 import { readScenarioResults } from '../../suite/report/messages.ts';
 
 async function campaignUntil(
@@ -105,7 +105,7 @@ const twoFailovers: Schedule = {
 
 test('a resumed campaign reproduces a planted defect, and writes a scenario and a report for it', async (t) => {
   const [defect] = plantedDefects(['second-failover-never-comes']);
-  process.env[programsVariable] = await changedPrograms(defect!);
+  process.env[bundleFolderEnvVariable] = await buildChangedServer(defect!);
   const { folder, findings } = (await runAndRecord(t, twoFailovers)).journal;
   assert.equal(findings.length, 1);
   const isReproduced = () => {

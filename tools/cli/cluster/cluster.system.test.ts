@@ -4,12 +4,12 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { startCommand } from '../../base/command.fixture.ts';
-import { type Folder, temporaryFolder } from '../../lab/machine/folders.ts';
+import { type DisposableFolder, temporaryFolder } from '../../lab/machine/folders.ts';
 import { isAlive } from '../../lab/machine/process-registry.ts';
 import { readLocalCluster, type LocalCluster } from '../../lab/local-cluster/state.ts';
-import { groupsOf, type ServerStatus } from '../../lab/local-cluster/status.ts';
+import { fetchGroupStates, type ServerStatus } from '../../lab/local-cluster/status.ts';
 import { until } from '../../base/waiting/until.ts';
-import { clusterDocument } from './document.ts';
+import { clusterStatusJson } from './document.ts';
 import { onlyInFullRun } from '../../../reference-impl/base/full-run.fixture.ts';
 
 interface Status {
@@ -19,7 +19,7 @@ interface Status {
 
 /** Returns CLI runners that use a temporary state folder. Clusters still running when the test ends are stopped. */
 async function user(t: TestContext, { expectsInconclusive = false } = {}) {
-  const folder: Folder = await temporaryFolder();
+  const folder: DisposableFolder = await temporaryFolder();
   const run = (script: string, ...args: string[]) =>
     startCommand([script, ...args], {
       expectsInconclusive,
@@ -62,7 +62,7 @@ test('a cluster outlives the up command, status reports its health, and down rem
 
   process.kill(servers.find(({ name }) => name === 'broker-a-0')!.pid, 'SIGKILL');
   const { processes } = readLocalCluster()!;
-  const poll = () => groupsOf(readLocalCluster()!);
+  const poll = () => fetchGroupStates(readLocalCluster()!);
   const isOther = ([group]: readonly GroupState[]) => group?.master === 'broker-a-1';
   await until('the other broker is master', poll, isOther, { deadlineMs: 15_000 });
   const degraded = await cluster('status');
@@ -99,7 +99,7 @@ test(
     assert.notEqual(first!.namesrvAddr, second!.namesrvAddr);
 
     // Builds the output of `status --json` in-process, to avoid spawning a command for each poll.
-    const poll = () => clusterDocument('one', readLocalCluster('one'));
+    const poll = () => clusterStatusJson('one', readLocalCluster('one'));
     const statusOf = async (name: string) => (await poll()).servers.find((server) => server.name === name)!;
     assert.equal((await cluster('kill', 'master', '--name', 'one')).stdout, 'broker-a-0: killed');
     await until('the other is master', poll, ({ master }) => master === 'broker-a-1', { deadlineMs: 15_000 });

@@ -1,9 +1,9 @@
 import { existsSync } from 'node:fs';
-import { toolsFile } from '../../lab/access/tools-account.ts';
+import { toolsAccountFile } from '../../lab/access/tools-account.ts';
 import { switchlabCommand, shellQuoted } from '../../base/text/own-command.ts';
 import {
   type ClusterName,
-  nameOption,
+  clusterNameOption,
   type LocalCluster,
   clusterFolder,
   type LocalServer,
@@ -15,10 +15,13 @@ export function commandsToTry(name: ClusterName, { processes }: LocalCluster): s
   const namesrv = first('namesrv');
   const controller = first('controller');
   const broker = first('broker');
-  // With access control, the commands find their account in the cluster's folder.
-  const home = existsSync(toolsFile(clusterFolder(name))) ? `ROCKETMQ_HOME=${shellQuoted(clusterFolder(name))} ` : '';
+  // With access control, set `ROCKETMQ_HOME` to the cluster's folder, so that the commands find their credentials
+  // there.
+  const home = existsSync(toolsAccountFile(clusterFolder(name)))
+    ? `ROCKETMQ_HOME=${shellQuoted(clusterFolder(name))} `
+    : '';
   const admin = (args: string) => home + switchlabCommand('mqadmin', args);
-  const clusterCommand = (verb: string) => switchlabCommand('cluster', `${verb}${nameOption(name)}`);
+  const clusterCommand = (verb: string) => switchlabCommand('cluster', `${verb}${clusterNameOption(name)}`);
   const lines: string[] = [];
   if (namesrv !== undefined && broker !== undefined) {
     lines.push(

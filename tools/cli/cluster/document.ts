@@ -1,17 +1,22 @@
 import { existsSync } from 'node:fs';
-import { toolsFile } from '../../lab/access/tools-account.ts';
+import { toolsAccountFile } from '../../lab/access/tools-account.ts';
 import { switchlabCommand } from '../../base/text/own-command.ts';
-import { type ClusterName, nameOption, type LocalCluster, clusterFolder } from '../../lab/local-cluster/state.ts';
-import { groupsOf, serversOf } from '../../lab/local-cluster/status.ts';
+import {
+  type ClusterName,
+  clusterNameOption,
+  type LocalCluster,
+  clusterFolder,
+} from '../../lab/local-cluster/state.ts';
+import { fetchGroupStates, fetchServerStatuses } from '../../lab/local-cluster/status.ts';
 import { unfinishedStart } from '../../lab/local-cluster/claim.ts';
 
 /**
  * Builds the `--json` output for a cluster's current state. If no cluster is up, `cluster` is null and there are no
  * addresses.
  */
-export async function clusterDocument(name: ClusterName, cluster: LocalCluster | null) {
+export async function clusterStatusJson(name: ClusterName, cluster: LocalCluster | null) {
   if (cluster === null) return { name, cluster, servers: [], groups: [], unfinishedStart: null };
-  const [servers, groups] = await Promise.all([serversOf(cluster), groupsOf(cluster)]);
+  const [servers, groups] = await Promise.all([fetchServerStatuses(cluster), fetchGroupStates(cluster)]);
   const addresses = (wanted: string) => servers.filter(({ role }) => role === wanted).map(({ address }) => address);
   const masters = groups.map(({ master }) => master);
   return {
@@ -25,12 +30,12 @@ export async function clusterDocument(name: ClusterName, cluster: LocalCluster |
     master: masters[0] ?? null,
     groups,
     servers,
-    /** Null when `up` has finished. */
+    /** The state of a `cluster up` that has not finished, or null if it has. */
     unfinishedStart: await unfinishedStart(name, cluster),
     folder: clusterFolder(name),
     /** The path of the `tools.yml` with the clients' credentials; null without access control. */
-    account: existsSync(toolsFile(clusterFolder(name))) ? toolsFile(clusterFolder(name)) : null,
-    down: switchlabCommand('cluster', `down${nameOption(name)}`),
+    account: existsSync(toolsAccountFile(clusterFolder(name))) ? toolsAccountFile(clusterFolder(name)) : null,
+    down: switchlabCommand('cluster', `down${clusterNameOption(name)}`),
     cluster,
   };
 }

@@ -1,6 +1,6 @@
 import type { GroupState } from '../../lab/cluster/group-state.ts';
 import { styleText } from 'node:util';
-import { type ClusterName, nameOption, type LocalCluster } from '../../lab/local-cluster/state.ts';
+import { type ClusterName, clusterNameOption, type LocalCluster } from '../../lab/local-cluster/state.ts';
 import type { ServerStatus } from '../../lab/local-cluster/status.ts';
 import type { UnfinishedStart } from '../../lab/local-cluster/claim.ts';
 import { switchlabCommand, shellQuoted } from '../../base/text/own-command.ts';
@@ -10,10 +10,10 @@ export function describeCluster({ topology, target, profile, since }: LocalClust
   return `${topology.join(' ')} on ${target}, profile ${profile}, up since ${since.slice(0, 19).replace('T', ' ')} UTC`;
 }
 
-export function describeUnfinished(name: ClusterName, { topology }: LocalCluster, start: UnfinishedStart): string {
+export function describeUnfinishedStart(name: ClusterName, { topology }: LocalCluster, start: UnfinishedStart): string {
   const missing = start.missing.length === 0 ? '' : ` Not started: ${start.missing.join(', ')}.`;
   if (start.inProgress) return `The cluster is still starting.${missing}`;
-  const up = switchlabCommand('cluster', `${['up', ...topology.map(shellQuoted)].join(' ')}${nameOption(name)}`);
+  const up = switchlabCommand('cluster', `${['up', ...topology.map(shellQuoted)].join(' ')}${clusterNameOption(name)}`);
   return `This cluster did not finish starting.${missing} To replace it, run \`${up}\` with the same options.`;
 }
 

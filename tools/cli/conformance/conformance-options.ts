@@ -7,14 +7,14 @@ import { stockClientNames } from '../../lab/stock-clients/stock-client.ts';
 import { siteOption } from '../../base/sites.ts';
 import type { GateCondition } from '../../suite/report/verdicts.ts';
 import {
-  nonNegativeInteger,
+  parseNonNegativeInteger,
   parseDurationSeconds,
   parseGateConditions,
   parseShard,
-  positiveInteger,
+  parsePositiveInteger,
 } from '../options/arguments.ts';
-import { feedOption, grpcOption, loadOption, programOption, type ProgramOptions } from './program-options.ts';
-import { silentCommandLine, createProgram, groupOptions } from '../program.ts';
+import { feedOption, grpcOption, loadOption, createProgramOption, type ProgramOptions } from './program-options.ts';
+import { silentCommandLine, createCommandParser, groupOptionsInHelp } from '../program.ts';
 import { hostOption, hostsByFolderOption } from '../options/host-options.ts';
 
 export interface ConformanceOptions extends ProgramOptions {
@@ -57,7 +57,7 @@ export interface ConformanceOptions extends ProgramOptions {
   readonly planted?: string | true;
 }
 
-export const program = createProgram('conformance')
+export const conformanceProgram = createCommandParser('conformance')
   .description('Tests whether controller mode behaves as documented in a RocketMQ release, or in a server of your own.')
   .argument(
     '[features...]',
@@ -80,14 +80,14 @@ export const program = createProgram('conformance')
     '--without <kinds...>',
     'with --cluster: leave out kinds of messages or clients that you do not use, such as timer,pop,proxy',
   )
-  .addOption(programOption('instead of features, test what failures do to it').conflicts('clientTarget'))
+  .addOption(createProgramOption('instead of features, test what failures do to it').conflicts('clientTarget'))
   .addOption(loadOption)
   .addOption(feedOption)
   .addOption(grpcOption)
   .option(
     '--max-duplicates <count>',
     'with --program: fail if more messages are processed twice in one failure',
-    nonNegativeInteger,
+    parseNonNegativeInteger,
   )
   .option(
     '--max-outage <time>',
@@ -126,11 +126,11 @@ export const program = createProgram('conformance')
     '--tags <expression>',
     'only scenarios with these tags, such as @guide, @quick or "@CTL-CMP-07 or @regression"',
   )
-  .option('--seed <number>', 'random seed for the messages and the timing of faults', positiveInteger, 1)
+  .option('--seed <number>', 'random seed for the messages and the timing of faults', parsePositiveInteger, 1)
   .option(
     '--parallel <workers>',
     "scenarios to run in parallel (default: one per CPU, plus five with Switchlab's own server)",
-    positiveInteger,
+    parsePositiveInteger,
   )
   .option(
     '--shard <i/n>',
@@ -215,7 +215,7 @@ Exit codes:
   3  a usage or setup error, or an invalid feature file`,
   );
 
-groupOptions(program, {
+groupOptionsInHelp(conformanceProgram, {
   'Common options': '--target --tags --simulated --name --resume --dry-run --verbose --json',
   'Your own cluster': '--cluster --row --site --host --hosts-by-folder --without',
   'Your own program': '--program --load --feed --grpc --max-duplicates --max-outage --max-queue-outage',

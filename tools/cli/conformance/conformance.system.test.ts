@@ -3,7 +3,7 @@ import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { startCommand } from '../../base/command.fixture.ts';
-import { holdRunFolder } from '../../suite/conformance/finish.ts';
+import { lockAndEmptyRunFolder } from '../../suite/conformance/finish.ts';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { until } from '../../base/waiting/until.ts';
@@ -109,7 +109,7 @@ test('a killed run has a report, and can be resumed', onlyInFullRun, async (t) =
 
 test("a run whose name is in use fails, and leaves the other run's folder untouched", async (t) => {
   const name = `test-held-${process.pid}`;
-  await using held = await holdRunFolder(name);
+  await using held = await lockAndEmptyRunFolder(name);
   const file = path.join(held.path, 'report.json');
   writeFileSync(file, '');
   const { exitCode, stderr } = await conformance(t, name, 'When the master is killed');

@@ -7,9 +7,9 @@ import { execa } from 'execa';
 import { startProgram } from '../../base/command.fixture.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
-import { programsVariable } from '../../lab/targets/reference-programs.ts';
+import { bundleFolderEnvVariable } from '../../lab/targets/reference-programs.ts';
 import { harmfulServers } from '../../suite/planted/harms/defects.fixture.ts';
-import { changedPrograms } from '../../suite/planted/source-changes.ts';
+import { buildChangedServer } from '../../suite/planted/source-changes.ts';
 
 test('npm start prints the compatibility table, a line for each other behaviour, and the report', async () => {
   await using output = await temporaryFolder();
@@ -46,7 +46,7 @@ test("Cucumber's own command runs a feature, and its final audit notices a lost 
   assert.match(readFileSync(timeline!, 'utf8'), /killed.*namesrv-0|namesrv-0.*killed/, 'the ending did not run');
 
   const losing = harmfulServers().find(({ name }) => name === 'a message is lost')!;
-  const harmed = await run({ [programsVariable]: await changedPrograms(losing) });
+  const harmed = await run({ [bundleFolderEnvVariable]: await buildChangedServer(losing) });
   assert.equal(harmed.exitCode, 1, harmed.all);
   assert.match(harmed.all, /acknowledged/);
 });

@@ -3,22 +3,27 @@ import pMap from 'p-map';
 import { SetupError } from '../../base/errors.ts';
 import { didYouMean } from '../../base/text/nearest.ts';
 import { type PlantedDefect, plantedDefects } from '../../suite/planted/planted-defect.ts';
-import { plantingIn, type PlantedOptions, renderPlanted, runPlanted } from '../../suite/planted/run-planted.ts';
+import {
+  plantedDefectSetup,
+  type PlantedOptions,
+  renderPlantedResults,
+  runPlantedDefect,
+} from '../../suite/planted/run-planted.ts';
 import { changedFiles } from '../../suite/planted/source-changes.ts';
 import { runViolations } from '../../suite/planted/violations/run-violations.ts';
 import { violationLine, violationScore } from '../../suite/planted/violations/summary.ts';
-import { allViolations, isSelectedBy, type Violation } from '../../suite/planted/violations/violation.ts';
+import { allViolations, isViolationSelected, type GuideViolation } from '../../suite/planted/violations/violation.ts';
 import type { ViolationResult } from '../../suite/report/statements/violation-results.ts';
 
 /**
- * Returns the exit code.
- * @param names empty for all. Violations are then left out if features or tags are given, since each has its own
- * scenarios
+ * Runs the mutation tests and returns the exit code.
+ * @param names the defects and violations to plant, or empty for all. If it is empty and features or tags are given,
+ * violations are left out, because each violation runs with its own scenarios
  */
 export async function runMutationTests(names: readonly string[], options: PlantedOptions): Promise<number> {
-  const { server, atATime } = plantingIn(options.target);
+  const { server, atATime } = plantedDefectSetup(options.target);
   const known = server === 'reference' ? allViolations() : [];
-  const namesViolation = (name: string) => known.some((violation) => isSelectedBy(name, violation));
+  const namesViolation = (name: string) => known.some((violation) => isViolationSelected(name, violation));
   const defectNames = names.filter((name) => !namesViolation(name));
   const misspelled = defectNames.find((name) => name.includes('/') && server === 'reference');
   if (misspelled !== undefined) throw unknownViolation(misspelled, known);
@@ -28,17 +33,18 @@ export async function runMutationTests(names: readonly string[], options: Plante
 
   const isAll = names.length === 0;
   const defects = isAll || defectNames.length > 0 ? plantedDefects(defectNames, server) : [];
-  const isWanted = (violation: Violation) =>
-    isAll ? !hasSelection : names.some((name) => isSelectedBy(name, violation));
+  const isWanted = (violation: GuideViolation) =>
+    isAll ? !hasSelection : names.some((name) => isViolationSelected(name, violation));
   const violations = known.filter(isWanted);
-  // One that no longer applies ends the command now, not after the others have run.
+  // Check that every violation can still be applied to the source, so that an outdated violation fails the command now,
+  // not after the others have run.
   for (const violation of violations) changedFiles(violation);
   const detectsDefects = await detectsAllDefects(defects, atATime, options);
   const detectsViolations = await detectsAllViolations(violations, options);
   return detectsDefects && detectsViolations ? 0 : 1;
 }
 
-function unknownViolation(name: string, known: readonly Violation[]): SetupError {
+function unknownViolation(name: string, known: readonly GuideViolation[]): SetupError {
   const names = known.map((violation) => violation.name);
   return new SetupError(`There is no violation "${name}".${didYouMean(name, names)} See docs/reference/violations.md.`);
 }
@@ -50,16 +56,16 @@ async function detectsAllDefects(
 ): Promise<boolean> {
   if (defects.length === 0) return true;
   const runOne = async (defect: PlantedDefect) => {
-    const result = await runPlanted(defect, options);
+    const result = await runPlantedDefect(defect, options);
     console.log(`${result.outcome}  ${result.name} (${result.seconds} s)`);
     return result;
   };
   const results = await pMap(defects, runOne, { concurrency: atATime });
-  console.log(`\n${renderPlanted(results)}`);
+  console.log(`\n${renderPlantedResults(results)}`);
   return results.every(({ outcome }) => outcome === 'noticed');
 }
 
-async function detectsAllViolations(violations: readonly Violation[], options: PlantedOptions): Promise<boolean> {
+async function detectsAllViolations(violations: readonly GuideViolation[], options: PlantedOptions): Promise<boolean> {
   if (violations.length === 0) return true;
   const results: ViolationResult[] = [];
   for await (const batch of runViolations(violations, options)) {

@@ -2,7 +2,7 @@
 import { InvalidArgumentError, Option } from 'commander';
 import { SetupError } from '../../base/errors.ts';
 import { parseFeed } from '../../lab/stock-clients/program/feed.ts';
-import { clientNameOf } from '../../lab/stock-clients/program/user-program.ts';
+import { programClientName } from '../../lab/stock-clients/program/user-program.ts';
 
 export interface ProgramOptions {
   readonly program?: string;
@@ -11,9 +11,9 @@ export interface ProgramOptions {
   readonly grpc?: true;
 }
 
-export function programOption(purpose: string): Option {
+export function createProgramOption(purpose: string): Option {
   return new Option('--program <command>', `a shell command that starts your client program: ${purpose}`).argParser(
-    commandLike('java -jar orders.jar'),
+    nonEmptyCommandParser('java -jar orders.jar'),
   );
 }
 
@@ -22,7 +22,7 @@ export const loadOption = new Option(
   'with --program: a shell command that makes it send, such as a curl call. It is repeated whenever it ends',
 ).argParser((command, earlier: string | undefined) => {
   if (earlier !== undefined) throw new InvalidArgumentError('can be given once. Join several commands with ";"');
-  return commandLike('curl -d x localhost:8080/orders')(command);
+  return nonEmptyCommandParser('curl -d x localhost:8080/orders')(command);
 });
 
 export const feedOption = new Option(
@@ -36,15 +36,17 @@ export const grpcOption = new Option(
 );
 
 /** Encodes the `--program` options as a client name. Returns null if no program was given. */
-export function programClient({ program: command, grpc, load, feed }: ProgramOptions): string | null {
+export function clientNameForProgram({ program: command, grpc, load, feed }: ProgramOptions): string | null {
   const [given] = Object.entries({ grpc, load, feed }).find(([, value]) => value !== undefined) ?? [];
   if (command === undefined && given !== undefined) throw new SetupError(`--${given} needs --program.`);
-  // Refuse a wrong feed before a cluster starts.
+  // Validate the `--feed` values now, before a cluster starts.
   for (const text of feed ?? []) parseFeed(text);
-  return command === undefined ? null : clientNameOf({ command, usesGrpc: grpc ?? false, load, feeds: feed ?? [] });
+  return command === undefined
+    ? null
+    : programClientName({ command, usesGrpc: grpc ?? false, load, feeds: feed ?? [] });
 }
 
-function commandLike(example: string): (command: string) => string {
+function nonEmptyCommandParser(example: string): (command: string) => string {
   return (command) => {
     if (command.trim() === '') throw new InvalidArgumentError(`must be a command, such as "${example}"`);
     return command;

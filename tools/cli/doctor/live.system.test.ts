@@ -5,7 +5,7 @@ import { after, describe, test } from 'node:test';
 import { startCommand } from '../../base/command.fixture.ts';
 import { startTestNamesrv } from '../../../reference-impl/namesrv/test-namesrv.fixture.ts';
 import { createOperator } from '../../../reference-impl/client/operator.ts';
-import { directDial } from '../../../reference-impl/base/address.ts';
+import { directAddressBook } from '../../../reference-impl/base/address.ts';
 import { silentLog } from '../../../reference-impl/base/log.ts';
 import { startCluster } from '../../api/index.ts';
 import { diagnose } from '../../operate/doctor/diagnose.ts';
@@ -109,7 +109,7 @@ describe('doctor --live and watch', { concurrency: true }, () => {
       namesrvAddrs: [],
       release: 'new',
       log: silentLog,
-      addressBook: directDial,
+      addressBook: directAddressBook,
     });
     const setRatio = (percent: string) =>
       operator.updateConfig('broker', at('broker-a-0'), 'diskMaxUsedSpaceRatio', percent);

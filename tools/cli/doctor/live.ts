@@ -1,16 +1,16 @@
 import { valid } from 'semver';
 import type { ConfFile } from '../../model/deployment/conf-file.ts';
-import { type Examined, examineLiveCluster } from '../../operate/doctor/live/examine.ts';
-import { assertEmpty, saveSite } from '../../operate/doctor/live/save-site.ts';
+import { type LiveClusterDiagnosis, examineLiveCluster } from '../../operate/doctor/live/examine.ts';
+import { assertSaveFolderEmpty, saveReconstructedConfs } from '../../operate/doctor/live/save-site.ts';
 import { SetupError } from '../../base/errors.ts';
 import { resolveUserPath } from '../../base/paths/user-folder.ts';
-import { accessOf } from '../../model/cluster/access.ts';
+import { mqadminCredentials } from '../../model/cluster/access.ts';
 import { ReadOnlyClient } from '../../model/cluster/read-only-client.ts';
 import { isAddress } from '../../model/cluster/same-server.ts';
 
 interface LiveOptions {
   readonly save?: string;
-  /** At most one release: the target of a planned upgrade. */
+  /** The values of `--version`. At most one is allowed: the release to which an upgrade is planned. */
   readonly version?: readonly string[];
   readonly from?: readonly string[];
 }
@@ -20,20 +20,24 @@ interface LiveOptions {
  * Throws `SetupError`.
  * @param kept configuration files to compare with the running servers
  */
-export async function examineLive(live: string, kept: readonly ConfFile[], options: LiveOptions): Promise<Examined> {
+export async function runLiveDoctor(
+  live: string,
+  kept: readonly ConfFile[],
+  options: LiveOptions,
+): Promise<LiveClusterDiagnosis> {
   const namesrvAddrs = parseNamesrvAddresses('--live', live);
   const { save, from } = options;
   if (from !== undefined) throw new SetupError('--from cannot be used with --live: the servers report their release.');
   const folder = save === undefined ? null : resolveUserPath(save);
-  if (folder !== null) assertEmpty(folder, save!);
-  await using client = new ReadOnlyClient(accessOf(process.env));
+  if (folder !== null) assertSaveFolderEmpty(folder, save!);
+  await using client = new ReadOnlyClient(mqadminCredentials(process.env));
   return await examineLiveCluster({
     client,
     namesrvAddrs,
     kept,
     say: (line) => console.error(line),
     to: releaseIn(options.version ?? []),
-    save: folder === null ? null : (files) => saveSite(files, folder, save!),
+    save: folder === null ? null : (files) => saveReconstructedConfs(files, folder, save!),
   });
 }
 

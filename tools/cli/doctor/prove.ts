@@ -3,7 +3,7 @@ import path from 'node:path';
 import { execa } from 'execa';
 import { secondsText } from '../../base/text/units.ts';
 import type { Finding } from '../../operate/doctor/diagnose.ts';
-import type { References } from '../../operate/doctor/references.ts';
+import type { ReferenceResolver } from '../../operate/doctor/references.ts';
 import type { RunReport, ScenarioResult } from '../../suite/report/types.ts';
 import { resultsFolder } from '../../base/paths/user-folder.ts';
 import { moduleExtension, projectRoot } from '../../base/paths/project-root.ts';
@@ -13,7 +13,7 @@ const run = 'doctor-prove';
 /** Runs the scenario of each finding once through the `conformance` command, and prints the results. */
 export async function proveFindings(
   findings: readonly Finding[],
-  references: References,
+  references: ReferenceResolver,
   say: (line: string) => void,
 ): Promise<void> {
   const claims = new Map<string, Set<string>>();
@@ -29,10 +29,10 @@ export async function proveFindings(
   if (claims.size === 0) return;
   const report = await conformance([...claims.keys()], say);
   for (const [at, kinds] of claims) {
-    const results = report?.scenarios.filter((result) => claimOf(result, [...claims.keys()]) === at) ?? [];
+    const results = report?.scenarios.filter((result) => requestedScenarioOf(result, [...claims.keys()]) === at) ?? [];
     say(`\n${[...kinds].join(', ')}: ${at}`);
     if (results.length === 0) say('  did not run: see the output above');
-    for (const result of results) for (const line of shown(result)) say(`  ${line}`);
+    for (const result of results) for (const line of scenarioResultLines(result)) say(`  ${line}`);
   }
 }
 
@@ -66,7 +66,7 @@ async function conformance(scenarios: readonly string[], say: (line: string) => 
  * Returns the requested scenario that a result belongs to: the last one that starts at or before its line. A row of a
  * scenario outline has its own line number.
  */
-function claimOf({ uri, line }: ScenarioResult, claims: readonly string[]): string | undefined {
+function requestedScenarioOf({ uri, line }: ScenarioResult, claims: readonly string[]): string | undefined {
   const lines = claims
     .filter((at) => at.startsWith(`${uri}:`))
     .map((at) => Number(at.slice(uri.length + 1)))
@@ -74,7 +74,7 @@ function claimOf({ uri, line }: ScenarioResult, claims: readonly string[]): stri
   return lines.length === 0 ? undefined : `${uri}:${Math.max(...lines)}`;
 }
 
-function shown({ name, verdict, durationMs, observations, failure }: ScenarioResult): string[] {
+function scenarioResultLines({ name, verdict, durationMs, observations, failure }: ScenarioResult): string[] {
   const head = `${verdict}: ${name} (${secondsText(durationMs)})`;
   const seen = observations.map(({ text }) => `  saw: ${text}`);
   return [head, ...seen, ...(failure === null ? [] : [`  ${failure.split('\n')[0]}`])];

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { stateIn } from '../../lab/cluster/group-state.ts';
+import { groupStateInSnapshot } from '../../lab/cluster/group-state.ts';
 import type { ConditionContext } from '../../lab/upgrade/conditions/condition-context.ts';
 import { checkCondition } from '../../lab/upgrade/conditions/conditions.ts';
 import { addressOf, stoppedServerFields, healthySnapshot, replica } from '../../model/cluster/snapshot.fixture.ts';
@@ -32,7 +32,7 @@ for (const [title, now, isWell] of [
     const observation = { now, previous: now, begun: now, executed: now, isSettled: false, quietMs: 0 };
     const step = { servers, groups } as StoredStep;
     const answers: Record<string, boolean> = {
-      scenario: stateIn(now, 'broker-a').isListed,
+      scenario: groupStateInSnapshot(now, 'broker-a').isListed,
       watch: !renderSnapshot(now, { columns: 80, rows: 24 })[1]!.includes('SILENT'),
       doctor: !diagnose(new Deployment([], [], [], [], now)).some(({ severity }) => severity === 'error'),
     };

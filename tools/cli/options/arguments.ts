@@ -2,7 +2,7 @@ import { InvalidArgumentError } from 'commander';
 import type { Shard } from '../../suite/report/types.ts';
 import { type GateCondition, gateConditions } from '../../suite/report/verdicts.ts';
 
-export function positiveInteger(text: string): number {
+export function parsePositiveInteger(text: string): number {
   const value = Number(text);
   if (!Number.isSafeInteger(value) || value < 1) throw new InvalidArgumentError('must be a positive integer');
   return value;
@@ -36,7 +36,7 @@ export function parseGateConditions(text: string, earlier: readonly GateConditio
   return conditions;
 }
 
-export function nonNegativeInteger(text: string): number {
+export function parseNonNegativeInteger(text: string): number {
   if (!/^\d{1,9}$/.test(text)) throw new InvalidArgumentError('must be 0 or a positive integer');
   return Number(text);
 }

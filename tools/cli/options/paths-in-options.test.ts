@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { projectRoot } from '../../base/paths/project-root.ts';
-import { pathsInOptions } from './paths-in-options.ts';
+import { extractPathsFromOptions } from './paths-in-options.ts';
 
 test('paths after the values of a variadic option are recovered as arguments', () => {
   const options = {
@@ -9,7 +9,7 @@ test('paths after the values of a variadic option are recovered as arguments', (
     host: ['configs/a.conf=mq-1', 'nowhere/', 'package.json'],
     probe: ['10912', 'mq-1:10912'],
   };
-  assert.deepEqual(pathsInOptions(options, ['version', 'host', 'probe'], projectRoot), [
+  assert.deepEqual(extractPathsFromOptions(options, ['version', 'host', 'probe'], projectRoot), [
     'configs/samples',
     'nowhere/',
     'package.json',

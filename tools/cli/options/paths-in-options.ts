@@ -2,10 +2,10 @@ import { existsSync } from 'node:fs';
 import path from 'node:path';
 
 /**
- * A variadic option consumes all following words, including trailing file arguments. Removes the words that exist as
- * paths, or look like paths, from `options` and returns them.
+ * Removes from the named options the words that exist as paths or look like paths, and returns those words. This is
+ * needed because a variadic option consumes all following words, including trailing file arguments.
  */
-export function pathsInOptions<Name extends string>(
+export function extractPathsFromOptions<Name extends string>(
   options: Readonly<Partial<Record<Name, string[]>>>,
   names: readonly Name[],
   base: string,

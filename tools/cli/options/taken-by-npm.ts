@@ -4,19 +4,24 @@ import { type Command, Option } from 'commander';
 import { switchlabCommand, shellQuoted } from '../../base/text/own-command.ts';
 
 /**
- * Without `--`, npm consumes a command's options. For `npm run drill --moments 3`, the command gets only the argument
- * 3, and npm_config_moments=true in its environment.
+ * The prefix of the environment variables in which npm passes on the options that it consumed. Without `--`, npm
+ * consumes a command's options: for `npm run drill --moments 3`, the command gets only the argument 3, and
+ * npm_config_moments=true in its environment.
  */
 const prefix = 'npm_config_';
 
 /** Options that mean the same to npm and to Switchlab. */
 const shared = ['dry_run', 'json'];
-/** Options that npm reads as an abbreviation of one of its own, or as a series of one-letter flags. */
-const takenAs: Readonly<Record<string, string>> = { plan: 'long', prove: 'provenance', to: 'token_description' };
 /**
- * Options of RocketMQ's programs: the npm config key that each becomes, and its value if the key alone is ambiguous.
+ * Maps a Switchlab option to the npm config key that it turns into. npm reads these options as an abbreviation of an
+ * npm option, or as a series of one-letter flags.
  */
-const ofServers: readonly (readonly [typed: string, key: string, value?: string])[] = [
+const npmKeyByOption: Readonly<Record<string, string>> = { plan: 'long', prove: 'provenance', to: 'token_description' };
+/**
+ * The options of RocketMQ's programs that npm may consume. Each row has the option, the npm config key that it turns
+ * into, and that key's value if the key alone is ambiguous.
+ */
+const serverProgramOptions: readonly (readonly [typed: string, key: string, value?: string])[] = [
   ['-a', 'all'],
   ['-b', 'b'],
   ['-c', 'call'],
@@ -29,7 +34,7 @@ const ofServers: readonly (readonly [typed: string, key: string, value?: string]
   ['--release', 'release'],
 ];
 
-interface Taken {
+interface ConsumedOption {
   /** The option as typed, with its value if npm consumed that too. */
   readonly text: string;
   readonly key: string;
@@ -37,9 +42,12 @@ interface Taken {
   readonly isOpen: boolean;
 }
 
-/** Restores the `shared` options that npm consumed. Exits with 3 if npm consumed any other option of the command. */
+/**
+ * Restores the options that npm consumed and that mean the same to Switchlab, such as `--json`. Exits with 3 if npm
+ * consumed any other option of the command.
+ */
 export function restoreNpmConsumedOptions(program: Command): void {
-  const typed = typedForNpm();
+  const typed = optionsConsumedByNpm();
   if (typed.get('offline') === 'true') process.env.SWITCHLAB_OFFLINE = '1';
   const obeyed = shared.filter((key) => typed.get(key) === 'true');
   process.argv.push(...obeyed.map((key) => `--${key.replace('_', '-')}`));
@@ -49,21 +57,21 @@ export function restoreNpmConsumedOptions(program: Command): void {
   const taken = options
     .filter(({ long }) => !args.some((arg) => arg === long || arg.startsWith(`${long}=`)))
     .flatMap((option) => takenOf(option, typed));
-  if (taken.length > 0) refuse(program.name(), taken, lineOf(args, command === program ? 0 : 1, taken));
+  if (taken.length > 0) refuse(program.name(), taken, correctedArguments(args, command === program ? 0 : 1, taken));
 }
 
 /** Exits with 3 if npm consumed options of a command that parses its own arguments. */
 export function rejectNpmConsumedOptions(command: string): void {
-  // npx has some of these options itself, and they precede the command's name.
+  // Skip the check under npx. Some of these options are also npx's, and those precede the command's name.
   if (process.env.npm_command === 'exec') return;
-  const typed = typedForNpm();
-  const taken = ofServers
+  const typed = optionsConsumedByNpm();
+  const taken = serverProgramOptions
     .filter(([, key, value]) => typed.has(key) && (value ?? typed.get(key)) === typed.get(key))
     .map(([text, key]) => ({ text, key }));
   if (taken.length > 0) refuse(command, taken, '…');
 }
 
-function refuse(command: string, taken: readonly Pick<Taken, 'text' | 'key'>[], line: string): never {
+function refuse(command: string, taken: readonly Pick<ConsumedOption, 'text' | 'key'>[], line: string): never {
   const names = taken.map(({ text, key }) => `${text.split(' ')[0]} (${prefix}${key})`);
   console.error(
     `npm took these options as its own: ${names.join(', ')}. Put -- before the command's arguments: ${switchlabCommand(command, line)}`,
@@ -72,11 +80,13 @@ function refuse(command: string, taken: readonly Pick<Taken, 'text' | 'key'>[], 
 }
 
 /**
- * The options that npm consumed, by config key. Excludes keys from .npmrc files, which arrive in the same variables.
+ * Returns the options that npm consumed, by config key. Keys set in .npmrc files are excluded, although npm passes them
+ * in the same environment variables.
  */
-function typedForNpm(): ReadonlyMap<string, string> {
+function optionsConsumedByNpm(): ReadonlyMap<string, string> {
   const { npm_lifecycle_script: script = '', npm_config_local_prefix: project = '', ...env } = process.env;
-  // Another project's script may have options with the same names, and translate them before calling Switchlab.
+  // Ignore the options if another project's npm script is running. It may have options with the same names, and
+  // translate them before calling Switchlab.
   if (!script.includes('switchlab')) return new Map();
   // Keep child commands from treating these options as their own.
   delete process.env.npm_lifecycle_script;
@@ -100,9 +110,9 @@ function keyOf(name: string): string {
   return name.replaceAll('-', '_');
 }
 
-function takenOf(option: Option, typed: ReadonlyMap<string, string>): Taken[] {
+function takenOf(option: Option, typed: ReadonlyMap<string, string>): ConsumedOption[] {
   const optionKey = keyOf(option.name().replace(/^no-/, ''));
-  const key = typed.has(optionKey) ? optionKey : (takenAs[optionKey] ?? optionKey);
+  const key = typed.has(optionKey) ? optionKey : (npmKeyByOption[optionKey] ?? optionKey);
   const value = typed.get(key);
   // npm passes `--no-confirm` as an empty `confirm`.
   if (value === undefined || option.negate !== (value === '')) return [];
@@ -116,7 +126,7 @@ function takenOf(option: Option, typed: ReadonlyMap<string, string>): Taken[] {
 /**
  * Reconstructs the arguments to type after `--`. Returns `…` if it is ambiguous which value belongs to which option.
  */
-function lineOf(args: readonly string[], firstWord: number, taken: readonly Taken[]): string {
+function correctedArguments(args: readonly string[], firstWord: number, taken: readonly ConsumedOption[]): string {
   const open = taken.filter(({ isOpen }) => isOpen);
   const words = args.slice(firstWord).filter((arg) => !arg.startsWith('-'));
   if (open.length > 0 && (open.length > 1 || words.length !== 1)) return '…';

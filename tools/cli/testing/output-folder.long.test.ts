@@ -4,7 +4,7 @@ import path from 'node:path';
 import { test } from 'node:test';
 import { startCommand } from '../../base/command.fixture.ts';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
-import { holdResults } from '../../lab/machine/held-folder.ts';
+import { lockResultFolder } from '../../lab/machine/held-folder.ts';
 import { filesBelow } from '../../lab/machine/results-contents.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { fixtureReport } from '../../suite/report/fixture/run.ts';
@@ -50,7 +50,7 @@ test('a rehearsal replaces its own results, unless they are in use or its input 
   cpSync(sample, linked, { recursive: true, filter: (file) => !file.endsWith('broker-a-0.conf') });
   symlinkSync(path.join(output.path, 'r/new-conf/broker-a-0.conf'), path.join(linked, 'broker-a-0.conf'));
   assert.match((await rehearse(linked)).stderr, /^r holds an input of this command, linked\/broker-a-0\.conf\./);
-  await using _held = await holdResults(path.join(output.path, 'r'));
+  await using _held = await lockResultFolder(path.join(output.path, 'r'));
   assert.match((await rehearse(sample)).stderr, /^r is in use by process/);
 });
 

@@ -7,8 +7,8 @@ import { execa } from 'execa';
 import { startCommand } from '../../base/command.fixture.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { filesBelow } from '../../lab/machine/results-contents.ts';
-import { isResultName } from '../../lab/machine/results-layout.ts';
-import type { FailoverTrial } from '../../operate/upgrade/guarantees/failover-trial.ts';
+import { isResultFileName } from '../../lab/machine/results-layout.ts';
+import type { FailoverTrialResults } from '../../operate/upgrade/guarantees/failover-trial.ts';
 
 const goldenStores = path.join(projectRoot, 'golden/store');
 const samples = path.join(projectRoot, 'configs/samples');
@@ -25,7 +25,7 @@ export interface UsersCluster {
 /** The output of `rehearse --json`. */
 export interface RehearsalJson {
   readonly steps: readonly { readonly outcome: string }[];
-  readonly failover: FailoverTrial | null;
+  readonly failover: FailoverTrialResults | null;
   readonly wayBack: { readonly failure: unknown; readonly stoppedMs?: number } | null;
 }
 
@@ -78,7 +78,7 @@ export function rehearse(
   t.after(async () => {
     run.kill('SIGKILL');
     await run.exited;
-    const unknown = existsSync(results) ? filesBelow(results).filter((file) => !isResultName(file)) : [];
+    const unknown = existsSync(results) ? filesBelow(results).filter((file) => !isResultFileName(file)) : [];
     rmSync(results, { recursive: true, force: true });
     assert.deepEqual(unknown, [], `another rehearsal with this name would be refused: ${unknown.join(', ')}`);
   });

@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { testCommands } from './all-parts.ts';
 import { slowFiles as slowPatterns } from './slow-files.ts';
 import { testFiles } from './test-files.ts';
-import { heavyFiles, weights } from './weights.ts';
+import { heavyFileWeights, jobWeights } from './weights.ts';
 
 const parts = [...testCommands['test:all'], ...testCommands['test:apache']];
 const jobs = parts.flatMap((part) => part.jobs(part.items));
@@ -17,12 +17,12 @@ test('every test file belongs to one job, and no part is empty', () => {
 });
 
 test('every declared weight applies to a job, and tests that start a JVM have a core to themselves', () => {
-  for (const [pattern, weight] of Object.entries(heavyFiles))
+  for (const [pattern, weight] of Object.entries(heavyFileWeights))
     assert.ok(
       slowFiles.some((file) => matchesGlob(file, pattern) && jobsOf(file)[0]!.weight === weight),
       pattern,
     );
-  for (const file of testFiles('apache')) assert.ok(jobsOf(file)[0]!.weight >= weights.core, file);
+  for (const file of testFiles('apache')) assert.ok(jobsOf(file)[0]!.weight >= jobWeights.core, file);
 });
 
 test("the items of a job yield one job again, which is the job's second attempt", () => {

@@ -1,16 +1,19 @@
 import { staticChecks } from './checks.ts';
-import { commandPart, type Job, nodeOptions, type TestPart } from './part.ts';
-import { labDefectJob, type LabDefectProof, plantedJob, scenarioPart } from './scenario-jobs.ts';
-import { isSlow } from './slow-files.ts';
+import { commandPart, type TestJob, nodeOptions, type TestPart } from './part.ts';
+import { labDefectJob, type ExpectedStepFailure, plantedDefectJob, scenarioPart } from './scenario-jobs.ts';
+import { isSlowTestFile } from './slow-files.ts';
 import { testFiles } from './test-files.ts';
-import { fileJobs, testJob } from './test-jobs.ts';
-import { weightOf, weights } from './weights.ts';
+import { oneJobPerFile, createTestFilesJob } from './test-jobs.ts';
+import { testFileWeight, jobWeights } from './weights.ts';
 
 const java = ['java', 'mvn'] as const;
 const isOfPackage = (file: string) => file.startsWith('tools/dev/package/');
 const isSearch = (file: string) => file.endsWith('/every-fault.long.test.ts');
 
-/** The unit tests of each folder share a process. A file belongs to the first folder that contains it. */
+/**
+ * The folders whose unit tests share one process. A test file belongs to the first folder in this list that contains
+ * it.
+ */
 const unitFolders = [
   'tools/operate/upgrade',
   'tools/operate',
@@ -24,11 +27,11 @@ const unitFolders = [
 const unit: TestPart = {
   name: 'unit',
   title: 'unit and golden tests',
-  items: testFiles('unit').filter((file) => !isSlow(file)),
+  items: testFiles('unit').filter((file) => !isSlowTestFile(file)),
   jobs: (files) =>
     Array.from(
       Map.groupBy(files, (file) => unitFolders.find((folder) => file.startsWith(`${folder}/`))),
-      ([folder, folderFiles]) => testJob(`unit tests of ${folder}`, folderFiles, { sharesProcess: true }),
+      ([folder, folderFiles]) => createTestFilesJob(`unit tests of ${folder}`, folderFiles, { sharesProcess: true }),
     ),
 };
 
@@ -36,14 +39,18 @@ const coverage: TestPart = {
   name: 'coverage',
   title: 'unit and golden tests, with the coverage thresholds of .c8rc.json',
   items: testFiles('unit'),
-  jobs(files): Job[] {
+  jobs(files): TestJob[] {
     // A rerun of only some files cannot reach the coverage thresholds, so it runs without coverage.
     if (files.length < coverage.items.length) return [...unit.jobs(files)];
-    const job = testJob('unit tests with coverage', files, { sharesProcess: true, weight: weights.core, minutes: 25 });
-    // Code from the compile cache reports no coverage.
+    const job = createTestFilesJob('unit tests with coverage', files, {
+      sharesProcess: true,
+      weight: jobWeights.core,
+      minutes: 25,
+    });
+    // Disable the compile cache, because cached code reports no coverage.
     const env = { NODE_DISABLE_COMPILE_CACHE: '1' };
     // A second attempt must run all files again, or the job would pass without its thresholds.
-    const evaluate: Job['evaluate'] = (...args) => {
+    const evaluate: TestJob['evaluate'] = (...args) => {
       const result = job.evaluate!(...args);
       return result.verdict === 'failed' ? result : { ...result, unpassed: files };
     };
@@ -55,16 +62,16 @@ const system: TestPart = {
   name: 'system',
   title: 'tests that start programs or clusters',
   items: testFiles('system'),
-  jobs: fileJobs,
+  jobs: oneJobPerFile,
 };
 
 const compatibility = scenarioPart({
   name: 'compatibility',
   title: "two cells of the compatibility table on Switchlab's own server",
   items: ['features/compatibility'],
-  // `scenarios` runs all cells, with their endings.
+  // Run only two cells and skip the final restarts. The `scenarios` part runs all cells, with the restarts.
   options: ['--tags', '@CTL-CMP-01 or @CTL-CMP-06', '--no-endings'],
-  weight: weights.cluster,
+  weight: jobWeights.cluster,
 });
 
 const apacheScenario = scenarioPart({
@@ -73,22 +80,22 @@ const apacheScenario = scenarioPart({
   needs: java,
   items: ['features/compatibility'],
   options: ['--tags', '@CTL-CMP-07', '--target', 'apache:5.3.3,reference:old', '--no-endings'],
-  weight: 3 * weights.cluster,
+  weight: 3 * jobWeights.cluster,
 });
 
 const packaged: TestPart = {
   name: 'package',
   title: 'the installed package and the archive',
   items: testFiles('long').filter(isOfPackage),
-  // One job, because each file builds `dist`.
-  jobs: (files) => [testJob('the installed package and the archive', files, { weight: weights.core })],
+  // Run all files in one job, because each of them builds `dist`.
+  jobs: (files) => [createTestFilesJob('the installed package and the archive', files, { weight: jobWeights.core })],
 };
 
 const long: TestPart = {
   name: 'long',
   title: "long tests on Switchlab's own server",
   items: testFiles('long').filter((file) => !isOfPackage(file) && !isSearch(file)),
-  jobs: fileJobs,
+  jobs: oneJobPerFile,
 };
 
 const searches: TestPart = {
@@ -96,11 +103,11 @@ const searches: TestPart = {
   title: 'every fault at every step of a simulated upgrade',
   isScheduled: true,
   items: testFiles('long').filter(isSearch),
-  jobs: (files) => fileJobs(files, { minutes: 45 }),
+  jobs: (files) => oneJobPerFile(files, { minutes: 45 }),
 };
 
 /** The scenario and the step that must fail with each `--lab-defect`. */
-const labDefects: Readonly<Record<string, LabDefectProof>> = {
+const labDefects: Readonly<Record<string, ExpectedStepFailure>> = {
   OLD_BROKER_SWITCHES: { scenario: 'table-old-brokers/old-namesrv', step: 'no other replica becomes master' },
   REGISTERS_WITHOUT_CONTROLLER: { scenario: 'table-no-controller/old-namesrv', step: 'the group stays offline' },
   DROPS_TAIL_AT_SWITCH: {
@@ -121,13 +128,14 @@ const defects: TestPart = {
     'old-master-takes-route-back',
     'old-offsets-file-ignored',
   ],
-  jobs: (names) => names.map((name) => (name in labDefects ? labDefectJob(name, labDefects[name]!) : plantedJob(name))),
+  jobs: (names) =>
+    names.map((name) => (name in labDefects ? labDefectJob(name, labDefects[name]!) : plantedDefectJob(name))),
 };
 
 const drill = commandPart('drill', 'a broker is killed under load', {
   command: process.execPath,
   args: () => [...nodeOptions, 'tools/cli/drill.ts', '--moments', '5'],
-  weight: weights.cluster,
+  weight: jobWeights.cluster,
 });
 
 const targetFile = scenarioPart({
@@ -135,14 +143,14 @@ const targetFile = scenarioPart({
   title: "Switchlab's own server as a target file",
   items: ['features/compatibility'],
   options: ['--tags', '@CTL-CMP-05 or @CTL-CMP-07', '--target', 'configs/targets/wrapped-reference.yaml'],
-  weight: weights.cluster,
+  weight: jobWeights.cluster,
 });
 
 const scenarios = scenarioPart({
   name: 'scenarios',
   title: "all scenarios on Switchlab's own server",
   items: ['features'],
-  weight: weights.machine,
+  weight: jobWeights.machine,
   minutes: 45,
 });
 
@@ -151,9 +159,9 @@ const apacheTests: TestPart = {
   title: 'test files that start a JVM',
   // A job that needs the whole machine comes first, so that no core is idle while it waits for its turn.
   items: testFiles('apache').sort(
-    (a, b) => Number(weightOf(b) === weights.machine) - Number(weightOf(a) === weights.machine),
+    (a, b) => Number(testFileWeight(b) === jobWeights.machine) - Number(testFileWeight(a) === jobWeights.machine),
   ),
-  jobs: (files) => fileJobs(files, { minutes: 30 }),
+  jobs: (files) => oneJobPerFile(files, { minutes: 30 }),
 };
 
 const onApache = (name: string, title: string, feature: string, ...options: readonly string[]) =>
@@ -163,7 +171,7 @@ const onApache = (name: string, title: string, feature: string, ...options: read
     needs: java,
     items: [feature],
     options: [...options, '--parallel', '1'],
-    weight: weights.core,
+    weight: jobWeights.core,
     minutes: 30,
   });
 
@@ -173,10 +181,10 @@ export const testCommands = {
     ...staticChecks,
     unit,
     compatibility,
-    { ...system, items: system.items.filter((file) => !isSlow(file)) },
+    { ...system, items: system.items.filter((file) => !isSlowTestFile(file)) },
     apacheScenario,
   ],
-  // `coverage` contains `unit`, and `scenarios` contains `compatibility`.
+  // `unit` and `compatibility` are not listed, because the `coverage` and `scenarios` parts include them.
   'test:all': [
     ...staticChecks,
     coverage,

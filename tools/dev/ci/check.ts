@@ -1,4 +1,4 @@
 import { staticChecks } from './checks.ts';
-import { testCommand } from './test-command.ts';
+import { runTestCommand } from './test-command.ts';
 
-process.exitCode = await testCommand('check', staticChecks, process.argv.slice(2));
+process.exitCode = await runTestCommand('check', staticChecks, process.argv.slice(2));

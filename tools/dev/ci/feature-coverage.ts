@@ -1,5 +1,6 @@
-// Runs scenarios on Switchlab's own server, and writes c8's page of the server's code that they executed. The arguments
-// are those of `conformance`: `npm run coverage -- --tags @guide`. Without any, it runs the scenarios of `npm start`.
+// Runs scenarios on Switchlab's own server, and writes c8's HTML report of the server code that they executed. The
+// arguments are those of `conformance`: `npm run coverage -- --tags @guide`. Without any, it runs the scenarios of
+// `npm start`.
 import path from 'node:path';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { displayPath } from '../../base/paths/user-folder.ts';
@@ -17,11 +18,12 @@ const c8Options = [
   '--reporter=text-summary',
   `--reports-dir=${pages}`,
   `--temp-directory=${path.join(projectRoot, 'coverage/features-raw')}`,
-  // Each server writes its counters every second, because scenarios kill it. That is too much to load at once.
+  // Merge the coverage files incrementally, because they are too large to load at once: each server writes its counters
+  // every second, since scenarios may kill it.
   '--merge-async',
 ];
 const conformance = [process.execPath, ...nodeOptions, 'tools/cli/switchlab.ts', 'conformance', ...selection];
 
-// Code from the compile cache reports no coverage.
+// Disable the compile cache, because cached code reports no coverage.
 process.exitCode = await runTool('c8', [...c8Options, ...conformance], { NODE_DISABLE_COMPILE_CACHE: '1' });
 console.log(`Coverage: ${displayPath(path.join(pages, 'index.html'))}`);

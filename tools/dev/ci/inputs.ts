@@ -1,4 +1,4 @@
-// Decides which files a job's result depends on. A file of no kind below is an input of every job.
+// Decides which files a job's result depends on. A file that matches none of the kinds below is an input of every job.
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { projectRoot } from '../../base/paths/project-root.ts';
@@ -10,22 +10,26 @@ const kinds = {
 };
 export type InputKind = keyof typeof kinds;
 
-/** The server and the lab never read published measurements. Advice, reports and the commands do. */
-const belowMeasurements = /^(?:reference-impl|tools\/(?:base|lab|api|operate\/(?:convert|watch)))\//;
+/**
+ * Matches the folders whose code never reads published measurements, such as the server and the lab. Only advice,
+ * reports and the commands read them.
+ */
+const foldersWithoutMeasurements = /^(?:reference-impl|tools\/(?:base|lab|api|operate\/(?:convert|watch)))\//;
 
-export function isInput(file: string, items: readonly string[], reads: readonly InputKind[] = []): boolean {
+export function isJobInput(file: string, items: readonly string[], reads: readonly InputKind[] = []): boolean {
   const kind = (Object.keys(kinds) as InputKind[]).find((key) => kinds[key].test(file));
   return kind === undefined || reads.includes(kind) || items.includes(file);
 }
 
 /**
- * The tests of `tools/dev` examine or pack the whole project. A slow test that reads a page has its path in its source.
+ * Returns the kinds of files that a test file reads. The tests of `tools/dev` read all kinds, because they examine or
+ * pack the whole project. A slow test is assumed to read documentation only if its source contains such a path.
  */
-export function kindsReadBy(testFile: string, isUnit: boolean): InputKind[] {
+export function inputKindsReadBy(testFile: string, isUnit: boolean): InputKind[] {
   if (testFile.startsWith('tools/dev/')) return ['pages', 'measurements', 'tests'];
   const source = path.resolve(projectRoot, testFile);
   const namesPages =
     existsSync(source) && /['`/]docs['/]|README|CONTRIBUTING|CHANGELOG/.test(readFileSync(source, 'utf8'));
-  if (belowMeasurements.test(testFile)) return namesPages ? ['pages'] : [];
+  if (foldersWithoutMeasurements.test(testFile)) return namesPages ? ['pages'] : [];
   return namesPages || isUnit ? ['pages', 'measurements'] : ['measurements'];
 }

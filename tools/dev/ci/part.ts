@@ -1,4 +1,4 @@
-import type { Tool } from '../../lab/machine/tool-remedies.ts';
+import type { ExternalTool } from '../../lab/machine/tool-remedies.ts';
 import type { InputKind } from './inputs.ts';
 
 /** A group of tests that can be selected by name. */
@@ -6,27 +6,36 @@ export interface TestPart {
   readonly name: string;
   readonly title: string;
   /** The part is skipped if one of these is not installed. */
-  readonly needs?: readonly Tool[];
-  /** The part runs only if it is named, as the scheduled workflow does. */
+  readonly needs?: readonly ExternalTool[];
+  /** If true, the part runs only when it is named on the command line, as the scheduled CI workflow does. */
   readonly isScheduled?: true;
   /** What the part runs: test files, features or scenario ids. A rerun passes only some of them to `jobs`. */
   readonly items: readonly string[];
-  /** Must return one job for items that come from one job. */
-  readonly jobs: (items: readonly string[]) => readonly Job[];
+  /**
+   * Returns the jobs that run these items. Given items that all came from one job, as in a retry, it must return a
+   * single job.
+   */
+  readonly jobs: (items: readonly string[]) => readonly TestJob[];
 }
 
 /** One child process of a part. */
-export interface Job {
+export interface TestJob {
   readonly title: string;
   readonly items: readonly string[];
   readonly command: string;
-  /** @param resultFile a path at which the job may store details for `evaluate` */
+  /**
+   * Returns the command's arguments.
+   * @param resultFile a path at which the job may store details for `evaluate`
+   */
   readonly args: (resultFile: string) => readonly string[];
-  /** Added to the environment. `undefined` removes a variable. */
+  /** Variables to add to the job's environment. `undefined` removes a variable. */
   readonly env?: Readonly<Record<string, string | undefined>>;
-  /** The job's share of the machine, in the units of `weights`. */
+  /** The job's share of the machine, in the units of `jobWeights`. */
   readonly weight: number;
-  /** The kinds of files that it reads besides the code and its items. A change to other kinds keeps its result. */
+  /**
+   * The kinds of files that the job reads besides the code and its items. A change to a file of any other kind does not
+   * invalidate its recorded result.
+   */
   readonly reads?: readonly InputKind[];
   /** Timeout after which the job is killed. Default: 15. */
   readonly minutes?: number;
@@ -34,7 +43,7 @@ export interface Job {
   readonly evaluate?: (exitCode: number, resultFile: string, startedMs: number) => JobResult;
 }
 
-/** `not set up`: a tool or a download was missing, so the job tested nothing. */
+/** The outcome of a job. `not set up` means that a tool or a download was missing, so the job tested nothing. */
 export type JobVerdict = 'passed' | 'inconclusive' | 'not set up' | 'failed' | 'timed out' | 'interrupted';
 
 export interface JobResult {
@@ -48,7 +57,7 @@ export interface JobResult {
 export const nodeOptions = ['--disable-warning=ExperimentalWarning'];
 
 /** A part that is a single command. */
-export function commandPart(name: string, title: string, job: Omit<Job, 'title' | 'items'>): TestPart {
+export function commandPart(name: string, title: string, job: Omit<TestJob, 'title' | 'items'>): TestPart {
   return { name, title, items: [name], jobs: (items) => [{ title, items, ...job }] };
 }
 

@@ -2,7 +2,7 @@ import path from 'node:path';
 import { execa } from 'execa';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
-import type { Job, JobResult } from './part.ts';
+import type { TestJob, JobResult } from './part.ts';
 
 export interface FinishedJob extends Required<JobResult> {
   readonly title: string;
@@ -11,7 +11,7 @@ export interface FinishedJob extends Required<JobResult> {
   readonly output: string;
 }
 
-export async function runJob(job: Job, interrupted: AbortSignal): Promise<FinishedJob> {
+export async function runJob(job: TestJob, interrupted: AbortSignal): Promise<FinishedJob> {
   const { title, items, env = {}, minutes = 15, evaluate = byExitCode } = job;
   const startedMs = Date.now();
   await using folder = await temporaryFolder();
@@ -19,7 +19,7 @@ export async function runJob(job: Job, interrupted: AbortSignal): Promise<Finish
   const { all, exitCode, timedOut, isCanceled, shortMessage } = await execa(job.command, job.args(resultFile), {
     cwd: projectRoot,
     preferLocal: true,
-    // Tests download nothing but packages and Maven artifacts.
+    // Forbid the download of Toxiproxy: tests may download only packages and Maven artifacts.
     env: { TOXIPROXY_MIRROR: 'none', ...env },
     all: true,
     stdin: 'ignore',

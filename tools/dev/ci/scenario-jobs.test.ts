@@ -4,13 +4,13 @@ import path from 'node:path';
 import { test } from 'node:test';
 import { withEnv } from '../../base/with-env.fixture.ts';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
-import type { Job } from './part.ts';
-import { labDefectJob, plantedJob, scenarioPart } from './scenario-jobs.ts';
+import type { TestJob } from './part.ts';
+import { labDefectJob, plantedDefectJob, scenarioPart } from './scenario-jobs.ts';
 
 const startedMs = 1_000;
 
 /** Evaluates a job whose folder `run` has this report, or none. */
-async function evaluate(job: Job, run: string, exitCode: number, report: object | null) {
+async function evaluate(job: TestJob, run: string, exitCode: number, report: object | null) {
   await using folder = await temporaryFolder();
   mkdirSync(path.join(folder.path, run));
   if (report !== null)
@@ -57,7 +57,7 @@ test('scenarios get another attempt only if this run was complete and none of th
 });
 
 test('a planted defect that was missed fails, and one whose run was inconclusive gets another attempt', async () => {
-  const after = (verdict: string) => evaluate(plantedJob('x'), 'planted-x', 1, { scenarios: [{ verdict }] });
+  const after = (verdict: string) => evaluate(plantedDefectJob('x'), 'planted-x', 1, { scenarios: [{ verdict }] });
   assert.deepEqual(
     [await after('pass'), await after('inconclusive')],
     [{ verdict: 'failed' }, { verdict: 'inconclusive' }],

@@ -1,10 +1,10 @@
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { resultsFolder } from '../../base/paths/user-folder.ts';
-import { forbidsRetry } from '../../base/retry-rule.ts';
+import { isRetryForbidden } from '../../base/retry-rule.ts';
 import type { RunReport } from '../../suite/report/types.ts';
-import { type Job, type JobResult, type JobVerdict, nodeOptions, type TestPart } from './part.ts';
-import { weights } from './weights.ts';
+import { type TestJob, type JobResult, type JobVerdict, nodeOptions, type TestPart } from './part.ts';
+import { jobWeights } from './weights.ts';
 
 const conformance = [...nodeOptions, 'tools/cli/conformance.ts'];
 
@@ -13,21 +13,22 @@ const verdicts: readonly JobVerdict[] = ['passed', 'failed', 'inconclusive'];
 
 interface ScenarioPartOptions
   extends Pick<TestPart, 'name' | 'title' | 'needs' | 'items'>,
-    Pick<Job, 'weight' | 'minutes'> {
+    Pick<TestJob, 'weight' | 'minutes'> {
   /** Further options of `conformance`. */
   readonly options?: readonly string[];
 }
 
 /** A `conformance` run whose results go to `test-results/test-<name>`. Its items are features or scenario ids. */
 export function scenarioPart({ weight, minutes, options = [], ...part }: ScenarioPartOptions): TestPart {
-  const jobOf = (items: readonly string[]): Job => {
+  const jobOf = (items: readonly string[]): TestJob => {
     // A rerun gets its own folder, so that it does not overwrite the first run's evidence.
     const run = `test-${part.name}${items === part.items ? '' : '-rerun'}`;
-    const parallel = Number.isFinite(weight) ? ['--parallel', String(weight / weights.cluster)] : [];
+    const parallel = Number.isFinite(weight) ? ['--parallel', String(weight / jobWeights.cluster)] : [];
     return {
       title: part.title,
       items,
-      // A run on an Apache release is compared with its published results.
+      // A run on an Apache release depends on the measurements, because it is compared with that release's published
+      // results.
       reads: part.needs === undefined ? [] : ['measurements'],
       weight,
       minutes,
@@ -41,7 +42,10 @@ export function scenarioPart({ weight, minutes, options = [], ...part }: Scenari
 
 const reportFile = (run: string) => path.join(resultsFolder(), run, 'report.json');
 
-/** Returns null if the job wrote no report. After a crash, the folder may still have the report of an earlier run. */
+/**
+ * Returns the report that the job wrote, or null if it wrote none. After a crash, the folder may still have the report
+ * of an earlier run, which is ignored.
+ */
 function reportSince(run: string, startedMs: number): RunReport | null {
   if (!existsSync(reportFile(run))) return null;
   const report = JSON.parse(readFileSync(reportFile(run), 'utf8')) as RunReport;
@@ -56,7 +60,7 @@ function resultOf(exitCode: number, run: string, startedMs: number): JobResult {
 
   const having = (...wanted: string[]) => scenarios.filter((scenario) => wanted.includes(scenario.verdict));
   return {
-    verdict: exitCode === 2 && forbidsRetry(report) ? 'failed' : (verdicts[exitCode] ?? 'failed'),
+    verdict: exitCode === 2 && isRetryForbidden(report) ? 'failed' : (verdicts[exitCode] ?? 'failed'),
     unpassed: having('fail', 'inconclusive').map(({ id, uri, line }) => id ?? `${uri}:${line}`),
     skipped: having('unsupported').map(
       () =>
@@ -66,11 +70,11 @@ function resultOf(exitCode: number, run: string, startedMs: number): JobResult {
 }
 
 /** Returns a job that passes if the scenarios assigned to a defect in `matrix/planted` detect it. */
-export function plantedJob(defect: string): Job {
+export function plantedDefectJob(defect: string): TestJob {
   return {
     title: `planted defect ${defect}`,
     items: [defect],
-    weight: weights.cluster,
+    weight: jobWeights.cluster,
     command: process.execPath,
     args: () => [...conformance, '--planted', defect, '--parallel', '1'],
     evaluate: (exitCode, _, startedMs) => {
@@ -82,16 +86,16 @@ export function plantedJob(defect: string): Job {
 }
 
 /** Returns a job that passes if the scenario fails in the expected step on a server with this `--lab-defect`. */
-export function labDefectJob(defect: string, { scenario, step }: LabDefectProof): Job {
+export function labDefectJob(defect: string, { scenario, step }: ExpectedStepFailure): TestJob {
   const run = `test-defect-${defect}`;
   const options = ['--lab-defect', defect, '--parallel', '1', '--no-confirm', '--name', run];
   return {
     title: `lab defect ${defect}`,
     items: [defect],
-    weight: weights.cluster,
+    weight: jobWeights.cluster,
     command: process.execPath,
     args: () => [...conformance, scenario, ...options],
-    // GitHub would show the expected failures as errors of the job.
+    // Hide GitHub's variables, or the expected failures would be shown as errors of the CI job.
     env: { GITHUB_ACTIONS: undefined, GITHUB_STEP_SUMMARY: undefined },
     evaluate: (exitCode, _, startedMs) => {
       const report = reportSince(run, startedMs);
@@ -104,7 +108,7 @@ export function labDefectJob(defect: string, { scenario, step }: LabDefectProof)
   };
 }
 
-export interface LabDefectProof {
+export interface ExpectedStepFailure {
   readonly scenario: string;
   readonly step: string;
 }

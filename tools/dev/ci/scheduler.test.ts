@@ -5,13 +5,13 @@ import { test } from 'node:test';
 import { onlyInTestAll } from '../../../reference-impl/base/full-run.fixture.ts';
 import { withEnv } from '../../base/with-env.fixture.ts';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
-import { commandPart, type Job, type TestPart } from './part.ts';
+import { commandPart, type TestJob, type TestPart } from './part.ts';
 import { runParts } from './scheduler.ts';
-import { hasPassed, jobText, summaryText } from './summary.ts';
-import { testJob } from './test-jobs.ts';
-import { recordUnpassed, unpassedParts } from './unpassed.ts';
+import { haveAllPartsPassed, jobText, summaryText } from './summary.ts';
+import { createTestFilesJob } from './test-jobs.ts';
+import { recordUnpassedItems, partsToRerun } from './unpassed.ts';
 
-const shell = (name: string, script: string, more: Partial<Job> = {}): TestPart =>
+const shell = (name: string, script: string, more: Partial<TestJob> = {}): TestPart =>
   commandPart(name, name, { command: 'sh', args: () => ['-c', script], weight: 1, ...more });
 
 const run = (parts: readonly TestPart[], clusters = 2) =>
@@ -25,7 +25,7 @@ test('jobs run concurrently, but never exceed the cluster budget', async () => {
     `echo ${share} >> ${log}; until [ $(wc -l < ${log}) -ge 2 ]; do sleep 0.01; done; sleep 0.05; echo -${share} >> ${log}`;
   const shares = [1, 2, 1, Number.POSITIVE_INFINITY, 2, 2];
   const parts = shares.map((weight, i) => shell(`job-${i}`, script(Math.min(weight, 3)), { weight }));
-  assert.ok(hasPassed(await run(parts, 3)));
+  assert.ok(haveAllPartsPassed(await run(parts, 3)));
   let used = 0;
   const changes = readFileSync(log, 'utf8').trim().split('\n');
   assert.equal(changes.length, 2 * shares.length);
@@ -37,16 +37,16 @@ test('a failed part shows its output, does not stop other parts, and is the only
   const absent = commandPart('absent', 'absent', { command: 'no-such-tool', args: () => [], weight: 1 });
   const parts = [shell('bad', 'echo why; exit 7'), absent, shell('good', 'true')];
   const results = await run(parts, 1);
-  assert.equal(hasPassed(results), false);
+  assert.equal(haveAllPartsPassed(results), false);
   assert.match(summaryText(results, 1), /FAILED +bad\n.*FAILED +absent\n.*passed +good\n/);
   assert.match(jobText(results[0]!.jobs[0]!, false), /FAILED +bad\nwhy/);
   assert.match(jobText(results[1]!.jobs[0]!, false), /no-such-tool/);
 
   const file = path.join(folder.path, 'unpassed.json');
-  const toRerun = () => unpassedParts(parts, file).map(({ name }) => name);
-  recordUnpassed(results, file);
+  const toRerun = () => partsToRerun(parts, file).map(({ name }) => name);
+  recordUnpassedItems(results, file);
   assert.deepEqual(toRerun(), ['bad', 'absent']);
-  recordUnpassed(await run([shell('bad', 'true')]), file);
+  recordUnpassedItems(await run([shell('bad', 'true')]), file);
   assert.deepEqual(toRerun(), ['absent']);
 });
 
@@ -59,7 +59,7 @@ test('the output of a failed job lists the tests that passed only if it is verbo
 test('an inconclusive job is rerun once, after all others; a failed job is not', async () => {
   await using folder = await temporaryFolder();
   const log = path.join(folder.path, 'log');
-  const evaluate: Job['evaluate'] = (code) => ({ verdict: (['passed', 'failed', 'inconclusive'] as const)[code]! });
+  const evaluate: TestJob['evaluate'] = (code) => ({ verdict: (['passed', 'failed', 'inconclusive'] as const)[code]! });
   const part = (name: string, script: string) => shell(name, `echo ${name} >> ${log}; ${script}`, { evaluate });
   const parts = [part('once', `grep -q failed ${log} || exit 2`), part('always', 'exit 2'), part('failed', 'exit 1')];
   const results = await run(parts, 1);
@@ -73,7 +73,7 @@ test('an inconclusive job is rerun once, after all others; a failed job is not',
 test('a part whose tools are missing is skipped, and the summary says what to install', async () => {
   await withEnv({ PATH: '/nowhere' }, async () => {
     const results = await run([{ ...shell('jvm', 'exit 1'), needs: ['mvn'] }]);
-    assert.ok(hasPassed(results));
+    assert.ok(haveAllPartsPassed(results));
     assert.match(summaryText(results, 1), /skipped +jvm\n[^]*part jvm: install Maven/);
   });
 });
@@ -104,7 +104,7 @@ test('a test job reports its failed files, whether the failures were inconclusiv
     items,
     // If the child inherited this variable, it would act as a subprocess of the enclosing test runner instead of
     // running the files.
-    jobs: (files) => [{ ...testJob(name, files), env: { NODE_TEST_CONTEXT: undefined } }],
+    jobs: (files) => [{ ...createTestFilesJob(name, files), env: { NODE_TEST_CONTEXT: undefined } }],
   });
   const results = await run([
     part('mixed', skips, fails, inconclusive),

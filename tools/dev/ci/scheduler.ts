@@ -1,16 +1,16 @@
 import { startCleanupProcess } from '../../lab/machine/watcher.ts';
-import { whatToInstall } from '../../lab/machine/tool-remedies.ts';
-import type { JobRecord } from './job-record.ts';
-import type { Job, TestPart } from './part.ts';
+import { missingToolsAdvice } from '../../lab/machine/tool-remedies.ts';
+import type { JobAttemptStore } from './job-record.ts';
+import type { TestJob, TestPart } from './part.ts';
 import { type FinishedJob, runJob } from './run-job.ts';
 
 export interface PartResult {
   readonly name: string;
   /** What to install, if the whole part was skipped. */
   readonly skipped: string | null;
-  /** The attempt that decides each job. */
+  /** For each job, the attempt that determines its verdict. */
   readonly jobs: readonly FinishedJob[];
-  /** The attempts that decided nothing, and were followed by another. */
+  /** The attempts that neither passed nor failed, and were therefore followed by another attempt. */
   readonly replaced: readonly FinishedJob[];
 }
 
@@ -18,27 +18,31 @@ export interface SchedulerOptions {
   /** The maximum sum of the weights of concurrent jobs. */
   readonly clusters: number;
   readonly interrupted: AbortSignal;
-  /** With null, every job runs and nothing is recorded. */
-  readonly record: JobRecord | null;
-  /** @param isRecorded whether the result is that of an earlier command */
+  /** Where attempts are recorded and looked up. If null, every job runs and nothing is recorded. */
+  readonly record: JobAttemptStore | null;
+  /**
+   * Called with the result of each job.
+   * @param isRecorded true if the result was recorded by an earlier run of the command
+   */
   readonly onFinished: (job: FinishedJob, isRecorded: boolean) => void;
 }
 
 interface QueuedJob {
   readonly part: TestPart;
-  readonly job: Job;
+  readonly job: TestJob;
   readonly attempts: FinishedJob[];
 }
 
 /**
- * Starts the jobs without a recorded attempt in order, each as soon as the budget has room for its weight. A failure
- * stops nothing. Undecided jobs get one more attempt at the end, one at a time; a failed job never does.
+ * Runs the jobs that have no recorded attempt. They start in order, each as soon as the budget has room for its weight,
+ * and a failure does not stop the others. Jobs that neither passed nor failed get one more attempt at the end, one at a
+ * time. A failed job is never retried.
  */
 export async function runParts(parts: readonly TestPart[], options: SchedulerOptions): Promise<PartResult[]> {
   const { clusters, interrupted, record, onFinished } = options;
   // The watcher kills leftover processes: if a tool is a wrapper script, its child would survive the signal.
   await using _watcher = startCleanupProcess([]);
-  const missing = await Promise.all(parts.map(({ needs = [] }) => whatToInstall(needs)));
+  const missing = await Promise.all(parts.map(({ needs = [] }) => missingToolsAdvice(needs)));
   const queue = parts
     .filter((_, i) => missing[i] === null)
     .flatMap((part) =>
@@ -51,7 +55,8 @@ export async function runParts(parts: readonly TestPart[], options: SchedulerOpt
     const next = last === undefined ? job : part.jobs(last.unpassed)[0]!;
     const finished = interrupted.aborted ? notStarted(next) : await runJob(next, interrupted);
     attempts.push(finished);
-    // Ctrl-C also reaches the job's processes, so a failure at that time says nothing about the tree.
+    // Do not record an interrupted attempt. Ctrl-C also reaches the job's processes, so a failure at that time says
+    // nothing about the code.
     if (interrupted.aborted) return;
     await record?.add(part, job, finished);
     onFinished(finished, false);
@@ -64,14 +69,17 @@ export async function runParts(parts: readonly TestPart[], options: SchedulerOpt
   for (const queued of queue) if (!interrupted.aborted && !queued.attempts.some(isDecided)) await run(queued);
 
   return parts.map((part, i) => {
-    const attemptCounts = queue.filter((queued) => queued.part === part).map(({ attempts }) => attempts);
-    const jobs = attemptCounts.map(decidingAttempt);
-    const replaced = attemptCounts.flat().filter((attempt) => !isDecided(attempt) && !jobs.includes(attempt));
+    const attemptsByJob = queue.filter((queued) => queued.part === part).map(({ attempts }) => attempts);
+    const jobs = attemptsByJob.map(decidingAttempt);
+    const replaced = attemptsByJob.flat().filter((attempt) => !isDecided(attempt) && !jobs.includes(attempt));
     return { name: part.name, skipped: missing[i] ?? null, jobs, replaced };
   });
 }
 
-/** A job that timed out counts as failed, because it may hang or have failed an assertion before. */
+/**
+ * Returns true if the job failed or timed out. A timeout counts as a failure, because the job may have hung, or failed
+ * an assertion earlier.
+ */
 const hasFailed = ({ verdict }: FinishedJob) => verdict === 'failed' || verdict === 'timed out';
 
 const isDecided = (attempt: FinishedJob) => attempt.verdict === 'passed' || hasFailed(attempt);
@@ -96,6 +104,6 @@ async function runWithinBudget(
   await Promise.all(running.keys());
 }
 
-function notStarted({ title, items }: Job): FinishedJob {
+function notStarted({ title, items }: TestJob): FinishedJob {
   return { title, verdict: 'interrupted', unpassed: items, skipped: [], seconds: 0, output: '' };
 }

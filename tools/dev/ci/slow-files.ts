@@ -16,15 +16,15 @@ export const slowFiles: readonly string[] = [
   'tools/operate/upgrade/follow/simulation/round-trip.test.ts',
   'tools/operate/{doctor/testing/invariants,explain/testing/traces}.test.ts',
   'tools/suite/{campaign/sentences,conformance/*/describe,conformance/*/gate-selection}.system.test.ts',
-  // Further cases of a command that keeps an end-to-end test.
+  // Additional cases for commands that still have an end-to-end test in `npm test`.
   'tools/cli/*/{conformance,rehearse-guards,taken-by-npm}.system.test.ts',
   'tools/operate/convert/served.system.test.ts',
   'tools/operate/upgrade/**/{add-replica,leftover-checks,odd-values,prepared-files}.system.test.ts',
-  // Details of what the other jobs use anyway.
+  // Detailed tests of components that the other jobs exercise anyway.
   'tools/dev/ci/test-command.system.test.ts',
   'tools/lab/{network/toxics,targets/apache-releases,targets/reference-programs}.system.test.ts',
 ];
 
-export function isSlow(file: string): boolean {
+export function isSlowTestFile(file: string): boolean {
   return slowFiles.some((pattern) => matchesGlob(file, pattern));
 }

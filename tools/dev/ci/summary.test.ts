@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { JobVerdict } from './part.ts';
-import { hasPassed, summaryText } from './summary.ts';
+import { haveAllPartsPassed, summaryText } from './summary.ts';
 
 const partOf = (...verdicts: JobVerdict[]) => ({
   name: 'part',
@@ -11,10 +11,10 @@ const partOf = (...verdicts: JobVerdict[]) => ({
 });
 
 test('a command passes only if every job passed', () => {
-  assert.ok(hasPassed([partOf('passed', 'passed')]));
+  assert.ok(haveAllPartsPassed([partOf('passed', 'passed')]));
   for (const verdict of ['failed', 'timed out', 'not set up', 'inconclusive', 'interrupted'] as const) {
     const results = [partOf('passed'), partOf('passed', verdict)];
-    assert.equal(hasPassed(results), false, verdict);
+    assert.equal(haveAllPartsPassed(results), false, verdict);
     assert.ok(summaryText(results, 1).includes(verdict.toUpperCase()), verdict);
   }
 });

@@ -1,15 +1,18 @@
 import { onlyInTestAll } from '../../../reference-impl/base/full-run.fixture.ts';
 import { tableLines } from '../../base/text/table.ts';
-import { counted } from '../../base/text/units.ts';
+import { countWithNoun } from '../../base/text/units.ts';
 import { type JobVerdict, worstVerdict } from './part.ts';
 import type { FinishedJob } from './run-job.ts';
 import type { PartResult } from './scheduler.ts';
 
-export function hasPassed(results: readonly PartResult[]): boolean {
+export function haveAllPartsPassed(results: readonly PartResult[]): boolean {
   return results.every(({ jobs }) => jobs.every(({ verdict }) => verdict === 'passed'));
 }
 
-/** A job of unit tests prints thousands of these lines, which would bury its failures. */
+/**
+ * Matches the output line of a passed test. A job of unit tests prints thousands of them, which would bury its
+ * failures.
+ */
 const passedTest = /^ *✔ .*\n?/gm;
 
 /**
@@ -55,9 +58,9 @@ export function summaryText(results: readonly PartResult[], seconds: number): st
     ),
     ...section('Skipped:', [
       ...results.flatMap(({ name, skipped }) => (skipped === null ? [] : [`part ${name}: ${skipped}`])),
-      ...Array.from(missing, ([reason, { length }]) => `${counted(length, 'test')}: ${reason}`),
+      ...Array.from(missing, ([reason, { length }]) => `${countWithNoun(length, 'test')}: ${reason}`),
     ]),
-    ...(ofTestAll === 0 ? [] : [`\nLeft to npm run test:all: ${counted(ofTestAll, 'test')} in these files.`]),
+    ...(ofTestAll === 0 ? [] : [`\nLeft to npm run test:all: ${countWithNoun(ofTestAll, 'test')} in these files.`]),
   ].join('\n');
 }
 

@@ -6,8 +6,8 @@ import { execa } from 'execa';
 import { withEnv } from '../../base/with-env.fixture.ts';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
 import { commandPart, type TestPart } from './part.ts';
-import { testCommand } from './test-command.ts';
-import { treeOf } from './tree.ts';
+import { runTestCommand } from './test-command.ts';
+import { readWorkingTree } from './tree.ts';
 
 /**
  * Creates a checkout with one part for each shell script. `run` returns the exit code, followed by the parts that
@@ -38,7 +38,9 @@ async function checkout(t: TestContext, scripts: Readonly<Record<string, string>
   const run = async (args: readonly string[] = [], env = {}) => {
     write('.cache/started');
     output = '';
-    const code = await withEnv({ CI: '', ...env }, () => testCommand('x', parts, [...args, '--clusters', '1'], root));
+    const code = await withEnv({ CI: '', ...env }, () =>
+      runTestCommand('x', parts, [...args, '--clusters', '1'], root),
+    );
     return [code, ...readFileSync(path.join(root, '.cache/started'), 'utf8').split('\n').slice(0, -1)];
   };
   return { root, write, run, output: () => output };
@@ -115,7 +117,7 @@ test('a job that ends on another tree is not recorded', async (t) => {
 test('the tree is the one that git would commit, and without a repository every job runs', async (t) => {
   const { root, run } = await checkout(t, { a: 'true' });
   const git = execa({ cwd: root });
-  const tree = (await treeOf(root))?.id;
+  const tree = (await readWorkingTree(root))?.id;
   assert.equal((await git`git ls-files`).stdout, '');
   await git`git add --all`;
   assert.equal((await git`git write-tree`).stdout, tree);

@@ -4,14 +4,14 @@ import { Command } from 'commander';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { didYouMean } from '../../base/text/nearest.ts';
 import { tableLines } from '../../base/text/table.ts';
-import { counted } from '../../base/text/units.ts';
-import { interruptedCode, interruptSignal } from '../../lab/machine/interrupts.ts';
-import { JobRecord } from './job-record.ts';
+import { countWithNoun } from '../../base/text/units.ts';
+import { interruptedExitCode, interruptSignal } from '../../lab/machine/interrupts.ts';
+import { JobAttemptStore } from './job-record.ts';
 import type { TestPart } from './part.ts';
 import { runParts } from './scheduler.ts';
-import { hasPassed, jobText, summaryText } from './summary.ts';
-import { recordUnpassed, unpassedParts } from './unpassed.ts';
-import { weights } from './weights.ts';
+import { haveAllPartsPassed, jobText, summaryText } from './summary.ts';
+import { recordUnpassedItems, partsToRerun } from './unpassed.ts';
+import { jobWeights } from './weights.ts';
 
 interface Options {
   readonly failed?: true;
@@ -21,7 +21,7 @@ interface Options {
 }
 
 /** Implements the npm script `script`: parses its options, runs the selected parts, and returns the exit code. */
-export async function testCommand(
+export async function runTestCommand(
   script: string,
   parts: readonly TestPart[],
   args: readonly string[],
@@ -35,7 +35,11 @@ export async function testCommand(
     .argument('[parts...]', 'run only these parts')
     .option('--failed', 'run only what did not pass last time, and record nothing for this tree')
     .option('--fresh', 'first discard the results of all parts; on if CI is set', Boolean(process.env.CI))
-    .option('--clusters <count>', 'clusters at a time, over all parts', String(weights.core * availableParallelism()))
+    .option(
+      '--clusters <count>',
+      'clusters at a time, over all parts',
+      String(jobWeights.core * availableParallelism()),
+    )
     .option('--verbose', 'also print the output of what passed')
     .addHelpText('after', `\nParts:\n${partLines.join('\n')}`)
     .exitOverride(({ exitCode }) => process.exit(exitCode === 0 ? 0 : 3))
@@ -52,7 +56,7 @@ export async function testCommand(
   );
   const command = script.replace(':', '-');
   const unpassedFile = path.join(root, '.cache/unpassed', `${command}.json`);
-  const selected = failed ? unpassedParts(named, unpassedFile) : named;
+  const selected = failed ? partsToRerun(named, unpassedFile) : named;
   if (selected.length === 0) {
     console.log(`No failure of npm run ${script} is recorded: nothing to rerun.`);
     return 0;
@@ -60,7 +64,7 @@ export async function testCommand(
 
   const startedMs = Date.now();
   const interrupted = interruptSignal();
-  const record = failed ? null : await JobRecord.open(root, command);
+  const record = failed ? null : await JobAttemptStore.open(root, command);
   if (fresh) record?.clear();
   const onTree = record === null ? '' : ` on tree ${record.tree.id.slice(0, 12)}`;
   console.log(`Running ${selected.map(({ name }) => name).join(', ')}${onTree}`);
@@ -70,15 +74,17 @@ export async function testCommand(
     record,
     onFinished: (job, isRecorded) => console.log(jobText(job, verbose, isRecorded)),
   });
-  recordUnpassed(results, unpassedFile);
+  recordUnpassedItems(results, unpassedFile);
   console.log(summaryText(results, (Date.now() - startedMs) / 1000));
   if (record !== null && record.unrecorded > 0)
-    console.log(`\nFiles changed during the run. Not recorded for any tree: ${counted(record.unrecorded, 'result')}.`);
-  if (hasPassed(results)) return 0;
+    console.log(
+      `\nFiles changed during the run. Not recorded for any tree: ${countWithNoun(record.unrecorded, 'result')}.`,
+    );
+  if (haveAllPartsPassed(results)) return 0;
   console.log(`\nTo rerun what did not pass: npm run ${script} -- --failed`);
   if (record !== null)
     console.log(
       'The same command continues this run. A failed job stays failed until one of its inputs changes, or --fresh starts over.',
     );
-  return interrupted.aborted ? interruptedCode(interrupted) : 1;
+  return interrupted.aborted ? interruptedExitCode(interrupted) : 1;
 }

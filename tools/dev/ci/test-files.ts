@@ -2,7 +2,10 @@ import { globSync } from 'node:fs';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { nodeOptions } from './part.ts';
 
-/** A test file's suffix decides which command runs it: `*.system.test.ts`. A file without one is a unit test. */
+/**
+ * The suffixes, as in `*.system.test.ts`, that decide which command runs a test file. A file without such a suffix is a
+ * unit test.
+ */
 const slowKinds = ['system', 'long', 'apache'] as const;
 export type TestKind = 'unit' | (typeof slowKinds)[number];
 

@@ -1,9 +1,9 @@
 import { existsSync, readFileSync } from 'node:fs';
-import { kindsReadBy } from './inputs.ts';
-import { type Job, type JobResult, worstVerdict } from './part.ts';
+import { inputKindsReadBy } from './inputs.ts';
+import { type TestJob, type JobResult, worstVerdict } from './part.ts';
 import { nodeTestArgs } from './test-files.ts';
 import type { TestRecord } from './test-reporter.ts';
-import { weightOf, weights } from './weights.ts';
+import { testFileWeight, jobWeights } from './weights.ts';
 
 const reporter = new URL('test-reporter.ts', import.meta.url).href;
 
@@ -17,14 +17,14 @@ interface TestJobOptions {
 /**
  * Returns a job that runs test files sequentially. The job is inconclusive if every failed test threw `Inconclusive`.
  */
-export function testJob(title: string, files: readonly string[], options: TestJobOptions = {}): Job {
-  const { weight = weights.cluster, minutes, sharesProcess = false } = options;
+export function createTestFilesJob(title: string, files: readonly string[], options: TestJobOptions = {}): TestJob {
+  const { weight = jobWeights.cluster, minutes, sharesProcess = false } = options;
   return {
     title,
     items: files,
     weight,
     minutes,
-    reads: [...new Set(files.flatMap((file) => kindsReadBy(file, sharesProcess)))],
+    reads: [...new Set(files.flatMap((file) => inputKindsReadBy(file, sharesProcess)))],
     command: process.execPath,
     args: (resultFile) =>
       nodeTestArgs(
@@ -37,8 +37,8 @@ export function testJob(title: string, files: readonly string[], options: TestJo
   };
 }
 
-export function fileJobs(files: readonly string[], options: TestJobOptions = {}): Job[] {
-  return files.map((file) => testJob(file, [file], { weight: weightOf(file), ...options }));
+export function oneJobPerFile(files: readonly string[], options: TestJobOptions = {}): TestJob[] {
+  return files.map((file) => createTestFilesJob(file, [file], { weight: testFileWeight(file), ...options }));
 }
 
 function readRecords(file: string): TestRecord[] {

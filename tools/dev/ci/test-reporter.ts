@@ -5,7 +5,7 @@ import type { JobVerdict } from './part.ts';
 /** A line of the reporter's output: a test that was skipped or did not pass. */
 export type TestRecord = { readonly skipped: string } | { readonly file: string | null; readonly verdict: JobVerdict };
 
-/** The errors that say nothing about the code under test, by name. */
+/** The verdicts for errors that say nothing about the code under test, keyed by the error's name. */
 const verdicts: Readonly<Record<string, JobVerdict>> = { Inconclusive: 'inconclusive', SetupError: 'not set up' };
 
 /** A reporter for `node --test` that writes one `TestRecord` per line. */

@@ -3,28 +3,31 @@ import path from 'node:path';
 import { execa } from 'execa';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
 
-export interface Tree {
-  /** The git tree that a commit of all files would have. */
+export interface WorkingTreeState {
+  /** The hash of the git tree that a commit of all working files would have. */
   readonly id: string;
   /** The mode and hash of each file, by its path. */
   readonly files: readonly (readonly [file: string, version: string])[];
 }
 
-/** Returns null if `root` is not the top of a checkout. */
-export async function treeOf(root: string): Promise<Tree | null> {
+/**
+ * Returns the current state of all files in the checkout, including uncommitted changes. Returns null if `root` is not
+ * the top of a git checkout.
+ */
+export async function readWorkingTree(root: string): Promise<WorkingTreeState | null> {
   if (!existsSync(path.join(root, '.git'))) return null;
   const git = execa({ cwd: root, reject: false });
   const paths = await git`git rev-parse --path-format=absolute --git-path index --git-path objects`;
   if (paths.failed) return null;
   const [index, objects] = paths.stdout.split('\n') as [string, string];
-  // The temporary index and object folder leave the repository unchanged.
+  // Use a temporary index and object folder, so that the repository stays unchanged.
   await using scratch = await temporaryFolder();
   const env = {
     GIT_INDEX_FILE: path.join(scratch.path, 'index'),
     GIT_OBJECT_DIRECTORY: scratch.path,
     GIT_ALTERNATE_OBJECT_DIRECTORIES: objects,
   };
-  // Git uses the index's own timestamp to decide which of its entries may be stale.
+  // Preserve the index file's timestamp, because git uses it to decide which entries may be stale.
   if (existsSync(index)) cpSync(index, env.GIT_INDEX_FILE, { preserveTimestamps: true });
   const added = await git({ env })`git add --all`;
   const tree = await git({ env })`git write-tree`;

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { events } from '../../model/comparison/configurations.ts';
+import { outageEventNames } from '../../model/comparison/configurations.ts';
 import { partitions } from '../../model/comparison/records.fixture.ts';
-import { argumentsOf, missingJobs } from './jobs.ts';
+import { outagesArguments, missingJobs } from './jobs.ts';
 
 test('all configurations get a seed before any gets the next, with the same order of events', () => {
   const jobs = missingJobs('simulated', ['fixed', 'pair'], []);
@@ -12,7 +12,7 @@ test('all configurations get a seed before any gets the next, with the same orde
   );
   assert.deepEqual(jobs[0]!.events, jobs[1]!.events);
   assert.notDeepEqual(jobs[0]!.events, jobs[2]!.events);
-  for (const event of events) assert.equal(jobs.filter((job) => job.events.includes(event)).length, 60);
+  for (const event of outageEventNames) assert.equal(jobs.filter((job) => job.events.includes(event)).length, 60);
 });
 
 test('a recorded event is not repeated, even if it failed, unless its conditions are outdated', () => {
@@ -24,6 +24,6 @@ test('a recorded event is not repeated, even if it failed, unless its conditions
 });
 
 test('the number of topics follows the seed, where Outages.java expects it', () => {
-  const args = argumentsOf({ name: 'pair-5.3.3', seed: 7, events: ['master-killed'] });
+  const args = outagesArguments({ name: 'pair-5.3.3', seed: 7, events: ['master-killed'] });
   assert.deepEqual(args.slice(0, 4), ['controller', '2', '7', 'topics:200']);
 });

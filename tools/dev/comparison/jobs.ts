@@ -2,34 +2,37 @@ import { createHash } from 'node:crypto';
 import {
   type ConfigurationName,
   configurations,
-  type EventName,
-  events,
-  type Method,
-  methods,
-  optionsOf,
+  type OutageEventName,
+  outageEventNames,
+  type MeasurementMethod,
+  measurementMethods,
+  outagesProgramOptions,
 } from '../../model/comparison/configurations.ts';
 import { currentEvents, type EventRecord } from '../../model/comparison/records.ts';
 
-/** Events for one cluster. It ends at the first that does harm, and the rest is a job for a new cluster. */
-export interface Job {
+/**
+ * The failure events to run on one cluster. The cluster is discarded after the first event that does harm, and the
+ * remaining events become a job for a new cluster.
+ */
+export interface MeasurementJob {
   readonly name: ConfigurationName;
   readonly seed: number;
-  readonly events: readonly EventName[];
+  readonly events: readonly OutageEventName[];
 }
 
 /**
- * What the full sample lacks, seed by seed. A seed has each event once, in an order that is the same for all
- * configurations.
+ * Returns the jobs that are still needed to complete the sample, ordered by seed. Each seed runs every event once, in
+ * an order that is the same for all configurations.
  */
 export function missingJobs(
-  method: Method,
+  method: MeasurementMethod,
   names: readonly ConfigurationName[],
   records: readonly EventRecord[],
-  wanted: readonly EventName[] = events,
-): Job[] {
+  wanted: readonly OutageEventName[] = outageEventNames,
+): MeasurementJob[] {
   const jobs = names.flatMap((name) => {
     const done = new Set(currentEvents(name, method, records).map(({ seed, event }) => `${seed} ${event}`));
-    const seeds = Array.from({ length: methods[method].sample }, (_, i) => i + 1);
+    const seeds = Array.from({ length: measurementMethods[method].sample }, (_, i) => i + 1);
     return seeds.map((seed) => ({
       name,
       seed,
@@ -41,13 +44,19 @@ export function missingJobs(
     .sort((a, b) => a.seed - b.seed || b.events.length - a.events.length);
 }
 
-/** The arguments of `Outages.java`. */
-export function argumentsOf(job: Job): string[] {
+/** Returns the command-line arguments of `Outages.java` for a job. */
+export function outagesArguments(job: MeasurementJob): string[] {
   const configuration = configurations[job.name];
-  return [configuration.mode, configuration.replicas, job.seed, ...optionsOf(configuration), ...job.events].map(String);
+  return [
+    configuration.mode,
+    configuration.replicas,
+    job.seed,
+    ...outagesProgramOptions(configuration),
+    ...job.events,
+  ].map(String);
 }
 
-function orderOf(seed: number): EventName[] {
+function orderOf(seed: number): OutageEventName[] {
   const rank = (event: string) => createHash('sha256').update(`${seed} ${event}`).digest().readUInt32BE();
-  return events.toSorted((a, b) => rank(a) - rank(b));
+  return outageEventNames.toSorted((a, b) => rank(a) - rank(b));
 }

@@ -3,39 +3,45 @@ import { cpSync, existsSync, globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { execa } from 'execa';
 import { epochMs } from '../../lab/host/simulated/clock.ts';
-import type { Command } from '../../lab/host/simulated/protocol.ts';
-import { Simulator, SimulatorError, tunedFor } from '../../lab/host/simulated/simulator.ts';
+import type { SimulatorCommand } from '../../lab/host/simulated/protocol.ts';
+import { Simulator, SimulatorError, tuneBuildForDuration } from '../../lab/host/simulated/simulator.ts';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
-import { type Configuration, configurations } from '../../model/comparison/configurations.ts';
-import { exampleFolder, jarsOf, simulatorOf } from './builds.ts';
-import { argumentsOf, type Job } from './jobs.ts';
+import { type ComparedConfiguration, configurations } from '../../model/comparison/configurations.ts';
+import { outagesExampleFolder, prepareJars, buildOutageSimulator } from './builds.ts';
+import { outagesArguments, type MeasurementJob } from './jobs.ts';
 
 const server = 'outages';
 const longestMs = 2 * 3_600_000;
-/** A slave of 5.3.3 rewrites its table for each topic that it deletes, all within one step. */
+/**
+ * The time limit for one simulator step. It is long because a slave of 5.3.3 rewrites its table for each topic that it
+ * deletes, all within one step.
+ */
 const longestStepMs = 900_000;
 
-/** Keeps a JVM for each build, because a cold one is several times slower. */
-export class Simulators implements AsyncDisposable {
+/** Keeps one simulator JVM running for each build, because a newly started JVM is several times slower. */
+export class SimulatorPool implements AsyncDisposable {
   readonly #byBuild = new Map<string, Simulator>();
   readonly #seconds: number;
 
-  /** @param seconds about how long each will run */
+  /** @param seconds roughly how long each simulator will run */
   constructor(seconds: number) {
     this.#seconds = seconds;
   }
 
-  isWarmFor(job: Job): boolean {
+  isWarmFor(job: MeasurementJob): boolean {
     return this.#byBuild.has(buildOf(job));
   }
 
-  /** Yields the program's results, and copies all logs to `logFolder`. */
-  async *play(job: Job, logFolder: string): AsyncGenerator {
+  /** Runs a job in the simulator. Yields the program's results, and copies all logs to `logFolder`. */
+  async *play(job: MeasurementJob, logFolder: string): AsyncGenerator {
     const configuration = configurations[job.name];
     const key = buildOf(job);
     const simulator =
       this.#byBuild.get(key) ??
-      (await Simulator.start(tunedFor(this.#seconds, await simulatorOf(configuration)), longestStepMs));
+      (await Simulator.start(
+        tuneBuildForDuration(this.#seconds, await buildOutageSimulator(configuration)),
+        longestStepMs,
+      ));
     this.#byBuild.set(key, simulator);
     let hasEnded = false;
     try {
@@ -52,16 +58,19 @@ export class Simulators implements AsyncDisposable {
   }
 }
 
-/** Yields the program's results, and copies all logs to `logFolder`. Leaving the loop ends the cluster. */
-export async function* inNamespaces(
-  configuration: Configuration,
+/**
+ * Runs a program on real servers in network namespaces. Yields its results, and copies all logs to `logFolder`. The
+ * cluster is stopped when the caller stops iterating.
+ */
+export async function* runInNetworkNamespaces(
+  configuration: ComparedConfiguration,
   args: readonly string[],
   logFolder: string,
 ): AsyncGenerator {
   await using folder = await temporaryFolder();
   const command = [
-    path.join(exampleFolder, 'run.sh'),
-    await jarsOf(configuration),
+    path.join(outagesExampleFolder, 'run.sh'),
+    await prepareJars(configuration),
     path.join(folder.path, 'run'),
     ...args,
   ];
@@ -74,7 +83,7 @@ export async function* inNamespaces(
   });
   const lines = program[Symbol.asyncIterator]();
   try {
-    // `for await` would wait for the program's end before it lets the caller leave.
+    // Iterate by hand: `for await` would wait for the program to exit before it lets the caller stop iterating.
     for (let line = await lines.next(); !line.done; line = await lines.next()) yield* resultsIn(line.value);
   } finally {
     program.kill();
@@ -83,12 +92,12 @@ export async function* inNamespaces(
   }
 }
 
-async function* simulate(simulator: Simulator, job: Job): AsyncGenerator {
+async function* simulate(simulator: Simulator, job: MeasurementJob): AsyncGenerator {
   const file = path.join(simulator.folder, `${server}.log`);
-  const commands: Command[] = [
+  const commands: SimulatorCommand[] = [
     { do: 'begin', seed: job.seed, epochMs },
     { do: 'log-to', server, file },
-    { do: 'start', server, main: 'switchlab.engine.SimulatedMachines', args: argumentsOf(job) },
+    { do: 'start', server, main: 'switchlab.engine.SimulatedMachines', args: outagesArguments(job) },
   ];
   simulator.clear();
   try {
@@ -103,7 +112,7 @@ async function* simulate(simulator: Simulator, job: Job): AsyncGenerator {
   }
 }
 
-const buildOf = ({ name }: Job) => [configurations[name].release, configurations[name].patches].join();
+const buildOf = ({ name }: MeasurementJob) => [configurations[name].release, configurations[name].patches].join();
 
 function resultsIn(output: string): unknown[] {
   return Array.from(output.matchAll(/(?<=^| OUT main - )\{".*/gm), ([line]): unknown => JSON.parse(line));

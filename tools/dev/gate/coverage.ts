@@ -1,6 +1,6 @@
-// Counts the branches of Apache's replication and election code that the grid executes. Usage:
-// docs/development/gate.md. JaCoCo instruments the jars beforehand, because it cannot read the simulator's rewritten
-// classes, which have no stack maps.
+// Counts the branches of Apache's replication and election code that the gate's grid of simulated faults executes. For
+// usage, see docs/development/gate.md. JaCoCo instruments the jars beforehand, because it cannot read the simulator's
+// rewritten classes, which have no stack maps.
 import { cpSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { execa } from 'execa';
@@ -10,7 +10,7 @@ import { preferMemoryForScratch } from '../../lab/host/simulated/simulator.ts';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
 import { parseOneTarget } from '../../lab/targets/targets.ts';
 import { gridCells } from '../../suite/campaign/gate/grid.ts';
-import { Runner } from '../../suite/campaign/simulated/runner.ts';
+import { SimulationRunner } from '../../suite/campaign/simulated/runner.ts';
 
 const release = '5.5.1';
 const packages = { store: 'store/ha', broker: 'broker/controller', controller: 'controller' };
@@ -40,8 +40,8 @@ const build = {
   options: [...plain.options, `-javaagent:${agent}=destfile=${folder.path}/counts,sessionid=grid,includes=none`],
 };
 const setup = { build, issues: [], stop: new AbortController().signal };
-await using first = new Runner(setup);
-await using second = new Runner(setup);
+await using first = new SimulationRunner(setup);
+await using second = new SimulationRunner(setup);
 const cells = [...gridCells()].filter(([name]) => name.includes(process.argv[5] ?? '')).values();
 await Promise.all(
   [first, second].map(async (runner) => {
@@ -52,7 +52,8 @@ await Promise.all(
   }),
 );
 
-// JaCoCo writes its counts when a JVM shuts down, and a runner would kill it.
+// Stop the simulators with SIGTERM. JaCoCo writes its counts only when a JVM shuts down normally, and disposing of a
+// runner would kill its JVM.
 const simulators = async () =>
   (await execa('pgrep', ['-P', String(process.pid), 'java'], { reject: false, lines: true })).stdout;
 for (const pid of await simulators()) process.kill(Number(pid));

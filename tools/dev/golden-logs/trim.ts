@@ -1,5 +1,5 @@
-// Makes a server's log small enough to keep. Entries are dropped only for repetition, never by what they say, so that
-// misleading lines remain.
+// Makes a server's log small enough to keep. Entries are dropped only because they repeat, never because of their
+// content, so misleading lines remain.
 import { homedir, hostname, networkInterfaces, tmpdir } from 'node:os';
 import { SetupError } from '../../base/errors.ts';
 import { maskSecrets } from '../../base/secrets.ts';
@@ -17,10 +17,10 @@ const header = /^(\d\d:\d\d:\d\d\.\d{3}) ([A-Z]+ \S+) /;
  * Returns the trimmed log without secrets, and without the paths, name and addresses of this machine. The lab's headers
  * have no date, so they are rewritten in Apache's default layout, with the logger in place of the thread.
  */
-export function publishable(log: string, folder: string, startedMs: number): string {
-  // The lab writes the command line of each start into the log.
+export function trimAndAnonymizeLog(log: string, folder: string, startedMs: number): string {
+  // Remove the lines in which the lab logged the command line of each server start.
   const withoutHeaders = log.replaceAll(/^--- .*\n/gm, '');
-  const entries = anonymous(withoutHeaders, folder)
+  const entries = anonymizeLog(withoutHeaders, folder)
     .split(/^(?=\d\d:\d\d:\d\d\.\d{3} )/m)
     .map((text) => {
       const [start = '', time, origin] = header.exec(text) ?? [];
@@ -49,7 +49,7 @@ const ownAddresses = new Set(
   ),
 );
 
-function anonymous(text: string, folder: string): string {
+function anonymizeLog(text: string, folder: string): string {
   const replaced = text
     .replaceAll(/\b\d+\.\d+\.\d+\.\d+\b/g, (address) => (ownAddresses.has(address) ? '198.51.100.1' : address))
     .replaceAll(folder, '/etc/rocketmq')

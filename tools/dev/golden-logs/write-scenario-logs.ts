@@ -1,5 +1,7 @@
 // Writes golden/scenarios from conformance runs: node tools/dev/golden-logs/write-scenario-logs.ts
-// test-results/<run>... Run it on the machine of the runs, whose paths it removes and whose time zone the logs use.
+// test-results/<run>...
+// Run it on the machine where the runs were made, because it removes that machine's paths and the logs use its time
+// zone.
 import { existsSync, globSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { buffer } from 'node:stream/consumers';
@@ -8,18 +10,18 @@ import { pack } from 'tar-stream';
 import { seededRandom } from '../../../reference-impl/base/random.ts';
 import { SetupError } from '../../base/errors.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
-import { evidenceFolder } from '../../lab/run/evidence-folder.ts';
+import { scenarioEvidenceFolder } from '../../lab/run/evidence-folder.ts';
 import { parseStoredEvent } from '../../lab/run/timeline.ts';
 import { parseTargets } from '../../lab/targets/targets.ts';
-import { tagsOf } from '../../suite/conformance/request.ts';
+import { effectiveTagExpression } from '../../suite/conformance/request.ts';
 import { readJournal } from '../../suite/conformance/resume/journal.ts';
 import { selectScenarios } from '../../suite/conformance/selection/select-scenarios.ts';
-import { readLines } from '../../suite/report/evidence.ts';
-import { type GoldenScenario, injectionsIn } from './injections.ts';
-import { publishable } from './trim.ts';
+import { readJsonLines } from '../../suite/report/evidence.ts';
+import { type GoldenScenario, injectedFaultsInTimeline } from './injections.ts';
+import { trimAndAnonymizeLog } from './trim.ts';
 
 const seed = 1;
-const drawn = 30;
+const sampleSize = 30;
 const bytesMax = 2_000_000;
 const output = path.join(projectRoot, 'golden/scenarios');
 
@@ -38,7 +40,7 @@ async function archiveOf(folder: string, startedMs: number): Promise<Buffer> {
   for (const name of globSync('*.log', { cwd: folder }).sort())
     archive.entry(
       { name, mtime: new Date(0) },
-      publishable(readFileSync(path.join(folder, name), 'utf8'), folder, startedMs),
+      trimAndAnonymizeLog(readFileSync(path.join(folder, name), 'utf8'), folder, startedMs),
     );
   archive.finalize();
   // Brotli is used because every server start logs the same settings, and the repeats are too far apart for gzip's
@@ -60,7 +62,7 @@ function attemptsIn(runs: readonly string[], target: string): Map<string, { fold
         .filter(({ isRerun }) => !isRerun)
         .map(({ result }) => [
           result.id!,
-          { folder: path.join(run, evidenceFolder(result)), startedMs: result.startedMs },
+          { folder: path.join(run, scenarioEvidenceFolder(result)), startedMs: result.startedMs },
         ]);
     }),
   );
@@ -71,13 +73,13 @@ async function writeScenarioLogs(runs: readonly string[]): Promise<void> {
   const { target, guest, roles } = request;
   const attempts = attemptsIn(runs, target);
   const all = new Map((await selectScenarios(['features'], null)).map((scenario) => [scenario.id!, scenario]));
-  const tags = tagsOf(request, parseTargets(target, guest ?? undefined, roles));
+  const tags = effectiveTagExpression(request, parseTargets(target, guest ?? undefined, roles));
   const planned = new Set((await selectScenarios(['features'], tags)).map(({ id }) => id));
   const scenarios: GoldenScenario[] = [];
   const archives = new Map<string, Buffer>();
   const unfinished: string[] = [];
   for (const id of shuffled([...all.keys()]).filter((scenarioId) => planned.has(scenarioId))) {
-    if (scenarios.length + unfinished.length === drawn) break;
+    if (scenarios.length + unfinished.length === sampleSize) break;
     const attempt = attempts.get(id);
     // Keep an unfinished scenario in the sample, so that the selection does not depend on how far the runs got.
     if (attempt === undefined) {
@@ -88,8 +90,13 @@ async function writeScenarioLogs(runs: readonly string[]): Promise<void> {
     if (!existsSync(folder) || globSync('*.log', { cwd: folder }).length === 0) continue;
     const logs = `${id.replaceAll('/', '--')}.tar.br`;
     archives.set(logs, await archiveOf(folder, startedMs));
-    const timeline = readLines<object>(path.join(folder, 'timeline.ndjson')).map(parseStoredEvent);
-    scenarios.push({ id, logs, steps: all.get(id)!.steps.map(({ text }) => text), injected: injectionsIn(timeline) });
+    const timeline = readJsonLines<object>(path.join(folder, 'timeline.ndjson')).map(parseStoredEvent);
+    scenarios.push({
+      id,
+      logs,
+      steps: all.get(id)!.steps.map(({ text }) => text),
+      injected: injectedFaultsInTimeline(timeline),
+    });
   }
   if (unfinished.length > 0)
     throw new SetupError(`These scenarios are drawn, but have not run: ${unfinished.join(', ')}`);

@@ -5,16 +5,16 @@ import { compare, valid } from 'semver';
 import { type KeySpec, releaseHasKey } from '../../../reference-impl/config/key-table.ts';
 import { type ConfigClass, configClasses } from '../../../reference-impl/config/keys-at.ts';
 import { tabledReleases } from '../../../reference-impl/config/keys/tabled-releases.ts';
-import { writtenFields } from '../../operate/doctor/analysis/known-keys.ts';
+import { writeOnlyConfigFields } from '../../operate/doctor/analysis/known-keys.ts';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
 import { SetupError } from '../../base/errors.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { resolveUserPath } from '../../base/paths/user-folder.ts';
 import { distTarget } from '../../lab/targets/dist.ts';
-import { fetchModules } from './fetch-modules.ts';
-import { mergeRelease } from './merge-release.ts';
-import { replaceTable } from './print-table.ts';
-import { type ConfigKeysByClass, readClasses } from './read-classes.ts';
+import { downloadModuleJars } from './fetch-modules.ts';
+import { mergeReleaseKeys } from './merge-release.ts';
+import { replaceKeyTable } from './print-table.ts';
+import { type ConfigKeysByClass, readConfigClasses } from './read-classes.ts';
 
 /** Adds the configuration keys of a release to the tables: `npm run keys -- 5.6.0`, or `dist:<folder>`. */
 
@@ -34,16 +34,19 @@ const files: Readonly<Record<ConfigClass, string>> = {
 };
 const otherWay = 'An unpacked binary distribution has them all: npm run keys -- dist:<folder>';
 
-/** @param lib the folder with the release's jars */
+/**
+ * Merges the configuration keys of a release into the key tables, and prints what has changed.
+ * @param lib the folder with the release's jars
+ */
 async function addRelease(version: string, lib: string): Promise<void> {
-  const classes = await readClasses(lib);
+  const classes = await readConfigClasses(lib);
   if (classes.size === 0) throw new SetupError(`No configuration class of ${version} was found. ${otherWay}`);
   const releases = [...new Set([...tabledReleases, version])].sort(compare);
   for (const [configClass, keys] of classes) {
     rewrite(files[configClass], (source) =>
-      replaceTable(source, mergeRelease(configClasses[configClass], releases, version, keys)),
+      replaceKeyTable(source, mergeReleaseKeys(configClasses[configClass], releases, version, keys)),
     );
-    const fields = [...keys].filter(([key, { type }]) => type === 'written' && !writtenFields.has(key));
+    const fields = [...keys].filter(([key, { type }]) => type === 'written' && !writeOnlyConfigFields.has(key));
     for (const [field] of fields)
       console.log(
         `${configClass} writes ${field} and does not read it: add it to tools/operate/doctor/analysis/known-keys.ts.`,
@@ -80,7 +83,7 @@ async function main(given = ''): Promise<void> {
   if (version === null)
     throw new SetupError('Name one release, or the folder of a distribution: npm run keys -- 5.6.0, or dist:<folder>');
   await using folder = await temporaryFolder();
-  await addRelease(version, await fetchModules(version, folder.path));
+  await addRelease(version, await downloadModuleJars(version, folder.path));
 }
 
 try {

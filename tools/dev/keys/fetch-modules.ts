@@ -29,7 +29,7 @@ const fetchMs = 600_000;
  * separate Maven project that excludes the others, so a missing module does not fail the rest. Throws `SetupError` if
  * Maven fails for another reason.
  */
-export async function fetchModules(version: string, folder: string): Promise<string> {
+export async function downloadModuleJars(version: string, folder: string): Promise<string> {
   await requireMaven();
   const lib = path.join(folder, 'lib');
   await mkdir(lib);

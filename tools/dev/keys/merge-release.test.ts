@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { bool, int, type KeyTable, oneOf, text, unread } from '../../../reference-impl/config/key-table.ts';
-import { mergeRelease } from './merge-release.ts';
-import { replaceTable } from './print-table.ts';
+import { mergeReleaseKeys } from './merge-release.ts';
+import { replaceKeyTable } from './print-table.ts';
 import { simulatedHome, simulatedCoreCounts, type ConfigKeyInfo } from './read-classes.ts';
 
 const table = {
@@ -39,7 +39,7 @@ const found = new Map([
 
 function lines(version: string): string[] {
   const source = "import { x } from '../key-table.ts';\nexport const t = {\n} satisfies KeyTable;\n";
-  return replaceTable(source, mergeRelease(table, releases, version, found)).split('\n');
+  return replaceKeyTable(source, mergeReleaseKeys(table, releases, version, found)).split('\n');
 }
 
 test('merging a new release adds, ends and updates keys, and preserves units, effects and formulas', () => {
@@ -68,14 +68,14 @@ test('merging an intermediate release leaves earlier and later releases unchange
 
 test('a key keeps its unread status if a module that might read it is missing', () => {
   const idle = read('String', '', '', { isRead: null });
-  const merged = mergeRelease(table, releases, '5.2.0', new Map([...found, ['idle', idle], ['added', idle]]));
+  const merged = mergeReleaseKeys(table, releases, '5.2.0', new Map([...found, ['idle', idle], ['added', idle]]));
   assert.equal(merged.idle!.unread, '5.1.0-');
   assert.equal(merged.added!.unread, undefined);
 });
 
 test('an enum key gets a separate default for the release that changes it', () => {
   const words = { role: oneOf('4.2.0-', ['X', 'Y'], 'X') } satisfies KeyTable;
-  const merged = mergeRelease(
+  const merged = mergeReleaseKeys(
     words,
     releases,
     '5.2.0',

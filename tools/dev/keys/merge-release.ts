@@ -1,14 +1,14 @@
 import {
-  defaultAt,
+  unevaluatedKeyDefault,
   type KeySpec,
   type KeyTable,
   releaseHasKey,
-  type Machine,
+  type MachineInfo,
   type DefaultValue,
 } from '../../../reference-impl/config/key-table.ts';
 import { configClasses } from '../../../reference-impl/config/keys-at.ts';
-import { releasesInclude, type ReleaseRanges } from '../../../reference-impl/config/releases.ts';
-import { type PrintedKey, VerbatimSource } from './print-table.ts';
+import { isVersionInRanges, type ReleaseRanges } from '../../../reference-impl/config/releases.ts';
+import { type PrintableKeySpec, VerbatimSource } from './print-table.ts';
 import { simulatedHome, simulatedCoreCounts, type ConfigKeyInfo } from './read-classes.ts';
 
 const kinds = {
@@ -24,14 +24,14 @@ const kinds = {
  * Merges the keys `found` in one release into a key table. Preserves the table's order, units, effects and formulas.
  * @param releases all releases that the tables cover, including `version`, oldest first
  */
-export function mergeRelease(
+export function mergeReleaseKeys(
   table: KeyTable,
   releases: readonly string[],
   version: string,
   found: ReadonlyMap<string, ConfigKeyInfo>,
-): Readonly<Record<string, PrintedKey>> {
+): Readonly<Record<string, PrintableKeySpec>> {
   const added = [...found].flatMap(([key, { type }]) => (type === 'written' || Object.hasOwn(table, key) ? [] : [key]));
-  const merged = [...Object.keys(table), ...added.sort()].flatMap((key): [string, PrintedKey][] => {
+  const merged = [...Object.keys(table), ...added.sort()].flatMap((key): [string, PrintableKeySpec][] => {
     const spec: KeySpec<unknown> | undefined = table[key];
     const read = found.get(key)?.type === 'written' ? undefined : found.get(key);
     const knowing = releases.filter((release) =>
@@ -39,11 +39,12 @@ export function mergeRelease(
     );
     const ignoring = knowing.filter((release) => {
       const isRead = release === version ? read!.isRead : null;
-      return isRead === null ? spec?.unread !== undefined && releasesInclude(spec.unread, release) : !isRead;
+      return isRead === null ? spec?.unread !== undefined && isVersionInRanges(spec.unread, release) : !isRead;
     });
     if (knowing.length === 0) return [];
     const values = knowing.map(
-      (release) => [release, release === version ? valueOf(read!, spec, version) : defaultAt(spec!, release)] as const,
+      (release) =>
+        [release, release === version ? valueOf(read!, spec, version) : unevaluatedKeyDefault(spec!, release)] as const,
     );
     const about = spec ?? { kind: kindOf(read!), words: read!.words.length === 0 ? undefined : read!.words };
     const unread = ignoring.length === 0 ? undefined : rangesOf(ignoring, releases);
@@ -76,14 +77,18 @@ function stepsOf(values: readonly (readonly [release: string, value: unknown])[]
 }
 
 /**
- * Returns a key's default in the new release: the table's current one if it still matches, otherwise a literal or a
- * formula that fits.
+ * Returns a key's default in the new release: the default already in the table if it still matches, otherwise a literal
+ * or a formula that yields the values read from the jars.
  */
 function valueOf(read: ConfigKeyInfo, spec: KeySpec<unknown> | undefined, version: string): unknown {
-  const before = spec === undefined ? undefined : defaultAt(spec, version);
-  if (before !== undefined && gives(before, read)) return before;
+  const before = spec === undefined ? undefined : unevaluatedKeyDefault(spec, version);
+  if (before !== undefined && yieldsObservedDefaults(before, read)) return before;
   const [few, many] = simulatedCoreCounts.map((cores) => read.defaults.get(cores)!);
-  if (few !== many) return formulas.find((formula) => gives(formula, read)) ?? lineThrough(Number(few), Number(many));
+  if (few !== many)
+    return (
+      formulas.find((formula) => yieldsObservedDefaults(formula, read)) ??
+      linearFormulaOfCores(Number(few), Number(many))
+    );
   if (few!.startsWith(`${simulatedHome}/`))
     return new VerbatimSource(`({ home }) => \`\${home}${few!.slice(simulatedHome.length)}\``);
   const kind = spec?.kind ?? kindOf(read);
@@ -98,13 +103,13 @@ const formulas = Object.values<KeyTable>(configClasses)
   .flatMap((spec) => (typeof spec.default === 'object' ? Object.values(spec.default as object) : [spec.default]))
   .filter((value) => typeof value === 'function');
 
-function gives(value: DefaultValue<unknown>, { defaults }: ConfigKeyInfo): boolean {
+function yieldsObservedDefaults(value: DefaultValue<unknown>, { defaults }: ConfigKeyInfo): boolean {
   return simulatedCoreCounts.every((cores) => {
     const unknown = '\0';
     // `ProxyConfig` is read before its home folder is initialized, so its default paths contain "null".
     const env = { RMQ_PROXY_HOME: 'null' };
-    const machine: Machine = { cores, home: simulatedHome, hostName: unknown, address: unknown, env };
-    const defaultValue = typeof value === 'function' ? (value as (machine: Machine) => unknown)(machine) : value;
+    const machine: MachineInfo = { cores, home: simulatedHome, hostName: unknown, address: unknown, env };
+    const defaultValue = typeof value === 'function' ? (value as (machine: MachineInfo) => unknown)(machine) : value;
     const read = defaults.get(cores)!;
     return (
       defaultValue === unknown ||
@@ -114,7 +119,7 @@ function gives(value: DefaultValue<unknown>, { defaults }: ConfigKeyInfo): boole
   });
 }
 
-function lineThrough(few: number, many: number): VerbatimSource {
+function linearFormulaOfCores(few: number, many: number): VerbatimSource {
   const slope = (many - few) / (simulatedCoreCounts[1] - simulatedCoreCounts[0]);
   return new VerbatimSource(`({ cores }) => ${few - slope * simulatedCoreCounts[0]} + ${slope} * cores`);
 }

@@ -8,12 +8,12 @@ export class VerbatimSource {
   }
 }
 
-export type PrintedKey = Omit<KeySpec<unknown>, 'default'> & { readonly default: unknown };
+export type PrintableKeySpec = Omit<KeySpec<unknown>, 'default'> & { readonly default: unknown };
 
 const builders = { int: 'int', long: 'long', double: 'double', boolean: 'bool', string: 'text', enum: 'oneOf' };
 
-/** The source of one key in a table: `int('5.0.0-', 16, 'threads')`. */
-function printKey(spec: PrintedKey): string {
+/** Returns the source code for one key of a table, such as `int('5.0.0-', 16, 'threads')`. */
+function printKey(spec: PrintableKeySpec): string {
   const { kind, knownBy, words, unit, effect, unread } = spec;
   const about = kind === 'int' || kind === 'long' || kind === 'double' ? [unit, effect] : [effect];
   const given = about.slice(0, about.findLastIndex((part) => part !== undefined) + 1);
@@ -32,7 +32,7 @@ function printDefault(value: unknown): string {
 }
 
 /** Replaces the entries of the key table in `source`, and updates its import of builders. The result is unformatted. */
-export function replaceTable(source: string, table: Readonly<Record<string, PrintedKey>>): string {
+export function replaceKeyTable(source: string, table: Readonly<Record<string, PrintableKeySpec>>): string {
   const entries = Object.entries(table).map(([name, spec]) => `${name}: ${printKey(spec)},\n`);
   const used = [...Object.values(builders), 'unread'].filter((name) =>
     entries.some((entry) => new RegExp(String.raw`(: |, )${name}\(`).test(entry)),

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { test } from 'node:test';
 import { execa } from 'execa';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
-import { readClasses } from './read-classes.ts';
+import { readConfigClasses } from './read-classes.ts';
 import { skipWithout } from '../../lab/machine/needs.fixture.ts';
 
 const skip = await skipWithout('java', 'javac', 'jar');
@@ -42,7 +42,7 @@ test('readClasses skips classes that need a module missing from the release', {
   await mkdir(lib);
   await makeCommon(folder.path, path.join(lib, 'rocketmq-common-9.0.0.jar'));
 
-  const classes = await readClasses(lib);
+  const classes = await readConfigClasses(lib);
   assert.deepEqual([...classes.keys()], ['BrokerConfig']);
   const isRead = [...classes.get('BrokerConfig')!].map(([key, known]) => [key, known.isRead]);
   assert.deepEqual(isRead, [

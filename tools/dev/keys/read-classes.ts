@@ -43,7 +43,7 @@ const runMs = 600_000;
  * Reads the configuration classes from a folder of jars. Throws `SetupError` if Java is missing or `ReadKeys.java`
  * fails.
  */
-export async function readClasses(lib: string): Promise<ConfigKeysByClass> {
+export async function readConfigClasses(lib: string): Promise<ConfigKeysByClass> {
   await requireJava();
   const jars = await readdir(lib);
   const isWhole = rocketmqModules.every((module) => jars.some((jar) => jar.startsWith(`rocketmq-${module}-`)));

@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { execa } from 'execa';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
-import { mayImport } from './layers.ts';
+import { allowedImports } from './layers.ts';
 
 type Sample = readonly [folder: string, source: string];
 
@@ -80,9 +80,10 @@ test('the linter rejects exactly the imports that the layer table does not allow
 });
 
 test('each row of the layer table names an existing folder, and may import only earlier rows', () => {
-  const rows = Object.keys(mayImport);
+  const rows = Object.keys(allowedImports);
   for (const [index, row] of rows.entries()) {
     assert.ok(existsSync(path.join(projectRoot, row)), row);
-    for (const imported of mayImport[row]!) assert.ok(rows.slice(0, index).includes(imported), `${row}: ${imported}`);
+    for (const imported of allowedImports[row]!)
+      assert.ok(rows.slice(0, index).includes(imported), `${row}: ${imported}`);
   }
 });

@@ -1,5 +1,5 @@
-// The allow list of imports. A component may import itself and the components in its row. One without a row may import
-// nothing.
+// The allow list of imports. A component may import from itself and from the components listed for it in
+// `allowedImports`. A component without an entry may import no others.
 
 const within = (parent: string) => (names: string) => names.split(' ').map((name) => `${parent}/${name}`);
 const server = within('reference-impl');
@@ -9,7 +9,10 @@ const suite = within('tools/suite');
 const operate = within('tools/operate');
 
 const base = ['tools/base', ...server('base')];
-/** The lab and the operator's commands use the server's wire formats and clients, never its roles. */
+/**
+ * The parts of the server that the lab and the operator's commands may use: its wire formats and clients, never its
+ * roles.
+ */
 const clients = server('config remoting message client');
 const belowCluster = lab('judge run settings machine network targets access faults host');
 const belowTrial = [...base, ...clients, ...model('cluster known-issues'), ...belowCluster, ...lab('cluster traffic')];
@@ -18,7 +21,7 @@ const wholeLab = [
   ...lab('user-cluster local-cluster trial assertions audit actions upgrade stock-clients'),
 ];
 
-export const mayImport: Readonly<Record<string, readonly string[]>> = {
+export const allowedImports: Readonly<Record<string, readonly string[]>> = {
   'reference-impl/base': [],
   'reference-impl/specification': [],
   'reference-impl/config': server('base'),
@@ -77,7 +80,7 @@ export const mayImport: Readonly<Record<string, readonly string[]>> = {
     ...model('cluster deployment known-issues procedures comparison'),
     ...lab('access'),
   ],
-  // The page of a failure marks the lines that `explain` recognizes.
+  // The report page of a failure highlights the log lines that `explain` recognizes.
   'tools/operate/explain': [
     ...base,
     ...server('config'),
@@ -141,19 +144,20 @@ export const mayImport: Readonly<Record<string, readonly string[]>> = {
 };
 
 /**
- * The judge does no I/O and reads no clock. From outside its folder it may import types, and only these pure functions
- * and constants.
+ * The only functions and constants that the judge may import from outside its folder, besides types. All are pure,
+ * because the judge does no I/O and reads no clock.
  */
-export const pureImports: ReadonlySet<string> = new Set(
-  `assert counted defaultsOf failureParts HALF_TOPIC hostText isOn javaHashCode lossTraitNames matchesPart matchesViolation oneLine parseDelayLevels
-  parseOffsetMsgId PropertyName propertyOf propertyPattern refersTo releaseMayHaveIssue roleOf scheduleTopic secondsText valid
+export const judgeAllowedImports: ReadonlySet<string> = new Set(
+  `assert countWithNoun defaultSettingsOfRole failureParts findProperty formatHost HALF_TOPIC isSettingTrue javaHashCode
+  lossTraitNames matchesFailurePart matchesViolation parseDelayLevels parseOffsetMsgId PropertyName propertyPattern
+  releaseMayHaveIssue roleFromProcessName scheduleTopic secondsText selectsScenario tableDefaults toPrintableLine valid
   WHEEL_TOPIC`.split(/\s+/),
 );
 
-/** Folders whose subfolders are components of their own. */
+/** Matches a component's path within the folders whose subfolders are separate components. */
 const parents = /^(reference-impl|tools(\/(model|lab|suite|operate|dev))?)\/[^/]+/;
 
-/** The component of a file, by its path from the project root. */
+/** Returns the component that a file belongs to, given the file's path from the project root. */
 export function componentOf(file: string): string {
   return parents.exec(file)?.[0] ?? file.split('/')[0]!;
 }

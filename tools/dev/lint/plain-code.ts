@@ -32,7 +32,10 @@ function unwrapped(node: Node): Node {
   return node.type.startsWith('TS') && node.expression !== undefined ? unwrapped(node.expression) : node;
 }
 
-/** `[a, b] = [x, y]` makes the reader pair two lists by position. A swap has no plainer form. */
+/**
+ * Reports assignments such as `[a, b] = [x, y]`, which make the reader pair two lists by position. A swap is allowed,
+ * because it has no plainer form.
+ */
 function refusePairedLists(context: Context): Visitors {
   const sortedTexts = ({ elements = [] }: Node) =>
     elements.map((element) => (element === null ? '' : context.sourceCode.getText(unwrapped(element)))).sort();
@@ -60,5 +63,5 @@ function refuseEmptyNames(context: Context): Visitors {
   };
 }
 
-export const oneAssignment = { create: refusePairedLists };
-export const tellingNames = { create: refuseEmptyNames };
+export const oneAssignmentRule = { create: refusePairedLists };
+export const meaningfulNamesRule = { create: refuseEmptyNames };

@@ -1,8 +1,8 @@
 // The oxlint rule `switchlab/layers`. It resolves each relative import, which patterns over import strings cannot do.
 import path from 'node:path';
-import { componentOf, mayImport, pureImports } from './layers.ts';
-import { oneAssignment, tellingNames } from './plain-code.ts';
-import { verbNames } from './verb-names.ts';
+import { componentOf, allowedImports, judgeAllowedImports } from './layers.ts';
+import { oneAssignmentRule, meaningfulNamesRule } from './plain-code.ts';
+import { verbNamesRule } from './verb-names.ts';
 
 interface ImportNode {
   readonly source?: { readonly value?: unknown } | null;
@@ -27,9 +27,9 @@ function create(context: Context): Record<string, (node: ImportNode) => void> {
     if (importer === 'tools/lab/judge' && !isPure(node))
       return context.report({
         node,
-        message: 'The judge may import only types and pureImports: see tools/dev/lint/layers.ts.',
+        message: 'The judge may import only types and judgeAllowedImports: see tools/dev/lint/layers.ts.',
       });
-    if (imported === null || mayImport[importer]?.includes(imported)) return;
+    if (imported === null || allowedImports[importer]?.includes(imported)) return;
     context.report({ node, message: `${importer} may not import ${imported}: see tools/dev/lint/layers.ts.` });
   };
   return {
@@ -42,7 +42,7 @@ function create(context: Context): Record<string, (node: ImportNode) => void> {
 
 function isPure({ importKind, specifiers = [] }: ImportNode): boolean {
   const isListed = specifiers.every(
-    (specifier) => specifier.importKind === 'type' || pureImports.has(specifier.imported?.name ?? ''),
+    (specifier) => specifier.importKind === 'type' || judgeAllowedImports.has(specifier.imported?.name ?? ''),
   );
   return importKind === 'type' || (specifiers.length > 0 && isListed);
 }
@@ -51,8 +51,8 @@ export default {
   meta: { name: 'switchlab' },
   rules: {
     layers: { create },
-    'one-assignment': oneAssignment,
-    'telling-names': tellingNames,
-    'verb-names': verbNames,
+    'one-assignment': oneAssignmentRule,
+    'telling-names': meaningfulNamesRule,
+    'verb-names': verbNamesRule,
   },
 };

@@ -1,5 +1,5 @@
-// The oxlint rule `switchlab/verb-names`. Code that tests the name of a plan's verb misses every verb that is added
-// later.
+// The oxlint rule `switchlab/verb-names`. It forbids testing the name of a plan's verb, because such code misses every
+// verb that is added later.
 
 interface Node {
   readonly type: string;
@@ -22,8 +22,11 @@ interface Context {
 
 const message = 'Ask for the effects of a step, not for the name of its verb: see tools/lab/upgrade/effects.ts.';
 const searches = new Set(['has', 'includes', 'indexOf', 'test', 'get']);
-/** The tables that have a row for every verb, and the step of a plan file, whose key is its verb. */
-const completeTables = new Set(['verbs', 'verbArguments', 'step']);
+/**
+ * The objects that may be indexed by a verb: tables that have a row for every verb, and a step of a plan file, whose
+ * key is its verb.
+ */
+const completeTables = new Set(['verbs', 'verbArgumentSchemas', 'step']);
 
 function isVerb(node: Node | undefined): boolean {
   if (node?.type === 'MemberExpression') return !node.computed && isVerb(node.property);
@@ -51,4 +54,4 @@ function create(context: Context): Record<string, (node: Node) => void> {
   };
 }
 
-export const verbNames = { create };
+export const verbNamesRule = { create };

@@ -1,20 +1,20 @@
 import assert from 'node:assert/strict';
 import { readdirSync } from 'node:fs';
 import { test } from 'node:test';
-import { allExamples, examplesIn, excerptOf } from './examples.ts';
-import { phrasesIn, phrasesOfSource, productPhrases } from './phrases.ts';
-import { readRecording, recordingsFolder, reprint } from './recording.ts';
+import { allExamples, examplesIn, lastOutputLines } from './examples.ts';
+import { phrasesFoundInOutput, phrasesOfSource, phrasesOfProductSource } from './phrases.ts';
+import { readRecording, recordingsFolder, reprintRecording } from './recording.ts';
 
 const examples = allExamples();
-const product = productPhrases();
+const product = phrasesOfProductSource();
 
 for (const { page, name, command, linesMax, shown } of examples)
   test(`${page} shows the current output of ${name}; if not, run node tools/dev/outputs/renew.ts`, async () => {
     const recording = readRecording(name);
     assert.equal(recording?.command, command);
-    const { output, outdated } = await reprint(name, recording, product);
+    const { output, outdated } = await reprintRecording(name, recording, product);
     assert.deepEqual(outdated, []);
-    assert.equal(shown, excerptOf(output, linesMax));
+    assert.equal(shown, lastOutputLines(output, linesMax));
   });
 
 test('every recording is shown by a page', () => {
@@ -29,9 +29,9 @@ test('a reworded or extended sentence outdates a recording, even if a comment ke
     command: '',
     hardware: '',
     lines,
-    phrases: phrasesIn(lines.join('\n'), sourceWith('messages were lost.')),
+    phrases: phrasesFoundInOutput(lines.join('\n'), sourceWith('messages were lost.')),
   };
-  const outdatedBy = async (text: string) => (await reprint('none', recording, sourceWith(text))).outdated;
+  const outdatedBy = async (text: string) => (await reprintRecording('none', recording, sourceWith(text))).outdated;
   assert.deepEqual(await outdatedBy('messages were lost.'), []);
   for (const text of ['messages are gone.', 'messages were lost. Resend them.'])
     assert.deepEqual(await outdatedBy(text), ['messages were lost.']);

@@ -1,19 +1,22 @@
-// Notices a change of wording without running a command: a recording lists the string literals of the sources that its
-// output has.
+// Detects that a command's wording has changed, without running the command. Each recording lists the string literals
+// from the source code that appear in its output.
 import { globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { projectRoot } from '../../base/paths/project-root.ts';
 
-/** A shorter phrase could be in an output by chance. */
+/** The minimum length of a phrase. A shorter phrase could appear in an output by chance. */
 const lengthMin = 12;
 const notProduct = /^tools\/dev\/|\/(?:testing|fixture)\/|\.(?:test|fixture)\.ts$/;
 
-export function productPhrases(): Set<string> {
+export function phrasesOfProductSource(): Set<string> {
   const files = globSync('tools/**/*.ts', { cwd: projectRoot }).filter((file) => !notProduct.test(file));
   return new Set(files.flatMap((file) => phrasesOfSource(readFileSync(path.join(projectRoot, file), 'utf8'))));
 }
 
-/** The text between quotes and placeholders. That includes pieces of code, which no output has. */
+/**
+ * Returns the pieces of text between the quotes and placeholders of a source file. The result includes pieces of code
+ * too, but those never appear in an output.
+ */
 export function phrasesOfSource(source: string): string[] {
   return source
     .replaceAll(/^ *(?:\/\/|\/?\*).*/gm, '')
@@ -22,8 +25,11 @@ export function phrasesOfSource(source: string): string[] {
     .filter((piece) => piece.length >= lengthMin && piece.includes(' '));
 }
 
-/** The phrases that an output has, however it is wrapped, except those that are part of a longer one. */
-export function phrasesIn(output: string, phrases: Iterable<string>): string[] {
+/**
+ * Returns the phrases that appear in an output, ignoring line wrapping. A phrase that is part of a longer match is
+ * omitted.
+ */
+export function phrasesFoundInOutput(output: string, phrases: Iterable<string>): string[] {
   const text = output.replaceAll(/\s+/g, ' ');
   const found = [...phrases].filter((phrase) => text.includes(phrase));
   return found.filter((phrase) => !found.some((other) => other !== phrase && other.includes(phrase))).sort();

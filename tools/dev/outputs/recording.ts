@@ -1,6 +1,6 @@
-// recordings/NAME.json is a `Recording`, and NAME.run.br its `StoredRun` as JSON in Brotli. If NAME.sh exists, it runs
-// in place of the page's command: it prepares what the command needs, and calls `eval "$COMMAND"`. Only standard output
-// is recorded.
+// recordings/NAME.json holds a `Recording`, and NAME.run.br holds its `StoredRun` as Brotli-compressed JSON. If NAME.sh
+// exists, it runs in place of the page's command: it prepares what the command needs, and calls `eval "$COMMAND"`. Only
+// standard output is recorded.
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import path from 'node:path';
@@ -9,9 +9,9 @@ import { execa } from 'execa';
 import { SetupError } from '../../base/errors.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { hardwareText } from '../../suite/conformance/provenance.ts';
-import type { Example } from './examples.ts';
-import { phrasesIn } from './phrases.ts';
-import { printStoredRun, type StoredRun, storedRunOf } from './stored-run.ts';
+import type { DocumentedExample } from './examples.ts';
+import { phrasesFoundInOutput } from './phrases.ts';
+import { printStoredRun, type StoredRun, readRunNamedInOutput } from './stored-run.ts';
 
 export interface Recording {
   readonly command: string;
@@ -36,15 +36,18 @@ export function writeRecording(name: string, recording: Recording): void {
 }
 
 /** Whether the command starts no server, and so prints the same every time. */
-export function isRepeatable({ command }: Example): boolean {
+export function isRepeatable({ command }: DocumentedExample): boolean {
   return (
     /^npm run (?:doctor|explain|releases|list|requirements)\b|--dry-run/.test(command) &&
     !/\n|--live|--prove/.test(command.replaceAll('\\\n', ''))
   );
 }
 
-/** Runs the command in the project's root. Throws `SetupError` unless it gives a result, which may be a failure. */
-export async function outputOf({ name, command }: Example): Promise<string> {
+/**
+ * Runs an example's command in the project's root, and returns its standard output. Throws `SetupError` if the command
+ * prints nothing, or exits with a code other than 0 or 1.
+ */
+export async function runExampleCommand({ name, command }: DocumentedExample): Promise<string> {
   const script = existsSync(fileOf(name, 'sh')) ? [fileOf(name, 'sh')] : ['-c', command];
   const env = {
     COMMAND: command,
@@ -65,13 +68,17 @@ export async function outputOf({ name, command }: Example): Promise<string> {
   return withoutOwnPaths(stdout).replace(/^\n+/, '').trimEnd();
 }
 
-/** Runs the command. Of a run or a matrix, it keeps the results and leaves out the progress. */
-export async function record(example: Example): Promise<CommandOutput> {
+/**
+ * Runs an example's command and returns its output. For a conformance or matrix run, it also stores the results, and
+ * omits the progress lines from the output.
+ */
+export async function recordExample(example: DocumentedExample): Promise<CommandOutput> {
   const { name, command } = example;
-  const printed = await outputOf(example);
-  const run = storedRunOf(printed);
+  const printed = await runExampleCommand(example);
+  const run = readRunNamedInOutput(printed);
   const result = run && (await printStoredRun(run));
-  // Options such as --verbose print more than the stored results do.
+  // Store the results only if they reproduce the end of the output. Options such as --verbose print more than the
+  // stored results do.
   const isStored = result !== null && printed.endsWith(result);
   if (isStored) writeFileSync(fileOf(name, 'run.br'), brotliCompressSync(withoutOwnPaths(JSON.stringify(run))));
   else rmSync(fileOf(name, 'run.br'), { force: true });
@@ -79,10 +86,10 @@ export async function record(example: Example): Promise<CommandOutput> {
 }
 
 /**
- * What the command would print today, as far as that is known without running it.
- * `outdated` has the phrases of that output that the product no longer has.
+ * Returns what the command would print with the current code, as far as that is known without running it. `outdated`
+ * lists the phrases of that output that are no longer in the source code.
  */
-export async function reprint(
+export async function reprintRecording(
   name: string,
   { lines, phrases }: Recording,
   product: ReadonlySet<string>,
@@ -93,7 +100,9 @@ export async function reprint(
     : lines.join('\n');
   const gone = phrases.filter((phrase) => !product.has(phrase));
   const outdated =
-    gone.length === 0 ? [] : phrasesIn(output, [...product, ...gone]).filter((phrase) => gone.includes(phrase));
+    gone.length === 0
+      ? []
+      : phrasesFoundInOutput(output, [...product, ...gone]).filter((phrase) => gone.includes(phrase));
   return { output, outdated };
 }
 

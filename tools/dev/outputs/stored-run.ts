@@ -8,7 +8,7 @@ import { conformanceResult } from '../../suite/conformance/output/result.ts';
 import { matrixResult } from '../../suite/matrix/text.ts';
 import { readMatrix } from '../../suite/matrix/write.ts';
 import { readReport } from '../../suite/report/outputs/write.ts';
-import { isNarrated } from '../../suite/report/text/narrative.ts';
+import { isSmallEnoughToNarrate } from '../../suite/report/text/narrative.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 
 export interface StoredRun {
@@ -18,20 +18,22 @@ export interface StoredRun {
   readonly files: Readonly<Record<string, string>>;
 }
 
-/** Returns null if the output names no report. */
-export function storedRunOf(output: string): StoredRun | null {
+/**
+ * Reads the result files of the run whose report a command's output names. Returns null if the output names no report.
+ */
+export function readRunNamedInOutput(output: string): StoredRun | null {
   const [, folder, kind] = /(\S+)\/(report|matrix)\.html$/.exec(output) ?? [];
   if (folder === undefined) return null;
   const cwd = path.resolve(projectRoot, folder);
   const evidence =
-    kind === 'report' && isNarrated(readReport(cwd).report) ? ['**/{timeline.ndjson,attempts.jsonl}'] : [];
+    kind === 'report' && isSmallEnoughToNarrate(readReport(cwd).report) ? ['**/{timeline.ndjson,attempts.jsonl}'] : [];
   const files = globSync([`${kind}.json`, ...evidence], { cwd }).map(
     (file) => [file, readFileSync(path.join(cwd, file), 'utf8')] as const,
   );
   return { folder, files: Object.fromEntries(files) };
 }
 
-/** The result as the command would print it today. */
+/** Formats a stored run's result as the command would print it with the current code. */
 export async function printStoredRun({ folder, files }: StoredRun): Promise<string> {
   await using copy = await temporaryFolder();
   for (const [name, text] of Object.entries(files)) {

@@ -1,4 +1,4 @@
-import { userFolder } from '../../base/paths/user-folder.ts';
+import { userWorkingFolder } from '../../base/paths/user-folder.ts';
 import { buildArchive } from './archive.ts';
 
-console.log(await buildArchive(userFolder()));
+console.log(await buildArchive(userWorkingFolder()));

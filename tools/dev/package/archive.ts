@@ -10,7 +10,7 @@ import { SetupError } from '../../base/errors.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { markdownTable } from '../../base/text/table.ts';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
-import { compile } from './compile.ts';
+import { compileDistribution } from './compile.ts';
 import { copyManual } from './manual.ts';
 
 interface LockedPackage {
@@ -34,7 +34,7 @@ export async function buildArchive(outputFolder: string): Promise<string> {
   const root = path.join(scratch.path, name);
   const copy = (from: string, to = from) =>
     cpSync(path.join(projectRoot, from), path.join(root, to), { recursive: true });
-  compile(path.join(root, 'dist'));
+  compileDistribution(path.join(root, 'dist'));
   copyManual(root);
   for (const file of ['package.json', ...dependencies.map(([folder]) => folder)]) copy(file);
   copy('tools/dev/package/launcher.sh', 'switchlab');

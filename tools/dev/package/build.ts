@@ -1,5 +1,5 @@
 import path from 'node:path';
 import { projectRoot } from '../../base/paths/project-root.ts';
-import { compile } from './compile.ts';
+import { compileDistribution } from './compile.ts';
 
-compile(path.join(projectRoot, 'dist'));
+compileDistribution(path.join(projectRoot, 'dist'));

@@ -23,7 +23,7 @@ const data = [
   'tools/lab/host/simulated/java/**',
 ];
 
-export function compile(dist: string): void {
+export function compileDistribution(dist: string): void {
   removeOwned(dist, 'private');
   execaSync('tsc', ['--project', 'tsconfig.build.json', '--outDir', dist], {
     cwd: projectRoot,

@@ -5,7 +5,10 @@ import { SetupError } from '../../base/errors.ts';
 export interface Commit {
   readonly id: string;
   readonly message: string;
-  /** `status` is git's letter, such as `A` for an added file and `M` for a modified one. */
+  /**
+   * The files that the commit changes. `status` is git's letter, such as `A` for an added file and `M` for a modified
+   * one.
+   */
   readonly changes: readonly { readonly status: string; readonly file: string }[];
 }
 
@@ -26,7 +29,7 @@ export function commitsAfter(checkout: string, base: string): Commit[] {
   });
 }
 
-export const fileAt = (checkout: string, commit: string, file: string): string =>
+export const readFileAtCommit = (checkout: string, commit: string, file: string): string =>
   git(checkout, 'cat-file', 'blob', `${commit}:${file}`);
 
 function git(checkout: string, ...args: string[]): string {

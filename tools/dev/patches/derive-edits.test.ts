@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { fc } from '../../../reference-impl/base/fast-check.fixture.ts';
 import { deriveEdits } from './derive-edits.ts';
-import { applyEdits, formatEdits, parseEdits, remainingText } from './edits.ts';
+import { applyEdits, formatEdits, parseEdits, undeletedLines } from './edits.ts';
 
 const none = parseEdits('');
 
@@ -15,9 +15,9 @@ test('every change that the format can express is found, however alike the lines
   });
   fc.assert(
     fc.property(lines(8), edits, edits, (release, first, second) => {
-      const wanted = remainingText(applyEdits(release, [first, second]));
+      const wanted = undeletedLines(applyEdits(release, [first, second]));
       const derived = formatEdits(deriveEdits(applyEdits(release, [first]), wanted, none)!);
-      assert.deepEqual(remainingText(applyEdits(release, [first, parseEdits(derived)])), wanted);
+      assert.deepEqual(undeletedLines(applyEdits(release, [first, parseEdits(derived)])), wanted);
     }),
   );
 });

@@ -1,7 +1,7 @@
-// A diff under the rules of the patch format: the lines of earlier patches stay, and new lines go only before a line of
-// the release, or at the end. An ordinary diff breaks those rules whenever it pairs the wrong braces. This is
-// Dijkstra's search of the edit graph.
-import type { Edits, Line } from './edits.ts';
+// Computes a diff that follows the rules of the patch format: lines added by earlier patches must stay, and new lines
+// can go only before a line of the release, or at the end. An ordinary diff breaks these rules whenever it pairs the
+// wrong braces. The algorithm is Dijkstra's search of the edit graph.
+import type { FileEdits, PatchedLine } from './edits.ts';
 
 interface Step {
   readonly kind: 'keep' | 'delete' | 'insert';
@@ -11,15 +11,22 @@ interface Step {
   readonly previous?: Step;
 }
 
-/** The smaller costs only decide between diffs of equal length. */
+/**
+ * The costs of edits in the search. Each changed line costs `line`; the smaller costs only break ties between diffs of
+ * equal length.
+ */
 const costs = { line: 8, knownBlock: 1, block: 2, raggedBlock: 3, deletion: 1, deletionAfterBlock: 2 };
 
 /**
- * Returns undefined if the format cannot express the change.
- * @param former the patch's edits before a rebase. Its blocks keep their first lines, so that other patches still fit
- * beside them
+ * Returns the edits that turn `before` into `after`, or undefined if the patch format cannot express the change.
+ * @param former the patch's edits before a rebase. Inserted blocks preferably start with the same lines as before, so
+ * that other patches still apply next to them
  */
-export function deriveEdits(before: readonly Line[], after: readonly string[], former: Edits): Edits | undefined {
+export function deriveEdits(
+  before: readonly PatchedLine[],
+  after: readonly string[],
+  former: FileEdits,
+): FileEdits | undefined {
   const knownStarts = new Set(Array.from(former.inserted.values(), ([first]) => first));
   const blockCost = (first: string) =>
     knownStarts.has(first) ? costs.knownBlock : /^\s*([}*]|$)/.test(first) ? costs.raggedBlock : costs.block;
@@ -53,7 +60,7 @@ export function deriveEdits(before: readonly Line[], after: readonly string[], f
   return undefined;
 }
 
-function editsOf(last: Step, before: readonly Line[], after: readonly string[]): Edits {
+function editsOf(last: Step, before: readonly PatchedLine[], after: readonly string[]): FileEdits {
   const deleted = new Set<number>();
   const inserted = new Map<number, string[]>();
   for (let step: Step | undefined = last; step !== undefined; step = step.previous) {

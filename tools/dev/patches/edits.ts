@@ -1,14 +1,14 @@
 // The edits of one source file, in the format that `matrix/fixes/apply-edits.awk` defines.
 
 /** Line numbers start at 1, and are those of the unchanged release. */
-export interface Edits {
+export interface FileEdits {
   readonly deleted: ReadonlySet<number>;
-  /** By the line that they follow. */
+  /** The inserted lines, keyed by the number of the line that they follow. */
   readonly inserted: ReadonlyMap<number, readonly string[]>;
 }
 
-/** A line of the release, which has a number, or one that a patch has inserted. */
-export interface Line {
+/** A line of a patched source file. Lines from the release have a `number`; lines that a patch inserted have none. */
+export interface PatchedLine {
   readonly text: string;
   readonly number?: number;
   readonly isDeleted?: boolean;
@@ -22,7 +22,7 @@ export function directivesByFile(patch: string): Map<string, string> {
   return new Map(Array.from(sections, ([, file, directives]) => [file!, directives!]));
 }
 
-export function parseEdits(directives: string): Edits {
+export function parseEdits(directives: string): FileEdits {
   const deleted = new Set<number>();
   const inserted = new Map<number, string[]>();
   let block: string[] = [];
@@ -37,7 +37,7 @@ export function parseEdits(directives: string): Edits {
   return { deleted, inserted };
 }
 
-export function formatEdits({ deleted, inserted }: Edits): string {
+export function formatEdits({ deleted, inserted }: FileEdits): string {
   const lines: string[] = [];
   for (const number of [...deleted.union(inserted)].sort((a, b) => a - b)) {
     if (deleted.has(number) && !deleted.has(number - 1)) {
@@ -50,13 +50,16 @@ export function formatEdits({ deleted, inserted }: Edits): string {
   return lines.map((line) => `${line}\n`).join('');
 }
 
-/** Deleted lines stay in the result, because later patches can still insert after them. */
-export function applyEdits(release: readonly string[], series: readonly Edits[]): Line[] {
+/**
+ * Applies a series of edits to a file of the release. Deleted lines are only marked, because later patches can still
+ * insert after them.
+ */
+export function applyEdits(release: readonly string[], series: readonly FileEdits[]): PatchedLine[] {
   return release.flatMap((text, index) => [
     { text, number: index + 1, isDeleted: series.some(({ deleted }) => deleted.has(index + 1)) },
     ...series.flatMap(({ inserted }) => inserted.get(index + 1) ?? []).map((added) => ({ text: added })),
   ]);
 }
 
-export const remainingText = (lines: readonly Line[]): string[] =>
+export const undeletedLines = (lines: readonly PatchedLine[]): string[] =>
   lines.filter(({ isDeleted }) => !isDeleted).map(({ text }) => text);

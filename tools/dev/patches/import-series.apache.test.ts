@@ -6,10 +6,10 @@ import { execa } from 'execa';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
 import { skipWithout } from '../../lab/machine/needs.fixture.ts';
-import { fixedRelease, sourcePatches } from '../../model/known-issues/patches.ts';
+import { patchBaseRelease, sourcePatches } from '../../model/known-issues/patches.ts';
 import { commitAll, git } from './checkout.fixture.ts';
 import { directivesByFile } from './edits.ts';
-import { importSeries } from './import-series.ts';
+import { importPatchSeries } from './import-series.ts';
 
 const skip = await skipWithout('java', 'javac', 'mvn');
 
@@ -21,9 +21,9 @@ test('the exported series is imported unchanged, and gives the sources of git af
   for (const module of new Set(sourcePatches().flatMap(({ modules }) => modules))) {
     const cwd = path.join(checkout, module, 'src/main/java');
     mkdirSync(cwd, { recursive: true });
-    const artifact = `-Dartifact=org.apache.rocketmq:rocketmq-${module}:${fixedRelease}:jar:sources`;
+    const artifact = `-Dartifact=org.apache.rocketmq:rocketmq-${module}:${patchBaseRelease}:jar:sources`;
     await execa('mvn', ['-B', '-q', 'dependency:copy', artifact, '-DoutputDirectory=.'], { cwd: folder.path });
-    await execa('jar', ['xf', path.join(folder.path, `rocketmq-${module}-${fixedRelease}-sources.jar`)], { cwd });
+    await execa('jar', ['xf', path.join(folder.path, `rocketmq-${module}-${patchBaseRelease}-sources.jar`)], { cwd });
   }
   await git(checkout, 'init', '-b', 'release');
   await commitAll(checkout, 'Release');
@@ -31,7 +31,7 @@ test('the exported series is imported unchanged, and gives the sources of git af
   const mbox = path.join(folder.path, 'series.mbox');
   await execa('sh', [path.join(fixes, 'patch.sh'), '--series'], { stdout: { file: mbox } });
   await git(checkout, 'am', mbox);
-  assert.deepEqual(importSeries(checkout, 'release', fixes), { written: [], removed: [] });
+  assert.deepEqual(importPatchSeries(checkout, 'release', fixes), { written: [], removed: [] });
 
   await git(checkout, 'switch', 'release');
   const names = new Set(sourcePatches().flatMap(({ code }) => Array.from(directivesByFile(code).keys())));
@@ -42,7 +42,7 @@ test('the exported series is imported unchanged, and gives the sources of git af
   for (const { file, input } of next) writeFileSync(file, input);
   await commitAll(checkout, 'Next release');
   await git(checkout, 'rebase', 'release', 'series');
-  const { written } = importSeries(checkout, 'release', fixes);
+  const { written } = importPatchSeries(checkout, 'release', fixes);
   assert.equal(written.length, sourcePatches().length);
   for (const { name, file, input } of next) {
     const args = ['-v', `file=${name}`, '-f', 'apply-edits.awk', ...written, '-'];

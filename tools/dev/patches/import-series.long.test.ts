@@ -4,7 +4,7 @@ import path from 'node:path';
 import { test } from 'node:test';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
 import { commitAll, git } from './checkout.fixture.ts';
-import { importSeries } from './import-series.ts';
+import { importPatchSeries } from './import-series.ts';
 
 const source = 'store/src/main/java/org/apache/rocketmq/store/Log.java';
 const release = 'first\na long line of the release\nlast\n';
@@ -33,7 +33,7 @@ async function prepare(folder: string, commits: readonly Record<string, string>[
 test('a patch keeps its number when an earlier one is dropped, and has no line of the release', async () => {
   await using folder = await temporaryFolder();
   await prepare(folder.path, [{ ...junit('FixTwo'), [source]: 'first\nours\nlast\n' }]);
-  const { written, removed } = importSeries(folder.path, 'release', folder.path);
+  const { written, removed } = importPatchSeries(folder.path, 'release', folder.path);
   assert.deepEqual(removed, ['series/01-fix-one.edit']);
   assert.deepEqual(
     Object.fromEntries(written.map((name) => [name, readFileSync(path.join(folder.path, name), 'utf8')])),
@@ -58,6 +58,6 @@ for (const [reason, commits] of Object.entries<Record<string, string>[]>({
   test(`a refused import writes nothing: ${reason}`, async () => {
     await using folder = await temporaryFolder();
     await prepare(folder.path, commits);
-    assert.throws(() => importSeries(folder.path, 'release', folder.path), new RegExp(reason));
+    assert.throws(() => importPatchSeries(folder.path, 'release', folder.path), new RegExp(reason));
     await git(folder.path, 'diff', '--exit-code');
   });

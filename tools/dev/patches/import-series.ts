@@ -3,15 +3,15 @@ import { globSync, mkdirSync, readFileSync, unlinkSync, writeFileSync } from 'no
 import path from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { SetupError } from '../../base/errors.ts';
-import { type Commit, commitsAfter, fileAt } from './checkout.ts';
+import { type Commit, commitsAfter, readFileAtCommit } from './checkout.ts';
 import { deriveEdits } from './derive-edits.ts';
 import {
   applyEdits,
   directivesByFile,
-  type Edits,
+  type FileEdits,
   formatEdits,
   parseEdits,
-  remainingText,
+  undeletedLines,
   splitLines,
 } from './edits.ts';
 
@@ -21,20 +21,27 @@ type Files = ReadonlyMap<string, string>;
 interface Source {
   readonly release: readonly string[];
   /** The edits of the commits that are imported so far. */
-  readonly series: Edits[];
+  readonly series: FileEdits[];
 }
 
 const mainSource = /^(\w+)\/src\/main\/java\/org\/apache\/rocketmq\/(?<name>\1\/.+\.java)$/;
 const testSource = /^\w+\/src\/test\/java\/.+Test(Base)?\.java$/;
 const licenseHeader = /^\/\*[^]*?\*\/\n/;
-/** Shorter lines, such as braces and `return false;`, occur in anyone's code. */
+/**
+ * The minimum length at which an added line counts as a copy of Apache's code. Shorter lines, such as braces and
+ * `return false;`, occur in anyone's code.
+ */
 const shortestQuotation = 20;
 
 /**
  * Replaces the series in `folder`, and returns the paths that changed. Throws `SetupError` before it writes anything.
  * @param base the commit of the unchanged release
  */
-export function importSeries(checkout: string, base: string, folder: string): Record<'written' | 'removed', string[]> {
+export function importPatchSeries(
+  checkout: string,
+  base: string,
+  folder: string,
+): Record<'written' | 'removed', string[]> {
   const names = globSync(['series/*.edit', 'tests/**/*.java'], { cwd: folder }).sort();
   const present = new Map(names.map((name) => [name, readFileSync(path.join(folder, name), 'utf8')]));
   const imported = readSeries(checkout, base, present);
@@ -57,21 +64,21 @@ function readSeries(checkout: string, base: string, present: Files): Files {
     if (patch <= previous) throw refusal(commit, `follows ${previous}. Keep the order of the series.`);
     previous = patch;
     const former = directivesByFile(present.get(patch)!);
-    // The files keep their order, because the digest depends on it.
+    // Keep the files in their previous order within the patch, because the digest of the series depends on it.
     const sections = new Map(Array.from(former.keys(), (name) => [name, '']));
     for (const { status, file } of commit.changes) {
       const name = mainSource.exec(file)?.groups?.name;
       if (name !== undefined && status === 'M') {
-        const source = sources.get(file) ?? { release: splitLines(fileAt(checkout, base, file)), series: [] };
+        const source = sources.get(file) ?? { release: splitLines(readFileAtCommit(checkout, base, file)), series: [] };
         sources.set(file, source);
-        const wanted = splitLines(fileAt(checkout, commit.id, file));
+        const wanted = splitLines(readFileAtCommit(checkout, commit.id, file));
         const directives = directivesFor(source, wanted, former.get(name) ?? '', (why) =>
           refusal(commit, `${why} (${file})`),
         );
         source.series.push(parseEdits(directives));
         sections.set(name, `@file ${name}\n${directives}`);
       } else if (testSource.test(file) && status === (imported.has(`tests/${file}`) ? 'M' : 'A'))
-        imported.set(`tests/${file}`, fileAt(checkout, commit.id, file).replace(licenseHeader, ''));
+        imported.set(`tests/${file}`, readFileAtCommit(checkout, commit.id, file).replace(licenseHeader, ''));
       else throw refusal(commit, `changes ${file}. A patch can only edit existing classes, and add tests of its own.`);
     }
     const code = [...sections.values()].join('');
@@ -82,7 +89,10 @@ function readSeries(checkout: string, base: string, present: Files): Files {
   return imported;
 }
 
-/** A commit is recognized by its JUnit class, so a patch keeps its number when it is reworded or others are dropped. */
+/**
+ * Returns the name of the patch that a commit corresponds to. They are matched by the JUnit class that the commit adds,
+ * so a patch keeps its number when it is reworded or other patches are dropped.
+ */
 function patchOf(commit: Commit, present: Files): string {
   const added = commit.changes.filter(({ status }) => status === 'A');
   const classes = new Set(added.map(({ file }) => path.basename(file, 'Test.java').toLowerCase()));
@@ -92,14 +102,17 @@ function patchOf(commit: Commit, present: Files): string {
   return patch;
 }
 
-/** Directives that still give the wanted text stay as they are, and so does the digest. */
+/**
+ * Returns the directives that turn a source file into `wanted`. The former directives are kept if they still produce
+ * that text, so that the digest does not change.
+ */
 function directivesFor(
   { release, series }: Source,
   wanted: readonly string[],
   former: string,
   refuse: (why: string) => Error,
 ): string {
-  if (isDeepStrictEqual(remainingText(applyEdits(release, [...series, parseEdits(former)])), wanted)) return former;
+  if (isDeepStrictEqual(undeletedLines(applyEdits(release, [...series, parseEdits(former)])), wanted)) return former;
   const edits = deriveEdits(applyEdits(release, series), wanted, parseEdits(former));
   if (edits === undefined) throw refuse('edits the lines of an earlier patch. Make that change in the earlier commit.');
   const added = new Set([...edits.inserted.values()].flat().map((line) => line.trim()));

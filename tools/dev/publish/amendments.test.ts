@@ -6,7 +6,7 @@ import { temporaryFolder } from '../../lab/machine/folders.ts';
 import { recordedFailovers, recordFailovers } from '../../model/known-issues/failovers.ts';
 import { recordLines } from '../../model/known-issues/record-lines.ts';
 import { allRecordedRuns, recordRun } from '../../model/known-issues/recorded-results.ts';
-import { amend, amendmentsTable } from './amendments.ts';
+import { amendPublishedRecord, amendmentsTable } from './amendments.ts';
 
 const name = 'matrix/failovers.ndjson';
 const started = '2026-01-01T00:00:00Z';
@@ -25,8 +25,8 @@ test('a retraction and a correction keep the record, are listed, and outlast pub
   const file = path.join(root.path, name);
   recordFailovers(events, file);
   const before = readFileSync(file, 'utf8');
-  amend(`${name}:1`, 'The lab stalled', undefined, root.path);
-  amend(`${name}:2`, 'Miscounted', '{"lost":7}', root.path);
+  amendPublishedRecord(`${name}:1`, 'The lab stalled', undefined, root.path);
+  amendPublishedRecord(`${name}:2`, 'Miscounted', '{"lost":7}', root.path);
   recordFailovers(events, file);
   assert.ok(readFileSync(file, 'utf8').startsWith(before));
   assert.deepEqual(
@@ -47,10 +47,10 @@ test('an amendment without a record, a reason or valid fields changes nothing', 
   recordFailovers(events, file);
   const before = readFileSync(file, 'utf8');
   for (const place of [name, `${name}:9`, 'README.md:1'])
-    assert.throws(() => amend(place, 'x', undefined, root.path), /not the line of a result/);
-  assert.throws(() => amend(`${name}:1`, ' ', undefined, root.path), /reason/);
+    assert.throws(() => amendPublishedRecord(place, 'x', undefined, root.path), /not the line of a result/);
+  assert.throws(() => amendPublishedRecord(`${name}:1`, ' ', undefined, root.path), /reason/);
   for (const json of ['{', '{}', 'null', '{"lots":1}', '{"lost":"few"}'])
-    assert.throws(() => amend(`${name}:1`, 'x', json, root.path), /ndjson:1 is not a valid/);
+    assert.throws(() => amendPublishedRecord(`${name}:1`, 'x', json, root.path), /ndjson:1 is not a valid/);
   assert.equal(readFileSync(file, 'utf8'), before);
 });
 

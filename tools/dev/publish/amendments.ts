@@ -8,12 +8,12 @@ import { failoverSchema } from '../../model/known-issues/failovers.ts';
 import {
   amendmentOf,
   appendRecords,
-  atLine,
+  withErrorLocation,
   isRetracted,
-  recordFiles,
+  recordFilePatterns,
   recordLines,
 } from '../../model/known-issues/record-lines.ts';
-import { readResult } from '../../model/known-issues/recorded-results.ts';
+import { parseRecordedResult } from '../../model/known-issues/recorded-results.ts';
 import { searchSchema } from '../../model/known-issues/searches.ts';
 import { costRecordSchema, eventRecordSchema } from '../../model/comparison/records.ts';
 import { simulationSchema } from '../../model/known-issues/simulations.ts';
@@ -28,32 +28,33 @@ const readers: Readonly<Record<string, (value: object) => unknown>> = {
 };
 
 /**
- * Throws `SetupError`, and then writes nothing.
- * @param place a file relative to `root`, a colon, and a line
+ * Appends a correction or retraction of a published record. If the arguments are invalid, it throws `SetupError` and
+ * writes nothing.
+ * @param place a file relative to `root`, a colon, and a line number
  * @param json the corrected fields. Without them, the record is retracted.
  */
-export function amend(place: string, reason: string, json?: string, root = projectRoot): void {
+export function amendPublishedRecord(place: string, reason: string, json?: string, root = projectRoot): void {
   const [name = '', number] = path.normalize(place).split(':');
   const file = path.join(root, name);
-  const lines = globSync(recordFiles, { cwd: root }).includes(name) ? recordLines(file) : [];
+  const lines = globSync(recordFilePatterns, { cwd: root }).includes(name) ? recordLines(file) : [];
   const line = lines.find((line) => line.number === Number(number) && !('run' in line.value));
   if (line === undefined)
     throw new SetupError(`"${place}" is not the line of a result. Specify one such as matrix/failovers.ndjson:12.`);
   if (isRetracted(line)) throw new SetupError(`${place} is retracted already.`);
   if (reason.trim() === '') throw new SetupError(`Specify the reason after ${place}.`);
-  const set = atLine(`With this correction, ${name}`, line.number, () => {
+  const set = withErrorLocation(`With this correction, ${name}`, line.number, () => {
     if (json === undefined) return undefined;
     const given = { ...(JSON.parse(json) as Record<string, unknown>) };
     if (Object.keys(given).length === 0) throw new Error('specify fields such as {"stopped":"unknown"}');
-    (readers[name] ?? readResult)({ ...line.value, ...given });
+    (readers[name] ?? parseRecordedResult)({ ...line.value, ...given });
     return given;
   });
   appendRecords(file, [amendmentOf(line, { reason, set })]);
 }
 
-/** One row for each file and reason. */
+/** Returns a Markdown table of all corrections and retractions, with one row for each file and reason. */
 export function amendmentsTable(root = projectRoot): string[] {
-  const rows = globSync(recordFiles, { cwd: root })
+  const rows = globSync(recordFilePatterns, { cwd: root })
     .sort()
     .flatMap((name) => {
       const all = recordLines(path.join(root, name)).flatMap(({ amendments }) => amendments);

@@ -6,20 +6,20 @@ import { patchOutcomes } from '../../model/known-issues/fix-proofs.ts';
 import { knownIssues } from '../../model/known-issues/known-issue.ts';
 import { seriesDigest, sourcePatches } from '../../model/known-issues/patches.ts';
 import type { RecordedRun } from '../../model/known-issues/recorded-results.ts';
-import type { Search } from '../../model/known-issues/searches.ts';
+import type { RecordedSearch } from '../../model/known-issues/searches.ts';
 import { recordedSimulations } from '../../model/known-issues/simulations.ts';
 import { scenarioWith } from '../../suite/conformance/scenario.fixture.ts';
 import { failedStepWith } from '../../suite/report/fixture/failed.ts';
 import { fixtureReport } from '../../suite/report/fixture/run.ts';
 import { builtInScenarios } from '../../suite/report/scenarios/scenario-ids.ts';
 import type { RunReport } from '../../suite/report/types.ts';
-import { withTables } from './pages.ts';
+import { insertGeneratedTables } from './pages.ts';
 import { publishableRun } from '../../suite/published/publishable.ts';
-import { unpatchedCauses } from '../../model/known-issues/remaining-causes.ts';
+import { unpatchedLossCauses } from '../../model/known-issues/remaining-causes.ts';
 import { compactResult } from '../../suite/published/record.ts';
 import { resultsPage } from './results-page.ts';
 import { publishedBuilds } from '../../suite/published/standing.ts';
-import { lackingScenarios, summaryTable } from './summary.ts';
+import { scenariosWithoutResult, summaryTable } from './summary.ts';
 
 const scenario = 'master-replaced/killed';
 const hashes = new Map(builtInScenarios().map(({ id }) => [id!, 'now']));
@@ -34,7 +34,7 @@ const runOf = (fields: object, ...results: readonly object[]): RecordedRun => ({
   results: results.map((result) => Object.assign({ scenario, hash: 'now', verdict: 'pass' as const }, result)),
   ...fields,
 });
-const searchOf = (fields: Partial<Search>): Search => ({
+const searchOf = (fields: Partial<RecordedSearch>): RecordedSearch => ({
   release: '5.5.1',
   started: '2026-01-01T00:00:00Z',
   seeds: [1],
@@ -47,7 +47,7 @@ const searchOf = (fields: Partial<Search>): Search => ({
   cleanRuns: [40],
   ...fields,
 });
-function pageOf(runs: readonly RecordedRun[], searches: readonly Search[] = []): string {
+function pageOf(runs: readonly RecordedRun[], searches: readonly RecordedSearch[] = []): string {
   return resultsPage(hashes, runs, searches);
 }
 const publish = (fields: Partial<RunReport>) =>
@@ -107,11 +107,11 @@ test('a result of an edited scenario, or without a hash, is only evidence of its
     const runs = [runOf({}, { ...lost, hash })];
     const published = publishedBuilds(hashes, runs);
     assert.match(summaryTable(published)[2]!, /(\| 0 ){8}\|$/);
-    assert.ok(lackingScenarios('5.5.1', published[0]!.standings).includes(scenario));
+    assert.ok(scenariosWithoutResult('5.5.1', published[0]!.standings).includes(scenario));
     assert.match(pageOf(runs), /lone-master-acknowledges\S* \| earlier \|/);
   }
   const isLacking = (result: object) =>
-    lackingScenarios('5.5.1', publishedBuilds(hashes, [runOf({}, result)])[0]!.standings).includes(scenario);
+    scenariosWithoutResult('5.5.1', publishedBuilds(hashes, [runOf({}, result)])[0]!.standings).includes(scenario);
   assert.deepEqual([isLacking({}), isLacking({ verdict: 'inconclusive' })], [false, true]);
 });
 
@@ -140,7 +140,7 @@ test('the results page lists the losses that have no patch', () => {
   const section = pageOf([runOf({}, {})])
     .split('\n## ')
     .at(-2)!;
-  for (const { id } of unpatchedCauses()) assert.ok(section.includes(`[${id}]`), id);
+  for (const { id } of unpatchedLossCauses()) assert.ok(section.includes(`[${id}]`), id);
   assert.doesNotMatch(section, /lone-master-acknowledges/);
 });
 
@@ -160,7 +160,7 @@ test('the row of a build adds up only its own searches, and names only the setti
 test('every build shows its diverged replicas and allowed losses, which are unknown in an old search', () => {
   const failures = [{ after: [], failed: ['replica-log differs'], issues: [], diverged: true as const }];
   for (const build of [{}, patched]) {
-    const page = (fields: Partial<Search>) =>
+    const page = (fields: Partial<RecordedSearch>) =>
       pageOf([runOf({}, {})], [searchOf({ ...build, cleanRuns: [3, 4], ...fields })]);
     assert.ok(page({}).includes('| 40 | 0 | 1 | unknown | 2 | unknown | 4 |'));
     assert.match(page({ failures, allowed: 51 }), /\| 40 \| 0 \| 1 \| 1 \| 2 \| 51 \| 4 \|[^]*replica-log differs/);
@@ -171,12 +171,12 @@ test('only the marked blocks of a page are replaced, and a missing marker or tab
   const block = (name: string, table: string) => `a\n<!-- generated: ${name} -->\n${table}\n<!-- end -->\nb`;
   const tables = { x: 'new $&', y: 'other' };
   assert.equal(
-    withTables(block('x', 'old\n\nlines') + block('y', ''), tables),
+    insertGeneratedTables(block('x', 'old\n\nlines') + block('y', ''), tables),
     block('x', tables.x) + block('y', tables.y),
   );
   for (const text of ['a', `<!-- generated: x -->\nprose\n${block('y', '')}`])
-    assert.throws(() => withTables(text, tables), /needs the lines/);
-  assert.throws(() => withTables(block('z', ''), tables), /no table "z"/);
+    assert.throws(() => insertGeneratedTables(text, tables), /needs the lines/);
+  assert.throws(() => insertGeneratedTables(block('z', ''), tables), /no table "z"/);
 });
 
 test('a scenario that ran only the old release does not count', () => {
@@ -194,7 +194,7 @@ test('no later result hides unexplained missing messages', () => {
       assert.notEqual(published[0]!.standings.get(scenario)!.verdict, 'pass');
       assert.match(summaryTable(published)[2]!, /\| 1 \|$/);
       assert.match(pageOf(runs), /killed` on 5\.5\.1, in which \*\*messages were missing/);
-      assert.ok(!lackingScenarios('5.5.1', published[0]!.standings).includes(scenario));
+      assert.ok(!scenariosWithoutResult('5.5.1', published[0]!.standings).includes(scenario));
     }
 });
 

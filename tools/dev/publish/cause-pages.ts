@@ -1,22 +1,23 @@
-// One page for each known issue that has an analysis, written so that it can be pasted into an upstream report.
+// Generates one page for each known issue that has an analysis. A page is written so that it can be pasted into an
+// upstream bug report.
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { assert } from '../../../reference-impl/base/assert.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { markdownTable } from '../../base/text/table.ts';
-import { counted } from '../../base/text/units.ts';
-import { fixFile, ruleIds } from '../../lab/targets/fixes.ts';
+import { countWithNoun } from '../../base/text/units.ts';
+import { bytemanFixFile, bytemanFixIds } from '../../lab/targets/fixes.ts';
 import { evidenceOf, evidenceText } from '../../model/known-issues/evidence.ts';
-import { fixedRelease, type FixTrial, fixTrials, patchOutcomes } from '../../model/known-issues/fix-proofs.ts';
-import { type KnownIssue, knownIssues, rangeText } from '../../model/known-issues/known-issue.ts';
-import { linkedWorkaround } from './known-issues-page.ts';
-import { patchesNaming } from '../../model/known-issues/patches.ts';
+import { patchBaseRelease, type FixTrial, fixTrials, patchOutcomes } from '../../model/known-issues/fix-proofs.ts';
+import { type KnownIssue, knownIssues, releaseRangeText } from '../../model/known-issues/known-issue.ts';
+import { workaroundWithLinks } from './known-issues-page.ts';
+import { patchesForIssues } from '../../model/known-issues/patches.ts';
 import { allRecordedRuns } from '../../model/known-issues/recorded-results.ts';
 import { lossTraces } from '../../model/known-issues/traces.ts';
-import { type ProofOutcome, proofsOf } from '../../model/known-issues/track-record.ts';
+import { type ProofOutcome, proofRunsOf } from '../../model/known-issues/track-record.ts';
 import { referenceLink, upstreamStatus } from '../../model/known-issues/upstream.ts';
 
-/** The text of each page, by file. */
+/** Returns the path and the text of each page. */
 export function causePages(): [string, string][] {
   return knownIssues()
     .filter(({ analysis }) => analysis !== undefined)
@@ -30,7 +31,7 @@ function causePage(issue: KnownIssue): string {
     issue,
     allRecordedRuns().filter(({ patches }) => !patches?.includes(id)),
   );
-  const stock = proofsOf(issue).flatMap(({ release, outcome }) => (release === fixedRelease ? outcome : []));
+  const stock = proofRunsOf(issue).flatMap(({ release, outcome }) => (release === patchBaseRelease ? outcome : []));
   const hiding = (proof.hiddenBy ?? []).map(
     (other) => `The command fixes [${other}](${other}.md), which would fail the scenario first. `,
   );
@@ -46,11 +47,11 @@ function causePage(issue: KnownIssue): string {
     issue.note ?? [],
     '## Reproduce it',
     analysis.reproduction ?? [],
-    shell([`npm run conformance -- ${proof.scenario} --target ${fixedRelease} --no-endings${others}`]),
-    `${hiding.join('')}In [Switchlab](../../README.md), stock ${fixedRelease} ${tally(stock, 'reproduced')}.`,
+    shell([`npm run conformance -- ${proof.scenario} --target ${patchBaseRelease} --no-endings${others}`]),
+    `${hiding.join('')}In [Switchlab](../../README.md), stock ${patchBaseRelease} ${outcomeCountText(stock, 'reproduced')}.`,
     fixSection(issue, trials[1]),
     '## For operators',
-    linkedWorkaround(issue) ?? 'No workaround is known.',
+    workaroundWithLinks(issue) ?? 'No workaround is known.',
     traceOf(id),
   ];
   return `${paragraphs.flat().join('\n\n')}\n`;
@@ -63,7 +64,7 @@ function factsOf(issue: KnownIssue): string[][] {
   const settings = Object.entries(hits.settings).map(([key, value]) => `\`${key}=${value}\``);
   const condition = settings.length === 0 ? '' : `, with ${settings.join(' and ')}`;
   return [
-    ['Affects', `${rangeText(affected)}${condition}; ${evidenceText(evidenceOf(issue))}`],
+    ['Affects', `${releaseRangeText(affected)}${condition}; ${evidenceText(evidenceOf(issue))}`],
     ...(breaks === undefined ? [] : [['Breaks', `[${breaks.join(', ')}](../reference/statements.md)`]]),
     ['Code', source.map((place) => place.replace(/^(?:[a-z]+\.)+(\S+)/, '`$1`')).join('; ')],
     ['Upstream', upstreamStatus(issue)],
@@ -78,25 +79,32 @@ function traceOf(id: string): string {
     : `[\`explain\`](../explain.md) looks for this trace:\n\n> ${trace.text}`;
 }
 
-/** Counts as the track record does, and also names the runs that decided nothing. */
-function tally(outcomes: readonly ProofOutcome[], wanted: 'reproduced' | 'passed'): string {
+/**
+ * Describes how many runs had the wanted outcome, such as `passed 2 of 3 runs`. As in the track record, undecided runs
+ * are left out of the total, but here they are mentioned separately.
+ */
+function outcomeCountText(outcomes: readonly ProofOutcome[], wanted: 'reproduced' | 'passed'): string {
   if (outcomes.length === 0) return 'has no recorded run';
   const { undecided = [], [wanted]: hits = [] } = Object.groupBy(outcomes, (outcome) => outcome);
-  if (undecided.length === outcomes.length) return `left ${counted(undecided.length, 'run')} undecided`;
+  if (undecided.length === outcomes.length) return `left ${countWithNoun(undecided.length, 'run')} undecided`;
   const rest = undecided.length === 0 ? '' : `, and left ${undecided.length} undecided`;
-  return `${wanted === 'passed' ? 'passed' : 'showed the bug in'} ${hits.length} of ${counted(outcomes.length - undecided.length, 'run')}${rest}`;
+  return `${wanted === 'passed' ? 'passed' : 'showed the bug in'} ${hits.length} of ${countWithNoun(outcomes.length - undecided.length, 'run')}${rest}`;
 }
 
-/** Describes the source patches of an issue or else its Byteman rules, whose comments give the text. */
+/**
+ * Returns the page's section on the fix. It describes the issue's source patches or, if there are none, its Byteman
+ * rules. The text for the rules comes from the comments in their file.
+ */
 function fixSection(issue: KnownIssue, withRules: FixTrial): string[] {
   const { id, analysis } = issue;
-  const patches = patchesNaming([id]);
-  const rules = ruleIds().includes(id) ? `[Byteman rules](../../matrix/fixes/${id}.btm)` : undefined;
+  const patches = patchesForIssues([id]);
+  const rules = bytemanFixIds().includes(id) ? `[Byteman rules](../../matrix/fixes/${id}.btm)` : undefined;
   const limits = analysis?.fixLimits ?? [];
-  const result = ({ outcomes, fixes }: FixTrial) => `${tally(outcomes, 'passed')} (\`--fixes ${fixes.join()}\`)`;
+  const result = ({ outcomes, fixes }: FixTrial) =>
+    `${outcomeCountText(outcomes, 'passed')} (\`--fixes ${fixes.join()}\`)`;
   const byBuild = Array.from(
     patchOutcomes(issue),
-    ([series, outcomes]) => `${tally(outcomes, 'passed')} in build ${series}`,
+    ([series, outcomes]) => `${outcomeCountText(outcomes, 'passed')} in build ${series}`,
   );
   if (patches.length > 0)
     return [
@@ -106,7 +114,7 @@ function fixSection(issue: KnownIssue, withRules: FixTrial): string[] {
       ...(rules === undefined ? [] : [`Other releases get ${rules}, for tests only.`]),
     ];
   if (rules === undefined) return ['## Why it is open', limits].flat();
-  const comments = readFileSync(fixFile(id), 'utf8').match(/(?:^#.*\n)+/gm) ?? [];
+  const comments = readFileSync(bytemanFixFile(id), 'utf8').match(/(?:^#.*\n)+/gm) ?? [];
   return [
     '## The fix',
     `${rules} demonstrate the cause, and are not for production. This fix ${result(withRules)}.`,

@@ -1,32 +1,37 @@
-// The comparison of modes and releases: its page, and its table of costs on the page of measurements.
+// Generates the page that compares modes and releases, and the comparison's table of costs on the page of measurements.
 import { t } from '../../base/text/language.ts';
 import { markdownTable } from '../../base/text/table.ts';
 import {
-  conditions,
+  testConditionsVersion,
   type ConfigurationName,
   configurationNames,
   configurations,
-  events,
-  type Method,
-  methods,
-  setupOf,
+  outageEventNames,
+  type MeasurementMethod,
+  measurementMethods,
+  configurationFingerprint,
 } from '../../model/comparison/configurations.ts';
-import { ordinaryLost, stopRange, tallyOf, topicsLost } from '../../model/comparison/figures.ts';
+import {
+  ordinaryMessagesLost,
+  outageDurationRange,
+  countOutageEvents,
+  topicsLost,
+} from '../../model/comparison/figures.ts';
 import { configurationNotes } from '../../model/comparison/notes.ts';
 import {
   type CostRecord,
   currentEvents,
-  otherKinds,
-  type Outcome,
+  specialMessageKinds,
+  type OutageOutcome,
   recordedCosts,
   recordedEvents,
-  stopKinds,
+  interruptionKinds,
 } from '../../model/comparison/records.ts';
 
 const table = ([headings, ...rows]: readonly (readonly string[])[]) => markdownTable(headings!, rows).join('\n');
-const methodNames = Object.keys(methods) as Method[];
+const methodNames = Object.keys(measurementMethods) as MeasurementMethod[];
 
-/** The pages show one patched build, which has all patches. */
+/** The configurations that the pages show. The only patched build among them is the one with all patches. */
 export const shownConfigurations = configurationNames.filter((name) => !Array.isArray(configurations[name].patches));
 
 export function comparisonPage(): string {
@@ -43,11 +48,11 @@ export function comparisonPage(): string {
 These measurements show what one fault did to each configuration, by event and kind of message. **They rank nothing:** the number of lost messages
 depends on the load and on the size of the log, and events that share a cluster are not independent. [The analysis](../analysis.md#the-gravest-bugs)
 lists the bugs. [The method](../development/comparison.md) has the commands, and what was scaled down.
-A full sample has ${methods.simulated.sample} simulated events of each of ${events.length} kinds, or ${methods.namespaces.sample} in network namespaces.
+A full sample has ${measurementMethods.simulated.sample} simulated events of each of ${outageEventNames.length} kinds, or ${measurementMethods.namespaces.sample} in network namespaces.
 
 ${table([['Events with a loss', 'Simulated', 'Real, in namespaces'], ...overview])}
 
-Conditions: \`${conditions}\`. Fault models: ${methodNames.map((method) => `\`${methods[method].faultModel}\``).join(' and ')}. Outdated records, which are left out: ${recordedEvents().length - current.length}.
+Conditions: \`${testConditionsVersion}\`. Fault models: ${methodNames.map((method) => `\`${measurementMethods[method].faultModel}\``).join(' and ')}. Outdated records, which are left out: ${recordedEvents().length - current.length}.
 Hardware: ${[...new Set(current.map(({ hardware }) => hardware))].join('; ')}.
 
 Below, "7 in 2" means seven lost messages or topics in two of the events. Ordinary messages are lost if the master lacks them, or if their consumer
@@ -65,8 +70,13 @@ ${shownConfigurations.map(sectionOf).join('\n\n')}
 
 type Sample = CostRecord['samples'][number];
 
-/** Each ratio compares two samples of one round. */
-export function costsTable(record = recordedCosts().findLast((cost) => cost.conditions === conditions)): string {
+/**
+ * Returns the table of the throughput and latency of each flush and acknowledgement setting, as ratios to the default
+ * settings. Each ratio compares two samples from the same round.
+ */
+export function costsTable(
+  record = recordedCosts().findLast((cost) => cost.conditions === testConditionsVersion),
+): string {
   if (record === undefined) return t`Costs not measured.`;
   const bySetting = Map.groupBy(
     record.samples,
@@ -76,12 +86,12 @@ export function costsTable(record = recordedCosts().findLast((cost) => cost.cond
   const ratioOf = (settingSamples: readonly Sample[], key: 'perSecond' | 'latencyMicros') =>
     settingSamples === defaults
       ? '1'
-      : spread(settingSamples.map((sample, round) => sample[key] / defaults![round]![key]));
+      : medianAndRangeText(settingSamples.map((sample, round) => sample[key] / defaults![round]![key]));
   const rows = Array.from(bySetting, ([name, settingSamples]) => [
     name,
     ratioOf(settingSamples, 'perSecond'),
     ratioOf(settingSamples, 'latencyMicros'),
-    spread(settingSamples.map(({ flushMicros }) => flushMicros / 1000)),
+    medianAndRangeText(settingSamples.map(({ flushMicros }) => flushMicros / 1000)),
   ]);
   return table([
     [
@@ -94,14 +104,14 @@ export function costsTable(record = recordedCosts().findLast((cost) => cost.cond
   ]);
 }
 
-/** The median and the range. */
-function spread(values: readonly number[]): string {
+/** Formats values as their median, followed by their range. */
+function medianAndRangeText(values: readonly number[]): string {
   const sorted = values.toSorted((a, b) => a - b).map((value) => value.toFixed(2));
   return `${sorted[sorted.length >> 1]} (${sorted[0]}–${sorted.at(-1)})`;
 }
 
-function summaryOf(all: readonly Outcome[]): string {
-  const { losing, unrecovered } = tallyOf(all);
+function summaryOf(all: readonly OutageOutcome[]): string {
+  const { losing, unrecovered } = countOutageEvents(all);
   return all.length === 0
     ? 'not measured'
     : `${losing} of ${all.length}${unrecovered === 0 ? '' : `; ${unrecovered} not recovered`}`;
@@ -114,7 +124,7 @@ function sectionOf(name: ConfigurationName): string {
   const headings = [
     'Events',
     'Ordinary lost',
-    ...otherKinds.map((kind) => `${kindNames[kind]} lost`),
+    ...specialMessageKinds.map((kind) => `${kindNames[kind]} lost`),
     'Topics lost',
     'Not recovered',
     'Writes stop',
@@ -123,7 +133,7 @@ function sectionOf(name: ConfigurationName): string {
   ];
   const tables = methodNames.flatMap((method) => {
     const all = currentEvents(name, method);
-    const rows = events.map((event) => {
+    const rows = outageEventNames.map((event) => {
       const ofEvent = all.filter((measured) => measured.event === event);
       return [event as string].concat(
         ofEvent.length === 0 ? headings.map((_, i) => (i === 0 ? 'not measured' : '')) : cellsOf(ofEvent),
@@ -133,21 +143,24 @@ function sectionOf(name: ConfigurationName): string {
   });
   return [
     `## ${name}`,
-    `\`${setupOf(configurations[name])}\``,
+    `\`${configurationFingerprint(configurations[name])}\``,
     ...(tables.length === 0 ? ['Not measured.'] : tables),
     ...(notes === undefined ? [] : [[notes.cost, notes.risk, notes.trial ?? []].flat().join(' ')]),
   ].join('\n\n');
 }
 
-function cellsOf(all: readonly Outcome[]): string[] {
+function cellsOf(all: readonly OutageOutcome[]): string[] {
   const unknown = all.filter(({ lost }) => lost === null).length;
-  const ofOtherKinds = otherKinds.map((kind) => (outcome: Outcome) => outcome.lost?.[kind] ?? 0);
-  const losses = [ordinaryLost, ...ofOtherKinds, topicsLost].map((countOf) => {
+  const ofOtherKinds = specialMessageKinds.map((kind) => (outcome: OutageOutcome) => outcome.lost?.[kind] ?? 0);
+  const losses = [ordinaryMessagesLost, ...ofOtherKinds, topicsLost].map((countOf) => {
     const counts = all.map(countOf).filter((count) => count > 0);
     const known = counts.length === 0 ? '0' : `${counts.reduce((a, b) => a + b)} in ${counts.length}`;
     return unknown === 0 ? known : `${known}; unknown in ${unknown}`;
   });
-  return [all.length, ...losses, tallyOf(all).unrecovered, ...stopKinds.map((kind) => stopRange(all, kind))].map(
-    String,
-  );
+  return [
+    all.length,
+    ...losses,
+    countOutageEvents(all).unrecovered,
+    ...interruptionKinds.map((kind) => outageDurationRange(all, kind)),
+  ].map(String);
 }

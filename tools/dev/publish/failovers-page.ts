@@ -1,35 +1,35 @@
 import path from 'node:path';
 import { projectRoot } from '../../base/paths/project-root.ts';
-import { counted } from '../../base/text/units.ts';
+import { countWithNoun } from '../../base/text/units.ts';
 import { buildName, isSameBuild, patchedBuild } from '../../model/known-issues/builds.ts';
 import {
-  decisive,
-  type Failover,
+  recordsForRanking,
+  type FailoverRecord,
   failoversPagePath,
   hasCurrentFault,
-  layouts,
+  measuredLayouts,
   recordedFailovers,
-  wantedEvents,
+  eventsWantedPerCell,
 } from '../../model/known-issues/failovers.ts';
 import { issueLink } from './known-issues-page.ts';
-import { lineTable, totalsTable } from '../../suite/published/failover-tables.ts';
-import { presentBuilds } from './shown-builds.ts';
+import { failoversByEventTable, totalsTable } from '../../suite/published/failover-tables.ts';
+import { recordsByShownBuild } from './shown-builds.ts';
 
 export const failoversPageFile = path.join(projectRoot, failoversPagePath);
 
 export function failoversPage(all = recordedFailovers()): string {
-  const present = presentBuilds(all).flatMap(byLayout);
+  const present = recordsByShownBuild(all).flatMap(byLayout);
   const shown = present.flat().filter(hasCurrentFault);
   const sections = Array.from(
-    Map.groupBy(present.flatMap(decisive).filter(hasCurrentFault), configurationName),
-    ([name, events]) => `### ${name}\n\n${lineTable(events).join('\n')}`,
+    Map.groupBy(present.flatMap(recordsForRanking).filter(hasCurrentFault), configurationName),
+    ([name, events]) => `### ${name}\n\n${failoversByEventTable(events).join('\n')}`,
   );
   return `# Measured failovers
 
 *Generated from \`matrix/failovers.ndjson\`, which also has the records of withdrawn patch series.*
 
 These are failovers of real processes in controller mode. [Measurements](../measurements.md#failovers) has the summary. A configuration is one build
-with one layout and one kind of topic. The layout "pair" has ${layouts.pair}, and "three" has ${layouts.three}. A typed topic has a \`message.type\`.
+with one layout and one kind of topic. The layout "pair" has ${measuredLayouts.pair}, and "three" has ${measuredLayouts.three}. A typed topic has a \`message.type\`.
 
 | Column | Meaning |
 |---|---|
@@ -83,26 +83,26 @@ npm run campaign -- --failovers pair --target 5.5.1 --for 3h --name failovers-5.
 node tools/dev/publish/publish.ts test-results/failovers-5.5.1-pair
 \`\`\`
 
-The first command runs only the events that the published table and its own folder lack: ${wantedEvents.pair} of each kind for a pair, and ${wantedEvents.three} for \`three\`.
+The first command runs only the events that the published table and its own folder lack: ${eventsWantedPerCell.pair} of each kind for a pair, and ${eventsWantedPerCell.three} for \`three\`.
 An event takes one to three minutes. After \`--for\`, it starts no further cluster, and a part can be published. \`--row\` and \`--events\` select other
 events and numbers, and \`--without typed-topics\` measures a separate configuration. Add \`--fixes patches\` for the patched build, or name a
 distribution, such as 5.3.4, with \`--target dist:<folder>\`. The exit code is 1 after an unexplained failure, and otherwise 2 if events are lacking or messages were missing.
 `;
 }
 
-/** In each layout, long-lived clusters come first. */
-function byLayout(ofBuild: readonly Failover[]): Failover[][] {
+/** Groups a build's failovers by layout. Within each layout, those on long-lived clusters come first. */
+function byLayout(ofBuild: readonly FailoverRecord[]): FailoverRecord[][] {
   const sorted = ofBuild.toSorted((a, b) => Number(!a.longLived) - Number(!b.longLived));
-  return Object.keys(layouts).map((layout) => sorted.filter((failover) => failover.layout === layout));
+  return Object.keys(measuredLayouts).map((layout) => sorted.filter((failover) => failover.layout === layout));
 }
 
-function configurationName(failover: Failover): string {
+function configurationName(failover: FailoverRecord): string {
   const { layout, longLived } = failover;
   const kind = longLived === undefined ? 'new clusters' : `${longLived.hasTypedTopics ? '' : 'no '}typed topics`;
   return `${buildName(failover)}, ${layout}, ${kind}`;
 }
 
-function notesOn(events: readonly Failover[]): string[] {
+function notesOn(events: readonly FailoverRecord[]): string[] {
   const noted = Map.groupBy(
     events.filter(({ note }) => note),
     (event) => `${buildName(event)}: ${event.note}`,
@@ -112,7 +112,7 @@ function notesOn(events: readonly Failover[]): string[] {
   const isMeasured = events.some((event) => isSameBuild(event, patchedBuild()));
   return [
     ...(isMeasured ? [] : [`**The present series, ${buildName(patchedBuild())}, has no measured failover.**`]),
-    ...Array.from(noted, ([text, { length }]) => `${counted(length, 'event')} on ${text}`),
+    ...Array.from(noted, ([text, { length }]) => `${countWithNoun(length, 'event')} on ${text}`),
     `Measured on ${hardware}. Known issues that these runs showed: ${causes.join(', ') || 'none'}.`,
   ];
 }

@@ -4,24 +4,24 @@ import { test } from 'node:test';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
 import { patchedBuild } from '../../model/known-issues/builds.ts';
 import {
-  eventNames,
-  type Failover,
-  layoutFile,
-  measuredChoices,
+  failoverEventNames,
+  type FailoverRecord,
+  layoutTopologyFile,
+  rankMeasuredReleases,
   measuredFailures,
   recordedFailovers,
   recordFailovers,
 } from '../../model/known-issues/failovers.ts';
 import type { RunReport } from '../../suite/report/types.ts';
 import { failoversPage } from './failovers-page.ts';
-import { findingsTable } from './loss-tables.ts';
-import { lineTable } from '../../suite/published/failover-tables.ts';
+import { failoverOutcomesTable } from './loss-tables.ts';
+import { failoversByEventTable } from '../../suite/published/failover-tables.ts';
 import { publishableFailovers } from '../../suite/published/publishable.ts';
 
 const failures = Object.keys(measuredFailures);
 
 /** One harmless run of each failure, except that the first runs have the given fields. */
-const measured = (release: string, ...fields: readonly Partial<Failover>[]): Failover[] =>
+const measured = (release: string, ...fields: readonly Partial<FailoverRecord>[]): FailoverRecord[] =>
   failures.map((failure, i) =>
     Object.assign(
       { release, layout: 'pair' as const, failure, lost: 0, stopped: 1200, started: '2028-01-01T00:00:00Z', seed: 1 },
@@ -32,7 +32,7 @@ const measured = (release: string, ...fields: readonly Partial<Failover>[]): Fai
 test('a loss ranks below a stop of writes, also if it could not be counted', () => {
   const all = [measured('1', { lost: 'some' }), measured('2', { stopped: 'unending' }), measured('3')].flat();
   assert.deepEqual(
-    measuredChoices(all).map(({ release }) => release),
+    rankMeasuredReleases(all).map(({ release }) => release),
     ['3', '2', '1'],
   );
 });
@@ -41,7 +41,7 @@ test('a release with fixes is no choice, and one with an unchecked failure ranks
   const withFixes = measured('1', ...failures.map(() => ({ fixes: ['x'] })));
   const all = [...withFixes, ...measured('2', { lost: 'unknown' }), ...measured('3', { lost: 1 })];
   assert.deepEqual(
-    measuredChoices(all).map(({ release, runs }) => [release, runs]),
+    rankMeasuredReleases(all).map(({ release, runs }) => [release, runs]),
     [
       ['3', 5],
       ['2', 4],
@@ -50,8 +50,8 @@ test('a release with fixes is no choice, and one with an unchecked failure ranks
 });
 
 /** The cells of a line's first event, by their headings. */
-function firstRow(line: readonly Failover[]): Record<string, string> {
-  const [headings, , cells] = lineTable(line).map((row) => row.slice(2, -2).split(' | '));
+function firstRow(line: readonly FailoverRecord[]): Record<string, string> {
+  const [headings, , cells] = failoversByEventTable(line).map((row) => row.slice(2, -2).split(' | '));
   return Object.fromEntries(headings!.map((heading, i) => [heading, cells![i]!]));
 }
 
@@ -61,8 +61,8 @@ test('the page counts every run, and has no row for an event without one', () =>
 });
 
 const longLived = { ordinal: 1, hasTypedTopics: false, lostTopics: 0, oneCopy: 30_000 };
-const events = (release: string, times: number, fields: Partial<Failover> = {}): Failover[] =>
-  eventNames.flatMap((failure) =>
+const events = (release: string, times: number, fields: Partial<FailoverRecord> = {}): FailoverRecord[] =>
+  failoverEventNames.flatMap((failure) =>
     Array.from({ length: times }, () =>
       Object.assign(measured(release)[0]!, { failure, longLived, allowed: 0 }, fields),
     ),
@@ -71,7 +71,7 @@ const patched = { patches: ['x'], series: patchedBuild().series };
 
 test('runs on new clusters count for the summary until long-lived ones have had every event', () => {
   const summary = (count: number) =>
-    measuredChoices([...measured('1', { lost: 1 }), ...events('1', 1).slice(0, count)]).map(({ runs, losing }) => [
+    rankMeasuredReleases([...measured('1', { lost: 1 }), ...events('1', 1).slice(0, count)]).map(({ runs, losing }) => [
       runs,
       losing,
     ]);
@@ -80,45 +80,48 @@ test('runs on new clusters count for the summary until long-lived ones have had 
 
 test('a line that only new clusters have tested does not outrank one that lost a message on long-lived ones', () => {
   const all = [...measured('1'), ...events('2', 1), ...events('2', 1, { lost: 1 }).slice(0, 1)];
-  assert.equal(measuredChoices(all)[0]!.release, '2');
-  assert.partialDeepStrictEqual(measuredChoices(all)[0], { total: 8, losing: 1, isLongLived: true });
+  assert.equal(rankMeasuredReleases(all)[0]!.release, '2');
+  assert.partialDeepStrictEqual(rankMeasuredReleases(all)[0], { total: 8, losing: 1, isLongLived: true });
 });
 
 test('the summary counts an unexplained failure, although its messages were not checked', () => {
   const all = [...events('1', 1), events('1', 1, { lost: 'unknown', unexplained: true })[0]!];
-  assert.partialDeepStrictEqual(measuredChoices(all)[0], { total: 8, losing: 0, unchecked: 1, unexplained: 1 });
+  assert.partialDeepStrictEqual(rankMeasuredReleases(all)[0], { total: 8, losing: 0, unchecked: 1, unexplained: 1 });
 });
 
 test('the summary counts a stop of writes, although its messages were not checked', () => {
   const all = [...events('1', 1), events('1', 1, { lost: 'unknown', stopped: 'unending', issues: ['x'] })[0]!];
-  assert.partialDeepStrictEqual(measuredChoices(all)[0], { total: 8, unchecked: 1, stalling: 1 });
+  assert.partialDeepStrictEqual(rankMeasuredReleases(all)[0], { total: 8, unchecked: 1, stalling: 1 });
 });
 
 test('replicas that differ rank like a loss, and the summary and the table name them', () => {
   const diverged = events('1', 2, { lost: 'unknown', longLived: { ...longLived, diverged: true } }).slice(0, 2);
   const allEvents = [...events('1', 1), ...diverged];
-  assert.partialDeepStrictEqual(measuredChoices(allEvents)[0], { total: 9, diverging: 2 });
+  assert.partialDeepStrictEqual(rankMeasuredReleases(allEvents)[0], { total: 9, diverging: 2 });
   assert.partialDeepStrictEqual(firstRow(allEvents), { Failovers: '3', 'With loss': '0', Diverged: '2' });
-  assert.equal(measuredChoices([...allEvents, ...events('2', 1), events('2', 1, { lost: 1 })[0]!])[0]!.release, '2');
+  assert.equal(
+    rankMeasuredReleases([...allEvents, ...events('2', 1), events('2', 1, { lost: 1 })[0]!])[0]!.release,
+    '2',
+  );
 });
 
 test('events with an unknown stop do not displace a run in which writes did not resume', () => {
   const all = [...measured('1', { stopped: 'unending' }), ...events('1', 1, { stopped: 'unknown' })];
-  assert.partialDeepStrictEqual(measuredChoices(all)[0], { stalling: 1 });
+  assert.partialDeepStrictEqual(rankMeasuredReleases(all)[0], { stalling: 1 });
 });
 
 test('only typed topics rank a release that is known to drop them, and they have a row of their own', () => {
   const typed = events('5.3.3', 1, { lost: 5, longLived: { ...longLived, hasTypedTopics: true } });
   const all = [...typed, ...events('5.3.3', 1), ...measured('5.5.1', { lost: 1 })];
-  assert.partialDeepStrictEqual(measuredChoices(all)[0], { release: '5.3.3', total: 7, losing: 7 });
-  assert.match(findingsTable(all), /`message\.type` \| 7 \| 7 .*\n\| 5\.3\.3 \| 7 \| 0 /);
+  assert.partialDeepStrictEqual(rankMeasuredReleases(all)[0], { release: '5.3.3', total: 7, losing: 7 });
+  assert.match(failoverOutcomesTable(all), /`message\.type` \| 7 \| 7 .*\n\| 5\.3\.3 \| 7 \| 0 /);
 });
 
 test('tables and summaries omit the power losses of a superseded disk model', () => {
   const all = events('1', 1, { started: '2026-12-31T00:00:00Z' });
-  assert.match(findingsTable(all), /^\| 1 \| 6 /m);
+  assert.match(failoverOutcomesTable(all), /^\| 1 \| 6 /m);
   assert.doesNotMatch(failoversPage(all), /\| master loses power/);
-  assert.equal(measuredChoices(all)[0]!.total, 6);
+  assert.equal(rankMeasuredReleases(all)[0]!.total, 6);
 });
 
 test('the failovers of an earlier series never pass for those of the present one', () => {
@@ -126,13 +129,13 @@ test('the failovers of an earlier series never pass for those of the present one
     ...events('5.5.1', 2, { ...patched, series: 'second', started: '2028-02-01T00:00:00Z' }),
     ...events('5.5.1', 1, { ...patched, series: 'first' }),
   ];
-  assert.deepEqual(findingsTable(earlier).split('\n').slice(2), [
+  assert.deepEqual(failoverOutcomesTable(earlier).split('\n').slice(2), [
     `| 5.5.1 with our patches ${patchedBuild().series} | not run | - | - | - |`,
   ]);
   assert.doesNotMatch(failoversPage(earlier), /patches (?:first|second)/);
   assert.match(failoversPage(earlier), /has no measured failover/);
   const all = [...earlier, ...events('5.5.1', 1, patched)];
-  assert.deepEqual(findingsTable(all).split('\n').slice(2), [
+  assert.deepEqual(failoverOutcomesTable(all).split('\n').slice(2), [
     `| 5.5.1 with our patches ${patchedBuild().series} | 7 | 0 | 0 | 0 |`,
   ]);
   assert.doesNotMatch(failoversPage(all), /has no measured failover/);
@@ -140,7 +143,7 @@ test('the failovers of an earlier series never pass for those of the present one
 });
 
 test('a row of long-lived clusters sums the losses, and shows what is unknown or never ended', () => {
-  const cell: Partial<Failover>[] = [
+  const cell: Partial<FailoverRecord>[] = [
     { lost: 7, stopped: 9000 },
     { stopped: 'unending' },
     { lost: 'unknown', longLived: { ...longLived, lostTopics: 8, oneCopy: 'unending' } },
@@ -190,7 +193,7 @@ test('only rows of a measured layout with default timeouts are published, and on
   const rows = scenarios.map(({ name }, i) =>
     Object.assign({ failure: name, writesContinue: 'yes', stoppedMs: 5, loss: 'no', lostMessages: null }, cells[i]),
   );
-  const table = { cluster: layoutFile('three'), rows };
+  const table = { cluster: layoutTopologyFile('three'), rows };
   await using folder = await temporaryFolder();
   const file = path.join(folder.path, 'failovers.ndjson');
   recordFailovers(publishableFailovers(report, table), file);
@@ -204,7 +207,7 @@ test('only rows of a measured layout with default timeouts are published, and on
 });
 
 test('every build is counted by one rule, and what a record cannot tell is unknown', () => {
-  const kinds: Partial<Failover>[] = [
+  const kinds: Partial<FailoverRecord>[] = [
     {},
     { failure: 'master loses power' },
     { lost: 'unknown', longLived: { ...longLived, lostTopics: 12 } },
@@ -215,7 +218,7 @@ test('every build is counted by one rule, and what a record cannot tell is unkno
     { longLived: { ...longLived, lostTopics: 'unknown' } },
   ];
   const all = [{}, patched].flatMap((build) => kinds.map((kind) => events('5.5.1', 1, { ...build, ...kind })[0]!));
-  assert.deepEqual(findingsTable(all).split('\n').slice(2), [
+  assert.deepEqual(failoverOutcomesTable(all).split('\n').slice(2), [
     '| 5.5.1 | 8 | 1 | 1 | 4 |',
     `| 5.5.1 with our patches ${patchedBuild().series} | 8 | 1 | 1 | 4 |`,
   ]);

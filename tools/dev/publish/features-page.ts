@@ -4,8 +4,8 @@ import { markdownTable } from '../../base/text/table.ts';
 import { builtInScenarios, type DefinedScenario } from '../../suite/report/scenarios/scenario-ids.ts';
 import {
   guideTag,
-  isOfGuide,
-  performs,
+  isGuideSection,
+  stepPerformsCheck,
   type Statement,
   statementSections,
 } from '../../suite/report/statements/sections.ts';
@@ -15,7 +15,7 @@ export const featuresPageFile = path.join(projectRoot, 'features/README.md');
 
 export function featuresPage(): string {
   const sections = statementSections()
-    .filter(isOfGuide)
+    .filter(isGuideSection)
     .map(({ title, original, statements }) => {
       const rows = statements.map((statement) => [
         markdownText(statement.text),
@@ -40,21 +40,21 @@ ${sections.join('\n\n')}
 `;
 }
 
-/** The scenarios that have a check of the statement, or are its counterexample. */
-export function checkingScenarios({ id, checks, counterexample }: Statement): DefinedScenario[] {
+/** Returns the scenarios that check a statement, or that are its counterexample. */
+export function scenariosCheckingStatement({ id, checks, counterexample }: Statement): DefinedScenario[] {
   const hasCheck = ({ steps }: DefinedScenario) =>
-    steps.some(({ type, text }) => performs({ text, isOutcome: String(type) === 'Outcome' }, checks.flat()));
+    steps.some(({ type, text }) => stepPerformsCheck({ text, isOutcome: String(type) === 'Outcome' }, checks.flat()));
   return builtInScenarios().filter(
     (scenario) => scenario.tags.includes(`@${id}`) && (hasCheck(scenario) || scenario.id === counterexample?.scenario),
   );
 }
 
 /**
- * Links from a page to the statement's scenarios in `@guide`, or else to its first one. Line numbers would outdate the
- * page with every edit.
+ * Returns Markdown links from `pageFile` to the statement's scenarios that are tagged `@guide`, or else to its first
+ * scenario. The links have no line numbers, because every edit of a feature would then make the page outdated.
  */
 export function scenarioLinks(statement: Statement, pageFile: string): string {
-  const all = checkingScenarios(statement);
+  const all = scenariosCheckingStatement(statement);
   const ofGuide = all.filter(({ tags }) => tags.includes(guideTag));
   const links = (ofGuide.length > 0 ? ofGuide : all.slice(0, 1)).map(
     ({ id, uri }) => `[${id!.split('/')[0]}](${path.relative(path.dirname(pageFile), path.join(projectRoot, uri))})`,

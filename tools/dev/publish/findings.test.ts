@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { knownIssues } from '../../model/known-issues/known-issue.ts';
 import { causePages } from './cause-pages.ts';
-import { bugsTable } from './gravest-bugs.ts';
+import { gravestBugsTable } from './gravest-bugs.ts';
 
 const read = (file: string) => readFileSync(path.join(projectRoot, file), 'utf8');
 const english = read('README.md');
@@ -27,7 +27,7 @@ test('the READMEs and the analysis name no winner, give the hazards, and cite th
 
 test('the table of the gravest bugs gives the trigger, releases, remedy and reproduction of each', () => {
   const rowOf = (id: string) =>
-    bugsTable()
+    gravestBugsTable()
       .split('\n')
       .find((row) => row.includes(`/${id}.md)`) || row.includes(`#${id})`)) ?? '';
   assert.match(

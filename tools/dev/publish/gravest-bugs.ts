@@ -1,17 +1,17 @@
-// The gravest bugs, for the analysis and the README. Their facts come from the known issues.
+// Generates the lists of the most serious bugs for the analysis and the README, from the data of the known issues.
 import { gte, satisfies } from 'semver';
 import { t, translated } from '../../base/text/language.ts';
 import { markdownTable } from '../../base/text/table.ts';
-import { basisSentence } from '../../model/known-issues/advice-basis.ts';
+import { adviceBasisSentence } from '../../model/known-issues/advice-basis.ts';
 import { listedReleases } from '../../model/known-issues/apache-releases.ts';
 import { evidenceOf, evidenceText, isConfirmed } from '../../model/known-issues/evidence.ts';
 import {
-  isGrave,
+  occursWithoutCoincidence,
   type KnownIssue,
   knownIssues,
-  type Mode,
-  modes,
-  rangeText,
+  type ReplicationMode,
+  replicationModes,
+  releaseRangeText,
   workaroundBasis,
   workaroundText,
 } from '../../model/known-issues/known-issue.ts';
@@ -21,13 +21,17 @@ import { issuePage } from './known-issues-page.ts';
 const oldestRelease = '5.3.3';
 
 /**
- * The confirmed bugs that lose data or admit every client, and need at most one failure. Those with a page come first.
+ * Returns the confirmed bugs that lose data or let any client in, and that need at most one failure. Bugs that have
+ * their own page come first.
  */
 function gravestBugs(): KnownIssue[] {
   const releases = listedReleases().filter((release) => gte(release, oldestRelease));
   const settingsNeeded = ({ hits }: KnownIssue) => Object.keys(hits.settings).length;
   return knownIssues()
-    .filter((issue) => isGrave(issue) && isConfirmed(issue) && (issue.harm === 'lost' || issue.harm === 'exposed'))
+    .filter(
+      (issue) =>
+        occursWithoutCoincidence(issue) && isConfirmed(issue) && (issue.harm === 'lost' || issue.harm === 'exposed'),
+    )
     .filter(({ affected }) => releases.some((release) => satisfies(release, affected)))
     .toSorted(
       (a, b) =>
@@ -35,12 +39,12 @@ function gravestBugs(): KnownIssue[] {
     );
 }
 
-/** For a page in `docs`. */
-export function bugsTable(): string {
+/** Returns a Markdown table of the most serious bugs. Its links are relative to the `docs` folder. */
+export function gravestBugsTable(): string {
   const rows = gravestBugs().map((issue) => [
     `[${translated(issue.title)}](${issuePage(issue)})`,
     triggerCell(issue),
-    rangeText(issue.affected),
+    releaseRangeText(issue.affected),
     remedyCell(issue),
     reproductionCell(issue),
   ]);
@@ -55,10 +59,10 @@ const readmeBugs = [
 ];
 
 /** Four of the gravest bugs, for a README. */
-export function bugsList(): string {
+export function readmeBugsList(): string {
   const items = readmeBugs.map((id) => {
     const issue = gravestBugs().find((grave) => grave.id === id)!;
-    return `- **${rangeText(issue.affected)}** · [${translated(issue.title)}](docs/${issuePage(issue)})`;
+    return `- **${releaseRangeText(issue.affected)}** · [${translated(issue.title)}](docs/${issuePage(issue)})`;
   });
   return items.join('\n');
 }
@@ -66,7 +70,7 @@ export function bugsList(): string {
 const listed = (text: string, next: string) => t`${text}, ${next}`;
 
 function triggerCell({ trigger, hits }: KnownIssue): string {
-  const modeNames: Record<Mode, string> = {
+  const modeNames: Record<ReplicationMode, string> = {
     controller: t`controller mode`,
     'fixed-roles': t`fixed roles`,
     dledger: t`DLedger mode`,
@@ -74,7 +78,9 @@ function triggerCell({ trigger, hits }: KnownIssue): string {
   };
   const event = trigger === undefined ? t`no failure is needed` : translated(trigger);
   const inModes =
-    hits.modes.length === modes.length ? t`any mode` : hits.modes.map((mode) => modeNames[mode]).reduce(listed);
+    hits.modes.length === replicationModes.length
+      ? t`any mode`
+      : hits.modes.map((mode) => modeNames[mode]).reduce(listed);
   const settings = Object.entries(hits.settings).map(([key, value]) => `\`${key}=${value}\``);
   const conditions = [inModes, ...settings].reduce((text, next) => t`${text}; ${next}`);
   return t`${event} (${conditions})`;
@@ -83,8 +89,9 @@ function triggerCell({ trigger, hits }: KnownIssue): string {
 function remedyCell(issue: KnownIssue): string {
   const { avoid, fixed } = issue;
   const workaround = workaroundText(issue)?.replaceAll(/\w+=\w+/g, '`$&`') ?? t`No workaround is known.`;
-  // Only a workaround that names a setting states its own basis. No run has proved any other.
-  const basis = avoid !== null && workaroundBasis(avoid) === null ? [basisSentence('source')] : [];
+  // A workaround that names a setting already says what evidence supports it. For any other workaround, add that it
+  // comes from reading the source, because no run has proved it.
+  const basis = avoid !== null && workaroundBasis(avoid) === null ? [adviceBasisSentence('source')] : [];
   const fix = fixed === null ? t`No release has a fix.` : t`${fixed} has the fix.`;
   return [workaround, ...basis, fix].reduce((text, sentence) => t`${text} ${sentence}`);
 }

@@ -1,18 +1,18 @@
 import path from 'node:path';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { markdownTable } from '../../base/text/table.ts';
-import { type Evidence, evidenceOf, evidenceText, isConfirmed } from '../../model/known-issues/evidence.ts';
+import { type IssueEvidence, evidenceOf, evidenceText, isConfirmed } from '../../model/known-issues/evidence.ts';
 import {
   type HarmLevel,
   harmLevels,
   type KnownIssue,
   knownIssues,
-  rangeText,
-  textWithBasis,
+  releaseRangeText,
+  workaroundTextWithBasis,
 } from '../../model/known-issues/known-issue.ts';
 import { trackerLinks } from '../../model/known-issues/upstream.ts';
 
-export const pageFile = path.join(projectRoot, 'docs/reference/known-issues.md');
+export const knownIssuesPageFile = path.join(projectRoot, 'docs/reference/known-issues.md');
 export const suspectedIssuesFile = path.join(projectRoot, 'docs/reference/suspected-issues.md');
 
 const modeNames = {
@@ -22,7 +22,10 @@ const modeNames = {
   single: 'single masters',
 } as const;
 
-/** Only read in the source, and not confirmed by an upstream report or a security advisory. */
+/**
+ * Returns true if the issue was only found by reading the source, and no upstream report or security advisory confirms
+ * it.
+ */
 const isSuspected = (issue: KnownIssue) => !isConfirmed(issue) && issue.upstream === undefined;
 
 export function knownIssuesPage(): string {
@@ -63,7 +66,7 @@ ${sectionsOf(knownIssues().filter(isSuspected), 'What we suspect', () => [])}
 `;
 }
 
-function evidenceCell(evidence: Evidence): string {
+function evidenceCell(evidence: IssueEvidence): string {
   if (evidence.level !== 'read') return evidenceText(evidence);
   return evidence.isFixedUpstream ? "Apache's fix" : 'source code';
 }
@@ -86,7 +89,9 @@ function sectionsOf(issues: readonly KnownIssue[], subject: string, moreCells: (
   return sections.join('\n\n');
 }
 
-/** Escapes the cells of an issue's row, and begins it with the anchor that `issuePage` names. */
+/**
+ * Escapes the cells of an issue's row, and puts the anchor that `issuePage` links to at the start of the first cell.
+ */
 function withAnchor({ id }: KnownIssue, cells: Cells): string[] {
   const [first, ...rest] = cells.map(([, text]) => escaped(text));
   return [`<a id="${id}"></a>${first}`, ...rest];
@@ -100,25 +105,25 @@ function cellsOf(issue: KnownIssue, subject: string): Cells {
     ['set', 'unset', 'changed'].includes(String(value)) ? `\`${key}\` ${value}` : `\`${key}=${value}\``,
   );
   return [
-    ['Releases', rangeText(affected)],
+    ['Releases', releaseRangeText(affected)],
     ['Fixed in', fixed ?? ''],
     [subject, `${title} ${issue.analysis === undefined ? `\`${id}\`` : issueLink(id)}`],
     [
       'Modes and settings',
       [where, ...(hits.replicas === undefined ? [] : [`${hits.replicas} replicas or more`]), ...set].join('; '),
     ],
-    ['Workaround', linkedWorkaround(issue) ?? ''],
+    ['Workaround', workaroundWithLinks(issue) ?? ''],
     ['Upstream', trackerLinks(issue)],
   ];
 }
 
 /** The workaround for a generated page, with a link to each of its procedures. */
-export function linkedWorkaround({ avoid }: KnownIssue): string | null {
+export function workaroundWithLinks({ avoid }: KnownIssue): string | null {
   if (avoid === null) return null;
   const steps = Object.entries(avoid.procedures ?? {}).map(
     ([id, condition]) => `${condition}, follow [${id}](../reference/procedures.md#${id}).`,
   );
-  return [textWithBasis(avoid), ...steps].join(' ');
+  return [workaroundTextWithBasis(avoid), ...steps].join(' ');
 }
 
 /** The page that describes an issue, relative to `docs`: its own page if it has an analysis, and otherwise its row. */
@@ -127,7 +132,10 @@ export function issuePage(issue: KnownIssue): string {
   return `reference/${isSuspected(issue) ? 'suspected' : 'known'}-issues.md#${issue.id}`;
 }
 
-/** A link from a page in a folder of `docs`. An unconfirmed issue has no page, and gets no link. */
+/**
+ * Returns a Markdown link to an issue, for a page in a subfolder of `docs`. An unconfirmed issue has no page, so only
+ * the text is returned.
+ */
 export function issueLink(id: string, text = id): string {
   const issue = knownIssues().find((known) => known.id === id);
   return issue === undefined ? text : `[${text}](../${issuePage(issue)})`;

@@ -4,13 +4,13 @@ import { isStock } from '../../model/known-issues/builds.ts';
 import {
   countFailovers,
   dropsTypedTopics,
-  type Failover,
+  type FailoverRecord,
   hasCurrentFault,
 } from '../../model/known-issues/failovers.ts';
-import { fixedRelease, seriesDigest } from '../../model/known-issues/patches.ts';
+import { patchBaseRelease, seriesDigest } from '../../model/known-issues/patches.ts';
 import type { RecordedResult, RecordedRun } from '../../model/known-issues/recorded-results.ts';
 import { builtInScenarios } from '../../suite/report/scenarios/scenario-ids.ts';
-import { presentBuilds } from './shown-builds.ts';
+import { recordsByShownBuild } from './shown-builds.ts';
 import { isDecided, type ScenarioHashes } from '../../suite/published/standing.ts';
 
 const dledgerRelease = '4.9.7';
@@ -39,28 +39,31 @@ const table = (headings: readonly string[], rows: readonly (readonly (number | s
     headings,
     rows.map((row) => row.map(String)),
   ).join('\n');
-const isOfPair = (failover: Failover) =>
+const isOfPair = (failover: FailoverRecord) =>
   failover.layout === 'pair' && failover.longLived !== undefined && hasCurrentFault(failover);
-const losesTopics = ({ release, longLived }: Failover) => longLived!.hasTypedTopics && dropsTypedTopics(release);
+const losesTopics = ({ release, longLived }: FailoverRecord) => longLived!.hasTypedTopics && dropsTypedTopics(release);
 
-/** One row for the long-lived pairs of each build. Today's patch series has a row even if it is not measured. */
-export function findingsTable(all: readonly Failover[], language: PageLanguage = 'en'): string {
+/**
+ * Returns the table of failover outcomes on long-lived two-replica clusters, with one row for each build. The current
+ * patch series gets a row even if it has not been measured.
+ */
+export function failoverOutcomesTable(all: readonly FailoverRecord[], language: PageLanguage = 'en'): string {
   const { failovers, patched, unmeasured } = words[language];
   const pairs = all.filter(isOfPair);
-  const rowsOf = (events: readonly Failover[]) =>
+  const rowsOf = (events: readonly FailoverRecord[]) =>
     Array.from(byName(events, language), ([name, namedEvents]) => {
       const { total, losing, diverging, unchecked } = countFailovers(namedEvents);
       return [name, total, losing, diverging, unchecked];
     });
-  const present = presentBuilds(pairs).flat();
+  const present = recordsByShownBuild(pairs).flat();
   const isMeasured = present.some(({ series }) => series === seriesDigest());
-  const pending = [fixedRelease + patched(seriesDigest()), unmeasured, '-', '-', '-'];
+  const pending = [patchBaseRelease + patched(seriesDigest()), unmeasured, '-', '-', '-'];
   return table(failovers, [...rowsOf(present), ...(isMeasured ? [] : [pending])]);
 }
 
 /**
- * The current results of scenarios with an old DLedger group. They start no new server, so the run's own build is
- * irrelevant.
+ * Returns the current results of the scenarios that use a DLedger group of the old release. These scenarios start no
+ * server of the new release, so results from runs on any build count.
  */
 export function dledgerResults(runs: readonly RecordedRun[], hashes: ScenarioHashes): RecordedResult[] {
   const scenarios = builtInScenarios().filter(({ steps }) =>
@@ -88,9 +91,12 @@ export function dledgerTable(results: readonly RecordedResult[], language: PageL
   return table(words[language].dledger, rows);
 }
 
-/** Typed topics get a name of their own where they trigger a known issue. */
-function byName(events: readonly Failover[], language: PageLanguage): Map<string, Failover[]> {
+/**
+ * Groups failovers by the name of their table row, which is the build. Failovers with typed topics get a separate row
+ * on releases where such topics trigger a known issue.
+ */
+function byName(events: readonly FailoverRecord[], language: PageLanguage): Map<string, FailoverRecord[]> {
   const { patched, typed } = words[language];
-  const changesOf = (failover: Failover) => (isStock(failover) ? '' : patched(failover.series));
+  const changesOf = (failover: FailoverRecord) => (isStock(failover) ? '' : patched(failover.series));
   return Map.groupBy(events, (event) => event.release + changesOf(event) + (losesTopics(event) ? typed : ''));
 }

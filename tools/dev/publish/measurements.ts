@@ -1,11 +1,11 @@
 // The parts of the page of measurements that are generated from the records in `matrix`.
 import { isStock } from '../../model/known-issues/builds.ts';
-import { countFailovers, type Failover, recordedFailovers } from '../../model/known-issues/failovers.ts';
+import { countFailovers, type FailoverRecord, recordedFailovers } from '../../model/known-issues/failovers.ts';
 import { allRecordedRuns } from '../../model/known-issues/recorded-results.ts';
 import { publishedBuild, type ScenarioHashes } from '../../suite/published/standing.ts';
-import { dledgerResults, dledgerTable, findingsTable, type PageLanguage } from './loss-tables.ts';
+import { dledgerResults, dledgerTable, failoverOutcomesTable, type PageLanguage } from './loss-tables.ts';
 import { outagesHardware, outagesTable } from './outages-table.ts';
-import { presentBuilds } from './shown-builds.ts';
+import { recordsByShownBuild } from './shown-builds.ts';
 import { summaryTable } from './summary.ts';
 
 export function measurementTables(hashes: ScenarioHashes, language: PageLanguage): Record<string, string> {
@@ -13,15 +13,15 @@ export function measurementTables(hashes: ScenarioHashes, language: PageLanguage
     const machines = [...new Set(hardware)].filter((machine) => machine !== undefined).join('; ');
     return `${table}\n\n${language === 'en' ? `Hardware: ${machines}.` : `硬件：${machines}。`}`;
   };
-  const suiteRuns = presentBuilds(allRecordedRuns().filter(({ purpose }) => purpose === 'suite'));
-  const failovers = presentBuilds(recordedFailovers()).flat();
+  const suiteRuns = recordsByShownBuild(allRecordedRuns().filter(({ purpose }) => purpose === 'suite'));
+  const failovers = recordsByShownBuild(recordedFailovers()).flat();
   return {
     suite: withHardware(
       summaryTable(suiteRuns.map((runs) => publishedBuild(hashes, runs))).join('\n'),
       suiteRuns.flat().map(({ hardware }) => hardware),
     ),
     failovers: withHardware(
-      `${findingsTable(failovers, language)}\n\n${partitionsList(failovers, language)}`,
+      `${failoverOutcomesTable(failovers, language)}\n\n${partitionsList(failovers, language)}`,
       failovers.map(({ hardware }) => hardware),
     ),
     outages: withHardware(outagesTable(language), outagesHardware()),
@@ -29,8 +29,11 @@ export function measurementTables(hashes: ScenarioHashes, language: PageLanguage
   };
 }
 
-/** The losses of stock pairs in partitions. On 5.3.3, typed topics are left out, because any failover loses them. */
-function partitionsList(all: readonly Failover[], language: PageLanguage): string {
+/**
+ * Returns a Markdown list of the message losses of stock two-replica clusters in network partitions. On 5.3.3, clusters
+ * with typed topics are left out, because any failover loses those topics.
+ */
+function partitionsList(all: readonly FailoverRecord[], language: PageLanguage): string {
   const partitions = all
     .filter((failover) => isStock(failover) && failover.layout === 'pair' && failover.longLived !== undefined)
     .filter(({ failure }) => /disconnected|isolated/.test(failure))

@@ -1,19 +1,19 @@
-// The stops of writes on real processes, for the page of measurements.
+// Generates the table of write outages measured on real processes, for the page of measurements.
 import { markdownTable } from '../../base/text/table.ts';
 import {
   type ConfigurationName,
   configurations,
-  type EventName,
-  events,
+  type OutageEventName,
+  outageEventNames,
 } from '../../model/comparison/configurations.ts';
-import { stopRange } from '../../model/comparison/figures.ts';
+import { outageDurationRange } from '../../model/comparison/figures.ts';
 import { currentEvents } from '../../model/comparison/records.ts';
 import { shownConfigurations } from './comparison-page.ts';
 import type { PageLanguage } from './loss-tables.ts';
 
 type Words = Readonly<Record<PageLanguage, string>>;
 
-const eventNames: Readonly<Record<EventName, Words>> = {
+const eventNames: Readonly<Record<OutageEventName, Words>> = {
   'master-killed': { en: 'The master is killed', zh: 'Master 被强制杀掉' },
   'master-restarted': { en: 'The master restarts', zh: 'Master 正常重启' },
   'master-power-loss': { en: 'The master loses power', zh: 'Master 断电' },
@@ -44,15 +44,22 @@ const words = {
 
 const realEvents = (name: ConfigurationName) => currentEvents(name, 'namespaces');
 
-/** The recommended configuration, `pair`, has a column even if it was not run. */
+/**
+ * Returns a table of the seconds without writes, by event and configuration. The recommended configuration, `pair`,
+ * gets a column even if it was not run.
+ */
 export function outagesTable(language: PageLanguage): string {
   const shown = shownConfigurations.filter((name) => name === 'pair' || realEvents(name).length > 0);
-  const cellOf = (name: ConfigurationName, event: EventName) => {
+  const cellOf = (name: ConfigurationName, event: OutageEventName) => {
     const outcomes = realEvents(name).filter((outcome) => outcome.event === event);
-    return outcomes.length === 0 ? words[language].notRun : `${stopRange(outcomes, 'writes')} (${outcomes.length})`;
+    return outcomes.length === 0
+      ? words[language].notRun
+      : `${outageDurationRange(outcomes, 'writes')} (${outcomes.length})`;
   };
   const headings = [words[language].heading, ...shown.map((name) => headingOf(name, language))];
-  const rows = events.map((event) => [eventNames[event][language]].concat(shown.map((name) => cellOf(name, event))));
+  const rows = outageEventNames.map((event) =>
+    [eventNames[event][language]].concat(shown.map((name) => cellOf(name, event))),
+  );
   return markdownTable(headings, rows).join('\n');
 }
 

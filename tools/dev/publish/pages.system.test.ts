@@ -6,20 +6,20 @@ import { globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
 import { projectRoot } from '../../base/paths/project-root.ts';
-import { isSuperseded } from '../../model/known-issues/builds.ts';
+import { hasOutdatedPatches } from '../../model/known-issues/builds.ts';
 import { recordedFailovers } from '../../model/known-issues/failovers.ts';
 import { allRecordedRuns } from '../../model/known-issues/recorded-results.ts';
 import { recordedSimulations } from '../../model/known-issues/simulations.ts';
-import { currentHashes } from '../../suite/conformance/selection/current-hashes.ts';
+import { currentScenarioHashes } from '../../suite/conformance/selection/current-hashes.ts';
 import { schemaFile } from '../../suite/report/json-schema.ts';
 import { recordingsFolder } from '../outputs/recording.ts';
 import { editorStepsPath } from '../schemas/editor-steps.ts';
-import { inputKinds, schemaPath } from '../schemas/input-schemas.ts';
+import { yamlInputKinds, schemaPath } from '../schemas/input-schemas.ts';
 import { generatedPages } from './pages.ts';
 import { verbsPageFile } from '../verbs/verbs-page.ts';
 import { rulesPageFile } from './rules-page.ts';
 
-const pages = generatedPages(await currentHashes());
+const pages = generatedPages(await currentScenarioHashes());
 
 test('the generated pages are up to date', () => {
   for (const [file, text] of pages)
@@ -43,7 +43,7 @@ for (const suffix of ['.md', '.zh-CN.md'])
 
 test('no page names a withdrawn patch series', () => {
   const records = [...allRecordedRuns(), ...recordedFailovers(), ...recordedSimulations()];
-  const withdrawn = new Set(records.filter(isSuperseded).flatMap(({ series }) => series ?? []));
+  const withdrawn = new Set(records.filter(hasOutdatedPatches).flatMap(({ series }) => series ?? []));
   assert.ok(withdrawn.size > 0);
   const named = globSync(['*.md', 'docs/**/*.md'], { cwd: projectRoot }).flatMap((page) =>
     [...withdrawn].filter((series) => read(page).includes(series)).map((series) => `${page}: ${series}`),
@@ -59,7 +59,7 @@ test('.gitattributes marks exactly the files that scripts write whole', () => {
     verbsPageFile,
     schemaFile,
     editorStepsPath,
-    ...inputKinds.map(schemaPath),
+    ...yamlInputKinds.map(schemaPath),
     ...globSync(path.join(recordingsFolder, '*.{json,br}')),
   ].map((file) => path.relative(projectRoot, path.resolve(projectRoot, file)));
   const listing = ['ls-files', '--cached', '--others', '--exclude-standard', ':(attr:linguist-generated)'];

@@ -4,7 +4,7 @@ import { assert } from '../../../reference-impl/base/assert.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { inLanguage } from '../../base/text/language.ts';
 import { comparisonPagePath } from '../../model/comparison/outcome-text.ts';
-import { knownIssuesPage, pageFile, suspectedIssuesFile, suspectedIssuesPage } from './known-issues-page.ts';
+import { knownIssuesPage, knownIssuesPageFile, suspectedIssuesFile, suspectedIssuesPage } from './known-issues-page.ts';
 import { allRecordedRuns, referenceRuns } from '../../model/known-issues/recorded-results.ts';
 import { recordedSearches } from '../../model/known-issues/searches.ts';
 import { recordedSimulations } from '../../model/known-issues/simulations.ts';
@@ -14,31 +14,31 @@ import { causePages } from './cause-pages.ts';
 import { comparisonPage, costsTable } from './comparison-page.ts';
 import { errorCodesFile, errorCodesPage } from './error-codes-page.ts';
 import { failoversPage, failoversPageFile } from './failovers-page.ts';
-import { bugsList, bugsTable } from './gravest-bugs.ts';
+import { readmeBugsList, gravestBugsTable } from './gravest-bugs.ts';
 import type { PageLanguage } from './loss-tables.ts';
 import { measurementTables } from './measurements.ts';
 import { resultsPage, resultsPageFile } from './results-page.ts';
 import { publishedBuilds, type CurrentHashes } from '../../suite/published/standing.ts';
 import { featuresPage, featuresPageFile } from './features-page.ts';
-import { recommendedTables } from './recommended-configuration.ts';
+import { recommendedConfigurationBlocks } from './recommended-configuration.ts';
 import { runsPage, runsPageFile } from './runs-page.ts';
-import { cautionsTable, seriesPage, seriesPageFile } from './series-page.ts';
+import { patchCautionsTable, patchSeriesPage, patchSeriesPageFile } from './series-page.ts';
 import { statementColumns } from './statement-columns.ts';
-import { hasColumn, statementsPage, statementsPageFile } from './statements-page.ts';
+import { isShownOnStatementsPage, statementsPage, statementsPageFile } from './statements-page.ts';
 import { violationsPage, violationsPageFile } from './violations-page.ts';
 
-/** The written pages that have generated tables in both languages. */
+/** The hand-written pages that exist in both languages and contain generated tables. */
 const translatedPages = ['README', 'docs/analysis', 'docs/concepts', 'docs/measurements'];
 
 /**
- * The text of each page that is wholly or partly generated from known issues, procedures, error codes and results, by
- * file.
+ * Returns the text of each wholly or partly generated page, keyed by its path. The pages are generated from known
+ * issues, procedures, error codes and results.
  */
 export function generatedPages(hashes: CurrentHashes): Map<string, string> {
   const published = publishedBuilds(hashes.apache);
   const columns = statementColumns([...publishedBuilds(hashes.reference, referenceRuns()), ...published]);
   return new Map([
-    [pageFile, knownIssuesPage()],
+    [knownIssuesPageFile, knownIssuesPage()],
     [suspectedIssuesFile, suspectedIssuesPage()],
     [proceduresFile, proceduresPage()],
     [errorCodesFile, errorCodesPage()],
@@ -47,8 +47,8 @@ export function generatedPages(hashes: CurrentHashes): Map<string, string> {
     [failoversPageFile, failoversPage()],
     [path.join(projectRoot, comparisonPagePath), comparisonPage()],
     ...causePages(),
-    [seriesPageFile, seriesPage()],
-    [statementsPageFile, statementsPage(columns.filter(hasColumn))],
+    [patchSeriesPageFile, patchSeriesPage()],
+    [statementsPageFile, statementsPage(columns.filter(isShownOnStatementsPage))],
     [runsPageFile, runsPage(columns)],
     [violationsPageFile, violationsPage()],
     [featuresPageFile, featuresPage()],
@@ -64,21 +64,21 @@ export function generatedPages(hashes: CurrentHashes): Map<string, string> {
 function writtenPages(pages: readonly string[], language: PageLanguage, hashes: CurrentHashes): [string, string][] {
   const tables = {
     ...measurementTables(hashes.apache, language),
-    ...recommendedTables(language),
+    ...recommendedConfigurationBlocks(language),
     ...inLanguage(language === 'en' ? 'en' : 'zh-CN', () => ({
-      bugs: bugsTable(),
-      'bugs in short': bugsList(),
+      bugs: gravestBugsTable(),
+      'bugs in short': readmeBugsList(),
       costs: costsTable(),
     })),
-    cautions: cautionsTable(),
+    cautions: patchCautionsTable(),
   };
   return pages
     .map((page) => path.join(projectRoot, page))
-    .map((file) => [file, withTables(readFileSync(file, 'utf8'), tables)]);
+    .map((file) => [file, insertGeneratedTables(readFileSync(file, 'utf8'), tables)]);
 }
 
 /** Replaces the text between each `<!-- generated: NAME -->` and `<!-- end -->` with the table of that name. */
-export function withTables(text: string, tables: Readonly<Record<string, string>>): string {
+export function insertGeneratedTables(text: string, tables: Readonly<Record<string, string>>): string {
   const [, ...blocks] = text.split('<!-- generated: ');
   assert(
     blocks.length > 0 && blocks.every((block) => block.includes('<!-- end -->')),

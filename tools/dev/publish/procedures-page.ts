@@ -1,10 +1,10 @@
 import path from 'node:path';
 import { projectRoot } from '../../base/paths/project-root.ts';
-import { instructionsFor, modesText, proceduresText, unknownScope } from '../../model/procedures/instructions.ts';
+import { instructionsFor, modesText, proceduresText, unknownRepairScope } from '../../model/procedures/instructions.ts';
 import { type BrokerMode, procedureIds } from '../../model/procedures/procedure.ts';
-import { proceduresPageName } from '../../model/procedures/references.ts';
+import { proceduresPagePath } from '../../model/procedures/references.ts';
 
-export const proceduresFile = path.join(projectRoot, proceduresPageName);
+export const proceduresFile = path.join(projectRoot, proceduresPagePath);
 
 const columns = 120;
 
@@ -12,8 +12,9 @@ export function proceduresPage(): string {
   const sections = procedureIds.map((id) => {
     const block = (mode: BrokerMode | null) =>
       `\`\`\`text\n${proceduresText([instructionsFor(id, { mode, release: null })!], columns)[0]}\n\`\`\``;
-    // Where every mode has a script of its own, one list for all invites running the wrong one.
-    const { scripts } = instructionsFor(id, unknownScope)!;
+    // If every broker mode has a separate script, print one list of steps per mode. With a combined list, the reader
+    // could easily run the wrong script.
+    const { scripts } = instructionsFor(id, unknownRepairScope)!;
     const isSplit = scripts.length > 1 && scripts.every(({ modes }) => modes.length === 1);
     const lists = isSplit
       ? scripts.map(({ modes }) => `### For ${modesText(modes)}\n\n${block(modes[0]!)}`)

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { startCommand } from '../../base/command.fixture.ts';
-import { scenariosFor } from './summary.ts';
+import { suiteScenariosForRelease } from './summary.ts';
 
 const publish = (...args: string[]) => startCommand(['tools/dev/publish/publish.ts', ...args]);
 
@@ -9,7 +9,7 @@ test('--lacking prints every scenario for a release without results, and needs a
   const [listed, refused] = await Promise.all([publish('--lacking', '5.2.0'), publish('--lacking', 'newest')]);
   assert.deepEqual(
     listed.stdout.trim().split('\n'),
-    scenariosFor('5.2.0').map(({ id }) => id),
+    suiteScenariosForRelease('5.2.0').map(({ id }) => id),
   );
   assert.equal(refused.exitCode, 3);
 });

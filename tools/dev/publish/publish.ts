@@ -9,26 +9,26 @@ import { existsSync, globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { valid } from 'semver';
 import { SetupError } from '../../base/errors.ts';
-import { counted } from '../../base/text/units.ts';
-import { processUsing } from '../../lab/machine/held-folder.ts';
+import { countWithNoun } from '../../base/text/units.ts';
+import { findProcessUsingFolder } from '../../lab/machine/held-folder.ts';
 import type { RunSettings } from '../../lab/settings/run-settings.ts';
 import { type Build, buildName, isSameBuild, patchedBuild } from '../../model/known-issues/builds.ts';
 import { recordFailovers } from '../../model/known-issues/failovers.ts';
 import { recordRun, referenceRelease } from '../../model/known-issues/recorded-results.ts';
-import { recordSearches, totalsOf } from '../../model/known-issues/searches.ts';
+import { recordSearches, sumSearches } from '../../model/known-issues/searches.ts';
 import { recordSimulations } from '../../model/known-issues/simulations.ts';
-import { measuredClusters } from '../../suite/campaign/failovers/journal.ts';
+import { readMeasuredClusters } from '../../suite/campaign/failovers/journal.ts';
 import { CampaignJournal } from '../../suite/campaign/journal.ts';
 import { publishableEvents, publishableSearch, publishableSimulation } from '../../suite/campaign/publishable.ts';
-import { currentHashes } from '../../suite/conformance/selection/current-hashes.ts';
+import { currentScenarioHashes } from '../../suite/conformance/selection/current-hashes.ts';
 import { readReport } from '../../suite/report/outputs/write.ts';
-import { amend } from './amendments.ts';
+import { amendPublishedRecord } from './amendments.ts';
 import { writePages } from './pages.ts';
 import { type MeasuredTable, publishableFailovers, publishableRun } from '../../suite/published/publishable.ts';
 import { publishedBuilds } from '../../suite/published/standing.ts';
-import { lackingScenarios } from './summary.ts';
+import { scenariosWithoutResult } from './summary.ts';
 
-const hashes = await currentHashes();
+const hashes = await currentScenarioHashes();
 try {
   const [place, subject = '', reason = '', fields = '{}'] = process.argv.slice(2);
   if (place === undefined) throw new SetupError('Specify the folder of a run, such as test-results/apache-5.5.1.');
@@ -37,8 +37,8 @@ try {
       throw new SetupError('--lacking needs a release, or "patched".');
     printLacking(subject === 'patched' ? patchedBuild() : { release: subject });
   } else {
-    if (place === '--retract') amend(subject, reason);
-    else if (place === '--correct') amend(subject, reason, fields);
+    if (place === '--retract') amendPublishedRecord(subject, reason);
+    else if (place === '--correct') amendPublishedRecord(subject, reason, fields);
     else if (existsSync(path.join(place, 'played.ndjson'))) await publishSearch(place);
     else if (existsSync(path.join(place, 'failovers.ndjson'))) publishEvents(place);
     else publishRun(place);
@@ -51,26 +51,27 @@ try {
 }
 
 async function publishSearch(folder: string): Promise<void> {
-  // Opening the journal trims its last line, which a running campaign may be writing.
-  const user = await processUsing(folder);
+  // Refuse a campaign that is still running: opening the journal trims its last line, which the campaign may be
+  // writing.
+  const user = await findProcessUsingFolder(folder);
   if (user !== null) throw new SetupError(`${folder} is in use by ${user}. Publish it when the campaign has ended.`);
   const journal = new CampaignJournal(folder);
   if (journal.entries[0]?.simulated) {
     recordSimulations(publishableSimulation(journal));
-    return console.error(`Recorded ${counted(journal.entries.length, 'simulated cluster')}.`);
+    return console.error(`Recorded ${countWithNoun(journal.entries.length, 'simulated cluster')}.`);
   }
   const search = publishableSearch(journal);
   recordSearches([search]);
-  const { checked, losses } = totalsOf([search]);
+  const { checked, losses } = sumSearches([search]);
   console.error(
-    `Recorded ${counted(checked, 'fault')} on ${buildName(search)}, ${search.hardware}. Losses: ${losses.length}.`,
+    `Recorded ${countWithNoun(checked, 'fault')} on ${buildName(search)}, ${search.hardware}. Losses: ${losses.length}.`,
   );
 }
 
 function publishEvents(folder: string): void {
-  const events = publishableEvents(folder, measuredClusters(folder));
+  const events = publishableEvents(folder, readMeasuredClusters(folder));
   recordFailovers(events);
-  console.error(`Recorded ${counted(events.length, 'event')}.`);
+  console.error(`Recorded ${countWithNoun(events.length, 'event')}.`);
 }
 
 function publishRun(place: string): void {
@@ -87,13 +88,13 @@ function publishRun(place: string): void {
   );
   const run = publishableRun(report, skippedEndings);
   recordRun(run);
-  console.error(`Recorded ${counted(run.results.length, 'result')}.`);
+  console.error(`Recorded ${countWithNoun(run.results.length, 'result')}.`);
   if (run.release !== referenceRelease) printLacking(run);
 }
 
 function printLacking(build: Build): void {
   const published = publishedBuilds(hashes.apache).find(({ runs }) => isSameBuild(runs[0]!, build));
-  const lacking = lackingScenarios(build.release, published?.standings ?? new Map());
+  const lacking = scenariosWithoutResult(build.release, published?.standings ?? new Map());
   console.error(`Scenarios without a current result on ${buildName(build)}: ${lacking.length}.`);
   for (const id of lacking) console.log(id);
 }

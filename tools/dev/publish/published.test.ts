@@ -13,7 +13,7 @@ import {
 import { printedRun } from '../../suite/report/fixture/printed.ts';
 import { scenariosWithId } from '../../suite/report/scenarios/scenario-ids.ts';
 import type { RunReport, ScenarioResult } from '../../suite/report/types.ts';
-import { changeOf, compared, publishedBaseline } from '../../suite/published/compare.ts';
+import { changeFromBaseline, withBaselineComparison, publishedBaseline } from '../../suite/published/compare.ts';
 import { publishableRun } from '../../suite/published/publishable.ts';
 import { publishedReleases } from '../../suite/published/standing.ts';
 import { runsPage } from './runs-page.ts';
@@ -96,8 +96,8 @@ test('a failure is unchanged only if it is the same failure, and fixed only if i
     [{ verdict: 'unsupported' }, {}, 'not-compared'],
   ];
   for (const [before, now, change] of cases)
-    assert.equal(changeOf(standingOf(before), row(now)), change, JSON.stringify([before, now]));
-  assert.equal(changeOf(undefined, row({})), 'not-compared');
+    assert.equal(changeFromBaseline(standingOf(before), row(now)), change, JSON.stringify([before, now]));
+  assert.equal(changeFromBaseline(undefined, row({})), 'not-compared');
 });
 
 test('a known issue is not new if a bug that the build has fixed ended every run of the baseline', () => {
@@ -105,19 +105,22 @@ test('a known issue is not new if a bug that the build has fixed ended every run
   const hidden = 'lone-master-gives-out-unconfirmed';
   const before = { verdict: 'deviates', issues: [hiding] } as const;
   const now = row({ verdict: 'deviates', issues: [hidden] });
-  assert.equal(changeOf(standingOf(before), now, [hidden]), 'unchanged');
-  assert.equal(changeOf(standingOf(before), now, [hiding, hidden]), 'new-failure');
-  assert.equal(changeOf(standingOf(before), now), 'new-failure');
-  assert.equal(changeOf(standingOf({ ...before, inAudit: [hiding] }), now, [hidden]), 'new-failure');
+  assert.equal(changeFromBaseline(standingOf(before), now, [hidden]), 'unchanged');
+  assert.equal(changeFromBaseline(standingOf(before), now, [hiding, hidden]), 'new-failure');
+  assert.equal(changeFromBaseline(standingOf(before), now), 'new-failure');
+  assert.equal(changeFromBaseline(standingOf({ ...before, inAudit: [hiding] }), now, [hidden]), 'new-failure');
   const losing = { ...now, loss: 'yes', losses: [{ kind: 'message', count: 5 }] };
-  assert.equal(changeOf(standingOf(before), row(losing), [hidden]), 'new-failure');
-  assert.equal(changeOf(standingOf(before), row({ verdict: 'fail', findings: ['x'] }), [hidden]), 'new-failure');
+  assert.equal(changeFromBaseline(standingOf(before), row(losing), [hidden]), 'new-failure');
+  assert.equal(
+    changeFromBaseline(standingOf(before), row({ verdict: 'fail', findings: ['x'] }), [hidden]),
+    'new-failure',
+  );
 });
 
 test('a build is compared with the nearest published release, and the summary begins with that', () => {
   const published = publishedReleases([runOn('5.5.1', { verdict: 'fail' }), runOn('5.3.3', {})]);
   const onTarget = (target: string, result = passed) =>
-    compared([result], publishedBaseline(parseTargets(target), published))[0]!;
+    withBaselineComparison([result], publishedBaseline(parseTargets(target), published))[0]!;
   const nearest = ['5.1.4', '5.3.4', '5.4.0', '5.5.0', '5.6.0', 'reference'].map(
     (release) => onTarget(release).published?.release,
   );
@@ -193,14 +196,14 @@ test('a loss is unchanged only in the same phase, and at a similar size unless t
     [{ ...inEnding, steps: 'pass' }, { ending: 'planned' }, 'passed-this-time'],
   ];
   for (const [before, now, change] of cases)
-    assert.equal(changeOf(standingOf(before), row(now)), change, JSON.stringify([before, now]));
+    assert.equal(changeFromBaseline(standingOf(before), row(now)), change, JSON.stringify([before, now]));
 });
 
 test('no published result is a new failure against its own release, or passes with lost messages', () => {
   for (const { standings } of publishedReleases())
     for (const standing of standings.values())
       for (const result of standing.results) {
-        assert.notEqual(changeOf(standing, result), 'new-failure', result.scenario);
+        assert.notEqual(changeFromBaseline(standing, result), 'new-failure', result.scenario);
         assert.ok(result.verdict !== 'pass' || result.loss !== 'yes', result.scenario);
       }
 });

@@ -3,19 +3,19 @@ import assert from 'node:assert/strict';
 import { copyFileSync, mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import getPort from 'get-port';
-import { directDial } from '../../../reference-impl/base/address.ts';
+import { directAddressBook } from '../../../reference-impl/base/address.ts';
 import type { SwitchlabError } from '../../../reference-impl/base/errors.ts';
 import { silentLog } from '../../../reference-impl/base/log.ts';
 import { createOperator, type Operator } from '../../../reference-impl/client/operator.ts';
-import { brokerAddress } from '../../../reference-impl/client/queues.ts';
+import { brokerAddressInRoute } from '../../../reference-impl/client/queues.ts';
 import { AsyncDisposableStack } from '../../base/disposable-stack.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { until } from '../../base/waiting/until.ts';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
 import { createProcess, type LabProcess } from '../../lab/machine/processes.ts';
 import type { Target } from '../../lab/targets/target.ts';
-import { drainAs } from '../../lab/traffic/drain.ts';
-import { printedFiles } from './recommended-configuration.ts';
+import { drainBrokerAs } from '../../lab/traffic/drain.ts';
+import { recommendedSampleFiles } from './recommended-configuration.ts';
 
 const namesrvAddress = '127.0.0.1:9876';
 const controllerAddress = '127.0.0.1:9877';
@@ -37,9 +37,9 @@ export async function assertPrintedFilesWork(target: Target): Promise<void> {
   await target.prepare();
   await using held = new AsyncDisposableStack();
   const folder = held.use(await temporaryFolder());
-  const processes = printedFiles.map((printed) => held.use(processOf(target, printed, folder.path)));
+  const processes = recommendedSampleFiles.map((printed) => held.use(processOf(target, printed, folder.path)));
   const operator = held.use(
-    createOperator({ namesrvAddrs: [namesrvAddress], release: 'new', log: silentLog, addressBook: directDial }),
+    createOperator({ namesrvAddrs: [namesrvAddress], release: 'new', log: silentLog, addressBook: directAddressBook }),
   );
   const [namesrv, ...brokers] = processes;
   await namesrv!.start();
@@ -77,11 +77,11 @@ export async function assertPrintedFilesWork(target: Target): Promise<void> {
   const bodies = Array.from({ length: 100 }, (_, i) => `message ${i}`);
   for (const body of bodies) await awaitSendOk(masterAddress, body);
   await master.kill();
-  const listedMaster = async () => brokerAddress(await operator.topicRoute(group), group, 0);
+  const listedMaster = async () => brokerAddressInRoute(await operator.topicRoute(group), group, 0);
   await until('the slave is master', listedMaster, (address) => address === slaveAddress, deadline);
   await awaitSendOk(slaveAddress, 'with one copy');
   const from = { topic: group, brokerName: group, address: slaveAddress, consumer: 'printed' };
-  const read = () => drainAs(({ body }) => body.toString(), operator, from);
+  const read = () => drainBrokerAs(({ body }) => body.toString(), operator, from);
   const served = await until('the last message is served', read, (all) => all.includes('with one copy'), deadline);
   assert.deepEqual(
     bodies.filter((body) => !served.includes(body)),
@@ -96,7 +96,11 @@ async function awaitBothInSync(operator: Operator): Promise<{ masterAddress: str
 }
 
 /** A server gets a copy of its file, because RocketMQ may rewrite it. */
-function processOf(target: Target, { role, file }: (typeof printedFiles)[number], parent: string): LabProcess {
+function processOf(
+  target: Target,
+  { role, file }: (typeof recommendedSampleFiles)[number],
+  parent: string,
+): LabProcess {
   const { name, base } = path.parse(file);
   const folder = path.join(parent, name);
   const configFile = path.join(folder, base);

@@ -6,10 +6,10 @@ import { parseProperties } from '../../../reference-impl/config/properties.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { parseTargets } from '../../lab/targets/targets.ts';
 import { assertPrintedFilesWork, takenPort } from './recommended-configuration.fixture.ts';
-import { printedFiles, recommendedSettings } from './recommended-configuration.ts';
+import { recommendedSampleFiles, recommendedSettings } from './recommended-configuration.ts';
 
 test('the printed brokers and those of the production sample have every recommended setting', () => {
-  const printed = printedFiles.flatMap(({ role, file }) => (role === 'broker' ? [file] : []));
+  const printed = recommendedSampleFiles.flatMap(({ role, file }) => (role === 'broker' ? [file] : []));
   const production = globSync('configs/samples/production/broker-*.conf', { cwd: projectRoot });
   const wanted = recommendedSettings().flatMap(([{ settings }]) => Object.entries(settings));
   for (const file of [...printed, ...production]) {

@@ -7,18 +7,18 @@ import { type SettingTrial, settingTrials } from '../../model/known-issues/advic
 import { knownIssues } from '../../model/known-issues/known-issue.ts';
 import type { PageLanguage } from './loss-tables.ts';
 
-/** The files that the page prints, in the order in which their servers start. */
-export const printedFiles = [
+/** The sample configuration files that the page shows, in the order in which their servers start. */
+export const recommendedSampleFiles = [
   { role: 'namesrv', file: 'configs/samples/namesrv.conf' },
   { role: 'broker', file: 'configs/samples/broker-0.conf' },
   { role: 'broker', file: 'configs/samples/broker-1.conf' },
 ] as const;
 
-export function recommendedTables(language: PageLanguage): Record<string, string> {
+export function recommendedConfigurationBlocks(language: PageLanguage): Record<string, string> {
   return { 'recommended-settings': settingsTable(language), 'recommended-files': filesText() };
 }
 
-/** Each recommended setting with its trial, and what happens without it. */
+/** Returns each recommended setting, with the scenarios that test it and the harm that occurs without it. */
 export function recommendedSettings(): [trial: SettingTrial, harm: Record<PageLanguage, string>][] {
   return [
     [
@@ -61,7 +61,7 @@ function settingsTable(language: PageLanguage): string {
 }
 
 function filesText(): string {
-  const blocks = printedFiles.map(({ file }) => {
+  const blocks = recommendedSampleFiles.map(({ file }) => {
     const text = readFileSync(path.join(projectRoot, file), 'utf8');
     return `[\`${file}\`](../${file}):\n\n\`\`\`properties\n${text}\`\`\``;
   });

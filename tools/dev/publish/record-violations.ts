@@ -1,13 +1,12 @@
-// Runs the violations of the guide that lack a current result, and appends the results to `matrix/violations`.
+// Plants and tests those violations of the deployment guide that lack a current result, and appends the results to
+// `matrix/violations`.\n\n node tools/dev/publish/record-violations.ts [--minutes 30] [--undetected] [names, as for --planted]
 //
-//   node tools/dev/publish/record-violations.ts [--minutes 30] [--undetected] [names, as for --planted]
-//
-// Named violations run even if they have a result, and with `--undetected` so do those that no scenario has detected.
-// No batch starts after `--minutes`.
+// Named violations run even if they have a result. `--undetected` also reruns those that no scenario has detected. No
+// batch starts after `--minutes`.
 import { parseArgs } from 'node:util';
-import { currentHashes } from '../../suite/conformance/selection/current-hashes.ts';
-import { lacksResult, runViolations } from '../../suite/planted/violations/run-violations.ts';
-import { allViolations, isSelectedBy, type Violation } from '../../suite/planted/violations/violation.ts';
+import { currentScenarioHashes } from '../../suite/conformance/selection/current-hashes.ts';
+import { lacksCurrentResult, runViolations } from '../../suite/planted/violations/run-violations.ts';
+import { allViolations, isViolationSelected, type GuideViolation } from '../../suite/planted/violations/violation.ts';
 import { latestViolationResults, recordViolationResults } from '../../suite/report/statements/violation-results.ts';
 
 const { values, positionals: names } = parseArgs({
@@ -15,12 +14,12 @@ const { values, positionals: names } = parseArgs({
   allowPositionals: true,
 });
 const endMs = Date.now() + Number(values.minutes) * 60_000;
-const hashes = (await currentHashes()).reference;
+const hashes = (await currentScenarioHashes()).reference;
 const recorded = latestViolationResults();
 
-const isNamed = (violation: Violation) => names.some((name) => isSelectedBy(name, violation));
-const isOpen = (violation: Violation) =>
-  lacksResult(violation, recorded, hashes) ||
+const isNamed = (violation: GuideViolation) => names.some((name) => isViolationSelected(name, violation));
+const isOpen = (violation: GuideViolation) =>
+  lacksCurrentResult(violation, recorded, hashes) ||
   (values.undetected && !['detected', 'unobservable'].includes(recorded.get(violation.name)!.outcome));
 const wanted = allViolations().filter(names.length > 0 ? isNamed : isOpen);
 let left = wanted.length;

@@ -3,53 +3,53 @@ import { projectRoot } from '../../base/paths/project-root.ts';
 import { markdownTable } from '../../base/text/table.ts';
 import { buildName, isStock, patchedBuild } from '../../model/known-issues/builds.ts';
 import { evidenceOf } from '../../model/known-issues/evidence.ts';
-import { fixedRelease } from '../../model/known-issues/fix-proofs.ts';
+import { patchBaseRelease } from '../../model/known-issues/fix-proofs.ts';
 import { type KnownIssue, knownIssues, releaseMayHaveIssue } from '../../model/known-issues/known-issue.ts';
-import { isResultOf, type RecordedResult, type RecordedRun } from '../../model/known-issues/recorded-results.ts';
-import type { Search } from '../../model/known-issues/searches.ts';
+import { isResultOfRelease, type RecordedResult, type RecordedRun } from '../../model/known-issues/recorded-results.ts';
+import type { RecordedSearch } from '../../model/known-issues/searches.ts';
 import type { RecordedSimulation } from '../../model/known-issues/simulations.ts';
 import { issueLink } from './known-issues-page.ts';
 import { amendmentsTable } from './amendments.ts';
-import { observedCauses, unpatchedCauses } from '../../model/known-issues/remaining-causes.ts';
+import { countObservedLossCauses, unpatchedLossCauses } from '../../model/known-issues/remaining-causes.ts';
 import { searchesSection } from './searches-section.ts';
 import { simulationsSection } from './simulations-section.ts';
-import { presentBuilds } from './shown-builds.ts';
+import { recordsByShownBuild } from './shown-builds.ts';
 import {
   hasFailed,
   isDecided,
-  missedMessages,
+  hasUnexplainedMissingMessages,
   type PublishedBuild,
   publishedBuild,
-  rankOf,
+  resultSeverityRank,
   type ScenarioHashes,
 } from '../../suite/published/standing.ts';
 import { stockComparison } from './stock-comparison.ts';
-import { refersTo } from '../../model/known-issues/signature.ts';
+import { selectsScenario } from '../../model/known-issues/signature.ts';
 
 export const resultsPageFile = path.join(projectRoot, 'docs/reference/apache-results.md');
 
 interface Cause {
   readonly issue: KnownIssue;
-  /** For each build, the scenarios with a current failure that is credited to the issue. */
+  /** For each build, the current failed results that are attributed to the issue, one per scenario. */
   readonly failures: readonly (readonly RecordedResult[])[];
-  /** The same for the results that are not current. */
+  /** For each build, the outdated failed results that are attributed to the issue. */
   readonly earlier: readonly (readonly RecordedResult[])[];
 }
 
 export function resultsPage(
   hashes: ScenarioHashes,
   recorded: readonly RecordedRun[],
-  searches: readonly Search[],
+  searches: readonly RecordedSearch[],
   simulations: readonly RecordedSimulation[] = [],
 ): string {
   const ofSuite = recorded.filter(({ purpose }) => purpose === 'suite');
-  const published = presentBuilds(ofSuite).map((runs) => publishedBuild(hashes, runs));
-  const stock = published.find(({ release, runs }) => release === fixedRelease && isStock(runs[0]!));
+  const published = recordsByShownBuild(ofSuite).map((runs) => publishedBuild(hashes, runs));
+  const stock = published.find(({ release, runs }) => release === patchBaseRelease && isStock(runs[0]!));
   const patched = published.filter(({ runs }) => !isStock(runs[0]!));
   const untested =
     patched.length > 0 ? '' : `\n\n**The present series, ${buildName(patchedBuild())}, has no published run.**`;
   const comparison = stock ? patched.map((build) => `${stockComparison(stock, build)}\n\n`).join('') : '';
-  const observed = observedCauses();
+  const observed = countObservedLossCauses();
   const causes = knownIssues()
     .map((issue) => causeOf(issue, published))
     .filter((cause) => [...cause.failures, ...cause.earlier].flat().length > 0)
@@ -60,7 +60,7 @@ export function resultsPage(
   const rowOf = (cause: Cause) => [linkTo(cause.issue), ...countsOf(cause, published), `\`${scenarioOf(cause)}\``];
   const table = (some: readonly Cause[]) =>
     markdownTable(['Cause', ...releases, 'Scenario'], some.map(rowOf)).join('\n');
-  const { seen = [], read = [] } = Object.groupBy(unpatchedCauses(), (cause) =>
+  const { seen = [], read = [] } = Object.groupBy(unpatchedLossCauses(), (cause) =>
     evidenceOf(cause).level === 'read' ? 'read' : 'seen',
   );
   return `# Results of Apache RocketMQ releases
@@ -105,7 +105,7 @@ ${simulationsSection(simulations)}
 
 ## What the patches leave
 
-${comparison}Of the ${observed.stock} causes of data loss in controller mode that affect ${fixedRelease} and were seen on a server, ${observed.patched} have no [patch](../patches.md):
+${comparison}Of the ${observed.stock} causes of data loss in controller mode that affect ${patchBaseRelease} and were seen on a server, ${observed.patched} have no [patch](../patches.md):
 ${seen.map(linkTo).join(', ') || 'none'}.
 
 These have no patch either, but were only read in the source or in a report:
@@ -123,7 +123,7 @@ ${amendmentsTable().join('\n')}
 
 function causeOf(issue: KnownIssue, published: readonly PublishedBuild[]): Cause {
   const showsOn = (release: string) => (result: RecordedResult) =>
-    isResultOf(release, result) && hasFailed(result) && result.issues?.includes(issue.id);
+    isResultOfRelease(release, result) && hasFailed(result) && result.issues?.includes(issue.id);
   return {
     issue,
     failures: published.map(({ release, standings }) =>
@@ -143,7 +143,8 @@ function countsOf(cause: Cause, published: readonly PublishedBuild[]): string[] 
     const { length } = failures[index]!;
     if (length > 0) return String(length);
     const current = [...standings.values()].flatMap(({ results }) => results);
-    if (current.some((result) => isResultOf(release, result) && result.noted?.includes(issue.id))) return 'noted';
+    if (current.some((result) => isResultOfRelease(release, result) && result.noted?.includes(issue.id)))
+      return 'noted';
     if (earlier[index]!.length > 0) return 'earlier';
     if (!releaseMayHaveIssue(release, issue)) return 'unaffected';
     if (!standings.get(scenarioOf(cause))?.results.some(isDecided)) return 'not run';
@@ -155,8 +156,10 @@ function countsOf(cause: Cause, published: readonly PublishedBuild[]): string[] 
  * The scenario to cite for an issue: its proof scenario if that failed, and otherwise the one with the worst result.
  */
 function scenarioOf({ issue: { proof }, failures, earlier }: Cause): string {
-  const all = [failures, earlier].flatMap((some) => some.flat().sort((a, b) => rankOf(a) - rankOf(b)));
-  const proofResult = proof && all.find(({ scenario }) => refersTo(proof.scenario, scenario));
+  const all = [failures, earlier].flatMap((some) =>
+    some.flat().sort((a, b) => resultSeverityRank(a) - resultSeverityRank(b)),
+  );
+  const proofResult = proof && all.find(({ scenario }) => selectsScenario(proof.scenario, scenario));
   return (proofResult ?? all[0]!).scenario;
 }
 
@@ -164,9 +167,10 @@ function unexplainedOf(published: readonly PublishedBuild[]): string {
   const lines = published.flatMap(({ release, standings }) =>
     [...standings.values()].flatMap(({ scenario, run, results }) => {
       const failedResults = results.filter(
-        (result) => isResultOf(release, result) && (result.verdict === 'fail' || missedMessages(result)),
+        (result) =>
+          isResultOfRelease(release, result) && (result.verdict === 'fail' || hasUnexplainedMissingMessages(result)),
       );
-      const doubt = failedResults.some(missedMessages) ? ', in which **messages were missing**' : '';
+      const doubt = failedResults.some(hasUnexplainedMissingMessages) ? ', in which **messages were missing**' : '';
       const harm = failedResults.some(({ loss }) => loss === 'yes') ? ', which **lost messages**' : doubt;
       return failedResults.length === 0 ? [] : `- \`${scenario}\` on ${buildName(run)}${harm}\n`;
     }),

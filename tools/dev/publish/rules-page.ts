@@ -4,7 +4,7 @@ import { markdownTable } from '../../base/text/table.ts';
 import { knownIssues } from '../../model/known-issues/known-issue.ts';
 import { issueLink } from './known-issues-page.ts';
 import type { RuleCase } from '../../operate/doctor/rule.ts';
-import { caseOf } from '../../operate/doctor/rules/D19-versions/issues.ts';
+import { caseNameOfIssue } from '../../operate/doctor/rules/D19-versions/issues.ts';
 import { rules } from '../../operate/doctor/rules/index.ts';
 import { scenarioOfProof } from '../../suite/report/scenarios/proofs.ts';
 
@@ -12,9 +12,12 @@ export const rulesPageFile = path.join(projectRoot, 'docs/reference/doctor-rules
 
 type Cases = readonly (readonly [name: string, about: RuleCase])[];
 
-const issueOf = (name: string) => knownIssues().find((issue) => caseOf(issue) === name);
+const issueOf = (name: string) => knownIssues().find((issue) => caseNameOfIssue(issue) === name);
 
-/** `docs/reference/doctor-rules.md`: the cases of `doctor --rules`, with an anchor for each rule id. */
+/**
+ * Returns the text of `docs/reference/doctor-rules.md`, which lists the cases of `doctor --rules` with an anchor for
+ * each rule id.
+ */
 export function rulesPage(): string {
   const paragraphs = rules.flatMap(({ id, title, cases }) => {
     const { ruleCases = [], ofIssues = [] } = Object.groupBy(Object.entries(cases), ([name]) =>
@@ -34,7 +37,10 @@ ${paragraphs.join('\n\n').replaceAll(/(?<!\\)<|__/g, (markup) => markup.replaceA
 `;
 }
 
-/** Cases with the same reason are adjacent, and only the first spells it out. */
+/**
+ * Returns the table of a rule's cases. Cases with the same reason are adjacent, and only the first of them shows the
+ * reason in full.
+ */
 function casesTable(cases: Cases): string {
   const byReason = Map.groupBy(cases, ([, { link, reason, requirement }]) => link ?? reason ?? requirement ?? '');
   const rows = [...byReason].flatMap(([reason, same]) =>

@@ -2,15 +2,20 @@ import path from 'node:path';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { markdownTable } from '../../base/text/table.ts';
 import { issueLink } from './known-issues-page.ts';
-import { isResultOf } from '../../model/known-issues/recorded-results.ts';
+import { isResultOfRelease } from '../../model/known-issues/recorded-results.ts';
 import { markdownText } from '../../suite/report/text/markdown.ts';
-import { hasFailed, isOlder, rankOf, type Standing } from '../../suite/published/standing.ts';
-import { type Column, recordedCommand } from './statement-columns.ts';
+import {
+  hasFailed,
+  isFromOlderChecks,
+  resultSeverityRank,
+  type WorstPublishedResult,
+} from '../../suite/published/standing.ts';
+import { type BuildVerdictColumn, commandToRepeatResult } from './statement-columns.ts';
 
 export const runsPageFile = path.join(projectRoot, 'docs/reference/runs.md');
 
-export function runsPage(columns: readonly Column[]): string {
-  const table = (heading: readonly string[], rowsOf: (column: Column) => string[][]) =>
+export function runsPage(columns: readonly BuildVerdictColumn[]): string {
+  const table = (heading: readonly string[], rowsOf: (column: BuildVerdictColumn) => string[][]) =>
     markdownTable(
       ['Build', ...heading],
       columns.flatMap((column) => rowsOf(column).map((row) => [column.name].concat(row))),
@@ -37,37 +42,37 @@ ${runTables(columns).join('\n\n')}
 `;
 }
 
-function worstFirst({ build: { release, standings } }: Column): Standing[] {
+function worstFirst({ build: { release, standings } }: BuildVerdictColumn): WorstPublishedResult[] {
   return [...standings.values()]
-    .filter((standing) => isResultOf(release, standing))
-    .sort((a, b) => rankOf(a) - rankOf(b));
+    .filter((standing) => isResultOfRelease(release, standing))
+    .sort((a, b) => resultSeverityRank(a) - resultSeverityRank(b));
 }
 
-function openRows(column: Column): string[][] {
+function openRows(column: BuildVerdictColumn): string[][] {
   return worstFirst(column)
     .filter(({ verdict }) => verdict === 'fail' || verdict === 'inconclusive')
     .map((result) => [`\`${result.scenario}\``, resultText(result), markdownText(result.reason ?? '')]);
 }
 
-function auditRows(column: Column): string[][] {
-  const isOfAudit = ({ steps, loss, losses = [] }: Standing) =>
+function auditRows(column: BuildVerdictColumn): string[][] {
+  const isOfAudit = ({ steps, loss, losses = [] }: WorstPublishedResult) =>
     steps === 'pass' || (loss === 'yes' && losses.every(({ step }) => step === undefined));
   const failed = worstFirst(column).filter((result) => hasFailed(result) && isOfAudit(result));
   return Array.from(Map.groupBy(failed, resultText), ([text, same]) => [
     text,
     String(same.length),
-    `\`${recordedCommand(same[0]!, same[0]!.run)}\``,
+    `\`${commandToRepeatResult(same[0]!, same[0]!.run)}\``,
   ]);
 }
 
-function resultText({ verdict, loss, issues = [] }: Standing): string {
+function resultText({ verdict, loss, issues = [] }: WorstPublishedResult): string {
   const state = loss === 'yes' ? '**lost messages**' : verdict === 'inconclusive' ? 'no result' : 'failed';
   const causes = issues.length === 0 ? '' : ` (${issues.map((id) => issueLink(id)).join(', ')})`;
   return `${state}${verdict === 'fail' ? ', unexplained' : ''}${causes}`;
 }
 
-/** One table for each machine. The runs of one day with the same options share a row. */
-function runTables(columns: readonly Column[]): string[] {
+/** Returns one table of runs for each machine. Runs on the same day with the same options share a row. */
+function runTables(columns: readonly BuildVerdictColumn[]): string[] {
   const all = columns.flatMap(({ name, build }) =>
     build.runs.map((run) => ({ run, options: [name, run.started.slice(0, 10), run.target, run.profile, run.seed] })),
   );
@@ -92,7 +97,7 @@ function runTables(columns: readonly Column[]): string[] {
         return [
           ...same[0]!.options,
           results.length,
-          results.filter(isOlder).length,
+          results.filter(isFromOlderChecks).length,
           minutes,
           [...commits].join(', '),
         ].map(String);

@@ -1,16 +1,16 @@
 // The part of the results page that shows `matrix/searches.ndjson`.
 import { markdownTable } from '../../base/text/table.ts';
 import { buildName } from '../../model/known-issues/builds.ts';
-import { type Search, totalsOf } from '../../model/known-issues/searches.ts';
+import { type RecordedSearch, sumSearches } from '../../model/known-issues/searches.ts';
 import { markdownText } from '../../suite/report/text/markdown.ts';
 import { issueLink } from './known-issues-page.ts';
-import { presentBuilds } from './shown-builds.ts';
+import { recordsByShownBuild } from './shown-builds.ts';
 
-export function searchesSection(searches: readonly Search[]): string {
-  const builds = presentBuilds(searches).map((build) => ({
+export function searchesSection(searches: readonly RecordedSearch[]): string {
+  const builds = recordsByShownBuild(searches).map((build) => ({
     buildSearches: build,
     name: buildName(build[0]!),
-    totals: totalsOf(build),
+    totals: sumSearches(build),
   }));
   if (builds.length === 0) return 'No [search](../campaigns.md) is recorded.';
   const figures = builds.map(
@@ -36,7 +36,7 @@ export function searchesSection(searches: readonly Search[]): string {
         )
         .join(' and '),
     );
-    const all = (field: (search: Search) => readonly (number | string)[]) =>
+    const all = (field: (search: RecordedSearch) => readonly (number | string)[]) =>
       [...new Set(buildSearches.flatMap(field))].join(', ');
     const failures = Array.from(causes, ([cause, { length }]) => `${length} × ${cause}`).concat(
       buildSearches.flatMap(otherFailures),
@@ -58,7 +58,7 @@ ${markdownTable(['Build', 'Minutes', 'Checked faults', 'Losses', 'Other failed c
 ${details.join('\n\n')}`;
 }
 
-function otherFailures({ failures = [], note }: Search): string[] {
+function otherFailures({ failures = [], note }: RecordedSearch): string[] {
   const checks = failures.map(
     ({ failed, issues }) =>
       `failed: ${failed.join(', ')} (${issues.map((id) => issueLink(id)).join(', ') || '**unexplained**'})`,

@@ -1,16 +1,16 @@
 // The table of the source patches, and their limits from `matrix/fixes/limits.yaml`.
 import path from 'node:path';
 import { z } from 'zod';
-import { text } from '../../base/input/settings-file.ts';
+import { textSchema } from '../../base/input/settings-file.ts';
 import { readYaml } from '../../base/input/yaml-file.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { markdownTable } from '../../base/text/table.ts';
-import { fixedRelease, seriesDigest, sourcePatches } from '../../model/known-issues/patches.ts';
+import { patchBaseRelease, seriesDigest, sourcePatches } from '../../model/known-issues/patches.ts';
 import { issueLink } from './known-issues-page.ts';
 
-export const seriesPageFile = path.join(projectRoot, 'docs/reference/patch-series.md');
+export const patchSeriesPageFile = path.join(projectRoot, 'docs/reference/patch-series.md');
 
-export function seriesPage(): string {
+export function patchSeriesPage(): string {
   const all = patchLimits();
   const rows = sourcePatches().map(({ name, number, file, subject, fixes }) => {
     const { caution, limits = '', otherModes = '' } = all[name] ?? {};
@@ -26,7 +26,7 @@ export function seriesPage(): string {
 
 *Generated from \`matrix/fixes\`.*
 
-These ${rows.length} [patches for ${fixedRelease}](../patches.md) make build ${seriesDigest()}. Their limits were read in the source. Causes without a link
+These ${rows.length} [patches for ${patchBaseRelease}](../patches.md) make build ${seriesDigest()}. Their limits were read in the source. Causes without a link
 are unconfirmed in a real cluster, and described in \`matrix/known-issues/unconfirmed\`.
 
 A patch changes a broker outside controller mode only if its cause exists there. "Other modes" says how it arises, and is empty for a patch that acts only in
@@ -36,8 +36,8 @@ ${markdownTable(['Patch', 'Subject', 'Causes', 'Limits', 'Other modes'], rows).j
 `;
 }
 
-/** The limits that an operator must know before installing the patches. */
-export function cautionsTable(): string {
+/** Returns a table of the patches' limitations that an operator must know before installing them. */
+export function patchCautionsTable(): string {
   const all = patchLimits();
   const rows = sourcePatches().flatMap(({ name, number }) => {
     const caution = all[name]?.caution;
@@ -48,6 +48,10 @@ export function cautionsTable(): string {
 
 function patchLimits() {
   const names = z.enum(sourcePatches().map(({ name }) => name));
-  const entry = z.strictObject({ caution: text.optional(), limits: text.optional(), otherModes: text.optional() });
+  const entry = z.strictObject({
+    caution: textSchema.optional(),
+    limits: textSchema.optional(),
+    otherModes: textSchema.optional(),
+  });
   return readYaml(path.join(projectRoot, 'matrix/fixes/limits.yaml'), z.partialRecord(names, entry));
 }

@@ -1,8 +1,8 @@
 // The part of the results page that shows `matrix/simulations.ndjson`.
 import { markdownTable } from '../../base/text/table.ts';
 import { buildName } from '../../model/known-issues/builds.ts';
-import { countClusters, type RecordedSimulation } from '../../model/known-issues/simulations.ts';
-import { presentBuilds, withdrawnRecords } from './shown-builds.ts';
+import { countFailedClusters, type RecordedSimulation } from '../../model/known-issues/simulations.ts';
+import { recordsByShownBuild, withdrawnRecords } from './shown-builds.ts';
 
 const outcomes = {
   lost: 'Protected loss',
@@ -13,7 +13,7 @@ const outcomes = {
 } as const;
 
 export function simulationsSection(all: readonly RecordedSimulation[]): string {
-  const rows = presentBuilds(all)
+  const rows = recordsByShownBuild(all)
     .flat()
     .map((build) =>
       [
@@ -24,9 +24,9 @@ export function simulationsSection(all: readonly RecordedSimulation[]): string {
         build.longestRun,
         build.clusters,
         ...(Object.keys(outcomes) as (keyof typeof outcomes)[]).map((key) =>
-          countClusters(build, (failure) => failure.outcomes.includes(key)),
+          countFailedClusters(build, (failure) => failure.outcomes.includes(key)),
         ),
-        countClusters(build, ({ unexplained }) => unexplained),
+        countFailedClusters(build, ({ unexplained }) => unexplained),
       ].map(String),
     );
   const headings = [
@@ -47,10 +47,13 @@ stops of writes, and the seed and likely causes of each failure.
 ${markdownTable(headings, rows).join('\n')}${withdrawnLosses(all)}`;
 }
 
-/** Today's series may still have the causes of these losses, so the page mentions them. */
+/**
+ * Returns a warning if a withdrawn patch series lost protected messages in simulations, because the current series may
+ * have the same bugs.
+ */
 function withdrawnLosses(all: readonly RecordedSimulation[]): string {
   const hasLoss = (simulation: RecordedSimulation) =>
-    countClusters(simulation, (failure) => failure.outcomes.includes('lost')) > 0;
+    countFailedClusters(simulation, (failure) => failure.outcomes.includes('lost')) > 0;
   return withdrawnRecords(all).some(hasLoss)
     ? '\n\n**Withdrawn patch series lost protected messages** in simulations, and the present series may have the same causes.'
     : '';

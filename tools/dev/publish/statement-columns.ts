@@ -1,7 +1,8 @@
-// The verdicts of the statements on each build with published results.
+// The verdicts of the documented statements on each build that has published results. Each build is one column of the
+// generated pages.
 import { compare } from 'semver';
-import { hasRules, isSameBuild, isStock } from '../../model/known-issues/builds.ts';
-import { issuesDespite, releaseMayHaveIssue } from '../../model/known-issues/known-issue.ts';
+import { hasBytemanRules, isSameBuild, isStock } from '../../model/known-issues/builds.ts';
+import { issuesRemainingAfterFixes, releaseMayHaveIssue } from '../../model/known-issues/known-issue.ts';
 import {
   allRecordedRuns,
   type RecordedResult,
@@ -11,30 +12,34 @@ import {
 import { isPrecondition } from '../../suite/report/decide.ts';
 import { isLossFinding, stepOfFinding } from '../../suite/report/findings.ts';
 import { scenariosWithId } from '../../suite/report/scenarios/scenario-ids.ts';
-import { type JudgedStatement, judgeSections, type Outcome } from '../../suite/report/statements/judge.ts';
+import { type JudgedStatement, judgeSections, type ScenarioOutcome } from '../../suite/report/statements/judge.ts';
 import { issuesWithIds } from '../../suite/report/statements/of-run.ts';
 import type { PublishedRelease } from '../../suite/published/standing.ts';
 
-export interface Column {
+export interface BuildVerdictColumn {
   readonly name: string;
   readonly build: PublishedRelease;
-  /** By statement id. */
+  /** The build's verdicts, keyed by statement id. */
   readonly verdicts: ReadonlyMap<string, JudgedStatement>;
 }
 
 /**
- * The reference, the stock releases from the oldest, and today's patched build.
- * @param recorded its `proof` runs can reproduce an issue that the runs of the suite missed
+ * Returns one column per build: the reference server, then the stock releases from the oldest, then the current patched
+ * build.
+ * @param recorded all recorded runs. Those with the purpose `proof` can show an issue that the runs of the suite missed
  */
-export function statementColumns(published: readonly PublishedRelease[], recorded = allRecordedRuns()): Column[] {
+export function statementColumns(
+  published: readonly PublishedRelease[],
+  recorded = allRecordedRuns(),
+): BuildVerdictColumn[] {
   const rank = ({ release, runs }: PublishedRelease) => (release === referenceRelease ? 0 : isStock(runs[0]!) ? 1 : 2);
   return published
-    .filter((build) => !hasRules(build.runs[0]!))
+    .filter((build) => !hasBytemanRules(build.runs[0]!))
     .sort((a, b) => rank(a) - rank(b) || compare(a.release, b.release))
     .map((build) => columnOf(build, recorded));
 }
 
-function columnOf(build: PublishedRelease, recorded: readonly RecordedRun[]): Column {
+function columnOf(build: PublishedRelease, recorded: readonly RecordedRun[]): BuildVerdictColumn {
   const { release, standings } = build;
   const first = build.runs[0]!;
   const current = [...standings.values()].flatMap(({ results }) =>
@@ -45,7 +50,7 @@ function columnOf(build: PublishedRelease, recorded: readonly RecordedRun[]): Co
     .filter((run) => run.purpose === 'proof' && run.role === undefined && isSameBuild(run, first))
     .flatMap((run) => run.results.map((result) => Object.assign(outcomeOf(result, run), { steps: [], statements: [] })))
     .filter(({ issues }) => issues.some((issue) => !shown.has(issue)));
-  const suspected = issuesDespite([], first.patches).filter(
+  const suspected = issuesRemainingAfterFixes([], first.patches).filter(
     (issue) => release !== referenceRelease && releaseMayHaveIssue(release, issue),
   );
   const judged = judgeSections([...current, ...proofs], suspected).flatMap(({ statements }) => statements);
@@ -56,8 +61,11 @@ function columnOf(build: PublishedRelease, recorded: readonly RecordedRun[]): Co
   };
 }
 
-/** The steps and tags come from today's scenario, which a current result shares its hash with. */
-function outcomeOf(result: RecordedResult, run: RecordedRun): Outcome {
+/**
+ * Converts a recorded result into the input for judging statements. The steps and tags are read from the scenario as it
+ * is now, which is valid because a current result has the same scenario hash.
+ */
+function outcomeOf(result: RecordedResult, run: RecordedRun): ScenarioOutcome {
   const { scenario, issues = [], noted = [], findings = [], reason } = result;
   const { tags = [], steps = [] } = scenariosWithId(scenario)[0] ?? {};
   const { passed, failed } = result.progress ?? inferredProgress(result);
@@ -71,13 +79,13 @@ function outcomeOf(result: RecordedResult, run: RecordedRun): Outcome {
     issues: issuesWithIds([...issues, ...noted]),
     findings,
     reason: reason ?? issuesWithIds(issues)[0]?.title ?? '',
-    command: recordedCommand(result, run),
+    command: commandToRepeatResult(result, run),
   };
 }
 
 /**
- * Old results name only the steps that found a loss or an unexplained failure. If they name none, no step is known to
- * have passed.
+ * Infers which steps passed and failed, for an old result that does not record its progress. Such a result names only
+ * the steps that found a loss or an unexplained failure. If it names none, no step is known to have passed.
  */
 function inferredProgress({
   steps,
@@ -94,8 +102,11 @@ function inferredProgress({
   };
 }
 
-/** Names the release instead of the folder of a distribution, which readers do not have. */
-export function recordedCommand({ scenario, ending = 'none' }: RecordedResult, run: RecordedRun): string {
+/**
+ * Returns the command that repeats a recorded result. It names the release instead of the folder of a distribution,
+ * which readers do not have.
+ */
+export function commandToRepeatResult({ scenario, ending = 'none' }: RecordedResult, run: RecordedRun): string {
   const { release, target = release, seed = 1 } = run;
   const releases = [release, ...target.replaceAll('apache:', '').split(',').slice(1)].join();
   const options = [

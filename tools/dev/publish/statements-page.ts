@@ -2,50 +2,53 @@ import path from 'node:path';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { markdownTable } from '../../base/text/table.ts';
 import { isStock } from '../../model/known-issues/builds.ts';
-import { fixedRelease, seriesDigest } from '../../model/known-issues/patches.ts';
+import { patchBaseRelease, seriesDigest } from '../../model/known-issues/patches.ts';
 import { issueLink } from './known-issues-page.ts';
-import { pageUrl } from '../../model/known-issues/upstream.ts';
-import { documentedWords, readCompatibilityTable } from '../../suite/report/compatibility.ts';
+import { apacheDocumentUrl } from '../../model/known-issues/upstream.ts';
+import { documentedOutcomeText, readCompatibilityTable } from '../../suite/report/compatibility.ts';
 import type { Contradiction } from '../../suite/report/statements/judge.ts';
 import {
   guideTag,
-  isOfGuide,
-  type Section,
+  isGuideSection,
+  type StatementSection,
   type Statement,
   statementSections,
 } from '../../suite/report/statements/sections.ts';
-import { countsText } from '../../suite/report/statements/summary.ts';
+import { statementCountsText } from '../../suite/report/statements/summary.ts';
 import { scenariosWithId } from '../../suite/report/scenarios/scenario-ids.ts';
-import { isOlder } from '../../suite/published/standing.ts';
+import { isFromOlderChecks } from '../../suite/published/standing.ts';
 import { markdownText } from '../../suite/report/text/markdown.ts';
 import { scenarioLinks } from './features-page.ts';
-import type { Column } from './statement-columns.ts';
+import type { BuildVerdictColumn } from './statement-columns.ts';
 
 export const statementsPageFile = path.join(projectRoot, 'docs/reference/statements.md');
 
-type Columns = readonly Column[];
+type Columns = readonly BuildVerdictColumn[];
 
 const table = (heading: readonly string[], rows: readonly string[][]) => markdownTable(heading, rows).join('\n');
 const namesOf = (columns: Columns) => columns.map(({ name }) => name);
-const statementsIn = (sections: readonly Section[]) => sections.flatMap(({ statements }) => statements);
+const statementsIn = (sections: readonly StatementSection[]) => sections.flatMap(({ statements }) => statements);
 
-/** A patched build that has tested less than half of the guide would add "not tested" to most rows. */
-export function hasColumn({ build, verdicts }: Column): boolean {
-  const guide = statementsIn(statementSections().filter(isOfGuide));
+/**
+ * Returns true if the page should show this build. A patched build that has tested less than half of the guide is
+ * hidden, because it would add "not tested" to most rows.
+ */
+export function isShownOnStatementsPage({ build, verdicts }: BuildVerdictColumn): boolean {
+  const guide = statementsIn(statementSections().filter(isGuideSection));
   const tested = guide.filter(({ id }) => verdicts.get(id)!.verdict !== 'not tested');
   return isStock(build.runs[0]!) || tested.length >= guide.length / 2;
 }
 
 export function statementsPage(columns: Columns): string {
-  const patches = `[our patches for ${fixedRelease}](../patches.md)`;
+  const patches = `[our patches for ${patchBaseRelease}](../patches.md)`;
   const aboutPatches = columns.every(({ build }) => isStock(build.runs[0]!))
     ? `The guide's scenarios were not run on ${patches}, which have [failures of their own](apache-results.md).`
     : `Build ${seriesDigest()} has ${patches}.`;
-  const guide = statementSections().filter(isOfGuide);
-  const others = statementSections().filter((section) => !isOfGuide(section));
+  const guide = statementSections().filter(isGuideSection);
+  const others = statementSections().filter((section) => !isGuideSection(section));
   const totals = columns.map(
     (column) =>
-      `- ${column.name}: ${countsText(statementsIn(guide).map(({ id }) => column.verdicts.get(id)!))}${olderText(column)}`,
+      `- ${column.name}: ${statementCountsText(statementsIn(guide).map(({ id }) => column.verdicts.get(id)!))}${olderText(column)}`,
   );
   return `# The deployment guide, statement by statement
 
@@ -102,22 +105,27 @@ ${untested(columns)}
 `;
 }
 
-/** How many of a build's results for the guide an earlier version of the checks gave. */
-function olderText({ build }: Column): string {
+/**
+ * Returns a sentence on how many of a build's results for the guide come from an earlier version of the checks, or ''
+ * if none do.
+ */
+function olderText({ build }: BuildVerdictColumn): string {
   const ofGuide = [...build.standings].filter(([id]) => scenariosWithId(id)[0]?.tags.includes(guideTag));
-  const older = ofGuide.filter(([, { results }]) => results.every(isOlder)).length;
+  const older = ofGuide.filter(([, { results }]) => results.every(isFromOlderChecks)).length;
   return older === 0
     ? ''
     : `. Of its ${ofGuide.length} results, ${older} are [older](runs.md#runs) than today's checks`;
 }
 
-function verdictText({ verdicts }: Column, id: string): string {
+function verdictText({ verdicts }: BuildVerdictColumn, id: string): string {
   const { verdict } = verdicts.get(id)!;
   if (verdict === 'holds' || verdict === 'not proven') return verdict;
   return verdict === 'not tested' ? `[${verdict}](#what-was-not-tested)` : `[**${verdict}**](#${id.toLowerCase()})`;
 }
 
-/** The verdicts of all builds in one cell, which names builds only if they differ. */
+/**
+ * Formats the verdicts of all builds on a statement as one table cell. Builds are named only if their verdicts differ.
+ */
 function jointVerdict(columns: Columns, id: string): string {
   const byVerdict = Map.groupBy(columns, (column) => verdictText(column, id));
   if (byVerdict.size === 1) return verdictText(columns[0]!, id);
@@ -132,7 +140,7 @@ function compatibility(columns: Columns): string {
   const { brokers, nameservers, cells } = readCompatibilityTable();
   const cellText = (broker: string, setup: string) => {
     const cell = cells.find((cell) => cell.broker === broker && cell.nameservers === setup)!;
-    return `**${documentedWords(cell)}**<br>${jointVerdict(columns, cell.requirement)}`;
+    return `**${documentedOutcomeText(cell)}**<br>${jointVerdict(columns, cell.requirement)}`;
   };
   const rows = Object.entries(brokers).map(([broker, name]) =>
     [name].concat(Object.keys(nameservers).map((setup) => cellText(broker, setup))),
@@ -140,19 +148,22 @@ function compatibility(columns: Columns): string {
   return table(['', ...Object.values(nameservers)], rows);
 }
 
-function sectionText(section: Section, columns: Columns): string {
+function sectionText(section: StatementSection, columns: Columns): string {
   const { title, original, statements } = section;
-  const cellsOf = (statement: Section['statements'][number]) => [
-    `${markdownText(statement.text)} (${isOfGuide(section) ? statement.id : withSource(statement)})`,
+  const cellsOf = (statement: StatementSection['statements'][number]) => [
+    `${markdownText(statement.text)} (${isGuideSection(section) ? statement.id : withSource(statement)})`,
     jointVerdict(columns, statement.id),
-    ...(isOfGuide(section) ? [detectedText(columns, statement.id)] : []),
+    ...(isGuideSection(section) ? [detectedText(columns, statement.id)] : []),
     scenarioLinks(statement, statementsPageFile),
   ];
-  const heading = ['Statement', 'Verdict', ...(isOfGuide(section) ? ['Violations detected'] : []), 'Scenarios'];
+  const heading = ['Statement', 'Verdict', ...(isGuideSection(section) ? ['Violations detected'] : []), 'Scenarios'];
   return `### ${title}${original === undefined ? '' : ` (${original})`}\n\n${table(heading, statements.map(cellsOf))}`;
 }
 
-/** The violations that each build's passed scenarios detect. Builds are named only if they differ. */
+/**
+ * Formats how many planted violations of a statement each build's passed scenarios detect. Builds are named only if
+ * their counts differ.
+ */
 function detectedText(columns: Columns, id: string): string {
   const byCount = Map.groupBy(columns, ({ verdicts }) => {
     const { detected, planted } = verdicts.get(id)!.violations;
@@ -165,11 +176,11 @@ function detectedText(columns: Columns, id: string): string {
 }
 
 function withSource({ id, page }: Statement): string {
-  const url = pageUrl(page);
+  const url = apacheDocumentUrl(page);
   return url === null ? `${id}, from ${markdownText(page)}` : `[${id}](${url})`;
 }
 
-function contradicted(sections: readonly Section[], columns: Columns): string {
+function contradicted(sections: readonly StatementSection[], columns: Columns): string {
   const entries = statementsIn(sections).flatMap(({ id, text }) => {
     const failing = failingOn(id, columns);
     const causes = [...Map.groupBy(failing, ({ verdicts }) => verdicts.get(id)!.reason).values()].map((same) =>
@@ -182,7 +193,10 @@ function contradicted(sections: readonly Section[], columns: Columns): string {
   return entries.join('\n\n') || 'No statement was contradicted.';
 }
 
-/** The main cause, which these builds share, with the command for the newest stock release among them. */
+/**
+ * Formats a list item with the main reason why a statement fails on these builds, and the command that reproduces it on
+ * the newest stock release among them.
+ */
 function causeText(id: string, columns: Columns): string {
   const { when, issue, outcome } = mainContradiction(id, columns);
   const others = causeLinks(id, columns).slice(1);
@@ -195,7 +209,7 @@ function causeText(id: string, columns: Columns): string {
   ].join('<br>\n  ');
 }
 
-function causesTable(sections: readonly Section[], columns: Columns): string {
+function causesTable(sections: readonly StatementSection[], columns: Columns): string {
   const rows = statementsIn(sections).flatMap(({ id }) => {
     const failing = failingOn(id, columns);
     if (failing.length === 0) return [];
@@ -213,7 +227,7 @@ function mainContradiction(id: string, columns: Columns): Contradiction {
   return shown.verdicts.get(id)!.contradictions[0]!;
 }
 
-/** Every cause on any of these builds, the main one first. */
+/** Returns links to every cause of a statement's failure on any of these builds, with the main cause first. */
 function causeLinks(id: string, columns: Columns): string[] {
   const all = [mainContradiction(id, columns), ...columns.flatMap(({ verdicts }) => verdicts.get(id)!.contradictions)];
   const { counterexample } = columns[0]!.verdicts.get(id)!.statement;

@@ -13,10 +13,10 @@ import { statementsOfRun, withStatements } from '../../suite/report/statements/o
 import { idsOfStep, stepIds } from '../../suite/report/statements/step-ids.ts';
 import {
   guideTag,
-  isOfGuide,
+  isGuideSection,
   statementSections,
-  performs,
-  stepsAssertingIt,
+  stepPerformsCheck,
+  stepsByJudgeCheck,
 } from '../../suite/report/statements/sections.ts';
 import type { RunReport, ScenarioResult, StepResult } from '../../suite/report/types.ts';
 import { publishableRun } from '../../suite/published/publishable.ts';
@@ -72,7 +72,7 @@ function idsThat(wanted: string, ...scenarios: ScenarioResult[]): string[] {
 test('@guide decides every statement of the guide, and only the one with a counterexample is false on a correct server', () => {
   const untested = new Set(idsThat('not tested', ...guide));
   const statements = statementSections()
-    .filter(isOfGuide)
+    .filter(isGuideSection)
     .flatMap((section) => section.statements);
   assert.deepEqual(
     statements.filter(({ id }) => untested.has(id)),
@@ -86,13 +86,13 @@ test('every statement has checks or a reason, every step id occurs in its scenar
   for (const { id, checks, none } of statements) {
     assert.equal(checks.length === 0, none !== undefined, `${id} in matrix/statement-checks.yaml`);
     const steps = builtInScenarios().flatMap((scenario) => (scenario.tags.includes(`@${id}`) ? scenario.steps : []));
-    const ofJudge = Object.values(stepsAssertingIt);
+    const ofJudge = Object.values(stepsByJudgeCheck);
     const alternatives = checks.flatMap((check) =>
       ofJudge.some((judgeCheck) => judgeCheck.join() === check.join()) ? [check] : check.map((stepId) => [stepId]),
     );
     for (const ids of alternatives)
       assert.ok(
-        steps.some(({ type, text }) => performs({ text, isOutcome: String(type) === 'Outcome' }, ids)),
+        steps.some(({ type, text }) => stepPerformsCheck({ text, isOutcome: String(type) === 'Outcome' }, ids)),
         `${id}: ${ids.join()}`,
       );
   }
@@ -109,7 +109,7 @@ test('no step has two ids, and a statement names every id', () => {
   const statements = statementSections().flatMap((section) => section.statements);
   const named = new Set([
     ...statements.flatMap(({ checks }) => checks.flat()),
-    ...Object.values(stepsAssertingIt).flat(),
+    ...Object.values(stepsByJudgeCheck).flat(),
   ]);
   assert.deepEqual([...named].sort(), stepIds().sort());
 });

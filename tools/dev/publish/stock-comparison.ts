@@ -1,13 +1,20 @@
 // Lists where the patched build did worse than its stock release. It counts no improvements, because a pass can be
 // luck.
 import { markdownTable } from '../../base/text/table.ts';
-import { isResultOf, type RecordedResult } from '../../model/known-issues/recorded-results.ts';
+import { isResultOfRelease, type RecordedResult } from '../../model/known-issues/recorded-results.ts';
 import { issueLink } from './known-issues-page.ts';
 import { buildName } from '../../model/known-issues/builds.ts';
-import { hasFailed, isDecided, missedMessages, type PublishedRelease } from '../../suite/published/standing.ts';
-import { scenariosFor } from './summary.ts';
+import {
+  hasFailed,
+  isDecided,
+  hasUnexplainedMissingMessages,
+  type PublishedRelease,
+} from '../../suite/published/standing.ts';
+import { suiteScenariosForRelease } from './summary.ts';
 
-/** A number of messages, Infinity if it is unknown, or true for a harm that has no size. */
+/**
+ * The size of a harm: a number of messages, Infinity if that number is unknown, or true for a harm that has no size.
+ */
 type Extent = number | true;
 type Harm = readonly [name: string, extent: Extent];
 
@@ -17,7 +24,7 @@ function harmsOf(result: RecordedResult): Harm[] {
     failure: hasFailed(result),
     'unexplained failure': verdict === 'fail',
     'proven loss': loss === 'yes',
-    'missing messages': missedMessages(result),
+    'missing messages': hasUnexplainedMissingMessages(result),
     'unchecked messages': loss === 'unknown',
   };
   const names = [
@@ -27,7 +34,7 @@ function harmsOf(result: RecordedResult): Harm[] {
   ];
   const fate = loss === 'yes' ? 'lost' : 'missing';
   const parts: typeof losses = loss === 'yes' && losses.length === 0 ? [{ kind: 'message' }] : losses;
-  // Older reports have a count of 0 for several losses without a count.
+  // Treat a count of 0 as unknown, because older reports store 0 for several losses that were not counted.
   const byKind = Array.from(
     Map.groupBy(parts, ({ kind, count }) => `${fate} (${kind}${count ? '' : ', not counted'})`),
     ([name, some]): Harm => [name, some.reduce((sum, { count = 0 }) => sum + count, 0) || Infinity],
@@ -45,15 +52,18 @@ const worstHarms = (results: readonly RecordedResult[]) =>
 
 const cellOf = (extent?: Extent) => (extent === true || extent === Infinity ? 'yes' : String(extent ?? 'none'));
 
-/** Each harm is compared separately, so that less of one cannot hide more of another. */
+/**
+ * Returns the page's text on where the patched build did worse than the stock release. Each kind of harm is compared
+ * separately, so that an improvement in one kind cannot hide a regression in another.
+ */
 export function stockComparison(stock: PublishedRelease, patched: PublishedRelease): string {
-  const pairs = scenariosFor(patched.release)
+  const pairs = suiteScenariosForRelease(patched.release)
     .map(({ id }) => ({
       id,
       before: stock.standings.get(id!)?.results ?? [],
       after: patched.standings.get(id!)?.results ?? [],
     }))
-    .filter(({ after }) => after.every((result) => isResultOf(patched.release, result)));
+    .filter(({ after }) => after.every((result) => isResultOfRelease(patched.release, result)));
   const decided = pairs.filter(({ before, after }) => before.some(isDecided) && after.some(isDecided));
   const rows = pairs.flatMap(({ id, before, after }) => {
     const known = worstHarms(before);

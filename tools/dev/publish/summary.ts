@@ -1,20 +1,24 @@
 import { markdownTable } from '../../base/text/table.ts';
 import { parseTargets } from '../../lab/targets/targets.ts';
-import { isResultOf } from '../../model/known-issues/recorded-results.ts';
+import { isResultOfRelease } from '../../model/known-issues/recorded-results.ts';
 import { builtInScenarios, type DefinedScenario } from '../../suite/report/scenarios/scenario-ids.ts';
 import { excludedTagsOf } from '../../suite/report/scenarios/excluded-scenarios.ts';
 import { buildName } from '../../model/known-issues/builds.ts';
-import { missedMessages, type PublishedRelease, type Standing } from '../../suite/published/standing.ts';
+import {
+  hasUnexplainedMissingMessages,
+  type PublishedRelease,
+  type WorstPublishedResult,
+} from '../../suite/published/standing.ts';
 
 /** The scenarios that a run of the whole suite on a release selects. */
-export function scenariosFor(release: string): DefinedScenario[] {
+export function suiteScenariosForRelease(release: string): DefinedScenario[] {
   const excluded = excludedTagsOf(parseTargets(`apache:${release}`));
   return builtInScenarios().filter(({ tags }) => !tags.some((tag) => excluded.includes(tag)));
 }
 
 /** The ids of the scenarios that have no result, or only inconclusive ones. */
-export function lackingScenarios(release: string, standings: PublishedRelease['standings']): string[] {
-  return scenariosFor(release)
+export function scenariosWithoutResult(release: string, standings: PublishedRelease['standings']): string[] {
+  return suiteScenariosForRelease(release)
     .map(({ id }) => id!)
     .filter(
       (id) => !standings.get(id)?.results.some(({ verdict, loss }) => verdict !== 'inconclusive' || loss === 'yes'),
@@ -22,12 +26,12 @@ export function lackingScenarios(release: string, standings: PublishedRelease['s
 }
 
 /**
- * The result of each scenario that tests the release, or undefined if it has none. Some scenarios run only the old
- * release.
+ * Returns the result of each scenario that tests this release, with undefined for a scenario without a result.
+ * Scenarios that run only the old release are left out.
  */
-function ownResults({ release, standings }: PublishedRelease): (Standing | undefined)[] {
-  const all = scenariosFor(release).map(({ id }) => standings.get(id!));
-  return all.filter((result) => result === undefined || isResultOf(release, result));
+function ownResults({ release, standings }: PublishedRelease): (WorstPublishedResult | undefined)[] {
+  const all = suiteScenariosForRelease(release).map(({ id }) => standings.get(id!));
+  return all.filter((result) => result === undefined || isResultOfRelease(release, result));
 }
 
 const headings = [
@@ -43,7 +47,7 @@ const headings = [
   'Missing, unexplained',
 ];
 
-/** The number of scenarios with each result, by build. */
+/** Returns a Markdown table with the number of scenarios that had each result, by build. */
 export function summaryTable(published: readonly PublishedRelease[]): string[] {
   const rows = published.map((build) => {
     const buildResults = ownResults(build);
@@ -51,7 +55,7 @@ export function summaryTable(published: readonly PublishedRelease[]): string[] {
     const verdicts = ['pass', 'deviates', 'fail', 'inconclusive', 'unsupported'];
     const counts = verdicts.map((verdict) => results.filter((result) => result.verdict === verdict).length);
     const losing = results.filter(({ loss }) => loss === 'yes').length;
-    const missing = results.filter((result) => result.results.some(missedMessages)).length;
+    const missing = results.filter((result) => result.results.some(hasUnexplainedMissingMessages)).length;
     return [buildName(build.runs[0]!), buildResults.length, results.length, ...counts, losing, missing].map(String);
   });
   return markdownTable(headings, rows);

@@ -5,22 +5,23 @@ import { markdownTable } from '../../base/text/table.ts';
 import { evidenceOf } from '../../model/known-issues/evidence.ts';
 import { type KnownIssue, knownIssues } from '../../model/known-issues/known-issue.ts';
 import { issueLink } from './known-issues-page.ts';
-import { isFixedIn, type Proof, type ProofOutcome, proofsOf } from '../../model/known-issues/track-record.ts';
+import { isFixedIn, type ProofRun, type ProofOutcome, proofRunsOf } from '../../model/known-issues/track-record.ts';
 import { referenceLink } from '../../model/known-issues/upstream.ts';
 
 export const trackRecordFile = path.join(projectRoot, 'docs/reference/track-record.md');
 
 const isReproduced = (issue: KnownIssue) => evidenceOf(issue).level === 'reproduced';
-const isDecided = ({ outcome }: Proof) => outcome !== 'undecided';
+const isDecided = ({ outcome }: ProofRun) => outcome !== 'undecided';
 const upstreamBugs = () => knownIssues().filter(({ upstream }) => upstream !== undefined);
-const controlsOf = (issue: KnownIssue) => proofsOf(issue).filter(({ release }) => isFixedIn(release, issue));
+const runsOnFixedReleases = (issue: KnownIssue) =>
+  proofRunsOf(issue).filter(({ release }) => isFixedIn(release, issue));
 
 interface HeadlineFigures {
   readonly selected: number;
   readonly reproduced: number;
-  /** The reproduced bugs whose scenario passed on a fixed release. */
+  /** The number of reproduced bugs whose scenario passed on a fixed release. */
   readonly confirmed: number;
-  /** The reproduced bugs that have no fix. */
+  /** The number of reproduced bugs that have no fix. */
   readonly unfixed: number;
 }
 
@@ -29,7 +30,8 @@ function headlineFigures(): HeadlineFigures {
   return {
     selected: upstreamBugs().length,
     reproduced: reproduced.length,
-    confirmed: reproduced.filter((issue) => controlsOf(issue).some(({ outcome }) => outcome === 'passed')).length,
+    confirmed: reproduced.filter((issue) => runsOnFixedReleases(issue).some(({ outcome }) => outcome === 'passed'))
+      .length,
     unfixed: reproduced.filter(({ fixed }) => fixed === null).length,
   };
 }
@@ -79,21 +81,24 @@ ${others.length === 0 ? '' : `\n## Other known issues that are reproduced\n\n${r
 
 function reproducedTable(issues: readonly KnownIssue[]): string {
   const rows = issues.map((issue) => {
-    const affected = proofsOf(issue).filter(({ release }) => satisfies(release, issue.affected));
-    const onFixed = tally(controlsOf(issue), 'passed') || (issue.fixed === null ? 'unfixed' : 'not run');
+    const affected = proofRunsOf(issue).filter(({ release }) => satisfies(release, issue.affected));
+    const onFixed =
+      releaseOutcomesText(runsOnFixedReleases(issue), 'passed') || (issue.fixed === null ? 'unfixed' : 'not run');
     return [
       issueLink(issue.id, `\`${issue.id}\``),
       issue.upstream === undefined ? '' : referenceLink(issue),
-      tally(affected, 'reproduced'),
+      releaseOutcomesText(affected, 'reproduced'),
       onFixed,
-      String([...affected, ...controlsOf(issue)].filter(isDecided).length),
+      String([...affected, ...runsOnFixedReleases(issue)].filter(isDecided).length),
     ];
   });
   return markdownTable(['Bug', 'Upstream', 'Reproduced', 'Passes after the fix', 'Runs'], rows).join('\n');
 }
 
-/** The releases of these runs, with a count where some lacked the wanted outcome: `5.3.3, 5.5.1 (2 of 3)`. */
-function tally(runs: readonly Proof[], wanted: ProofOutcome): string {
+/**
+ * Lists the releases of these runs, with a count where only some runs had the wanted outcome: `5.3.3, 5.5.1 (2 of 3)`.
+ */
+function releaseOutcomesText(runs: readonly ProofRun[], wanted: ProofOutcome): string {
   const parts = [...Map.groupBy(runs, ({ release }) => release)].map(([release, releaseRuns]) => {
     const decided = releaseRuns.filter(isDecided);
     const count = decided.filter(({ outcome }) => outcome === wanted).length;

@@ -2,7 +2,7 @@ import path from 'node:path';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { markdownTable } from '../../base/text/table.ts';
 import { violationScore } from '../../suite/planted/violations/summary.ts';
-import { allViolations, type Violation } from '../../suite/planted/violations/violation.ts';
+import { allViolations, type GuideViolation } from '../../suite/planted/violations/violation.ts';
 import {
   latestViolationResults,
   type ViolationResult,
@@ -16,14 +16,15 @@ const table = (heading: readonly string[], rows: readonly string[][]) => markdow
 
 export function violationsPage(): string {
   const latest = latestViolationResults();
-  // The oldest result of a violation replaces the newer ones.
+  // Find the first result of each violation. The list is reversed, so that older results overwrite newer ones in the
+  // map.
   const first = new Map(
     violationResults()
       .toReversed()
       .map((result) => [result.name, result]),
   );
   const violations = allViolations();
-  const firstScore = (group: readonly Violation[]) =>
+  const firstScore = (group: readonly GuideViolation[]) =>
     violationScore(group.flatMap(({ name }) => first.get(name) ?? []));
   const ofSet = (set?: number) => violations.filter(({ independentSet }) => independentSet === set);
   const observable = violations.filter(({ unobservable }) => unobservable === undefined);
@@ -72,7 +73,7 @@ function resultText(result: ViolationResult | undefined): string {
   return `\`${Object.keys(result.detectedBy)[0]}\``;
 }
 
-function unobservableRows(violations: readonly Violation[]): string[][] {
+function unobservableRows(violations: readonly GuideViolation[]): string[][] {
   const byReason = Map.groupBy(violations, ({ unobservable }) => unobservable);
   return [...byReason].flatMap(([reason, same]) =>
     reason === undefined ? [] : [[markdownText(reason), same.map(({ name }) => `\`${name}\``).join(', ')]],

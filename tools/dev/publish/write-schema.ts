@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { execaSync } from 'execa';
-import { jsonSchema, schemaFile } from '../../suite/report/json-schema.ts';
+import { reportJsonSchema, schemaFile } from '../../suite/report/json-schema.ts';
 
 // Regenerates `docs/report.schema.json`. Run this after changing `schema.ts`.
-writeFileSync(schemaFile, JSON.stringify(jsonSchema()));
+writeFileSync(schemaFile, JSON.stringify(reportJsonSchema()));
 execaSync('biome', ['format', '--write', schemaFile], { preferLocal: true });

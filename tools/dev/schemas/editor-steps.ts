@@ -1,6 +1,6 @@
-// Cucumber's editor extension parses step definitions without running them, and so understands only literals. Ours are
-// built from tables, so it gets a file in which they are spelled out.
-import { parameterPatternsOf, stepTextsOf } from '../../suite/conformance/runner/step-library.ts';
+// The path of a generated file that lists every step literally, for Cucumber's editor extension. The extension parses
+// step definitions without running them, so it cannot understand ours, which are built from tables.
+import { parameterPatternsOf, stepDefinitionsById } from '../../suite/conformance/runner/step-library.ts';
 import { loadStepsWithoutRun } from '../../suite/conformance/steps/step-list.ts';
 
 export const editorStepsPath = 'docs/schemas/steps.js';
@@ -10,7 +10,7 @@ export async function editorStepsText(): Promise<string> {
   const types = [...parameterPatternsOf(library)].map(
     ([name, pattern]) => `defineParameterType({ name: '${name}', regexp: ${new RegExp(pattern)} });`,
   );
-  const steps = [...stepTextsOf(library).values()]
+  const steps = [...stepDefinitionsById(library).values()]
     .filter(({ former }) => !former)
     .map(({ keyword, text, order }) => `${keyword}(\`${text}\`);${order === null ? '' : ` // ${order}`}`);
   return [

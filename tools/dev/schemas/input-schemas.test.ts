@@ -5,20 +5,20 @@ import { test } from 'node:test';
 import { Ajv } from 'ajv';
 import { parse } from 'yaml';
 import { projectRoot } from '../../base/paths/project-root.ts';
-import { type InputKind, inputKinds, schemaPath, schemaText } from './input-schemas.ts';
+import { type YamlInputKind, yamlInputKinds, schemaPath, schemaText } from './input-schemas.ts';
 
 const read = (file: string) => readFileSync(path.join(projectRoot, file), 'utf8');
-const validatorOf = (kind: InputKind) =>
+const validatorOf = (kind: YamlInputKind) =>
   new Ajv({ allowUnionTypes: true }).compile(JSON.parse(read(schemaPath(kind))) as object);
 
-const samples: Readonly<Record<InputKind, { readonly folder: string; readonly mistake: object }>> = {
+const samples: Readonly<Record<YamlInputKind, { readonly folder: string; readonly mistake: object }>> = {
   plan: { folder: 'matrix/plans', mistake: { steps: [{ strat: 'master' }] } },
   topology: { folder: 'configs/topologies', mistake: { namesrvs: [{ release: '4.9.7' }] } },
   target: { folder: 'configs/targets', mistake: { commands: { borker: ['x'] } } },
   profile: { folder: 'configs/profiles', mistake: { slack: { notice: 30 } } },
 };
 
-for (const kind of inputKinds) {
+for (const kind of yamlInputKinds) {
   test(`the JSON Schema of a ${kind} is current`, () => {
     assert.ok(read(schemaPath(kind)) === schemaText(kind), 'Run node tools/dev/schemas/write.ts');
   });

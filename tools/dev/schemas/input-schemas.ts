@@ -1,20 +1,25 @@
-// The JSON Schemas of the YAML files that users write. They have the structure; rules between fields stay with the
-// readers.
+// Generates the JSON Schemas of the YAML files that users write. The schemas describe only the structure; rules that
+// relate several fields are checked when a file is read.
 import { z } from 'zod';
-import { profileFile } from '../../lab/settings/profile.ts';
-import { topologyPart } from '../../lab/settings/topology.ts';
-import { targetFile } from '../../lab/targets/target-file.ts';
-import { upgradePlan } from '../../lab/upgrade/format/plan-schema.ts';
+import { profileFileSchema } from '../../lab/settings/profile.ts';
+import { topologyFileSchema } from '../../lab/settings/topology.ts';
+import { targetFileSchema } from '../../lab/targets/target-file.ts';
+import { upgradePlanSchema } from '../../lab/upgrade/format/plan-schema.ts';
 
-const readers = { plan: upgradePlan, topology: topologyPart, target: targetFile('.'), profile: profileFile };
+const readers = {
+  plan: upgradePlanSchema,
+  topology: topologyFileSchema,
+  target: targetFileSchema('.'),
+  profile: profileFileSchema,
+};
 
-export type InputKind = keyof typeof readers;
-export const inputKinds = Object.keys(readers) as InputKind[];
+export type YamlInputKind = keyof typeof readers;
+export const yamlInputKinds = Object.keys(readers) as YamlInputKind[];
 
-export const schemaPath = (kind: InputKind): string => `docs/schemas/${kind}.schema.json`;
+export const schemaPath = (kind: YamlInputKind): string => `docs/schemas/${kind}.schema.json`;
 
-export function schemaText(kind: InputKind): string {
-  // Draft 7 is the one that every YAML editor supports.
+export function schemaText(kind: YamlInputKind): string {
+  // Use JSON Schema draft 7, because every YAML editor supports it.
   const schema = z.toJSONSchema(readers[kind], {
     io: 'input',
     target: 'draft-7',
@@ -29,7 +34,10 @@ interface Converted {
   readonly jsonSchema: z.core.JSONSchema.BaseSchema;
 }
 
-/** Zod's converter cannot see that a preprocessor fills in a missing or empty mapping, so the reader is asked. */
+/**
+ * Makes a required property optional and nullable if its Zod schema accepts `undefined`. Zod's converter cannot see
+ * that a preprocessor fills in a missing or empty mapping.
+ */
 function allowOmissions({ zodSchema, jsonSchema }: Converted): void {
   if (!(zodSchema instanceof z.ZodObject) || jsonSchema.required === undefined) return;
   const omissible = jsonSchema.required.filter((key) => z.safeParse(zodSchema.shape[key], undefined).success);

@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { editorStepsPath, editorStepsText } from './editor-steps.ts';
-import { inputKinds, schemaPath, schemaText } from './input-schemas.ts';
+import { yamlInputKinds, schemaPath, schemaText } from './input-schemas.ts';
 
-for (const kind of inputKinds) writeFileSync(path.join(projectRoot, schemaPath(kind)), schemaText(kind));
+for (const kind of yamlInputKinds) writeFileSync(path.join(projectRoot, schemaPath(kind)), schemaText(kind));
 writeFileSync(path.join(projectRoot, editorStepsPath), await editorStepsText());

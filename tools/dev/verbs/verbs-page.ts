@@ -3,12 +3,12 @@ import { adminCommands } from '../../../reference-impl/admin/commands.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import type { PlanVerb } from '../../lab/upgrade/action.ts';
 import { conditionMeanings } from '../../lab/upgrade/conditions/condition.ts';
-import { endRules } from '../../lab/upgrade/rules/end-rules.ts';
-import { uncheckedStart } from '../../lab/upgrade/rules/process-rules.ts';
-import { endlessWait } from '../../lab/upgrade/rules/wait-rule.ts';
+import { endOfPlanRules } from '../../lab/upgrade/rules/end-rules.ts';
+import { uncheckedStartRule } from '../../lab/upgrade/rules/process-rules.ts';
+import { endlessWaitRule } from '../../lab/upgrade/rules/wait-rule.ts';
 import { stageSelectors, stepSelectors } from '../../lab/upgrade/format/selectors.ts';
 import { verbFamilies, verbs } from '../../lab/upgrade/verbs/verbs.ts';
-import { invariants } from '../../lab/upgrade/rules/invariants.ts';
+import { planInvariants } from '../../lab/upgrade/rules/invariants.ts';
 
 export const verbsPageFile = path.join(projectRoot, 'docs/reference/verbs.md');
 
@@ -34,8 +34,8 @@ export function verbsPage(): string {
       rule: ruleUses[0]!.rule,
       at: ruleUses.map(({ name }) => code(name)).join(', '),
     })),
-    ...[endlessWait([]), uncheckedStart, ...invariants].map((rule) => ({ rule, at: 'every step' })),
-    ...endRules.map((rule) => ({ rule, at: 'the end' })),
+    ...[endlessWaitRule([]), uncheckedStartRule, ...planInvariants].map((rule) => ({ rule, at: 'every step' })),
+    ...endOfPlanRules.map((rule) => ({ rule, at: 'the end' })),
   ];
   return `${[
     '# Verbs of a plan',

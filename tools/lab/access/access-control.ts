@@ -1,6 +1,6 @@
 import { gte } from 'semver';
 import { SetupError } from '../../base/errors.ts';
-import { isOn, type Settings } from '../../base/input/settings-file.ts';
+import { isSettingTrue, type Settings } from '../../base/input/settings-file.ts';
 import type { Role } from '../settings/role.ts';
 import type { Target } from '../targets/target.ts';
 import { initialUser, newAccount } from './account.ts';
@@ -24,8 +24,8 @@ interface Planned {
 }
 
 /**
- * The processes with their final settings, and the account that clients sign with. The account is null if no broker
- * checks signatures.
+ * The processes with their final settings, and the account with which clients sign their requests. The account is null
+ * if no broker checks signatures.
  */
 interface Secured<P> {
   readonly processes: readonly (P & { readonly homeFiles: HomeFiles })[];
@@ -34,8 +34,8 @@ interface Secured<P> {
 
 /**
  * Completes the access control settings of brokers: an account for the lab, the brokers' own credentials, and the
- * providers that they need to start. Explicit settings take precedence. Throws `SetupError`.
- * @param everywhere enables access control on every broker, not only where its configuration does
+ * providers that they need to start. Explicit settings take precedence. Throws `SetupError`.\n@param everywhere if
+ * true, access control is enabled on every broker, not only on those whose configuration enables it
  * @param later other targets that the brokers may run later
  */
 export function withAccessControl<P extends Planned>(
@@ -52,9 +52,10 @@ export function withAccessControl<P extends Planned>(
     const releases = [target, ...later];
     const inDatabase = everywhere && releases.some(hasUsers);
     const inFile = everywhere && !releases.every(hasUsers);
-    const users = inDatabase || isOn(config.authenticationEnabled) || isOn(config.authorizationEnabled);
-    const accounts = inFile || isOn(config.aclEnable);
-    const homeFiles: HomeFiles = accounts ? { 'conf/plain_acl.yml': accountsText(account) } : {};
+    const users =
+      inDatabase || isSettingTrue(config.authenticationEnabled) || isSettingTrue(config.authorizationEnabled);
+    const accounts = inFile || isSettingTrue(config.aclEnable);
+    const homeFiles: HomeFiles = accounts ? { 'conf/plain_acl.yml': plainAclFileText(account) } : {};
     return {
       ...process,
       config: {
@@ -70,7 +71,7 @@ export function withAccessControl<P extends Planned>(
 }
 
 export function hasAccessControl({ aclEnable, authenticationEnabled, authorizationEnabled }: Settings): boolean {
-  return [aclEnable, authenticationEnabled, authorizationEnabled].some(isOn);
+  return [aclEnable, authenticationEnabled, authorizationEnabled].some(isSettingTrue);
 }
 
 function hasUsers({ rocketmq, release }: Target): boolean {
@@ -104,12 +105,15 @@ function userKeys({ accessKey, secretKey }: Account): Settings {
   };
 }
 
-/** Brokers of these releases do not sign their requests, so they admit each other by address. */
-function accountsText(account: Account): string {
-  return `globalWhiteRemoteAddresses:\n- 127.0.0.1\n${accountText(account)}`;
+/**
+ * Returns a `plain_acl.yml` that has the account and also allows 127.0.0.1. Brokers of the releases that use this file
+ * do not sign their requests, so they must admit each other by address.
+ */
+function plainAclFileText(account: Account): string {
+  return `globalWhiteRemoteAddresses:\n- 127.0.0.1\n${adminAccountYaml(account)}`;
 }
 
 /** An administrator account in the format of `plain_acl.yml`. */
-export function accountText({ accessKey, secretKey }: Account): string {
+export function adminAccountYaml({ accessKey, secretKey }: Account): string {
   return `accounts:\n- accessKey: ${JSON.stringify(accessKey)}\n  secretKey: ${JSON.stringify(secretKey)}\n  admin: true\n`;
 }

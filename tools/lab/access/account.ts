@@ -13,10 +13,10 @@ export function newAccount(): Account {
  * The source address of the lab's clients. Brokers admit 127.0.0.1 without a signature, so clients must connect from
  * another address. Only Linux has more than one loopback address.
  */
-export const clientAddress = process.platform === 'linux' ? '127.0.5.1' : undefined;
+export const clientSourceAddress = process.platform === 'linux' ? '127.0.5.1' : undefined;
 
-export function signingAs(account: Account | null): { account?: Account; localAddress?: string } {
-  return account === null ? {} : { account, localAddress: clientAddress };
+export function clientOptionsForAccount(account: Account | null): { account?: Account; localAddress?: string } {
+  return account === null ? {} : { account, localAddress: clientSourceAddress };
 }
 
 /** The superuser that a broker creates at startup, or null. Throws `SetupError`. */
@@ -25,7 +25,7 @@ export function initialUser({ initAuthenticationUser }: Settings): Account | nul
 }
 
 /** The user with which a broker signs its own requests, and which it also creates. Throws `SetupError`. */
-export function innerUser({ innerClientAuthenticationCredentials }: Settings): Account | null {
+export function innerClientAccount({ innerClientAuthenticationCredentials }: Settings): Account | null {
   const key = 'innerClientAuthenticationCredentials';
   return userIn(key, innerClientAuthenticationCredentials, 'accessKey', 'secretKey');
 }

@@ -1,17 +1,18 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { maskedLogMessage } from '../targets/apache-installation.ts';
+import { secretMaskingLogPattern } from '../targets/apache-installation.ts';
 import type { HomeFiles } from './access-control.ts';
 
-export const secretFile = { mode: 0o600 } as const;
+export const secretFileOptions = { mode: 0o600 } as const;
 
 /**
- * Creates a private `ROCKETMQ_HOME` for one process: links to the release's home, plus the process's own files in
- * `conf`. Those files survive later calls, even for another release, because a broker writes its accounts there.
+ * Creates a private `ROCKETMQ_HOME` for one process and returns its path. It has links to the release's home, plus the
+ * process's own files in `conf`. Later calls keep those files, even for another release, because a broker writes its
+ * accounts there.
  * @param folder the process's folder
- * @param shared the release's shared home, or null if it needs none
+ * @param shared the release's shared home, or null if the release needs none
  */
-export function ownHome(files: HomeFiles, folder: string, shared: string | null): string {
+export function createPrivateHome(files: HomeFiles, folder: string, shared: string | null): string {
   if (shared === folder) {
     writeMissing(files, folder);
     return folder;
@@ -31,7 +32,7 @@ function writeMissing(files: HomeFiles, home: string): void {
   for (const [name, text] of Object.entries(files)) {
     const file = path.join(home, name);
     mkdirSync(path.dirname(file), { recursive: true });
-    if (!existsSync(file)) writeFileSync(file, text, secretFile);
+    if (!existsSync(file)) writeFileSync(file, text, secretFileOptions);
   }
 }
 
@@ -58,5 +59,5 @@ function linkAll(from: string, to: string): void {
 const isLogging = (name: string) => /logback.*\.xml$/.test(name);
 
 function withoutSecrets(logback: string): string {
-  return logback.replaceAll(/%(msg|message|m)(?=%n)/g, () => maskedLogMessage);
+  return logback.replaceAll(/%(msg|message|m)(?=%n)/g, () => secretMaskingLogPattern);
 }

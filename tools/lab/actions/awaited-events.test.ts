@@ -2,10 +2,10 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Trial } from '../trial/trial.ts';
 import { awaitEvent, hasEventOccurred } from './awaited-events.ts';
-import type { Timed } from '../judge/history/events.ts';
+import type { TimedEvent } from '../judge/history/events.ts';
 
 const group = 'broker-a';
-const record = (atMs: number, master: string | null, ...inSync: string[]): Timed => ({
+const record = (atMs: number, master: string | null, ...inSync: string[]): TimedEvent => ({
   kind: 'record',
   atMs,
   controller: 'controller-0',
@@ -15,7 +15,7 @@ const record = (atMs: number, master: string | null, ...inSync: string[]): Timed
   syncStateSetEpoch: 1,
   inSync,
 });
-const listing = (atMs: number, namesrv: string, master: string | null): Timed => ({
+const listing = (atMs: number, namesrv: string, master: string | null): TimedEvent => ({
   kind: 'route',
   atMs,
   namesrv,

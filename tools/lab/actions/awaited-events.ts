@@ -2,25 +2,27 @@ import type { PlannedServer } from '../cluster/plan-servers.ts';
 import { ConditionFailure, Inconclusive } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';
 import type { Trial } from '../trial/trial.ts';
-import type { Timed, RouteEvent, RecordEvent } from '../judge/history/events.ts';
+import type { TimedEvent, RouteEvent, ControllerRecordEvent } from '../judge/history/events.ts';
 
-/** Whether an event occurred between two consecutive reports of the same server. */
-type Between<E> = (before: E, after: E) => boolean;
+/** Returns true if an event occurred between two consecutive reports from the same server. */
+type EventDetector<E> = (before: E, after: E) => boolean;
 
-const ofRecords: Readonly<Record<string, Between<RecordEvent>>> = {
+const controllerEventDetectors: Readonly<Record<string, EventDetector<ControllerRecordEvent>>> = {
   'another replica is elected': (before, after) => after.master !== null && after.master !== before.master,
   'a replica leaves the SyncStateSet': (before, after) => before.inSync.some((name) => !after.inSync.includes(name)),
   'a replica joins the SyncStateSet': (before, after) => after.inSync.some((name) => !before.inSync.includes(name)),
 };
 
-const ofRoutes: Readonly<Record<string, Between<RouteEvent>>> = {
+const routeEventDetectors: Readonly<Record<string, EventDetector<RouteEvent>>> = {
   'NameServers list another master': (before, after) => after.master !== null && after.master !== before.master,
   'NameServers list another slave': (before, after) => after.slaves.some((name) => !before.slaves.includes(name)),
 };
 
 interface PrecedingState {
   readonly isNow: (trial: Trial) => Promise<boolean>;
-  /** The event that follows this state. If that has occurred, the state passed too quickly to be polled. */
+  /**
+   * The event that follows this state. If that event has already occurred, the state passed too quickly to be polled.
+   */
   readonly before: string;
 }
 
@@ -33,12 +35,13 @@ const precedingStates: Readonly<Record<string, PrecedingState>> = {
 /** The values of `{event}` in the step "the scenario waits until {event}". */
 export const awaitableEvents: readonly string[] = [
   ...Object.keys(precedingStates),
-  ...Object.keys(ofRecords),
-  ...Object.keys(ofRoutes),
+  ...Object.keys(controllerEventDetectors),
+  ...Object.keys(routeEventDetectors),
 ];
 
 /**
- * Waits until an event has occurred since `sinceMs`. On a timeout it records an observation and lets the next step run.
+ * Waits until the event `what` has occurred since `sinceMs`. A timeout does not fail the scenario: it is recorded as an
+ * observation, and the next step runs.
  */
 export async function awaitEvent(trial: Trial, what: string, sinceMs: number): Promise<void> {
   const { observer } = trial.cluster;
@@ -88,21 +91,28 @@ export async function awaitAcknowledgements(trial: Trial, count: number): Promis
   await until(`${count} more messages are acknowledged`, poll, (more) => more >= count, trial.within('switch'));
 }
 
-export function hasEventOccurred(history: readonly Timed[], group: string, what: string, sinceMs: number): boolean {
+export function hasEventOccurred(
+  history: readonly TimedEvent[],
+  group: string,
+  what: string,
+  sinceMs: number,
+): boolean {
   const records = history.filter(
-    (event): event is Timed<RecordEvent> => event.kind === 'record' && event.group === group,
+    (event): event is TimedEvent<ControllerRecordEvent> => event.kind === 'record' && event.group === group,
   );
-  const routes = history.filter((event): event is Timed<RouteEvent> => event.kind === 'route' && event.group === group);
+  const routes = history.filter(
+    (event): event is TimedEvent<RouteEvent> => event.kind === 'route' && event.group === group,
+  );
   return (
-    isAmong(records, ({ controller }) => controller, ofRecords[what], sinceMs) ||
-    isAmong(routes, ({ namesrv }) => namesrv, ofRoutes[what], sinceMs)
+    isAmong(records, ({ controller }) => controller, controllerEventDetectors[what], sinceMs) ||
+    isAmong(routes, ({ namesrv }) => namesrv, routeEventDetectors[what], sinceMs)
   );
 }
 
-function isAmong<E extends Timed>(
+function isAmong<E extends TimedEvent>(
   events: readonly E[],
   speaker: (event: E) => string,
-  isBetween: Between<E> | undefined,
+  isBetween: EventDetector<E> | undefined,
   sinceMs: number,
 ): boolean {
   if (isBetween === undefined) return false;

@@ -2,21 +2,22 @@
 import { awaitCaughtUp } from '../assertions/replication/replica-logs.ts';
 import { awaitGroupOnline } from '../assertions/roles/group.ts';
 import { awaitJoined, awaitLeaveSet } from '../assertions/roles/sync-state-set.ts';
-import { addressOf, type PlannedServer } from '../cluster/plan-servers.ts';
-import { provideTopic } from '../traffic/provide-topic.ts';
+import { plannedAddress, type PlannedServer } from '../cluster/plan-servers.ts';
+import { ensureTopicOnBroker } from '../traffic/provide-topic.ts';
 import { DirectSender } from '../trial/direct-sender.ts';
 import type { Trial } from '../trial/trial.ts';
-import { injectFault, oncePerProcess } from './faults/faults.ts';
-import { elect, killInTurn } from './master-changes.ts';
+import { injectFault, uniqueByProcess } from './faults/faults.ts';
+import { electAndAwaitListing, killMasterRepeatedly } from './master-changes.ts';
 
 type GroupEvent = (trial: Trial) => Promise<void>;
 
-const failOver: GroupEvent = (trial) => killInTurn(trial, 1);
+const failOver: GroupEvent = (trial) => killMasterRepeatedly(trial, 1);
 
 /**
- * The events of each history, by its phrase in the step. The last has them in an order in which none undoes another.
+ * The sequences of events that a group can be put through, keyed by their phrase in the step. The last sequence is
+ * ordered so that no event undoes another.
  */
-export const groupHistories: Readonly<Record<string, readonly GroupEvent[]>> = {
+export const groupEventSequences: Readonly<Record<string, readonly GroupEvent[]>> = {
   'no fault': [],
   'a restart': [restartAll],
   'a failover': [failOver],
@@ -27,10 +28,10 @@ export const groupHistories: Readonly<Record<string, readonly GroupEvent[]>> = {
 
 const topic = { topicName: 'SwitchlabHistory', readQueueNums: 1, writeQueueNums: 1, perm: 6 };
 
-export async function goThrough(trial: Trial, events: readonly GroupEvent[]): Promise<void> {
+export async function runGroupEvents(trial: Trial, events: readonly GroupEvent[]): Promise<void> {
   if (events.length === 0) return;
   for (const broker of trial.running)
-    await provideTopic(trial.operator, addressOf(broker), topic, trial.within('switch'));
+    await ensureTopicOnBroker(trial.operator, plannedAddress(broker), topic, trial.within('switch'));
   for (const event of events) {
     await replicateOneMessage(trial);
     await event(trial);
@@ -39,7 +40,8 @@ export async function goThrough(trial: Trial, events: readonly GroupEvent[]): Pr
 }
 
 /**
- * Gives each epoch a message, as in a real cluster. The send waits for no replica, so that it works with any settings.
+ * Sends one message and waits until it is replicated, so that every epoch has a message, as in a real cluster. The send
+ * itself waits for no replica, so that it works with any settings.
  */
 async function replicateOneMessage(trial: Trial): Promise<void> {
   const queue = { topic: topic.topicName, queueId: 0 };
@@ -48,9 +50,12 @@ async function replicateOneMessage(trial: Trial): Promise<void> {
   await awaitCaughtUp(trial);
 }
 
-/** Kills the controllers first, so that they elect nobody, and starts them first. */
+/**
+ * Kills and restarts all controllers and brokers. The controllers are killed first, so that they elect nobody, and are
+ * started first.
+ */
 async function restartAll(trial: Trial): Promise<void> {
-  const controllers = oncePerProcess(trial.controllers.map((server) => ({ server }))).map(({ server }) => server);
+  const controllers = uniqueByProcess(trial.controllers.map((server) => ({ server }))).map(({ server }) => server);
   const brokers = trial.running;
   const kill = (server: PlannedServer) => injectFault(trial, server, 'killed');
   await Promise.all(controllers.map(kill));
@@ -64,10 +69,10 @@ async function restartAll(trial: Trial): Promise<void> {
 async function switchAndReturn(trial: Trial): Promise<void> {
   const master = await trial.master();
   const [slave] = await trial.slaves();
-  await elect(trial, slave!);
+  await electAndAwaitListing(trial, slave!);
   await awaitJoined(trial);
   await replicateOneMessage(trial);
-  await elect(trial, master);
+  await electAndAwaitListing(trial, master);
   await awaitJoined(trial);
 }
 

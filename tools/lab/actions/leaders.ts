@@ -1,18 +1,18 @@
 import { DLedgerCode } from '../../../reference-impl/remoting/codes.ts';
 import { ScenarioError } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';
-import { ControllerRecord } from '../assertions/controllers/controller-record.ts';
+import { ControllerRecordCheck } from '../assertions/controllers/controller-record.ts';
 import { awaitCaughtUp } from '../assertions/replication/replica-logs.ts';
 import { awaitGroupOnline } from '../assertions/roles/group.ts';
 import { awaitListedAsMaster } from '../assertions/roles/masters.ts';
-import { addressOf, dledgerAddressOf, type PlannedServer } from '../cluster/plan-servers.ts';
-import { areaOf } from '../trial/areas.ts';
+import { plannedAddress, dledgerAddressOf, type PlannedServer } from '../cluster/plan-servers.ts';
+import { resolveHostOrSite } from '../trial/areas.ts';
 import type { Trial } from '../trial/trial.ts';
-import { leadingController, serversOf } from '../trial/who.ts';
+import { leadingController, resolveServers } from '../trial/who.ts';
 
-/** Elects a replica in the host or site, unless the master is there already. */
-export async function moveMasterInto(trial: Trial, phrase: string): Promise<void> {
-  const { name, servers } = areaOf(trial, phrase);
+/** Elects a replica in the named host or site, unless the master is there already. */
+export async function moveMasterIntoArea(trial: Trial, phrase: string): Promise<void> {
+  const { name, servers } = resolveHostOrSite(trial, phrase);
   const master = await trial.master();
   if (servers.includes(master)) return;
   const next = trial.electable.find((replica) => servers.includes(replica));
@@ -24,7 +24,7 @@ export async function moveMasterInto(trial: Trial, phrase: string): Promise<void
     await transferLeadership(trial, next);
   } else {
     await storeOneMessage(trial);
-    await trial.with(ControllerRecord).moveMaster(next);
+    await trial.with(ControllerRecordCheck).moveMaster(next);
   }
   await awaitListedAsMaster(trial, next);
   await awaitGroupOnline(trial);
@@ -35,7 +35,7 @@ export async function moveMasterInto(trial: Trial, phrase: string): Promise<void
  */
 export async function electAsOperator(trial: Trial, next: PlannedServer): Promise<void> {
   if (trial.options.topology.brokers[0]!.roles !== 'dledger') {
-    await trial.with(ControllerRecord).moveMaster(next);
+    await trial.with(ControllerRecordCheck).moveMaster(next);
     return;
   }
   await transferLeadership(trial, next);
@@ -50,21 +50,21 @@ export async function electAsOperator(trial: Trial, next: PlannedServer): Promis
 async function storeOneMessage(trial: Trial): Promise<void> {
   const queue = { topic: trial.group, brokerName: trial.group, queueId: 0 };
   const message = { body: Buffer.from('before the master is moved') };
-  const { outcome } = await trial.operator.send(addressOf(await trial.master()), 'placement', queue, message);
+  const { outcome } = await trial.operator.send(plannedAddress(await trial.master()), 'placement', queue, message);
   trial.observe('placed', outcome.kind, `a send before the master is moved ended with ${outcome.kind}`);
   await awaitCaughtUp(trial);
 }
 
-export async function moveLeaderInto(trial: Trial, phrase: string): Promise<void> {
+export async function moveControllerLeaderIntoArea(trial: Trial, phrase: string): Promise<void> {
   swapInto(trial, phrase, await leadingController(trial));
 }
 
 /**
- * Puts the leader of a Raft group into a host or site. The lab cannot choose the winner of the election, so this
- * function swaps the leader's placement with that of a member there that has the same settings.
+ * Puts the leader of a Raft group into a host or site. The lab cannot choose the winner of an election, so this
+ * function swaps the leader's placement with that of an identically configured member in that host or site.
  */
 function swapInto(trial: Trial, phrase: string, leader: PlannedServer): void {
-  const { name, servers } = areaOf(trial, phrase);
+  const { name, servers } = resolveHostOrSite(trial, phrase);
   const { placement } = trial.cluster;
   if (servers.includes(leader)) return;
   if (trial.faults.all.length > 0 || trial.cluster.links.some(({ fault }) => fault !== 'none'))
@@ -91,8 +91,8 @@ const dledgerSuccess = 200;
 const termsMax = 100;
 
 /**
- * Asks the leader of a DLedger group to hand over. The request must name the term, which no response reveals, so each
- * is tried.
+ * Asks the leader of a DLedger group to transfer leadership to `next`. The request must name the current term, which no
+ * response reveals, so every term is tried in turn.
  */
 async function transferLeadership(trial: Trial, next: PlannedServer): Promise<void> {
   const idOf = ({ member }: PlannedServer) => `n${member!.index}`;
@@ -120,12 +120,15 @@ async function transferLeadership(trial: Trial, next: PlannedServer): Promise<vo
   );
 }
 
-/** Waits until the server that has a role is in the host or site, without moving it. */
-export async function awaitInArea(trial: Trial, who: string, phrase: string): Promise<void> {
-  const { name, servers } = areaOf(trial, phrase);
+/**
+ * Waits until the server that `who` names, such as the master, is in the named host or site. This function moves no
+ * server.
+ */
+export async function awaitRoleInArea(trial: Trial, who: string, phrase: string): Promise<void> {
+  const { name, servers } = resolveHostOrSite(trial, phrase);
   await until(
     `${who} is in ${name}`,
-    async () => (await serversOf(trial, who))[0]!,
+    async () => (await resolveServers(trial, who))[0]!,
     (server) => servers.includes(server),
     trial.within('switch'),
     (server) => `it was ${server.name}, on host ${trial.cluster.placement.of(server.process).host}`,

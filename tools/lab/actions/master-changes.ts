@@ -6,7 +6,7 @@ import type { PlannedServer } from '../cluster/plan-servers.ts';
 import { ConditionFailure } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';
 import type { Trial } from '../trial/trial.ts';
-import { serversOf } from '../trial/who.ts';
+import { resolveServers } from '../trial/who.ts';
 import { injectFault } from './faults/faults.ts';
 
 /** One master change: the epoch that the controller assigned, and the elected replica's log end before and after. */
@@ -36,9 +36,9 @@ export class MasterChanges {
 
   async electIdle(times: number): Promise<void> {
     for (let i = 0; i < times; i++) {
-      const [next] = (await serversOf(this.#trial, 'an electable slave')) as [PlannedServer];
+      const [next] = (await resolveServers(this.#trial, 'an electable slave')) as [PlannedServer];
       const endBefore = (await this.#epochsOf(next)).maxOffset;
-      const masterEpoch = await elect(this.#trial, next);
+      const masterEpoch = await electAndAwaitListing(this.#trial, next);
       await awaitJoined(this.#trial);
       this.#changes.push({ server: next, masterEpoch, endBefore, endAfter: (await this.#epochsOf(next)).maxOffset });
     }
@@ -70,7 +70,7 @@ export class MasterChanges {
 /**
  * Has the controllers elect a member of the SyncStateSet; resolves with its epoch when NameServers list it as master.
  */
-export async function elect(trial: Trial, next: PlannedServer): Promise<number> {
+export async function electAndAwaitListing(trial: Trial, next: PlannedServer): Promise<number> {
   // Retry, because there may be no leader right after a controller has failed.
   const ask = () => electMaster(trial, next);
   const { masterEpoch } = await until(`${next.name} is elected`, ask, () => true, trial.within('switch'));
@@ -79,7 +79,7 @@ export async function elect(trial: Trial, next: PlannedServer): Promise<number> 
 }
 
 /** Kills the master `times` times, each time waiting until it is back in sync as a slave. Works without traffic too. */
-export async function killInTurn(trial: Trial, times: number): Promise<void> {
+export async function killMasterRepeatedly(trial: Trial, times: number): Promise<void> {
   for (let i = 0; i < times; i++) {
     const master = await trial.master();
     await injectFault(trial, master, 'killed', true);

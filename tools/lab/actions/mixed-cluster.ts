@@ -1,23 +1,27 @@
 import { assertOneControllerGroup } from '../assertions/controllers/controllers.ts';
 import { awaitGroupOnline } from '../assertions/roles/group.ts';
 import { awaitListedAsMaster } from '../assertions/roles/masters.ts';
-import { addressOf, type PlannedServer } from '../cluster/plan-servers.ts';
+import { plannedAddress, type PlannedServer } from '../cluster/plan-servers.ts';
 import { ConditionFailure, Inconclusive } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';
 import type { Trial } from '../trial/trial.ts';
 import { leadingController } from '../trial/who.ts';
 
-export type MixedClusterParty = 'target' | 'guest';
-const partyNames: Readonly<Record<MixedClusterParty, string>> = {
+export type MixedClusterImplementation = 'target' | 'guest';
+const partyNames: Readonly<Record<MixedClusterImplementation, string>> = {
   target: 'implementation under test',
   guest: 'second implementation',
 };
 
-function partyOf(trial: Trial, { target }: PlannedServer): MixedClusterParty {
+function partyOf(trial: Trial, { target }: PlannedServer): MixedClusterImplementation {
   return target === trial.options.targets.guest ? 'guest' : 'target';
 }
 
-export function assertRunsParty(trial: Trial, servers: readonly PlannedServer[], party: MixedClusterParty): void {
+export function assertRunsImplementation(
+  trial: Trial,
+  servers: readonly PlannedServer[],
+  party: MixedClusterImplementation,
+): void {
   for (const server of servers) {
     const text = `${server.name} runs ${server.target.name}`;
     if (partyOf(trial, server) !== party) throw new ConditionFailure(`${text}, which is not the ${partyNames[party]}.`);
@@ -34,9 +38,9 @@ export async function startSlavesOfFirstReplica(trial: Trial): Promise<void> {
 
 /**
  * Makes a controller of this implementation the leader, by blocking the other controllers' outgoing connections until
- * it has won an election. Throws `Inconclusive` without a link server.
+ * it has won an election. Throws `Inconclusive` if the lab has no link server to block connections with.
  */
-export async function makeControllerLeader(trial: Trial, party: MixedClusterParty): Promise<void> {
+export async function makeControllerLeader(trial: Trial, party: MixedClusterImplementation): Promise<void> {
   const { cluster, controllers, observe } = trial;
   const isOfParty = (server: PlannedServer) => partyOf(trial, server) === party;
   const wanted = controllers.find(isOfParty);
@@ -47,7 +51,7 @@ export async function makeControllerLeader(trial: Trial, party: MixedClusterPart
       others.filter((from) => from !== to).map((from) => cluster.link(from.name, to.name)),
     );
     await Promise.all(links.map((link) => link.refuse()));
-    const leads = (leader: string | null) => leader === addressOf(wanted);
+    const leads = (leader: string | null) => leader === plannedAddress(wanted);
     const look = async () => {
       const answers = await cluster.observer.controllers();
       return answers.find(({ member }) => member === wanted.name)?.metadata.controllerLeaderAddress ?? null;

@@ -1,16 +1,16 @@
 import { RequestCode } from '../../../reference-impl/remoting/codes.ts';
 import { brokerIntervalMs } from '../assertions/intervals.ts';
-import { logEnds } from '../assertions/replication/log-files.ts';
-import type { GroupView } from '../cluster/observer.ts';
-import { addressOf, type PlannedServer } from '../cluster/plan-servers.ts';
+import { fetchLogOffsetRange } from '../assertions/replication/log-files.ts';
+import type { NamesrvGroupView } from '../cluster/observer.ts';
+import { plannedAddress, type PlannedServer } from '../cluster/plan-servers.ts';
 import { ConditionFailure } from '../../base/errors.ts';
-import { throughout, until } from '../../base/waiting/until.ts';
-import { assertKnownKeys, keyInFile } from '../settings/server-keys.ts';
+import { assertHoldsThroughout, until } from '../../base/waiting/until.ts';
+import { assertKnownKeys, stripCustomKeyPrefix } from '../settings/server-keys.ts';
 import type { Role } from '../settings/role.ts';
 import type { Settings } from '../../base/input/settings-file.ts';
 import { topic, trafficTopic, type Trial } from '../trial/trial.ts';
 
-/** Brokers delete nothing in their first minute. */
+/** The time after a broker's start during which it deletes no files. */
 const firstDeletionMs = 60_000;
 
 const updateConfig: Readonly<Record<Role, number>> = {
@@ -26,7 +26,7 @@ export async function updateLiveConfig(
 ): Promise<void> {
   for (const { role } of servers) assertKnownKeys(role, settings);
   for (const [given, value] of Object.entries(settings)) {
-    const key = keyInFile(given);
+    const key = stripCustomKeyPrefix(given);
     const body = Buffer.from(`${key}=${value}\n`);
     for (const server of servers.filter(({ process }) => trial.cluster.process(process).state === 'running')) {
       const { code, remark } = await trial.ask(server, { code: updateConfig[server.role], body });
@@ -38,7 +38,7 @@ export async function updateLiveConfig(
 
 /** Sets the permission of the traffic's topic, like `updateTopicPerm`: 4 is read-only, and 6 is read-write. */
 export async function setTopicPermission(trial: Trial, perm: number): Promise<void> {
-  await trial.operator.createTopic(addressOf(await trial.master()), { ...trafficTopic, perm });
+  await trial.operator.createTopic(plannedAddress(await trial.master()), { ...trafficTopic, perm });
   trial.permittedSinceMs = perm === trafficTopic.perm ? Date.now() : Infinity;
 }
 
@@ -52,11 +52,11 @@ export async function wipeWritePermission(trial: Trial): Promise<void> {
 export async function deleteOldMessages(trial: Trial, server: PlannedServer): Promise<void> {
   const { code, remark } = await trial.ask(server, { code: RequestCode.DELETE_EXPIRED_COMMITLOG });
   if (code !== 0) throw new ConditionFailure(`${server.name} refused to delete messages: ${code} ${remark}`);
-  // Apache's broker deletes at most ten files in each round.
+  // Wait for two cleaning rounds without a change, because Apache's broker deletes at most ten files in each round.
   const quietMs = 2 * brokerIntervalMs(trial, 'cleanResourceInterval');
   let last = { minOffset: 0, sinceMs: Date.now() };
   const look = async () => {
-    const { minOffset } = await logEnds(trial, server);
+    const { minOffset } = await fetchLogOffsetRange(trial, server);
     if (minOffset !== last.minOffset) last = { minOffset, sinceMs: Date.now() };
     return last;
   };
@@ -66,17 +66,18 @@ export async function deleteOldMessages(trial: Trial, server: PlannedServer): Pr
 }
 
 /** Creates the traffic's topic on the slaves. Without controller mode they would copy it only once a minute. */
-export async function giveTopicToSlaves(trial: Trial): Promise<void> {
+export async function createTopicOnSlaves(trial: Trial): Promise<void> {
   const slaves = await trial.slaves();
-  await Promise.all(slaves.map((slave) => trial.operator.createTopic(addressOf(slave), trafficTopic)));
+  await Promise.all(slaves.map((slave) => trial.operator.createTopic(plannedAddress(slave), trafficTopic)));
 }
 
 /** Makes a replaced master register again as master, and asserts that no NameServer lists it as the master. */
 export async function assertOldMasterStaysUnlisted(trial: Trial, server: PlannedServer): Promise<void> {
   // Creating a topic makes a broker register.
   const newTopic = { topicName: `${topic}-of-the-old-master`, readQueueNums: 1, writeQueueNums: 1, perm: 6 };
-  await trial.operator.createTopic(addressOf(server), newTopic);
-  const isOther = (views: readonly GroupView[]) => views.every(({ master }) => master !== addressOf(server));
+  await trial.operator.createTopic(plannedAddress(server), newTopic);
+  const isOther = (views: readonly NamesrvGroupView[]) =>
+    views.every(({ master }) => master !== plannedAddress(server));
   const span = { ...trial.within('quiet'), id: 'new-master-stays-listed' };
-  await throughout('the NameServers keep the new master', () => trial.listings(), isOther, span);
+  await assertHoldsThroughout('the NameServers keep the new master', () => trial.listings(), isOther, span);
 }

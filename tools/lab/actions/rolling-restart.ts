@@ -1,4 +1,4 @@
-import { ControllerRecord } from '../assertions/controllers/controller-record.ts';
+import { ControllerRecordCheck } from '../assertions/controllers/controller-record.ts';
 import { OutageMeter } from '../assertions/messages/outage-meter.ts';
 import { awaitGroupOnline } from '../assertions/roles/group.ts';
 import { awaitListedAsMaster } from '../assertions/roles/masters.ts';
@@ -7,8 +7,8 @@ import type { Trial } from '../trial/trial.ts';
 import { injectFault } from './faults/faults.ts';
 
 /**
- * Restarts each slave, elects one of them if controllers can, and restarts the former master. Each action waits until
- * the group is in sync.
+ * Performs a rolling restart: restarts each slave, elects one of them if the group has controllers, and restarts the
+ * former master. After each action it waits until the group is in sync.
  */
 export async function restartOneByOne(trial: Trial): Promise<void> {
   const master = await trial.master();
@@ -22,7 +22,7 @@ export async function restartOneByOne(trial: Trial): Promise<void> {
   for (const slave of slaves) await restart(slave);
   const next = slaves.find((slave) => trial.electable.includes(slave));
   if (trial.isElected && next !== undefined) {
-    await trial.with(ControllerRecord).moveMaster(next);
+    await trial.with(ControllerRecordCheck).moveMaster(next);
     await awaitListedAsMaster(trial, next);
     await awaitGroupOnline(trial);
   }

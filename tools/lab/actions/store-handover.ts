@@ -6,7 +6,7 @@ import { LedgerCheck } from '../assertions/messages/ledger-check.ts';
 import { assertNoViolations } from '../run/violations.ts';
 import { drainBroker } from '../traffic/drain.ts';
 import type { Trial } from '../trial/trial.ts';
-import { arrivalsOf } from '../judge/history/messages-reading.ts';
+import { arrivalEvidence } from '../judge/history/messages-reading.ts';
 
 export class StoreHandover {
   readonly #trial: Trial;
@@ -35,7 +35,10 @@ export class StoreHandover {
     await this.#assertNoLoss();
   }
 
-  /** The final audit cannot check the messages, because the first broker no longer has its store. */
+  /**
+   * Asserts that the second broker has every acknowledged message. The final audit cannot check this, because the first
+   * broker no longer has its store.
+   */
   async #assertNoLoss(): Promise<void> {
     const { cluster, operator, traffic, group, options } = this.#trial;
     const from = {
@@ -45,7 +48,10 @@ export class StoreHandover {
       consumer: 'verdict',
     };
     const served = await drainBroker(operator, from);
-    const { violations } = this.#trial.history.record({ ...arrivalsOf(traffic.ledger.attempts, served), wait: 'full' });
+    const { violations } = this.#trial.history.record({
+      ...arrivalEvidence(traffic.ledger.attempts, served),
+      wait: 'full',
+    });
     this.#trial.with(LedgerCheck).markChecked();
     assertNoViolations(violations, options.evidenceFolder);
   }

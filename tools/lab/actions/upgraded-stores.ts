@@ -2,29 +2,29 @@ import path from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { WorkloadCheck } from '../assertions/messages/workload-check.ts';
 import { prepareTargets } from '../cluster/prepare-targets.ts';
-import { clientOptions } from '../cluster/client-options.ts';
+import { labClientOptions } from '../cluster/client-options.ts';
 import { awaitFirstMasters } from '../cluster/start-order.ts';
-import { faultyProcess } from '../faults/faulty-server.ts';
+import { createFaultyProcess } from '../faults/faulty-server.ts';
 import { reserveBrokerPort } from '../machine/ports.ts';
-import { copyTree, filesOfTree } from '../machine/sparse-copy.ts';
+import { copyTree, listTreeFiles } from '../machine/sparse-copy.ts';
 import { settingsForFile } from '../settings/server-keys.ts';
 import type { Trial } from '../trial/trial.ts';
-import { partsFor } from '../traffic/workload/kinds.ts';
+import { workloadPartsForRelease } from '../traffic/workload/kinds.ts';
 import { Workload } from '../traffic/workload/workload.ts';
 
-/** Enough to fill several small log files. */
+/** The number of bursts of messages that the old release is sent, which is enough to fill several small log files. */
 const bursts = 40;
 
 /**
- * Starts the replicas, which must have been held back, on stores that the run's old release has written. Each gets the
- * same store, as after an upgrade in which the slaves had caught up. Their first epoch then begins at the end of the
- * old log.
+ * Starts the replicas, which must not have been started yet, on stores that the run's old release has written. Each
+ * gets a copy of the same store, as after an upgrade in which the slaves had caught up. Their first epoch then begins
+ * at the end of the old log.
  */
 export async function startOnUpgradedStores(trial: Trial): Promise<void> {
   const { cluster, replicas, options, group } = trial;
   await writeOldStore(trial);
   const [source, ...copies] = replicas.map((server) => String(cluster.configOf(server).storePathRootDir));
-  const files = await filesOfTree(source!);
+  const files = await listTreeFiles(source!);
   for (const copy of copies) await copyTree(files.map(({ name }) => [path.join(source!, name), path.join(copy, name)]));
   await cluster.mend(replicas[0]!);
   await awaitFirstMasters(cluster.observer, [group], options.profile.deadlines.switch);
@@ -58,14 +58,15 @@ async function writeOldStore(trial: Trial): Promise<void> {
     launcher: undefined,
     note: () => undefined,
   });
-  const process = faultyProcess(old.process, profile.deadlines);
+  const process = createFaultyProcess(old.process, profile.deadlines);
   await process.start();
   {
     await using workload = await Workload.start({
-      client: clientOptions(cluster, cluster.addresses('namesrv'), 'old'),
+      client: labClientOptions(cluster, cluster.addresses('namesrv'), 'old'),
       brokers: [listens],
-      // The producer that could answer a check of these transactions ends with this function.
-      parts: partsFor('old', ['transactional']),
+      // Send no transactional messages: the producer that could answer the broker's checks of them ends with this
+      // function.
+      parts: workloadPartsForRelease('old', ['transactional']),
       seed,
       name: 'before-upgrade',
       evidenceFolder,

@@ -1,13 +1,13 @@
 import { awaitJoined, awaitListed } from '../assertions/roles/sync-state-set.ts';
 import { ScenarioError } from '../../base/errors.ts';
 import type { Trial } from '../trial/trial.ts';
-import { serversOf } from '../trial/who.ts';
+import { resolveServers } from '../trial/who.ts';
 import { injectFault } from './faults/faults.ts';
 
 /**
- * Upgrades servers to the release under test by a rolling restart. Before the next one stops, a broker must be back in
- * sync, or the NameServers must list the group. A server with an active fault keeps it, and gets the release at its
- * next start. Servers that are already upgraded are skipped.
+ * Upgrades servers to the release under test by a rolling restart. Before the next server stops, a restarted broker
+ * must be back in sync; after any other server, the NameServers must list the group. A server with an active fault is
+ * not restarted, and gets the new release at its next start. Servers that are already upgraded are skipped.
  */
 export async function upgradeServers(trial: Trial, who: string): Promise<void> {
   const { cluster, faults, options, observe } = trial;
@@ -15,7 +15,7 @@ export async function upgradeServers(trial: Trial, who: string): Promise<void> {
     throw new ScenarioError(
       'This step requires another step before the cluster starts, such as: Given servers that initially run "apache:5.3.3".',
     );
-  for (const server of await serversOf(trial, who)) {
+  for (const server of await resolveServers(trial, who)) {
     const prepared = cluster.prepared(server.name);
     if (prepared.target === server.target) continue;
     const isWell =

@@ -1,11 +1,11 @@
 import { ScenarioError } from '../../base/errors.ts';
-import { isOn } from '../../base/input/settings-file.ts';
+import { isSettingTrue } from '../../base/input/settings-file.ts';
 import type { PlannedServer } from '../cluster/plan-servers.ts';
 import { type Role, roles } from '../settings/role.ts';
-import { settingPrerequisite, type StepTraits, subjects, wrongModeText } from '../settings/step-traits.ts';
+import { settingPrerequisite, type StepTraits, subjectKindSets, wrongModeText } from '../settings/step-traits.ts';
 import { explainCutOff, explainTakenDown, isTakenDown, takenDownError } from '../trial/taken-down.ts';
 import type { Trial } from '../trial/trial.ts';
-import { serversOf, subjectOf } from '../trial/who.ts';
+import { resolveServers, parseServerPhrase } from '../trial/who.ts';
 import type { ServerState } from './server-state.ts';
 import { serverStates } from './states.ts';
 
@@ -15,10 +15,10 @@ const slaveRead = settingPrerequisite('broker', 'slaveReadEnable');
 export function stateTraits(who: string, text: string): StepTraits {
   const { role, state } = stateNamed(text);
   const { holds: _holds, stopped: _stopped, needsCopy: _needsCopy, readsMessages, needs = [], ...traits } = state;
-  const { kind } = subjectOf(who);
+  const { kind } = parseServerPhrase(who);
   const readsSlave = readsMessages && (kind === 'slave' || kind === 'all replicas');
   return {
-    subjects: role === 'broker' ? subjects.replicas : subjects[role],
+    subjects: role === 'broker' ? subjectKindSets.replicas : subjectKindSets[role],
     ...traits,
     needs: readsSlave ? [...needs, slaveRead] : needs,
   };
@@ -28,8 +28,8 @@ export async function assertState(trial: Trial, who: string, text: string): Prom
   const { role, state } = stateNamed(text);
   const wrongMode = wrongModeText(state, trial.mode);
   if (wrongMode !== null) throw new ScenarioError(wrongMode);
-  // A host or a site has servers of several roles.
-  const servers = (await serversOf(trial, who)).filter((server) => server.role === role);
+  // Keep only the servers with the state's role, because a host or a site has servers of several roles.
+  const servers = (await resolveServers(trial, who)).filter((server) => server.role === role);
   if (servers.length === 0)
     throw new ScenarioError(`"${text}" cannot be true of ${who}: it applies to servers with another role.`);
   if (who === 'it' || who === 'they') requireOwnGroup(trial, servers, state);
@@ -49,7 +49,10 @@ function stateNamed(text: string): { role: Role; state: ServerState } {
   return { role, state: serverStates[role][text]! };
 }
 
-/** The dry run cannot know whom "it" will name. */
+/**
+ * Throws `ScenarioError` if a broker is outside the group under test and the state does not allow that. This is checked
+ * at run time, because a dry run cannot know which server "it" or "they" will refer to.
+ */
 function requireOwnGroup({ group, replicas }: Trial, servers: readonly PlannedServer[], state: ServerState): void {
   const outsider = servers.find((server) => server.role === 'broker' && !replicas.includes(server));
   if (outsider === undefined || state.subjects?.includes('outsider')) return;
@@ -64,7 +67,7 @@ function requireReadable({ cluster, group, running }: Trial, servers: readonly P
     server.name !== master &&
     running.includes(server) &&
     cluster.prepared(server.name).target.release === 'new' &&
-    !isOn(cluster.settingsOverTime(server).at(-1)!.slaveReadEnable);
+    !isSettingTrue(cluster.settingsOverTime(server).at(-1)!.slaveReadEnable);
   const slave = servers.find(refusesReads);
   if (slave !== undefined && master !== null)
     throw new ScenarioError(`This step reads messages from the slave ${slave.name}. Add "Given ${slaveRead}".`);

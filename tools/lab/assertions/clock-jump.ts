@@ -1,16 +1,16 @@
-import { addressOf, type PlannedServer } from '../cluster/plan-servers.ts';
+import { plannedAddress, type PlannedServer } from '../cluster/plan-servers.ts';
 import { clockJumpMs } from '../faults/internals.ts';
 import { until } from '../../base/waiting/until.ts';
-import { timedDeliveryOf } from '../traffic/deliveries.ts';
-import { drainAs } from '../traffic/drain.ts';
+import { deliveryWithStoreTime } from '../traffic/deliveries.ts';
+import { drainBrokerAs } from '../traffic/drain.ts';
 import type { Trial } from '../trial/trial.ts';
 
 /** Waits until a broker whose clock has jumped ahead stores messages with future timestamps. */
 export async function assertStoreTimeAhead(trial: Trial, server: PlannedServer): Promise<void> {
   const { operator, traffic, group } = trial;
-  const from = { topic: traffic.topic, brokerName: group, address: addressOf(server), consumer: 'clock' };
+  const from = { topic: traffic.topic, brokerName: group, address: plannedAddress(server), consumer: 'clock' };
   const aheadMs = async () => {
-    const times = (await drainAs(timedDeliveryOf, operator, from)).map(({ storedMs }) => storedMs);
+    const times = (await drainBrokerAs(deliveryWithStoreTime, operator, from)).map(({ storedMs }) => storedMs);
     return Math.max(...times) - Date.now();
   };
   const isItsTime = (ms: number) => ms > clockJumpMs / 2;

@@ -19,10 +19,10 @@ type BrokerInterval =
   | 'registerNameServerPeriod';
 
 /**
- * The earliest removal, as a fraction of the limit. An in-sync replica's last report can be somewhat older than its
- * fault.
+ * The earliest time at which a replica may be removed from the SyncStateSet, as a fraction of the configured limit. It
+ * is below 1 because an in-sync replica's last report can be somewhat older than its fault.
  */
-export const earliestPart = 0.8;
+export const earliestRemovalFraction = 0.8;
 
 let brokerDefaults: ReturnType<typeof brokerConfig> | undefined;
 
@@ -32,8 +32,8 @@ export function brokerIntervalMs({ cluster, replicas }: Trial, key: BrokerInterv
 }
 
 /**
- * The range of time from a broker's fault until a controller counts it as dead. Its last heartbeat can precede the
- * fault.
+ * Returns the shortest and the longest time from a broker's fault until a controller counts it as dead. The shortest is
+ * below the timeout, because the last heartbeat can precede the fault.
  */
 export function deadDetectionRangeMs(trial: Trial): readonly [least: number, most: number] {
   const limitMs = brokerIntervalMs(trial, 'controllerHeartBeatTimeoutMills');
@@ -46,7 +46,7 @@ export function deadDetectionRangeMs(trial: Trial): readonly [least: number, mos
 export function syncRemovalRangeMs(trial: Trial): readonly [least: number, most: number] {
   const limitMs = brokerIntervalMs(trial, 'haMaxTimeSlaveNotCatchup');
   const checkMs = brokerIntervalMs(trial, 'checkSyncStateSetPeriod');
-  return [limitMs * earliestPart, limitMs + 2 * checkMs + trial.options.profile.slack.notice];
+  return [limitMs * earliestRemovalFraction, limitMs + 2 * checkMs + trial.options.profile.slack.notice];
 }
 
 export function scanIntervalMs({ controllers, cluster }: Trial): number {
@@ -55,6 +55,6 @@ export function scanIntervalMs({ controllers, cluster }: Trial): number {
 }
 
 /** The longest time until a broker checks an undecided transaction. */
-export function transactionRoundMs(trial: Trial): number {
+export function transactionCheckDelayMs(trial: Trial): number {
   return brokerIntervalMs(trial, 'transactionCheckInterval') + brokerIntervalMs(trial, 'transactionTimeOut');
 }

@@ -2,23 +2,23 @@ import type { PlannedServer } from '../cluster/plan-servers.ts';
 import type { StepTraits } from '../settings/step-traits.ts';
 import type { Trial } from '../trial/trial.ts';
 
-export type Holds = (trial: Trial, servers: readonly PlannedServer[]) => Promise<void>;
+export type ServerStateCheck = (trial: Trial, servers: readonly PlannedServer[]) => Promise<void>;
 
-/** What a state declares besides the traits of its step. */
+/** The properties of a server state, in addition to the traits of its step. */
 export interface StateTraits extends StepTraits {
   /**
-   * What it means if a step has stopped a subject. By default the state cannot hold then, so a failure is the
-   * scenario's mistake.
-   * - `allowed`: the state can hold all the same.
-   * - `skipped`: the state is about those that run, of which there must be one.
+   * How to treat a server that the step names, but that an earlier step has stopped. By default the state cannot hold
+   * for it, so a failure is a mistake in the scenario.
+   * - `allowed`: the state can also hold for a stopped server.
+   * - `skipped`: the state is checked only for running servers, of which there must be at least one.
    */
   readonly stopped?: 'allowed' | 'skipped';
-  /** The subjects must be able to copy from their master. */
+  /** True if the named servers must be able to replicate from their master. */
   readonly needsCopy?: true;
-  /** The state reads messages from its subjects, which a slave allows only with `slaveReadEnable`. */
+  /** True if the check reads messages from the named servers, which a slave allows only with `slaveReadEnable`. */
   readonly readsMessages?: true;
 }
 
 export interface ServerState extends StateTraits {
-  readonly holds: Holds;
+  readonly holds: ServerStateCheck;
 }

@@ -2,11 +2,11 @@ import type { PlannedServer } from '../cluster/plan-servers.ts';
 import { ConditionFailure, Inconclusive } from '../../base/errors.ts';
 import type { Role } from '../settings/role.ts';
 import {
-  controllerMode,
+  controllerModeOnly,
   failoverModes,
   prerequisites,
   settingPrerequisite,
-  subjects,
+  subjectKindSets,
 } from '../settings/step-traits.ts';
 import type { Trial } from '../trial/trial.ts';
 import {
@@ -17,7 +17,7 @@ import {
 } from './messages/send-outcomes.ts';
 import { assertNewId, assertSingleId, assertKeptId } from './controllers/broker-ids.ts';
 import { assertOnlySlavesConnected, assertBrokersRefuseSends } from './replication/connections.ts';
-import { ControllerRecord } from './controllers/controller-record.ts';
+import { ControllerRecordCheck } from './controllers/controller-record.ts';
 import {
   assertOneControllerGroup,
   assertNoControllerLeader,
@@ -26,11 +26,15 @@ import {
   assertControllerStaysOut,
 } from './controllers/controllers.ts';
 import { assertHasFilesInStorePath, assertRunsNoController } from './controllers/controller-store.ts';
-import { assertNotNotified, awaitHeartbeatsToAll, awaitNotified } from './controllers/recorded-requests.ts';
+import {
+  assertNotNotified,
+  awaitHeartbeatsToAll,
+  awaitRoleChangeNotification,
+} from './controllers/recorded-requests.ts';
 import { assertActiveBrokerMetric } from './controllers/controller-metrics.ts';
 import { assertAppendsToSingleQueue } from './replication/copied-queue.ts';
-import { CopiedTables } from './metadata/copied-tables.ts';
-import { DeletedTopic } from './metadata/deleted-topic.ts';
+import { MetadataCopyCheck } from './metadata/copied-tables.ts';
+import { TopicDeletionCheck } from './metadata/deleted-topic.ts';
 import { assertEpochFile } from './replication/epoch-file.ts';
 import { ForwardedTimers } from './messages/forwarded-timers.ts';
 import { assertLookupByKey } from './messages/found-by-key.ts';
@@ -45,11 +49,11 @@ import {
   awaitActingMaster,
   assertStayListed,
 } from './roles/group.ts';
-import { awaitLightOffset } from './metadata/light-queue-offset.ts';
+import { awaitLightQueueOffset } from './metadata/light-queue-offset.ts';
 import { assertLogBeginsAt } from './replication/log-files.ts';
-import { ManyTopics } from './metadata/many-topics.ts';
+import { ManyTopicsCopyCheck } from './metadata/many-topics.ts';
 import { assertElected, awaitListedAsMaster, awaitListedAsSlave, assertStaysListedAsMaster } from './roles/masters.ts';
-import { NewTopics } from './metadata/new-topics.ts';
+import { NewTopicsFailoverCheck } from './metadata/new-topics.ts';
 import { assertOversizedMessageRefused } from './messages/oversized-message.ts';
 import { assertStoreTimeAhead } from './clock-jump.ts';
 import { assertOneVotePerTerm } from './controllers/one-vote-per-term.ts';
@@ -60,25 +64,25 @@ import * as logs from './replication/replica-logs.ts';
 import { assertNoHaThreadLeak, assertSingleSendsQuick } from './replication/replication-costs.ts';
 import * as set from './roles/sync-state-set.ts';
 
-import { assertCaughtUp, awaitMastersLog, withMaster } from './replication/with-master.ts';
-import type { Holds, ServerState, StateTraits } from './server-state.ts';
+import { assertCaughtUp, awaitMastersLog, comparedWithMaster } from './replication/with-master.ts';
+import type { ServerStateCheck, ServerState, StateTraits } from './server-state.ts';
 
 const { traffic, producing, lostMaster, brokerFault, disturbance } = prerequisites;
 const recordedRequests = 'the requests between brokers and controllers are recorded';
 const createdTables = 'topics and consumer groups are created';
 const filledTopics = 'topics are created and get a message each';
 
-const elected: StateTraits = { modes: controllerMode };
+const elected: StateTraits = { modes: controllerModeOnly };
 const inRoutes: StateTraits = { asks: ['namesrv'] };
-const inRecord: StateTraits = { modes: controllerMode, asks: ['controller'] };
-const ofMaster: StateTraits = { subjects: subjects.master };
-const ofSlaves: StateTraits = { subjects: subjects.slaves };
+const inRecord: StateTraits = { modes: controllerModeOnly, asks: ['controller'] };
+const ofMaster: StateTraits = { subjects: subjectKindSets.master };
+const ofSlaves: StateTraits = { subjects: subjectKindSets.slaves };
 const mayBeStopped: StateTraits = { stopped: 'allowed' };
-/** A state about the servers of a role together, whichever of them the step names. */
+/** The traits of a state that concerns all running servers of a role together, whichever of them the step names. */
 const ofAllRunning: StateTraits = { stopped: 'skipped' };
 const copies: StateTraits = { needsCopy: true };
 const comparesWithMaster: StateTraits = {
-  subjects: subjects.withSlaves,
+  subjects: subjectKindSets.withSlaves,
   least: { broker: 2 },
   stopped: 'skipped',
   needsCopy: true,
@@ -86,8 +90,8 @@ const comparesWithMaster: StateTraits = {
 const stopsProducers: StateTraits = { ends: [producing] };
 const after = (...needs: string[]): StateTraits => ({ needs });
 
-/** A state that is checked for all of its subjects at once. */
-function ofAll(holds: Holds, ...traits: readonly StateTraits[]): ServerState {
+/** Defines a state that is checked with one call for all the servers that the step names. */
+function ofAll(holds: ServerStateCheck, ...traits: readonly StateTraits[]): ServerState {
   return Object.assign({ holds }, ...traits) as ServerState;
 }
 
@@ -95,14 +99,14 @@ function ofEach(
   holds: (trial: Trial, server: PlannedServer) => Promise<void>,
   ...traits: readonly StateTraits[]
 ): ServerState {
-  const holdsForAll: Holds = async (trial, servers) => {
+  const holdsForAll: ServerStateCheck = async (trial, servers) => {
     for (const server of servers) await holds(trial, server);
   };
   return ofAll(holdsForAll, ...traits);
 }
 
 async function assertStaysMaster(trial: Trial, server: PlannedServer): Promise<void> {
-  const record = trial.with(ControllerRecord);
+  const record = trial.with(ControllerRecordCheck);
   if (!trial.isElected || !record.hasSaved) return await assertStaysListedAsMaster(trial, server);
   await record.assertNoElection();
   if (record.before.masterAddress !== trial.cluster.addressOf(server))
@@ -116,7 +120,7 @@ const ofBrokers: Readonly<Record<string, ServerState>> = {
     awaits: 'failover',
     instead: 'the slave is the master',
   }),
-  'is notified of the election': ofEach(awaitNotified, elected, after(recordedRequests, lostMaster)),
+  'is notified of the election': ofEach(awaitRoleChangeNotification, elected, after(recordedRequests, lostMaster)),
   'sends heartbeats to every controller': ofEach(awaitHeartbeatsToAll, elected, after(recordedRequests)),
   'is not notified of the election': ofAll(
     assertNotNotified,
@@ -159,19 +163,23 @@ const ofBrokers: Readonly<Record<string, ServerState>> = {
     after(brokerFault),
   ),
   'has the topic of the producers': ofAll(logs.awaitTopicOnReplicas, copies, after(traffic)),
-  'has these topics': ofAll((trial, servers) => trial.with(NewTopics).assertOn(servers), copies, after(filledTopics)),
+  'has these topics': ofAll(
+    (trial, servers) => trial.with(NewTopicsFailoverCheck).assertOn(servers),
+    copies,
+    after(filledTopics),
+  ),
   'has all of those topics': ofEach(
-    (trial, server) => trial.with(ManyTopics).assertOn(server),
+    (trial, server) => trial.with(ManyTopicsCopyCheck).assertOn(server),
     copies,
     after('100 topics are created'),
   ),
   'lacks the deleted topic': ofEach(
-    (trial, server) => trial.with(DeletedTopic).awaitGoneFrom(server),
+    (trial, server) => trial.with(TopicDeletionCheck).awaitGoneFrom(server),
     copies,
     after('a topic with messages is deleted'),
   ),
   'has that offset': ofEach(
-    awaitLightOffset,
+    awaitLightQueueOffset,
     copies,
     after('a consumer group of a light message queue commits an offset'),
   ),
@@ -193,17 +201,17 @@ const ofBrokers: Readonly<Record<string, ServerState>> = {
   'keeps no threads for closed HA connections': ofEach(assertNoHaThreadLeak, { modes: ['elected', 'fixed'] }),
   'acknowledges single sends within a second': ofEach(assertSingleSendsQuick, ofMaster),
   'has these topics and consumer groups': ofAll(
-    (trial, servers) => trial.with(CopiedTables).assertOn(servers),
+    (trial, servers) => trial.with(MetadataCopyCheck).assertOn(servers),
     copies,
     after(createdTables),
   ),
   'keeps these topics and consumer groups': ofAll(
-    (trial, servers) => trial.with(CopiedTables).assertStillOn(servers),
+    (trial, servers) => trial.with(MetadataCopyCheck).assertStillOn(servers),
     after(createdTables),
   ),
   'lacks these topics and consumer groups, because brokers have no account': ofEach(
-    (trial, server) => trial.with(CopiedTables).assertMissingWithoutAccount(server),
-    { subjects: subjects.oneReplica },
+    (trial, server) => trial.with(MetadataCopyCheck).assertMissingWithoutAccount(server),
+    { subjects: subjectKindSets.oneReplica },
     after('brokers with access control', createdTables),
   ),
   'lets this user read but not send': ofEach(
@@ -212,7 +220,7 @@ const ofBrokers: Readonly<Record<string, ServerState>> = {
     after('a user on every broker who can read the topic but not send to it', traffic),
   ),
   'returns the messages of these topics': ofEach(
-    (trial, server) => trial.with(NewTopics).assertReadableFrom(server),
+    (trial, server) => trial.with(NewTopicsFailoverCheck).assertReadableFrom(server),
     ofMaster,
     after(filledTopics),
   ),
@@ -228,7 +236,7 @@ const ofBrokers: Readonly<Record<string, ServerState>> = {
     after(traffic, brokerFault),
   ),
   'returns the same messages': ofAll(
-    withMaster(logs.assertSameMessagesServed),
+    comparedWithMaster(logs.assertSameMessagesServed),
     comparesWithMaster,
     stopsProducers,
     { readsMessages: true },
@@ -256,15 +264,15 @@ const ofBrokers: Readonly<Record<string, ServerState>> = {
     after(traffic),
   ),
   'has the same epochs and the same log': ofAll(
-    withMaster(logs.assertLogsConverge),
+    comparedWithMaster(logs.assertLogsConverge),
     elected,
     comparesWithMaster,
     stopsProducers,
     after(traffic),
     { instead: 'the slave has caught up' },
   ),
-  'has caught up': ofAll(withMaster(assertCaughtUp), comparesWithMaster, stopsProducers, after(traffic)),
-  "has the master's log": ofAll(withMaster(awaitMastersLog), comparesWithMaster),
+  'has caught up': ofAll(comparedWithMaster(assertCaughtUp), comparesWithMaster, stopsProducers, after(traffic)),
+  "has the master's log": ofAll(comparedWithMaster(awaitMastersLog), comparesWithMaster),
   'has only whole messages in its log': ofAll(logs.assertOnlyWholeMessages, elected),
   'has its epochs in its epoch file': ofEach(assertEpochFile, elected),
   'keeps the earlier entries of the epoch list': ofAll(logs.assertEpochsKept, elected, after(disturbance)),
@@ -282,7 +290,7 @@ const ofBrokers: Readonly<Record<string, ServerState>> = {
     after(disturbance),
   ),
   'reports the same log end to the controllers': ofAll(
-    withMaster(logs.assertSameLogEndReported),
+    comparedWithMaster(logs.assertSameLogEndReported),
     elected,
     comparesWithMaster,
     stopsProducers,
@@ -303,7 +311,10 @@ const ofBrokers: Readonly<Record<string, ServerState>> = {
   'finds messages by key': ofEach(assertLookupByKey, ofMaster, after(traffic)),
 };
 
-/** "Every replica" does not include a learner here. A learner that is named alone is not in the set. */
+/**
+ * Waits until these replicas are in the SyncStateSet. Learners are left out, so that "every replica" can pass. If the
+ * step names only learners, they are checked, and are not in the set.
+ */
 async function awaitElectableInSync(trial: Trial, servers: readonly PlannedServer[]): Promise<void> {
   const electable = servers.filter((server) => trial.electable.includes(server));
   await set.awaitInSync(trial, electable.length > 0 ? electable : servers);
@@ -329,25 +340,25 @@ const ofControllers: Readonly<Record<string, ServerState>> = {
   'has files under controllerStorePath': ofEach(assertHasFilesInStorePath),
   'knows no broker of the group': ofAll(assertGroupUnknown, ofAllRunning),
   'reports every replica as in sync': ofAll(
-    (trial) => trial.with(ControllerRecord).everyControllerListsEveryReplica(),
+    (trial) => trial.with(ControllerRecordCheck).everyControllerListsEveryReplica(),
     inRecord,
     ofAllRunning,
   ),
   'has the same master, epochs and SyncStateSet as before': ofAll(
-    (trial) => trial.with(ControllerRecord).assertKept(),
+    (trial) => trial.with(ControllerRecordCheck).assertKept(),
     inRecord,
     ofAllRunning,
     after(disturbance),
   ),
   'elects a running replica from the former SyncStateSet': ofAll(
-    (trial) => trial.with(ControllerRecord).awaitAnotherMaster(),
+    (trial) => trial.with(ControllerRecordCheck).awaitAnotherMaster(),
     elected,
     ofAllRunning,
     after(disturbance),
     { awaits: 'failover' },
   ),
   'has recorded that replica as master': ofAll(
-    (trial) => trial.with(ControllerRecord).assertRequestedMaster(),
+    (trial) => trial.with(ControllerRecordCheck).assertRequestedMaster(),
     elected,
     ofAllRunning,
     after('an operator elects a slave'),
@@ -376,9 +387,9 @@ const ofNamesrvs: Readonly<Record<string, ServerState>> = {
 };
 
 /**
- * The states of servers, by their step text in the singular. A row works with every way of naming servers of its role,
- * in every mode, unless it declares otherwise. A state that a snapshot decides is a row of
- * `tools/model/cluster/conditions`, and has only its deadline and its report here.
+ * The states that a step can assert about servers, keyed by role and by the step's text in the singular. Unless an
+ * entry declares otherwise, it works in every mode, and with every way of naming servers of its role. A state that can
+ * be decided from a snapshot is defined in `tools/model/cluster/conditions`; only its deadline and its report are here.
  */
 export const serverStates: Readonly<Record<Role, Readonly<Record<string, ServerState>>>> = {
   broker: ofBrokers,

@@ -1,15 +1,22 @@
 // Evaluates the shared conditions of `tools/model/cluster/conditions` on snapshots of a trial's cluster.
 import { ConditionFailure, NotYet } from '../../base/errors.ts';
 import { listText } from '../../base/text/list.ts';
-import { type Deadline, type Span, throughout, until } from '../../base/waiting/until.ts';
+import { type Deadline, type ObservationPeriod, assertHoldsThroughout, until } from '../../base/waiting/until.ts';
 import type { ConditionAnswer, ConditionScope } from '../../model/cluster/conditions/answer.ts';
-import { type ClusterCondition, evaluate, sourcesOf } from '../../model/cluster/conditions/conditions.ts';
-import { responds, type Snapshot } from '../../model/cluster/snapshot.ts';
+import {
+  type ClusterCondition,
+  evaluateClusterCondition,
+  snapshotSourcesFor,
+} from '../../model/cluster/conditions/conditions.ts';
+import { isResponding, type Snapshot } from '../../model/cluster/snapshot.ts';
 import type { PlannedServer } from '../cluster/plan-servers.ts';
-import { withNames } from '../trial/descriptions.ts';
+import { replaceAddressesWithNames } from '../trial/descriptions.ts';
 import { topic, type Trial } from '../trial/trial.ts';
 
-/** One condition on a trial's group and topic. The `what` of its methods describes the wait, as in `until`. */
+/**
+ * A condition on a trial's broker group and topic. The `what` parameter of its methods describes the wait, like that of
+ * `until`.
+ */
 export class TrialCondition {
   readonly #trial: Trial;
   readonly #condition: ClusterCondition;
@@ -39,13 +46,13 @@ export class TrialCondition {
   }
 
   /** Asserts that the condition keeps holding. A poll with an unknown answer is treated like one that threw. */
-  async throughout(what: string, span: Span): Promise<void> {
-    await throughout(what, () => this.#knownAnswer(), isYes, span, reasonsText);
+  async throughout(what: string, span: ObservationPeriod): Promise<void> {
+    await assertHoldsThroughout(what, () => this.#knownAnswer(), isYes, span, reasonsText);
   }
 
   /**
-   * Throws `ConditionFailure` unless the first known answer is yes.
-   * @param wait for a known answer; without it, an unknown one throws `NotYet`
+   * Asserts that the condition holds. Throws `ConditionFailure` unless the first known answer is yes.
+   * @param wait how long to wait for a known answer. Without it, an unknown answer throws `NotYet`
    */
   async assert(message: string, wait?: { readonly what: string; readonly deadline: Deadline }): Promise<void> {
     const poll = () => this.#knownAnswer();
@@ -62,12 +69,15 @@ export class TrialCondition {
 
   async #poll(): Promise<{ snapshot: Snapshot; answer: ConditionAnswer }> {
     const { cluster } = this.#trial;
-    const sources = sourcesOf(this.#condition);
+    const sources = snapshotSourcesFor(this.#condition);
     const snapshot = await cluster.observer.snapshot(sources, [topic]);
     const needsNamesrv = sources.includes('listings') || sources.includes('routes');
-    if (needsNamesrv && !snapshot.namesrvs.some(responds)) cluster.assertNoUnexpectedExit();
-    const answer = evaluate(this.#condition, snapshot, this.#scope);
-    return { snapshot, answer: { ...answer, reasons: answer.reasons.map((reason) => withNames(this.#trial, reason)) } };
+    if (needsNamesrv && !snapshot.namesrvs.some(isResponding)) cluster.assertNoUnexpectedExit();
+    const answer = evaluateClusterCondition(this.#condition, snapshot, this.#scope);
+    return {
+      snapshot,
+      answer: { ...answer, reasons: answer.reasons.map((reason) => replaceAddressesWithNames(this.#trial, reason)) },
+    };
   }
 }
 

@@ -6,18 +6,22 @@ import { temporaryFolder } from '../machine/folders.ts';
 import { DiscardedLogDetector } from './kept-logs.ts';
 import { routeGaps, routeGapViolations } from './route-gaps.ts';
 import type { WatchedGroup } from '../assertions/group/watched-group.ts';
-import { changedTopic } from './changes/changed-entries.ts';
-import { wrongRoutes } from './listed-routes.ts';
-import type { Timed } from '../judge/history/events.ts';
+import { changedTopicName } from './changes/changed-entries.ts';
+import { checkRoutes } from './listed-routes.ts';
+import type { TimedEvent } from '../judge/history/events.ts';
 import { reusedBrokerIds } from '../judge/invariants/broker-ids.ts';
-import { deadBrokersInSyncStateSet, flappingMaster, flappingSyncStateSet } from '../judge/invariants/elections.ts';
-import { allowedValues, type MetadataChange } from '../judge/tables.ts';
+import {
+  deadBrokersInSyncStateSet,
+  checkMasterFlapping,
+  checkSyncStateSetFlapping,
+} from '../judge/invariants/elections.ts';
+import { allowedMetadataValues, type MetadataChange } from '../judge/tables.ts';
 import { judgeProbe } from '../judge/probes.ts';
 
 const group = 'broker-a';
 const first = 'broker-a-0';
 const second = 'broker-a-1';
-const listed = (atMs: number, master: string | null, ...slaves: string[]): Timed => ({
+const listed = (atMs: number, master: string | null, ...slaves: string[]): TimedEvent => ({
   kind: 'route' as const,
   atMs,
   namesrv: 'namesrv-0',
@@ -25,8 +29,13 @@ const listed = (atMs: number, master: string | null, ...slaves: string[]): Timed
   master,
   slaves,
 });
-const killed = (atMs: number, process: string): Timed => ({ kind: 'process' as const, atMs, process, what: 'SIGKILL' });
-const recorded = (atMs: number, master: string, ids: Record<string, number> = {}): Timed => {
+const killed = (atMs: number, process: string): TimedEvent => ({
+  kind: 'process' as const,
+  atMs,
+  process,
+  what: 'SIGKILL',
+});
+const recorded = (atMs: number, master: string, ids: Record<string, number> = {}): TimedEvent => {
   const record = { masterEpoch: 1, syncStateSetEpoch: 1, inSync: [first, second], ids };
   return { kind: 'record' as const, atMs, controller: 'controller-0', group, master, ...record };
 };
@@ -40,11 +49,11 @@ test('a running broker missing from a route is a gap, but a killed broker is not
   assert.deepEqual(routeGaps([both, killed(49_000, second), listed(50_000, first)], 5_000), []);
   const until = (atMs: number) => routeGaps([both, listed(50_000, first), killed(atMs, first)], 5_000);
   assert.deepEqual([until(60_000)[0]?.untilMs, until(52_000)], [60_000, []]);
-  const cut: Timed = { kind: 'link' as const, atMs: 20_000, link: [second, 'namesrv-0'], what: 'blackholed' };
+  const cut: TimedEvent = { kind: 'link' as const, atMs: 20_000, link: [second, 'namesrv-0'], what: 'blackholed' };
   assert.deepEqual(routeGaps([both, cut, listed(50_000, first)], 5_000), []);
-  const healed: Timed = { ...cut, atMs: 30_000, what: 'healed' };
+  const healed: TimedEvent = { ...cut, atMs: 30_000, what: 'healed' };
   assert.equal(routeGaps([both, cut, healed, listed(50_000, first)], 5_000).length, 1);
-  const replaced: Timed = { kind: 'claim' as const, atMs: 49_000, broker: second, group, masterEpoch: 2 };
+  const replaced: TimedEvent = { kind: 'claim' as const, atMs: 49_000, broker: second, group, masterEpoch: 2 };
   assert.deepEqual(routeGaps([both, replaced, listed(50_000, second)], 5_000), []);
 });
 
@@ -75,32 +84,32 @@ test("an operator's change is required on brokers that had it when it was acknow
   };
   const changes = [change(2, 10, first, second), change(5, 20, first)];
   const taken = [listed(0, first, second), killed(30, first), recorded(40, second)];
-  assert.deepEqual(allowedValues(changes, second, taken, group, 50), ['2', '5']);
-  assert.deepEqual(allowedValues(changes, first, taken.slice(0, 1), group, 50), ['5']);
-  assert.equal(allowedValues([change(5, 20, first)], second, taken, group, 50), null);
+  assert.deepEqual(allowedMetadataValues(changes, second, taken, group, 50), ['2', '5']);
+  assert.deepEqual(allowedMetadataValues(changes, first, taken.slice(0, 1), group, 50), ['5']);
+  assert.equal(allowedMetadataValues([change(5, 20, first)], second, taken, group, 50), null);
   const offset: MetadataChange = { ...change(4, 20, first, second), entry: 'offset' };
   const told = [listed(0, first, second), listed(25, first, second), killed(30, first), recorded(40, second)];
-  assert.deepEqual(allowedValues([offset], second, told, group, 50), ['4']);
-  assert.equal(allowedValues([offset], first, told, group, 50), null);
+  assert.deepEqual(allowedMetadataValues([offset], second, told, group, 50), ['4']);
+  assert.equal(allowedMetadataValues([offset], first, told, group, 50), null);
   const started = [first, second].map(
-    (process): Timed => ({ kind: 'process' as const, atMs: 0, process, what: 'started' }),
+    (process): TimedEvent => ({ kind: 'process' as const, atMs: 0, process, what: 'started' }),
   );
   const late = [...started, listed(0, first, second), killed(80_000, first), recorded(81_000, second)];
-  assert.deepEqual(allowedValues(changes, second, late, group, 82_000), ['5']);
+  assert.deepEqual(allowedMetadataValues(changes, second, late, group, 82_000), ['5']);
   const later = [...started, listed(0, first, second), recorded(80_000, second)];
-  assert.deepEqual(allowedValues(changes, second, later, group, 82_000), ['5']);
+  assert.deepEqual(allowedMetadataValues(changes, second, later, group, 82_000), ['5']);
   const thereAndBack = [...started, listed(0, first, second), recorded(30, second), recorded(40, first)];
-  assert.equal(allowedValues([change(5, 20, first)], first, thereAndBack, group, 120_000), null);
+  assert.equal(allowedMetadataValues([change(5, 20, first)], first, thereAndBack, group, 120_000), null);
 });
 
 test('a killed broker may lose a consumer offset only until its next flush', () => {
   const offset: MetadataChange = { entry: 'offset', value: '4', master: first, answeredMs: 20_000, knownTo: [first] };
-  const started: Timed[] = [
+  const started: TimedEvent[] = [
     { kind: 'process' as const, atMs: 0, process: first, what: 'started' },
     listed(1_000, first),
   ];
-  const required = (change: MetadataChange, ...events: Timed[]) =>
-    allowedValues([change], first, [...started, ...events], group, 40_000, 5_000);
+  const required = (change: MetadataChange, ...events: TimedEvent[]) =>
+    allowedMetadataValues([change], first, [...started, ...events], group, 40_000, 5_000);
   assert.equal(required(offset, killed(24_000, first)), null);
   assert.deepEqual(required(offset, killed(27_000, first)), ['4']);
   // The first flush comes 10 s after the start.
@@ -148,7 +157,7 @@ test('a commit log whose first file is being deleted is recorded at the next pol
 });
 
 test('an exited broker in the SyncStateSet after an election, and a flapping SyncStateSet, are violations', () => {
-  const set = (atMs: number, masterEpoch: number, syncStateSetEpoch: number, ...inSync: string[]): Timed => {
+  const set = (atMs: number, masterEpoch: number, syncStateSetEpoch: number, ...inSync: string[]): TimedEvent => {
     return {
       kind: 'record' as const,
       atMs,
@@ -160,20 +169,20 @@ test('an exited broker in the SyncStateSet after an election, and a flapping Syn
       inSync,
     };
   };
-  const ended: Timed = { kind: 'process' as const, atMs: 5, process: first, what: 'ended, SIGKILL', isExit: true };
+  const ended: TimedEvent = { kind: 'process' as const, atMs: 5, process: first, what: 'ended, SIGKILL', isExit: true };
   const before = set(0, 1, 2, first, second);
   assert.equal(deadBrokersInSyncStateSet([before, ended, set(6, 2, 3, first, second)], group).length, 1);
   assert.equal(deadBrokersInSyncStateSet([before, ended, set(6, 2, 3, second)], group).length, 0);
   // The broker joined after the election, and exited just before the controller was polled.
   assert.equal(deadBrokersInSyncStateSet([before, ended, set(6, 2, 4, first, second)], group).length, 0);
   assert.equal(deadBrokersInSyncStateSet([before, ended, set(9_000, 2, 4, first, second)], group).length, 1);
-  assert.equal(flappingSyncStateSet([set(0, 1, 3), set(600, 1, 104)], group).length, 1);
-  assert.equal(flappingSyncStateSet([set(0, 1, 3), set(9_000, 1, 104), set(9_100, 2, 300)], group).length, 0);
+  assert.equal(checkSyncStateSetFlapping([set(0, 1, 3), set(600, 1, 104)], group).length, 1);
+  assert.equal(checkSyncStateSetFlapping([set(0, 1, 3), set(9_000, 1, 104), set(9_100, 2, 300)], group).length, 0);
 });
 
 test('frequent elections count as flapping unless faults or operator requests explain them', () => {
   const elected = (everyMs: number) =>
-    Array.from({ length: 12 }, (_, i): Timed => {
+    Array.from({ length: 12 }, (_, i): TimedEvent => {
       const record = { masterEpoch: i + 1, syncStateSetEpoch: i + 1, inSync: [first] };
       return {
         kind: 'record' as const,
@@ -184,12 +193,12 @@ test('frequent elections count as flapping unless faults or operator requests ex
         ...record,
       };
     });
-  assert.equal(flappingMaster(elected(1_500), group).length, 1);
-  assert.equal(flappingMaster(elected(5_000), group).length, 0);
+  assert.equal(checkMasterFlapping(elected(1_500), group).length, 1);
+  assert.equal(checkMasterFlapping(elected(5_000), group).length, 0);
   const killed = { kind: 'fault' as const, server: first, fault: 'killed', what: 'begins' } as const;
   for (const cause of [killed, { kind: 'request' as const, operator: `electMaster ${first}`, group }]) {
-    const explained = elected(1_500).flatMap((event): Timed[] => [{ atMs: event.atMs - 1, ...cause }, event]);
-    assert.equal(flappingMaster(explained, group).length, 0);
+    const explained = elected(1_500).flatMap((event): TimedEvent[] => [{ atMs: event.atMs - 1, ...cause }, event]);
+    assert.equal(checkMasterFlapping(explained, group).length, 0);
   }
 });
 
@@ -197,11 +206,11 @@ test('the route check fails if a NameServer has no route for a topic that the ma
   const master = { name: 'a', role: 'broker', address: 'a:1', state: 'ended' };
   const observer = {
     history: [],
-    operator: { topicConfigs: () => Promise.resolve({ [changedTopic]: { writeQueueNums: 5 } }) },
+    operator: { topicConfigs: () => Promise.resolve({ [changedTopicName]: { writeQueueNums: 5 } }) },
     master: () => Promise.resolve(master),
     running: () => [],
     routesOf: () => Promise.reject(new Error('No topic route info')),
   };
   const watched = { observer, servers: [master], deadlines: { switch: 20 } } as unknown as WatchedGroup;
-  await assert.rejects(wrongRoutes(watched), /No topic route info/);
+  await assert.rejects(checkRoutes(watched), /No topic route info/);
 });

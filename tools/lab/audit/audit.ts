@@ -1,38 +1,41 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { SurvivingCopies } from '../assertions/messages/surviving-copies.ts';
-import { isGrave } from '../judge/checks.ts';
+import { isSafetyViolationOrLoss } from '../judge/checks.ts';
 import type { Violation } from '../judge/history/ledger.ts';
 import { faultFreePeriodsOf } from '../assertions/messages/fault-free-periods.ts';
 import { awaitGroupOnline } from '../assertions/roles/group.ts';
 import { brokerIntervalMs } from '../assertions/intervals.ts';
 import { awaitCaughtUp } from '../assertions/replication/replica-logs.ts';
 import { ConditionFailure, ignoreUnlessLabBug, type Inconclusive, NotYet } from '../../base/errors.ts';
-import { allEnded } from '../../base/waiting/all-ended.ts';
+import { awaitAllThenThrow } from '../../base/waiting/all-ended.ts';
 import { until } from '../../base/waiting/until.ts';
-import { assertNoViolations, causedBy } from '../run/violations.ts';
-import { type AssignedEnding, type Ending, endings } from '../settings/endings.ts';
+import { assertNoViolations, failureWithConsequence } from '../run/violations.ts';
+import { type AssignedEnding, type AuditEnding, auditEndings } from '../settings/endings.ts';
 import type { Trial } from '../trial/trial.ts';
 import { inAuditPhase } from './audit-phase.ts';
-import { EndingMessages } from './ending-messages.ts';
-import { KnownFindings, notingIssues } from './known-findings.ts';
-import { type AvoidsTrigger, knownLossReason, noteLeftOut } from './loss-triggers.ts';
+import { FinalRestartMessages } from './ending-messages.ts';
+import { KnownIssueFilter, knownIssueReporter } from './known-findings.ts';
+import { type TriggerAvoidanceCheck, knownLossReason, noteSkippedTrigger } from './loss-triggers.ts';
 import { auditNotes } from './notes.ts';
-import { ScenarioMessages } from './scenario-messages.ts';
-import { ChangedSettings } from './changes/changed-settings.ts';
-import { canCheck } from './declared-capabilities.ts';
+import { ScenarioMessageCheck } from './scenario-messages.ts';
+import { SettingChangeCheck } from './changes/changed-settings.ts';
+import { canRunCapabilityCheck } from './declared-capabilities.ts';
 import { GroupAudit } from './group-audit.ts';
 import { replicasOf } from '../assertions/group/watched-group.ts';
-import { loseRestartedMaster, restartAll } from './restart.ts';
+import { failRestartedMaster, restartAll } from './restart.ts';
 import { hasSuccessor, failOverTwice } from './succession.ts';
 import type { FailedStep } from '../judge/credit/credit.ts';
 import type { KnownLosses } from './known-losses.ts';
-import { flushedByMs } from '../judge/invariants/offset-flush.ts';
-import { GroupCheck, watchedGroup } from '../assertions/group/group-check.ts';
+import { offsetFlushDeadlineMs } from '../judge/invariants/offset-flush.ts';
+import { GroupTimelineCheck, watchedGroup } from '../assertions/group/group-check.ts';
 import type { PlannedServer } from '../cluster/plan-servers.ts';
 import type { FaultName } from '../faults/faults.ts';
-import { roleAndFault } from '../cluster/fault-list.ts';
+import { describeRoleAndFault } from '../cluster/fault-list.ts';
 
-/** A master that responds sooner than this has waited for its slaves. After this time it may have given up on one. */
+/**
+ * A master that responds to a metadata change sooner than this has waited for its slaves to copy it. After this time it
+ * may have given up on a slave.
+ */
 const slaveAnswerMs = 900;
 
 /**
@@ -42,7 +45,7 @@ const slaveAnswerMs = 900;
 export class Audit {
   readonly #trial: Trial;
   readonly #checks: GroupAudit;
-  readonly #known: KnownFindings;
+  readonly #known: KnownIssueFilter;
   /** The texts of violations that have already been thrown. */
   readonly #reported = new Set<string>();
   #hasBegun = false;
@@ -51,12 +54,12 @@ export class Audit {
     this.#trial = trial;
     const group = watchedGroup(trial);
     const replicas = replicasOf(group);
-    this.#known = new KnownFindings({
+    this.#known = new KnownIssueFilter({
       brokers: replicas.flatMap(({ targets }) => targets),
       evidenceFolder: trial.options.evidenceFolder,
-      onIssue: notingIssues(trial.observe),
+      onIssue: knownIssueReporter(trial.observe),
     });
-    const waitsForSlaves = trial.isElected && canCheck(group, replicas, 'synchronous-metadata');
+    const waitsForSlaves = trial.isElected && canRunCapabilityCheck(group, replicas, 'synchronous-metadata');
     this.#checks = new GroupAudit(() => watchedGroup(trial), this.#known, {
       waitsForSlavesMs: waitsForSlaves ? slaveAnswerMs : null,
       offsetFlushMs: brokerIntervalMs(trial, 'flushConsumerOffsetInterval'),
@@ -71,23 +74,23 @@ export class Audit {
 
   /**
    * Runs the full audit after the last step has passed. Throws a `ConditionFailure` that lists every violation.
-   * @param assigned the scenario's endings. With null, the cluster is not healed either.
+   * @param assigned the final restarts to make. With null, there are none, and the cluster is not healed either.
    */
   async check(assigned: readonly AssignedEnding[] | null): Promise<void> {
     const { hasTraffic } = this.#trial;
     const lasting = [...this.#inHistory(), ...this.#checks.discardedLogs(), ...this.#checks.stolenQueues()];
     if (!hasTraffic || !(await this.#isServed())) {
-      if (hasTraffic) this.#skips(assigned, 'no master is running');
+      if (hasTraffic) this.#noteSkippedEndings(assigned, 'no master is running');
       this.#assertNone(lasting);
       await this.#checkAfterRecovery();
       if (!hasTraffic && this.#hasBegun) await this.#checkWithoutTraffic();
       return await this.#compareReplicas();
     }
     this.#assertNone(await this.#remainingLosses(true));
-    const now = await allEnded([this.#checks.lostChanges(), this.#checks.checkServing()]);
+    const now = await awaitAllThenThrow([this.#checks.lostChanges(), this.#checks.checkServing()]);
     this.#assertNone([...lasting, ...now.flat()]);
     await this.#checkClients();
-    await this.#end(assigned);
+    await this.#runEndings(assigned);
     this.#checks.noteUncheckedClients();
     this.#assertNone(await this.#checks.changes.changeMessageTypes());
   }
@@ -97,9 +100,9 @@ export class Audit {
    * for a safety violation or missing messages, because other problems may only result from a failed step.
    */
   async checkSafety(): Promise<void> {
-    const found = this.#trial.hasTraffic ? await this.#trial.with(ScenarioMessages).stored() : { violations: [] };
+    const found = this.#trial.hasTraffic ? await this.#trial.with(ScenarioMessageCheck).stored() : { violations: [] };
     if (found === null) this.#checks.leavesOut(auditNotes.unreadMessages);
-    const others = [...this.#trial.with(EndingMessages).losses, ...(await this.#remainingLosses(false))];
+    const others = [...this.#trial.with(FinalRestartMessages).losses, ...(await this.#remainingLosses(false))];
     const conflicts = this.#trial.hasTraffic ? await this.#checks.conflictingControllers() : [];
     const all = [
       ...(found?.violations ?? []),
@@ -108,10 +111,12 @@ export class Audit {
       ...this.#inHistory(true),
       ...this.#checks.stolenQueues(),
     ];
-    this.#assertNone(all.filter((violation) => isGrave(violation) && !this.#reported.has(violation.text)));
+    this.#assertNone(
+      all.filter((violation) => isSafetyViolationOrLoss(violation) && !this.#reported.has(violation.text)),
+    );
   }
 
-  get explainedViolations(): KnownFindings['explainedViolations'] {
+  get explainedViolations(): KnownIssueFilter['explainedViolations'] {
     return this.#known.explainedViolations;
   }
 
@@ -120,8 +125,8 @@ export class Audit {
   }
 
   /**
-   * Checks the messages after a failed step. Returns true if the step met a known loss, after which the full audit can
-   * run.
+   * Checks the messages after a failed step. Returns true if the step failed because of a loss that a known issue
+   * explains, in which case the full audit can still run.
    */
   async canFollow(failedStep: FailedStep): Promise<boolean> {
     this.knownLosses.failedStep = failedStep;
@@ -131,8 +136,8 @@ export class Audit {
   }
 
   /**
-   * For a scenario that turned out to be unsupported after it had sent messages. If the group does not recover, they
-   * stay unchecked.
+   * Checks the messages of a scenario that turned out to be unsupported after it had sent some. If the group does not
+   * recover, they stay unchecked.
    */
   async checkAbandoned(): Promise<void> {
     if (this.#trial.uncheckedSources.length === 0 || (await this.#heal().catch(ignoreUnlessLabBug)) === null) return;
@@ -140,16 +145,18 @@ export class Audit {
   }
 
   async #remainingLosses(isHealthy: boolean): Promise<Violation[]> {
-    return (await allEnded(this.#trial.uncheckedSources.map((source) => source.checkRemaining(isHealthy)))).flat();
+    return (
+      await awaitAllThenThrow(this.#trial.uncheckedSources.map((source) => source.checkRemaining(isHealthy)))
+    ).flat();
   }
 
   /**
-   * For a scenario that ends without a master or without traffic: brings the servers back if messages cannot be checked
-   * otherwise.
+   * Checks the messages of a scenario that ends without a master or without traffic. The servers are brought back if
+   * the messages cannot be checked otherwise.
    */
   async #checkAfterRecovery(): Promise<void> {
-    const found = this.#trial.hasTraffic ? await this.#trial.with(ScenarioMessages).stored() : { violations: [] };
-    this.#assertNone(found?.violations.filter(isGrave) ?? []);
+    const found = this.#trial.hasTraffic ? await this.#trial.with(ScenarioMessageCheck).stored() : { violations: [] };
+    this.#assertNone(found?.violations.filter(isSafetyViolationOrLoss) ?? []);
     if (found !== null && this.#trial.uncheckedSources.length === 0) return;
     await inAuditPhase('all servers are running again', async () => {
       await this.#heal();
@@ -157,7 +164,10 @@ export class Audit {
     });
   }
 
-  /** For a scenario whose only clients are a workload or a program. Lookups need the topic of the ordinary traffic. */
+  /**
+   * Audits a scenario whose only clients are a workload or a program. Message lookups are skipped, because they need
+   * the topic of the ordinary traffic.
+   */
   async #checkWithoutTraffic(): Promise<void> {
     if (!(await this.#isServed())) return;
     this.#assertNone(await this.#checks.lostChanges());
@@ -165,13 +175,16 @@ export class Audit {
     this.#checks.noteUncheckedClients();
   }
 
-  /** A known loss can leave a store on which anything else would be its consequence. */
+  /**
+   * Runs the checks of client requests, unless the scenario has already failed. After a known loss, any further failure
+   * could be a consequence of that loss.
+   */
   async #checkClients(): Promise<void> {
     if (this.#hasFailed) this.#checks.leavesOut('the requests of an application, because messages were lost');
     else this.#assertNone(await this.#checks.checkClients());
   }
 
-  #assertNone(violations: readonly Violation[], after?: Ending, overload?: Inconclusive): void {
+  #assertNone(violations: readonly Violation[], after?: AuditEnding, overload?: Inconclusive): void {
     for (const { text } of violations) this.#reported.add(text);
     const left = this.#known.withoutKnownIssues(violations, after);
     if (left.length > 0 && !this.knownLosses.absorb(left))
@@ -181,23 +194,24 @@ export class Audit {
   /**
    * Throws if the master of the healthy group does not serve the scenario's messages, or if there are other violations.
    */
-  async #assertMessagesKept(others: readonly Violation[] = [], after?: Ending): Promise<void> {
+  async #assertMessagesKept(others: readonly Violation[] = [], after?: AuditEnding): Promise<void> {
     const { address } = await this.#trial.listedMaster();
     if (await this.#checks.hasTopic(address)) {
-      const { violations, overload } = await this.#trial.with(ScenarioMessages).served();
+      const { violations, overload } = await this.#trial.with(ScenarioMessageCheck).served();
       this.#assertNone([...violations, ...others], after, overload);
     } else this.#assertNone(others, after);
   }
 
-  async #end(assigned: readonly AssignedEnding[] | null): Promise<void> {
+  async #runEndings(assigned: readonly AssignedEnding[] | null): Promise<void> {
     if (assigned === null) {
       this.#checks.leavesOut('a restart of all servers, and further failovers');
       return await this.#compareReplicas();
     }
-    // Controllers that lost all of their data never elect a master of this group again, and a removed replica does not
-    // come back.
-    if (this.#trial.epochsSinceMs > 0) return this.#skips(assigned, 'the controllers lost all of their data');
-    if (this.#isRemoved) return this.#skips(assigned, 'a replica was removed from the group');
+    // Skip the final restarts if the group cannot recover: controllers that lost all of their data never elect a master
+    // of this group again, and a removed replica does not come back.
+    if (this.#trial.epochsSinceMs > 0)
+      return this.#noteSkippedEndings(assigned, 'the controllers lost all of their data');
+    if (this.#isRemoved) return this.#noteSkippedEndings(assigned, 'a replica was removed from the group');
     await inAuditPhase('all servers are running again', async () => {
       await this.#heal();
       await this.#assertMessagesKept();
@@ -208,18 +222,18 @@ export class Audit {
       this.#assertNone(await this.#checks.lostChanges());
       this.#assertNone(await this.#checks.uncopiedChanges());
       if (this.#trial.isElected) await awaitCaughtUp(this.#trial);
-      this.#trial.with(ScenarioMessages).noteReplicated();
+      this.#trial.with(ScenarioMessageCheck).noteReplicated();
     });
-    for (const ending of assigned) await this.#endBy(ending);
+    for (const ending of assigned) await this.#runEnding(ending);
     if (assigned.length > 0) await inAuditPhase('an application uses the last master', () => this.#checkClients());
   }
 
-  async #endBy(assigned: AssignedEnding): Promise<void> {
+  async #runEnding(assigned: AssignedEnding): Promise<void> {
     const isReplaced = assigned.ending === 'succession' && !(await this.#hasSuccessor());
-    if (isReplaced) this.#skips([assigned], 'no replica can take over');
+    if (isReplaced) this.#noteSkippedEndings([assigned], 'no replica can take over');
     const ending = isReplaced ? 'killed' : assigned.ending;
-    this.#trial.observe(auditNotes.ending, ending, `after the last step ${endings[ending]}`);
-    await inAuditPhase(endings[ending], async () => {
+    this.#trial.observe(auditNotes.ending, ending, `after the last step ${auditEndings[ending]}`);
+    await inAuditPhase(auditEndings[ending], async () => {
       const found =
         ending === 'succession'
           ? await failOverTwice(this.#trial, this.#avoids)
@@ -228,7 +242,7 @@ export class Audit {
     });
     if (ending === 'succession') return;
     await inAuditPhase('the master is lost after a restart of all servers', async () => {
-      const found = await loseRestartedMaster(this.#trial, this.#avoids);
+      const found = await failRestartedMaster(this.#trial, this.#avoids);
       await this.#assertMessagesKept([...this.#inHistory(), ...found], ending);
     });
   }
@@ -237,14 +251,14 @@ export class Audit {
     if (this.#trial.hasTraffic) this.#trial.with(SurvivingCopies).record(server, fault);
   };
 
-  readonly #avoids: AvoidsTrigger = (trigger) => {
+  readonly #avoids: TriggerAvoidanceCheck = (trigger) => {
     const isAvoided = this.#known.avoids(trigger);
     if (isAvoided)
-      noteLeftOut(this.#trial, trigger, `${knownLossReason} (${this.#known.triggeredBy(trigger).join(', ')})`);
+      noteSkippedTrigger(this.#trial, trigger, `${knownLossReason} (${this.#known.triggeredBy(trigger).join(', ')})`);
     return isAvoided;
   };
 
-  #skips(assigned: readonly AssignedEnding[] | null, reason: string): void {
+  #noteSkippedEndings(assigned: readonly AssignedEnding[] | null, reason: string): void {
     for (const { ending } of assigned ?? [])
       this.#trial.observe(auditNotes.skippedEnding, ending, `the ending "${ending}" was skipped, because ${reason}`);
   }
@@ -257,7 +271,7 @@ export class Audit {
   }
 
   async #restart(ending: 'planned' | 'killed', awaitsFlush: boolean): Promise<Violation[]> {
-    const settings = new ChangedSettings(this.#trial);
+    const settings = new SettingChangeCheck(this.#trial);
     const undone = await settings.change();
     // Flush the traffic's offsets first. Otherwise their flush would also persist the last change, even if the broker
     // failed to mark it dirty.
@@ -271,7 +285,7 @@ export class Audit {
   /** Waits until the brokers must have flushed their current consumer offsets. No request reports whether they have. */
   async #awaitOffsetFlush(): Promise<void> {
     const flushMs = brokerIntervalMs(this.#trial, 'flushConsumerOffsetInterval');
-    const waitMs = flushedByMs(faultFreePeriodsOf(this.#trial), Date.now(), flushMs) - Date.now();
+    const waitMs = offsetFlushDeadlineMs(faultFreePeriodsOf(this.#trial), Date.now(), flushMs) - Date.now();
     if (waitMs <= this.#trial.within('online').deadlineMs) await delay(waitMs);
   }
 
@@ -304,8 +318,8 @@ export class Audit {
   }
 
   /**
-   * If the history already contains a violation, returns that violation as the cause of the step's error. Otherwise
-   * returns the error unchanged.
+   * If the history already contains a violation, returns an error that reports that violation as the cause of the
+   * step's error. Otherwise returns the step's error unchanged.
    */
   explainFailure(thrown: unknown): unknown {
     if (!(thrown instanceof ConditionFailure || thrown instanceof NotYet)) return thrown;
@@ -315,18 +329,21 @@ export class Audit {
       assertNoViolations(earlier, this.#trial.options.evidenceFolder);
       return thrown;
     } catch (broken) {
-      return causedBy(broken, thrown);
+      return failureWithConsequence(broken, thrown);
     }
   }
 
-  /** A failure may have stopped the group or damaged a replica, so neither is judged after one. */
+  /**
+   * True after a failed step or a known loss. Such a failure may have stopped the group or damaged a replica, so
+   * progress is not judged and replicas are not compared afterwards.
+   */
   get #hasFailed(): boolean {
     return this.knownLosses.failedStep !== undefined || this.knownLosses.setAside.length > 0;
   }
 
   async #compareReplicas(): Promise<void> {
     if (this.#hasFailed || this.#trial.activities.length === 0) return;
-    const after = this.#trial.faults.all.map(roleAndFault).join(', ');
+    const after = this.#trial.faults.all.map(describeRoleAndFault).join(', ');
     const readsEpochs = !this.#trial.hasDamagedEpochFile;
     if (!readsEpochs) this.#checks.leavesOut('the epoch lists, because a step has damaged an epoch file');
     const { violations, overload } = await this.#checks.compareReplicas(after, readsEpochs);
@@ -334,7 +351,7 @@ export class Audit {
   }
 
   #inHistory(mayHaveFailed = this.#hasFailed): Violation[] {
-    const check = this.#trial.with(GroupCheck);
+    const check = this.#trial.with(GroupTimelineCheck);
     return [...(mayHaveFailed ? check.elections() : check.timeline()), ...this.#checks.routeGaps()];
   }
 }

@@ -3,7 +3,7 @@ import { capabilities, type Capability } from '../targets/capabilities.ts';
 import { auditNotes } from './notes.ts';
 
 /** Whether a check that needs a capability of these servers can run. If not, the report says that it was skipped. */
-export function canCheck(
+export function canRunCapabilityCheck(
   { observe }: WatchedGroup,
   servers: readonly WatchedServer[],
   capability: Capability,

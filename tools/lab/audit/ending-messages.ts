@@ -3,11 +3,12 @@ import type { Violation } from '../judge/history/ledger.ts';
 import type { MessageSource } from '../trial/message-source.ts';
 
 /**
- * Keeps track of the messages of endings, because a wait of an ending may fail before it has checked or reported them.
+ * Tracks the messages that are sent during the final restarts, because a wait there may fail before those messages have
+ * been checked or reported.
  */
-export class EndingMessages implements MessageSource {
+export class FinalRestartMessages implements MessageSource {
   readonly losses: Violation[] = [];
-  /** The outstanding check of each sender. It adds what it finds to `losses`. */
+  /** For each sender, the check of its messages that has not run yet. The check adds what it finds to `losses`. */
   readonly unchecked = new Map<object, () => Promise<unknown>>();
 
   get hasUnchecked(): boolean {

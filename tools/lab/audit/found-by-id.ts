@@ -2,10 +2,10 @@ import type { Operator } from '../../../reference-impl/client/operator.ts';
 import { TOOLS_CONSUMER } from '../../../reference-impl/client/pull.ts';
 import { refusalCode } from '../../../reference-impl/client/refused.ts';
 import type { StoredMessage } from '../../../reference-impl/message/types.ts';
-import { keyOf } from '../judge/history/contents.ts';
-import { type Delivery, groupBy, type Violation, violationsOf } from '../judge/history/ledger.ts';
-import { defaultsOf } from '../settings/overridden-settings.ts';
-import { isReadable } from '../assertions/messages/found-by-key.ts';
+import { messageLedgerKey } from '../judge/history/contents.ts';
+import { type Delivery, groupBy, type Violation, violationsFromRows } from '../judge/history/ledger.ts';
+import { defaultSettingsOfRole } from '../settings/overridden-settings.ts';
+import { isStillAtOffset } from '../assertions/messages/found-by-key.ts';
 import { currentSettings, type WatchedGroup, type WatchedServer } from '../assertions/group/watched-group.ts';
 
 /** Only this many messages, from the newest files, are checked, to save time. */
@@ -22,12 +22,13 @@ export async function checkLookupById(
   // A release 4 broker with ACLs refuses newer clients, because they sign a different string.
   if (traffic === null || master.targets.at(-1)!.release === 'old') return [];
   const given = traffic.ledger.deliveries.filter((row) => row.address === master.address);
-  const { mappedFileSizeCommitLog = defaultsOf('broker').mappedFileSizeCommitLog } = currentSettings(master);
+  const { mappedFileSizeCommitLog = defaultSettingsOfRole('broker').mappedFileSizeCommitLog } = currentSettings(master);
   return await checkPhysicalOffsets(observer.operator, given, Number(mappedFileSizeCommitLog));
 }
 
 /**
- * Reports the delivered messages next to a file boundary that are not at the physical offset that the master reports.
+ * Returns violations for delivered messages next to a file boundary that cannot be found at the physical offset that
+ * the master reports for them.
  */
 export async function checkPhysicalOffsets(
   operator: Operator,
@@ -39,14 +40,15 @@ export async function checkPhysicalOffsets(
     const request = { consumerGroup: TOOLS_CONSUMER, topic, queueId, queueOffset, maxMsgNums: 1 };
     const [message] = (await operator.pull(address, { ...request, suspendTimeoutMillis: 0 })).messages;
     // The message may have been truncated.
-    if (message === undefined || keyOf(message) !== key) return [];
+    if (message === undefined || messageLedgerKey(message) !== key) return [];
     const { physicalOffset } = message;
     const found = await operator.messageAt(address, physicalOffset).catch(nothingFor);
-    const isRight = (found !== null && keyOf(found) === key) || !(await isReadable(operator, address, row));
+    const isRight =
+      (found !== null && messageLedgerKey(found) === key) || !(await isStillAtOffset(operator, address, row));
     return isRight ? [] : [{ key, address, physicalOffset }];
   };
   const unfound = await Promise.all(besideFileEnds(given, fileBytes).map(find));
-  return violationsOf('index', unfound.flat(), 'messages are not found by their ids');
+  return violationsFromRows('index', unfound.flat(), 'messages are not found by their ids');
 }
 
 function nothingFor(thrown: unknown): StoredMessage | null {

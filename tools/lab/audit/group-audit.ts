@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { allEnded } from '../../base/waiting/all-ended.ts';
+import { awaitAllThenThrow } from '../../base/waiting/all-ended.ts';
 import { conflictingControllers, divergentControllers } from '../assertions/controllers/controller-logs.ts';
 import {
   clientReleaseOf,
@@ -12,48 +12,48 @@ import {
 import { checkLookupByKey } from '../assertions/messages/found-by-key.ts';
 import { compareReplicas } from '../assertions/replication/replica-comparison.ts';
 import type { Violation } from '../judge/history/ledger.ts';
-import type { Probe } from '../judge/probes.ts';
+import type { SafetyProbeResult } from '../judge/probes.ts';
 import { checkApplication } from './application/check-application.ts';
 import { checkChangedFilter } from './changes/changed-filter.ts';
-import { uncopiedChanges } from './changes/copied-changes.ts';
+import { awaitChangesCopiedToSlaves } from './changes/copied-changes.ts';
 import { lostChanges } from './changes/lost-changes.ts';
-import { type ChangedGroup, OperatorChanges } from './changes/operator-changes.ts';
-import { canCheck } from './declared-capabilities.ts';
+import { type OperatorChangeOptions, OperatorChanges } from './changes/operator-changes.ts';
+import { canRunCapabilityCheck } from './declared-capabilities.ts';
 import { checkLookupById } from './found-by-id.ts';
 import { checkLookupByTime } from './found-by-time.ts';
 import { DiscardedLogDetector, type LogOwner } from './kept-logs.ts';
-import type { KnownFindings } from './known-findings.ts';
-import { wrongRoutes } from './listed-routes.ts';
+import type { KnownIssueFilter } from './known-findings.ts';
+import { checkRoutes } from './listed-routes.ts';
 import { checkLongPollWakeup } from './long-polling.ts';
-import { currentTerm } from './master-term.ts';
+import { currentMasterTerm } from './master-term.ts';
 import { auditNotes } from './notes.ts';
-import { provideReaderGroups } from './reader-groups.ts';
-import { lostReplies } from './replies.ts';
+import { ensureReaderGroupsExist } from './reader-groups.ts';
+import { checkReplyAfterReconnect } from './replies.ts';
 import { routeGapViolations } from './route-gaps.ts';
 import { whyClientsAreNotServed } from './served-clients.ts';
 import { checkSlaveQueueEnds } from './slave-ends.ts';
 import { checkSlowReader } from './slow-reader.ts';
 
-type ChangeTiming = Pick<ChangedGroup, 'waitsForSlavesMs' | 'offsetFlushMs'>;
+type ChangeTiming = Pick<OperatorChangeOptions, 'waitsForSlavesMs' | 'offsetFlushMs'>;
 
 /**
- * The checks with which every run ends for each of its broker groups: a scenario, a matrix cell, a search or a
- * rehearsal. Each returns its violations. The runner decides what a violation means for the run, and which restarts
- * follow.
+ * The final checks of one broker group, shared by every kind of run: a scenario, a matrix cell, a search or a
+ * rehearsal. Each check returns its violations. The caller decides what a violation means for the run, and which
+ * restarts follow.
  */
 export class GroupAudit {
   readonly changes: OperatorChanges;
   readonly #watch: () => WatchedGroup;
-  readonly #known: KnownFindings;
+  readonly #known: KnownIssueFilter;
   readonly #logs = new DiscardedLogDetector();
   readonly #leftOut = new Set<string>();
-  /** The terms in which the clients' checks have run. */
+  /** The master terms in which `checkClients` has already run. */
   readonly #servedTerms = new Set<string>();
   #clientsObstacle: string | null = null;
   #applications = 0;
   #hasRaftLogs?: boolean;
 
-  constructor(watch: () => WatchedGroup, known: KnownFindings, timing: ChangeTiming) {
+  constructor(watch: () => WatchedGroup, known: KnownIssueFilter, timing: ChangeTiming) {
     const group = watch();
     this.#watch = watch;
     this.#known = known;
@@ -72,7 +72,7 @@ export class GroupAudit {
     await this.changes.begin();
   }
 
-  /** Brokers that have discarded their commit log since `begin`. */
+  /** Returns violations for brokers that have discarded their commit log since `begin`. */
   discardedLogs(): readonly Violation[] {
     return this.#judged(this.#logs.replaced(this.#logOwners));
   }
@@ -92,7 +92,7 @@ export class GroupAudit {
 
   /** Waits until the slaves have the operator's changes, and returns what they still lack. */
   uncopiedChanges(): Promise<Violation[]> {
-    return uncopiedChanges(this.#watch(), this.changes, this.#known);
+    return awaitChangesCopiedToSlaves(this.#watch(), this.changes, this.#known);
   }
 
   async conflictingControllers(): Promise<Violation[]> {
@@ -108,9 +108,9 @@ export class GroupAudit {
     if (failureReason !== null) this.leavesOut(`an operator could not change topics and groups: ${failureReason}`);
     const master = await listedMasterOf(group);
     const hasTopic = await this.hasTopic(master.address);
-    await provideReaderGroups(group, master);
-    const found = await allEnded([
-      wrongRoutes(group),
+    await ensureReaderGroupsExist(group, master);
+    const found = await awaitAllThenThrow([
+      checkRoutes(group),
       checkLongPollWakeup(group.observer.operator, group.name, master.address).then(this.#judged),
       ...(this.#readsRaftLogs() ? [divergentControllers(group)] : []),
       ...(hasTopic ? this.#lookups(group, master) : []),
@@ -119,26 +119,30 @@ export class GroupAudit {
   }
 
   /**
-   * Uses the master as applications do, once after each failover or restart. Finds nothing if the group rightly serves
-   * no clients.
-   * @param hasChanged something else has changed that clients could notice, so even the first master is used
+   * Uses the master as applications do, once after each failover or restart. Returns no violations if the group has a
+   * valid reason to serve no clients.
+   * @param hasChanged true if something else has changed that clients could notice, so that even the first master is
+   * checked
    */
   async checkClients(hasChanged = false): Promise<Violation[]> {
-    const term = await currentTerm(this.#watch());
+    const term = await currentMasterTerm(this.#watch());
     if (this.#servedTerms.has(term.id) || (term.isFirst && !hasChanged)) return [];
     const group = this.#watch();
     const master = await listedMasterOf(group);
     this.#clientsObstacle = await whyClientsAreNotServed(group, master);
     if (this.#clientsObstacle !== null) return [];
-    await provideReaderGroups(group, master);
+    await ensureReaderGroupsExist(group, master);
     const probes = await checkApplication(group, master, () => `SwitchlabApplication${++this.#applications}`);
     // These checks rely on ordinary sends and pulls, and would only time out where the application has failed.
     const hasFailed = probes.some(({ unexpected }) => unexpected.length > 0);
     if (hasFailed) this.leavesOut('slow readers and replies, because the requests of an application failed');
     const others = hasFailed
       ? []
-      : await allEnded([checkSlowReader(group, master.address), lostReplies(group, master.address)]);
-    if (term.id !== (await currentTerm(group)).id) {
+      : await awaitAllThenThrow([
+          checkSlowReader(group, master.address),
+          checkReplyAfterReconnect(group, master.address),
+        ]);
+    if (term.id !== (await currentMasterTerm(group)).id) {
       this.#clientsObstacle = 'the master changed meanwhile';
       return [];
     }
@@ -152,7 +156,10 @@ export class GroupAudit {
       this.leavesOut(`the requests of an application, because ${this.#clientsObstacle}`);
   }
 
-  /** @param after the faults that preceded the comparison */
+  /**
+   * Compares the slaves' logs and queues with the master's, and notes in the report if that was not possible.
+   * @param after the faults that preceded the comparison
+   */
   async compareReplicas(after: string, readsEpochs = true): ReturnType<typeof compareReplicas> {
     const group = this.#watch();
     const comparison = await compareReplicas(group, after, { readsEpochs });
@@ -163,8 +170,8 @@ export class GroupAudit {
   }
 
   /**
-   * A new master that could not copy the metadata tables lacks the traffic's topic. Some scenarios cause this on
-   * purpose.
+   * Returns true if the master has the traffic's topic. A new master that could not copy the metadata tables lacks it,
+   * which some scenarios cause on purpose.
    */
   async hasTopic(masterAddress: string): Promise<boolean> {
     const { observer, traffic } = this.#watch();
@@ -190,13 +197,16 @@ export class GroupAudit {
     ];
   }
 
-  /** The answer is kept, so that the report notes a skipped check only once. */
+  /**
+   * Returns true if the controllers' Raft logs can be read. The answer is cached, so that the report notes a skipped
+   * check only once.
+   */
   #readsRaftLogs(): boolean {
     const group = this.#watch();
-    return (this.#hasRaftLogs ??= canCheck(group, controllersOf(group), 'dledger-index-files'));
+    return (this.#hasRaftLogs ??= canRunCapabilityCheck(group, controllersOf(group), 'dledger-index-files'));
   }
 
-  readonly #judged = (probe: Probe): readonly Violation[] => this.#watch().history.record(probe).violations;
+  readonly #judged = (probe: SafetyProbeResult): readonly Violation[] => this.#watch().history.record(probe).violations;
 
   /** The brokers whose commit log exists on disk and was not wiped by a step. */
   get #logOwners(): LogOwner[] {

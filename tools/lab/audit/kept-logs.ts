@@ -1,7 +1,7 @@
 import { statSync } from 'node:fs';
 import path from 'node:path';
 import { segmentFiles } from '../traffic/commit-log.ts';
-import { type Probe, probeOf } from '../judge/probes.ts';
+import { type SafetyProbeResult, createProbeResult } from '../judge/probes.ts';
 
 export interface LogOwner {
   readonly name: string;
@@ -28,14 +28,14 @@ export class DiscardedLogDetector {
     }
   }
 
-  replaced(owners: readonly LogOwner[]): Probe {
+  replaced(owners: readonly LogOwner[]): SafetyProbeResult {
     const again = owners.flatMap(({ name, commitLog }) => {
       const before = this.#first.get(name);
       const now = firstFileOf(commitLog);
       const isReplaced = before !== undefined && now?.file === before.file && now.identity !== before.identity;
       return isReplaced ? [{ broker: name, file: path.basename(now.file) }] : [];
     });
-    return probeOf(
+    return createProbeResult(
       'log-files',
       owners.some(({ name }) => this.#first.has(name)),
       again,

@@ -4,11 +4,11 @@ import path from 'node:path';
 import { test } from 'node:test';
 import { temporaryFolder } from '../machine/folders.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
-import { setRunRules } from '../faults/rule-files.ts';
+import { setActiveBytemanRules } from '../faults/rule-files.ts';
 import { apacheTarget } from '../targets/apache.ts';
 import { referenceTarget } from '../targets/reference.ts';
 import type { Target } from '../targets/target.ts';
-import { KnownFindings } from './known-findings.ts';
+import { KnownIssueFilter } from './known-findings.ts';
 
 const staleOffset = (role: string) => ({
   check: 'operator-changes' as const,
@@ -22,7 +22,7 @@ test('a violation is a known issue only with the release, the fields and the log
   writeFileSync(path.join(scratch.path, 'broker-a-1.conf'), 'enableControllerMode=true');
   const reported: string[] = [];
   const findingsOf = (target: Target) =>
-    new KnownFindings({ brokers: [target], evidenceFolder: scratch.path, onIssue: ({ id }) => reported.push(id) });
+    new KnownIssueFilter({ brokers: [target], evidenceFolder: scratch.path, onIssue: ({ id }) => reported.push(id) });
   const slave = staleOffset('slave');
   const master = staleOffset('master');
   const affected = findingsOf(apacheTarget('5.5.0'));
@@ -36,20 +36,20 @@ test('a violation is a known issue only with the release, the fields and the log
 test('message types are postponed only on releases whose slaves lose topics because of them', () => {
   const targets = [apacheTarget('5.3.3'), apacheTarget('5.5.0'), referenceTarget('new')];
   const postponed = targets.map(
-    (target) => new KnownFindings({ brokers: [target], evidenceFolder: '' }).postponesMessageTypes,
+    (target) => new KnownIssueFilter({ brokers: [target], evidenceFolder: '' }).postponesMessageTypes,
   );
   assert.deepEqual(postponed, [true, false, false]);
 });
 
 test('endings avoid the triggers of data loss only on the releases that have it, unless it is fixed', (t) => {
   const avoided = (target: Target) => {
-    const known = new KnownFindings({ brokers: [target], evidenceFolder: '' });
+    const known = new KnownIssueFilter({ brokers: [target], evidenceFolder: '' });
     return (['disconnected-master', 'timers-during-restart'] as const).filter((trigger) => known.avoids(trigger));
   };
   assert.deepEqual(avoided(apacheTarget('5.5.1')), ['disconnected-master', 'timers-during-restart']);
   assert.deepEqual(avoided(referenceTarget('new')), []);
-  setRunRules({ agent: '', fixes: ['lone-master-acknowledges'], files: {} });
-  t.after(() => setRunRules(null));
+  setActiveBytemanRules({ agent: '', fixes: ['lone-master-acknowledges'], files: {} });
+  t.after(() => setActiveBytemanRules(null));
   assert.deepEqual(avoided(apacheTarget('5.5.1')), ['timers-during-restart']);
 });
 

@@ -1,25 +1,25 @@
 import { isLoss } from '../judge/checks.ts';
-import { isLogged, settingsApply } from '../judge/credit/issue-evidence.ts';
+import { isIssueLineLogged, hasIssueSettings } from '../judge/credit/issue-evidence.ts';
 import type { Violation } from '../judge/history/ledger.ts';
 import {
   type AuditFinding,
-  type EndingTrigger,
+  type FinalRestartTrigger,
   type KnownIssue,
   knownIssues,
   releaseMayHaveIssue,
 } from '../../model/known-issues/known-issue.ts';
-import { runRules } from '../faults/rule-files.ts';
+import { activeBytemanRules } from '../faults/rule-files.ts';
 import { inheritedRelease, type Target } from '../targets/target.ts';
-import type { Ending } from '../settings/endings.ts';
+import type { AuditEnding } from '../settings/endings.ts';
 import { matchesViolation } from '../../model/known-issues/signature.ts';
-import { readProcesses } from './process-files.ts';
+import { readProcessEvidence } from './process-files.ts';
 import { KnownLosses } from './known-losses.ts';
-import type { Observe } from '../trial/trial.ts';
+import type { RecordObservation } from '../trial/trial.ts';
 import { auditNotes } from './notes.ts';
 
 export type ExplainedViolation = Pick<Violation, 'check' | 'id' | 'count'>;
 
-export interface KnownFindingsOptions {
+export interface KnownIssueFilterOptions {
   /** The target of each broker, before and after an upgrade. */
   readonly brokers: readonly Target[];
   readonly evidenceFolder: string;
@@ -29,24 +29,24 @@ export interface KnownFindingsOptions {
 }
 
 /**
- * Separates violations that are known issues of the brokers' releases from all others. Such an issue would otherwise
- * fail most scenarios and prevent the remaining checks. This is the only part of the audit that depends on the release,
- * and no check can see it.
+ * Separates the violations that known issues of the brokers' releases explain from all others. Such an issue would
+ * otherwise fail most scenarios and prevent the remaining checks. This is the only part of the audit that depends on
+ * the release; the checks themselves have no access to it.
  */
-export class KnownFindings {
+export class KnownIssueFilter {
   readonly losses: KnownLosses;
-  /** What `withoutKnownIssues` has taken out. A comparison of builds counts these violations too. */
+  /** The violations that `withoutKnownIssues` has removed. A comparison of builds counts these too. */
   readonly explainedViolations: ExplainedViolation[] = [];
-  readonly #options: KnownFindingsOptions;
+  readonly #options: KnownIssueFilterOptions;
   readonly #issues: readonly KnownIssue[];
   readonly #reported = new Set<KnownIssue>();
 
-  constructor(options: KnownFindingsOptions) {
+  constructor(options: KnownIssueFilterOptions) {
     const releases = options.brokers.flatMap((target) => inheritedRelease(target) ?? []);
-    // Reading all issues takes each thread half a second.
+    // Load the known issues only if some release could have them, because that takes half a second in each thread.
     const { issues = releases.length === 0 ? [] : knownIssues() } = options;
     this.#options = options;
-    const { fixes = [] } = runRules() ?? {};
+    const { fixes = [] } = activeBytemanRules() ?? {};
     this.#issues = issues
       .filter(({ id, role }) => role === 'broker' && !fixes.includes(id))
       .filter((issue) => releases.some((release) => releaseMayHaveIssue(release, issue)));
@@ -58,23 +58,29 @@ export class KnownFindings {
     return this.#issues.some(({ audit }) => audit?.postpones === 'message-types');
   }
 
-  /** Whether endings must leave something out, because it makes a release of the brokers lose messages. */
-  avoids(trigger: EndingTrigger): boolean {
+  /**
+   * Returns true if the final restarts must avoid this trigger, because it makes one of the brokers' releases lose
+   * messages.
+   */
+  avoids(trigger: FinalRestartTrigger): boolean {
     return this.triggeredBy(trigger).length > 0;
   }
 
   /** The ids of the issues that lose messages after this trigger. */
-  triggeredBy(trigger: EndingTrigger): string[] {
+  triggeredBy(trigger: FinalRestartTrigger): string[] {
     return this.#issues.filter(({ audit }) => audit?.avoids?.includes(trigger)).map(({ id }) => id);
   }
 
-  /** The violations that no issue explains. @param after the ending that preceded them */
-  unexplained(violations: readonly Violation[], after?: Ending): Violation[] {
+  /**
+   * Returns the violations that no known issue explains.
+   * @param after the kind of final restart that preceded them
+   */
+  unexplained(violations: readonly Violation[], after?: AuditEnding): Violation[] {
     return violations.filter((violation) => this.#issueOf(violation, after) === undefined);
   }
 
   /** Like `unexplained`, and reports the issues that explain the others. */
-  withoutKnownIssues(violations: readonly Violation[], after?: Ending): Violation[] {
+  withoutKnownIssues(violations: readonly Violation[], after?: AuditEnding): Violation[] {
     return violations.filter((violation) => {
       const issue = this.#issueOf(violation, after);
       if (issue === undefined) return true;
@@ -86,20 +92,26 @@ export class KnownFindings {
     });
   }
 
-  #issueOf(violation: Violation, after: Ending | undefined): KnownIssue | undefined {
-    // A loss always fails the scenario, and is credited message by message.
+  #issueOf(violation: Violation, after: AuditEnding | undefined): KnownIssue | undefined {
+    // Never match a loss here. A loss always fails the scenario, and is attributed to known issues message by message.
     if (isLoss(violation)) return undefined;
     const matches = (issue: KnownIssue, finding: AuditFinding) => {
       const { log } = finding;
       if (!matchesViolation(finding, violation) || finding.after?.every((ending) => ending !== after)) return false;
-      const processes = readProcesses(this.#options.evidenceFolder);
-      return settingsApply(issue, violation, processes) && (log === undefined || isLogged(log, violation, processes));
+      const processes = readProcessEvidence(this.#options.evidenceFolder);
+      return (
+        hasIssueSettings(issue, violation, processes) &&
+        (log === undefined || isIssueLineLogged(log, violation, processes))
+      );
     };
     return this.#issues.find((issue) => issue.audit?.findings?.some((finding) => matches(issue, finding)));
   }
 }
 
-/** Adds each recognized issue to the report, which then does not hold its violations against the scenario. */
-export function notingIssues(observe: Observe): (issue: KnownIssue) => void {
+/**
+ * Returns a callback that adds each recognized issue to the report. The report then does not count that issue's
+ * violations as failures of the scenario.
+ */
+export function knownIssueReporter(observe: RecordObservation): (issue: KnownIssue) => void {
   return ({ id, title }) => observe(auditNotes.knownIssue, id, `known issue of this release: ${title}`);
 }

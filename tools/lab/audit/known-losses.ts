@@ -1,12 +1,12 @@
 import type { KnownIssue } from '../../model/known-issues/known-issue.ts';
 import type { FailureDetails } from '../../base/failure.ts';
-import { violationsIn, isLoss } from '../judge/checks.ts';
-import { creditFailures, type FailedStep } from '../judge/credit/credit.ts';
+import { violationsInFailure, isLoss } from '../judge/checks.ts';
+import { attributeFailuresToIssues, type FailedStep } from '../judge/credit/credit.ts';
 import type { Violation } from '../judge/history/ledger.ts';
 import { violationFailure, saveViolations } from '../run/violations.ts';
-import { readProcesses } from './process-files.ts';
+import { readProcessEvidence } from './process-files.ts';
 
-/** A loss that the final audit found, and continued after. The report lists it as a failure of the audit. */
+/** A loss that the final audit found but that did not stop it. The report lists it as a failure of the audit. */
 export interface SetAsideLoss {
   readonly atMs: number;
   readonly details: FailureDetails;
@@ -34,8 +34,13 @@ export class KnownLosses {
     const failed = [...this.setAside, ...added]
       .map(({ details }): FailedStep => ({ texts: [], details }))
       .concat(this.failedStep ?? []);
-    if (this.#issues.length === 0 || !failed.some(({ details }) => violationsIn(details).some(isLoss))) return false;
-    const credits = creditFailures({ id: this.scenarioId, failed }, this.#issues, readProcesses(this.#evidenceFolder));
+    if (this.#issues.length === 0 || !failed.some(({ details }) => violationsInFailure(details).some(isLoss)))
+      return false;
+    const credits = attributeFailuresToIssues(
+      { id: this.scenarioId, failed },
+      this.#issues,
+      readProcessEvidence(this.#evidenceFolder),
+    );
     const damages = (id: string) => this.#issues.some((issue) => issue.id === id && issue.audit?.leavesDamage);
     if (credits.some(({ isComplete, issues }) => !isComplete || issues.some(damages))) return false;
     saveViolations(violations, this.#evidenceFolder);

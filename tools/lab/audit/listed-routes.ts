@@ -1,18 +1,18 @@
-import { type Violation, violationsOf } from '../judge/history/ledger.ts';
+import { type Violation, violationsFromRows } from '../judge/history/ledger.ts';
 import { staleRoutes } from '../assertions/roles/stale-routes.ts';
 import { ConditionFailure, Inconclusive } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';
 import { isRunning, listedMasterOf, replicasOf, type WatchedGroup } from '../assertions/group/watched-group.ts';
-import { changedTopic, deletedTopic, metadataEntries } from './changes/changed-entries.ts';
+import { changedTopicName, deletedTopic, metadataEntries } from './changes/changed-entries.ts';
 
-export async function wrongRoutes(group: WatchedGroup): Promise<Violation[]> {
+export async function checkRoutes(group: WatchedGroup): Promise<Violation[]> {
   const [wrong, stale] = await Promise.all([wrongQueues(group), staleRoutes(group, await deletedTopics(group))]);
   return [...wrong, ...stale];
 }
 
 /**
- * The topics that must be absent from routes. None after a master change: a slave that has not copied the deletion
- * registers the topic again, which is not the NameServer's fault.
+ * Returns the deleted topics that must be absent from the routes. After a master change it returns none: a slave that
+ * has not copied the deletion registers the topic again, which is not the NameServer's fault.
  */
 async function deletedTopics(group: WatchedGroup): Promise<string[]> {
   const { history, operator } = group.observer;
@@ -31,10 +31,10 @@ async function deletedTopics(group: WatchedGroup): Promise<string[]> {
 async function wrongQueues(group: WatchedGroup): Promise<Violation[]> {
   const { observer } = group;
   const { address } = await listedMasterOf(group);
-  const queues = (await observer.operator.topicConfigs(address))[changedTopic]?.writeQueueNums;
+  const queues = (await observer.operator.topicConfigs(address))[changedTopicName]?.writeQueueNums;
   if (queues === undefined) return [];
   const look = async () => {
-    const routes = await observer.routesOf(changedTopic);
+    const routes = await observer.routesOf(changedTopicName);
     return routes.flatMap(({ queueDatas, brokerDatas }) => {
       const told = queueDatas.find(({ brokerName }) => brokerName === group.name)?.writeQueueNums ?? 0;
       const addresses = brokerDatas.flatMap(({ brokerAddrs }) => [...brokerAddrs].map(([, broker]) => broker));
@@ -56,6 +56,6 @@ async function wrongQueues(group: WatchedGroup): Promise<Violation[]> {
     // the error says why.
     if (!(thrown instanceof ConditionFailure || thrown instanceof Inconclusive) || wrong.length === 0) throw thrown;
     const what = "NameServers report queues that differ from the master's, or list a broker twice";
-    return violationsOf('routes', wrong, what);
+    return violationsFromRows('routes', wrong, what);
   }
 }

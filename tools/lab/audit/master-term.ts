@@ -4,11 +4,11 @@ import type { WatchedGroup } from '../assertions/group/watched-group.ts';
 /** The time in which one process is master without interruption. */
 export interface MasterTerm {
   readonly id: string;
-  /** No other process has been the group's master. */
+  /** True if no other process has ever been the group's master. */
   readonly isFirst: boolean;
 }
 
-export async function currentTerm({ observer, name }: WatchedGroup): Promise<MasterTerm> {
+export async function currentMasterTerm({ observer, name }: WatchedGroup): Promise<MasterTerm> {
   await observer.pollAll();
   const master = await observer.master(name).catch(ignoreUnlessLabBug);
   const { history } = observer;

@@ -4,17 +4,20 @@ export const auditNotes = {
   skipped: 'skipped check',
   /** The value is the id of a file in `matrix/known-issues`. */
   knownIssue: 'known issue',
-  /** Only in old reports: like `knownIssue`, for an issue that lost acknowledged messages. */
+  /** Appears only in old reports. It means the same as `knownIssue`, for an issue that lost acknowledged messages. */
   knownLoss: 'known loss',
-  /** The value is the name of an ending that has begun. */
+  /** The value is the name of an ending (the audit's final restarts) that has begun. */
   ending: 'ending',
-  /** The value is the name of an ending that was assigned to the scenario and could not run. */
+  /**
+   * The value is the name of an ending (the audit's final restarts) that was assigned to the scenario but could not
+   * run.
+   */
   skippedEnding: 'skipped ending',
   /** The value lists the faults that were injected, each with the role of its server: `master killed,slave paused`. */
   faults: 'faults',
-  /** The value is a digest of what the verbs of an upgrade's plan do. */
+  /** The value is a digest of the actions that the steps of an upgrade plan perform. */
   verbs: 'verbs',
-  /** A failure kept the full audit from beginning or finishing. The value says what it left out. */
+  /** A failure prevented the full audit from beginning or finishing. The value says which checks were left out. */
   cutShort: 'cut short',
   /** The value says what was not checked, and why. */
   notChecked: 'not checked',

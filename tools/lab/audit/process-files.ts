@@ -3,17 +3,22 @@ import path from 'node:path';
 import { parseAllProperties } from '../../../reference-impl/config/properties.ts';
 import type { Settings } from '../../base/input/settings-file.ts';
 import type { ProcessEvidence } from '../judge/credit/issue-evidence.ts';
-import { liveChangesFile } from '../run/evidence-folder.ts';
+import { liveConfigChangesFileName } from '../run/evidence-folder.ts';
 
-/** @param folder the evidence folder of a scenario. Logs are read when they are first needed. */
-export function readProcesses(folder: string): ProcessEvidence[] {
+/**
+ * Reads the settings of each process from a scenario's evidence folder. A process's logs are read when they are first
+ * needed.
+ */
+export function readProcessEvidence(folder: string): ProcessEvidence[] {
   const names = globSync('*.conf', { cwd: folder }).flatMap((file) => /^([^.]+)\.conf$/.exec(file)?.[1] ?? []);
   const read = (file: string) => readFileSync(path.join(folder, file), 'utf8');
   const settingsIn = (file: string): Settings =>
     Object.fromEntries(parseAllProperties(read(file)).map(({ key, value }) => [key, value.trim()]));
   return names.map((name) => {
     const inFile = settingsIn(`${name}.conf`);
-    const live = existsSync(path.join(folder, liveChangesFile(name))) ? [settingsIn(liveChangesFile(name))] : [];
+    const live = existsSync(path.join(folder, liveConfigChangesFileName(name)))
+      ? [settingsIn(liveConfigChangesFileName(name))]
+      : [];
     let logs: readonly string[] | undefined;
     return {
       name,

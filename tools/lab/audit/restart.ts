@@ -7,26 +7,26 @@ import { assertLogsConverge, awaitCaughtUp } from '../assertions/replication/rep
 import { startWaves } from '../cluster/start-order.ts';
 import type { FaultName } from '../faults/faults.ts';
 import type { Trial } from '../trial/trial.ts';
-import type { AvoidsTrigger } from './loss-triggers.ts';
+import type { TriggerAvoidanceCheck } from './loss-triggers.ts';
 import { SteadyWrites } from './steady-writes.ts';
 import { logStartsMayDiffer } from '../assertions/replication/log-files.ts';
-import { damagedQueues, queuesOfMaster } from './stored-queues.ts';
-import { loseMaster } from './succession.ts';
+import { damagedQueueViolations, queuesOfMaster } from './stored-queues.ts';
+import { failAndRestoreMaster } from './succession.ts';
 import { watchedGroup } from '../assertions/group/group-check.ts';
-import { wrongRoutes } from './listed-routes.ts';
+import { checkRoutes } from './listed-routes.ts';
 import { ScheduledMessages } from './scheduled-messages.ts';
 
 /** Time for the broker's timer service, which polls every 100 ms, to pick up new messages. */
-const takenMs = 200;
+const timerPickupMs = 200;
 /** The longest wait for the timer wheel to be flushed. */
-const wheelMostMs = 1_100;
+const maxWheelFlushWaitMs = 1_100;
 /** Logs larger than this many bytes are not compared byte by byte. */
-const comparedMost = 64 * 1024 * 1024;
+const maxComparedLogBytes = 64 * 1024 * 1024;
 
 /**
  * Stops all servers at once under traffic and restarts them. Returns violations for lost messages and shortened queues.
  */
-export async function restartAll(trial: Trial, fault: FaultName, avoids: AvoidsTrigger): Promise<Violation[]> {
+export async function restartAll(trial: Trial, fault: FaultName, avoids: TriggerAvoidanceCheck): Promise<Violation[]> {
   const { cluster } = trial;
   const before = await queuesOfMaster(trial);
   const servers = cluster.plan.processes
@@ -37,9 +37,9 @@ export async function restartAll(trial: Trial, fault: FaultName, avoids: AvoidsT
   await waiting.send();
   if (fault === 'killed') {
     // Messages sent after the timer wheel is flushed exist only in the timer log, and must be recovered from there.
-    await delay(Math.min(brokerIntervalMs(trial, 'timerFlushIntervalMs') + 100, wheelMostMs));
+    await delay(Math.min(brokerIntervalMs(trial, 'timerFlushIntervalMs') + 100, maxWheelFlushWaitMs));
     await waiting.send();
-    await delay(takenMs);
+    await delay(timerPickupMs);
   }
   writes.isPaused = trial.isElected && avoids('writes-during-shutdown');
   if (trial.isElected) await awaitCaughtUp(trial);
@@ -53,27 +53,39 @@ export async function restartAll(trial: Trial, fault: FaultName, avoids: AvoidsT
   const lost = await writes.lost();
   await compareLogs(trial);
   const now = await queuesOfMaster(trial, before);
-  return [...lost, ...(await waiting.violations()), ...damagedQueues(before, now, 'after a restart of all servers')];
+  return [
+    ...lost,
+    ...(await waiting.violations()),
+    ...damagedQueueViolations(before, now, 'after a restart of all servers'),
+  ];
 }
 
 /**
- * Takes the master down under traffic and brings it back. Call this after all checks of the restart, because a failover
- * excuses some losses that those checks would catch.
+ * Takes the master down under traffic, brings it back, and returns any violations. Call this after all checks of the
+ * restart, because a failover permits some message losses that those checks would otherwise report.
  */
-export async function loseRestartedMaster(trial: Trial, avoids: AvoidsTrigger): Promise<Violation[]> {
+export async function failRestartedMaster(trial: Trial, avoids: TriggerAvoidanceCheck): Promise<Violation[]> {
   using writes = new SteadyWrites(trial);
-  await loseMaster(trial, avoids);
+  await failAndRestoreMaster(trial, avoids);
   const lost = await writes.lost();
   await compareLogs(trial);
-  return [...lost, ...(await wrongRoutes(watchedGroup(trial)))];
+  return [...lost, ...(await checkRoutes(watchedGroup(trial)))];
 }
 
 async function compareLogs(trial: Trial): Promise<void> {
-  if (trial.isElected && trial.running.length > 1 && !logStartsMayDiffer(trial) && (await sizeOf(trial)) < comparedMost)
+  if (
+    trial.isElected &&
+    trial.running.length > 1 &&
+    !logStartsMayDiffer(trial) &&
+    (await sizeOf(trial)) < maxComparedLogBytes
+  )
     await assertLogsConverge(trial, trial.replicas, hasMessages);
 }
 
-/** Apache RocketMQ's slaves learn of an epoch only by receiving its data, so they may lack an empty epoch. */
+/**
+ * Whether the log has any data in this epoch. Apache RocketMQ's slaves learn of an epoch only by receiving its data, so
+ * they may lack an empty epoch.
+ */
 function hasMessages(epoch: EpochEntry, { epochList, maxOffset }: BrokerEpochs): boolean {
   return epoch.startOffset < (epochList[epochList.indexOf(epoch) + 1]?.startOffset ?? maxOffset);
 }

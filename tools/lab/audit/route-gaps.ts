@@ -1,7 +1,7 @@
-import { starvation } from '../../base/waiting/starvation.ts';
-import { type Violation, occurrencesOf } from '../judge/history/ledger.ts';
-import { faultOf } from '../cluster/master-switches.ts';
-import type { Timed, RouteEvent } from '../judge/history/events.ts';
+import { starvationMonitor } from '../../base/waiting/starvation.ts';
+import { type Violation, occurrenceViolations } from '../judge/history/ledger.ts';
+import { eventFaultEffect } from '../cluster/master-switches.ts';
+import type { TimedEvent, RouteEvent } from '../judge/history/events.ts';
 
 export interface RouteGap {
   readonly namesrv: string;
@@ -11,16 +11,22 @@ export interface RouteGap {
   readonly untilMs: number;
 }
 
-/** A broker that changes role is briefly unlisted, until its next periodic registration. */
-const changingMs = 5_000;
-/** Shorter gaps are ignored. The observer polls only four times a second. */
-const noticedMs = 1_000;
 /**
- * Brokers reach NameServers through the lab's relay. If that stalls, their requests time out, and they close the
- * connection that lists them.
+ * How long after a role change, a start or a fault a broker may drop out of the routes. A broker that changes role is
+ * briefly unlisted, until its next periodic registration.
+ */
+const roleChangeGraceMs = 5_000;
+/** Route gaps shorter than this are ignored, because the observer polls only four times a second. */
+const minReportedGapMs = 1_000;
+/**
+ * A stall of the lab that lasts this long can cause a route gap. Brokers reach NameServers through the lab's relay. If
+ * the relay stalls, a broker's requests time out and it closes its connection, so the NameServer unregisters it.
  */
 const relayStallMs = 2_000;
-/** A broker is then listed again with its next registration, which is due every 30 s by default. */
+/**
+ * The longest route gap that is accepted after a stall of the lab. The broker is listed again with its next
+ * registration, which is due every 30 s by default.
+ */
 const registrationMs = 35_000;
 
 /**
@@ -29,7 +35,7 @@ const registrationMs = 35_000;
  * @param history the cluster's events, in order
  * @param calmMs for how long a fault, a start or a role change explains a gap
  */
-export function routeGaps(history: readonly Timed[], calmMs: number): RouteGap[] {
+export function routeGaps(history: readonly TimedEvent[], calmMs: number): RouteGap[] {
   const listed = new Map<string, Set<string>>();
   const open = new Map<string, RouteGap>();
   const gaps: RouteGap[] = [];
@@ -39,16 +45,17 @@ export function routeGaps(history: readonly Timed[], calmMs: number): RouteGap[]
     if (event.kind !== 'route') {
       disturbedMs = event.atMs;
       if (event.kind === 'process' || event.kind === 'link' || event.kind === 'fault') {
-        const { place, lasts } = faultOf(event);
+        const { place, lasts } = eventFaultEffect(event);
         if (lasts) lasting.add(place);
         else lasting.delete(place);
       }
       for (const gap of open.values()) if (event.atMs - gap.fromMs > calmMs) gaps.push({ ...gap, untilMs: event.atMs });
-      // After a disturbance, brokers that were already unlisted need not return at once.
+      // Stop tracking the open gaps: after a fault, a start or a role change, brokers that were already unlisted need
+      // not return at once.
       open.clear();
       continue;
     }
-    const { namesrv, group, atMs } = event as Timed<RouteEvent>;
+    const { namesrv, group, atMs } = event as TimedEvent<RouteEvent>;
     const now = new Set([event.master, ...event.slaves].filter((name) => name !== null));
     const before = listed.get(`${namesrv} ${group}`) ?? new Set();
     listed.set(`${namesrv} ${group}`, now);
@@ -66,17 +73,20 @@ export function routeGaps(history: readonly Timed[], calmMs: number): RouteGap[]
   return [...gaps, ...open.values()];
 }
 
-/** @param labDelayMs the longest time for which the lab itself was stalled in a period */
+/**
+ * Returns violations for the periods in which a NameServer omitted a running broker from its routes for too long.
+ * @param labDelayMs returns the longest time for which the lab itself was stalled in a given period
+ */
 export function routeGapViolations(
-  history: readonly Timed[],
+  history: readonly TimedEvent[],
   nowMs: number,
-  labDelayMs = (fromMs: number, toMs: number) => starvation.since(fromMs, toMs)?.delayMs ?? 0,
+  labDelayMs = (fromMs: number, toMs: number) => starvationMonitor.since(fromMs, toMs)?.delayMs ?? 0,
 ): Violation[] {
-  const long = routeGaps(history, changingMs).filter(({ fromMs, untilMs }) => {
-    const followsLabStall = labDelayMs(fromMs - changingMs, fromMs) >= relayStallMs;
-    return Math.min(untilMs, nowMs) - fromMs > (followsLabStall ? registrationMs : noticedMs);
+  const long = routeGaps(history, roleChangeGraceMs).filter(({ fromMs, untilMs }) => {
+    const followsLabStall = labDelayMs(fromMs - roleChangeGraceMs, fromMs) >= relayStallMs;
+    return Math.min(untilMs, nowMs) - fromMs > (followsLabStall ? registrationMs : minReportedGapMs);
   });
   const seconds = ({ fromMs, untilMs }: RouteGap) => Math.round((Math.min(untilMs, nowMs) - fromMs) / 100) / 10;
   const rows = long.map((gap) => ({ namesrv: gap.namesrv, broker: gap.broker, seconds: seconds(gap) }));
-  return occurrencesOf('routes', rows, 'a NameServer omitted a running broker, so clients could not find it');
+  return occurrenceViolations('routes', rows, 'a NameServer omitted a running broker, so clients could not find it');
 }

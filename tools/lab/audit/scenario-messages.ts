@@ -1,18 +1,18 @@
 import { ignoreUnlessLabBug } from '../../base/errors.ts';
 import { LedgerCheck, type LedgerResult } from '../assertions/messages/ledger-check.ts';
-import { newestMaster, readMaster, storedKeys } from '../assertions/messages/master-read.ts';
+import { newestMaster, readMessagesFromMaster, keysInBrokerLog } from '../assertions/messages/master-read.ts';
 import { groupEvidence, ledgerReading } from '../assertions/messages/message-evidence.ts';
-import { logEnds, logStartsMayDiffer } from '../assertions/replication/log-files.ts';
+import { fetchLogOffsetRange, logStartsMayDiffer } from '../assertions/replication/log-files.ts';
 import type { Trial } from '../trial/trial.ts';
 import { isMissingMessage } from '../judge/checks.ts';
-import type { Tolerance } from '../judge/history/reading.ts';
-import { arrivalsOf } from '../judge/history/messages-reading.ts';
+import type { LossTolerance } from '../judge/history/reading.ts';
+import { arrivalEvidence } from '../judge/history/messages-reading.ts';
 import { keyRows } from '../judge/history/ledger.ts';
 
 type Found = Pick<LedgerResult, 'violations' | 'overload'>;
 
 /** Checks that the messages acknowledged during the scenario still exist, as far as the settings guarantee it. */
-export class ScenarioMessages {
+export class ScenarioMessageCheck {
   readonly #trial: Trial;
   readonly #check: LedgerCheck;
   /** The time at which all protected messages were verified to be replicated. No later failover may lose them. */
@@ -23,7 +23,7 @@ export class ScenarioMessages {
     this.#check = trial.with(LedgerCheck);
   }
 
-  /** Checks a healthy group, waiting until its master serves every message. */
+  /** Checks the messages of a healthy group, waiting until its master serves all of them. */
   async served(): Promise<Found> {
     await this.#trial.traffic.stop();
     if (this.#check.isUpToDate) return { violations: [] };
@@ -31,26 +31,28 @@ export class ScenarioMessages {
     return await this.#check.checkServed(this.#tolerance);
   }
 
-  /** Call this once every in-sync replica has the whole log. */
+  /** Records that all messages are replicated. Call this once every in-sync replica has the whole log. */
   noteReplicated(): void {
     this.#verifiedMs = Math.min(this.#verifiedMs, Date.now());
   }
 
   /**
-   * Checks a group in any state. Does not wait, and accepts a message that is in the commit log but not served. Without
-   * a master, some replica must have it. Returns null if neither a master nor the files can be read.
+   * Checks the messages of a group that may be unhealthy. It does not wait, and accepts a message that is in the commit
+   * log but not served. If there is no master, each message must be in some replica's log. Returns null if neither a
+   * master nor the log files can be read.
    */
   async stored(): Promise<Found | null> {
     const { traffic, cluster } = this.#trial;
     await traffic.stop();
     if (this.#check.isUpToDate) return { violations: [] };
     if ((await newestMaster(this.#trial).catch(ignoreUnlessLabBug)) === null) return this.#inAnyLog();
-    const master = await readMaster(this.#trial).catch(ignoreUnlessLabBug);
-    // What is in the logs says nothing about a running master that fails to serve its queues.
+    const master = await readMessagesFromMaster(this.#trial).catch(ignoreUnlessLabBug);
+    // A master is running but its queues could not be read reliably. The commit logs can then reveal a loss, but cannot
+    // show that the messages are served.
     if (master === null || master.standing === 'replaced') return this.#inAnyLog(false);
     // Get the log's start offset after the reads, because the master may be deleting old files.
     const { minOffset } = logStartsMayDiffer(this.#trial)
-      ? await logEnds(this.#trial, cluster.server(master.name))
+      ? await fetchLogOffsetRange(this.#trial, cluster.server(master.name))
       : {};
     const evidence = {
       ...ledgerReading(this.#trial, master, this.#tolerance),
@@ -59,18 +61,22 @@ export class ScenarioMessages {
       tolerates: ['slow-queues', 'unserved'] as const,
     };
     const missing = this.#trial.history.preview(evidence).violations.filter(isMissingMessage);
-    const isOpen =
+    const isUndecided =
       missing.length > 0 &&
       (master.logKeys === null || master.standing === 'listed') &&
       missing.every(({ dependsOnTiming }) => dependsOnTiming);
-    return isOpen ? this.#inAnyLog(false) : this.#check.evaluate(evidence);
+    return isUndecided ? this.#inAnyLog(false) : this.#check.evaluate(evidence);
   }
 
-  /** @param isEnough whether a message in some replica's log counts as found. If not, this can only detect losses. */
+  /**
+   * Looks for the acknowledged messages in the commit logs of all replicas. Returns null if the result is undecided.
+   * @param isEnough whether a message in some replica's log counts as found. If false, this method can only detect
+   * losses.
+   */
   #inAnyLog(isEnough = true): Found | null {
     const { replicas, cluster, traffic, history } = this.#trial;
     const started = replicas.filter(({ name }) => cluster.process(name).state !== 'ready to start');
-    const logs = started.map((server) => storedKeys(this.#trial, server));
+    const logs = started.map((server) => keysInBrokerLog(this.#trial, server));
     const found =
       logs.includes(null) || logStartsMayDiffer(this.#trial)
         ? null
@@ -79,7 +85,7 @@ export class ScenarioMessages {
     const group = groupEvidence(this.#trial, this.#tolerance);
     const check = (keys: ReadonlySet<string> | null) =>
       history.record({
-        ...arrivalsOf(sent, keys && keyRows(keys)),
+        ...arrivalEvidence(sent, keys && keyRows(keys)),
         wait: 'full',
         skipsReported: true,
         group,
@@ -92,8 +98,11 @@ export class ScenarioMessages {
     return { violations };
   }
 
-  /** Only an event between the last read and the verified replication can cost a message that is not settled yet. */
-  get #tolerance(): Tolerance {
+  /**
+   * The message losses that the settings permit. Only an event between the last read and the verified replication can
+   * justify the loss of a message that has not been checked yet.
+   */
+  get #tolerance(): LossTolerance {
     return { of: 'settings', betweenMs: [this.#check.readMs, this.#verifiedMs] };
   }
 }

@@ -1,31 +1,31 @@
 import { TOOLS_CONSUMER } from '../../../reference-impl/client/pull.ts';
-import { type Violation, violationsOf, repeatedRows, type Send } from '../judge/history/ledger.ts';
+import { type Violation, violationsFromRows, repeatedRows, type SendRow } from '../judge/history/ledger.ts';
 import type { Trial } from '../trial/trial.ts';
 import { noteAcknowledged } from '../run/history-file.ts';
 import { hadClockJump } from './clock-jump.ts';
-import { changedTopic } from './changes/changed-entries.ts';
+import { changedTopicName } from './changes/changed-entries.ts';
 import { watchedGroup } from '../assertions/group/group-check.ts';
 import { replicasOf } from '../assertions/group/watched-group.ts';
-import { canCheck } from './declared-capabilities.ts';
-import { EndingMessages } from './ending-messages.ts';
-import { servedOf } from '../traffic/deliveries.ts';
-import { type Hold, levelHold, timerHold } from '../traffic/sender.ts';
+import { canRunCapabilityCheck } from './declared-capabilities.ts';
+import { FinalRestartMessages } from './ending-messages.ts';
+import { keyAndAlteration } from '../traffic/deliveries.ts';
+import { type DeliveryDelay, delayByLevel, delayByTimer } from '../traffic/sender.ts';
 import { DirectSender } from '../trial/direct-sender.ts';
-import { arrivalsOf } from '../judge/history/messages-reading.ts';
+import { arrivalEvidence } from '../judge/history/messages-reading.ts';
 
 /** No other check sends to this queue. */
 const queueId = 3;
 /** Delays chosen so that the messages become due during the failover or restart. */
 const dueMs = [1_000, 2_000, 3_000];
 
-/** No scenario sends more scheduled messages than this. */
-const readMost = 32;
+/** The maximum number of messages to pull. No scenario sends more scheduled messages than this. */
+const maxPulledMessages = 32;
 
 /** Timer and delayed messages that are sent to one master and must be delivered by a later one. */
 export class ScheduledMessages {
   readonly #trial: Trial;
   readonly #hasTimers: boolean;
-  readonly #acknowledged: Send[] = [];
+  readonly #acknowledged: SendRow[] = [];
   /** The queue's max offset before the first send. */
   #from: number | null = null;
   /** The master that received the first message, and when. */
@@ -43,22 +43,22 @@ export class ScheduledMessages {
     if (hadClockJump(cluster.observer.history)) return;
     const { name, address } = await this.#trial.listedMaster();
     this.#first ??= { master: name, sentMs: Date.now() };
-    this.#from ??= await operator.maxOffset(address, changedTopic, queueId).catch(() => 0);
+    this.#from ??= await operator.maxOffset(address, changedTopicName, queueId).catch(() => 0);
     const nowMs = Date.now();
-    const timers = this.#hasTimers ? dueMs.map((ms) => timerHold(nowMs + ms)) : [];
-    const kinds = [...timers, levelHold(1)];
-    const send = async (hold: Hold) => {
+    const timers = this.#hasTimers ? dueMs.map((ms) => delayByTimer(nowMs + ms)) : [];
+    const kinds = [...timers, delayByLevel(1)];
+    const send = async (hold: DeliveryDelay) => {
       const { properties } = hold;
       const key = `sent-${nowMs}-${Object.entries(properties).flat().join('-')}`;
       const { outcome } = await this.#trial
         .with(DirectSender)
-        .send(cluster.server(name), { topic: changedTopic, queueId }, { keys: [key], properties });
+        .send(cluster.server(name), { topic: changedTopicName, queueId }, { keys: [key], properties });
       // Only acknowledged messages must be delivered.
       if (outcome.kind !== 'SEND_OK') return;
       // A broker of release 4 ignores a timer, and delivers the message at once.
       const isHeld = cluster.server(name).target.release === 'new' || !timers.includes(hold);
       this.#acknowledged.push({ key, dueMs: isHeld ? hold.dueMs : undefined });
-      this.#trial.with(EndingMessages).unchecked.set(this, () => this.#countArrived());
+      this.#trial.with(FinalRestartMessages).unchecked.set(this, () => this.#countArrived());
       noteAcknowledged(this.#trial.options.evidenceFolder, key);
     };
     await Promise.all(kinds.map(send));
@@ -69,7 +69,7 @@ export class ScheduledMessages {
    * deadline.
    */
   async violations(): Promise<readonly Violation[]> {
-    this.#trial.with(EndingMessages).unchecked.delete(this);
+    this.#trial.with(FinalRestartMessages).unchecked.delete(this);
     if (this.#acknowledged.length === 0) return [];
     const lost = await this.#trial.history.awaitMessages(
       'scheduled messages are delivered',
@@ -78,11 +78,18 @@ export class ScheduledMessages {
     );
     if (lost.length > 0) return lost;
     const group = watchedGroup(this.#trial);
-    if (this.#wasInterrupted && !canCheck(group, replicasOf(group), 'no-redelivery')) return [];
-    return violationsOf('waiting', repeatedRows((await this.#read()).stored), 'scheduled messages are delivered twice');
+    if (this.#wasInterrupted && !canRunCapabilityCheck(group, replicasOf(group), 'no-redelivery')) return [];
+    return violationsFromRows(
+      'waiting',
+      repeatedRows((await this.#read()).stored),
+      'scheduled messages are delivered twice',
+    );
   }
 
-  /** After a failed ending, the group may be unable to deliver, so a missing message is not called lost. */
+  /**
+   * Records which messages have arrived, without reporting the others as lost. This is used after the final restarts
+   * have failed, when the group may be unable to deliver.
+   */
   async #countArrived(): Promise<void> {
     this.#trial.history.record({ ...(await this.#read()), wait: 'none' });
   }
@@ -99,10 +106,12 @@ export class ScheduledMessages {
 
   async #read() {
     const { address } = await this.#trial.listedMaster();
-    const place = { consumerGroup: TOOLS_CONSUMER, topic: changedTopic, queueId, queueOffset: this.#from! };
-    const request = { ...place, maxMsgNums: readMost, suspendTimeoutMillis: 0 };
+    const place = { consumerGroup: TOOLS_CONSUMER, topic: changedTopicName, queueId, queueOffset: this.#from! };
+    const request = { ...place, maxMsgNums: maxPulledMessages, suspendTimeoutMillis: 0 };
     const { messages } = await this.#trial.operator.pull(address, request);
-    const served = messages.map((message) => Object.assign(servedOf(message), { storedMs: message.storeTimestamp }));
-    return { ...arrivalsOf(this.#acknowledged, served, 'scheduled'), stored: served };
+    const served = messages.map((message) =>
+      Object.assign(keyAndAlteration(message), { storedMs: message.storeTimestamp }),
+    );
+    return { ...arrivalEvidence(this.#acknowledged, served, 'scheduled'), stored: served };
   }
 }

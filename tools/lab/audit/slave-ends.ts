@@ -7,7 +7,7 @@ import {
   replicasOf,
   type WatchedGroup,
 } from '../assertions/group/watched-group.ts';
-import { type Violation, violationsOf } from '../judge/history/ledger.ts';
+import { type Violation, violationsFromRows } from '../judge/history/ledger.ts';
 
 /** Checks that every in-sync slave eventually serves each queue up to the master's current max offset. */
 export async function checkSlaveQueueEnds(group: WatchedGroup, masterAddress: string): Promise<Violation[]> {
@@ -43,6 +43,10 @@ export async function checkSlaveQueueEnds(group: WatchedGroup, masterAddress: st
     return [];
   } catch (thrown) {
     if (!(thrown instanceof ConditionFailure) || seen.lacking.length === 0) throw thrown;
-    return violationsOf('slave-ends', seen.lacking, 'queues of in-sync slaves lack messages that their master serves');
+    return violationsFromRows(
+      'slave-ends',
+      seen.lacking,
+      'queues of in-sync slaves lack messages that their master serves',
+    );
   }
 }

@@ -1,22 +1,23 @@
 import { deliveryOf } from '../traffic/deliveries.ts';
-import { newestMaster, standingOf } from '../assertions/messages/master-read.ts';
+import { newestMaster, checkMasterStanding } from '../assertions/messages/master-read.ts';
 import type { SendAttempt, Violation, Delivery } from '../judge/history/ledger.ts';
 import { groupEvidence } from '../assertions/messages/message-evidence.ts';
 import { noteAcknowledged } from '../run/history-file.ts';
-import { type BackgroundLoop, atFixedRate } from '../traffic/loops.ts';
+import { type BackgroundLoop, startFixedRateLoop } from '../traffic/loops.ts';
 import type { Trial } from '../trial/trial.ts';
-import { changedTopic } from './changes/changed-entries.ts';
-import { EndingMessages } from './ending-messages.ts';
+import { changedTopicName } from './changes/changed-entries.ts';
+import { FinalRestartMessages } from './ending-messages.ts';
 import { DirectSender } from '../trial/direct-sender.ts';
-import { arrivalsOf } from '../judge/history/messages-reading.ts';
+import { arrivalEvidence } from '../judge/history/messages-reading.ts';
 
 /** No other check sends to this queue. */
 const queueId = 2;
 const perSecond = 20;
 
 /**
- * Traffic during an ending, when the producers of the scenario have stopped. It goes to the master that was listed
- * last, so that a master that is cut off or has just restarted gets sends, too.
+ * Sends messages at a steady rate during the audit's final restarts, when the scenario's producers have stopped. The
+ * messages go to the master that a NameServer listed last, so that a master that is cut off or has just restarted
+ * receives sends too.
  */
 export class SteadyWrites implements Disposable {
   isPaused = false;
@@ -29,8 +30,8 @@ export class SteadyWrites implements Disposable {
 
   constructor(trial: Trial) {
     this.#trial = trial;
-    trial.with(EndingMessages).unchecked.set(this, () => this.lost());
-    this.#sending = atFixedRate(perSecond, async () => {
+    trial.with(FinalRestartMessages).unchecked.set(this, () => this.lost());
+    this.#sending = startFixedRateLoop(perSecond, async () => {
       if (!this.isPaused) await this.#send();
     });
   }
@@ -43,17 +44,18 @@ export class SteadyWrites implements Disposable {
     this[Symbol.dispose]();
     const trial = this.#trial;
     const sent = this.#acknowledged;
-    trial.with(EndingMessages).unchecked.delete(this);
+    trial.with(FinalRestartMessages).unchecked.delete(this);
     if (sent.length === 0) return [];
     let reads = 0;
     const read = async () => {
-      // Later writes make the queue pass the offsets of a truncated tail, after which waiting is pointless.
+      // Send another message before each repeated read. New writes advance the queue past the offsets of any truncated
+      // messages, which shows that further waiting is pointless.
       if (reads++ > 0) await this.#send();
       const { name, address } = await newestMaster(trial);
       const served = await this.#served(address);
       return {
-        ...arrivalsOf(sent, served),
-        standing: await standingOf(trial, name),
+        ...arrivalEvidence(sent, served),
+        standing: await checkMasterStanding(trial, name),
         group: groupEvidence(trial),
       } as const;
     };
@@ -62,11 +64,13 @@ export class SteadyWrites implements Disposable {
       pollMs: 50,
     });
     const { violations } = trial.history.record(reading);
-    trial.with(EndingMessages).losses.push(...violations);
+    trial.with(FinalRestartMessages).losses.push(...violations);
     return violations;
   }
 
-  /** Does not wait for sends in flight, because sends to a dead master finish only when they time out. */
+  /**
+   * Stops sending. It does not wait for sends in flight, because sends to a dead master finish only when they time out.
+   */
   [Symbol.dispose](): void {
     this.#hasStopped = true;
     void this.#sending.stop();
@@ -80,7 +84,7 @@ export class SteadyWrites implements Disposable {
     const key = `write-${Date.now()}-${this.#count++}`;
     const { outcome, rows } = await this.#trial
       .with(DirectSender)
-      .send(master, { topic: changedTopic, queueId }, { keys: [key] });
+      .send(master, { topic: changedTopicName, queueId }, { keys: [key] });
     if (outcome.kind !== 'SEND_OK' || this.#hasStopped) return;
     noteAcknowledged(this.#trial.options.evidenceFolder, key);
     this.#acknowledged.push(...rows);
@@ -89,9 +93,14 @@ export class SteadyWrites implements Disposable {
   async #served(address: string): Promise<Delivery[]> {
     const { operator, group: brokerName } = this.#trial;
     const fromOffset = Math.min(...this.#acknowledged.map(({ queueOffset }) => queueOffset!));
-    const toOffset = await operator.maxOffset(address, changedTopic, queueId);
+    const toOffset = await operator.maxOffset(address, changedTopicName, queueId);
     const served: Delivery[] = [];
-    for await (const messages of operator.readQueue(address, { topic: changedTopic, queueId, fromOffset, toOffset }))
+    for await (const messages of operator.readQueue(address, {
+      topic: changedTopicName,
+      queueId,
+      fromOffset,
+      toOffset,
+    }))
       served.push(...messages.map((message) => deliveryOf(message, { brokerName, address, consumer: 'verdict' })));
     return served;
   }

@@ -4,7 +4,7 @@ import { until } from '../../base/waiting/until.ts';
 import { fillSingleQueue, singleQueueTopic } from '../assertions/replication/copied-queue.ts';
 import { awaitGroupOnline } from '../assertions/roles/group.ts';
 import { startPair } from '../trial/pair.fixture.ts';
-import { damagedQueues, queuesOfMaster } from './stored-queues.ts';
+import { damagedQueueViolations, queuesOfMaster } from './stored-queues.ts';
 
 test('a queue that its topic no longer lists counts as a loss only if its messages are gone too', async (t) => {
   const { trial } = await startPair(t);
@@ -17,7 +17,7 @@ test('a queue that its topic no longer lists counts as a loss only if its messag
     trial.within('switch'),
   );
   const violated = async () =>
-    damagedQueues(before, await queuesOfMaster(trial, before), 'now').map(({ check }) => check);
+    damagedQueueViolations(before, await queuesOfMaster(trial, before), 'now').map(({ check }) => check);
   assert.deepEqual(await violated(), []);
 
   const { address } = await trial.listedMaster();

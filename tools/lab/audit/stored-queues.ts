@@ -1,5 +1,5 @@
 import { logStartsMayDiffer } from '../assertions/replication/log-files.ts';
-import { type Violation, violationsOf } from '../judge/history/ledger.ts';
+import { type Violation, violationsFromRows } from '../judge/history/ledger.ts';
 import type { Trial } from '../trial/trial.ts';
 
 interface StoredQueue {
@@ -11,14 +11,14 @@ interface StoredQueue {
   readonly isListed: boolean;
 }
 
-/** Keyed by `topic/queueId`. */
-export type QueueSpans = ReadonlyMap<string, StoredQueue>;
+/** The offset range of each queue, keyed by `topic/queueId`. */
+export type QueueOffsetRanges = ReadonlyMap<string, StoredQueue>;
 
 /**
- * Returns every queue of the master, including system queues and those of `earlier`. Returns none if the replicas' logs
- * may start at different offsets.
+ * Returns the offset range of every queue of the master, including system queues and the queues listed in `earlier`.
+ * Returns an empty map if the replicas' logs may start at different offsets.
  */
-export async function queuesOfMaster(trial: Trial, earlier: QueueSpans = new Map()): Promise<QueueSpans> {
+export async function queuesOfMaster(trial: Trial, earlier: QueueOffsetRanges = new Map()): Promise<QueueOffsetRanges> {
   const { operator } = trial;
   const { address } = await trial.listedMaster();
   const queues = new Map<string, StoredQueue>();
@@ -36,10 +36,10 @@ export async function queuesOfMaster(trial: Trial, earlier: QueueSpans = new Map
 }
 
 /**
- * Reports queues that lack messages, and separately those that consumers cannot reach because their topic is gone or
- * smaller.
+ * Returns violations for queues whose offset range has shrunk, and separately for queues that consumers cannot reach
+ * because their topic is gone or has fewer queues.
  */
-export function damagedQueues(before: QueueSpans, now: QueueSpans, since: string): Violation[] {
+export function damagedQueueViolations(before: QueueOffsetRanges, now: QueueOffsetRanges, since: string): Violation[] {
   const shorter = [...before].flatMap(([queue, had]) => {
     const { begin = 0, end = 0 } = now.get(queue) ?? {};
     const row = { queue, before: { begin: had.begin, end: had.end }, now: { begin, end } };
@@ -47,9 +47,9 @@ export function damagedQueues(before: QueueSpans, now: QueueSpans, since: string
   });
   const unlisted = [...now].flatMap(([queue, { isListed }]) => (isListed ? [] : [{ queue }]));
   return [
-    ...violationsOf('stored-queues', shorter, `queues lack messages ${since} that they had before`, {
+    ...violationsFromRows('stored-queues', shorter, `queues lack messages ${since} that they had before`, {
       keys: shorter.map(({ queue }) => queue),
     }),
-    ...violationsOf('replica-topics', unlisted, `queues are missing from the master's topics ${since}`),
+    ...violationsFromRows('replica-topics', unlisted, `queues are missing from the master's topics ${since}`),
   ];
 }

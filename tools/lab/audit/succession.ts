@@ -4,19 +4,19 @@ import { awaitGroupOnline } from '../assertions/roles/group.ts';
 import { deadDetectionRangeMs } from '../assertions/intervals.ts';
 import { awaitCaughtUp } from '../assertions/replication/replica-logs.ts';
 import { assertNoStaleRoutes } from '../assertions/roles/stale-routes.ts';
-import { addressOf, type PlannedServer } from '../cluster/plan-servers.ts';
+import { plannedAddress, type PlannedServer } from '../cluster/plan-servers.ts';
 import type { FaultName } from '../faults/faults.ts';
 import { until } from '../../base/waiting/until.ts';
-import { isOn } from '../../base/input/settings-file.ts';
+import { isSettingTrue } from '../../base/input/settings-file.ts';
 import type { Trial } from '../trial/trial.ts';
 import { inAuditPhase } from './audit-phase.ts';
-import { changedTopic } from './changes/changed-entries.ts';
+import { changedTopicName } from './changes/changed-entries.ts';
 import { watchedGroup } from '../assertions/group/group-check.ts';
 import { checkLookupByKey } from '../assertions/messages/found-by-key.ts';
 import { restartControllers } from './controllers.ts';
-import { type AvoidsTrigger, noteLeftOut } from './loss-triggers.ts';
+import { type TriggerAvoidanceCheck, noteSkippedTrigger } from './loss-triggers.ts';
 import { SteadyWrites } from './steady-writes.ts';
-import { damagedQueues, type QueueSpans, queuesOfMaster } from './stored-queues.ts';
+import { damagedQueueViolations, type QueueOffsetRanges, queuesOfMaster } from './stored-queues.ts';
 import { ScheduledMessages } from './scheduled-messages.ts';
 
 const sends = 5;
@@ -24,7 +24,7 @@ const sends = 5;
  * A master is disconnected only if its heartbeat timeout (`controllerHeartBeatTimeoutMills`) is at most this many ms,
  * to bound the wait.
  */
-const silenceMost = 5_000;
+const maxHeartbeatTimeoutMs = 5_000;
 
 export async function hasSuccessor({ cluster, group, controllers }: Trial): Promise<boolean> {
   if (cluster.running('controller').length * 2 <= controllers.length) return false;
@@ -36,12 +36,12 @@ export async function hasSuccessor({ cluster, group, controllers }: Trial): Prom
  * truncates its log. Then the new master is killed. Replication must resume after each failover. Returns the violations
  * found.
  */
-export async function failOverTwice(trial: Trial, avoids: AvoidsTrigger): Promise<Violation[]> {
+export async function failOverTwice(trial: Trial, avoids: TriggerAvoidanceCheck): Promise<Violation[]> {
   const found: Violation[] = [];
   const waiting = new ScheduledMessages(trial);
   await waiting.send();
   using writes = new SteadyWrites(trial);
-  let queues: QueueSpans | undefined;
+  let queues: QueueOffsetRanges | undefined;
   for (const fault of [canBeCutOff(trial, avoids) ? 'disconnected' : 'killed', 'killed'] as const) {
     await write(trial);
     await awaitCaughtUp(trial);
@@ -50,7 +50,7 @@ export async function failOverTwice(trial: Trial, avoids: AvoidsTrigger): Promis
     const before = await queuesOfMaster(trial, queues);
     await replace(trial, fault);
     queues = await queuesOfMaster(trial, before);
-    found.push(...damagedQueues(before, queues, 'when another replica has taken over'));
+    found.push(...damagedQueueViolations(before, queues, 'when another replica has taken over'));
     found.push(...(await checkLookupByKey(watchedGroup(trial))));
     await breakConnections(trial);
   }
@@ -62,15 +62,15 @@ export async function failOverTwice(trial: Trial, avoids: AvoidsTrigger): Promis
 }
 
 /** Takes the master down once and brings it back. Another replica takes over if one can. */
-export async function loseMaster(trial: Trial, avoids: AvoidsTrigger): Promise<void> {
+export async function failAndRestoreMaster(trial: Trial, avoids: TriggerAvoidanceCheck): Promise<void> {
   const { cluster } = trial;
   await write(trial);
   if (trial.isElected) await awaitCaughtUp(trial);
   const look = () => trial.isElected && hasSuccessor(trial);
   if (await until('the controllers report the SyncStateSet', look, () => true, trial.within('switch'))) {
-    // A disconnected master is forbidden to acknowledge only with this setting. Otherwise prefer a kill, which is
-    // faster.
-    const waitsForAll = isOn(cluster.configOf(await trial.master()).allAckInSyncStateSet);
+    // Disconnect the master only with `allAckInSyncStateSet`, because only then is a disconnected master forbidden to
+    // acknowledge sends. Otherwise kill it, which is faster.
+    const waitsForAll = isSettingTrue(cluster.configOf(await trial.master()).allAckInSyncStateSet);
     return await replace(trial, waitsForAll && canBeCutOff(trial, avoids) ? 'disconnected' : 'killed');
   }
   const master = await trial.master();
@@ -81,16 +81,18 @@ export async function loseMaster(trial: Trial, avoids: AvoidsTrigger): Promise<v
 }
 
 /**
- * Links exist only between the servers' original addresses, and a cut can be verified only if every replica is running.
+ * Whether the audit may disconnect the master. The controllers must notice it quickly, and every replica must be
+ * running at its original address: links exist only between those addresses, and a cut can be verified only between
+ * running replicas.
  */
-function canBeCutOff(trial: Trial, avoids: AvoidsTrigger): boolean {
-  const inPlace = trial.running.filter((server) => trial.cluster.addressOf(server) === addressOf(server));
-  const isSlow = deadDetectionRangeMs(trial)[1] > silenceMost;
+function canBeCutOff(trial: Trial, avoids: TriggerAvoidanceCheck): boolean {
+  const inPlace = trial.running.filter((server) => trial.cluster.addressOf(server) === plannedAddress(server));
+  const isSlow = deadDetectionRangeMs(trial)[1] > maxHeartbeatTimeoutMs;
   if (!isSlow && inPlace.length === trial.replicas.length) return !avoids('disconnected-master');
   const reason = isSlow
-    ? `the controllers can take more than ${silenceMost / 1000} s to notice it`
+    ? `the controllers can take more than ${maxHeartbeatTimeoutMs / 1000} s to notice it`
     : 'a replica is stopped or has moved';
-  noteLeftOut(trial, 'disconnected-master', reason);
+  noteSkippedTrigger(trial, 'disconnected-master', reason);
   return false;
 }
 
@@ -119,7 +121,7 @@ async function breakConnections({ cluster, replicas }: Trial): Promise<void> {
 
 /** Sends a few messages. Failures are ignored, because an unacknowledged message need not be stored. */
 async function write(trial: Trial, to?: PlannedServer): Promise<void> {
-  const address = to === undefined ? (await trial.listedMaster()).address : addressOf(to);
+  const address = to === undefined ? (await trial.listedMaster()).address : plannedAddress(to);
   const all = Array.from({ length: sends }, () => send(trial.operator, address, trial.group));
   // Do not wait for responses from a disconnected master.
   if (to === undefined) await Promise.all(all);
@@ -127,6 +129,6 @@ async function write(trial: Trial, to?: PlannedServer): Promise<void> {
 
 async function send(operator: Operator, address: string, brokerName: string): Promise<void> {
   const body = Buffer.from('a new master is elected');
-  const target = { topic: changedTopic, brokerName, queueId: 0 };
+  const target = { topic: changedTopicName, brokerName, queueId: 0 };
   await operator.send(address, 'PG_succession', target, { body }).catch(() => undefined);
 }

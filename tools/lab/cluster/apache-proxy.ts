@@ -3,19 +3,19 @@ import path from 'node:path';
 import type { Account } from '../../../reference-impl/remoting/types.ts';
 import { SetupError } from '../../base/errors.ts';
 import type { Settings } from '../../base/input/settings-file.ts';
-import { secretFile } from '../access/home-files.ts';
-import { consoleLogback } from '../targets/apache-installation.ts';
-import { jarsOfArtifact } from '../targets/apache-library.ts';
+import { secretFileOptions } from '../access/home-files.ts';
+import { consoleLogbackXml } from '../targets/apache-installation.ts';
+import { fetchArtifactJars } from '../targets/apache-library.ts';
 import { requireJava } from '../targets/java.ts';
-import { addressOf } from './plan-servers.ts';
+import { plannedAddress } from './plan-servers.ts';
 import type { ClusterPlan, PlannedProcess } from './plan.ts';
 
 export const proxyName = 'proxy-0';
 
-/** The Proxy of Apache RocketMQ, in the cache. */
+/** An installation of the Apache RocketMQ Proxy in the download cache. */
 export interface InstalledProxy {
   readonly version: string;
-  /** The folder of its jars. */
+  /** The folder that contains the Proxy's jars. */
   readonly lib: string;
 }
 
@@ -51,10 +51,13 @@ const javaOptions = [
 /** Fetches the Proxy. Throws `SetupError` without Java or Maven. */
 export async function installProxy(version = '5.3.3'): Promise<InstalledProxy> {
   await requireJava();
-  return { version, lib: await jarsOfArtifact({ artifact: 'rocketmq-proxy', version }) };
+  return { version, lib: await fetchArtifactJars({ artifact: 'rocketmq-proxy', version }) };
 }
 
-/** Writes the Proxy's files, and returns how to start it. It needs running brokers. */
+/**
+ * Writes the Proxy's configuration files, and returns the command that starts it. The brokers must be running before
+ * the Proxy starts.
+ */
 export function prepareProxy({
   installed: { version, lib },
   plan,
@@ -67,9 +70,9 @@ export function prepareProxy({
     path.join(home, file),
   );
   mkdirSync(home, { recursive: true });
-  writeFileSync(configFile!, proxyConfig(plan.processes, plan.account, { ...settings, ...ports }), secretFile);
+  writeFileSync(configFile!, proxyConfig(plan.processes, plan.account, { ...settings, ...ports }), secretFileOptions);
   writeFileSync(hostsFile!, hosts);
-  writeFileSync(logback!, consoleLogback(version));
+  writeFileSync(logback!, consoleLogbackXml(version));
   const args = [
     ...javaOptions,
     `-Duser.home=${home}`,
@@ -100,7 +103,7 @@ function proxyConfig(processes: readonly PlannedProcess[], account: Account | nu
     proxyClusterName: rocketMQClusterName,
     proxyName,
     proxyMode: 'CLUSTER',
-    namesrvAddr: namesrvs.map(addressOf).join(';'),
+    namesrvAddr: namesrvs.map(plannedAddress).join(';'),
     localServeAddr: '127.0.0.1',
     rocketmqMQClientNum: 1,
     ...settings,

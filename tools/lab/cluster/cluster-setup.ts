@@ -9,13 +9,16 @@ import type { ClusterPlan } from './plan.ts';
 import type { Host } from '../host/host.ts';
 
 export interface ClusterOptions {
-  /** Prepared targets. */
+  /** The RocketMQ releases or builds that the servers run, already installed. */
   readonly targets: Targets;
   readonly profile: Profile;
   readonly seed: number;
-  /** Default: real processes with direct connections, which cannot be cut. */
+  /**
+   * Provides the processes and their network links. The default is real processes with direct connections, which cannot
+   * be cut.
+   */
   readonly host?: Host;
-  /** Receives configuration files, logs and the timeline. It is created if missing. */
+  /** The folder that receives configuration files, logs and the timeline. It is created if missing. */
   readonly evidenceFolder: string;
   /** Settings by role, which override the profile and the topology. A key is omitted for a release that lacks it. */
   readonly config?: Partial<Record<Role, Settings>>;
@@ -29,17 +32,17 @@ export interface ClusterOptions {
    */
   readonly mayEnter?: boolean;
   /**
-   * A prepared target that processes of the new release run until they are upgraded. Their configuration is written for
-   * the new release.
+   * An installed target that the processes planned for the new release run until they are upgraded. Their configuration
+   * is nevertheless written for the new release.
    */
   readonly beginsOn?: Target | null;
-  /** Servers start with their failpoints enabled. A JVM then loads Byteman, which slows its start. */
+  /** If true, servers start with their failpoints enabled. A JVM then loads Byteman, which slows its start. */
   readonly failpoints?: boolean;
-  /** The requests between brokers and controllers pass through a relay that records them. */
+  /** If true, the requests between brokers and controllers pass through a relay that records them. */
   readonly recordsRequests?: boolean;
 }
 
-/** The content of `cluster.json` in the evidence, with secrets not yet masked. */
+/** Returns the content of `cluster.json` in the evidence folder. Secrets are not masked yet. */
 export function describeSetup(topology: Topology, options: ClusterOptions, plan: ClusterPlan): string {
   const { targets, profile, seed } = options;
   const links = [...plan.links, ...plan.clientLinks].map(({ from, to, proxies, unbreakable }) => ({

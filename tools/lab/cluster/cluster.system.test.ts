@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { after, before, test } from 'node:test';
 import { Cluster } from './cluster.ts';
-import { type Folder, temporaryFolder } from '../machine/folders.ts';
+import { type DisposableFolder, temporaryFolder } from '../machine/folders.ts';
 import { prepareTargets } from './prepare-targets.ts';
 import { readProfile } from '../settings/profile.ts';
 import { parseOneTarget, parseTargets } from '../targets/targets.ts';
@@ -11,7 +11,7 @@ import type { Topology } from '../settings/topology.ts';
 import { type LinkServer, startLinkServer } from '../network/link-server.ts';
 import { realHost } from '../host/real/real-host.ts';
 
-let folder: Folder;
+let folder: DisposableFolder;
 let toxiproxy: LinkServer;
 before(async () => {
   folder = await temporaryFolder();

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { FaultList, roleAndFault } from './fault-list.ts';
+import { FaultList, describeRoleAndFault } from './fault-list.ts';
 import type { PlannedServer } from './plan-servers.ts';
 
 const broker = { name: 'broker-a-0', role: 'broker' } as PlannedServer;
@@ -12,8 +12,8 @@ test('each fault keeps the role that its server had, also after it is cleared', 
   list.begin({ server: broker, name: 'killed', wasMaster: false });
   assert.deepEqual(list.takeFaultsOf(broker), ['killed', 'paused']);
   assert.deepEqual(list.open, []);
-  assert.deepEqual(list.all.map(roleAndFault), ['master paused', 'slave killed']);
-  assert.deepEqual(list.ofMasters.map(roleAndFault), ['master paused']);
+  assert.deepEqual(list.all.map(describeRoleAndFault), ['master paused', 'slave killed']);
+  assert.deepEqual(list.ofMasters.map(describeRoleAndFault), ['master paused']);
   assert.equal(list.of(broker).name, 'killed');
   assert.throws(() => list.of(controller), /a fault of controller-0, but no earlier step/);
 });

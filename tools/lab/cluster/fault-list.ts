@@ -11,8 +11,8 @@ export interface InjectedFault {
   readonly doneMs: number;
 }
 
-/** The fault with the role that its server had, such as `master killed`. */
-export function roleAndFault({ server: { role }, name, wasMaster }: InjectedFault): string {
+/** Describes a fault together with the role that its server had, such as `master killed`. */
+export function describeRoleAndFault({ server: { role }, name, wasMaster }: InjectedFault): string {
   return `${wasMaster ? 'master' : role === 'broker' ? 'slave' : role} ${name}`;
 }
 
@@ -80,7 +80,7 @@ export class FaultList {
     return this.#brokers.filter(({ wasMaster }) => wasMaster);
   }
 
-  /** The replicas that got a fault as master, the latest first. */
+  /** The replicas that were master when a fault was injected into them, the latest first. */
   get lostMasters(): PlannedServer[] {
     const lost = this.#brokers.filter(({ wasMaster }) => wasMaster).map(({ server }) => server);
     return [...new Set(lost.reverse())];

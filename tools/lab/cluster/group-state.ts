@@ -1,6 +1,6 @@
-import { evaluate } from '../../model/cluster/conditions/conditions.ts';
+import { evaluateClusterCondition } from '../../model/cluster/conditions/conditions.ts';
 import { electableReplicas, groupOf } from '../../model/cluster/groups.ts';
-import { runsInControllerMode, responds, type Snapshot } from '../../model/cluster/snapshot.ts';
+import { runsInControllerMode, isResponding, type Snapshot } from '../../model/cluster/snapshot.ts';
 import type { Observer } from './observer.ts';
 
 /**
@@ -10,16 +10,16 @@ import type { Observer } from './observer.ts';
 export interface GroupState {
   readonly group: string;
   readonly brokers: readonly string[];
-  /** According to the first NameServer. Null if it lists none. */
+  /** The master according to the first NameServer, or null if it lists none. */
   readonly master: string | null;
   readonly slaves: readonly string[];
-  /** Null if no controller knows the group. */
+  /** The members of the SyncStateSet, or null if no controller knows the group. */
   readonly syncStateSet: readonly string[] | null;
   readonly masterEpoch: number | null;
   /** Whether the group is in controller mode. */
   readonly elected: boolean;
   readonly stopped: readonly string[];
-  /** Whether the shared condition `online` holds. */
+  /** Whether the group satisfies the cluster condition `online`, which checks the NameServers' listings. */
   readonly isListed: boolean;
   /** Running brokers that belong in the SyncStateSet, and fail the condition `in the SyncStateSet`. */
   readonly outOfSync: readonly string[];
@@ -29,23 +29,23 @@ export interface GroupState {
   readonly lacks?: 'route' | 'controller' | 'sync-state-set';
 }
 
-export function isComplete({ stopped, missing }: GroupState): boolean {
+export function isGroupHealthy({ stopped, missing }: GroupState): boolean {
   return stopped.length === 0 && missing.length === 0;
 }
 
-export async function stateOf(observer: Observer, group: string): Promise<GroupState> {
+export async function fetchGroupState(observer: Observer, group: string): Promise<GroupState> {
   const hasRecords = observer.members(group).some(({ elected }) => elected);
-  return stateIn(await observer.snapshot(hasRecords ? ['listings', 'records'] : ['listings']), group);
+  return groupStateInSnapshot(await observer.snapshot(hasRecords ? ['listings', 'records'] : ['listings']), group);
 }
 
-export function stateIn(snapshot: Snapshot, name: string): GroupState {
+export function groupStateInSnapshot(snapshot: Snapshot, name: string): GroupState {
   const group = groupOf(snapshot, name);
   const { replicas, listings, record } = group;
   const nameOf = (address: string) => replicas.find((replica) => replica.address === address)?.name ?? address;
   const { master = null, brokers = [] } = listings[0] ?? {};
   const known = record?.masterAddress ? record : null;
-  const online = evaluate('online', snapshot, { groups: [name] });
-  const inSync = (...servers: string[]) => evaluate('in the SyncStateSet', snapshot, { servers });
+  const online = evaluateClusterCondition('online', snapshot, { groups: [name] });
+  const inSync = (...servers: string[]) => evaluateClusterCondition('in the SyncStateSet', snapshot, { servers });
   const outOfSync = electableReplicas(group)
     .map((replica) => replica.name)
     .filter((replicaName) => inSync(replicaName).value !== 'yes');
@@ -63,7 +63,7 @@ export function stateIn(snapshot: Snapshot, name: string): GroupState {
     syncStateSet: known?.inSyncReplicas.map(({ brokerAddress }) => nameOf(brokerAddress)).sort() ?? null,
     masterEpoch: known?.masterEpoch ?? null,
     elected: replicas.some(runsInControllerMode),
-    stopped: replicas.filter((replica) => !responds(replica)).map((replica) => replica.name),
+    stopped: replicas.filter((replica) => !isResponding(replica)).map((replica) => replica.name),
     isListed: online.value === 'yes',
     outOfSync,
     missing,

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { firstUnlisting } from './master-listing.ts';
-import type { Timed } from '../judge/history/events.ts';
+import { firstMasterUnlisting } from './master-listing.ts';
+import type { TimedEvent } from '../judge/history/events.ts';
 
-const route = (atMs: number, master: string | null, group = 'a'): Timed => ({
+const route = (atMs: number, master: string | null, group = 'a'): TimedEvent => ({
   atMs,
   kind: 'route',
   namesrv: 'n',
@@ -14,13 +14,13 @@ const route = (atMs: number, master: string | null, group = 'a'): Timed => ({
 
 test('a gap in the routes is found after it has closed, unless it began before the given time', () => {
   const history = [route(1, 'new'), route(5, null), route(8, 'new')];
-  assert.equal(firstUnlisting(history, 'new', 4), history[1]);
-  assert.equal(firstUnlisting(history, 'new', 6), undefined);
+  assert.equal(firstMasterUnlisting(history, 'new', 4), history[1]);
+  assert.equal(firstMasterUnlisting(history, 'new', 6), undefined);
 });
 
 test('routes before the broker was first listed, and those of other groups, are no gap', () => {
   assert.equal(
-    firstUnlisting([route(1, 'old'), route(5, null), route(8, 'new'), route(9, null, 'b')], 'new', 0),
+    firstMasterUnlisting([route(1, 'old'), route(5, null), route(8, 'new'), route(9, null, 'b')], 'new', 0),
     undefined,
   );
 });

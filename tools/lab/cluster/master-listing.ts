@@ -1,7 +1,11 @@
-import type { Timed, RouteEvent } from '../judge/history/events.ts';
+import type { TimedEvent, RouteEvent } from '../judge/history/events.ts';
 
-/** The first route since `sinceMs` in which a NameServer that had listed `broker` as master no longer did. */
-export function firstUnlisting(history: readonly Timed[], broker: string, sinceMs: number): RouteEvent | undefined {
+/** Returns the first route event since `sinceMs` in which a NameServer stopped listing `broker` as master. */
+export function firstMasterUnlisting(
+  history: readonly TimedEvent[],
+  broker: string,
+  sinceMs: number,
+): RouteEvent | undefined {
   const listing = new Set<string>();
   for (const route of history.filter((event) => event.kind === 'route')) {
     const place = `${route.namesrv} ${route.group}`;

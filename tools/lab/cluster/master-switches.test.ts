@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { unexpectedFailovers } from './master-switches.ts';
-import type { TimelineEvent, Timed } from '../judge/history/events.ts';
+import type { TimelineEvent, TimedEvent } from '../judge/history/events.ts';
 
 const group = 'broker-a';
 const record = (place: number, masterEpoch: number): TimelineEvent => ({
@@ -21,7 +21,7 @@ const cut = (from: string, to: string, what = 'blackholed'): TimelineEvent => ({
 });
 
 function unasked(...events: readonly TimelineEvent[]): number[] {
-  const history = events.map((event, atMs): Timed => Object.assign({}, event, { atMs }));
+  const history = events.map((event, atMs): TimedEvent => Object.assign({}, event, { atMs }));
   return unexpectedFailovers(history, group).map(({ masterEpoch }) => masterEpoch);
 }
 

@@ -1,7 +1,7 @@
 import {
   isProcessFault,
-  type Timed,
-  type RecordEvent,
+  type TimedEvent,
+  type ControllerRecordEvent,
   type FaultEvent,
   type LinkEvent,
   type ProcessEvent,
@@ -21,32 +21,36 @@ export interface MasterSwitch {
  * previous failover.
  * @param history the cluster's events, in order
  */
-export function unexpectedFailovers(history: readonly Timed[], group: string): MasterSwitch[] {
+export function unexpectedFailovers(history: readonly TimedEvent[], group: string): MasterSwitch[] {
   const lasting = new Set<string>();
   const found: MasterSwitch[] = [];
-  let master: RecordEvent | null = null;
-  let asked = false;
+  let master: ControllerRecordEvent | null = null;
+  let isExplained = false;
   for (const event of history) {
     if (event.kind === 'process' || event.kind === 'link' || event.kind === 'fault') {
-      const fault = faultOf(event);
+      const fault = eventFaultEffect(event);
       if (fault.lasts) lasting.add(fault.place);
       else lasting.delete(fault.place);
-      asked ||= concerns(event, master?.master ?? null, group);
-    } else if (event.kind === 'request') asked ||= event.group === group;
+      isExplained ||= canExplainFailover(event, master?.master ?? null, group);
+    } else if (event.kind === 'request') isExplained ||= event.group === group;
     else if (event.kind === 'record' && event.group === group && event.master !== null) {
       if (master !== null && event.masterEpoch <= master.masterEpoch) continue;
       const { master: to, masterEpoch, atMs } = event;
       const from = master?.master ?? null;
-      if (from !== null && from !== to && to !== null && !asked) found.push({ group, from, to, masterEpoch, atMs });
-      if (from !== to) asked = lasting.size > 0;
+      if (from !== null && from !== to && to !== null && !isExplained)
+        found.push({ group, from, to, masterEpoch, atMs });
+      if (from !== to) isExplained = lasting.size > 0;
       master = event;
     }
   }
   return found;
 }
 
-/** A key for what an event affects, and whether its effect lasts until the next event with that key. */
-export function faultOf(event: FaultEvent | ProcessEvent | LinkEvent): {
+/**
+ * Returns `place`, a key for the server, process or link that an event affects, and `lasts`, which is true if the
+ * effect continues until the next event with the same key.
+ */
+export function eventFaultEffect(event: FaultEvent | ProcessEvent | LinkEvent): {
   readonly place: string;
   readonly lasts: boolean;
 } {
@@ -56,7 +60,11 @@ export function faultOf(event: FaultEvent | ProcessEvent | LinkEvent): {
   return { place: event.link.join(' '), lasts: event.what !== 'healed' };
 }
 
-function concerns(event: FaultEvent | ProcessEvent | LinkEvent, master: string | null, group: string): boolean {
+function canExplainFailover(
+  event: FaultEvent | ProcessEvent | LinkEvent,
+  master: string | null,
+  group: string,
+): boolean {
   const isOther = (name: string) => name !== master && name.startsWith(`${group}-`);
   if (event.kind === 'fault') return !isOther(event.server);
   return event.kind === 'process'

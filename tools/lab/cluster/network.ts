@@ -1,20 +1,20 @@
-import { type AddressBook, addressBook } from '../../../reference-impl/base/address.ts';
+import { type AddressBook, createAddressBook } from '../../../reference-impl/base/address.ts';
 import type { FaultyLink } from '../faults/faulty-server.ts';
 import type { Link } from '../network/link.ts';
 import { clientsName } from './plan-links.ts';
 import type { PlannedServer } from './plan-servers.ts';
 import type { ClusterPlan } from './plan.ts';
 
-/** A host or a site. */
-export interface Area {
-  /** Such as `site east`. */
+/** A host or a site (data center), with the servers that run in it. */
+export interface NetworkArea {
+  /** The area's name in messages, such as `site east`. */
   readonly name: string;
   readonly servers: readonly PlannedServer[];
   /** The site whose clients belong to the area. Null for a host, which clients can always reach. */
   readonly site: string | null;
 }
 
-type Members = Pick<Area, 'servers' | 'site'>;
+type Members = Pick<NetworkArea, 'servers' | 'site'>;
 
 /** The links of a cluster: between its servers, and from the clients of each site. */
 export class Network {
@@ -37,10 +37,10 @@ export class Network {
     const entries = siteLinks.map(
       ({ to: { ports }, proxies }) => [ports[0].announced, proxies[0]?.proxy ?? ports[0].listens] as const,
     );
-    return addressBook(Object.fromEntries(entries));
+    return createAddressBook(Object.fromEntries(entries));
   }
 
-  /** The links with exactly one end in the area, the outgoing ones first. */
+  /** Returns the links that have exactly one end in the area, with the outgoing links first. */
   borderOf(area: Members): FaultyLink[] {
     const inside = namesIn(area);
     const links = area.site === null ? this.serverLinks : this.allLinks;

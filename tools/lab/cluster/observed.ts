@@ -16,15 +16,15 @@ export interface ObservedServer extends ServerIdentity {
 export interface ObservedCluster {
   /** All current servers, including stopped ones. */
   servers(): readonly ObservedServer[];
-  /** Null while the server's process is stopped or paused. */
+  /** Returns the server's process id, or null while the process is stopped or paused. */
   pidOf(server: ObservedServer): number | null;
-  /** A broker's current settings, which name its store. */
+  /** Returns a broker's current settings, which include the paths of its store. */
   settingsOf?(broker: ObservedServer): Settings;
   assertNoUnexpectedExit?(): void;
   readonly addressBook?: AddressBook;
   /** The account that signs the observer's requests, or null without access control. */
   readonly account?: Account | null;
-  /** Default: plain connections. */
+  /** The TLS options for the observer's connections. By default, connections are not encrypted. */
   readonly tls?: ClientTls | null;
   readonly timeline: Timeline;
 }

@@ -4,20 +4,20 @@ import type { Operator } from '../../../reference-impl/client/operator.ts';
 import type { ClusterInfo } from '../../../reference-impl/remoting/commands/namesrv/get-broker-cluster-info.ts';
 import type { TopicRouteData } from '../../../reference-impl/remoting/commands/namesrv/get-routeinfo-by-topic.ts';
 import { NotYet } from '../../base/errors.ts';
-import type { Source } from '../../model/cluster/conditions/conditions.ts';
-import { type Listing, listingOf, newestRecords } from '../../model/cluster/groups.ts';
+import type { SnapshotSource } from '../../model/cluster/conditions/conditions.ts';
+import { type NamesrvGroupListing, listingOf, newestRecords } from '../../model/cluster/groups.ts';
 import type { Snapshot } from '../../model/cluster/snapshot.ts';
 import type { MasterObservation } from '../judge/history/ledger.ts';
 import type { Role } from '../settings/role.ts';
 import type { ObservedCluster, ObservedServer } from './observed.ts';
 import { Poller, type PollerOptions } from './poller.ts';
 import { takeSnapshot } from './take-snapshot.ts';
-import type { Timed, RouteEvent } from '../judge/history/events.ts';
+import type { TimedEvent, RouteEvent } from '../judge/history/events.ts';
 import { masterObservations } from '../judge/history/master-terms.ts';
 
-export type GroupView = Omit<Listing, 'brokers'>;
+export type NamesrvGroupView = Omit<NamesrvGroupListing, 'brokers'>;
 
-export interface Registry extends ClusterInfo {
+export interface NamesrvRegistry extends ClusterInfo {
   readonly namesrv: ObservedServer;
   readonly topics: readonly string[];
 }
@@ -40,13 +40,13 @@ export class Observer implements AsyncDisposable {
     this.#poller = new Poller(observed, client);
   }
 
-  /** For calls that do not depend on the NameServer. */
+  /** The admin client, for requests that go directly to a server and do not depend on the NameServer. */
   get operator(): Operator {
     return this.#poller.operator;
   }
 
-  /** Everything that was seen and done so far, in order. */
-  get history(): readonly Timed[] {
+  /** All events that the lab has observed or caused so far, in order. */
+  get history(): readonly TimedEvent[] {
     return this.#observed.timeline.events;
   }
 
@@ -54,7 +54,7 @@ export class Observer implements AsyncDisposable {
     this.#poller.watch();
   }
 
-  /** Every broker of a group, also those that do not run. */
+  /** Returns every broker of a group, including those that are not running. */
   members(group: string): ObservedServer[] {
     return this.#observed.servers().filter((server) => server.group === group);
   }
@@ -63,28 +63,34 @@ export class Observer implements AsyncDisposable {
     return this.#observed.servers().filter((server) => server.role === role && this.#observed.pidOf(server) !== null);
   }
 
-  /** @param topics the topics to fetch for the source `routes` */
-  async snapshot(sources: readonly Source[], topics: readonly string[] = []): Promise<Snapshot> {
+  /**
+   * Reads the given sources from the servers and returns them as a snapshot.
+   * @param topics the topics whose routes are fetched if `sources` includes `routes`
+   */
+  async snapshot(sources: readonly SnapshotSource[], topics: readonly string[] = []): Promise<Snapshot> {
     return await takeSnapshot(this.#observed, this.#poller, sources, topics);
   }
 
   /** The group as listed by each running NameServer. Throws if none is running. */
-  async listings(group: string): Promise<GroupView[]> {
+  async listings(group: string): Promise<NamesrvGroupView[]> {
     return await this.#eachNamesrv(async (namesrv) =>
       listingOf(namesrv.address, (await this.#poller.clusterInfo(namesrv)).brokerAddrTable.get(group)?.brokerAddrs),
     );
   }
 
   /** The cluster information and topics of each running NameServer. Throws if none is running. */
-  async registries(): Promise<Registry[]> {
+  async registries(): Promise<NamesrvRegistry[]> {
     return await this.#eachNamesrv(async (namesrv) => {
       const [info, topics] = await Promise.all([this.#poller.clusterInfo(namesrv), this.#poller.topics(namesrv)]);
       return { ...info, namesrv, topics };
     });
   }
 
-  /** The group in the route of `topic`; it is empty if there is no route. */
-  async routes(topic: string, group: string): Promise<GroupView[]> {
+  /**
+   * Returns the group's entry in the route of `topic`, from each running NameServer. The entry is empty if there is no
+   * route.
+   */
+  async routes(topic: string, group: string): Promise<NamesrvGroupView[]> {
     return await this.#eachNamesrv(async (namesrv) => {
       const route = await this.#poller.routeIfKnown(namesrv, topic);
       return listingOf(namesrv.address, route?.brokerDatas.find(({ brokerName }) => brokerName === group)?.brokerAddrs);
@@ -117,7 +123,7 @@ export class Observer implements AsyncDisposable {
 
   lastListed(group: string): string | null {
     const listing = this.history.findLast(
-      (event): event is Timed<RouteEvent> => event.kind === 'route' && event.group === group,
+      (event): event is TimedEvent<RouteEvent> => event.kind === 'route' && event.group === group,
     );
     return listing?.master ?? null;
   }

@@ -10,7 +10,10 @@ import { probeRequests } from './prepared-process.ts';
 import type { RequestLog } from './request-log.ts';
 import type { Host } from '../host/host.ts';
 
-/** What a broker uses each port of a server for. A broker's ports are the main, HA, fast and DLedger ports. */
+/**
+ * The kind of connection that a broker opens to each port of a server, by the server's role. A broker's ports are, in
+ * order, the main, HA, fast and DLedger ports.
+ */
 const brokerConnections: Readonly<Record<Role, readonly ConnectionKind[]>> = {
   namesrv: ['registration'],
   controller: ['heartbeats'],

@@ -4,15 +4,15 @@ import type { Settings } from '../../base/input/settings-file.ts';
 import { inheritedRelease, type Target } from '../targets/target.ts';
 
 /**
- * Parts of RocketMQ that a setting selects. Older releases ignore the setting, and Switchlab's own server refuses to
- * start.
+ * Optional RocketMQ components that a setting turns on. Releases before `since` ignore the setting, and Switchlab's own
+ * server refuses to start with it.
  */
 const optionalParts = [
   { what: 'jRaft controllers', key: 'controllerType', value: /^jRaft$/, since: '5.2.0' },
   { what: 'RocksDB stores', key: 'storeType', value: /^defaultRocksDB$/i, since: '5.1.4' },
 ];
 
-export function assertOptionalParts(target: Target, config: Settings): void {
+export function assertOptionalPartsSupported(target: Target, config: Settings): void {
   const release = inheritedRelease(target);
   for (const { what, key, value, since } of optionalParts) {
     if (!value.test(String(config[key]))) continue;

@@ -1,5 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { directDial } from '../../../reference-impl/base/address.ts';
+import { directAddressBook } from '../../../reference-impl/base/address.ts';
 import type { BrokerEpochs } from '../../../reference-impl/client/broker-calls.ts';
 import type { ControllerMetadata, ReplicasInfoResponse } from '../../../reference-impl/client/controller-calls.ts';
 import { type BaseClientOptions, createOperator, type Operator } from '../../../reference-impl/client/operator.ts';
@@ -8,9 +8,9 @@ import { MASTER_ID } from '../../../reference-impl/remoting/bodies/broker-data.t
 import { ResponseCode } from '../../../reference-impl/remoting/codes.ts';
 import type { ClusterInfo } from '../../../reference-impl/remoting/commands/namesrv/get-broker-cluster-info.ts';
 import type { TopicRouteData } from '../../../reference-impl/remoting/commands/namesrv/get-routeinfo-by-topic.ts';
-import { starvation } from '../../base/waiting/starvation.ts';
+import { starvationMonitor } from '../../base/waiting/starvation.ts';
 import { listingOf } from '../../model/cluster/groups.ts';
-import { signingAs } from '../access/account.ts';
+import { clientOptionsForAccount } from '../access/account.ts';
 import type { ObservedCluster, ObservedServer } from './observed.ts';
 import { SharedRequest } from './shared-request.ts';
 import { readStoredLogEnd } from './stored-log-end.ts';
@@ -20,9 +20,9 @@ export type PollerOptions = Omit<BaseClientOptions, 'namesrvAddrs' | 'addressBoo
 
 /** Every server is polled at least this often, so that the history includes changes that no step waits for. */
 const pollMs = 250;
-/** Longer than a broker takes to switch roles. */
-const changingMs = 5_000;
-/** Limits the reading of each stored log, so that a long one is read less often. */
+/** An upper bound on the time that a broker takes to switch roles. */
+const roleSwitchMs = 5_000;
+/** The average rate at which the poller may read each broker's log files, so that a long log is read less often. */
 const logBytesPerMs = 8_000;
 
 /**
@@ -37,10 +37,10 @@ export class Poller implements AsyncDisposable {
   readonly #requests = new Map<string, SharedRequest<unknown>>();
   /** The last recorded event of each server and group, as JSON. */
   readonly #last = new Map<string, string>();
-  /** The first response of each broker's current process. */
+  /** For each broker, its current process id and the master epoch in that process's first response. */
   readonly #first = new Map<string, { readonly pid: number | null; readonly masterEpoch: number | null }>();
   /** The last epoch that each broker reported as a slave, and when. */
-  readonly #copied = new Map<string, { readonly epoch: number | null; readonly untilMs: number }>();
+  readonly #lastSlaveEpochs = new Map<string, { readonly epoch: number | null; readonly untilMs: number }>();
   /**
    * The name of the master that a controller recorded at each address, including addresses that a broker has since
    * left.
@@ -53,8 +53,8 @@ export class Poller implements AsyncDisposable {
 
   constructor(observed: ObservedCluster, client: PollerOptions) {
     this.#observed = observed;
-    const { addressBook = directDial, account = null, tls } = observed;
-    this.#client = { ...client, addressBook, tls, ...signingAs(account) };
+    const { addressBook = directAddressBook, account = null, tls } = observed;
+    this.#client = { ...client, addressBook, tls, ...clientOptionsForAccount(account) };
     const namesrvAddrs = observed.servers().flatMap(({ role, address }) => (role === 'namesrv' ? [address] : []));
     this.operator = createOperator({ ...this.#client, namesrvAddrs });
   }
@@ -135,14 +135,14 @@ export class Poller implements AsyncDisposable {
     this.#recordLogEnd(broker, epochs, askedMs);
     const lastEpoch = epochs.epochList.at(-1)?.epoch ?? null;
     const masterEpoch = epochs.brokerId === MASTER_ID ? lastEpoch : null;
-    if (masterEpoch === null) this.#copied.set(broker.name, { epoch: lastEpoch, untilMs: Date.now() });
+    if (masterEpoch === null) this.#lastSlaveEpochs.set(broker.name, { epoch: lastEpoch, untilMs: Date.now() });
     const pid = this.#observed.pidOf(broker);
     if (this.#first.get(broker.name)?.pid !== pid) this.#first.set(broker.name, { pid, masterEpoch });
-    // A broker that has just started reports the role from its configuration until the controllers assign one, so that
-    // is not a claim.
-    const isOwn =
+    // Decide whether the broker really claims to be master. A broker that has just started reports the role from its
+    // configuration until the controllers assign one, and that does not count as a claim.
+    const isRealClaim =
       masterEpoch !== this.#first.get(broker.name)!.masterEpoch && !this.#hasJustChanged(broker, masterEpoch);
-    if (masterEpoch !== null && isOwn)
+    if (masterEpoch !== null && isRealClaim)
       this.#record(broker, { kind: 'claim', broker: broker.name, group: broker.group!, masterEpoch });
     return epochs;
   }
@@ -188,13 +188,15 @@ export class Poller implements AsyncDisposable {
   }
 
   /**
-   * A promoted slave reports the master role just before its own epoch begins. Its last epoch is then still the old
-   * master's.
+   * Whether the broker recently reported this same epoch as a slave. A promoted slave reports the master role just
+   * before its new epoch begins, so its last epoch is then still the old master's.
    */
   #hasJustChanged({ name }: ObservedServer, epoch: number | null): boolean {
-    const copied = this.#copied.get(name);
+    const copied = this.#lastSlaveEpochs.get(name);
     return (
-      copied !== undefined && copied.epoch === epoch && Date.now() - copied.untilMs < changingMs * starvation.stretch()
+      copied !== undefined &&
+      copied.epoch === epoch &&
+      Date.now() - copied.untilMs < roleSwitchMs * starvationMonitor.stretch()
     );
   }
 
@@ -230,7 +232,10 @@ export class Poller implements AsyncDisposable {
     return [...new Set(this.#observed.servers().flatMap(({ group }) => group ?? []))];
   }
 
-  /** A master that moves keeps its epoch, and the controllers keep its old address until it registers again. */
+  /**
+   * Returns the name of the master at an address, even if the broker has since moved. A master that moves keeps its
+   * epoch, and the controllers keep its old address until it registers again.
+   */
   #masterName(group: string, address: string): string {
     const name = this.#nameOf(group, address);
     if (name !== address) this.#mastersByAddress.set(address, name);

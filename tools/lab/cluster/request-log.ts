@@ -17,7 +17,7 @@ export class RequestLog {
   readonly #ports: PortSource | null;
   readonly #requests = new Map<string, RecordedRequest[]>();
 
-  /** @param ports null if the cluster records nothing */
+  /** @param ports provides the ports for the recording relays. If null, no requests are recorded. */
   constructor(ports: PortSource | null) {
     this.#ports = ports;
   }
@@ -36,7 +36,7 @@ export class RequestLog {
     return listen;
   }
 
-  /** When `from` sent a request with this code to `to`, from `sinceMs` on. */
+  /** Returns the times, from `sinceMs` on, at which `from` sent a request with this code to `to`. */
   timesOf(code: number, from: string, to: string, sinceMs: number): number[] {
     if (this.#ports === null)
       throw new ScenarioError('This step needs "Given the requests between brokers and controllers are recorded".');

@@ -1,22 +1,26 @@
 import { ignoreUnlessLabBug } from '../../base/errors.ts';
-import { isOn } from '../../base/input/settings-file.ts';
+import { isSettingTrue } from '../../base/input/settings-file.ts';
 import { until } from '../../base/waiting/until.ts';
 import type { Observer } from './observer.ts';
 import type { PlannedProcess } from './plan.ts';
 
 /**
- * Controllers and NameServers first; then the first broker of each group that is no learner, which becomes its master;
- * then the others. The members of a DLedger group start together, because none can lead alone. Other replicas cannot:
- * the first to register wins the election, and a fixed-role slave that registers before its master finds it only a
- * period later.
+ * Groups processes into the three waves in which they start: controllers and NameServers; then each group's first
+ * broker that is not a learner, which becomes its master; then the other brokers. The members of a DLedger group start
+ * together, because none can become leader alone. Other replicas must not start together: the first to register wins
+ * the election, and a fixed-role slave that registers before its master finds the master only at its next registration.
  */
 export function startWaves(processes: readonly PlannedProcess[]): PlannedProcess[][] {
   const groupOf = ({ servers }: PlannedProcess) => servers[0]!.member?.group.group;
   const isFirst = (process: PlannedProcess) =>
     process ===
-    processes.find((planned) => groupOf(planned) === groupOf(process) && !isOn(planned.config.asyncLearner));
+    processes.find((planned) => groupOf(planned) === groupOf(process) && !isSettingTrue(planned.config.asyncLearner));
   const waves = Object.groupBy(processes, (process) =>
-    groupOf(process) === undefined ? 0 : isOn(process.config.enableDLegerCommitLog) || isFirst(process) ? 1 : 2,
+    groupOf(process) === undefined
+      ? 0
+      : isSettingTrue(process.config.enableDLegerCommitLog) || isFirst(process)
+        ? 1
+        : 2,
   );
   return [waves[0] ?? [], waves[1] ?? [], waves[2] ?? []];
 }

@@ -1,10 +1,10 @@
-// Where the log of a broker with fixed roles or DLedger ends, read from its files. The only request that tells makes a
-// 5.x broker scan its whole timer wheel, and on DLedger it omits what is not committed.
+// Reads from its files where the log of a fixed-role or DLedger broker ends. The only request that reports this offset
+// makes a 5.x broker scan its whole timer wheel, and on DLedger it omits uncommitted entries.
 import { closeSync, globSync, openSync, readSync } from 'node:fs';
 import path from 'node:path';
-import { viewOf } from '../../../reference-impl/base/bytes.ts';
-import { blankRecord, physicalOffsetOf, recordSizeAt } from '../../../reference-impl/message/record.ts';
-import { isOn, type Settings } from '../../base/input/settings-file.ts';
+import { dataViewOf } from '../../../reference-impl/base/bytes.ts';
+import { segmentEndResult, physicalOffsetOf, recordSizeAt } from '../../../reference-impl/message/record.ts';
+import { isSettingTrue, type Settings } from '../../base/input/settings-file.ts';
 import type { LogEpoch } from '../run/log-ends.ts';
 
 export interface StoredLogEnd {
@@ -14,23 +14,26 @@ export interface StoredLogEnd {
   readonly bytesRead: number;
 }
 
-/** The record or entry at a position. `file ends`: the log continues in the next file. Null: the log ends here. */
+/**
+ * The header of the commit log record or DLedger entry at a position. It is `'file ends'` if the log continues in the
+ * next file, and null if the log ends here.
+ */
 type Head = { readonly size: number; readonly term?: number } | 'file ends' | null;
 type HeadReader = (view: DataView, at: number, offset: number) => Head;
 
 const headBytes = 48;
 const window = Buffer.alloc(64 * 1024);
-const windowView = viewOf(window);
-/** A longer log takes too long to read for every poll. */
+const windowView = dataViewOf(window);
+/** The size of the longest log that is read. A longer log would take too long to read on every poll. */
 const bytesMax = 64 * 1024 * 1024;
 
 const recordHead: HeadReader = (view, at, offset) => {
   const size = recordSizeAt(view, at, Infinity);
-  if (size === blankRecord) return 'file ends';
+  if (size === segmentEndResult) return 'file ends';
   return size > 0 && physicalOffsetOf(view, at) === offset ? { size } : null;
 };
 
-/** An entry begins with its magic code, size, index, term and offset. */
+/** Reads the header of a DLedger entry, which begins with its magic code, size, index, term and offset. */
 const entryHead: HeadReader = (view, at, offset) => {
   if (view.getInt32(at) === -1) return 'file ends';
   const size = view.getInt32(at + 4);
@@ -38,9 +41,12 @@ const entryHead: HeadReader = (view, at, offset) => {
   return isEntry ? { size, term: Number(view.getBigInt64(at + 16)) } : null;
 };
 
-/** Null if the settings do not name the store, or the log is too long. Throws if a file vanishes meanwhile. */
+/**
+ * Reads a broker's log files to find where its log ends. Returns null if the settings do not name the store, or if the
+ * log is too long. Throws if a file is deleted during the read.
+ */
 export function readStoredLogEnd(settings: Settings): StoredLogEnd | null {
-  const isDledger = isOn(settings.enableDLegerCommitLog);
+  const isDledger = isSettingTrue(settings.enableDLegerCommitLog);
   const files = logFiles(settings, isDledger);
   if (files === null) return null;
   const epochs: LogEpoch[] = [];

@@ -1,5 +1,5 @@
 import { errorText } from '../../../reference-impl/base/errors.ts';
-import type { Source } from '../../model/cluster/conditions/conditions.ts';
+import type { SnapshotSource } from '../../model/cluster/conditions/conditions.ts';
 import { newestRecords } from '../../model/cluster/groups.ts';
 import {
   type BrokerSnapshot,
@@ -7,24 +7,28 @@ import {
   type ServerSnapshot,
   type Snapshot,
 } from '../../model/cluster/snapshot.ts';
-import type { Unchecked } from '../../model/cluster/unchecked.ts';
+import type { UncheckedItem } from '../../model/cluster/unchecked.ts';
 import type { ObservedCluster, ObservedServer } from './observed.ts';
 import type { Poller } from './poller.ts';
 
 /**
- * Requests only `sources`. Whether a server is running is known from its process. A failed request is recorded in
- * `unchecked`.
- * @param topics the topics to fetch for the source `routes`
+ * Builds a snapshot of the cluster, requesting only the data named in `sources`. Whether a server is running is known
+ * from its process. A failed request is recorded in the snapshot's `unchecked` list.
+ * @param topics the topics whose routes are fetched if `sources` includes `routes`
  */
 export async function takeSnapshot(
   observed: ObservedCluster,
   poller: Poller,
-  sources: readonly Source[],
+  sources: readonly SnapshotSource[],
   topics: readonly string[],
 ): Promise<Snapshot> {
   const atMs = Date.now();
-  const unchecked: Unchecked[] = [];
-  const request = async <T>(server: ObservedServer, source: Source, send: () => Promise<T>): Promise<T | null> => {
+  const unchecked: UncheckedItem[] = [];
+  const request = async <T>(
+    server: ObservedServer,
+    source: SnapshotSource,
+    send: () => Promise<T>,
+  ): Promise<T | null> => {
     if (!sources.includes(source) || observed.pidOf(server) === null) return null;
     return await send().catch((thrown: unknown) => {
       unchecked.push({ subject: server.address, what: `its ${source}`, reason: errorText(thrown) });

@@ -19,11 +19,17 @@ const actions: Readonly<
   killed: { what: 'is killed', how: 'SIGKILL while it waits at the failpoint', order: 'hold' },
 };
 
-/** RocketMQ's slowest periodic task with a failpoint runs every two minutes. */
+/**
+ * How long to wait for a server to reach a failpoint. RocketMQ's slowest periodic task with a failpoint runs every two
+ * minutes.
+ */
 const reachMs = 150_000;
 
-/** Throws `Inconclusive`, and withdraws the order, if the server does not reach the point. */
-export async function awaitReached(
+/**
+ * Waits until the server reaches a failpoint. If it does not in time, this deactivates the failpoint and throws
+ * `Inconclusive`.
+ */
+export async function awaitFailpointReached(
   { name, internals }: Pick<FaultyServer, 'name' | 'internals'>,
   point: Failpoint,
   order: FailpointOrder,
@@ -51,7 +57,7 @@ function faultAt(point: Failpoint, action: string): Fault {
     arm: ({ internals }) => internals.giveOrder(point, order),
     async inject(server) {
       server.internals.giveOrder(point, order);
-      await awaitReached(server, point, order);
+      await awaitFailpointReached(server, point, order);
       if (action !== 'killed') return;
       await server.process.kill();
       server.internals.withdrawOrder(point, order);
@@ -71,7 +77,7 @@ export const failpointFaults = Object.fromEntries(
 
 export const failpointFaultNames = Object.keys(failpointFaults) as FailpointFaultName[];
 
-export const heldAt = (point: string) => `held@${point}` as FailpointFaultName;
+export const holdFaultName = (point: string) => `held@${point}` as FailpointFaultName;
 
 export function needsFailpoints(stepText: string): boolean {
   return failpoints.some(({ text }) => stepText.includes(text));

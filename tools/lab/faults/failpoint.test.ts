@@ -8,7 +8,7 @@ import { projectRoot } from '../../base/paths/project-root.ts';
 import { parseOneTarget } from '../targets/targets.ts';
 import { needsFailpoints } from './failpoint-faults.ts';
 import { failpoints } from './failpoint.ts';
-import { faultNamed, faults } from './faults.ts';
+import { parseFaultName, faults } from './faults.ts';
 import type { FaultyServer } from './faulty-server.ts';
 import { instrumentProcess } from '../host/real/install-failpoints.ts';
 import { realInternals } from '../host/real/internals.ts';
@@ -33,7 +33,9 @@ test('a failpoint fault is unsupported if the server has no failpoints, or lacks
   const folder = await dir({ unsafeCleanup: true });
   t.after(() => folder.cleanup());
   const arm = (env: Record<string, string>) => () =>
-    faults[faultNamed('held@append-copied')].arm!({ internals: realInternals({ name: 'one', env }) } as FaultyServer);
+    faults[parseFaultName('held@append-copied')].arm!({
+      internals: realInternals({ name: 'one', env }),
+    } as FaultyServer);
   const install = (role: 'namesrv' | 'broker') =>
     instrumentProcess({ agent: null }, parseOneTarget('reference:new'), [role], path.join(folder.path, role));
   assert.throws(arm({}), /cluster up --failpoints/);

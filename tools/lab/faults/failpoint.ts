@@ -5,23 +5,31 @@ import path from 'node:path';
 import { satisfies, validRange } from 'semver';
 import { z } from 'zod';
 import { mustBeMessage } from '../../base/input/schema-errors.ts';
-import { text } from '../../base/input/settings-file.ts';
+import { textSchema } from '../../base/input/settings-file.ts';
 import { readYaml } from '../../base/input/yaml-file.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { roles } from '../settings/role.ts';
 
 const location = z.strictObject({
-  releases: text.refine((range) => validRange(range) !== null, { error: mustBeMessage('a range such as ">=5.0.0"') }),
-  class: text,
-  method: text,
+  releases: textSchema.refine((range) => validRange(range) !== null, {
+    error: mustBeMessage('a range such as ">=5.0.0"'),
+  }),
+  class: textSchema,
+  method: textSchema,
   /** Byteman's location within the method. */
-  at: text.default('ENTRY'),
+  at: textSchema.default('ENTRY'),
   /** A Byteman expression. The failpoint triggers only if it is true. */
-  if: text.default('true'),
-  /** What the point throws when it fails. A checked exception must be one that the method declares. */
-  throws: text.default('java.lang.RuntimeException'),
-  /** The value to return instead of throwing, for methods with their own `catch`, which Byteman's exceptions bypass. */
-  returns: text.optional(),
+  if: textSchema.default('true'),
+  /**
+   * The exception that the failpoint throws when it is told to fail. A checked exception must be declared by the
+   * method.
+   */
+  throws: textSchema.default('java.lang.RuntimeException'),
+  /**
+   * The value to return instead of throwing. It is needed for methods that have their own `catch` block, because
+   * exceptions thrown by Byteman bypass that block.
+   */
+  returns: textSchema.optional(),
 });
 
 const situation = z.enum([
@@ -36,16 +44,19 @@ const situation = z.enum([
 
 const failpointFile = z.strictObject({
   /** The phrase that follows "the master is held" in steps. */
-  text,
+  text: textSchema,
   role: z.enum(roles),
   /** Whether Switchlab's own server has this failpoint too, by calling `failpoint` with the same name. */
   reference: z.boolean(),
-  /** The situations in which a server reaches the failpoint. Empty if none of them does. */
+  /**
+   * The situations in which a server reaches the failpoint. Empty if it is reached in none of the situations defined
+   * above.
+   */
   reachedBy: z.array(situation),
   java: z.array(location).min(1),
 });
 
-export type JavaLocation = z.output<typeof location>;
+export type FailpointJavaLocation = z.output<typeof location>;
 export type Failpoint = { readonly name: string } & Readonly<z.output<typeof failpointFile>>;
 
 const folder = path.join(projectRoot, 'matrix/failpoints');
@@ -54,6 +65,6 @@ export const failpoints: readonly Failpoint[] = globSync('*.yaml', { cwd: folder
   .sort()
   .map((file) => Object.assign(readYaml(path.join(folder, file), failpointFile), { name: path.parse(file).name }));
 
-export function locationsIn(release: string, { java }: Failpoint): JavaLocation[] {
+export function failpointLocationsInRelease(release: string, { java }: Failpoint): FailpointJavaLocation[] {
   return java.filter(({ releases }) => satisfies(release, releases));
 }

@@ -8,13 +8,13 @@ import {
   clockJumpMs,
   failpointDelayMs,
   failpointOrders,
-  flushPoints,
-  type Malfunction,
+  flushFailpointNames,
+  type DiskOrClockFault,
   slowFlushMs,
 } from './internals.ts';
 import { specialFaults } from './special-faults.ts';
 
-export const latencyMs = 200;
+export const slowNetworkLatencyMs = 200;
 /** The range of each packet's delay under jitter. */
 export const jitterMs = { least: 50, most: 350 };
 const foreverMs = 1e9;
@@ -99,8 +99,8 @@ const table = {
   },
   'slow-network': {
     what: 'has a slow network',
-    how: `traffic to and from other servers is delayed by ${latencyMs} ms`,
-    inject: (server) => cutLinks(server, ({ link }) => link.slow(latencyMs)),
+    how: `traffic to and from other servers is delayed by ${slowNetworkLatencyMs} ms`,
+    inject: (server) => cutLinks(server, ({ link }) => link.slow(slowNetworkLatencyMs)),
     isOfLinks: true,
     mend: heal,
   },
@@ -121,16 +121,16 @@ const table = {
   'slow-disk': {
     what: 'has a slow disk',
     how: `each flush takes ${slowFlushMs} ms longer, or ${failpointDelayMs} ms in a Java server`,
-    ...during({
+    ...malfunctionFault({
       own: { file: 'slow-disk', value: slowFlushMs },
-      java: { points: flushPoints, order: 'delay' },
+      java: { points: flushFailpointNames, order: 'delay' },
       simulated: { effect: 'flushDelayMs', value: failpointDelayMs },
     }),
   },
   'full-disk': {
     what: 'has a full disk',
     how: 'its disk appears full, so a broker refuses messages',
-    ...during({
+    ...malfunctionFault({
       own: { file: 'full-disk', value: 100 },
       java: { points: ['disk-usage'], order: 'fail' },
       simulated: { effect: 'fullDisk', value: 1 },
@@ -141,7 +141,7 @@ const table = {
     what: 'has a clock that jumps',
     how: `its clock jumps ${clockJumpMs / 1000} s ahead, and back when the fault ends; only for Switchlab's own server, or in simulation`,
     isOwn: true,
-    ...during({
+    ...malfunctionFault({
       own: { file: 'clock', value: clockJumpMs },
       simulated: { effect: 'clockOffsetMs', value: clockJumpMs },
     }),
@@ -157,9 +157,9 @@ const table = {
   'stalled-disk': {
     what: 'has a stalled disk',
     how: 'no flush of a log completes',
-    ...during({
+    ...malfunctionFault({
       own: { file: 'stalled-disk', value: 1 },
-      java: { points: flushPoints, order: 'hold' },
+      java: { points: flushFailpointNames, order: 'hold' },
       simulated: { effect: 'flushDelayMs', value: foreverMs },
     }),
   },
@@ -168,7 +168,7 @@ const table = {
 
 export type FaultName = keyof typeof table | keyof typeof specialFaults | FailpointFaultName;
 export const faults: Readonly<Record<FaultName, Fault>> = { ...table, ...specialFaults, ...failpointFaults };
-/** Excludes the special faults, and those at failpoints. */
+/** The names of the ordinary faults, without the special faults and the faults at failpoints. */
 export const faultNames = Object.keys(table) as FaultName[];
 /** The faults that affect only one kind of a broker's connections. */
 export const connectionFaultNames = Object.keys(connectionFaults) as FaultName[];
@@ -185,8 +185,11 @@ export async function clearAllFaults(server: FaultyServer): Promise<void> {
   for (const name of faultNames) await faults[name].mend(server);
 }
 
-/** @param offered the faults that an error lists */
-export function faultNamed(name: string, offered: readonly FaultName[] = faultNames): FaultName {
+/**
+ * Checks that a string is a fault name and returns it. Otherwise throws `SetupError`.\n@param offered the fault names
+ * to suggest in the error message
+ */
+export function parseFaultName(name: string, offered: readonly FaultName[] = faultNames): FaultName {
   const found = allFaultNames.find((faultName) => faultName === name);
   if (found !== undefined) return found;
   throw new SetupError(
@@ -194,7 +197,7 @@ export function faultNamed(name: string, offered: readonly FaultName[] = faultNa
   );
 }
 
-function during(malfunction: Malfunction): Pick<Fault, 'isInternal' | 'inject' | 'mend'> {
+function malfunctionFault(malfunction: DiskOrClockFault): Pick<Fault, 'isInternal' | 'inject' | 'mend'> {
   return {
     isInternal: true,
     inject: ({ internals }) => internals.begin(malfunction),
@@ -240,9 +243,9 @@ function withLinksOf(kind: ConnectionKind, server: FaultyServer): FaultyServer {
 async function cutLinks({ name, links }: FaultyServer, cut: (linked: FaultyLink) => Promise<void>): Promise<void> {
   if (links.length === 0)
     throw new Unsupported(`Connections of ${name} are not proxied in this cluster, so they cannot be cut.`);
-  const whole = links.filter(({ link }) => link.fault === 'none');
-  if (whole.length === 0) throw new Inconclusive(`Every connection of ${name} has a fault already.`);
-  await Promise.all(whole.map(cut));
+  const healthyLinks = links.filter(({ link }) => link.fault === 'none');
+  if (healthyLinks.length === 0) throw new Inconclusive(`Every connection of ${name} has a fault already.`);
+  await Promise.all(healthyLinks.map(cut));
 }
 
 async function heal({ links }: FaultyServer): Promise<void> {

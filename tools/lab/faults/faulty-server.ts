@@ -2,7 +2,7 @@ import type { LabProcess } from '../machine/processes.ts';
 import type { Link } from '../network/link.ts';
 import type { Profile } from '../settings/profile.ts';
 import type { Role } from '../settings/role.ts';
-import type { Internals } from './internals.ts';
+import type { ProcessInternals } from './internals.ts';
 
 export interface Fault {
   /** The phrase in steps and reports, such as "is killed". */
@@ -11,18 +11,27 @@ export interface Fault {
   readonly how: string;
   /** Only Switchlab's own server supports the fault. */
   readonly isOwn?: true;
-  /** Why no other server supports it, even in simulation. */
+  /** The reason why only Switchlab's own server supports the fault, even in simulation. */
   readonly whyOnlyOwn?: string;
   /** The only kind of server that can have the fault. */
   readonly role?: Role;
   /** The fault acts inside the server, and leaves no signal or link event in the timeline. */
   readonly isInternal?: true;
   readonly endsProcess?: boolean;
-  /** The fault acts on links. For a host or site, it spares those that stay inside. */
+  /**
+   * True if the fault acts on network links. When it is applied to a whole host or site, the links within that host or
+   * site are not affected.
+   */
   readonly isOfLinks?: true;
-  /** For a failpoint fault: activates the order now, so that `inject` can wait for it after a later step. */
+  /**
+   * Activates a failpoint fault now without waiting, so that a later step can call `inject` to wait until the failpoint
+   * is reached.
+   */
   arm?(server: FaultyServer): void;
-  /** Throws `Unsupported` if the server does not support the fault, and `Inconclusive` if it did not take effect. */
+  /**
+   * Injects the fault. Throws `Unsupported` if the server does not support it, and `Inconclusive` if it did not take
+   * effect.
+   */
   inject(server: FaultyServer): Promise<void> | void;
   /** Clears the fault. A server that the fault stopped is ready again when this resolves. */
   mend(server: FaultyServer): Promise<void> | void;
@@ -31,7 +40,7 @@ export interface Fault {
 export interface FaultyServer {
   readonly name: string;
   readonly process: FaultyProcess;
-  readonly internals: Internals;
+  readonly internals: ProcessInternals;
   /** All links between this server and others. Empty if connections are direct. */
   readonly links: readonly FaultyLink[];
   /** Another group's master that can listen at the address of this broker while it is stopped. */
@@ -47,7 +56,7 @@ export interface FaultyProcess {
   stop(): Promise<void>;
   /** Suspends the process. Its sockets stay open and silent. */
   pause(): void;
-  /** Does nothing unless the process is paused. */
+  /** Resumes the process if it is paused, and otherwise does nothing. */
   resume(): void;
   /** Starts the process with its existing data, and resolves when it is ready. Does nothing if it is running. */
   start(): Promise<void>;
@@ -56,11 +65,11 @@ export interface FaultyProcess {
 export interface FaultyLink {
   readonly link: Link;
   readonly isOutgoing: boolean;
-  /** What is at the other end. */
+  /** The role of the server at the other end of the link, or `clients`. */
   readonly peer: Role | 'clients';
 }
 
-export function faultyProcess(process: LabProcess, deadlines: Profile['deadlines']): FaultyProcess {
+export function createFaultyProcess(process: LabProcess, deadlines: Profile['deadlines']): FaultyProcess {
   return {
     kill: () => process.kill(),
     silence: () => process.silence(),

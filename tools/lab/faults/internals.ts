@@ -11,46 +11,54 @@ export const failpointDelayMs = 300;
  * `controllerHeartBeatTimeoutMills`.
  */
 export const slowFlushMs = 200;
-/** Longer than any timeout between servers. */
+/** How far the clock-jump fault moves a server's clock. This is longer than any timeout between servers. */
 export const clockJumpMs = 60_000;
 
-export const flushPoints: readonly string[] = ['flush', 'raft-flush'];
+export const flushFailpointNames: readonly string[] = ['flush', 'raft-flush'];
 
-/** A fault of a disk or clock that lasts until it is cleared, as each kind of server gets it. */
-export interface Malfunction {
+/** A disk or clock fault that lasts until it is cleared. The fields say how to inject it into each kind of server. */
+export interface DiskOrClockFault {
   /**
-   * Switchlab's own server has it while this file exists and contains `value`: see `reference-impl/base/lab-faults.ts`.
+   * Switchlab's own server has the fault while this file exists and contains `value`. See
+   * `reference-impl/base/lab-faults.ts`.
    */
   readonly own: { readonly file: string; readonly value: number };
-  /** The order to a real JVM's failpoints. */
+  /** The failpoints that produce the fault in a real JVM, and the action (hold, delay or fail) to perform at them. */
   readonly java?: { readonly points: readonly string[]; readonly order: FailpointOrder };
   /**
-   * The simulator's engine reads it with `Malfunctions.valueOf`. Of several values for one effect, the greatest
-   * applies.
+   * The effect in the simulator, whose engine reads it with `Malfunctions.valueOf`. If several faults set the same
+   * effect, the greatest value applies.
    */
   readonly simulated?: { readonly effect: string; readonly value: number };
-  /** The refusal for a Java server, if it has neither `java` nor `simulated`. */
+  /** The error message for a Java server, if the fault has neither a `java` nor a `simulated` field. */
   readonly whyOnlyOwn?: string;
   /**
-   * A Java server notices it only in a periodic check at the first of those points, which begins this long after its
-   * start.
+   * The time after its start at which a Java server can first notice the fault. This is set if the server notices it
+   * only in a periodic check, at the first failpoint in `java.points`.
    */
   readonly firstNoticedMs?: number;
 }
 
 /**
- * The failpoints, disk and clock of a process, as its host controls them. Orders and malfunctions outlast a restart.
- * Beginning one throws `Unsupported` if the process cannot have it, and ending one that is not in force does nothing.
+ * Controls the failpoints, disk and clock of a process. Failpoint orders (hold, delay or fail) and disk or clock faults
+ * stay in force across a restart. Activating one throws `Unsupported` if the process does not support it, and ending
+ * one that is not active does nothing.
  */
-export interface Internals {
+export interface ProcessInternals {
   giveOrder(point: Failpoint, order: FailpointOrder): void;
   withdrawOrder(point: Failpoint, order: FailpointOrder): void;
-  /** Whether the process has obeyed the latest order at this point. */
+  /** Whether the process has reached this failpoint since it was last activated. */
   hasReached(point: Failpoint): boolean;
-  begin(malfunction: Malfunction): Promise<void> | void;
-  end(malfunction: Malfunction): void;
-  /** Ends the process in silence, and discards what has not reached its disk. */
+  begin(malfunction: DiskOrClockFault): Promise<void> | void;
+  end(malfunction: DiskOrClockFault): void;
+  /**
+   * Simulates a power loss: ends the process without closing its connections, and discards the data that has not
+   * reached its disk.
+   */
   losePower(process: Pick<LabProcess, 'silence'>): Promise<void>;
-  /** Protects the identities, topics and epochs so far from a power loss. */
+  /**
+   * Flushes the broker identities, topics and epochs written so far, so that a simulated power loss cannot destroy
+   * them.
+   */
   syncSetup(): void;
 }

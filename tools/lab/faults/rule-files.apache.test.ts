@@ -6,7 +6,7 @@ import { temporaryFolder } from '../machine/folders.ts';
 import { skipWithout } from '../machine/needs.fixture.ts';
 import { apacheTarget } from '../targets/apache.ts';
 import { installApache } from '../targets/apache-installation.ts';
-import { fixFile, ruleIds, selectFixes } from '../targets/fixes.ts';
+import { bytemanFixFile, bytemanFixIds, selectFixes } from '../targets/fixes.ts';
 import { apacheDefectFile, apacheDefectNames } from '../targets/lab-defects.ts';
 import { bytemanJar } from '../host/real/install-failpoints.ts';
 import { assertRulesMatch } from './rule-files.ts';
@@ -20,8 +20,8 @@ async function check(release: string, files: readonly string[]): Promise<void> {
 
 for (const release of ['4.9.7', '5.3.3', '5.5.1'])
   test(`the fixes for ${release} match its code`, { skip }, async () => {
-    const withRules = selectFixes(true, [apacheTarget(release)]).filter((id) => ruleIds().includes(id));
-    await check(release, withRules.map(fixFile));
+    const withRules = selectFixes(true, [apacheTarget(release)]).filter((id) => bytemanFixIds().includes(id));
+    await check(release, withRules.map(bytemanFixFile));
   });
 
 test('the planted defects match the code of 5.5.1', { skip }, async () => {

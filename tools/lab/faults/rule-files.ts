@@ -6,25 +6,25 @@ import { SetupError } from '../../base/errors.ts';
 import { type Role, roles } from '../settings/role.ts';
 
 /** The absolute paths of Byteman's jar, and of the rule files by target name and role. */
-export interface RunRules {
-  /** Null if there are no files. */
+export interface RunBytemanRules {
+  /** The path of Byteman's jar, or null if there are no rule files. */
   readonly agent: string | null;
   /** The known issues that the rules remove, or that the build does not have. */
   readonly fixes: readonly string[];
   readonly files: Readonly<Record<string, Partial<Record<Role, readonly string[]>>>>;
 }
 
-/** Passes the rules to the processes and threads that start a run's servers. */
+/** The environment variable that passes the rules to the processes and threads that start a run's servers. */
 const variable = 'SWITCHLAB_RULES';
 
-export function setRunRules(rules: RunRules | null): void {
+export function setActiveBytemanRules(rules: RunBytemanRules | null): void {
   if (rules === null) delete process.env[variable];
   else process.env[variable] = JSON.stringify(rules);
 }
 
-export function runRules(): RunRules | null {
+export function activeBytemanRules(): RunBytemanRules | null {
   const text = process.env[variable];
-  return text === undefined ? null : (JSON.parse(text) as RunRules);
+  return text === undefined ? null : (JSON.parse(text) as RunBytemanRules);
 }
 
 /** The packages that only one role loads. */
@@ -35,7 +35,7 @@ const packagesOf: Readonly<Record<Role, RegExp>> = {
 };
 
 /** The roles whose servers must load a rule file. Other roles run without it, because Byteman slows down startup. */
-export function rolesOfRules(file: string): Role[] {
+export function rolesNeedingRuleFile(file: string): Role[] {
   const owners = clausesOf(file, '(?:CLASS|INTERFACE)').map((name) =>
     roles.find((role) => packagesOf[role].test(name)),
   );
@@ -63,7 +63,7 @@ export async function assertRulesMatch(
   const args = ['-XX:TieredStopAtLevel=1', '-cp', classPath, 'org.jboss.byteman.check.TestScript', ...files];
   const { all } = await execa('java', args, { all: true, reject: false, timeout: checkMs });
   const checked = new Set(Array.from(all.matchAll(/^Type checked rule "(.+)"/gm), ([, name]) => name));
-  // A rule that matches no method is only a warning to Byteman.
+  // Treat warnings as errors, because Byteman only warns about a rule that matches no method.
   const complaints = all.match(/^(ERROR|WARNING|org\.jboss\.byteman\.rule\.exception)\b.*/gm) ?? [];
   if (complaints.length === 0 && names.every((name) => checked.has(name))) return;
   const details = complaints.length > 0 ? complaints : all.trim().split('\n');

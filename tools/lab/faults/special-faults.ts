@@ -1,11 +1,11 @@
 import { Unsupported } from '../../base/errors.ts';
 import type { Fault } from './faulty-server.ts';
-import type { Malfunction } from './internals.ts';
+import type { DiskOrClockFault } from './internals.ts';
 
 const whyOnlyOwn =
   "Only Switchlab's own server can have a read-only disk. A Java server writes through memory-mapped files, which the lab cannot make fail.";
 
-const readOnlyDisk: Malfunction = { own: { file: 'read-only-disk', value: 1 }, whyOnlyOwn };
+const readOnlyDisk: DiskOrClockFault = { own: { file: 'read-only-disk', value: 1 }, whyOnlyOwn };
 
 /**
  * The faults that random searches, upgrade plans and the release gate leave out, because few servers or clusters can
@@ -36,7 +36,7 @@ export const specialFaults = {
     role: 'broker',
     inject: ({ internals }) => internals.begin(readOnlyDisk),
     async mend({ internals, process }) {
-      // A store whose disk has failed takes no more writes until its next start.
+      // Restart the server, because a store whose disk has failed accepts no more writes until its next start.
       await process.kill();
       internals.end(readOnlyDisk);
       await process.start();

@@ -1,5 +1,5 @@
-import type { Internals } from '../faults/internals.ts';
-import type { Folder } from '../machine/folders.ts';
+import type { ProcessInternals } from '../faults/internals.ts';
+import type { DisposableFolder } from '../machine/folders.ts';
 import type { PortSource } from '../machine/ports.ts';
 import type { LabProcess, ProcessSpec } from '../machine/processes.ts';
 import type { Proxy } from '../network/proxy.ts';
@@ -12,33 +12,39 @@ import type { Targets } from '../targets/targets.ts';
  * lab's thread, through Node's own functions, so that the lab's clients need no second interface.
  */
 export interface Host {
-  /** Null if connections are direct, and cannot be cut. */
+  /** Creates a proxy for a link between servers. Null if connections are direct and so cannot be cut. */
   readonly createProxy: ((ends: ProxyEnds) => Promise<Proxy>) | null;
-  /** The parent of the folders of a cluster's processes. */
-  createFolder(): Promise<Folder>;
+  /** Creates the folder that will contain the working folders of a cluster's processes. */
+  createFolder(): Promise<DisposableFolder>;
   createPorts(): PortSource;
-  /** The targets as this host launches them. */
+  /** Returns the targets, adapted to the way in which this host launches processes. */
   adapt(targets: Targets): Targets;
-  /** @param hasFailpoints whether the processes can have faults at failpoints and of their disks */
-  launcher(targets: Targets, hasFailpoints: boolean): Promise<Launcher>;
-  /** Throws `Unsupported` unless the processes are real. @param what completes "It needs real processes for" */
+  /**
+   * Returns the launcher that creates processes on this host.
+   * @param hasFailpoints whether the processes must support failpoint faults and disk faults
+   */
+  launcher(targets: Targets, hasFailpoints: boolean): Promise<ProcessLauncher>;
+  /**
+   * Throws `Unsupported` if the processes are simulated.
+   * @param what the feature that needs real processes. It completes the sentence "It needs real processes for".
+   */
   requireReal(what: string): void;
 }
 
-/** The id of the error of `requireReal`. */
-export const needsRealProcesses = 'needs-real-processes';
+/** The id of the error that `requireReal` throws. */
+export const needsRealProcessesErrorId = 'needs-real-processes';
 
 export interface ProxyEnds {
   /** The process or the clients that connect through the proxy. */
   readonly from: string;
-  /** Each is `host:port`. */
+  /** The address on which the proxy listens, and the address to which it forwards. Each is `host:port`. */
   readonly listen: string;
   readonly upstream: string;
 }
 
-export interface Launcher {
+export interface ProcessLauncher {
   /** Returns the environment variables that enable a process's failpoints, which may keep files in `folder`. */
   instrument(target: Target, roles: readonly Role[], folder: string): Record<string, string>;
   createProcess(spec: ProcessSpec): LabProcess;
-  internalsOf(spec: ProcessSpec): Internals;
+  internalsOf(spec: ProcessSpec): ProcessInternals;
 }

@@ -1,17 +1,21 @@
 import type { Violation } from './history/ledger.ts';
-import type { Check } from './checks.ts';
+import type { CheckName } from './checks.ts';
 
 /**
  * What can become of an acknowledged message.
  *
- * - `allowed`: lost, as the settings allow after an observed event.
- * - `deleted`: removed on purpose: expired, recalled, rolled back, or sacrificed to demonstrate a harmful upgrade step.
- * - `unchecked`: no check decided, because it could not read, or the message may yet have appeared.
+ * - `allowed`: lost, but the settings allow the loss after an event that was observed.
+ * - `deleted`: removed on purpose: expired, recalled, rolled back, or lost deliberately to demonstrate a harmful
+ *   upgrade step.
+ * - `unchecked`: undecided, because no check could read the messages, or because the message might still have appeared.
  */
 export const messageClasses = ['found', 'lost', 'allowed', 'deleted', 'unchecked'] as const;
 export type MessageClass = (typeof messageClasses)[number];
 
-/** The events that can cost a broker's latest messages. `crash`: its process ended without a clean shutdown. */
+/**
+ * The events in which a broker can lose its latest messages. `crash` means that its process ended without a clean
+ * shutdown.
+ */
 export const lossEvents = ['failover', 'power-loss', 'crash'] as const;
 
 export interface LossEvent {
@@ -20,26 +24,26 @@ export interface LossEvent {
   readonly atMs: number;
 }
 
-export type Fate =
+export type MessageFate =
   | { readonly class: Exclude<MessageClass, 'allowed'> }
   | { readonly class: 'allowed'; readonly by: LossEvent; readonly survivor?: string };
 
 /** The result of one check: the fate of each acknowledged message by its key, and the violations. */
 export interface Judgement {
-  readonly fates: ReadonlyMap<string, Fate>;
+  readonly fates: ReadonlyMap<string, MessageFate>;
   readonly violations: readonly Violation[];
-  /** The checks for which the reading had something to examine. */
-  readonly checked: readonly Check[];
+  /** The checks that had any data to examine. */
+  readonly checked: readonly CheckName[];
   /** The keys of the messages that are stored in their topic more than once. */
   readonly duplicates?: ReadonlySet<string>;
-  /** A replica that the check needed did not answer. No later check makes up for that. */
+  /** True if a replica that the check needed did not respond. A later check cannot compensate for that. */
   readonly lacksAnswer?: boolean;
   /**
-   * The keys of the protected messages that are missing, and may yet arrive. For a timeline, what has yet to make
-   * progress.
+   * The keys of the protected messages that are missing but may still arrive. When a timeline is judged, this lists
+   * what has not yet made progress.
    */
   readonly awaited?: readonly string[];
-  /** The keys that it reports, or accepts as lost. */
+  /** The keys of the missing messages that this judgement reports as violations or accepts as allowed losses. */
   readonly settles?: readonly string[];
 }
 
@@ -49,12 +53,16 @@ export function absentKeys({ fates }: Judgement): Set<string> {
 }
 
 export type MessageAccount = Readonly<Record<MessageClass | 'acknowledged', number>> & {
-  /** How many were stored in their topic more than once. Absent if none was. */
+  /** How many messages were stored in their topic more than once. Absent if there were none. */
   readonly duplicated?: number;
   readonly allowances: readonly (LossEvent & { readonly count: number; readonly survivor?: string })[];
 };
 
-export function accountOf(acknowledged: number, fates: ReadonlyMap<string, Fate>, duplicated = 0): MessageAccount {
+export function tallyMessageFates(
+  acknowledged: number,
+  fates: ReadonlyMap<string, MessageFate>,
+  duplicated = 0,
+): MessageAccount {
   const counts = { found: 0, lost: 0, allowed: 0, deleted: 0, unchecked: 0 };
   for (const fate of fates.values()) counts[fate.class]++;
   const allowed = [...fates.values()].filter((fate) => fate.class === 'allowed');
@@ -66,7 +74,10 @@ export function accountOf(acknowledged: number, fates: ReadonlyMap<string, Fate>
   return { acknowledged, ...counts, ...(duplicated > 0 && { duplicated }), allowances };
 }
 
-/** False if a check judged a message that no sender recorded. */
-export function addsUp(account: MessageAccount): boolean {
+/**
+ * Whether the counts of all message classes add up to the number of acknowledged messages. They do not if a check
+ * judged a message that no sender recorded.
+ */
+export function isAccountBalanced(account: MessageAccount): boolean {
   return messageClasses.reduce((sum, name) => sum + account[name], 0) === account.acknowledged;
 }

@@ -3,8 +3,8 @@ import { test } from 'node:test';
 import type { Settings } from '../../base/input/settings-file.ts';
 import { allFaultNames, faults } from '../faults/faults.ts';
 import { allAck, begins, failover, fault, first, record, second, unclean } from './history/timeline.fixture.ts';
-import { classify } from './classify.ts';
-import { endsProcess, type Timed } from './history/events.ts';
+import { classifyMessages } from './classify.ts';
+import { isProcessEndingFault, type TimedEvent } from './history/events.ts';
 import type { GroupEvidence } from './history/reading.ts';
 
 const third = 'broker-a-2';
@@ -16,7 +16,7 @@ const copyOn = (broker: string) => ({ copies: [{ broker, keys: new Set(['k']) }]
  */
 function classOf(
   answeredMs: number,
-  events: readonly Timed[],
+  events: readonly TimedEvent[],
   settings: Settings = {},
   more: Partial<GroupEvidence> = {},
 ) {
@@ -44,7 +44,10 @@ function classOf(
     outcome: 'SEND_OK',
     offsetMsgId: null,
   } as const;
-  const { fates, violations } = classify([{ key: 'k', kind: 'message', state: 'gone', send }], { group, wait: 'full' });
+  const { fates, violations } = classifyMessages([{ key: 'k', kind: 'message', state: 'gone', send }], {
+    group,
+    wait: 'full',
+  });
   const name = fates.get('k')!.class;
   assert.equal(violations.length, name === 'allowed' ? 0 : 1);
   return violations[0]?.origins![0]!.traits!.includes('copy-discarded') ? `${name}, discarded` : name;
@@ -130,7 +133,7 @@ test('a step that accepts the loss of a tail accepts nothing before or after it'
 
 test('the judge knows which faults end a process', () => {
   assert.deepEqual(
-    allFaultNames.filter(endsProcess),
+    allFaultNames.filter(isProcessEndingFault),
     allFaultNames.filter((name) => faults[name].endsProcess),
   );
 });

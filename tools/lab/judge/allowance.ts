@@ -1,34 +1,38 @@
-// Decides whether the loss of a message is allowed: an observed event must have cost its master's copy, and no other
-// replica that had to hold it may have kept it.
-import type { LossEvent, Fate } from './account.ts';
-import { type SendReceipt, storedBy, physicalOffsetOf } from './history/ledger.ts';
+// Decides whether the loss of a message is allowed. An observed event must have destroyed the master's copy, and there
+// must be no other replica that was required to store the message and still had it afterwards.
+import type { LossEvent, MessageFate } from './account.ts';
+import { type SendReceipt, storingBrokerName, physicalOffsetOf } from './history/ledger.ts';
 import { type MasterTerm, masterTerms } from './history/master-terms.ts';
-import type { GroupEvidence, Allowance } from './history/reading.ts';
-import { arrivalMs } from './invariants/checker.ts';
-import { droppedCopies, covers } from './dropped-copies.ts';
-import { Holders } from './holders.ts';
+import type { GroupEvidence, LossAllowance } from './history/reading.ts';
+import { maxResponseArrivalMs } from './invariants/checker.ts';
+import { droppedCopyWindows, windowCoversSend } from './dropped-copies.ts';
+import { MessageHolders } from './holders.ts';
 
 /** A master may notice that its slave is gone, and continue alone, up to this long before the lab does. */
 const noticeMs = 500;
-/** For steps that tolerate only the loss of a master's last messages: a healthy slave lags by less than this. */
+/** The greatest lag of a healthy slave. It is used by steps that tolerate only the loss of a master's last messages. */
 export const replicationLagMs = 2_000;
-type Granted = Allowance & LossEvent;
+type ObservedAllowance = LossAllowance & LossEvent;
 
-export class Allowances {
-  /** The tolerated periods whose event was observed. */
-  readonly periods: readonly Granted[];
+export class LossAllowances {
+  /**
+   * The periods in which message loss is tolerated, limited to those whose failover, crash or power loss was actually
+   * observed.
+   */
+  readonly periods: readonly ObservedAllowance[];
   readonly #group: GroupEvidence;
   readonly #stretch: number;
   readonly #terms: readonly MasterTerm[];
-  readonly #holders: Holders;
+  readonly #holders: MessageHolders;
   readonly #survivors: readonly SendReceipt[];
   /** The commit log offset of the last message that survived each period. */
-  readonly #keptEnds = new Map<Granted, number>();
+  readonly #keptEnds = new Map<ObservedAllowance, number>();
 
   /**
-   * @param stretch assumes that replication and flushes were this many times slower
-   * @param survivors the messages that were found. An event costs only the end of a log, and so none before one of
-   * these.
+   * Determines the periods in which the group was allowed to lose messages.
+   * @param stretch the factor by which replication and flushes are assumed to have been slower than usual
+   * @param survivors the messages that were found. An event can destroy only the end of a log, so it cannot explain the
+   * loss of a message stored before one of these.
    */
   constructor(group: GroupEvidence, stretch = 1, survivors: readonly SendReceipt[] = []) {
     this.#survivors = survivors;
@@ -36,25 +40,28 @@ export class Allowances {
     this.#group = group;
     this.#stretch = stretch;
     this.#terms = masterTerms(history, name);
-    const ofSettings = durability === undefined ? [] : droppedCopies(history, durability, stretch);
+    const ofSettings = durability === undefined ? [] : droppedCopyWindows(history, durability, stretch);
     const tolerated = this.#tolerated(ofSettings);
     const [fromMs, untilMs] = (tolerance.of === 'settings' && tolerance.betweenMs) || [-Infinity, Infinity];
-    this.#holders = new Holders(group, [...ofSettings, ...tolerated], stretch);
+    this.#holders = new MessageHolders(group, [...ofSettings, ...tolerated], stretch);
     this.periods = tolerated
       .map((period) => Object.assign({}, period, { atMs: period.atMs ?? this.#observedMs(period) ?? Infinity }))
       .filter(({ atMs }) => atMs > fromMs && atMs < untilMs);
   }
 
-  /** The fate of a missing message whose loss is allowed. Undefined if it is not. */
-  fateOf(send: SendReceipt, keptUntilMs: number): Fate | undefined {
+  /**
+   * Returns the fate `allowed`, with the event that explains it, if the loss of this message is allowed. Otherwise
+   * returns undefined.
+   */
+  fateOf(send: SendReceipt, keptUntilMs: number): MessageFate | undefined {
     const by = this.#covering(send, keptUntilMs).find((period) => this.#holders.keepers(send, period).length === 0);
     if (by === undefined) return undefined;
     return { class: 'allowed', by, survivor: this.#holders.survivor(send, by) };
   }
 
   /**
-   * Whether the next master was allowed to lack the message, while another replica had it and truncated it to follow
-   * that master.
+   * Whether the next master was allowed to lack the message, while another replica had the message and truncated it in
+   * order to follow that master.
    */
   wasDiscarded(send: SendReceipt, keptUntilMs: number): boolean {
     return this.#covering(send, keptUntilMs).some((period) => {
@@ -63,7 +70,7 @@ export class Allowances {
     });
   }
 
-  #tolerated(ofSettings: readonly Allowance[]): readonly Allowance[] {
+  #tolerated(ofSettings: readonly LossAllowance[]): readonly LossAllowance[] {
     const { tolerance } = this.#group;
     const lagMs = replicationLagMs * this.#stretch;
     if (tolerance.of === 'nothing') return [];
@@ -87,13 +94,13 @@ export class Allowances {
           broker,
           atMs,
           afterMs: Math.max(fault.atMs - lagMs, tolerance.replicatedMs),
-          untilMs: untilMs + arrivalMs,
+          untilMs: untilMs + maxResponseArrivalMs,
         },
       ];
     });
   }
 
-  #observedMs({ event, broker, afterMs }: Allowance): number | undefined {
+  #observedMs({ event, broker, afterMs }: LossAllowance): number | undefined {
     if (event === 'failover')
       return this.#terms.find(({ seenMs }, i) => this.#terms[i - 1]?.broker === broker && seenMs > afterMs)?.seenMs;
     return this.#group.history.find(
@@ -101,19 +108,25 @@ export class Allowances {
     )?.atMs;
   }
 
-  /** @param keptUntilMs the message is known to have survived every event before this time */
-  #covering(send: SendReceipt, keptUntilMs: number): Granted[] {
+  /**
+   * Returns the loss periods that could explain the loss of a message.
+   * @param keptUntilMs the message is known to have survived every event before this time
+   */
+  #covering(send: SendReceipt, keptUntilMs: number): ObservedAllowance[] {
     return this.periods.filter(
       (period) =>
         period.atMs > keptUntilMs && this.#isIn(period, send) && physicalOffsetOf(send) > this.#keptEnd(period),
     );
   }
 
-  #isIn(period: Granted, send: SendReceipt): boolean {
-    return covers(period, send) && (send.isProxied === true || period.broker === storedBy(send, this.#group.brokers));
+  #isIn(period: ObservedAllowance, send: SendReceipt): boolean {
+    return (
+      windowCoversSend(period, send) &&
+      (send.isProxied === true || period.broker === storingBrokerName(send, this.#group.brokers))
+    );
   }
 
-  #keptEnd(period: Granted): number {
+  #keptEnd(period: ObservedAllowance): number {
     if (!this.#keptEnds.has(period)) {
       const kept = this.#survivors.filter((send) => send.answeredMs <= period.atMs && this.#isIn(period, send));
       this.#keptEnds.set(

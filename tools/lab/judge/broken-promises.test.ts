@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Settings } from '../../base/input/settings-file.ts';
-import { brokenPromises, type MissingCopies } from './broken-promises.ts';
+import { countReplicationShortfalls, type MissingCopies } from './broken-promises.ts';
 import { allAck, begins, first, record, second } from './history/timeline.fixture.ts';
 
 function countsOf(when: MissingCopies['when'], atMs: number, settings: Settings): number[] {
   const group = { name: 'broker-a', history: [begins, record(10_000, first, 1, first)], size: 2, settings };
-  return Object.values(brokenPromises([{ when, atMs, lacking: [second] }], group));
+  return Object.values(countReplicationShortfalls([{ when, atMs, lacking: [second] }], group));
 }
 
 test('a missing copy breaks a promise only if the settings or the SyncStateSet required it', () => {

@@ -2,10 +2,10 @@ import { test } from 'node:test';
 import path from 'node:path';
 import { globSync, readFileSync } from 'node:fs';
 import assert from 'node:assert/strict';
-import { type Check, checkClasses } from './checks.ts';
+import { type CheckName, checkClasses } from './checks.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { Judge } from './judge.ts';
-import { probeOf } from './probes.ts';
+import { createProbeResult } from './probes.ts';
 
 test('only the judge builds violations of safety checks', () => {
   const exclude = ['tools/lab/judge/**', '**/*.{test,fixture}.ts', '**/fixture/**'];
@@ -13,7 +13,7 @@ test('only the judge builds violations of safety checks', () => {
   const named = globSync('{tools,steps}/**/*.ts', { cwd: projectRoot, exclude }).flatMap((file) =>
     Array.from(readFileSync(path.join(projectRoot, file), 'utf8').matchAll(builds), ([, check]) => ({
       file,
-      check: check as Check,
+      check: check as CheckName,
     })),
   );
   assert.ok(named.length > 0);
@@ -53,7 +53,7 @@ test('each invariant of messages is raised in one file', () => {
 test('evidence of another time does not prove a check that its runner gave up on', () => {
   const judge = new Judge();
   judge.next({ type: 'required', atMs: 1, checks: ['held-pull'] });
-  judge.next({ ...probeOf('long-poll', true), atMs: 2 });
+  judge.next({ ...createProbeResult('long-poll', true), atMs: 2 });
   assert.deepEqual(judge.unproved, []);
   judge.next({ type: 'required', atMs: 3, checks: ['held-pull'], isAbandoned: true });
   assert.deepEqual(judge.unproved, ['held-pull']);

@@ -84,7 +84,7 @@ export const checkClasses = {
   'program-outage': 'liveness',
 } as const satisfies Record<string, 'safety' | 'liveness'>;
 
-export type Check = keyof typeof checkClasses;
+export type CheckName = keyof typeof checkClasses;
 
 /**
  * The kinds of loss. `queue`: stored messages are missing from their queue. `delivery`: consumers skipped stored
@@ -104,7 +104,7 @@ export const lossKinds = [
 export type LossKind = (typeof lossKinds)[number];
 
 /** Checks that are violated when acknowledged messages are missing, whether or not that is certain yet. */
-const lossChecks: ReadonlyMap<string, LossKind> = new Map<Check, LossKind>([
+const lossChecks: ReadonlyMap<string, LossKind> = new Map<CheckName, LossKind>([
   ['no-acknowledged-loss', 'message'],
   ['stored-queues', 'queue'],
   ['committed-delivered', 'transaction'],
@@ -117,7 +117,7 @@ const lossChecks: ReadonlyMap<string, LossKind> = new Map<Check, LossKind>([
 
 type Identified = Partial<Pick<ViolatedInvariant, 'check' | 'id'>>;
 
-/** Undefined if the violation is not a loss. */
+/** Returns the kind of message loss that a violation reports, or undefined if it is not a loss. */
 export function lossKindOf({ check = '', id }: Identified): LossKind | undefined {
   return check === 'waiting' && id === 'undelivered' ? 'scheduled' : lossChecks.get(check);
 }
@@ -126,7 +126,10 @@ export function isLoss(violation: Identified): boolean {
   return lossKindOf(violation) !== undefined;
 }
 
-/** A replica that was only behind might have caught up. */
+/**
+ * Whether a violation shows that a replica's log or queues diverged from the master's. A replica that was only behind
+ * does not count, because it might have caught up.
+ */
 export function isDivergence({ check, id }: Identified): boolean {
   return (check === 'replica-log' || check === 'replica-queues') && id !== 'behind';
 }
@@ -136,31 +139,43 @@ export function isMissingMessage(violation: Identified): boolean {
   return isLoss(violation) || violation.check === 'given-out-stays';
 }
 
-/** A check that is not in the table, such as one of a user's own steps, counts as a safety check. */
+/**
+ * Whether a violation is a safety violation, which timing cannot explain. A check that is not in `checkClasses`, such
+ * as that of a user's own step, counts as a safety check.
+ */
 export function isSafetyViolation({ check, dependsOnTiming, isOvertaken }: ViolatedInvariant): boolean {
-  return (checkClasses[check as Check] !== 'liveness' || isOvertaken === true) && dependsOnTiming !== true;
+  return (checkClasses[check as CheckName] !== 'liveness' || isOvertaken === true) && dependsOnTiming !== true;
 }
 
-export function violationsIn(failure: FailureDetails): ViolatedInvariant[] {
+export function violationsInFailure(failure: FailureDetails): ViolatedInvariant[] {
   return [...(failure.violations ?? []), ...(failure.consequence?.violations ?? [])];
 }
 
 export function isSafetyFailure(failure: FailureDetails): boolean {
   const isMarked = failure.safety === true || failure.consequence?.safety === true;
-  return isMarked || violationsIn(failure).some(isSafetyViolation);
+  return isMarked || violationsInFailure(failure).some(isSafetyViolation);
 }
 
-/** Whether a server showed a wrong value, or did something too early. Load can only make it late. */
+/**
+ * Whether a failure means that a server reported a wrong value or did something too early. Load cannot cause such a
+ * failure, because it can only make a server late.
+ */
 export function isWrongValue({ kind, isLate, failover }: FailureDetails): boolean {
   return (kind === 'assertion' || kind === 'lapse') && isLate !== true && failover === undefined;
 }
 
-/** Whether a violation counts even after another failure, of which anything else may be a consequence. */
-export function isGrave(violation: ViolatedInvariant): boolean {
+/**
+ * Whether a violation is a safety violation or a message loss. Such a violation is reported even after an earlier
+ * failure, whereas any other may be just a consequence of that failure.
+ */
+export function isSafetyViolationOrLoss(violation: ViolatedInvariant): boolean {
   return isSafetyViolation(violation) || isLoss(violation);
 }
 
-/** For the list of checks that a reading had evidence for. */
-export function checksIf(hasEvidence: boolean, ...checks: Check[]): Check[] {
+/**
+ * Returns `checks` if `hasEvidence` is true, and otherwise an empty list. Used to build the list of checks that had
+ * data to examine.
+ */
+export function checksIfEvidence(hasEvidence: boolean, ...checks: CheckName[]): CheckName[] {
   return hasEvidence ? checks : [];
 }

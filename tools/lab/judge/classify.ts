@@ -1,13 +1,13 @@
-// Puts each acknowledged message of a reading into its class. Every reported loss is derived from these classes, so the
-// two cannot disagree.
+// Classifies each acknowledged message as found, lost, allowed, deleted or unchecked. Every reported loss is derived
+// from these classes, so the counts and the violations cannot disagree.
 import type { FailureFields } from '../../base/failure.ts';
-import type { Fate, Judgement } from './account.ts';
-import { Allowances } from './allowance.ts';
+import type { MessageFate, Judgement } from './account.ts';
+import { LossAllowances } from './allowance.ts';
 import { type Violation, countedViolation, keysOf, type SendReceipt, repeatedRows } from './history/ledger.ts';
-import type { Wait, GroupEvidence } from './history/reading.ts';
+import type { WaitOutcome, GroupEvidence } from './history/reading.ts';
 import { lossTraits } from './loss-traits.ts';
-import { withLossContext, withOrigins } from './origins.ts';
-import { type MessageStatus, nothingEarlier } from './message-status.ts';
+import { withLossContext, withMessageOrigins } from './origins.ts';
+import { type MessageStatus, noEarlierFindings } from './message-status.ts';
 
 const losses = {
   message: { check: 'no-acknowledged-loss', what: 'acknowledged messages are lost' },
@@ -21,23 +21,25 @@ const losses = {
 
 interface Circumstances {
   readonly group?: GroupEvidence;
-  readonly wait: Wait;
+  readonly wait: WaitOutcome;
   readonly fields?: FailureFields;
 }
 
-export function classify(
+export function classifyMessages(
   statuses: readonly MessageStatus[],
   { group, wait, fields }: Circumstances,
-  { reported, foundMs } = nothingEarlier,
+  { reported, foundMs } = noEarlierFindings,
 ): Judgement {
   const survivors = survivorsAmong(statuses);
   const [allowances, underLoad] =
-    group === undefined ? [] : [new Allowances(group, 1, survivors), new Allowances(group, group.stretch, survivors)];
+    group === undefined
+      ? []
+      : [new LossAllowances(group, 1, survivors), new LossAllowances(group, group.stretch, survivors)];
   const keptUntilMs = ({ key, isIntact, isCopy }: MessageStatus) => {
     if (isIntact) return Infinity;
     return isCopy ? -Infinity : (foundMs.get(key) ?? -Infinity);
   };
-  const fates = new Map<string, Fate>();
+  const fates = new Map<string, MessageFate>();
   const absent: MessageStatus[] = [];
   const awaited: string[] = [];
   const settles: string[] = [];
@@ -46,8 +48,8 @@ export function classify(
     fates.set(key, { class: state === 'found' || state === 'deleted' ? state : 'unchecked' });
     if (state === 'unread') awaited.push(key);
     if (state === 'found' || state === 'deleted' || state === 'unread' || reported.has(key)) continue;
-    const allowedBy = (some?: Allowances) => send && some?.fateOf(send, keptUntilMs(status));
-    const allowed: Fate | undefined = skippedBy ? { class: 'allowed', by: skippedBy } : allowedBy(allowances);
+    const allowedBy = (some?: LossAllowances) => send && some?.fateOf(send, keptUntilMs(status));
+    const allowed: MessageFate | undefined = skippedBy ? { class: 'allowed', by: skippedBy } : allowedBy(allowances);
     if (allowed === undefined && state !== 'gone') awaited.push(key);
     if (allowed === undefined && state === 'missing' && wait === 'none') continue;
     settles.push(key);
@@ -56,7 +58,8 @@ export function classify(
       continue;
     }
     absent.push(status);
-    // Load can make a loss uncertain, but never allowed.
+    // If a slow machine could explain the loss, the message stays `unchecked`. Load can make a loss uncertain, but
+    // never allowed.
     if ((state === 'gone' || (state === 'missing' && wait === 'full')) && !allowedBy(underLoad))
       fates.set(key, { class: 'lost' });
   }
@@ -70,7 +73,7 @@ export function classify(
     const sends = same.flatMap(({ send }) => send ?? []);
     if (group === undefined || sends.length < same.length) return violation;
     return withLossContext(
-      withOrigins(violation, sends, group, lossTraits(same, survivors, group, keptUntilMs)),
+      withMessageOrigins(violation, sends, group, lossTraits(same, survivors, group, keptUntilMs)),
       sends,
       group,
     );
@@ -80,7 +83,10 @@ export function classify(
   return { fates, violations, checked, awaited, settles };
 }
 
-/** The sends that survived. Of a message that was acknowledged twice, either may be lost. */
+/**
+ * Returns the sends whose messages were found. A message that was acknowledged twice is left out, because either of its
+ * copies may have been lost.
+ */
 function survivorsAmong(statuses: readonly MessageStatus[]): SendReceipt[] {
   if (statuses.every(({ state }) => state === 'found' || state === 'deleted')) return [];
   const repeated = keysOf(repeatedRows(statuses));

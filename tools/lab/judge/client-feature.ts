@@ -1,12 +1,13 @@
 // Judges the test of one feature of Apache's clients, which `clients` runs.
 import { absentKeys } from './account.ts';
 import { keysOf, repeatedRows } from './history/ledger.ts';
-import { arrivalsOf } from './history/messages-reading.ts';
+import { arrivalEvidence } from './history/messages-reading.ts';
 import { judgeMessages } from './messages/messages.ts';
 
 export interface FeatureEvent {
   /**
-   * `withdrawn`: rolled back, recalled or filtered out. `failed`: a send that is tried again. `mistake`: the client saw wrong behaviour.
+   * What happened to the message. `withdrawn`: it was rolled back, recalled or filtered out. `failed`: its send failed
+   * and is retried. `mistake`: the client saw wrong behaviour.
    */
   readonly event: 'acknowledged' | 'withdrawn' | 'failed' | 'delivered' | 'mistake';
   readonly key: string;
@@ -20,7 +21,10 @@ export interface FeatureVerdict {
   readonly unwanted: ReadonlySet<string>;
 }
 
-/** @param mayRepeat whether duplicates are allowed, as after a failover */
+/**
+ * Decides from a test's events whether a client feature works.
+ * @param mayRepeat whether duplicates are allowed, as they are after a failover
+ */
 export function judgeFeature(events: readonly FeatureEvent[], mayRepeat: boolean): FeatureVerdict {
   const {
     acknowledged = [],
@@ -29,7 +33,7 @@ export function judgeFeature(events: readonly FeatureEvent[], mayRepeat: boolean
     delivered = [],
     mistake = [],
   } = Object.groupBy(events, ({ event }) => event);
-  const missing = absentKeys(judgeMessages({ ...arrivalsOf(acknowledged, delivered), wait: 'full' }));
+  const missing = absentKeys(judgeMessages({ ...arrivalEvidence(acknowledged, delivered), wait: 'full' }));
   // A failed send may have been stored, so its retry may cause a duplicate.
   const repeated = keysOf(repeatedRows(delivered)).difference(keysOf(failed));
   const unwanted = keysOf(withdrawn).intersection(keysOf(delivered));

@@ -1,25 +1,27 @@
-// When a message that has not arrived counts as lost.
+// The deadlines after which a message that has not arrived counts as lost.
 
-/** A message is lost, whatever the load, if one that was due later arrived this long ago. */
-export const overtakenMs = 10_000;
+/**
+ * A missing message counts as lost, whatever the machine's load, if a message that was due after it arrived at least
+ * this long ago.
+ */
+export const lostAfterOvertakenMs = 10_000;
 
 /** How long a healthy group may take to deliver a retry, a POP redelivery or a checked transaction once it is due. */
-export const redeliveryMs = 20_000;
+export const redeliveryDeadlineMs = 20_000;
 /**
- * How long a user's program may take to continue in a healthy cluster. A stock client refreshes its routes every 30 s,
- * and a pull from a silent broker takes another 30 s to time out.
+ * How long a user's program may take to resume work once the cluster is healthy. A stock client refreshes its routes
+ * every 30 s, and a pull from a silent broker takes another 30 s to time out.
  */
 export const clientRecoveryMs = 70_000;
 
 /**
- * How long a consumer whose pace is unknown may take to commit a message. The Java client's `consumeTimeout` is the
- * same.
+ * How long a consumer of unknown speed may take to commit a message. This equals the Java client's `consumeTimeout`.
  */
-export const listenerMs = 15 * 60_000;
+export const consumerCommitDeadlineMs = 15 * 60_000;
 
 /**
- * Whether a deadline had passed at `readMs`. It runs from `dueMs`, but not before `endMs`, since when the group has
- * been healthy.
+ * Whether more than `allowedMs` had passed at `readMs`. The time is counted from the later of `dueMs` and `endMs`, the
+ * time since which the group has been healthy.
  */
 export function isOverdue(
   dueMs: number,

@@ -1,19 +1,19 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Settings } from '../../base/input/settings-file.ts';
-import { droppedCopies } from './dropped-copies.ts';
-import type { Timed } from './history/events.ts';
+import { droppedCopyWindows } from './dropped-copies.ts';
+import type { TimedEvent } from './history/events.ts';
 import { allAck, begins, failover, fault, first, record, second, unclean } from './history/timeline.fixture.ts';
 
 function windows(
-  events: readonly Timed[],
+  events: readonly TimedEvent[],
   broker: Settings | Settings[] = {},
   controller: Settings = {},
   lagMs = 2_000,
 ) {
   const brokers = new Map([first, second].map((name) => [name, [broker].flat()]));
   const history = [begins, ...events].sort((a, b) => a.atMs - b.atMs);
-  const found = droppedCopies(history, { group: 'broker-a', brokers, controllers: [controller], lagMs });
+  const found = droppedCopyWindows(history, { group: 'broker-a', brokers, controllers: [controller], lagMs });
   return found.map((window) => [window.broker, window.afterMs, window.untilMs]);
 }
 

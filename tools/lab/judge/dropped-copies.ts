@@ -1,39 +1,52 @@
-// The two ways in which a correct replica drops its copy of a message: it had not flushed it when it crashed, or it
-// follows a new master that did not have to hold it. `holders.ts` decides whether the group may then lose the message.
-import { isOn, type Settings } from '../../base/input/settings-file.ts';
+// Finds the periods in which a correct replica may have dropped its copy of a message. There are two causes: the
+// replica crashed before flushing the message, or it follows a new master that was not required to have it.
+// `holders.ts` decides whether the group as a whole may then lose the message.
+import { isSettingTrue, type Settings } from '../../base/input/settings-file.ts';
 import { type MasterTerm, masterTerms } from './history/master-terms.ts';
-import type { Timed } from './history/events.ts';
+import type { TimedEvent } from './history/events.ts';
 import { faultPeriods, type FaultPeriod } from './history/fault-periods.ts';
-import type { Allowance, Durability, LossWindow } from './history/reading.ts';
-import { arrivalMs } from './invariants/checker.ts';
+import type { LossAllowance, DurabilitySettings, LossWindow } from './history/reading.ts';
+import { maxResponseArrivalMs } from './invariants/checker.ts';
 import type { SendReceipt } from './history/ledger.ts';
 import { ReplicaDuties } from './replica-duties.ts';
 
-/** The time that the transient store pool gets to reach the page cache, beyond its configured intervals. */
+/**
+ * The extra time, beyond the configured commit intervals, that data in the transient store pool is given to reach the
+ * page cache.
+ */
 const commitMarginMs = 1_800;
 
-/** @param stretch the factor by which load delayed replication and flushes */
-export function droppedCopies(history: readonly Timed[], durability: Durability, stretch = 1): Allowance[] {
+/**
+ * Returns the periods in which each broker's messages may have been dropped by a failover, a crash or a power loss.
+ * @param stretch the factor by which load delayed replication and flushes
+ */
+export function droppedCopyWindows(
+  history: readonly TimedEvent[],
+  durability: DurabilitySettings,
+  stretch = 1,
+): LossAllowance[] {
   const terms = masterTerms(history, durability.group);
   const outages = faultPeriods(history);
   const lagMs = durability.lagMs * stretch;
   const duties = new ReplicaDuties(history, { ...durability, lagMs });
   return [
-    ...terms.slice(0, -1).flatMap((term, i) => truncated({ term, later: terms.slice(i + 1), history }, duties, lagMs)),
-    ...outages.flatMap((outage) => unflushed(outage, outages, durability, stretch)),
+    ...terms
+      .slice(0, -1)
+      .flatMap((term, i) => truncationWindows({ term, later: terms.slice(i + 1), history }, duties, lagMs)),
+    ...outages.flatMap((outage) => unflushedWindows(outage, outages, durability, stretch)),
   ];
 }
 
 interface Failover {
   /** The term of the master that was replaced. */
   readonly term: MasterTerm;
-  /** The terms after it; at least one. */
+  /** The terms of all later masters. There is at least one. */
   readonly later: readonly MasterTerm[];
-  readonly history: readonly Timed[];
+  readonly history: readonly TimedEvent[];
 }
 
-/** The messages of a replaced master that its successor did not have to hold. */
-function truncated({ term, later, history }: Failover, duties: ReplicaDuties, lagMs: number): Allowance[] {
+/** Returns the period in which a replaced master acknowledged messages that its successor was not required to have. */
+function truncationWindows({ term, later, history }: Failover, duties: ReplicaDuties, lagMs: number): LossAllowance[] {
   const { broker } = term;
   const { broker: successor, seenMs: atMs } = later[0]!;
   const failover = { event: 'failover', atMs, broker } as const;
@@ -43,27 +56,35 @@ function truncated({ term, later, history }: Failover, duties: ReplicaDuties, la
   const causes = duties.causesOf(failover);
   const exitMs = Math.min(...causes.map((fault) => fault.exitMs ?? Infinity).filter((ms) => ms >= term.seenMs));
   const learnedMs = Math.max(atMs, ...causes.map(({ untilMs }) => untilMs)) + lagMs;
-  const electedAgainMs = later.find((laterCopy) => laterCopy.broker === broker)?.seenMs ?? Infinity;
-  const hasEnded = exitMs !== Infinity && !startedBetween(history, broker, exitMs, atMs);
+  const electedAgainMs = later.find((laterTerm) => laterTerm.broker === broker)?.seenMs ?? Infinity;
+  const hasEnded = exitMs !== Infinity && !wasStartedBetween(history, broker, exitMs, atMs);
   return [{ ...failover, afterMs, untilMs: Math.min(hasEnded ? exitMs : learnedMs, electedAgainMs) }];
 }
 
-export function startedBetween(history: readonly Timed[], name: string, fromMs: number, untilMs: number): boolean {
-  const isStart = (event: Timed) => event.kind === 'process' && event.process === name && event.what === 'started';
+export function wasStartedBetween(
+  history: readonly TimedEvent[],
+  name: string,
+  fromMs: number,
+  untilMs: number,
+): boolean {
+  const isStart = (event: TimedEvent) => event.kind === 'process' && event.process === name && event.what === 'started';
   return history.some((event) => isStart(event) && event.atMs > fromMs && event.atMs < untilMs);
 }
 
-/** The messages that a broker had acknowledged but not yet written when its process exited. */
-function unflushed(
+/**
+ * Returns the period in which a broker acknowledged messages that it may not have written out before its process
+ * exited.
+ */
+function unflushedWindows(
   { servers, fault, fromMs, exitMs }: FaultPeriod,
   outages: readonly FaultPeriod[],
-  { brokers }: Durability,
+  { brokers }: DurabilitySettings,
   stretch: number,
-): Allowance[] {
+): LossAllowance[] {
   const broker = servers[0]!;
   const lazy = (brokers.get(broker) ?? []).filter(({ flushDiskType }) => flushDiskType !== 'SYNC_FLUSH');
   if (exitMs === null || fault === 'terminated' || lazy.length === 0) return [];
-  const isPooled = lazy.some(({ transientStorePoolEnable }) => isOn(transientStorePoolEnable));
+  const isPooled = lazy.some(({ transientStorePoolEnable }) => isSettingTrue(transientStorePoolEnable));
   if (fault !== 'power-loss' && !isPooled) return [];
   const writtenAfterMs = Math.max(...lazy.map(fault === 'power-loss' ? flushedAfterMs : committedAfterMs));
   const stalls = outages.filter(
@@ -92,12 +113,18 @@ function committedAfterMs({ commitIntervalCommitLog = 200, commitCommitLogThorou
   return thoroughRoundMs(Number(commitIntervalCommitLog), Number(commitCommitLogThoroughInterval)) + commitMarginMs;
 }
 
-/** A service that wakes at one interval writes a partial page in its first round after the other. */
+/**
+ * Returns the longest time until a flush or commit service writes a partial page. The service wakes every `intervalMs`,
+ * and writes a partial page in its first round after `thoroughMs` has passed.
+ */
 function thoroughRoundMs(intervalMs: number, thoroughMs: number): number {
   return intervalMs > 0 ? Math.max(1, Math.ceil(thoroughMs / intervalMs)) * intervalMs : thoroughMs;
 }
 
-/** A response can arrive shortly after its broker failed, but only for a message that was sent before. */
-export function covers({ afterMs, untilMs }: LossWindow, { sentMs, answeredMs }: SendReceipt): boolean {
-  return answeredMs > afterMs && answeredMs <= untilMs + (sentMs <= untilMs ? arrivalMs : 0);
+/**
+ * Whether a send was acknowledged within a loss window. The response may arrive shortly after the window ends with the
+ * broker's failure, but only if the message was sent before that.
+ */
+export function windowCoversSend({ afterMs, untilMs }: LossWindow, { sentMs, answeredMs }: SendReceipt): boolean {
+  return answeredMs > afterMs && answeredMs <= untilMs + (sentMs <= untilMs ? maxResponseArrivalMs : 0);
 }

@@ -1,20 +1,21 @@
-// The entry to the judge. A running scenario and its report pass the same readings to it, in the same order.
-import { accountOf, type Fate, type Judgement, type MessageAccount } from './account.ts';
-import type { Served, Violation } from './history/ledger.ts';
+// The entry point of the judge, which turns recorded observations (readings) into violations. A running scenario and
+// its report pass it the same readings in the same order.
+import { tallyMessageFates, type MessageFate, type Judgement, type MessageAccount } from './account.ts';
+import type { ServedMessage, Violation } from './history/ledger.ts';
 import type { ProgramEvidence } from './program/evidence.ts';
 import { judgeProgram } from './program/program-verdict.ts';
 import { judgeRecovery, type RecoveryReading } from './recovery.ts';
 import { judgeReplicas, type ReplicasReading } from './replicas.ts';
 import type { BaseReading } from './history/reading.ts';
-import { type Check, isLoss } from './checks.ts';
-import { type MessagesReading, tolerates } from './history/messages-reading.ts';
+import { type CheckName, isLoss } from './checks.ts';
+import { type MessagesReading, isAnomalyTolerated } from './history/messages-reading.ts';
 import { judgeMessages } from './messages/messages.ts';
 import { type ProbeReading, judgeProbe } from './probes.ts';
-import { type TablesReading, judgeTables } from './tables.ts';
+import { type TablesReading, judgeMetadataTables } from './tables.ts';
 import { judgeTimeline } from './timeline.ts';
 import type { TimelineReading } from './history/timeline-reading.ts';
 
-export type Reading =
+export type HistoryReading =
   | MessagesReading
   | ReplicasReading
   | RecoveryReading
@@ -25,42 +26,46 @@ export type Reading =
   | ProgramEvidence;
 
 /**
- * A runner's announcement of checks, made before it takes their readings, so that a check that never ran is noticed.
+ * A list of the checks that a runner is about to make. It is recorded before their readings, so that a check that never
+ * ran is noticed.
  */
 interface RequiredChecks extends BaseReading {
   readonly type: 'required';
-  readonly checks: readonly Check[];
-  /** The runner gave up waiting for their evidence, and that of another time cannot replace it. */
+  readonly checks: readonly CheckName[];
+  /** True if the runner gave up waiting for the data of these checks. Data from another time cannot replace it. */
   readonly isAbandoned?: true;
 }
 
 export interface History {
   /**
-   * The keys of the acknowledged messages, as the senders recorded them, so that one that no reading mentions is
-   * noticed.
+   * The keys of the acknowledged messages, as the senders recorded them. They reveal any message that no reading
+   * mentions.
    */
   readonly acknowledged: ReadonlySet<string>;
-  readonly readings: readonly Reading[];
+  readonly readings: readonly HistoryReading[];
 }
 
 export class Judge {
   readonly #reported = new Set<string>();
-  /** Those of them that were missing. One that turns up must be reported if it disappears again. */
+  /**
+   * The reported keys whose messages were missing. If such a message is found later, it must be reported again when it
+   * disappears again.
+   */
   readonly #missing = new Set<string>();
   readonly #foundMs = new Map<string, number>();
-  readonly #places = new Map<string, Served>();
-  readonly #required = new Set<Check>();
-  readonly #abandoned = new Set<Check>();
-  readonly #checked = new Set<Check>();
+  readonly #places = new Map<string, ServedMessage>();
+  readonly #required = new Set<CheckName>();
+  readonly #abandoned = new Set<CheckName>();
+  readonly #checked = new Set<CheckName>();
   #hasLoss = false;
 
-  /** The checks that have had evidence, sorted. */
-  get checked(): Check[] {
+  /** The checks that have had data to examine, sorted. */
+  get checked(): CheckName[] {
     return [...this.#checked].sort();
   }
 
-  /** The required checks that have had none. */
-  get unproved(): Check[] {
+  /** The required checks that have had no data to examine, or were abandoned. */
+  get unproved(): CheckName[] {
     return [...this.#required.difference(this.#checked).union(this.#abandoned)];
   }
 
@@ -70,19 +75,19 @@ export class Judge {
   }
 
   /** Judges a reading as if it were the next, without remembering it. */
-  preview(reading: Reading): Judgement {
+  preview(reading: HistoryReading): Judgement {
     const reported = reading.skipsReported ? this.#reported : new Set<string>();
     const earlier = { reported, hasLoss: this.#hasLoss, foundMs: this.#foundMs, places: this.#places };
     if (reading.type === 'messages') return judgeMessages(reading, earlier);
     if (reading.type === 'required') return { fates: new Map(), violations: [], checked: [] };
     if (reading.type === 'timeline') return judgeTimeline(reading);
-    if (reading.type === 'tables') return judgeTables(reading);
+    if (reading.type === 'tables') return judgeMetadataTables(reading);
     if (reading.type === 'probe') return judgeProbe(reading);
     if (reading.type === 'recovery') return judgeRecovery(reading);
     return reading.type === 'replicas' ? judgeReplicas(reading) : judgeProgram(reading);
   }
 
-  next(reading: Reading): Judgement {
+  next(reading: HistoryReading): Judgement {
     const judgement = this.preview(reading);
     this.#hasLoss ||= judgement.violations.some(isLoss);
     if (reading.type === 'required')
@@ -106,35 +111,41 @@ export class Judge {
   }
 }
 
-/** When a confirmed master was read. Any other log may yet be truncated. */
-function confirmedMsOf(reading: Reading): number | undefined {
-  if (reading.type !== 'messages' || reading.standing !== 'confirmed' || tolerates(reading, 'unserved'))
+/**
+ * Returns the time of a reading if it came from a confirmed master. Otherwise returns undefined, because any other
+ * broker's log may still be truncated.
+ */
+function confirmedMsOf(reading: HistoryReading): number | undefined {
+  if (reading.type !== 'messages' || reading.standing !== 'confirmed' || isAnomalyTolerated(reading, 'unserved'))
     return undefined;
   return reading.readMs ?? reading.atMs;
 }
 
 export interface HistoryVerdict {
   /** The class of each message at the end. */
-  readonly fates: ReadonlyMap<string, Fate>;
+  readonly fates: ReadonlyMap<string, MessageFate>;
   readonly account: MessageAccount;
   /** The keys of the acknowledged messages that are stored more than once. */
   readonly duplicates: ReadonlySet<string>;
   /** Each violation, with the time and type of its reading. */
   readonly findings: readonly {
     readonly atMs: number;
-    readonly type: Reading['type'];
+    readonly type: HistoryReading['type'];
     readonly violation: Violation;
   }[];
   readonly lacksAnswer: boolean;
-  /** The checks that had evidence, sorted. */
-  readonly checked: readonly Check[];
-  /** The required checks that had none. A cluster that acknowledged no message requires nothing. */
-  readonly unproved: readonly Check[];
+  /** The checks that had data to examine, sorted. */
+  readonly checked: readonly CheckName[];
+  /**
+   * The required checks that had no data to examine. Empty if the cluster acknowledged no message, because no check is
+   * required then.
+   */
+  readonly unproved: readonly CheckName[];
 }
 
 export function judgeHistory({ acknowledged, readings }: History): HistoryVerdict {
   const judge = new Judge();
-  const fates = new Map<string, Fate>(Array.from(acknowledged, (key) => [key, { class: 'unchecked' }]));
+  const fates = new Map<string, MessageFate>(Array.from(acknowledged, (key) => [key, { class: 'unchecked' }]));
   const duplicates = new Set<string>();
   let lacksAnswer = false;
   const findings = readings.flatMap((reading) => {
@@ -144,7 +155,7 @@ export function judgeHistory({ acknowledged, readings }: History): HistoryVerdic
     for (const key of judgement.duplicates ?? []) if (acknowledged.has(key)) duplicates.add(key);
     return judgement.violations.map((violation) => ({ atMs: reading.atMs, type: reading.type, violation }));
   });
-  const account = accountOf(acknowledged.size, fates, duplicates.size);
+  const account = tallyMessageFates(acknowledged.size, fates, duplicates.size);
   return {
     fates,
     account,
@@ -156,8 +167,11 @@ export function judgeHistory({ acknowledged, readings }: History): HistoryVerdic
   };
 }
 
-/** The latest reading decides, except that a loss stands, and so does the reason why a message is gone. */
-function replaces(later: Fate, earlier: Fate | undefined): boolean {
+/**
+ * Whether a message's later fate replaces its earlier fate. The latest reading decides, except that `lost` is final,
+ * and `unchecked` does not replace `allowed` or `deleted`.
+ */
+function replaces(later: MessageFate, earlier: MessageFate | undefined): boolean {
   if (earlier?.class === 'lost') return false;
   return later.class !== 'unchecked' || (earlier?.class !== 'allowed' && earlier?.class !== 'deleted');
 }

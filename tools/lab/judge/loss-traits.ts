@@ -1,16 +1,19 @@
 // Describes how each message was lost, from the timeline and the messages that survive around it.
 import { type LossTrait, lossTraitNames } from '../../base/failure.ts';
-import { Allowances } from './allowance.ts';
+import { LossAllowances } from './allowance.ts';
 import { faultPeriods } from './history/fault-periods.ts';
-import { type SendReceipt, physicalOffsetOf, storedBy } from './history/ledger.ts';
-import { wasInSync, masterTerms, recordsOf, termAt } from './history/master-terms.ts';
+import { type SendReceipt, physicalOffsetOf, storingBrokerName } from './history/ledger.ts';
+import { wasInSync, masterTerms, controllerRecordsOfGroup, masterTermIndexAt } from './history/master-terms.ts';
 import type { GroupEvidence } from './history/reading.ts';
 import type { MessageStatus } from './message-status.ts';
 
 /** How long after a fault a master may still be without its slaves and controllers. */
 const aftermathMs = 5_000;
 
-/** @param lost each must have its send. */
+/**
+ * Returns the traits of each lost message, by key, such as whether it was at the end of its master's log.
+ * @param lost the lost messages, each of which must have its `send` set
+ */
 export function lossTraits(
   lost: readonly MessageStatus[],
   survivors: readonly SendReceipt[],
@@ -38,12 +41,12 @@ function traitsAmong(
 ): (send: SendReceipt, keptUntilMs: number) => LossTrait[] {
   const { history, name, brokers } = group;
   const terms = masterTerms(history, name);
-  const records = recordsOf(history, name);
+  const records = controllerRecordsOfGroup(history, name);
   const faults = faultPeriods(history);
-  const bySettings = new Allowances({ ...group, tolerance: { of: 'settings' } }, 1, survivors);
+  const bySettings = new LossAllowances({ ...group, tolerance: { of: 'settings' } }, 1, survivors);
   const termOf = (send: SendReceipt) => {
-    const broker = storedBy(send, brokers) ?? terms.findLast(({ seenMs }) => seenMs <= send.sentMs)?.broker;
-    const index = termAt(terms, broker, send.answeredMs);
+    const broker = storingBrokerName(send, brokers) ?? terms.findLast(({ seenMs }) => seenMs <= send.sentMs)?.broker;
+    const index = masterTermIndexAt(terms, broker, send.answeredMs);
     return {
       log: `${broker} ${index}`,
       queue: `${broker} ${index} ${send.topic} ${send.queueId}`,
@@ -56,7 +59,8 @@ function traitsAmong(
   for (const send of survivors) {
     const { log, queue, next } = termOf(send);
     const offset = physicalOffsetOf(send);
-    // A message that survives its master's replacement belongs to a later term, which the lab had not seen yet.
+    // Skip a survivor that was acknowledged after the next master was seen. It belongs to a later term, which the lab
+    // had not seen yet.
     if (offset === Infinity || send.answeredMs > (next?.seenMs ?? Infinity)) continue;
     for (const place of [log, queue])
       spans.set(place, [Math.min(spanOf(place)[0], offset), Math.max(spanOf(place)[1], offset)]);

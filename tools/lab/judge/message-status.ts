@@ -1,50 +1,62 @@
 import type { LossTrait } from '../../base/failure.ts';
 import type { LossKind } from './checks.ts';
-import type { SendReceipt, Served } from './history/ledger.ts';
+import type { SendReceipt, ServedMessage } from './history/ledger.ts';
 import type { LossEvent } from './account.ts';
 
 /** How a message reaches its consumer, which decides the check that reports its loss. */
 export type DeliveryKind = Exclude<LossKind, 'queue' | 'unconfirmed'>;
 
-/** What a reading shows of one acknowledged message. */
+/** The state of one acknowledged message, according to one check. */
 export interface MessageStatus {
   readonly key: string;
   readonly kind: DeliveryKind;
   /**
-   * `unread`: the reading cannot tell. `missing`: it may arrive until the deadline. `gone`: it never will, because a later message has
-   * passed it. `unserved`: it is missing, but no deadline can prove its loss, because a log has it or the master is in
-   * doubt.
+   * The message's state.
+   *
+   * - `unread`: the check could not determine it.
+   * - `missing`: it may still arrive before the deadline.
+   * - `gone`: it will never arrive, because a later message has overtaken it.
+   * - `unserved`: it is missing, but no deadline can prove its loss, because a commit log has it or the master is
+   *   uncertain.
    */
   readonly state: 'found' | 'deleted' | 'unread' | 'missing' | 'gone' | 'unserved';
-  /** Without it, no loss is allowed. */
+  /** The send that produced the message. If absent, the message's loss is never allowed. */
   readonly send?: SendReceipt;
   /**
-   * No truncation or power loss has taken it from the master's log, so no allowance covers it. A consumer can have got
-   * one that is not.
+   * True if no truncation or power loss has removed the message from the master's log, so that its loss cannot be
+   * allowed. A consumer may have received a message for which this is false.
    */
   readonly isIntact?: boolean;
   /**
-   * It shares its key with the message that it repeats, so a reading that found that key does not show that it
-   * survived.
+   * True for a retry, which shares its key with the original message. Finding that key in an earlier check does not
+   * show that the retry survived.
    */
   readonly isCopy?: boolean;
-  /** An allowed loss had put its consumer beyond its offset. */
+  /** The event whose allowed loss left the consumer's offset beyond this message, so that the consumer skipped it. */
   readonly skippedBy?: LossEvent;
   readonly traits?: readonly LossTrait[];
-  /** The `id` of its violation, where known issues need one. */
+  /** The `id` for the violation that reports this message, if known issues need an id to match it. */
   readonly id?: string;
 }
 
 /** What the judge knows from the earlier readings of a history. */
-export interface Earlier {
-  /** Keys that are not reported again. */
+export interface EarlierFindings {
+  /** The keys of messages that were already reported, and must not be reported again. */
   readonly reported: ReadonlySet<string>;
-  /** A protected message was missing, so the history has failed already. */
+  /** True if a protected message was missing earlier, so that the history has already failed. */
   readonly hasLoss: boolean;
   /** When a confirmed master last served each message. */
   readonly foundMs: ReadonlyMap<string, number>;
-  /** Where each message of continuing traffic was first found in the commit log, which tells when it may expire. */
-  readonly places: ReadonlyMap<string, Served>;
+  /**
+   * The record with which each message of continuing traffic was first found. Its commit log offset determines when the
+   * message may expire.
+   */
+  readonly places: ReadonlyMap<string, ServedMessage>;
 }
 
-export const nothingEarlier: Earlier = { reported: new Set(), hasLoss: false, foundMs: new Map(), places: new Map() };
+export const noEarlierFindings: EarlierFindings = {
+  reported: new Set(),
+  hasLoss: false,
+  foundMs: new Map(),
+  places: new Map(),
+};

@@ -1,15 +1,15 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { type SendAttempt, type Violation, countedViolation } from './history/ledger.ts';
-import { withLossContext, withOrigins } from './origins.ts';
-import type { Timed } from './history/events.ts';
+import { withLossContext, withMessageOrigins } from './origins.ts';
+import type { TimedEvent } from './history/events.ts';
 
 const attempt = (answeredMs: number, port = 1) => {
   const offsetMsgId = `7F000001${port.toString(16).padStart(8, '0')}${'0'.repeat(16)}`;
   return { key: `k${answeredMs}`, outcome: 'SEND_OK', brokerName: 'broker-a', answeredMs, offsetMsgId } as SendAttempt;
 };
 const brokers = new Map([0, 1, 2].map((n) => [`127.0.0.1:${n + 1}`, `broker-a-${n}`]));
-const record = (atMs: number, master: string, ...inSync: string[]): Timed => {
+const record = (atMs: number, master: string, ...inSync: string[]): TimedEvent => {
   return {
     kind: 'record',
     atMs,
@@ -23,7 +23,7 @@ const record = (atMs: number, master: string, ...inSync: string[]): Timed => {
 };
 
 test('a loss names the broker that acknowledged the messages, and the faults at that time', () => {
-  const history: Timed[] = [
+  const history: TimedEvent[] = [
     record(1, 'broker-a-0', 'broker-a-0', 'broker-a-1'),
     { kind: 'fault', atMs: 2, server: 'broker-a-2', fault: 'paused', what: 'begins' },
     { kind: 'fault', atMs: 3, server: 'broker-a-2', fault: 'paused', what: 'mended' },
@@ -45,7 +45,7 @@ test('lost messages have one origin for each broker and term', () => {
   const attempts = [attempt(8), attempt(12), attempt(15, 2), attempt(25), attempt(30)];
   const loss: Violation = { check: 'no-acknowledged-loss', text: '', rows: [], keys: ['k8', 'k12', 'k15', 'k25'] };
   const sends = (...indexes: number[]) => indexes.map((i) => [attempts[i]!.sentMs, attempts[i]!.answeredMs]);
-  assert.deepEqual(withOrigins(loss, attempts, { history, brokers }).origins, [
+  assert.deepEqual(withMessageOrigins(loss, attempts, { history, brokers }).origins, [
     { broker: 'broker-a-0', fromMs: 8, untilMs: 12, sends: sends(0, 1) },
     { broker: 'broker-a-1', fromMs: 15, untilMs: 15, sends: sends(2) },
     { broker: 'broker-a-0', fromMs: 25, untilMs: 25, sends: sends(3) },
@@ -60,7 +60,7 @@ test("the successor of a broker comes from its own group's terms", () => {
   );
   const loss: Violation = { check: 'no-acknowledged-loss', text: '', rows: [], keys: ['k5', 'k6'] };
   assert.deepEqual(
-    withOrigins(loss, attempts, { history, brokers: new Map() }).origins!.map(({ broker, successorId }) => [
+    withMessageOrigins(loss, attempts, { history, brokers: new Map() }).origins!.map(({ broker, successorId }) => [
       broker,
       successorId,
     ]),
@@ -72,7 +72,7 @@ test("the successor of a broker comes from its own group's terms", () => {
 });
 
 test('a broker that was upgraded has an origin for each release', () => {
-  const start = (atMs: number, release: string): Timed => ({
+  const start = (atMs: number, release: string): TimedEvent => ({
     kind: 'process',
     process: 'broker-a-0',
     what: 'started',
@@ -81,7 +81,7 @@ test('a broker that was upgraded has an origin for each release', () => {
   });
   const loss: Violation = { check: 'no-acknowledged-loss', text: '', rows: [], keys: ['k5', 'k15'] };
   const sends = [attempt(5), attempt(15)];
-  const { origins } = withOrigins(loss, sends, { history: [start(1, '5.3.3'), start(10, '5.5.1')], brokers });
+  const { origins } = withMessageOrigins(loss, sends, { history: [start(1, '5.3.3'), start(10, '5.5.1')], brokers });
   assert.deepEqual(
     origins!.map(({ release }) => release),
     ['5.3.3', '5.5.1'],

@@ -1,15 +1,15 @@
 import type { MessageOrigin, LossTrait } from '../../base/failure.ts';
 import { isLoss } from './checks.ts';
-import { type SendReceipt, type Violation, storedBy } from './history/ledger.ts';
-import { masterTerms, recordsOf, termAt } from './history/master-terms.ts';
-import type { Timed } from './history/events.ts';
+import { type SendReceipt, type Violation, storingBrokerName } from './history/ledger.ts';
+import { masterTerms, controllerRecordsOfGroup, masterTermIndexAt } from './history/master-terms.ts';
+import type { TimedEvent } from './history/events.ts';
 import type { GroupEvidence } from './history/reading.ts';
 
 type Group = Pick<GroupEvidence, 'history' | 'brokers'>;
 type Traits = ReadonlyMap<string, readonly LossTrait[]>;
 
 /** Adds to a violation which brokers stored its messages, and when. Known issues are recognized by those times. */
-export function withOrigins(
+export function withMessageOrigins(
   violation: Violation,
   sends: readonly SendReceipt[],
   group: Group,
@@ -35,13 +35,13 @@ function originsOf(
   const terms = masterTerms(history, attempts[0]!.brokerName);
   const starts = history.flatMap((event) => (event.kind === 'process' && event.release !== undefined ? event : []));
   // Prefer sends with a response, because the others do not show which broker stored the message, or when.
-  const answered = attempts.filter((attempt) => storedBy(attempt, brokers) !== undefined);
+  const answered = attempts.filter((attempt) => storingBrokerName(attempt, brokers) !== undefined);
   const stored = (answered.length > 0 ? answered : attempts).map((attempt) => {
     const atMs = answered.length > 0 ? attempt.answeredMs : attempt.sentMs;
     const begun = terms.filter(({ seenMs }) => seenMs <= atMs);
-    const broker = storedBy(attempt, brokers) ?? begun.at(-1)?.broker ?? attempt.brokerName;
+    const broker = storingBrokerName(attempt, brokers) ?? begun.at(-1)?.broker ?? attempt.brokerName;
     const release = starts.findLast((start) => start.process === broker && start.atMs <= atMs)?.release;
-    return { attempt, broker, release, atMs, term: termAt(terms, broker, atMs) };
+    return { attempt, broker, release, atMs, term: masterTermIndexAt(terms, broker, atMs) };
   });
   const inOrder = stored.sort((a, b) => a.atMs - b.atMs);
   const successorId = (term: number) => {
@@ -65,8 +65,8 @@ function originsOf(
 }
 
 /**
- * Adds to a data loss which broker acknowledged the first lost message, and the faults at that time, because the step
- * that detects a loss is seldom the one that caused it.
+ * Extends the text of a loss violation with the broker that acknowledged the first lost message, and the faults that
+ * were active then. This helps because the step that detects a loss is seldom the step that caused it.
  */
 export function withLossContext(
   violation: Violation,
@@ -76,17 +76,17 @@ export function withLossContext(
   if (violation.check !== 'no-acknowledged-loss') return violation;
   const first = lost.reduce((a, b) => (b.answeredMs < a.answeredMs ? b : a));
   const before = history.filter(({ atMs }) => atMs <= first.answeredMs);
-  const record = recordsOf(before, first.brokerName).at(-1);
+  const record = controllerRecordsOfGroup(before, first.brokerName).at(-1);
   const set = record === undefined ? [] : [`the SyncStateSet is ${record.inSync.join(' and ')}`];
   const state = [...openFaults(before), ...set];
   const then = state.length === 0 ? '' : ` in this state: ${state.join(', ')}`;
-  const who = storedBy(first, brokers) ?? record?.master ?? first.brokerName;
+  const who = storingBrokerName(first, brokers) ?? record?.master ?? first.brokerName;
   const context = `. ${who} acknowledged the first of them${then}`;
   const text = violation.summary + context;
   return { ...violation, text, summary: text, singular: violation.singular && violation.singular + context };
 }
 
-function openFaults(history: readonly Timed[]): string[] {
+function openFaults(history: readonly TimedEvent[]): string[] {
   const open = new Map<string, string>();
   for (const event of history) {
     if (event.kind !== 'fault') continue;

@@ -1,11 +1,11 @@
-// Judges the safety probes of steps and of the final audit. A probe makes requests or reads files of its own, and
-// records what it did not expect.
+// Judges the safety probes of steps and of the final audit. A probe is a check that makes its own requests or reads
+// files itself, and records any unexpected results.
 import type { BaseReading } from './history/reading.ts';
-import { type Check, checksIf } from './checks.ts';
+import { type CheckName, checksIfEvidence } from './checks.ts';
 import type { Judgement } from './account.ts';
-import { violationsOf } from './history/ledger.ts';
+import { violationsFromRows } from './history/ledger.ts';
 
-type Meaning = readonly [check: Check, afterCount: string, marks?: { readonly id: string }];
+type Meaning = readonly [check: CheckName, afterCount: string, marks?: { readonly id: string }];
 
 const probes = {
   'queue-locks': ['queue-lock', 'queues were assigned to a consumer while an orderly consumer held their lock'],
@@ -58,22 +58,22 @@ export interface ProbeReading extends BaseReading {
   readonly id?: string;
 }
 
-export type Probe = Omit<ProbeReading, 'atMs'>;
+export type SafetyProbeResult = Omit<ProbeReading, 'atMs'>;
 
-export function probeOf(
-  probe: Probe['probe'],
+export function createProbeResult(
+  probe: SafetyProbeResult['probe'],
   hasRun: boolean,
   unexpected: readonly object[] = [],
   id?: string,
-): Probe {
+): SafetyProbeResult {
   return { type: 'probe', probe, hasRun, unexpected, ...(id !== undefined && { id }) };
 }
 
-export function judgeProbe({ probe, hasRun, unexpected, id }: Probe): Judgement {
+export function judgeProbe({ probe, hasRun, unexpected, id }: SafetyProbeResult): Judgement {
   const [check, what, marks]: Meaning = probes[probe];
   return {
     fates: new Map(),
-    violations: violationsOf(check, unexpected, what, id === undefined ? marks : { id }),
-    checked: checksIf(hasRun, check),
+    violations: violationsFromRows(check, unexpected, what, id === undefined ? marks : { id }),
+    checked: checksIfEvidence(hasRun, check),
   };
 }

@@ -1,38 +1,41 @@
 // Judges liveness, also while faults last. If a majority of the controllers and enough replicas are healthy, then by a
 // deadline the group has a master, each topic accepts writes, consumers advance, and healthy replicas are in sync.
-import type { Check } from './checks.ts';
-import type { RecordEvent, Timed } from './history/events.ts';
+import type { CheckName } from './checks.ts';
+import type { ControllerRecordEvent, TimedEvent } from './history/events.ts';
 import { type SteadyPeriod, type TimelineServer, steadyPeriods } from './history/steady-periods.ts';
 import { type Violation, violation } from './history/ledger.ts';
-import { recordsOf } from './history/master-terms.ts';
+import { controllerRecordsOfGroup } from './history/master-terms.ts';
 import type { TimelineReading, ProgressEvidence } from './history/timeline-reading.ts';
 
-/** Something that a group owed during a steady period. */
-export interface Obligation {
-  readonly check: Check;
-  /** The group, a replica or a topic. */
+/** One kind of progress that a broker group was required to make during a steady period. */
+export interface ProgressObligation {
+  readonly check: CheckName;
+  /** The name of the group, replica or topic that had to make progress. */
   readonly subject: string;
   readonly period: SteadyPeriod;
-  /** `open`: the period ended before the deadline. */
+  /** Whether the progress was made in time. `open` means that the period ended before the deadline. */
   readonly state: 'met' | 'missed' | 'open';
 }
 
 type Judged = TimelineReading & { readonly progress: ProgressEvidence };
-type Records = readonly Timed<RecordEvent>[];
+type Records = readonly TimedEvent<ControllerRecordEvent>[];
 
-export function obligationsOf({ progress, ...rest }: TimelineReading): Obligation[] {
+export function progressObligations({ progress, ...rest }: TimelineReading): ProgressObligation[] {
   if (progress === undefined) return [];
-  const records = currentRecords(recordsOf(rest.events, rest.group));
+  const records = currentRecords(controllerRecordsOfGroup(rest.events, rest.group));
   return steadyPeriods(rest.events, rest.servers, rest.atMs)
     .filter(({ untilMs }) => untilMs > progress.sinceMs)
     .flatMap((period) =>
-      owedIn({ ...period, fromMs: Math.max(period.fromMs, progress.sinceMs) }, records, { ...rest, progress }),
+      obligationsInPeriod({ ...period, fromMs: Math.max(period.fromMs, progress.sinceMs) }, records, {
+        ...rest,
+        progress,
+      }),
     );
 }
 
-/** One violation for each check and period. */
-export function missedObligations(
-  obligations: readonly Obligation[],
+/** Returns the violations for missed obligations, one for each check and period. */
+export function missedObligationViolations(
+  obligations: readonly ProgressObligation[],
   { deadlineMs, rejoinMs }: ProgressEvidence,
 ): Violation[] {
   const missed = obligations.filter(({ state }) => state === 'missed');
@@ -45,16 +48,19 @@ export function missedObligations(
   });
 }
 
-const symptoms: Partial<Record<Check, string>> = {
+const symptoms: Partial<Record<CheckName, string>> = {
   failover: 'no replica replaced the master',
   rejoin: 'a replica stayed outside the SyncStateSet',
   'write-progress': 'a topic accepted no writes',
   'consumer-progress': 'a consumer got none of the new messages',
 };
 
-/** Leaves out what a partitioned controller reported after another had moved on. */
+/**
+ * Filters out the stale records that a partitioned controller reported after another controller had reported a newer
+ * epoch.
+ */
 function currentRecords(records: Records): Records {
-  const current: Timed<RecordEvent>[] = [];
+  const current: TimedEvent<ControllerRecordEvent>[] = [];
   for (const record of records) {
     const last = current.at(-1);
     const isOlder =
@@ -65,17 +71,18 @@ function currentRecords(records: Records): Records {
   return current;
 }
 
-function owedIn(period: SteadyPeriod, records: Records, reading: Judged): Obligation[] {
+function obligationsInPeriod(period: SteadyPeriod, records: Records, reading: Judged): ProgressObligation[] {
   const { group, roles, servers, progress } = reading;
   const { fromMs, untilMs } = period;
-  const replicas = reliable(period, 'broker');
+  const replicas = reliableServerNames(period, 'broker');
   const hasMajority = (role: TimelineServer['role']) =>
-    2 * reliable(period, role).length > servers.filter((server) => server.role === role).length;
+    2 * reliableServerNames(period, role).length > servers.filter((server) => server.role === role).length;
   if (roles !== 'elected') {
     const hasMaster =
       roles === 'dledger' ? hasMajority('broker') : period.healthy.some((server) => server.isFixedMaster);
-    // Without epochs, a NameServer may list a silent master until its registration expires.
-    return hasMaster && period.silent.length === 0 ? ofClients(period, fromMs, progress) : [];
+    // Require no progress while any server is silent. Without epochs, a NameServer may list a silent master until its
+    // registration expires.
+    return hasMaster && period.silent.length === 0 ? clientObligations(period, fromMs, progress) : [];
   }
   const dueMs = fromMs + progress.deadlineMs * progress.stretch;
   const seen = recordsDuring(records, fromMs, Math.min(dueMs, untilMs));
@@ -85,19 +92,23 @@ function owedIn(period: SteadyPeriod, records: Records, reading: Judged): Obliga
   if (led === undefined) return [{ ...failover, state: untilMs > dueMs ? 'missed' : 'open' }];
   return [
     ...(led === seen[0] ? [] : [{ ...failover, state: 'met' } as const]),
-    ...ofSlaves(period, records, progress),
-    ...ofClients(period, Math.max(fromMs, led.atMs), progress),
+    ...rejoinObligations(period, records, progress),
+    ...clientObligations(period, Math.max(fromMs, led.atMs), progress),
   ];
 }
 
-function ofSlaves(period: SteadyPeriod, records: Records, { rejoinMs, stretch }: ProgressEvidence): Obligation[] {
-  // A slave asks a NameServer for its master's address.
+function rejoinObligations(
+  period: SteadyPeriod,
+  records: Records,
+  { rejoinMs, stretch }: ProgressEvidence,
+): ProgressObligation[] {
+  // A slave cannot be required to rejoin without working routes, because it asks a NameServer for its master's address.
   if (!hasRoutes(period)) return [];
   const { fromMs, untilMs } = period;
   const allowedMs = rejoinMs * stretch;
   const seen = recordsDuring(records, fromMs, untilMs);
-  return reliable(period, 'broker').flatMap((subject): Obligation | [] => {
-    const isMember = ({ inSync }: RecordEvent) => inSync.includes(subject);
+  return reliableServerNames(period, 'broker').flatMap((subject): ProgressObligation | [] => {
+    const isMember = ({ inSync }: ControllerRecordEvent) => inSync.includes(subject);
     if (seen.every(isMember) || !records.some((record) => record.atMs < untilMs && isMember(record))) return [];
     const leftMs = seen[seen.findLastIndex(isMember) + 1]?.atMs;
     const state = leftMs === undefined ? 'met' : untilMs > Math.max(fromMs, leftMs) + allowedMs ? 'missed' : 'open';
@@ -105,15 +116,19 @@ function ofSlaves(period: SteadyPeriod, records: Records, { rejoinMs, stretch }:
   });
 }
 
-/** @param ledMs since when the group has had a healthy master. What its predecessor acknowledged shows no progress. */
-function ofClients(period: SteadyPeriod, ledMs: number, progress: ProgressEvidence): Obligation[] {
-  if (!hasRoutes(period) || reliable(period, 'broker').length < progress.replicasNeeded) return [];
+/**
+ * Returns the obligations to accept writes and deliver messages in a period.
+ * @param ledMs since when the group has had a healthy master. Messages that the previous master acknowledged do not
+ * count as progress.
+ */
+function clientObligations(period: SteadyPeriod, ledMs: number, progress: ProgressEvidence): ProgressObligation[] {
+  if (!hasRoutes(period) || reliableServerNames(period, 'broker').length < progress.replicasNeeded) return [];
   const within = (times: readonly number[]) => times.filter((ms) => ms >= period.fromMs && ms < period.untilMs);
-  const stateOf = (demands: readonly number[], successes: readonly number[]): Obligation['state'] => {
+  const stateOf = (demands: readonly number[], successes: readonly number[]): ProgressObligation['state'] => {
     if (hasStall(within(demands), within(successes), progress.deadlineMs * progress.stretch)) return 'missed';
     return within(successes).some((ms) => ms > ledMs) ? 'met' : 'open';
   };
-  return progress.flows.flatMap(({ topic: subject, acknowledgedMs, failedMs, deliveredMs }): Obligation[] => [
+  return progress.flows.flatMap(({ topic: subject, acknowledgedMs, failedMs, deliveredMs }): ProgressObligation[] => [
     { check: 'write-progress', subject, period, state: stateOf(failedMs, acknowledgedMs) },
     ...(deliveredMs === undefined
       ? []
@@ -122,8 +137,8 @@ function ofClients(period: SteadyPeriod, ledMs: number, progress: ProgressEviden
 }
 
 /**
- * After a deadline, demands must go on for this long without a success. A burst after an idle period then has time to
- * be served.
+ * A stall is reported only if requests continue without a success for this long after the deadline. A burst after an
+ * idle period then has time to be served.
  */
 const confirmedAfterMs = 5_000;
 
@@ -140,12 +155,15 @@ function hasStall(demands: readonly number[], successes: readonly number[], allo
   return false;
 }
 
-/** Clients may keep asking a silent NameServer, which has no current routes. */
+/**
+ * Whether clients can rely on current routes: some NameServer is healthy, and none is silent. Clients may keep asking a
+ * silent NameServer, which has no current routes.
+ */
 function hasRoutes({ healthy, silent }: SteadyPeriod): boolean {
   return healthy.some(({ role }) => role === 'namesrv') && silent.every(({ role }) => role !== 'namesrv');
 }
 
-function reliable({ healthy }: SteadyPeriod, role: TimelineServer['role']): string[] {
+function reliableServerNames({ healthy }: SteadyPeriod, role: TimelineServer['role']): string[] {
   return healthy.filter((server) => server.role === role && !server.isUnreliable).map(({ name }) => name);
 }
 

@@ -1,22 +1,24 @@
 // What a group's settings require before a message is acknowledged, or a master elected.
-import { type Settings, isOn } from '../../base/input/settings-file.ts';
+import { type Settings, isSettingTrue } from '../../base/input/settings-file.ts';
 
 /**
- * The least number of replicas, the master included, that have a message when it is acknowledged.
- * @param size of the group
+ * Returns the least number of replicas, the master included, that have a message when it is acknowledged.
+ * @param size the number of replicas in the group
  */
 export function copiesRequired(settings: Settings, size: number): number {
   const { brokerRole, inSyncReplicas = 1, minInSyncReplicas = 1 } = settings;
-  if (isOn(settings.enableDLegerCommitLog)) return Math.floor(size / 2) + 1;
-  // The SyncStateSet decides then, and may have shrunk to the master.
-  if (isOn(settings.allAckInSyncStateSet) && !isFixed(settings)) return 1;
+  if (isSettingTrue(settings.enableDLegerCommitLog)) return Math.floor(size / 2) + 1;
+  // With `allAckInSyncStateSet`, the SyncStateSet decides, and it may have shrunk to the master alone.
+  if (isSettingTrue(settings.allAckInSyncStateSet) && !isFixed(settings)) return 1;
   if (isFixed(settings) && brokerRole !== 'SYNC_MASTER') return 1;
-  return Number(isFixed(settings) && isOn(settings.enableAutoInSyncReplicas) ? minInSyncReplicas : inSyncReplicas);
+  return Number(
+    isFixed(settings) && isSettingTrue(settings.enableAutoInSyncReplicas) ? minInSyncReplicas : inSyncReplicas,
+  );
 }
 
 /**
- * The number of healthy replicas with which a master acknowledges messages. Release 4 always waits for a slave with
- * `SYNC_MASTER`.
+ * Returns how many replicas must be healthy for a master to acknowledge messages. With `SYNC_MASTER`, release 4 always
+ * waits for a slave.
  */
 export function replicasNeeded(settings: Settings, size: number): number {
   const { brokerRole, inSyncReplicas = 1, minInSyncReplicas = 1 } = settings;
@@ -25,10 +27,12 @@ export function replicasNeeded(settings: Settings, size: number): number {
 }
 
 export function allowsUncleanElections(controllers: readonly Settings[]): boolean {
-  return controllers.some(({ enableElectUncleanMaster }) => isOn(enableElectUncleanMaster));
+  return controllers.some(({ enableElectUncleanMaster }) => isSettingTrue(enableElectUncleanMaster));
 }
 
-/** Older histories saved neither key. */
+/**
+ * Whether a broker has a fixed role. Histories in older formats saved neither setting, so this returns false for them.
+ */
 function isFixed({ brokerRole, enableControllerMode }: Settings): boolean {
-  return brokerRole !== undefined && !isOn(enableControllerMode);
+  return brokerRole !== undefined && !isSettingTrue(enableControllerMode);
 }

@@ -4,7 +4,7 @@ import type { Violation } from './history/ledger.ts';
 import type { BaseReading } from './history/reading.ts';
 
 /** In simulated time, how long a group without faults may take to recover, or to deliver a message that is due. */
-export const recoveryMs = 180_000;
+export const recoveryDeadlineMs = 180_000;
 
 const needs = {
   process: 'a server has not started',
@@ -18,9 +18,9 @@ const needs = {
 
 export interface RecoveryReading extends BaseReading {
   readonly type: 'recovery';
-  /** The faults since the last reading. */
+  /** A description of the faults injected since the previous check. */
   readonly after: string;
-  /** Default: `recoveryMs`. */
+  /** How long the group was given to recover. The default is `recoveryDeadlineMs`. */
   readonly deadlineMs?: number;
   /** What was missing at the deadline. */
   readonly lacks: keyof typeof needs;
@@ -28,7 +28,12 @@ export interface RecoveryReading extends BaseReading {
   readonly crashed: readonly { readonly server: string; readonly status: number }[];
 }
 
-export function judgeRecovery({ after, lacks, deadlineMs = recoveryMs, crashed: [first] }: RecoveryReading): Judgement {
+export function judgeRecovery({
+  after,
+  lacks,
+  deadlineMs = recoveryDeadlineMs,
+  crashed: [first],
+}: RecoveryReading): Judgement {
   const found: Pick<Violation, 'id' | 'fields' | 'text'> =
     first === undefined
       ? { id: lacks, fields: { after }, text: `${needs[lacks]} after ${deadlineMs / 1000} s without faults` }

@@ -1,28 +1,31 @@
-// Which messages a replica had to hold when its master failed. A slave copies a log in order, so the answer is a time:
-// it had to hold all that the master had acknowledged by then.
-import { isOn } from '../../base/input/settings-file.ts';
+// Determines which messages a replica was required to have when its master failed. A slave copies the log in order, so
+// the answer is a time: the replica must have every message that the master had acknowledged by then.
+import { isSettingTrue } from '../../base/input/settings-file.ts';
 import type { LossEvent } from './account.ts';
-import type { RecordEvent, Timed } from './history/events.ts';
+import type { ControllerRecordEvent, TimedEvent } from './history/events.ts';
 import { type FaultPeriod, faultPeriods } from './history/fault-periods.ts';
-import { recordsOf } from './history/master-terms.ts';
-import type { Durability } from './history/reading.ts';
+import { controllerRecordsOfGroup } from './history/master-terms.ts';
+import type { DurabilitySettings } from './history/reading.ts';
 import { allowsUncleanElections } from './quorum.ts';
 
 export class ReplicaDuties {
-  readonly #history: readonly Timed[];
-  readonly #durability: Durability;
-  readonly #records: readonly Timed<RecordEvent>[];
+  readonly #history: readonly TimedEvent[];
+  readonly #durability: DurabilitySettings;
+  readonly #records: readonly TimedEvent<ControllerRecordEvent>[];
   readonly #faults: readonly FaultPeriod[];
   readonly #known = new Map<string, number>();
 
-  constructor(history: readonly Timed[], durability: Durability) {
+  constructor(history: readonly TimedEvent[], durability: DurabilitySettings) {
     this.#history = history;
     this.#durability = durability;
-    this.#records = recordsOf(history, durability.group);
+    this.#records = controllerRecordsOfGroup(history, durability.group);
     this.#faults = faultPeriods(history);
   }
 
-  /** @param replica one that was elected, or could have been */
+  /**
+   * Returns the time up to which a replica must have all messages that the failed master acknowledged.
+   * @param replica a replica that was elected, or could have been
+   */
   heldUntilMs(replica: string, failure: LossEvent): number {
     const key = `${replica} ${failure.event} ${failure.broker} ${failure.atMs}`;
     if (!this.#known.has(key)) {
@@ -35,8 +38,8 @@ export class ReplicaDuties {
   }
 
   /**
-   * When a replica had left the SyncStateSet: Infinity if it was still a member, and -Infinity if it had never been
-   * one. Without unclean elections, whoever is elected has the duties of a member.
+   * Returns when a replica left the SyncStateSet: `Infinity` if it was still a member at `atMs`, and `-Infinity` if it
+   * had never been a member. If unclean elections are disabled, any elected replica is treated as a member.
    */
   outsiderSinceMs(replica: string, atMs: number): number {
     if (!allowsUncleanElections(this.#durability.controllers)) return Infinity;
@@ -57,12 +60,14 @@ export class ReplicaDuties {
   }
 
   /**
-   * A master can remove a lagging slave from the SyncStateSet only through the controllers, so their faults count too.
+   * Returns the time until which no fault hindered replication to this replica. Faults of the controllers count too,
+   * because a master can remove a lagging slave from the SyncStateSet only through them.
    */
   #undisturbedUntilMs(replica: string, failure: LossEvent): number {
     const { brokers, lagMs } = this.#durability;
     const failedMs = Math.min(failure.atMs, ...this.causesOf(failure).map(({ fromMs }) => fromMs));
-    // A master that has only just recovered from another fault has had no time to remove anybody before its crash.
+    // For a crash, the master's own earlier faults count too. A master that has only just recovered from one has had no
+    // time to remove a lagging slave from the SyncStateSet.
     const involved = failure.event === 'failover' ? [replica] : [replica, failure.broker];
     const isInvolved = (name: string) => involved.includes(name) || (!brokers.has(name) && !/^namesrv-\d+$/.test(name));
     const hindering = this.#faults.filter(
@@ -72,8 +77,9 @@ export class ReplicaDuties {
   }
 
   /**
-   * A slave joins a master that is alone only with its whole log, and so has what was acknowledged before the slave
-   * came back.
+   * Returns when a replica last started or resumed before it joined a SyncStateSet that had only the master. A slave
+   * joins such a set only after copying the master's whole log, so it has every message that was acknowledged before
+   * this time.
    */
   #caughtUpMs(replica: string, { broker, atMs: failedMs }: LossEvent): number {
     const { atMs: joinedMs = -Infinity } =
@@ -84,19 +90,19 @@ export class ReplicaDuties {
           inSync.includes(replica) &&
           this.#records[i - 1]?.inSync.join() === broker,
       ) ?? {};
-    const isReturn = (event: Timed) =>
+    const isReturn = (event: TimedEvent) =>
       event.kind === 'process' && event.process === replica && ['started', 'SIGCONT'].includes(event.what);
     return this.#history.findLast((event) => event.atMs < joinedMs && isReturn(event))?.atMs ?? -Infinity;
   }
 }
 
 /** Whether every replica that can be elected has a message before this master acknowledges it. */
-export function isReplicatedSafely(master: string, durability: Durability): boolean {
+export function isReplicatedSafely(master: string, durability: DurabilitySettings): boolean {
   return awaitsReplica(master, durability, !allowsUncleanElections(durability.controllers));
 }
 
-function awaitsReplica(master: string, { brokers }: Durability, isInSync: boolean): boolean {
+function awaitsReplica(master: string, { brokers }: DurabilitySettings, isInSync: boolean): boolean {
   return (brokers.get(master) ?? []).every(({ allAckInSyncStateSet, inSyncReplicas = 1 }) =>
-    isOn(allAckInSyncStateSet) ? isInSync : Number(inSyncReplicas) >= brokers.size,
+    isSettingTrue(allAckInSyncStateSet) ? isInSync : Number(inSyncReplicas) >= brokers.size,
   );
 }

@@ -9,7 +9,7 @@ import {
   queueDifferences,
   queueEntryDifferences,
 } from './invariants/replica-differences.ts';
-import { checksIf } from './checks.ts';
+import { checksIfEvidence } from './checks.ts';
 import { epochDifferences, type EpochLists } from './invariants/epochs.ts';
 
 export interface SlaveReading {
@@ -18,22 +18,22 @@ export interface SlaveReading {
   /** The end of the master's log after the slave's was read. */
   readonly laterEnd: number;
   /**
-   * Its queues, and then the master's again. They are not read if the logs differ, since their differences would be a
-   * consequence.
+   * The slave's queues, and the master's queues read again afterwards. They are not read if the logs differ, because
+   * any difference in the queues would be a consequence.
    */
   readonly queues?: readonly [own: readonly ServedQueue[], master: readonly ServedQueue[]];
-  /** It serves no consumers, so only the entries of its queues are known. */
+  /** True if the slave serves no consumers, so that only the entries of its queues are known. */
   readonly isUnreadable?: boolean;
-  /** Its epoch list and the master's, in controller mode. */
+  /** The epoch lists of the slave and its master, in controller mode. */
   readonly epochs?: EpochLists;
 }
 
 export interface ReplicasReading extends BaseReading {
   readonly type: 'replicas';
-  /** The faults since the last reading. */
+  /** A description of the faults injected since the previous check. */
   readonly after: string;
   readonly expiredBelow: number;
-  /** Read before the slaves. */
+  /** The master's name and queues, which are read before the slaves. */
   readonly master: { readonly name: string; readonly queues: readonly ServedQueue[] };
   readonly slaves: readonly SlaveReading[];
 }
@@ -56,12 +56,12 @@ export function judgeReplicas({ after, expiredBelow, master, slaves }: Omit<Repl
   });
   const hasQueues = master.queues.length > 0 && slaves.some(({ queues }) => queues !== undefined);
   const checked = [
-    ...checksIf(slaves.length > 0, 'replica-log'),
-    ...checksIf(
+    ...checksIfEvidence(slaves.length > 0, 'replica-log'),
+    ...checksIfEvidence(
       slaves.some(({ epochs }) => epochs !== undefined),
       'epochs-equal',
     ),
-    ...checksIf(hasQueues, 'replica-queues', 'replica-topics'),
+    ...checksIfEvidence(hasQueues, 'replica-queues', 'replica-topics'),
   ];
   return { fates: new Map(), violations, checked };
 }

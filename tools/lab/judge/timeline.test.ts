@@ -1,6 +1,6 @@
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
-import type { Timed } from './history/events.ts';
+import type { TimedEvent } from './history/events.ts';
 import { judgeTimeline } from './timeline.ts';
 import type { TimelineServer } from './history/steady-periods.ts';
 import { begins, failover, fault, first, record, second } from './history/timeline.fixture.ts';
@@ -12,15 +12,26 @@ const servers: TimelineServer[] = [
   ...controllers.map((name) => ({ name, process: name, role: 'controller' as const })),
   ...[first, second].map((name) => ({ name, process: name, role: 'broker' as const, isFixedMaster: name === first })),
 ];
-const signal = (process: string, what: string, atMs = 100_000): Timed => ({ kind: 'process', process, what, atMs });
-const dies = (process: string): Timed => ({ kind: 'process', process, what: 'ended', isExit: true, atMs: 100_000 });
+const signal = (process: string, what: string, atMs = 100_000): TimedEvent => ({
+  kind: 'process',
+  process,
+  what,
+  atMs,
+});
+const dies = (process: string): TimedEvent => ({
+  kind: 'process',
+  process,
+  what: 'ended',
+  isExit: true,
+  atMs: 100_000,
+});
 const lasting = (server: string, name: string) => fault(server, name)[0]!;
 const seconds = (from: number, until: number) => Array.from({ length: until - from }, (_, i) => (from + i) * 1000);
-const set = (syncStateSetEpoch: number, event: Timed) => ({ ...event, syncStateSetEpoch });
+const set = (syncStateSetEpoch: number, event: TimedEvent) => ({ ...event, syncStateSetEpoch });
 
 /** Judges a timeline at 200 s, with a deadline of 30 s. */
 function judged(
-  events: readonly Timed[],
+  events: readonly TimedEvent[],
   progress: Partial<ProgressEvidence> = {},
   more: Partial<TimelineReading> = {},
 ) {
@@ -62,7 +73,7 @@ test('a master that is dead, paused or disconnected must be replaced by the dead
 });
 
 test('no failover is owed without a majority or a successor, or beside a fault that leaves a server half working', () => {
-  const split: Timed = { kind: 'link', link: [second, 'controller-0'], what: 'blackholed', atMs: 90_000 };
+  const split: TimedEvent = { kind: 'link', link: [second, 'controller-0'], what: 'blackholed', atMs: 90_000 };
   for (const others of [
     controllers.slice(1).map(dies),
     [record(99_000, first, 1, first)],

@@ -1,5 +1,6 @@
 /**
- * Every result records this number, and one with a lower number, or none, is shown as older. Raise it when a check, the
- * final audit or the default conditions of a plan's verb change in a way that can change a verdict.
+ * The version of the judge's rules. Every result records it, and a result with a lower version, or none, is shown as
+ * older. Raise it when a check, the final audit or the default conditions of an upgrade plan's step change in a way
+ * that can change a verdict.
  */
 export const judgeVersion = 3;

@@ -2,13 +2,13 @@ import { mkdirSync } from 'node:fs';
 import path from 'node:path';
 import { SwitchlabError } from '../../../reference-impl/base/errors.ts';
 import { folderLockHolder, lockFolder } from '../../../reference-impl/base/folder-lock.ts';
-import { killMarked } from '../machine/marked-processes.ts';
+import { killMarkedProcesses } from '../machine/marked-processes.ts';
 import { emptyOwned } from '../machine/ownership.ts';
 import { SetupError } from '../../base/errors.ts';
 import { switchlabCommand } from '../../base/text/own-command.ts';
 import { until } from '../../base/waiting/until.ts';
-import { processMarkOf } from './launch.ts';
-import { type ClusterName, nameOption, readLocalCluster, type LocalCluster, clusterFolder } from './state.ts';
+import { clusterProcessMark } from './launch.ts';
+import { type ClusterName, clusterNameOption, readLocalCluster, type LocalCluster, clusterFolder } from './state.ts';
 
 // `cluster up` locks the cluster's folder while it works. A cluster that is marked as starting but is not locked was
 // left by an `up` that was killed.
@@ -16,7 +16,7 @@ import { type ClusterName, nameOption, readLocalCluster, type LocalCluster, clus
 const killedDeadlineMs = 10_000;
 
 export interface UnfinishedStart {
-  /** False if `up` was killed. */
+  /** True if `cluster up` is still running, and false if it was killed. */
   readonly inProgress: boolean;
   readonly missing: readonly string[];
 }
@@ -31,10 +31,10 @@ export async function claimClusterFolder(name: ClusterName, say: (line: string) 
   // Mode 0700, because with access control the folder contains secrets.
   const isNew = mkdirSync(folder, { recursive: true, mode: 0o700 }) !== undefined;
   const lock = await lockFolder(folder).catch((thrown: unknown) => {
-    throw thrown instanceof SwitchlabError && thrown.code === 'STORE_LOCKED' ? taken(name) : thrown;
+    throw thrown instanceof SwitchlabError && thrown.code === 'STORE_LOCKED' ? alreadyRunningError(name) : thrown;
   });
   try {
-    if (readLocalCluster(name)!.starting === undefined) throw taken(name);
+    if (readLocalCluster(name)!.starting === undefined) throw alreadyRunningError(name);
     if (!isNew) {
       say('An earlier start of this cluster did not finish. Replacing its leftovers.');
       await killServersOf(name);
@@ -47,7 +47,7 @@ export async function claimClusterFolder(name: ClusterName, say: (line: string) 
   return { [Symbol.asyncDispose]: () => lock.release() };
 }
 
-/** Null when `up` has finished. */
+/** Returns the state of a cluster whose `cluster up` has not finished, or null if it has finished. */
 export async function unfinishedStart(name: ClusterName, cluster: LocalCluster): Promise<UnfinishedStart | null> {
   if (cluster.starting === undefined) return null;
   const missing = cluster.starting.filter((planned) => !cluster.processes.some((member) => member.name === planned));
@@ -56,14 +56,16 @@ export async function unfinishedStart(name: ClusterName, cluster: LocalCluster):
 
 /** Kills a cluster's servers, including any that its state file does not list, and returns their number. */
 export async function killServersOf(name: ClusterName): Promise<number> {
-  const found = killMarked(processMarkOf(name));
-  const left = () => killMarked(processMarkOf(name));
+  const found = killMarkedProcesses(clusterProcessMark(name));
+  const left = () => killMarkedProcesses(clusterProcessMark(name));
   await until('its servers have exited', left, (count) => count === 0, { deadlineMs: killedDeadlineMs });
   return found;
 }
 
-function taken(name: ClusterName): SetupError {
-  const [status, down] = ['status', 'down'].map((verb) => switchlabCommand('cluster', `${verb}${nameOption(name)}`));
+function alreadyRunningError(name: ClusterName): SetupError {
+  const [status, down] = ['status', 'down'].map((verb) =>
+    switchlabCommand('cluster', `${verb}${clusterNameOption(name)}`),
+  );
   const which = name === null ? 'A cluster' : `A cluster named ${name}`;
   const beside = name === null ? ' `--name <name>` starts a second cluster.' : '';
   return new SetupError(`${which} is already running: \`${status}\` shows it, and \`${down}\` stops it.${beside}`);

@@ -1,9 +1,9 @@
-import { nearest } from '../../../reference-impl/config/nearest.ts';
+import { findClosestWord } from '../../../reference-impl/config/nearest.ts';
 import { type FaultName, faults, clearAllFaults } from '../faults/faults.ts';
 import type { FaultyServer } from '../faults/faulty-server.ts';
 import { withLock } from '../machine/lock.ts';
-import { awaitGroupExit, signalGroup } from '../machine/process-group.ts';
-import { lastLines } from '../machine/processes.ts';
+import { awaitGroupExit, signalProcessGroup } from '../machine/process-group.ts';
+import { lastLinesOfFile } from '../machine/processes.ts';
 import { ProcessExit, SetupError } from '../../base/errors.ts';
 import { switchlabCommand } from '../../base/text/own-command.ts';
 import { until } from '../../base/waiting/until.ts';
@@ -11,14 +11,14 @@ import { launchDetached } from './launch.ts';
 import { stopProcesses, isStillAlive } from './stop-processes.ts';
 import {
   type ClusterName,
-  nameOption,
+  clusterNameOption,
   readLocalCluster,
   type LocalCluster,
   clusterFolder,
   type LocalProcess,
   writeLocalCluster,
 } from './state.ts';
-import { groupsOf, serversOf } from './status.ts';
+import { fetchGroupStates, fetchServerStatuses } from './status.ts';
 import { realInternals } from '../host/real/internals.ts';
 
 /**
@@ -37,11 +37,14 @@ export async function clearServerFaults(name: ClusterName, server: string, deadl
   await clearAllFaults(faultyServer(name, processOf(readLocalCluster(name)!, server), deadlineMs));
 }
 
-/** A local cluster's connections are direct, so the server has no links to break. */
+/**
+ * Adapts a local cluster's process so that faults can be injected into it. A local cluster's connections are direct, so
+ * the server has no links to break.
+ */
 function faultyServer(name: ClusterName, process: LocalProcess, readyMs = 0): FaultyServer {
   const { stopMs } = readLocalCluster(name)!;
   const kill = async () => {
-    signalGroup(process.pid, 'SIGKILL');
+    signalProcessGroup(process.pid, 'SIGKILL');
     await awaitGroupExit(process.pid);
   };
   return {
@@ -50,11 +53,12 @@ function faultyServer(name: ClusterName, process: LocalProcess, readyMs = 0): Fa
     links: [],
     process: {
       kill,
-      // A later command could not tell a silenced process from a paused one, and would resume it.
+      // Kill the process instead of silencing it, because a later command could not distinguish a silenced process from
+      // a paused one, and would resume it.
       silence: kill,
       stop: async () => void (await stopProcesses([process], stopMs)),
-      pause: () => signalGroup(process.pid, 'SIGSTOP'),
-      resume: () => signalGroup(process.pid, 'SIGCONT'),
+      pause: () => signalProcessGroup(process.pid, 'SIGSTOP'),
+      resume: () => signalProcessGroup(process.pid, 'SIGCONT'),
       start: () => startServer(name, process.servers[0]!.name, readyMs),
     },
   };
@@ -66,12 +70,14 @@ async function startServer(name: ClusterName, server: string, deadlineMs: number
     const cluster = readLocalCluster(name)!;
     const process = processOf(cluster, server);
     if (isStillAlive(process)) {
-      signalGroup(process.pid, 'SIGCONT');
+      signalProcessGroup(process.pid, 'SIGCONT');
       return process;
     }
     const { launch } = process;
     if (launch === undefined) {
-      const again = ['down', 'up'].map((verb) => `\`${switchlabCommand('cluster', `${verb}${nameOption(name)}`)}\``);
+      const again = ['down', 'up'].map(
+        (verb) => `\`${switchlabCommand('cluster', `${verb}${clusterNameOption(name)}`)}\``,
+      );
       throw new SetupError(
         `An older version of Switchlab started this cluster and did not record its start commands. Run ${again.join(', then ')}.`,
       );
@@ -85,8 +91,8 @@ async function startServer(name: ClusterName, server: string, deadlineMs: number
   });
   const poll = async () => {
     if (!isStillAlive(started))
-      throw new ProcessExit(`${started.name} exited unexpectedly.\n${lastLines(started.logFile)}`);
-    return await serversOf({ processes: [started] });
+      throw new ProcessExit(`${started.name} exited unexpectedly.\n${lastLinesOfFile(started.logFile)}`);
+    return await fetchServerStatuses({ processes: [started] });
   };
   const serve = (servers: Awaited<ReturnType<typeof poll>>) => servers.every(({ ready }) => ready);
   await until(`${started.name} is not serving requests`, poll, serve, { deadlineMs });
@@ -96,9 +102,9 @@ async function startServer(name: ClusterName, server: string, deadlineMs: number
  * Finds a server's process by the server's name or by `master`. Otherwise throws a `SetupError` that lists the names.
  * @param group selects the master if there are several groups
  */
-export async function serverNamed(cluster: LocalCluster, server: string, group?: string): Promise<LocalProcess> {
+export async function findServerProcess(cluster: LocalCluster, server: string, group?: string): Promise<LocalProcess> {
   if (server !== 'master') return processOf(cluster, server);
-  const groups = await groupsOf(cluster);
+  const groups = await fetchGroupStates(cluster);
   const names = groups.map((group) => group.group).join(', ');
   if (group === undefined && groups.length > 1)
     throw new SetupError(`Each of the groups ${names} has a master: choose one with \`--group\`.`);
@@ -112,7 +118,7 @@ function processOf({ processes }: LocalCluster, server: string): LocalProcess {
   const found = processes.find(({ servers }) => servers.some(({ name }) => name === server));
   if (found !== undefined) return found;
   const names = processes.flatMap(({ servers }) => servers.map(({ name }) => name));
-  const near = nearest(server, [...names, 'master']);
+  const near = findClosestWord(server, [...names, 'master']);
   const hint = near === undefined ? '' : ` Did you mean ${near}?`;
   throw new SetupError(`This cluster has no server "${server}": it has ${names.join(', ') || 'none'}.${hint}`);
 }

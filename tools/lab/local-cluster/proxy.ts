@@ -2,9 +2,9 @@ import path from 'node:path';
 import { type InstalledProxy, prepareProxy, proxyName } from '../cluster/apache-proxy.ts';
 import type { ClusterPlan } from '../cluster/plan.ts';
 import { type PortSource, wellKnownPorts } from '../machine/ports.ts';
-import { hostsText } from '../settings/hosts-text.ts';
+import { jvmHostsFileText } from '../settings/hosts-text.ts';
 import { launchDetached } from './launch.ts';
-import type { ClusterName, StoredLaunch, LocalProcess } from './state.ts';
+import type { ClusterName, StoredLaunchCommand, LocalProcess } from './state.ts';
 
 export const proxyWarning =
   "The Proxy's two ports are open to your network: it listens on all addresses, and no setting changes that.";
@@ -24,8 +24,8 @@ export async function launchProxy(
   // The unnamed cluster uses the default ports: 8080 for remoting and 8081 for gRPC.
   const portSource = name === null ? wellKnownPorts(8_080) : source;
   const ports = { remotingListenPort: await portSource.reserve(), grpcServerPort: await portSource.reserve() };
-  const { configFile, ...commandLine } = prepareProxy({ installed, plan, ports, home, hosts: hostsText({}) });
-  const launch: StoredLaunch = { ...commandLine, workingFolder: home };
+  const { configFile, ...commandLine } = prepareProxy({ installed, plan, ports, home, hosts: jvmHostsFileText({}) });
+  const launch: StoredLaunchCommand = { ...commandLine, workingFolder: home };
   const logFile = path.join(folder, 'logs', `${proxyName}.log`);
   return {
     name: proxyName,

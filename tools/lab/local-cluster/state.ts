@@ -23,7 +23,7 @@ export interface LocalProcess {
   readonly pid: number;
   /** The start time, which together with the pid identifies the process uniquely. See `process-registry.ts`. */
   readonly start: string;
-  /** Null means SIGTERM to the group's leader. */
+  /** The signals that stop the process. If null, SIGTERM is sent to the leader of its process group. */
   readonly signals: StopSignals | null;
   readonly logFile: string;
   readonly configFile: string;
@@ -31,13 +31,13 @@ export interface LocalProcess {
   readonly probe: 'answer' | 'connect';
   readonly servers: readonly LocalServer[];
   /** The command for a restart. Absent in state files of early versions. */
-  readonly launch?: StoredLaunch;
+  readonly launch?: StoredLaunchCommand;
 }
 
-export interface StoredLaunch {
+export interface StoredLaunchCommand {
   readonly command: string;
   readonly args: readonly string[];
-  /** Added to the environment. */
+  /** The variables that are added to the process's environment. */
   readonly env: Readonly<Record<string, string>>;
   readonly workingFolder: string;
 }
@@ -56,7 +56,7 @@ export interface LocalCluster {
   readonly starting?: readonly string[];
 }
 
-/** Null is the unnamed default cluster. */
+/** The name of a local cluster, or null for the unnamed default cluster. */
 export type ClusterName = string | null;
 
 const nameForm = /^[A-Za-z0-9][\w.-]{0,63}$/;
@@ -71,7 +71,7 @@ export function clusterFolder(name: ClusterName = null): string {
 
 const stateFile = (name: ClusterName) => path.join(clusterFolder(name), 'cluster.json');
 
-export function nameOption(name: ClusterName): string {
+export function clusterNameOption(name: ClusterName): string {
   return name === null ? '' : ` --name ${name}`;
 }
 
@@ -80,7 +80,10 @@ export function localClusterNames(): ClusterName[] {
   return [...(existsSync(clusterFolder(null)) ? [null] : []), ...named.sort()];
 }
 
-/** Returns null if no cluster has that name. Throws `SetupError` if its state file cannot be read. */
+/**
+ * Reads a local cluster's state file. Returns null if no cluster has that name. Throws `SetupError` if the file cannot
+ * be read.
+ */
 export function readLocalCluster(name: ClusterName = null): LocalCluster | null {
   if (!existsSync(clusterFolder(name))) return null;
   const file = stateFile(name);
@@ -100,7 +103,7 @@ export function readLocalCluster(name: ClusterName = null): LocalCluster | null 
     if (!Array.isArray(cluster?.processes)) throw new Error('it lists no processes');
     return cluster as LocalCluster;
   } catch (thrown) {
-    const down = switchlabCommand('cluster', `down${nameOption(name)}`);
+    const down = switchlabCommand('cluster', `down${clusterNameOption(name)}`);
     throw new SetupError(`${file} is damaged: ${errorText(thrown)}. \`${down}\` stops the cluster.`, { cause: thrown });
   }
 }

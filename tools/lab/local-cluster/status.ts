@@ -1,6 +1,6 @@
-import { type GroupState, stateOf } from '../cluster/group-state.ts';
+import { type GroupState, fetchGroupState } from '../cluster/group-state.ts';
 import { silentLog } from '../../../reference-impl/base/log.ts';
-import { probe } from '../machine/probe.ts';
+import { probeTcpAddress } from '../machine/probe.ts';
 import type { ObservedCluster } from '../cluster/observed.ts';
 import { Observer } from '../cluster/observer.ts';
 import { probeRequests } from '../cluster/prepared-process.ts';
@@ -26,7 +26,7 @@ const http2Hello = Buffer.from('PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\x04\0\0\0
 
 const questionFor = (role: LocalServer['role']) => (role === 'proxy' ? http2Hello : probeRequests[role]);
 
-export async function serversOf({ processes }: Pick<LocalCluster, 'processes'>): Promise<ServerStatus[]> {
+export async function fetchServerStatuses({ processes }: Pick<LocalCluster, 'processes'>): Promise<ServerStatus[]> {
   const statuses = processes.flatMap((process) =>
     process.servers.map(async (server) => await serverStatus(process, server)),
   );
@@ -36,15 +36,15 @@ export async function serversOf({ processes }: Pick<LocalCluster, 'processes'>):
 async function serverStatus(process: LocalProcess, { name, role, address }: LocalServer): Promise<ServerStatus> {
   const alive = isStillAlive(process);
   const question = process.probe === 'answer' ? questionFor(role) : null;
-  const seen = alive ? await probe({ address, question, waitMs: answerMs }) : null;
+  const seen = alive ? await probeTcpAddress({ address, question, waitMs: answerMs }) : null;
   const ready = seen?.outcome === (process.probe === 'answer' ? 'answered' : 'silent');
   return { name, role, address, process: process.name, pid: process.pid, alive, ready };
 }
 
-export async function groupsOf(cluster: LocalCluster): Promise<GroupState[]> {
+export async function fetchGroupStates(cluster: LocalCluster): Promise<GroupState[]> {
   await using observer = new Observer(observed(cluster), { release: 'new', log: silentLog });
   const groups = new Set(cluster.processes.flatMap(({ servers }) => servers.flatMap(({ group }) => group?.name ?? [])));
-  return await Promise.all([...groups].map((group) => stateOf(observer, group)));
+  return await Promise.all([...groups].map((group) => fetchGroupState(observer, group)));
 }
 
 function observed({ processes }: LocalCluster): ObservedCluster {

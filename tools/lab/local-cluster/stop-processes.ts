@@ -1,4 +1,4 @@
-import { awaitGroupExit, isGroupRunning, signalGroup } from '../machine/process-group.ts';
+import { awaitGroupExit, isGroupRunning, signalProcessGroup } from '../machine/process-group.ts';
 import { isAlive, startTimeOf } from '../machine/process-registry.ts';
 import { within } from '../../base/waiting/within.ts';
 import type { LocalProcess } from './state.ts';
@@ -16,15 +16,15 @@ export function isStillAlive(process: Pick<LocalProcess, 'pid' | 'start'>): bool
 export async function stopProcesses(processes: readonly LocalProcess[], stopMs: number): Promise<LocalProcess[]> {
   const living = processes.filter(isStillAlive);
   for (const { pid, signals } of living) {
-    if (signals?.stopReaches === 'all') signalGroup(pid, signals.stop);
+    if (signals?.stopReaches === 'all') signalProcessGroup(pid, signals.stop);
     else signalFirst(pid, signals?.stop ?? 'SIGTERM');
     // A paused process handles no other signal until it is resumed.
-    signalGroup(pid, 'SIGCONT');
+    signalProcessGroup(pid, 'SIGCONT');
   }
   // Ignore the timeout: the remaining processes are killed below.
   await within(Promise.all(living.map(({ pid }) => awaitGroupExit(pid))), stopMs).catch(() => undefined);
   const stubborn = living.filter(isStillAlive);
-  for (const { pid } of stubborn) signalGroup(pid, 'SIGKILL');
+  for (const { pid } of stubborn) signalProcessGroup(pid, 'SIGKILL');
   await Promise.all(stubborn.map(({ pid }) => awaitGroupExit(pid)));
   return stubborn;
 }

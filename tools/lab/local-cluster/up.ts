@@ -5,10 +5,10 @@ import { removeOwned } from '../machine/ownership.ts';
 import { writeToolsAccount } from '../access/tools-account.ts';
 import { startWaves } from '../cluster/start-order.ts';
 import { planCluster, type PlannedProcess } from '../cluster/plan.ts';
-import { addressOf } from '../cluster/plan-servers.ts';
+import { plannedAddress } from '../cluster/plan-servers.ts';
 import { clusterPorts, wellKnownPorts } from '../machine/ports.ts';
 import { PreparedProcess } from '../cluster/prepared-process.ts';
-import { lastLines } from '../machine/processes.ts';
+import { lastLinesOfFile } from '../machine/processes.ts';
 import { ProcessExit } from '../../base/errors.ts';
 import { within } from '../../base/waiting/within.ts';
 import type { Profile } from '../settings/profile.ts';
@@ -28,30 +28,35 @@ import {
 } from './state.ts';
 import { type InstalledProxy, proxyName } from '../cluster/apache-proxy.ts';
 import { launchProxy } from './proxy.ts';
-import { groupsOf, serversOf } from './status.ts';
-import { isComplete } from '../cluster/group-state.ts';
+import { fetchGroupStates, fetchServerStatuses } from './status.ts';
+import { isGroupHealthy } from '../cluster/group-state.ts';
 import type { FailpointSupport } from '../host/real/install-failpoints.ts';
 import { claimClusterFolder } from './claim.ts';
 import { realLauncher } from '../host/real/real-host.ts';
 
-export interface UpOptions {
-  /** A named cluster gets free ports. The unnamed one gets Apache RocketMQ's default ports. */
+export interface ClusterUpOptions {
+  /**
+   * The cluster's name. A named cluster gets free ports, and the unnamed cluster gets Apache RocketMQ's default ports.
+   */
   readonly name: ClusterName;
-  /** Files below `configs/topologies`, each with a part of the cluster or all of it. */
+  /** The topology files below `configs/topologies`. Each describes a part of the cluster, or all of it. */
   readonly topology: readonly string[];
   /** The target in command-line syntax. */
   readonly target: string;
-  /** Must be prepared already. */
+  /** The targets to run, which must already be installed. */
   readonly targets: Targets;
   readonly profile: Profile;
   readonly failpoints?: FailpointSupport;
-  /** Null to start no Proxy. */
+  /** The installed Proxy to start, or null to start none. */
   readonly proxy: InstalledProxy | null;
   readonly interrupted: AbortSignal;
   readonly say: (line: string) => void;
 }
 
-/** Independent of the profile, because the Proxy always has to boot a JVM and query the brokers. */
+/**
+ * How long the Proxy may take to become ready. This does not depend on the profile, because the Proxy always has to
+ * boot a JVM and query the brokers.
+ */
 const proxyReadyMs = 60_000;
 const noLinks = 'a cluster started with `cluster up` has no proxies on its links.';
 
@@ -60,7 +65,7 @@ const noLinks = 'a cluster started with `cluster up` has no proxies on its links
  * interrupted or failed, it stops the processes and removes their files, except the logs of a failure. Throws
  * `SetupError` if the cluster already exists, or `ProcessExit` or `ConditionFailure`.
  */
-export async function startLocalCluster(options: UpOptions): Promise<LocalCluster> {
+export async function startLocalCluster(options: ClusterUpOptions): Promise<LocalCluster> {
   const { name, topology, target, targets, profile, proxy, interrupted } = options;
   const parts = readTopology(...topology);
   const folder = clusterFolder(name);
@@ -97,9 +102,9 @@ export async function startLocalCluster(options: UpOptions): Promise<LocalCluste
     writeLocalCluster(name, cluster);
     if (plan.account !== null) writeToolsAccount(plan.account, folder);
     for (const wave of startWaves(plan.processes)) await startWave(wave, folder, options, record);
-    const poll = () => groupsOf(cluster);
+    const poll = () => fetchGroupStates(cluster);
     const { online } = profile.deadlines;
-    const whole = until('every group is fully online', poll, (groups) => groups.every(isComplete), {
+    const whole = until('every group is fully online', poll, (groups) => groups.every(isGroupHealthy), {
       deadlineMs: online,
     });
     await within(whole, Number.POSITIVE_INFINITY, interrupted);
@@ -120,21 +125,24 @@ export async function startLocalCluster(options: UpOptions): Promise<LocalCluste
   }
 }
 
-/** Copies the logs of a failed start, replacing those of the previous one. Returns what to add to the error. */
-function keepLogs(name: UpOptions['name'], processes: readonly LocalProcess[], quotes: boolean): string {
+/**
+ * Saves the logs of a failed start, replacing those of the previous failed start. Returns the text to append to the
+ * error message.
+ */
+function keepLogs(name: ClusterUpOptions['name'], processes: readonly LocalProcess[], quotes: boolean): string {
   const kept = path.join(stateRoot(), 'failed-starts', name ?? '_default');
   removeOwned(kept, 'private');
   mkdirSync(kept, { recursive: true, mode: 0o700 });
   const logged = processes.filter(({ logFile }) => existsSync(logFile));
   for (const { logFile } of logged) copyFileSync(logFile, path.join(kept, path.basename(logFile)));
-  const ends = logged.map((server) => `\n${server.name}: ${lastLines(server.logFile).split('\n').at(-1)}`);
+  const ends = logged.map((server) => `\n${server.name}: ${lastLinesOfFile(server.logFile).split('\n').at(-1)}`);
   return `${quotes ? `\nThe last line of each log:${ends.join('')}` : ''}\nThe logs are in ${kept}.`;
 }
 
 async function startWave(
   wave: readonly PlannedProcess[],
   folder: string,
-  options: UpOptions,
+  options: ClusterUpOptions,
   record: (started: LocalProcess) => void,
 ): Promise<void> {
   const { name, profile, interrupted, say } = options;
@@ -148,7 +156,7 @@ async function startWave(
   const serving = started.map(async ({ prepared, process }) => {
     const poll = async () => {
       if (isStillAlive(process)) return await prepared.isReady();
-      throw new ProcessExit(`${process.name} exited unexpectedly.\n${lastLines(process.logFile)}`);
+      throw new ProcessExit(`${process.name} exited unexpectedly.\n${lastLinesOfFile(process.logFile)}`);
     };
     await until(`${process.name} is ready`, poll, (ready) => ready, { deadlineMs: profile.deadlines.ready });
     say(`${process.name} is ready`);
@@ -156,18 +164,18 @@ async function startWave(
   await within(Promise.all(serving), Number.POSITIVE_INFINITY, interrupted);
 }
 
-async function proxyServes(process: LocalProcess, { interrupted, say }: UpOptions): Promise<void> {
+async function proxyServes(process: LocalProcess, { interrupted, say }: ClusterUpOptions): Promise<void> {
   const poll = async () => {
     if (!isStillAlive(process))
-      throw new ProcessExit(`${process.name} exited unexpectedly.\n${lastLines(process.logFile)}`);
-    return (await serversOf({ processes: [process] })).every(({ ready }) => ready);
+      throw new ProcessExit(`${process.name} exited unexpectedly.\n${lastLinesOfFile(process.logFile)}`);
+    return (await fetchServerStatuses({ processes: [process] })).every(({ ready }) => ready);
   };
   const serving = until(`${process.name} is ready`, poll, (ready) => ready, { deadlineMs: proxyReadyMs });
   await within(serving, Number.POSITIVE_INFINITY, interrupted);
   say(`${process.name} is ready`);
 }
 
-function prepare(planned: PlannedProcess, folder: string, { profile, failpoints }: UpOptions): PreparedProcess {
+function prepare(planned: PlannedProcess, folder: string, { profile, failpoints }: ClusterUpOptions): PreparedProcess {
   return new PreparedProcess({
     ...planned,
     serves: planned.servers.map(({ role, ports: [{ listens }] }) => ({ role, listens })),
@@ -185,7 +193,7 @@ function launchPlanned(name: ClusterName, prepared: PreparedProcess, planned: Pl
       name: server.member.group.group,
       elected: server.member.group.roles === 'elected',
     };
-    return { name: server.name, role: server.role, address: addressOf(server), group };
+    return { name: server.name, role: server.role, address: plannedAddress(server), group };
   });
   const { configFile, readiness } = prepared;
   const launch = { command, args, env, workingFolder };

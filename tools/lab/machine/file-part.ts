@@ -1,6 +1,6 @@
 import { closeSync, openSync, readSync, statSync } from 'node:fs';
 
-export function textFrom(file: string, start: number, bytesMax: number): string {
+export function readFileSlice(file: string, start: number, bytesMax: number): string {
   const bytes = Buffer.alloc(Math.max(0, Math.min(statSync(file).size - start, bytesMax)));
   const descriptor = openSync(file, 'r');
   try {
@@ -10,6 +10,6 @@ export function textFrom(file: string, start: number, bytesMax: number): string 
   }
 }
 
-export function endOfFile(file: string, bytesMax: number): string {
-  return textFrom(file, Math.max(0, statSync(file).size - bytesMax), bytesMax);
+export function readFileTail(file: string, bytesMax: number): string {
+  return readFileSlice(file, Math.max(0, statSync(file).size - bytesMax), bytesMax);
 }

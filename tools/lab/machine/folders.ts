@@ -5,15 +5,15 @@ import { dir } from 'tmp-promise';
 import { errorText } from '../../../reference-impl/base/errors.ts';
 import { SetupError } from '../../base/errors.ts';
 import { cacheRoot } from '../../base/paths/own-folders.ts';
-import { registerScratch, removeOwnedAsync } from './ownership.ts';
+import { registerScratchFolder, removeOwnedAsync } from './ownership.ts';
 
-export interface Folder extends AsyncDisposable {
+export interface DisposableFolder extends AsyncDisposable {
   readonly path: string;
 }
 
-export async function temporaryFolder(): Promise<Folder> {
+export async function temporaryFolder(): Promise<DisposableFolder> {
   const { path } = await dir({ prefix: 'switchlab' });
-  const registration = registerScratch(path);
+  const registration = registerScratchFolder(path);
   return {
     path,
     async [Symbol.asyncDispose]() {
@@ -23,7 +23,10 @@ export async function temporaryFolder(): Promise<Folder> {
   };
 }
 
-/** A folder that outlives runs: downloads and what is built from them. Created when missing. */
+/**
+ * Returns the path of a folder in the cache, creating it if it is missing. The cache keeps downloads, and what is built
+ * from them, between runs.
+ */
 export async function cacheFolder(...parts: string[]): Promise<string> {
   const folder = path.join(cacheRoot(), ...parts);
   try {

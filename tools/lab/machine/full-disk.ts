@@ -1,12 +1,15 @@
-// Servers on a full disk refuse messages, exit or lose what they store, so their failures then say nothing about them.
-// The fault `full-disk` is not affected: it only makes a server believe that its disk is full.
+// Detects that a disk of the lab's machine is really full. Servers on a full disk refuse messages, exit or lose data,
+// so a test failure then says nothing about them. This is unrelated to the fault `full-disk`, which only makes a server
+// believe that its disk is full.
 import { errorText } from '../../../reference-impl/base/errors.ts';
 import { failureDetails, Inconclusive, ScenarioError, Unsupported } from '../../base/errors.ts';
 import { fullDiskText } from '../../base/system-errors.ts';
 
 const id = 'full-disk-of-the-lab';
 
-/** The error to report instead of this one if a disk of the lab is full; otherwise null. */
+/**
+ * If a disk of the lab is full, returns an `Inconclusive` error to report instead of `thrown`. Otherwise returns null.
+ */
 export function fullDiskFailure(thrown: unknown): Inconclusive | null {
   if (thrown instanceof ScenarioError || thrown instanceof Unsupported) return null;
   const text = fullDiskText();

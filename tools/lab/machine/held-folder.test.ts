@@ -3,9 +3,9 @@ import { existsSync, mkdirSync, readdirSync, symlinkSync, writeFileSync } from '
 import path from 'node:path';
 import { test } from 'node:test';
 import { temporaryFolder } from './folders.ts';
-import { holdCampaign, holdResults } from './held-folder.ts';
+import { lockCampaignFolder, lockResultFolder } from './held-folder.ts';
 import { filesBelow } from './results-contents.ts';
-import { markerFile } from './results-marker.ts';
+import { resultsMarkerFileName } from './results-marker.ts';
 
 type Files = Readonly<Record<string, string>>;
 
@@ -18,7 +18,7 @@ function put(folder: string, files: Files): void {
 
 /** A run that replaces what is in the folder with these files. */
 async function run(folder: string, files: Files = {}, inputs: readonly string[] = []): Promise<void> {
-  await using held = await holdResults(folder, inputs);
+  await using held = await lockResultFolder(folder, inputs);
   held.empty();
   put(folder, files);
 }
@@ -69,7 +69,7 @@ for (const [command, files] of Object.entries(unmarked))
     const folder = path.join(parent.path, 'run');
     put(folder, files);
     await run(folder);
-    assert.deepEqual(readdirSync(folder).sort(), [markerFile, 'lock']);
+    assert.deepEqual(readdirSync(folder).sort(), [resultsMarkerFileName, 'lock']);
   });
 
 test("a user's folder is refused, even if its files have the names of results", async () => {
@@ -85,7 +85,7 @@ test("a user's folder is refused, even if its files have the names of results", 
     const folder = path.join(parent.path, `${i}`);
     put(folder, files);
     await assertRefused(folder, /which Switchlab did not write\. Nothing was changed: choose another --name/);
-    await assert.rejects(holdCampaign(folder), /Nothing was changed/);
+    await assert.rejects(lockCampaignFolder(folder), /Nothing was changed/);
   }
 });
 
@@ -132,7 +132,7 @@ test('a folder in use cannot be taken or emptied, nor can its parent', async () 
   const folder = path.join(parent.path, 'a/b');
   const inUse = new RegExp(`is in use by process ${process.pid}\\. Wait`);
   {
-    await using _held = await holdResults(folder);
+    await using _held = await lockResultFolder(folder);
     put(folder, { 'report.json': report });
     await assertRefused(folder, inUse);
     await assertRefused(path.dirname(folder), inUse);
@@ -146,8 +146,8 @@ test("a campaign resumes next to the user's notes, but not in another command's 
   const campaign = path.join(parent.path, 'campaign');
   const other = path.join(parent.path, 'other');
   put(campaign, { ...unmarked.campaign, 'NOTES.txt': 'mine' });
-  await using _held = await holdCampaign(campaign);
-  await assert.rejects(holdCampaign(campaign), /is in use/);
+  await using _held = await lockCampaignFolder(campaign);
+  await assert.rejects(lockCampaignFolder(campaign), /is in use/);
   await run(other, rehearsal);
-  await assert.rejects(holdCampaign(other), /results of another command/);
+  await assert.rejects(lockCampaignFolder(other), /results of another command/);
 });

@@ -8,13 +8,16 @@ import { assertOwned, emptyOwned } from './ownership.ts';
 import { realPath } from '../../base/paths/real-path.ts';
 import { filesBelow, isResultFolder } from './results-contents.ts';
 import { isCampaignFolder } from './results-layout.ts';
-import { markerFile, readMarker, writeMarker } from './results-marker.ts';
+import { resultsMarkerFileName, readResultsMarker, writeResultsMarker } from './results-marker.ts';
 
 const lockFile = 'lock';
 const otherName = 'Nothing was changed: choose another --name or --output.';
 
-/** A result folder that no other process can use until disposal, which records its files in the marker. */
-export interface HeldFolder extends AsyncDisposable {
+/**
+ * A result folder that is locked against other processes. Disposal lists the folder's files in its marker file, and
+ * releases the lock.
+ */
+export interface LockedResultFolder extends AsyncDisposable {
   readonly path: string;
   /**
    * Deletes the results of the previous run. Throws `SetupError`, and deletes nothing, if an input is among them.
@@ -24,29 +27,29 @@ export interface HeldFolder extends AsyncDisposable {
 }
 
 /**
- * Creates or takes over a result folder. Throws `SetupError`, and changes nothing, if another process uses it or it
- * holds anything but results.
- * @param inputs absolute paths of what the command reads
+ * Creates or reuses a result folder, and locks it. Throws `SetupError`, and changes nothing, if another process uses
+ * the folder or it holds anything but results.
+ * @param inputs the absolute paths of the files that the command reads
  */
-export async function holdResults(folder: string, inputs: readonly string[] = []): Promise<HeldFolder> {
+export async function lockResultFolder(folder: string, inputs: readonly string[] = []): Promise<LockedResultFolder> {
   const real = realPath(folder);
-  const refuseIfUsed = async (find: typeof processUsing) => {
+  const refuseIfUsed = async (find: typeof findProcessUsingFolder) => {
     const holder = isFolder(real) ? await find(real) : null;
     if (holder !== null) throw inUse(folder, holder);
   };
   // Check the lock first, because the files of a run in progress keep changing.
   await refuseIfUsed(folderLockHolder);
   assertOwned(real, { results: folder, inputs }, otherName);
-  await refuseIfUsed(processUsing);
+  await refuseIfUsed(findProcessUsingFolder);
   const lock = await lockMarked(folder);
-  const record = () => writeMarker(real, filesBelow(real));
+  const record = () => writeResultsMarker(real, filesBelow(real));
   return {
     path: folder,
     empty(moreInputs = [], kept = []) {
-      // The kept entries were written after the folder was taken, so record them as Switchlab's.
+      // The kept entries were written after the folder was locked, so record them as Switchlab's.
       if (kept.length > 0) record();
-      emptyOwned(real, { results: folder, inputs: moreInputs }, [lockFile, markerFile, ...kept], otherName);
-      writeMarker(real, null);
+      emptyOwned(real, { results: folder, inputs: moreInputs }, [lockFile, resultsMarkerFileName, ...kept], otherName);
+      writeResultsMarker(real, null);
     },
     async [Symbol.asyncDispose]() {
       try {
@@ -61,21 +64,22 @@ export async function holdResults(folder: string, inputs: readonly string[] = []
 }
 
 /**
- * Creates or locks the folder of a campaign. It is only added to and never emptied, so the user may keep other files in
- * it. Throws `SetupError` if another process uses it, or if it has files but is not a campaign's.
+ * Creates the folder of a campaign if necessary, and locks it. A campaign only adds to its folder and never empties it,
+ * so the user may keep other files there. Throws `SetupError` if another process uses the folder, or if it has files
+ * but is not a campaign's.
  */
-export async function holdCampaign(folder: string): Promise<AsyncDisposable> {
+export async function lockCampaignFolder(folder: string): Promise<AsyncDisposable> {
   const real = realPath(folder);
   if (!isFolder(real) || !isResultFolder(real)) assertOwned(real, { results: folder }, otherName);
   else if (!isCampaignFolder(real))
     throw new SetupError(`${displayPath(folder)} holds the results of another command. ${otherName}`);
   const lock = await lockMarked(folder);
-  writeMarker(real, null);
+  writeResultsMarker(real, null);
   return { [Symbol.asyncDispose]: () => lock.release() };
 }
 
-/** The process that uses a result folder or a run below it, null when there is none. */
-export async function processUsing(folder: string): Promise<string | null> {
+/** Describes the process that has locked a result folder or a run below it. Returns null if there is none. */
+export async function findProcessUsingFolder(folder: string): Promise<string | null> {
   for (const lock of filesBelow(folder).filter((name) => path.basename(name) === lockFile)) {
     const holder = await folderLockHolder(path.join(folder, path.dirname(lock)));
     if (holder !== null) return holder;
@@ -83,10 +87,13 @@ export async function processUsing(folder: string): Promise<string | null> {
   return null;
 }
 
-/** Writes the marker before locking, because a folder with only a lock file could belong to another program. */
+/**
+ * Creates a result folder and locks it. The marker file is written first, because a folder with only a lock file could
+ * belong to another program.
+ */
 async function lockMarked(folder: string): Promise<FolderLock> {
   mkdirSync(folder, { recursive: true });
-  if (readMarker(folder) === null) writeMarker(folder, null);
+  if (readResultsMarker(folder) === null) writeResultsMarker(folder, null);
   return await lockFolder(folder).catch((thrown: unknown) => {
     if (!(thrown instanceof SwitchlabError) || thrown.code !== 'STORE_LOCKED') throw thrown;
     throw inUse(folder, String(thrown.fields.holder));

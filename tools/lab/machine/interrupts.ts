@@ -19,8 +19,8 @@ export function interruptSignal(): AbortSignal {
 const shellPollMs = 500;
 
 /**
- * npm runs programs through a shell, which a signal can kill without passing it on. Detect that by the change of the
- * parent pid.
+ * Aborts if this process's parent changes. npm runs programs through a shell, and a signal can kill that shell without
+ * reaching this process.
  */
 function watchShell(controller: AbortController): void {
   const shell = process.ppid;
@@ -31,8 +31,8 @@ function watchShell(controller: AbortController): void {
 }
 
 /**
- * Aborts with `signal` or after `limitMs`. `AbortSignal.any` with `AbortSignal.timeout` is unreliable: the timeout can
- * be garbage collected before it fires.
+ * Returns a signal that aborts when `signal` does, or after `limitMs`. `AbortSignal.any` with `AbortSignal.timeout` is
+ * unreliable: the timeout can be garbage collected before it fires.
  */
 export function withTimeLimit(signal: AbortSignal, limitMs: number): AbortSignal {
   const controller = new AbortController();
@@ -57,12 +57,15 @@ export async function untilAborted<T>(work: Promise<T>, signal: AbortSignal): Pr
 }
 
 /** The shell's exit code for a process stopped by this signal. */
-export function interruptedCode(signal: AbortSignal): number {
+export function interruptedExitCode(signal: AbortSignal): number {
   return 128 + constants.signals[signal.reason as NodeJS.Signals];
 }
 
-/** Exits at once on an interruption. For programs whose child processes stop when they exit. */
+/**
+ * Makes this process exit at once when it is interrupted. Use it in programs whose child processes stop when the
+ * program exits.
+ */
 export function exitWhenInterrupted(): void {
   const signal = interruptSignal();
-  signal.addEventListener('abort', () => process.exit(interruptedCode(signal)), { once: true });
+  signal.addEventListener('abort', () => process.exit(interruptedExitCode(signal)), { once: true });
 }

@@ -1,10 +1,13 @@
 import { pidsWithVariable } from './process-stat.ts';
 
-/** The environment variable that marks a process with its run. All descendants inherit it. */
-export const runVariable = 'SWITCHLAB_RUN';
+/**
+ * The environment variable that identifies the run to which a process belongs. All descendants of the process inherit
+ * it.
+ */
+export const runMarkEnvVariable = 'SWITCHLAB_RUN';
 
-export function killMarked(run: string): number {
-  const marked = pidsWithVariable(runVariable, run);
+export function killMarkedProcesses(run: string): number {
+  const marked = pidsWithVariable(runMarkEnvVariable, run);
   for (const pid of marked) kill(pid);
   return marked.length;
 }

@@ -1,5 +1,5 @@
-import { type Tool, whatToInstall } from './tool-remedies.ts';
+import { type ExternalTool, missingToolsAdvice } from './tool-remedies.ts';
 
-export async function skipWithout(...tools: readonly Tool[]): Promise<string | false> {
-  return (await whatToInstall(tools)) ?? false;
+export async function skipWithout(...tools: readonly ExternalTool[]): Promise<string | false> {
+  return (await missingToolsAdvice(tools)) ?? false;
 }

@@ -5,7 +5,7 @@ import path from 'node:path';
 import { test } from 'node:test';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { temporaryFolder } from './folders.ts';
-import { createScratch, removeOwned } from './ownership.ts';
+import { createScratchFolder, removeOwned } from './ownership.ts';
 
 test('a private delete cannot leave the scratch folders of this process, even through a symlink', async (t) => {
   const users = mkdtempSync(path.join(tmpdir(), 'users-'));
@@ -16,7 +16,7 @@ test('a private delete cannot leave the scratch folders of this process, even th
   symlinkSync(users, link);
   for (const target of [users, path.join(link, 'store'), `${scratch.path}/../${path.basename(users)}`])
     assert.throws(() => removeOwned(target, 'private'), /outside the folders that Switchlab created/);
-  assert.throws(() => createScratch(users), /is not empty/);
+  assert.throws(() => createScratchFolder(users), /is not empty/);
   removeOwned(link, 'private');
   assert.deepEqual([existsSync(link), existsSync(path.join(users, 'store'))], [false, true]);
 });

@@ -5,11 +5,11 @@ import { SetupError } from '../../base/errors.ts';
 import { cacheRoot, stateRoot } from '../../base/paths/own-folders.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { displayPath } from '../../base/paths/user-folder.ts';
-import { isWithin, realPath, realPathOfEntry } from '../../base/paths/real-path.ts';
-import { foreignEntry } from './results-contents.ts';
+import { isWithinFolder, realPath, realPathOfEntry } from '../../base/paths/real-path.ts';
+import { findForeignEntry } from './results-contents.ts';
 
-// Switchlab deletes or overwrites only what it can show that it wrote. `whyNotOwned` is that rule, and this file has
-// the only recursive deletes in `tools`; `ownership.test.ts` fails on any other.
+// Switchlab deletes or overwrites only what it can prove that it wrote. `whyNotOwned` implements that rule. This file
+// has the only recursive deletes in `tools`, and `ownership.test.ts` fails if there is any other.
 
 /** The evidence that a path is Switchlab's to delete. */
 export type OwnershipProof =
@@ -28,23 +28,26 @@ export type OwnershipProof =
 
 const scratchFolders = new Set<string>();
 
-/** Null when Switchlab may delete or overwrite `target`; otherwise the reason, a sentence without its full stop. */
+/**
+ * Returns null if Switchlab may delete or overwrite `target`. Otherwise returns the reason why not, as a sentence
+ * without its full stop.
+ */
 export function whyNotOwned(target: string, proof: OwnershipProof): string | null {
   const outside = `${displayPath(target)} is outside the folders that Switchlab created`;
   if (proof === 'private') return isPrivate(target) ? null : outside;
   const real = realPathOfEntry(target);
-  if ('conversion' in proof) return isWithin(path.dirname(real), realPath(proof.conversion)) ? null : outside;
+  if ('conversion' in proof) return isWithinFolder(path.dirname(real), realPath(proof.conversion)) ? null : outside;
   const folder = realPath(proof.results);
-  if (!isWithin(real, folder)) return outside;
+  if (!isWithinFolder(real, folder)) return outside;
   const isInside = (input: string) =>
-    [realPath(input), realPathOfEntry(input)].some((resolved) => isWithin(resolved, folder));
+    [realPath(input), realPathOfEntry(input)].some((resolved) => isWithinFolder(resolved, folder));
   const input = proof.inputs?.find(isInside);
   const shown = displayPath(proof.results);
   if (input !== undefined) return `${shown} holds an input of this command, ${displayPath(input)}`;
   if (!existsSync(folder)) return null;
   if (!lstatSync(folder).isDirectory()) return `${shown} is a file`;
   if (real === folder && hasFollowProgress(folder)) return `${shown} holds the progress of a \`follow\`, progress.json`;
-  const foreign = foreignEntry(folder, real);
+  const foreign = findForeignEntry(folder, real);
   return foreign === null ? null : `${shown} holds ${path.relative(folder, foreign)}, which Switchlab did not write`;
 }
 
@@ -75,15 +78,18 @@ export function emptyOwned(folder: string, proof: OwnershipProof, kept: readonly
 /**
  * Creates a scratch folder that only this user can read. Throws `SetupError` if someone else's files are there already.
  */
-export function createScratch(folder: string): void {
+export function createScratchFolder(folder: string): void {
   if (existsSync(folder) && readdirSync(folder).length > 0 && !scratchFolders.has(realPath(folder)))
     throw new SetupError(`${displayPath(folder)} is needed for temporary files and is not empty. Move it away.`);
   mkdirSync(folder, { recursive: true, mode: 0o700 });
-  registerScratch(folder);
+  registerScratchFolder(folder);
 }
 
-/** Registers as scratch a folder that this process has just created, or that its parent created and handed over. */
-export function registerScratch(folder: string): Disposable {
+/**
+ * Registers a folder as a scratch folder, which this process may delete. The folder must have just been created by this
+ * process, or by its parent process for it.
+ */
+export function registerScratchFolder(folder: string): Disposable {
   const real = realPath(folder);
   scratchFolders.add(real);
   return { [Symbol.dispose]: () => void scratchFolders.delete(real) };
@@ -98,9 +104,9 @@ function isPrivate(target: string): boolean {
   const fixed = [cacheRoot(), stateRoot(), path.join(projectRoot, '.cache'), path.join(projectRoot, 'dist')];
   // Do not resolve symlinks in these roots, since users may link parts of a cache to another disk. Do resolve them in
   // scratch folders, whose copies of users' files can link outside.
-  if (fixed.some((root) => isWithin(path.resolve(target), path.resolve(root)))) return true;
+  if (fixed.some((root) => isWithinFolder(path.resolve(target), path.resolve(root)))) return true;
   const real = realPathOfEntry(target);
-  return [...scratchFolders, ...fixed.map(realPath)].some((root) => isWithin(real, root));
+  return [...scratchFolders, ...fixed.map(realPath)].some((root) => isWithinFolder(real, root));
 }
 
 function hasFollowProgress(folder: string): boolean {

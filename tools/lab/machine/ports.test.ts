@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:net';
 import { test } from 'node:test';
 import { Worker } from 'node:worker_threads';
-import { clusterPorts, reserveBrokerPort, reservePort, slotSize } from './ports.ts';
+import { clusterPorts, reserveBrokerPort, reservePort, portSlotSize } from './ports.ts';
 
 test('no port is reserved twice, and none is in the ephemeral range', async () => {
   const ports = await Promise.all(Array.from({ length: 50 }, reservePort));
@@ -27,7 +27,7 @@ test('each worker thread gets its ports from a different slot', async () => {
   try {
     const messages = (await Promise.all(workers.map((worker) => once(worker, 'message')))) as [number][];
     const ports = [await reservePort(), ...messages.map(([port]) => port)];
-    assert.equal(new Set(ports.map((port) => Math.floor(port / slotSize))).size, 3, ports.join(', '));
+    assert.equal(new Set(ports.map((port) => Math.floor(port / portSlotSize))).size, 3, ports.join(', '));
   } finally {
     await Promise.all(workers.map((worker) => worker.terminate()));
   }
@@ -43,8 +43,8 @@ test('a port in use is skipped', async () => {
 
 test('a cluster that needs more ports than one slot gets no port twice', async () => {
   const ports = clusterPorts();
-  const brokers = await Promise.all(Array.from({ length: slotSize / 4 + 10 }, () => ports.reserveBroker()));
-  const others = await Promise.all(Array.from({ length: slotSize / 2 }, () => ports.reserve()));
+  const brokers = await Promise.all(Array.from({ length: portSlotSize / 4 + 10 }, () => ports.reserveBroker()));
+  const others = await Promise.all(Array.from({ length: portSlotSize / 2 }, () => ports.reserve()));
   const all = [...brokers.flatMap((port) => [port - 2, port, port + 1]), ...others];
   assert.equal(new Set(all).size, all.length);
 });

@@ -3,7 +3,7 @@ import { everyProcessStat, hasExited } from './process-stat.ts';
 
 const pollMs = 20;
 
-export function signalGroup(group: number, name: NodeJS.Signals): void {
+export function signalProcessGroup(group: number, name: NodeJS.Signals): void {
   try {
     process.kill(-group, name);
   } catch (thrown) {
@@ -22,7 +22,8 @@ export async function awaitGroupExit(group: number): Promise<void> {
 export function isGroupRunning(group: number): boolean {
   if (!groupExists(group)) return false;
   const members = everyProcessStat().filter((stat) => stat.group === group);
-  // The list is empty if it hides the members, but also if the last one was reaped while it was read.
+  // If no member is listed, check again whether the group exists. Either the members are hidden from this user, or the
+  // last one was reaped while the list was read.
   return members.length === 0 ? groupExists(group) : !members.every(hasExited);
 }
 

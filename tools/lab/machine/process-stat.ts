@@ -28,8 +28,8 @@ export function processStat(pid: number | string): ProcessStat | null {
 }
 
 /**
- * Linux reports a zombie once the main thread has exited, but the process keeps its locks and ports until the last one
- * has.
+ * Whether a process has completely exited. Linux reports a zombie once the main thread has exited, but the process
+ * keeps its locks and ports until its last thread has exited.
  */
 export function hasExited({ state, isMultithreaded }: ProcessStat): boolean {
   return (state === 'Z' || state === 'X') && !isMultithreaded;
@@ -39,7 +39,10 @@ export function everyProcessStat(): ProcessStat[] {
   return hasProc ? pids().flatMap((pid) => processStat(pid) ?? []) : everyPsStat();
 }
 
-/** The CPU time of a running server. A start script leads a process group, and leaves the work to a JVM in it. */
+/**
+ * Returns the CPU time of a running server. If the process leads a process group, the whole group is counted, because a
+ * start script leaves the work to a JVM in its group.
+ */
 export function serverCpuSeconds(pid: number): number {
   const rootStat = processStat(pid)!;
   const processes = rootStat.group === pid ? everyProcessStat().filter(({ group }) => group === pid) : [rootStat];

@@ -3,17 +3,17 @@ import { existsSync, lstatSync, readFileSync, symlinkSync } from 'node:fs';
 import path from 'node:path';
 import { after, before, test } from 'node:test';
 import { execa } from 'execa';
-import { cacheFolder, type Folder, temporaryFolder } from './folders.ts';
+import { cacheFolder, type DisposableFolder, temporaryFolder } from './folders.ts';
 import { Inconclusive, ProcessExit } from '../../base/errors.ts';
 import { reservePort } from './ports.ts';
-import { probe } from './probe.ts';
+import { probeTcpAddress } from './probe.ts';
 import { reapOrphans } from './process-registry.ts';
 import { createProcess } from './processes.ts';
 import type { TimelineRecorder } from '../run/timeline.ts';
 import { until } from '../../base/waiting/until.ts';
 import { RequestCode } from '../../../reference-impl/remoting/codes.ts';
 
-let folder: Folder;
+let folder: DisposableFolder;
 before(async () => {
   folder = await temporaryFolder();
 });
@@ -60,7 +60,7 @@ test('a silenced process has ended, but closes no connection until it starts aga
     `require('net').createServer((one) => one.pipe(one)).listen(${port}, '127.0.0.1', () => console.log('ready'))`,
   );
   const ask = async (waitMs: number) =>
-    (await probe({ address: `127.0.0.1:${port}`, question: Buffer.from('?'), waitMs })).outcome;
+    (await probeTcpAddress({ address: `127.0.0.1:${port}`, question: Buffer.from('?'), waitMs })).outcome;
   await child.start();
   await child.waitReady(5000);
   await child.silence();

@@ -23,7 +23,10 @@ export function everyPsStat(): ProcessStat[] {
   return ps(['-A', ...columns]).map(parse);
 }
 
-/** `ps` prints the environment after the command line. */
+/**
+ * Returns the pids of the processes that have this environment variable and value. `ps` prints the environment after
+ * the command line.
+ */
 export function psPidsWithVariable(name: string, value: string): number[] {
   const withEnvironment = process.platform === 'darwin' ? ['-A', '-E', '-ww'] : ['axeww'];
   return ps([...withEnvironment, '-o', 'pid=', '-o', 'command='])

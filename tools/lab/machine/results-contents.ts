@@ -1,39 +1,43 @@
 import { type Dirent, readdirSync } from 'node:fs';
 import path from 'node:path';
-import { isWithin } from '../../base/paths/real-path.ts';
-import { isMetadata, isResultName, isUnmarkedResultFolder, looksLikeResult } from './results-layout.ts';
-import { markerFile, readMarker } from './results-marker.ts';
+import { isWithinFolder } from '../../base/paths/real-path.ts';
+import { isFileManagerMetadata, isResultFileName, isUnmarkedResultFolder, looksLikeResult } from './results-layout.ts';
+import { resultsMarkerFileName, readResultsMarker } from './results-marker.ts';
 
 /** Whether Switchlab made this folder for results. The user may have added files since. */
 export function isResultFolder(folder: string): boolean {
-  return readMarker(folder) !== null || isUnmarkedResultFolder(folder);
+  return readResultsMarker(folder) !== null || isUnmarkedResultFolder(folder);
 }
 
-/** Everything but directories below a folder, relative to it. Symbolic links are listed, not followed. */
+/**
+ * Lists all entries below a folder except directories, as paths relative to the folder. Symbolic links are listed, not
+ * followed.
+ */
 export function filesBelow(folder: string): string[] {
   return [...entriesBelow(folder, '')].map(({ name }) => name);
 }
 
 /**
- * Returns the first entry of a folder that Switchlab cannot prove it wrote, or null. If the folder is not a result
- * folder, every entry except result folders is foreign. `--name a/b` creates such a parent folder.
- * @param folder a real path
+ * Returns the first entry of a folder that Switchlab cannot prove it wrote, or null. If the folder is not itself a
+ * result folder, as with the parent folder that `--name a/b` creates, it may contain only result folders.
+ * @param folder a path with symbolic links resolved
  * @param part only entries at or below this path count
  */
-export function foreignEntry(folder: string, part = folder): string | null {
+export function findForeignEntry(folder: string, part = folder): string | null {
   if (!isResultFolder(folder)) return foreignEntryOfParent(folder, part);
-  const listed = readMarker(folder)?.files ?? null;
+  const listed = readResultsMarker(folder)?.files ?? null;
   /** Subfolders that were already checked as the result folders of other runs. */
   const otherRuns = new Set<string>();
   for (const { name, entry } of entriesBelow(folder, '')) {
     const file = path.join(folder, name);
     const [top] = name.split('/') as [string];
-    if (!isWithin(file, part) || otherRuns.has(top) || isMetadata(name)) continue;
-    if (entry.isFile() && (name === markerFile || name === 'lock')) continue;
-    // Only the home folders of a rehearsal's servers contain symbolic links.
+    if (!isWithinFolder(file, part) || otherRuns.has(top) || isFileManagerMetadata(name)) continue;
+    if (entry.isFile() && (name === resultsMarkerFileName || name === 'lock')) continue;
+    // Accept symbolic links only in the home folders of a rehearsal's servers, which are the only results that contain
+    // any.
     const isPlain = entry.isFile() || /^site-\d+\//.test(name);
-    if (isPlain && isResultName(name) && (listed?.has(name) ?? looksLikeResult(folder, name))) continue;
-    if (top === name || foreignEntry(path.join(folder, top), part) !== null) return file;
+    if (isPlain && isResultFileName(name) && (listed?.has(name) ?? looksLikeResult(folder, name))) continue;
+    if (top === name || findForeignEntry(path.join(folder, top), part) !== null) return file;
     otherRuns.add(top);
   }
   return null;
@@ -42,9 +46,9 @@ export function foreignEntry(folder: string, part = folder): string | null {
 function foreignEntryOfParent(folder: string, part: string): string | null {
   for (const entry of readdirSync(folder, { withFileTypes: true })) {
     const file = path.join(folder, entry.name);
-    if (isMetadata(entry.name) || !(isWithin(file, part) || isWithin(part, file))) continue;
+    if (isFileManagerMetadata(entry.name) || !(isWithinFolder(file, part) || isWithinFolder(part, file))) continue;
     if (!entry.isDirectory() || readdirSync(file).length === 0) return file;
-    const foreign = foreignEntry(file, part);
+    const foreign = findForeignEntry(file, part);
     if (foreign !== null) return foreign;
   }
   return null;

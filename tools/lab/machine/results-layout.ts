@@ -1,7 +1,7 @@
 import { existsSync, lstatSync, readdirSync } from 'node:fs';
 import path from 'node:path';
-import { textFrom } from './file-part.ts';
-import { markerFile } from './results-marker.ts';
+import { readFileSlice } from './file-part.ts';
+import { resultsMarkerFileName } from './results-marker.ts';
 
 // The files that Switchlab writes into a result folder, in this version and in all earlier ones. A command that writes
 // a new kind of file must add it here, or a second run with the same name is refused.
@@ -9,8 +9,8 @@ import { markerFile } from './results-marker.ts';
 const anyOf = (...patterns: RegExp[]) => new RegExp(`^(?:${patterns.map(({ source }) => source).join('|')})$`, 's');
 
 /**
- * The subfolder of one run of a matrix, campaign or bisection, or of the rerun of failed scenarios. It has the same
- * layout as a top-level run.
+ * Matches the subfolder of one run within a matrix, campaign or bisection, or of the rerun of failed scenarios. Such a
+ * subfolder has the same layout as a top-level run.
  */
 const nestedRun = /^(?:(?:\d+-[\w.-]+|run-\w+|[\w.-]+-seed-\d+|again)\/)+/;
 
@@ -78,14 +78,14 @@ const temporaryHome = /\/(?:site-\d+|switchlab-\d+-\w+)\//;
 const beginningBytes = 16 * 1024;
 
 /** Whether a run could have written a file with this name, relative to the run's folder. */
-export function isResultName(name: string): boolean {
+export function isResultFileName(name: string): boolean {
   const original = name.replace(backupSuffix, '');
   return [original, original.replace(nestedRun, '')].some(
     (spelling) => fixedNames.test(spelling) || variableNames.test(spelling),
   );
 }
 
-export function isMetadata(name: string): boolean {
+export function isFileManagerMetadata(name: string): boolean {
   return metadata.test(name);
 }
 
@@ -95,9 +95,9 @@ export function isMetadata(name: string): boolean {
 export function looksLikeResult(folder: string, name: string): boolean {
   if (backupSuffix.test(name)) return looksLikeResult(folder, name.replace(backupSuffix, ''));
   const file = path.join(folder, name);
-  const resultName = isResultName(name.replace(nestedRun, '')) ? name.replace(nestedRun, '') : name;
+  const resultName = isResultFileName(name.replace(nestedRun, '')) ? name.replace(nestedRun, '') : name;
   if (typicalNames.test(resultName)) return true;
-  // A full disk leaves empty files.
+  // Accept an empty file too, because a full disk leaves empty files.
   if (fixedNames.test(resultName)) return beginnings[resultName]?.test(beginningOf(file)) !== false || isEmpty(file);
   const stem = file.replace(/\.\w+$/, '');
   const extension = path.extname(file);
@@ -108,7 +108,7 @@ export function looksLikeResult(folder: string, name: string): boolean {
   return temporaryHome.test(beginningOf(`${stem}.conf`)) || isEmpty(file);
 }
 
-/** Whether a folder without a marker was written by a version of Switchlab that wrote none. */
+/** Whether a folder is the result folder of an earlier version of Switchlab, which wrote no marker file. */
 export function isUnmarkedResultFolder(folder: string): boolean {
   if (Object.entries(signatures).some(([name, begins]) => begins.test(beginningOf(path.join(folder, name)))))
     return true;
@@ -131,7 +131,10 @@ export function isCampaignFolder(folder: string): boolean {
   const names = readdirSync(folder);
   const isOfCampaign = (name: string) =>
     /^(?:(?:played|failovers)\.ndjson|outcome\.txt|run-\w+(?:\.feature)?|violation-0|replay-\w+)$/.test(name);
-  return names.some(isOfCampaign) || names.every((name) => name === 'lock' || name === markerFile || isMetadata(name));
+  return (
+    names.some(isOfCampaign) ||
+    names.every((name) => name === 'lock' || name === resultsMarkerFileName || isFileManagerMetadata(name))
+  );
 }
 
 function isLeftByEarlyExit(name: string): boolean {
@@ -148,5 +151,5 @@ function subfoldersOf(folder: string): string[] {
 
 /** The first bytes of a regular file. Empty for anything else. */
 function beginningOf(file: string): string {
-  return existsSync(file) && lstatSync(file).isFile() ? textFrom(file, 0, beginningBytes) : '';
+  return existsSync(file) && lstatSync(file).isFile() ? readFileSlice(file, 0, beginningBytes) : '';
 }

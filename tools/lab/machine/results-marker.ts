@@ -6,25 +6,30 @@ import path from 'node:path';
 // The marker is written first, with `files: null`. When the run ends, `files` lists the folder's contents as relative
 // paths.
 
-export const markerFile = '.switchlab-results.json';
+export const resultsMarkerFileName = '.switchlab-results.json';
 
 export interface ResultsMarker {
-  /** Null: the run is in progress, was killed, or is a campaign, which can always be resumed. */
+  /**
+   * The files that the run wrote. Null if the run is in progress, was killed, or is a campaign, which can always be
+   * resumed.
+   */
   readonly files: ReadonlySet<string> | null;
 }
 
-export function readMarker(folder: string): ResultsMarker | null {
+export function readResultsMarker(folder: string): ResultsMarker | null {
   try {
-    const marker = JSON.parse(readFileSync(path.join(folder, markerFile), 'utf8')) as { files?: unknown } | null;
+    const marker = JSON.parse(readFileSync(path.join(folder, resultsMarkerFileName), 'utf8')) as {
+      files?: unknown;
+    } | null;
     return { files: Array.isArray(marker?.files) ? new Set(marker.files as string[]) : null };
   } catch (thrown) {
-    // Truncated by a kill or a full disk.
+    // The marker file was truncated by a kill or a full disk.
     if (thrown instanceof SyntaxError) return { files: null };
     if ((thrown as NodeJS.ErrnoException).code === 'ENOENT') return null;
     throw thrown;
   }
 }
 
-export function writeMarker(folder: string, files: readonly string[] | null): void {
-  writeFileSync(path.join(folder, markerFile), `${JSON.stringify({ version: 1, files })}\n`);
+export function writeResultsMarker(folder: string, files: readonly string[] | null): void {
+  writeFileSync(path.join(folder, resultsMarkerFileName), `${JSON.stringify({ version: 1, files })}\n`);
 }

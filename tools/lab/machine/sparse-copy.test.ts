@@ -4,7 +4,7 @@ import { mkdirSync, readFileSync, statSync, symlinkSync, truncateSync, utimesSyn
 import path from 'node:path';
 import { test } from 'node:test';
 import { temporaryFolder } from './folders.ts';
-import { copyTree, dataRanges, filesOfTree } from './sparse-copy.ts';
+import { copyTree, dataRanges, listTreeFiles } from './sparse-copy.ts';
 
 const mebibyte = 1024 * 1024;
 const onDisk = (file: string) => statSync(file).blocks * 512;
@@ -63,7 +63,7 @@ test('symbolic links are followed, so writing to the copy never changes the sour
   writeFileSync(at('topics.json'), '{}');
   symlinkSync(at('elsewhere'), at('store/commitlog'));
   symlinkSync(at('topics.json'), at('store/topics.json'));
-  const files = await filesOfTree(at('store'));
+  const files = await listTreeFiles(at('store'));
   assert.deepEqual(
     files.map(({ name }) => name),
     ['commitlog/0000', 'topics.json'],
@@ -72,7 +72,7 @@ test('symbolic links are followed, so writing to the copy never changes the sour
   writeFileSync(at('copy/commitlog/0000'), 'changed');
   assert.equal(readFileSync(at('elsewhere/0000'), 'utf8'), 'original');
   symlinkSync(at('store'), at('store/again'));
-  await assert.rejects(filesOfTree(at('store')), /store\/again is a symbolic link to a folder that contains it/);
+  await assert.rejects(listTreeFiles(at('store')), /store\/again is a symbolic link to a folder that contains it/);
 });
 
 test('an abort signal stops the copy', async () => {

@@ -16,31 +16,31 @@ export interface CopyOptions {
   readonly onBytes?: (bytes: number) => void;
   /** Aborts the copy. Data that was already copied is not removed. */
   readonly signal?: AbortSignal;
-  /** Blocks the thread while `cp` runs, so that no simulated time passes meanwhile. */
+  /** If true, the thread is blocked while `cp` runs, so that no simulated time passes meanwhile. */
   readonly blocks?: boolean;
 }
 
 const partBytes = 1024 * 1024;
-/** Holes consist of whole file system blocks. */
+/** The size of a file system block. Holes in a sparse file consist of whole blocks. */
 const blockBytes = 4096;
 const zeros = Buffer.alloc(blockBytes);
 const statBlockBytes = 512;
-/** From this many bytes of holes on, starting `cp` is faster than reading the zeros. */
-const holesLeast = 32 * partBytes;
+/** If a file has at least this many bytes of holes, starting `cp` is faster than reading the zeros. */
+const minHoleBytesForCp = 32 * partBytes;
 
 /**
  * Lists the files of a folder recursively. Symbolic links are followed, because a copied link would point back to the
  * source. Throws on a dangling or cyclic link.
  */
-export async function filesOfTree(folder: string, name = '', around: readonly string[] = []): Promise<TreeFile[]> {
+export async function listTreeFiles(folder: string, name = '', ancestors: readonly string[] = []): Promise<TreeFile[]> {
   const here = path.join(folder, name);
   const real = await realpath(here);
-  if (around.includes(real)) throw new Error(`${here} is a symbolic link to a folder that contains it.`);
+  if (ancestors.includes(real)) throw new Error(`${here} is a symbolic link to a folder that contains it.`);
   const files: TreeFile[] = [];
   for (const entry of (await readdir(here)).sort()) {
     const below = path.join(name, entry);
     const found = await stat(path.join(folder, below));
-    if (found.isDirectory()) files.push(...(await filesOfTree(folder, below, [...around, real])));
+    if (found.isDirectory()) files.push(...(await listTreeFiles(folder, below, [...ancestors, real])));
     else if (found.isFile()) files.push({ name: below, bytes: found.size, bytesOnDisk: found.blocks * statBlockBytes });
   }
   return files;
@@ -82,7 +82,7 @@ async function clone(source: string, target: string): Promise<boolean> {
  */
 async function copyPastHoles(source: string, target: string, { signal, blocks }: CopyOptions): Promise<boolean> {
   const stats = await stat(source);
-  if (stats.size - stats.blocks * statBlockBytes < holesLeast) return false;
+  if (stats.size - stats.blocks * statBlockBytes < minHoleBytesForCp) return false;
   const options = { reject: false, ...(signal === undefined ? {} : { cancelSignal: signal }) };
   const args = ['--sparse=always', '--', source, target];
   // This fails if `cp` is missing or not GNU's. Any other error is reported by the fallback copy.
@@ -112,7 +112,10 @@ async function copyData(
   await output.truncate(at);
 }
 
-/** A write to a nearly full disk can be partial. The next write then reports the error. */
+/**
+ * Writes all the bytes, repeating the write as needed. A write to a nearly full disk can be partial, and the next write
+ * then reports the error.
+ */
 async function writeAll(output: FileHandle, bytes: Buffer, position: number): Promise<void> {
   for (let done = 0; done < bytes.length; )
     done += (await output.write(bytes, done, bytes.length - done, position + done)).bytesWritten;

@@ -4,20 +4,29 @@ import { isMainThread } from 'node:worker_threads';
 import { execa } from 'execa';
 import { Inconclusive } from '../../base/errors.ts';
 import { type SpawnedProcess, type SpawnRequest, Spawner } from './spawner.ts';
-import { starvation } from '../../base/waiting/starvation.ts';
-import { awaitGroupExit, signalGroup } from './process-group.ts';
+import { starvationMonitor } from '../../base/waiting/starvation.ts';
+import { awaitGroupExit, signalProcessGroup } from './process-group.ts';
 import { processRegistry } from './process-registry.ts';
 
 let spawner: Spawner | undefined;
 
-/** One start of a server. If it leads a process group, it has exited once the whole group has. */
+/**
+ * A server process that has been started. If it leads a process group, it counts as exited only when the whole group
+ * has exited.
+ */
 export interface StartedServer extends Omit<SpawnedProcess, 'kill'> {
   signal(name: NodeJS.Signals, whom: 'first' | 'all'): void;
-  /** Stops it for good, without closing its connections. It must still be killed before its ports are used again. */
+  /**
+   * Freezes the process permanently, without closing its connections. It must still be killed before its ports are used
+   * again.
+   */
   silence(): Promise<void>;
 }
 
-/** SIGSTOP reaches each thread a moment after it was sent, and lets a system call finish. */
+/**
+ * How long to wait for SIGSTOP to take effect. The signal reaches each thread a moment after it was sent, and lets a
+ * running system call finish.
+ */
 const freezeMs = 50;
 
 export async function spawnServer(request: SpawnRequest): Promise<StartedServer> {
@@ -26,17 +35,17 @@ export async function spawnServer(request: SpawnRequest): Promise<StartedServer>
   const child = await spawn(request);
   const { pid } = child;
   const hasGroup = request.detached;
-  starvation.started(performance.now() - startMs);
+  starvationMonitor.started(performance.now() - startMs);
   registry.add(pid, hasGroup);
   const signal: StartedServer['signal'] = (name, whom) =>
-    hasGroup && whom === 'all' ? signalGroup(pid, name) : child.kill(name);
+    hasGroup && whom === 'all' ? signalProcessGroup(pid, name) : child.kill(name);
   return {
     pid,
     exited: hasGroup ? child.exited.then((exit) => awaitGroupExit(pid).then(() => exit)) : child.exited,
     signal,
     async silence() {
       signal('SIGSTOP', 'all');
-      await delay(freezeMs * starvation.stretch());
+      await delay(freezeMs * starvationMonitor.stretch());
     },
   };
 }
@@ -61,7 +70,7 @@ async function spawnDirectly({
   const log = openSync(logFile, 'a') as 3;
   try {
     const outputs = { stdin: 'ignore', stdout: log, stderr: log, buffer: false } as const;
-    // A Java broker takes about 10 s to shut down, and execa would kill it after 5 s.
+    // Turn off execa's forced kill. A Java broker takes about 10 s to shut down, and execa would kill it after 5 s.
     const ending = { detached, cleanup: !detached, forceKillAfterDelay: false } as const;
     const child = execa(command, args, { cwd, env, extendEnv: false, ...outputs, ...ending, reject: false });
     if (child.pid === undefined) throw new Inconclusive(`${name}: ${(await child).shortMessage}`);

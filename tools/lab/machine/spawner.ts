@@ -74,7 +74,7 @@ export class Spawner {
     this.#listeners.set(id, (reply) => {
       if (reply.kind === 'started') return started.resolve({ pid: (pid = reply.pid), exited: exited.promise, kill });
       if (reply.kind === 'failed') {
-        // Without the spawner, the exit of the child could not be detected.
+        // Kill the child, because its exit could not be detected without the spawner process.
         kill('SIGKILL');
         started.reject(new Inconclusive(`${request.name}: ${reply.reason}`));
       }

@@ -22,11 +22,14 @@ const packages = {
   tar: 'tar (Debian: tar)',
   zip: 'zip (Debian: zip)',
 } as const;
-export type Tool = keyof typeof packages;
-export const allTools = Object.keys(packages) as Tool[];
+export type ExternalTool = keyof typeof packages;
+export const allExternalTools = Object.keys(packages) as ExternalTool[];
 
-/** The reason for skipping a test that needs these programs; null if all of them are on the PATH. */
-export async function whatToInstall(tools: readonly Tool[]): Promise<string | null> {
-  const missing = (await missingTools(...tools)) as Tool[];
+/**
+ * Returns advice on installing those of the programs that are missing, as the reason for skipping a test. Returns null
+ * if all of them are on the PATH.
+ */
+export async function missingToolsAdvice(tools: readonly ExternalTool[]): Promise<string | null> {
+  const missing = (await missingTools(...tools)) as ExternalTool[];
   return missing.length === 0 ? null : `install ${[...new Set(missing.map((tool) => packages[tool]))].join(' and ')}`;
 }

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { spawn } from 'node:child_process';
 import path from 'node:path';
 import { temporaryFolder } from './folders.ts';
-import { runVariable } from './marked-processes.ts';
+import { runMarkEnvVariable } from './marked-processes.ts';
 import { moduleExtension } from '../../base/paths/project-root.ts';
 import { assertOwned } from './ownership.ts';
 
@@ -22,11 +22,11 @@ export function startCleanupProcess(folders: readonly string[]): AsyncDisposable
     // Only this process holds the write end of the pipe, so the pipe closes when this process exits.
     stdio: ['pipe', 'ignore', 'ignore'],
     // Clear the run marker, so that the watcher of an enclosing run does not kill this one.
-    env: { ...environment, [runVariable]: '' },
+    env: { ...environment, [runMarkEnvVariable]: '' },
   });
   const ended = once(watcher, 'exit');
   watcher.unref();
-  environment[runVariable] = run;
+  environment[runMarkEnvVariable] = run;
   return {
     async [Symbol.asyncDispose]() {
       watcher.ref();
@@ -40,7 +40,7 @@ export function startCleanupProcess(folders: readonly string[]): AsyncDisposable
  * Points TMPDIR, and with it the homes and stores of all servers, to a folder that a watcher removes however this
  * process exits. Call this before starting any process.
  */
-export async function watchedScratch(): Promise<AsyncDisposable> {
+export async function useWatchedScratchFolder(): Promise<AsyncDisposable> {
   const { path: folder } = await temporaryFolder();
   process.env.TMPDIR = folder;
   return startCleanupProcess([folder]);

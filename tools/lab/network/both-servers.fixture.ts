@@ -1,5 +1,5 @@
 import { after, before, describe } from 'node:test';
-import { type Folder, temporaryFolder } from '../machine/folders.ts';
+import { type DisposableFolder, temporaryFolder } from '../machine/folders.ts';
 import { type LinkServer, startLinkServer } from './link-server.ts';
 import { findToxiproxy } from './toxiproxy-binary.ts';
 
@@ -14,7 +14,7 @@ export function onBothServers(what: string, tests: (url: () => string) => void):
     for (const links of ['builtin', 'toxiproxy'] as const) {
       const skip = links === 'toxiproxy' && !hasToxiproxy && 'install toxiproxy-server, or set TOXIPROXY_BIN';
       void describe(`with SWITCHLAB_LINKS=${links}`, { concurrency: false, skip }, () => {
-        let folder: Folder;
+        let folder: DisposableFolder;
         let server: LinkServer;
         before(async () => {
           folder = await temporaryFolder();

@@ -4,11 +4,17 @@ import path from 'node:path';
 
 const rememberedMs = 60 * 60_000;
 
-/** The reason why a download failed. It counts for an hour, and only while the network settings stay the same. */
-export class FailedFetch {
+/**
+ * Caches on disk the reason why a download failed. The cached failure is valid for an hour, and only while the network
+ * settings stay the same.
+ */
+export class FetchFailureCache {
   readonly #file: string;
 
-  /** @param variables the environment variables whose change makes another attempt worthwhile */
+  /**
+   * @param variables the environment variables that hold the network settings. Changing any of them invalidates the
+   * cached failure.
+   */
   constructor(folder: string, variables: readonly string[]) {
     // The values can contain passwords, so only their hash is stored.
     const values = JSON.stringify(variables.map((name) => process.env[name] ?? ''));

@@ -3,8 +3,8 @@ import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
 import { parseAddress } from '../../../reference-impl/base/address.ts';
 
 /**
- * A server that sees the close together with the request may take the sender for dead, and reject the request for that
- * reason.
+ * The delay between delivering a held request and closing its connection. A server that sees the close together with
+ * the request may consider the sender dead, and reject the request for that reason.
  */
 const closeDelayMs = 300;
 
@@ -13,9 +13,9 @@ const closeDelayMs = 300;
  * late.
  */
 export interface LateConnection {
-  /** Whether a connection has carried the request, and is held from there on. */
+  /** True once a connection has carried the chosen request. All of its data from that request on is being held back. */
   readonly isHeld: boolean;
-  /** Delivers what is held, and holds nothing more. */
+  /** Delivers the held data, and stops holding data back. */
   deliver(): void;
 }
 

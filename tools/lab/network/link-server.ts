@@ -13,8 +13,8 @@ import { findToxiproxy, howToGetToxiproxy } from './toxiproxy-binary.ts';
 /** The proxy server that carries every connection between the lab's servers. */
 export interface LinkServer extends AsyncDisposable {
   /**
-   * The address of its Toxiproxy-compatible API. Null if no server could be started, which makes every link fault
-   * inconclusive.
+   * The address of the server's Toxiproxy-compatible API. Null if no server could be started, which makes every link
+   * fault inconclusive.
    */
   readonly url: string | null;
   /** The implementation and its version, such as `Toxiproxy 2.12.0` or `built-in`. */
@@ -24,7 +24,7 @@ export interface LinkServer extends AsyncDisposable {
 
 interface LinkServerOptions {
   readonly runFolder: string;
-  /** Aborts a download. */
+  /** A signal that aborts the download of Toxiproxy. */
   readonly stop?: AbortSignal;
 }
 

@@ -8,8 +8,8 @@ import { reservePort } from '../machine/ports.ts';
 import { createProxy, type Proxy } from './proxy.ts';
 import { discardEvent } from '../run/timeline.ts';
 import { onBothServers } from './both-servers.fixture.ts';
-import { starvation } from '../../base/waiting/starvation.ts';
-import { throughout, until } from '../../base/waiting/until.ts';
+import { starvationMonitor } from '../../base/waiting/starvation.ts';
+import { assertHoldsThroughout, until } from '../../base/waiting/until.ts';
 
 const question = Buffer.from('anyone there?');
 const deadline = { deadlineMs: 15_000 };
@@ -71,7 +71,7 @@ onBothServers('links', (url) => {
     for (const name of ['one', 'other']) await link.layer(name).freeze();
     client.socket.write('!');
     await link.layer('other').heal();
-    await throughout('nothing arrives', client.received, (text) => text === 'hello', { deadlineMs: 300 });
+    await assertHoldsThroughout('nothing arrives', client.received, (text) => text === 'hello', { deadlineMs: 300 });
     await link.layer('one').heal();
     await until('the echo comes', client.received, (text) => text === 'hello!', deadline);
     client.socket.destroy();
@@ -106,7 +106,7 @@ onBothServers('links', (url) => {
     await link.heal();
     await link.stall('metadata');
     client.socket.write('!');
-    await throughout('nothing arrives', client.received, (text) => text === 'hello', { deadlineMs: 200 });
+    await assertHoldsThroughout('nothing arrives', client.received, (text) => text === 'hello', { deadlineMs: 200 });
     await link.heal();
     await until('the byte arrives', client.received, (text) => text === 'hello!', deadline);
     client.socket.destroy();
@@ -117,7 +117,7 @@ onBothServers('links', (url) => {
     const server = [...accepted].at(-1)!;
     await link.stall('metadata');
     const write = () => server.write(Buffer.alloc(50_000));
-    await throughout('the server writes', write, () => true, { deadlineMs: 200, pollMs: 20 });
+    await assertHoldsThroughout('the server writes', write, () => true, { deadlineMs: 200, pollMs: 20 });
     client.socket.destroy();
     await until('the server is disconnected', () => server.closed, Boolean, deadline);
     await link.heal();
@@ -133,7 +133,7 @@ onBothServers('links', (url) => {
       await until('one end closes', () => near.closed, Boolean, deadline);
       far.write('anyone?');
       const newer = await openClient();
-      await throughout('the other end is open', () => !far.closed, Boolean, { deadlineMs: 200 });
+      await assertHoldsThroughout('the other end is open', () => !far.closed, Boolean, { deadlineMs: 200 });
       await link.heal();
       await until('the other end closes', () => far.closed, Boolean, deadline);
       newer.socket.write('!');
@@ -175,7 +175,7 @@ onBothServers('links', (url) => {
       deadline,
     );
     dying.end();
-    await throughout(
+    await assertHoldsThroughout(
       'the server sees no close, the client nothing',
       () => ({ open: accepted.size, received: client.received(), closed: client.closed() }),
       ({ open, received, closed }) => open > before && received === 'hello' && !closed,
@@ -207,7 +207,7 @@ onBothServers('links', (url) => {
     const client = await openClient();
     await link.freeze();
     client.socket.write(' again');
-    await throughout('nothing comes', client.received, (text) => text === 'hello', { deadlineMs: 300 });
+    await assertHoldsThroughout('nothing comes', client.received, (text) => text === 'hello', { deadlineMs: 300 });
     await link.heal();
     await until('the rest comes', client.received, (text) => text === 'hello again', deadline);
     assert.equal(client.closed(), false);
@@ -248,7 +248,7 @@ onBothServers('links', (url) => {
         (thrown: unknown) => thrown,
       );
       // A probe cannot tell a stalled machine from a silent link.
-      if (thrown === null && starvation.since(startMs) !== null)
+      if (thrown === null && starvationMonitor.since(startMs) !== null)
         throw new Inconclusive('The machine stalled during a probe.');
       assert.ok(thrown instanceof Inconclusive, verb);
       assert.match(thrown.message, /had no effect/);

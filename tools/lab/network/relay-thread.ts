@@ -7,8 +7,8 @@ import type { RelayOptions } from './relay.ts';
 export interface RelayRequest {
   readonly options: Omit<RelayOptions, 'watch' | 'hold'>;
   /**
-   * The thread posts null once the relay listens, or an error text. After any message, it closes the relay and then the
-   * port.
+   * The channel to the relay thread. The thread posts null once the relay listens, or else an error text. When it
+   * receives any message, it closes the relay and then this port.
    */
   readonly port: MessagePort;
 }
@@ -37,7 +37,8 @@ export async function openRelayOnThread(options: RelayRequest['options']): Promi
 }
 
 /**
- * An error of the thread is left unhandled, because links that fail silently would look like a failure of the servers.
+ * Starts the relay thread. Its errors are deliberately left unhandled, because links that fail silently would look like
+ * a failure of the servers.
  */
 function startThread(): Worker {
   const worker = new Worker(path.join(import.meta.dirname, `relay-program${moduleExtension}`), {

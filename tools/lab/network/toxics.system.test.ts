@@ -5,7 +5,7 @@ import { type AddressInfo, connect, createServer, type Server, type Socket } fro
 import { after, before, test } from 'node:test';
 import { type Proxy, Toxiproxy } from 'toxiproxy-node-client';
 import { reservePort } from '../machine/ports.ts';
-import { throughout, until } from '../../base/waiting/until.ts';
+import { assertHoldsThroughout, until } from '../../base/waiting/until.ts';
 import { onBothServers } from './both-servers.fixture.ts';
 
 interface End {
@@ -137,7 +137,7 @@ onBothServers('toxics', (url) => {
     const second = await openPair(proxy);
     await toxic.update({ ...toxic.toJson(), attributes: { delay: 3_600_000 } });
     second.client.socket.end();
-    await throughout(
+    await assertHoldsThroughout(
       'it is open',
       () => second.service.hasEnded,
       (ended) => !ended,

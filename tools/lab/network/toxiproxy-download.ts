@@ -8,7 +8,7 @@ import release from './toxiproxy-release.json' with { type: 'json' };
 
 export const toxiproxyVersion = release.version;
 
-/** Twice the size of the largest binary. */
+/** The size limit for the download, which is twice the size of the largest binary. */
 const bytesMax = 40_000_000;
 
 interface Limits {

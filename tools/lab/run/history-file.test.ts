@@ -5,8 +5,8 @@ import { test } from 'node:test';
 import { gzipSync } from 'node:zlib';
 import { temporaryFolder } from '../machine/folders.ts';
 import { correctRun } from '../judge/invariants/correct-run.fixture.ts';
-import { type Reading, judgeHistory } from '../judge/judge.ts';
-import { HistoryWriter, readHistory, historyFile } from './history-file.ts';
+import { type HistoryReading, judgeHistory } from '../judge/judge.ts';
+import { HistoryWriter, readHistory, historyFileName } from './history-file.ts';
 import { HistoryRecorder } from './history-recorder.ts';
 
 const { attempts, log } = correctRun(1, 1_000);
@@ -14,7 +14,7 @@ const { attempts, log } = correctRun(1, 1_000);
 /** Writes readings of a growing ledger, reads them again, and returns the size of the file. */
 async function roundTrip(count: number): Promise<number> {
   await using folder = await temporaryFolder();
-  const readings = Array.from({ length: count }, (_, i): Reading => {
+  const readings = Array.from({ length: count }, (_, i): HistoryReading => {
     const end = ((i + 1) * attempts.length) / count;
     const group = {
       name: 'a',
@@ -33,7 +33,7 @@ async function roundTrip(count: number): Promise<number> {
     };
   });
   const writer = new HistoryWriter(folder.path);
-  const file = path.join(folder.path, historyFile);
+  const file = path.join(folder.path, historyFileName);
   for (const reading of readings) writer.append(reading);
   appendFileSync(file, gzipSync('{"the lab was killed while it wrote this line":1}\n').subarray(0, 30));
   assert.deepEqual(readHistory(folder.path).readings, readings);

@@ -11,18 +11,19 @@
 import path from 'node:path';
 import { appendFileSync, existsSync, globSync, readFileSync } from 'node:fs';
 import { constants, gunzipSync, gzipSync } from 'node:zlib';
-import { type Filter, sqlFilter, tagFilter } from '../judge/invariants/filters.ts';
-import type { History, Reading } from '../judge/judge.ts';
-import { upgradedReading } from './old-readings.ts';
-import { currentReading } from './old-message-readings.ts';
+import { type ConsumerFilterSpec, sqlFilter, tagFilter } from '../judge/invariants/filters.ts';
+import type { History, HistoryReading } from '../judge/judge.ts';
+import { convertVersion1Reading } from './old-readings.ts';
+import { convertToCurrentReading } from './old-message-readings.ts';
 
-export const historyFile = 'history.ndjson.gz';
-export const oldHistoryFile = 'checks.ndjson.gz';
+export const historyFileName = 'history.ndjson.gz';
+export const oldHistoryFileName = 'checks.ndjson.gz';
 
 type Range = [first: number, count: number];
 
 /**
- * Readings repeat most rows of earlier ones. Each row is written once, so that the file grows only with the traffic.
+ * Appends readings to a scenario's history file. A reading repeats most rows of earlier readings, so each row is
+ * written only once, and the file grows only with the traffic.
  */
 export class HistoryWriter {
   readonly #file: string;
@@ -30,10 +31,10 @@ export class HistoryWriter {
   readonly #indexes = new Map<string, number>();
 
   constructor(folder: string) {
-    this.#file = path.join(folder, historyFile);
+    this.#file = path.join(folder, historyFileName);
   }
 
-  append(reading: Reading): void {
+  append(reading: HistoryReading): void {
     const added: string[] = [];
     const json = this.#json(reading, added);
     const first = this.#indexes.size - added.length;
@@ -66,15 +67,15 @@ export class HistoryWriter {
 }
 
 export function readHistory(folder: string): History {
-  const old = Array.from(linesOf(path.join(folder, oldHistoryFile)), (line) =>
-    currentReading(upgradedReading(decoded(line, []))),
+  const old = Array.from(linesOf(path.join(folder, oldHistoryFileName)), (line) =>
+    convertToCurrentReading(convertVersion1Reading(decoded(line, []))),
   );
   const table: unknown[] = [];
-  const readings = Array.from(linesOf(path.join(folder, historyFile)), (line) => {
+  const readings = Array.from(linesOf(path.join(folder, historyFileName)), (line) => {
     const { first, rows, reading } = line as { first: number; rows: unknown[]; reading: unknown };
     table.length = first;
     for (const row of rows) table.push(decoded(row, table));
-    return currentReading(decoded(reading, table));
+    return convertToCurrentReading(decoded(reading, table));
   });
   return { acknowledged: readAcknowledged(folder), readings: [...old, ...readings] };
 }
@@ -86,9 +87,9 @@ export function noteAcknowledged(folder: string, key: string): void {
 
 function* linesOf(file: string): Generator {
   if (!existsSync(file)) return;
-  // A killed run can leave its last member incomplete.
+  // Tolerate a truncated end, because a killed run can leave its last gzip member incomplete.
   const bytes = gunzipSync(readFileSync(file), { finishFlush: constants.Z_SYNC_FLUSH });
-  // All lines together can exceed the maximum length of a string.
+  // Decode one line at a time, because all lines together can exceed the maximum length of a string.
   for (let from = 0, end = bytes.indexOf('\n'); end !== -1; from = end + 1, end = bytes.indexOf('\n', from))
     yield JSON.parse(bytes.toString('utf8', from, end));
 }
@@ -121,7 +122,7 @@ function encoded(value: unknown): unknown {
   if (typeof value === 'number') return Number.isFinite(value) ? value : { $number: String(value) };
   if (value instanceof Set) return { $set: [...value] };
   if (value instanceof Map) return { $map: [...value] };
-  return value === tagFilter || value === sqlFilter ? { $filter: (value as Filter).expressionType } : value;
+  return value === tagFilter || value === sqlFilter ? { $filter: (value as ConsumerFilterSpec).expressionType } : value;
 }
 
 function decoded(value: unknown, table: readonly unknown[]): unknown {

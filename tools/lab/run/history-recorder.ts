@@ -1,34 +1,36 @@
 import { type Deadline, until } from '../../base/waiting/until.ts';
 import { Inconclusive, ConditionFailure } from '../../base/errors.ts';
 import type { Judgement } from '../judge/account.ts';
-import { isSafetyViolation, type Check } from '../judge/checks.ts';
+import { isSafetyViolation, type CheckName } from '../judge/checks.ts';
 import type { Violation } from '../judge/history/ledger.ts';
-import type { Wait } from '../judge/history/reading.ts';
-import { type Reading, Judge } from '../judge/judge.ts';
+import type { WaitOutcome } from '../judge/history/reading.ts';
+import { type HistoryReading, Judge } from '../judge/judge.ts';
 import { HistoryWriter } from './history-file.ts';
 import { assertNoViolations } from './violations.ts';
-import { type Probe, probeOf } from '../judge/probes.ts';
+import { type SafetyProbeResult, createProbeResult } from '../judge/probes.ts';
 import { Listeners } from '../../base/listeners.ts';
 
 type Without<Union, Key extends string> = Union extends unknown ? Omit<Union, Key> : never;
-type Untimed = Without<Reading, 'atMs'>;
-type Polled = Without<Reading, 'atMs' | 'wait'>;
+type Untimed = Without<HistoryReading, 'atMs'>;
+type Polled = Without<HistoryReading, 'atMs' | 'wait'>;
 
 /** The last reading of a wait for messages. */
 export interface LastReading<One> {
-  readonly reading: One & { readonly wait: Wait };
+  readonly reading: One & { readonly wait: WaitOutcome };
   /** The error that ended the wait, unless every message was decided in time. */
   readonly failure?: unknown;
-  /** The same, if the machine was overloaded. */
+  /** The error that ended the wait, if the machine was overloaded. */
   readonly overload?: Inconclusive;
 }
 
-/** If reads have failed for this long, the last successful one cannot show that a message is missing now. */
+/**
+ * If reads have been failing for this long, the last successful read is too old to show that a message is missing now.
+ */
 const staleMs = 5_000;
 
 /** Writes the history of a running scenario or rehearsal, and has each reading judged as it is added. */
 export class HistoryRecorder {
-  /** Are told the judgement of each recorded reading. */
+  /** Listeners that are called with the judgement of each recorded reading. */
   readonly onJudgement = new Listeners<[Judgement]>();
   readonly #judge = new Judge();
   readonly #writer: HistoryWriter;
@@ -51,28 +53,31 @@ export class HistoryRecorder {
     return judgement;
   }
 
-  /** Records a probe that has run, and throws if it saw anything unexpected. */
-  assertProbe(probe: Probe['probe'], unexpected: readonly object[]): void {
-    assertNoViolations(this.record(probeOf(probe, true, unexpected)).violations, this.#folder);
+  /**
+   * Records the result of a probe (a check that makes its own requests), and throws if it found anything unexpected.
+   */
+  assertProbe(probe: SafetyProbeResult['probe'], unexpected: readonly object[]): void {
+    assertNoViolations(this.record(createProbeResult(probe, true, unexpected)).violations, this.#folder);
   }
 
-  /** Makes the result inconclusive unless each of these checks gets evidence. */
-  require(...checks: Check[]): void {
+  /** Declares checks as required. The result is inconclusive unless each of them gets data to examine. */
+  require(...checks: CheckName[]): void {
     this.record({ type: 'required', checks });
   }
 
-  /** The required checks that have had no evidence so far. */
-  get unproved(): Check[] {
+  /** The required checks that have had no data to examine so far. */
+  get unproved(): CheckName[] {
     return this.#judge.unproved;
   }
 
   /** Judges a reading without recording it. */
   preview(polled: Polled): Judgement {
-    return this.#judge.preview({ atMs: Date.now(), wait: 'full', ...polled } as Reading);
+    return this.#judge.preview({ atMs: Date.now(), wait: 'full', ...polled } as HistoryReading);
   }
 
   /**
-   * Reads until the judge awaits no message, or until the deadline. Records nothing, and throws if no read succeeded.
+   * Calls `read` repeatedly until no message is still expected, or until the deadline, and returns the last reading.
+   * Records nothing, and throws if no read succeeded.
    */
   async poll<One extends Polled>(
     condition: string,
@@ -101,8 +106,8 @@ export class HistoryRecorder {
   }
 
   /**
-   * Polls, and records the last reading. Throws the error of the wait if no violation explains it, or if overload may
-   * have caused them all.
+   * Polls like `poll`, records the last reading, and returns its violations. Throws if the wait failed and no violation
+   * explains that, or if overload may have caused all the violations.
    */
   async awaitMessages(
     condition: string,

@@ -10,13 +10,16 @@ export interface LogEpoch {
 }
 
 export interface LogEndSample {
-  /** The broker read its log end between `askedMs` and this time. */
+  /** When the response arrived. The broker read its log end between `askedMs` and this time. */
   readonly atMs: number;
   readonly askedMs: number;
   readonly broker: string;
   readonly group: string;
   readonly endOffset: number;
-  /** The file omits a list that equals the broker's previous one, because a list can have thousands of entries. */
+  /**
+   * The broker's epoch list. It is omitted if it equals the broker's previous list, because a list can have thousands
+   * of entries.
+   */
   readonly epochs?: readonly LogEpoch[];
 }
 

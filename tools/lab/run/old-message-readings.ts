@@ -1,26 +1,27 @@
-// Histories of versions 1 and 2 have five readings of messages. Each becomes a `messages` reading with the same
-// evidence.
+// Converts histories of format versions 1 and 2, which have five types of message readings. Each becomes a `messages`
+// reading with the same evidence.
 import type { FailureFields } from '../../base/failure.ts';
 import {
   type Delivery,
-  type FollowUp,
+  type MessageFollowUp,
   keyRows,
-  type Send,
+  type SendRow,
   type SendKind,
-  type Served,
+  type ServedMessage,
 } from '../judge/history/ledger.ts';
-import type { Messages, MessagesReading, Tolerated } from '../judge/history/messages-reading.ts';
+import type { MessageRows, MessagesReading, ToleratedAnomaly } from '../judge/history/messages-reading.ts';
 import type { MasterStanding } from '../judge/history/reading.ts';
-import { uniquePlaces } from '../judge/invariants/messages.ts';
-import type { Reading } from '../judge/judge.ts';
-import { withoutPlace } from '../judge/history/rows.ts';
+import { withoutRepeatedReads } from '../judge/invariants/messages.ts';
+import type { HistoryReading } from '../judge/judge.ts';
+import { withoutOffsets } from '../judge/history/rows.ts';
 
-/** The fields that have kept their names. */
+/** The fields that have the same names in the old formats and the current one. */
 type Common = Omit<MessagesReading, 'type' | 'sends' | 'stored'>;
-type OldSend = Send & { readonly sentAs?: SendKind };
-type OldLedger = Omit<Messages, 'sends' | 'stored'> & { readonly attempts: readonly OldSend[] };
+type OldSend = SendRow & { readonly sentAs?: SendKind };
+type OldLedger = Omit<MessageRows, 'sends' | 'stored'> & { readonly attempts: readonly OldSend[] };
 type OldKind = 'message' | 'timer' | 'scheduled' | 'transaction' | 'pop' | 'retry' | 'delivery';
-type OldStep = Omit<FollowUp, 'what'> & Omit<Send & Served, 'address'> & { readonly what: FollowUp['what'] | 'sent' };
+type OldStep = Omit<MessageFollowUp, 'what'> &
+  Omit<SendRow & ServedMessage, 'address'> & { readonly what: MessageFollowUp['what'] | 'sent' };
 
 interface Stored extends Common {
   readonly type: 'stored';
@@ -35,8 +36,8 @@ interface Stored extends Common {
 
 interface Workload extends Common {
   readonly type: 'workload';
-  readonly sends: readonly Send[];
-  readonly served: readonly Served[];
+  readonly sends: readonly SendRow[];
+  readonly served: readonly ServedMessage[];
   readonly logged?: ReadonlySet<string>;
   readonly needsDelivery?: boolean;
   readonly isDrained?: boolean;
@@ -52,7 +53,7 @@ interface Presence extends Common {
   readonly type: 'presence';
   readonly kind: OldKind;
   readonly sent: readonly OldSend[];
-  readonly served: readonly Served[] | null;
+  readonly served: readonly ServedMessage[] | null;
   readonly delivered?: ReadonlySet<string>;
   readonly marks?: MessagesReading['marks'] & { readonly fields?: FailureFields };
 }
@@ -72,8 +73,8 @@ const sendKinds: Readonly<Record<OldKind, SendKind>> = {
   retry: 'retry',
 };
 
-export function currentReading(saved: unknown): Reading {
-  const reading = saved as Reading | Stored | Workload | Pending | Presence | Ledger;
+export function convertToCurrentReading(saved: unknown): HistoryReading {
+  const reading = saved as HistoryReading | Stored | Workload | Pending | Presence | Ledger;
   if (reading.type === 'stored') return fromStored(reading);
   if (reading.type === 'workload') return fromWorkload(reading);
   if (reading.type === 'pending') return fromPending(reading);
@@ -99,7 +100,7 @@ function fromStored({ ledger, master, acceptsUnserved, ...common }: Stored): Mes
 function fromWorkload({ served, logged, needsDelivery, isDrained, ...common }: Workload): MessagesReading {
   const { sends, group, consumedSinceMs = 0 } = common;
   const isUpgraded = group === undefined || sends.some(({ sentMs = 0 }) => sentMs < consumedSinceMs);
-  const tolerates: Tolerated[] = ['revoked-deliveries', isUpgraded ? 'repeats' : 'repeats-after-faults'];
+  const tolerates: ToleratedAnomaly[] = ['revoked-deliveries', isUpgraded ? 'repeats' : 'repeats-after-faults'];
   return {
     ...common,
     type: 'messages',
@@ -114,7 +115,7 @@ function fromWorkload({ served, logged, needsDelivery, isDrained, ...common }: W
 function fromPending({ history, read, ...common }: Pending): MessagesReading {
   const { kind, steps, topic } = history;
   const { group } = common;
-  const sendOf = ({ key, atMs, address, queueId, outcome, offsetMsgId = null, dueMs, decision }: OldStep): Send => ({
+  const sendOf = ({ key, atMs, address, queueId, outcome, offsetMsgId = null, dueMs, decision }: OldStep): SendRow => ({
     key,
     kind: sendKinds[kind],
     topic,
@@ -129,7 +130,7 @@ function fromPending({ history, read, ...common }: Pending): MessagesReading {
     ...((kind === 'timer' || kind === 'transaction') && { chosenQueueId: queueId }),
     ...(!group?.brokers.has(address ?? '') && { isProtected: true }),
   });
-  const deliveryOf = ({ key, atMs, topic: seenTopic, times, altered, lacksKeys }: OldStep): Served => ({
+  const deliveryOf = ({ key, atMs, topic: seenTopic, times, altered, lacksKeys }: OldStep): ServedMessage => ({
     key,
     readMs: atMs,
     topic: seenTopic,
@@ -137,7 +138,7 @@ function fromPending({ history, read, ...common }: Pending): MessagesReading {
     altered,
     lacksKeys,
   });
-  const isFollowUp = (step: OldStep): step is OldStep & FollowUp =>
+  const isFollowUp = (step: OldStep): step is OldStep & MessageFollowUp =>
     step.what !== 'sent' && (step.what !== 'given' || kind === 'pop');
   return {
     ...common,
@@ -151,10 +152,10 @@ function fromPending({ history, read, ...common }: Pending): MessagesReading {
 }
 
 function fromPresence({ kind, sent, served, delivered, ...common }: Presence): MessagesReading {
-  // Without a standing, the places of the messages were not meant as evidence.
-  const stored = common.standing === undefined ? (served?.map(withoutPlace) ?? null) : served;
+  // If the old reading has no `standing`, drop the messages' offsets, because they were not meant as evidence.
+  const stored = common.standing === undefined ? (served?.map(withoutOffsets) ?? null) : served;
   const sends = sent.map(
-    (send): Send => ({ ...send, kind: send.sentAs ?? sendKinds[kind], dueMs: undefined, decision: undefined }),
+    (send): SendRow => ({ ...send, kind: send.sentAs ?? sendKinds[kind], dueMs: undefined, decision: undefined }),
   );
   const reading: MessagesReading = {
     ...common,
@@ -175,14 +176,17 @@ function fromPresence({ kind, sent, served, delivered, ...common }: Presence): M
   };
 }
 
-/** The `presence` reading that follows accounts for the missing messages, so no deadline applies here. */
+/**
+ * Converts an old `ledger` reading. No deadline applies to it, because the `presence` reading that follows it accounts
+ * for the missing messages.
+ */
 function fromLedger({ messages, ...common }: Ledger): MessagesReading {
   const { attempts, readable, deliveries, replicas } = messages;
   return {
     ...common,
     type: 'messages',
     sends: attempts.map(withKind),
-    stored: uniquePlaces(readable),
+    stored: withoutRepeatedReads(readable),
     deliveries,
     replicas,
     wait: 'none',
@@ -190,6 +194,6 @@ function fromLedger({ messages, ...common }: Ledger): MessagesReading {
   };
 }
 
-function withKind(send: OldSend): Send {
+function withKind(send: OldSend): SendRow {
   return send.sentAs === undefined ? send : { ...send, kind: send.sentAs };
 }

@@ -1,19 +1,20 @@
-// Readings of version 1 hold some conclusions. They are kept where the observations behind them were not saved.
-import type { GroupEvidence, Allowance } from '../judge/history/reading.ts';
+// Converts history readings of format version 1. These hold some conclusions, which are kept where the observations
+// behind them were not saved.
+import type { GroupEvidence, LossAllowance } from '../judge/history/reading.ts';
 import { keyRows } from '../judge/history/ledger.ts';
 
 interface OldReading {
   readonly type: string;
-  readonly group?: Omit<GroupEvidence, 'tolerance'> & { readonly allowances: readonly Allowance[] };
+  readonly group?: Omit<GroupEvidence, 'tolerance'> & { readonly allowances: readonly LossAllowance[] };
   readonly settled?: ReadonlySet<string>;
   readonly found?: ReadonlySet<string> | null;
-  /** Keys that may yet have appeared. */
+  /** The keys of missing messages that might still have appeared later. */
   readonly late?: ReadonlySet<string>;
   readonly deleted?: ReadonlySet<string>;
 }
 
-/** Returns the reading in the form of version 2, which `currentReading` accepts. */
-export function upgradedReading(saved: unknown): unknown {
+/** Converts a reading of format version 1 to version 2, which `convertToCurrentReading` accepts. */
+export function convertVersion1Reading(saved: unknown): unknown {
   const { group, settled, found, late, deleted, ...rest } = saved as OldReading;
   return {
     ...rest,

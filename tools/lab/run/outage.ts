@@ -2,8 +2,8 @@
 // are counted.
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import type { ClientKind, ClientRecord } from '../judge/invariants/client-kinds.ts';
-import type { WriteRecord } from '../judge/invariants/writes.ts';
+import type { ClientKind, ClientAvailability } from '../judge/invariants/client-kinds.ts';
+import type { WriteAvailability } from '../judge/invariants/writes.ts';
 
 export interface Outage {
   /** How long the writes were observed after the fault. */
@@ -11,7 +11,7 @@ export interface Outage {
   /** Whether this machine was overloaded during the measurement. Overload alone can stop writes and cause timeouts. */
   readonly wasOverloaded: boolean;
   /** One entry for each site, except those whose servers are all down. Without sites, one entry for all clients. */
-  readonly clients: readonly (WriteRecord & { readonly site: string | null })[];
+  readonly clients: readonly (WriteAvailability & { readonly site: string | null })[];
   /** Whether another replica became master. */
   readonly failedOver: boolean;
   /**
@@ -24,32 +24,34 @@ export interface Outage {
   /** Absent until the cluster has recovered and its messages have been read. */
   readonly messages?: { readonly acknowledged: number; readonly lost: number };
   /** The messages of the production workload, which `messages` does not include. */
-  readonly workload?: readonly KindCount[];
+  readonly workload?: readonly MessageKindCount[];
   /** Absent unless stock clients were measured. */
   readonly stockClients?: readonly ClientOutage[];
 }
 
-export interface KindCount {
+export interface MessageKindCount {
   readonly kind: string;
   readonly acknowledged: number;
   readonly lost: number;
 }
 
-export interface ClientOutage extends ClientRecord {
+export interface ClientOutage extends ClientAvailability {
   readonly kind: ClientKind;
-  /** Absent until the cluster has recovered. */
+  /** The client's results after the cluster has recovered. Absent until then. */
   readonly afterwards?: {
     readonly resumes: boolean;
-    /** The number of its acknowledged messages that the masters lack. */
+    /** The number of the client's acknowledged messages that the masters lack. */
     readonly lost: number;
-    /** For a consumer, the number of stored messages that it has not received, although it has later ones. */
+    /**
+     * For a consumer, the number of stored messages that it has not received, although it has received later messages.
+     */
     readonly skipped: number;
     readonly repeated: number;
   };
 }
 
 /** The name of the observation that marks an outage as measured on an overloaded machine. */
-export const spoiledMeasurement = 'spoiled measurement';
+export const overloadedMeasurementNote = 'spoiled measurement';
 
 const outageFile = 'outage.json';
 

@@ -18,7 +18,10 @@ export function readProgramResult(evidenceFolder: string): ProgramResult | null 
   return messages === undefined ? result : { ...result, messages: { ...laterFields(messages), ...messages } };
 }
 
-/** The fields that the files of earlier versions lack. The first checked one topic, and required the JSON lines. */
+/**
+ * Returns values for the fields that result files of earlier versions lack. The first version checked only one topic,
+ * and required the program to print JSON lines.
+ */
 function laterFields({ acknowledged, unprocessed, displaced }: MessageCounts): Partial<ProgramMessages> {
   const ofSends = { unacknowledged: 0, revoked: 0, overdue: 0, early: 0, rolledBack: 0, scheduled: 0, undecided: 0 };
   const ofDeliveries = { skipped: 0, stalled: 0, beforeStart: 0, outOfOrder: 0, uncommitted: 0 };

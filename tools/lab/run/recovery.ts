@@ -5,7 +5,7 @@ export const recoveryFile = 'recovery.json';
 
 /** How long a stock client took to recover from the loss of a master. Times are in ms from the start of the fault. */
 export interface ClientRecovery {
-  /** Such as `java:5.3.3` or `go`. */
+  /** The client's name, such as `java:5.3.3` or `go`. */
   readonly client: string;
   readonly version: string;
   /** What happened to the master, such as `is killed`. */

@@ -1,20 +1,23 @@
 import { appendFileSync } from 'node:fs';
 import path from 'node:path';
-import type { Timed, TimelineEvent } from '../judge/history/events.ts';
+import type { TimedEvent, TimelineEvent } from '../judge/history/events.ts';
 import { createLogEndRecorder, type LogEndRecorder, logEndsFile } from './log-ends.ts';
 
 export type TimelineRecorder = (event: TimelineEvent) => void;
 
 export interface Timeline {
   readonly note: TimelineRecorder;
-  readonly events: readonly Timed[];
-  /** Log ends change at every poll, so they are no events, and have a file of their own. */
+  readonly events: readonly TimedEvent[];
+  /**
+   * Records where a broker's log ends. Log ends change at every poll, so they are not timeline events, and go to a
+   * separate file.
+   */
   readonly noteLogEnd?: LogEndRecorder;
 }
 
 /** Creates a timeline that survives a crash of the runner: each line is in the file when `note` returns. */
 export function createTimeline(file: string): Timeline {
-  const events: Timed[] = [];
+  const events: TimedEvent[] = [];
   const note = (event: TimelineEvent) => {
     const timed = { atMs: Date.now(), ...event };
     events.push(timed);
@@ -23,7 +26,10 @@ export function createTimeline(file: string): Timeline {
   return { note, events, noteLogEnd: createLogEndRecorder(path.join(path.dirname(file), logEndsFile)) };
 }
 
-/** Released versions wrote no `kind`. In their files, the kind is inferred from a characteristic field. */
+/**
+ * Maps a characteristic field of each event to the event's kind. Earlier released versions wrote no `kind`, so it is
+ * inferred from these fields when their files are read.
+ */
 const kindByField = {
   fault: 'fault',
   process: 'process',
@@ -34,9 +40,9 @@ const kindByField = {
   operator: 'request',
 } as const;
 
-export function parseStoredEvent(line: object): Timed {
+export function parseStoredEvent(line: object): TimedEvent {
   const [, kind] = Object.entries(kindByField).find(([field]) => field in line) ?? [];
-  return { kind, ...line } as Timed;
+  return { kind, ...line } as TimedEvent;
 }
 
 export const discardEvent: TimelineRecorder = () => undefined;

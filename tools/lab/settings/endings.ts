@@ -1,20 +1,23 @@
 import { SetupError } from '../../base/errors.ts';
 
-/** The faults that the final audit applies to a healthy group after the last step. All data must survive them. */
-export const endings = {
+/**
+ * The endings: the restarts or failovers that the final audit applies to a healthy group after a scenario's last step.
+ * All data must survive them.
+ */
+export const auditEndings = {
   planned: 'all servers restart',
   killed: 'all servers are killed and restart',
   /** If the scenario injected a fault into a controller, this ending also kills all controllers. */
   succession: 'two masters are lost one after the other',
 } as const;
 
-export type Ending = keyof typeof endings;
+export type AuditEnding = keyof typeof auditEndings;
 
-export const endingNames = Object.keys(endings) as Ending[];
+export const endingNames = Object.keys(auditEndings) as AuditEnding[];
 
 export interface AssignedEnding {
-  readonly ending: Ending;
-  /** Before a restart, wait until the brokers must have flushed their consumer offsets. */
+  readonly ending: AuditEnding;
+  /** If true, a restart first waits until the brokers must have flushed their consumer offsets. */
   readonly awaitsOffsetFlush: boolean;
 }
 
@@ -33,8 +36,8 @@ export function endingChoiceOf(assigned: AssignedEnding | undefined): EndingChoi
 }
 
 /**
- * All campaign schedules get the same endings, because shrinking reruns a schedule under other titles and must
- * reproduce its result.
+ * The final restarts that every campaign schedule gets. They are the same for all schedules, because shrinking reruns a
+ * schedule under other titles and must reproduce its result.
  */
 export const campaignEndings: readonly AssignedEnding[] = [
   { ending: 'succession', awaitsOffsetFlush: false },
@@ -42,7 +45,7 @@ export const campaignEndings: readonly AssignedEnding[] = [
 ];
 
 /** Identifies a scenario within one run, even if it has no id. */
-export function locationKey({ uri, line }: { readonly uri: string; readonly line: number }): string {
+export function scenarioLocationKey({ uri, line }: { readonly uri: string; readonly line: number }): string {
   return `${uri}:${line}`;
 }
 
@@ -54,8 +57,11 @@ interface TaggedScenario {
   readonly tags: readonly string[];
 }
 
-/** The ending that a tag of the scenario names. Throws `SetupError` if there is no such ending. */
-export function pinnedEnding({ tags, uri, line }: TaggedScenario): Ending | undefined {
+/**
+ * Returns the ending that the scenario's `@ending:` tag names, if it has such a tag. Throws `SetupError` if there is no
+ * such ending.
+ */
+export function endingFromTag({ tags, uri, line }: TaggedScenario): AuditEnding | undefined {
   const name = tags.findLast((tag) => tag.startsWith(endingTagPrefix))?.slice(endingTagPrefix.length);
   const ending = endingNames.find((known) => known === name);
   if (name !== undefined && ending === undefined)

@@ -7,7 +7,7 @@ export interface PlacedProcess {
   /** The name that the process has in a running cluster. */
   readonly name: string;
   readonly roles: readonly Role[];
-  /** Null unless it is a broker. */
+  /** The name of the broker group, or null if the process is not a broker. */
   readonly group: string | null;
   readonly config: Settings;
   /** Identifies interchangeable processes: those with the same roles, release and settings. */
@@ -22,7 +22,7 @@ export function placedProcesses({ namesrvs, controllers, brokers, sites = {} }: 
   const embedded = namesrvs.filter(({ controller }) => controller).length;
   const placed = (name: string, roles: Role[], { host = name, ...node }: ProcessNode, group: string | null = null) => {
     const { config, release, guest } = node;
-    // An id only names a replica.
+    // Ignore `brokerId` when comparing settings, because it only identifies a replica.
     const settings = Object.entries(config).filter(([key]) => key !== 'brokerId');
     const kind = JSON.stringify([roles, release, guest, settings.sort(([a], [b]) => a.localeCompare(b))]);
     return { name, roles, group, config, kind, host, site: siteOfHost(sites, host) };
@@ -48,7 +48,7 @@ interface ProcessNode {
   readonly host?: string;
 }
 
-/** Where the processes of a running cluster are. */
+/** The hosts and sites on which the processes of a running cluster are placed. */
 export class Placement {
   readonly sites: readonly string[];
   readonly #processes: Map<string, PlacedProcess>;

@@ -1,7 +1,13 @@
 import { z } from 'zod';
 import type { Role } from './role.ts';
 import { settingsSchemaOf } from './server-keys.ts';
-import { durationMs, mapping, optional, type Settings, settings } from '../../base/input/settings-file.ts';
+import {
+  durationMsSchema,
+  strictMappingSchema,
+  optionalWithDefault,
+  type Settings,
+  settingsSchema,
+} from '../../base/input/settings-file.ts';
 import { readNamedYaml } from '../../base/input/yaml-file.ts';
 
 /** Timings of a run: configuration keys by role, and how long the lab waits. */
@@ -11,26 +17,26 @@ export interface Profile {
   readonly keys: Readonly<Record<Role, Settings>>;
   /** Environment variables of every process, for timings that have no configuration key. */
   readonly environment: Settings;
-  /** All in ms. */
+  /** The lab's deadlines, in ms. */
   readonly deadlines: {
-    /** For a started process to become ready. */
+    /** How long a started process may take to become ready. */
     readonly ready: number;
-    /** For a started group to be online with every replica. */
+    /** How long a started group may take to be online with every replica. */
     readonly online: number;
-    /** For a failover to complete, or for a healed replica to rejoin. */
+    /** How long a failover may take to complete, or a healed replica to rejoin. */
     readonly switch: number;
-    /** For a process to exit after SIGTERM. */
+    /** How long a process may take to exit after SIGTERM. */
     readonly stop: number;
     /** How long the lab observes before it concludes that something does not happen. Longer than any failover. */
     readonly quiet: number;
   };
   /** The tolerance between a measured time and the configured one, in ms. */
   readonly slack: {
-    /** For a heartbeat that is sent late. */
+    /** The tolerance for a heartbeat that is sent late. */
     readonly heartbeat: number;
-    /** For servers to detect a change and report it. */
+    /** The extra time for servers to detect a change and report it. */
     readonly notice: number;
-    /** For servers to detect a change, hold an election and report the result. */
+    /** The extra time for servers to detect a change, hold an election and report the result. */
     readonly election: number;
   };
 }
@@ -38,44 +44,47 @@ export interface Profile {
 /** The profiles that a target may require, from fastest to slowest. */
 export const targetProfiles = ['compressed', 'tuned', 'documented'] as const;
 
-export const profileFile = z.strictObject({
-  keys: mapping({
+export const profileFileSchema = z.strictObject({
+  keys: strictMappingSchema({
     namesrv: settingsSchemaOf('namesrv'),
     controller: settingsSchemaOf('controller'),
     broker: settingsSchemaOf('broker'),
   }),
-  environment: settings,
-  deadlines: mapping({
-    ready: durationMs,
-    online: durationMs,
-    switch: durationMs,
-    stop: durationMs,
-    quiet: durationMs,
+  environment: settingsSchema,
+  deadlines: strictMappingSchema({
+    ready: durationMsSchema,
+    online: durationMsSchema,
+    switch: durationMsSchema,
+    stop: durationMsSchema,
+    quiet: durationMsSchema,
   }),
-  slack: mapping({
-    heartbeat: optional(durationMs, 100),
-    notice: optional(durationMs, 2_000),
-    election: optional(durationMs, 4_000),
+  slack: strictMappingSchema({
+    heartbeat: optionalWithDefault(durationMsSchema, 100),
+    notice: optionalWithDefault(durationMsSchema, 2_000),
+    election: optionalWithDefault(durationMsSchema, 4_000),
   }),
 });
 
 /** The suffix of a profile name that enables access control on the brokers. */
-const withAccessControl = '+access-control';
+const accessControlSuffix = '+access-control';
 
 export function readProfile(name: string): Profile {
   const timings = baseProfileName(name);
-  return { name, accessControl: timings !== name, ...readNamedYaml('profile', timings, profileFile) };
+  return { name, accessControl: timings !== name, ...readNamedYaml('profile', timings, profileFileSchema) };
 }
 
-/** Goes by the name, because the profile file of a stored run may no longer exist. */
+/**
+ * Whether a profile has shorter timeouts than RocketMQ's defaults. This is decided by the profile's name, because the
+ * profile file of a stored run may no longer exist.
+ */
 export function hasShortTimeouts(name: string): boolean {
   return targetProfiles.slice(0, -1).some((short) => short === baseProfileName(name));
 }
 
 export function baseProfileName(name: string): string {
-  return name.endsWith(withAccessControl) ? name.slice(0, -withAccessControl.length) : name;
+  return name.endsWith(accessControlSuffix) ? name.slice(0, -accessControlSuffix.length) : name;
 }
 
-export function withAccessControlIf(name: string, accessControl = false): string {
-  return accessControl ? baseProfileName(name) + withAccessControl : name;
+export function profileNameWithAccessControl(name: string, accessControl = false): string {
+  return accessControl ? baseProfileName(name) + accessControlSuffix : name;
 }

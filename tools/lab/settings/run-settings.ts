@@ -22,26 +22,29 @@ export interface RunSettings {
   readonly isSimulated?: true;
   /** For how long each worker is expected to run. */
   readonly workerSeconds?: number;
-  /** The lab defect to enable in the reference processes, or null. */
+  /** The planted defect to enable in the servers, or null. */
   readonly labDefect: string | null;
   /**
    * The number of CPU-bound scenarios that may run concurrently. Additional workers only run scenarios that mostly
    * wait.
    */
   readonly computing: number;
-  /** The scenarios that get an ending, by `locationKey`. */
+  /** The final restarts assigned to each scenario that has any, keyed by `scenarioLocationKey`. */
   readonly endings?: Readonly<Record<string, AssignedEnding>>;
-  /** The final audit restarts no server and causes no failover. */
+  /** If true, the final audit restarts no server and causes no failover. */
   readonly skipsEndings?: boolean;
-  /** A generated scenario leaves out its remaining faults at the first check after this time. */
+  /** The time after which a generated scenario skips its remaining faults, starting at its next check. */
   readonly cutOffMs?: number;
-  /** Cucumber's own command runs the scenarios. Nothing has planned their endings, so each gets one. */
+  /**
+   * True if Cucumber's own command runs the scenarios. No runner has then chosen which scenarios get final restarts, so
+   * all of them do.
+   */
   readonly isStandalone?: true;
-  /** The scenarios run for the second time, because they did not pass. */
+  /** True if the scenarios are being run a second time, because they did not pass. */
   readonly isRerun?: boolean;
 }
 
-/** The settings of steps that no `conformance` run has loaded. */
+/** The settings that apply when the step definitions were not loaded by a `conformance` run. */
 export const defaultRunSettings: RunSettings = {
   target: 'reference',
   guest: null,
@@ -55,7 +58,10 @@ export const defaultRunSettings: RunSettings = {
   computing: Infinity,
 };
 
-/** Cucumber's world parameters can override these settings, so that one thread runs scenarios with different seeds. */
+/**
+ * The settings that Cucumber's world parameters can override, so that one thread can run scenarios with different
+ * seeds.
+ */
 export type ScenarioSettings = Pick<RunSettings, 'seed' | 'runFolder' | 'endings'>;
 
 const variable = 'SWITCHLAB_RUN_SETTINGS';
@@ -64,7 +70,7 @@ export function settingsToEnv(settings: RunSettings): Record<string, string> {
   return { [variable]: JSON.stringify(settings) };
 }
 
-/** Null if Cucumber's own command loaded the steps. */
+/** Reads the run's settings from the environment. Returns null if Cucumber's own command loaded the steps. */
 export function settingsFromEnv(): RunSettings | null {
   const text = process.env[variable];
   return text === undefined ? null : (JSON.parse(text) as RunSettings);

@@ -2,20 +2,20 @@
 // a misspelled key would pass without its setting. A key that resembles no real key is assumed to belong to a fork.
 import { brokerFileKeys } from '../../../reference-impl/config/broker.ts';
 import { controllerFileKeys } from '../../../reference-impl/config/controller.ts';
-import { convertValue } from '../../../reference-impl/config/convert.ts';
+import { convertSettingValue } from '../../../reference-impl/config/convert.ts';
 import { type KeyTable, releaseHasKey } from '../../../reference-impl/config/key-table.ts';
 import { namesrvFileKeys } from '../../../reference-impl/config/namesrv.ts';
-import { nearest } from '../../../reference-impl/config/nearest.ts';
+import { findClosestWord } from '../../../reference-impl/config/nearest.ts';
 import { ScenarioError } from '../../base/errors.ts';
-import { type Settings, settings } from '../../base/input/settings-file.ts';
-import { printable } from '../../base/text/printable.ts';
+import { type Settings, settingsSchema } from '../../base/input/settings-file.ts';
+import { escapeUnprintable } from '../../base/text/printable.ts';
 import { type Role, roles } from './role.ts';
 
 /**
- * Marks a key that RocketMQ lacks, such as one of a fork. It is written to the server's file without this prefix, and
- * without a warning.
+ * The prefix that marks a key that RocketMQ lacks, such as a key of a fork. The key is written to the server's file
+ * without this prefix, and without a warning.
  */
-export const ownKeyPrefix = '+';
+export const customKeyPrefix = '+';
 
 /** The largest edit distance from a real key at which an unknown key counts as a typo. */
 const typoEditsMax = 3;
@@ -37,19 +37,19 @@ export function isKeyOfRole(role: Role, key: string): boolean {
  * Returns why a key is refused: it is a near miss of a real key, or belongs to another role. Otherwise returns null,
  * after a warning on standard error if RocketMQ does not have the key.
  */
-export function checkKey(role: Role, key: string): string | null {
-  if (key.startsWith(ownKeyPrefix) || isKeyOfRole(role, key)) return null;
+export function whyKeyIsRefused(role: Role, key: string): string | null {
+  if (key.startsWith(customKeyPrefix) || isKeyOfRole(role, key)) return null;
   const known = Object.keys(fileKeys[role]);
   const other = roles.findLast((role) => isKeyOfRole(role, key));
-  const typo = nearest(key, known, Math.min(typoEditsMax, Math.floor(key.length / 4)));
+  const typo = findClosestWord(key, known, Math.min(typoEditsMax, Math.floor(key.length / 4)));
   if (other !== undefined || typo !== undefined) {
     const hint = other === undefined ? `Did you mean ${typo}?` : `It is a ${other} key.`;
-    return `unknown ${role} key. ${hint} To pass a key that RocketMQ does not have, write ${ownKeyPrefix}${key}.`;
+    return `unknown ${role} key. ${hint} To pass a key that RocketMQ does not have, write ${customKeyPrefix}${key}.`;
   }
-  const similar = nearest(key, known);
+  const similar = findClosestWord(key, known);
   const hint = similar === undefined ? '' : ` Did you mean ${similar}?`;
   warnOnce(
-    `Warning: no RocketMQ release has the ${role} key ${key}, so only a fork can use it.${hint} If it is intended, write ${ownKeyPrefix}${key}.`,
+    `Warning: no RocketMQ release has the ${role} key ${key}, so only a fork can use it.${hint} If it is intended, write ${customKeyPrefix}${key}.`,
   );
   return null;
 }
@@ -62,21 +62,21 @@ function checkValue(role: Role, key: string, value: string): string | null {
   if (!isKeyOfRole(role, key)) return null;
   const spec = fileKeys[role][key]!;
   const isValid =
-    spec.kind === 'boolean' ? /^(true|false)$/i.test(value) : convertValue(spec, value, 'new') !== undefined;
+    spec.kind === 'boolean' ? /^(true|false)$/i.test(value) : convertSettingValue(spec, value, 'new') !== undefined;
   if (isValid) return null;
   const wanted =
     spec.kind === 'boolean' ? 'true or false' : (spec.words?.join(' or ') ?? `a number of type ${spec.kind}`);
-  return `must be ${wanted}. To pass another value, write ${ownKeyPrefix}${key}.`;
+  return `must be ${wanted}. To pass another value, write ${customKeyPrefix}${key}.`;
 }
 
 function warnOnce(text: string): void {
-  if (!warned.has(text)) console.error(printable(text));
+  if (!warned.has(text)) console.error(escapeUnprintable(text));
   warned.add(text);
 }
 
 export function assertKnownKeys(role: Role, given: Settings): void {
   for (const key of Object.keys(given)) {
-    const why = checkKey(role, key);
+    const why = whyKeyIsRefused(role, key);
     if (why !== null) throw new ScenarioError(`${key}: ${why}`);
   }
 }
@@ -90,22 +90,22 @@ export function assertValidSettings(role: Role, given: Settings): void {
   }
 }
 
-export function settingsSchemaOf(role: Role): typeof settings {
-  return settings.superRefine((given, context) => {
+export function settingsSchemaOf(role: Role): typeof settingsSchema {
+  return settingsSchema.superRefine((given, context) => {
     for (const [key, value] of Object.entries(given)) {
-      const message = checkKey(role, key) ?? checkValue(role, key, String(value));
+      const message = whyKeyIsRefused(role, key) ?? checkValue(role, key, String(value));
       if (message !== null) context.addIssue({ code: 'custom', path: [key], message });
     }
   });
 }
 
-export function keyInFile(key: string): string {
-  return key.startsWith(ownKeyPrefix) ? key.slice(ownKeyPrefix.length) : key;
+export function stripCustomKeyPrefix(key: string): string {
+  return key.startsWith(customKeyPrefix) ? key.slice(customKeyPrefix.length) : key;
 }
 
 /**
- * The settings as they are written for a server. One topology runs on old and new releases, so keys that its releases
- * lack are omitted.
+ * Returns the settings to write to a server's configuration file. The same topology runs on old and new releases, so
+ * keys that the server's releases lack are omitted.
  */
 export function settingsForFile(role: Role, releases: readonly string[], given: Settings): Settings {
   const isTaken = (key: string) =>
@@ -113,6 +113,6 @@ export function settingsForFile(role: Role, releases: readonly string[], given: 
       ? releases.some((release) => releaseHasKey(fileKeys[role][key]!, release))
       : !roles.some((other) => isKeyOfRole(other, key));
   return Object.fromEntries(
-    Object.entries(given).flatMap(([key, value]) => (isTaken(key) ? [[keyInFile(key), value]] : [])),
+    Object.entries(given).flatMap(([key, value]) => (isTaken(key) ? [[stripCustomKeyPrefix(key), value]] : [])),
   );
 }

@@ -6,8 +6,9 @@ import type { TopologyGroup } from './topology-nodes.ts';
 export type GroupMode = TopologyGroup['roles'];
 
 /**
- * What a step declares about its scenario. Traits are read before the run, to refuse steps that cannot work where they
- * stand, to plan endings and to compute the scenario's hash.
+ * What a step definition declares about its effects and requirements. These traits are read before the run, to refuse
+ * steps that cannot work at their position in a scenario, to plan the final restarts, and to compute the scenario's
+ * hash.
  */
 export interface StepTraits extends StepRequirements {
   /** The parts of the topology that the step starts: names in `configs/topologies`, or the path of a file. */
@@ -16,37 +17,40 @@ export interface StepTraits extends StepRequirements {
   readonly clusterFiles?: string;
   readonly plan?: string;
   readonly settings?: Settings;
-  /** The role into whose files the step writes `settings`. */
+  /** The role whose configuration files receive `settings`. */
   readonly role?: Role;
   readonly hasTraffic?: boolean;
   readonly faults?: readonly FaultTrait[];
-  /** The prerequisites that the step meets for later ones. Its own text is always one of them. */
+  /** The prerequisites that this step satisfies for later steps. The step's own text always counts as one of them. */
   readonly gives?: readonly string[];
   /** The prerequisites that no longer hold after the step. */
   readonly ends?: readonly string[];
-  /** Which process the step ends, and how, for the list of steps. */
+  /** Which process the step ends, and how. This is shown in the list of steps. */
   readonly kills?: string;
   /**
-   * The step waits for a master, or for another one. If the scenario's own faults rule that out, the scenario is
-   * invalid.
+   * What the step waits for: any master, or a failover to another master. If the scenario's own faults make that
+   * impossible, the scenario is invalid.
    */
   readonly awaits?: AwaitedMaster;
-  /** The step gets its answers from these servers, so the scenario is invalid if it has stopped them. */
+  /** The servers that the step queries. The scenario is invalid if it has stopped them. */
   readonly asks?: readonly ('namesrv' | 'controller')[];
-  /** What is wrong with a parameter of the step, and the remedy. */
+  /** If a parameter of the step is invalid, the text that explains the mistake and its remedy. */
   readonly mistake?: string;
 }
 
 export type AwaitedMaster = 'master' | 'failover';
 
 export interface StepRequirements {
-  /** Default: after a step that starts a group, unless the step starts a cluster itself. */
+  /**
+   * Where in a scenario the step may appear. By default, it must follow a step that starts a group, unless it starts a
+   * cluster itself.
+   */
   readonly place?: 'before the start' | 'in an upgrade' | 'anywhere';
-  /** Default: all. */
+  /** The group modes in which the step works. By default, it works in all modes. */
   readonly modes?: readonly GroupMode[];
-  /** The step that says in the other modes what was probably meant. */
+  /** The step to suggest instead if this step is used in a mode that it does not support. */
   readonly instead?: string;
-  /** What a `{who}` of the step may name. Default: any server. */
+  /** The kinds of server that the step's `{who}` parameter may name. By default, it may name any server. */
   readonly subjects?: readonly SubjectKind[];
   /** What earlier steps must have done: the text of a step, or one of `prerequisites`. */
   readonly needs?: readonly string[];
@@ -57,19 +61,21 @@ export interface StepRequirements {
   readonly whyOnlyOwn?: string;
 }
 
-/** `broker` counts the replicas of the group under test. */
+/**
+ * The number of servers of each role, and of broker groups. `broker` counts only the replicas of the group under test.
+ */
 export type ServerCounts = Readonly<Record<Role | 'group', number>>;
 
 /**
- * What a phrase for servers names, as far as that is known before the cluster runs. A `replica` of the group may have
- * either role, and an `outsider` is a broker of another group.
+ * The kind of server that a phrase in a step refers to, as far as that is known before the cluster runs. A `replica` of
+ * the group may be master or slave, and an `outsider` is a broker of another group.
  */
 export type SubjectKind = 'master' | 'slave' | 'replica' | 'all replicas' | 'outsider' | 'controller' | 'namesrv';
 
-export const subjects = {
+export const subjectKindSets = {
   master: ['master', 'replica'],
   slaves: ['slave', 'replica'],
-  /** For a comparison with the master. */
+  /** For steps that compare servers with the master. */
   withSlaves: ['slave', 'replica', 'all replicas'],
   oneReplica: ['master', 'slave', 'replica'],
   replicas: ['master', 'slave', 'replica', 'all replicas'],
@@ -78,10 +84,10 @@ export const subjects = {
   namesrv: ['namesrv'],
 } as const satisfies Record<string, readonly SubjectKind[]>;
 
-export const controllerMode: readonly GroupMode[] = ['elected'];
+export const controllerModeOnly: readonly GroupMode[] = ['elected'];
 export const failoverModes: readonly GroupMode[] = ['elected', 'dledger'];
 
-/** The prerequisites that several steps meet. */
+/** Names for the prerequisites that more than one step can satisfy. */
 export const prerequisites = {
   traffic: 'producers and consumers work',
   /** Traffic of any kind. */
@@ -92,13 +98,13 @@ export const prerequisites = {
   brokerFault: 'a fault of a broker',
   controllerFault: 'a fault of a controller',
   serverFault: 'a fault of a server',
-  /** Each of these saves the controllers' record, with which later steps compare. */
+  /** Each of these actions first saves the controllers' record of the group, which later steps compare against. */
   disturbance: 'a fault, a cut of the network, a start or an election',
   heldBack: 'the second replica starts later',
   learner: 'the third replica with asyncLearner=true',
 } as const;
 
-export const givenByTraffic: readonly string[] = [
+export const trafficPrerequisites: readonly string[] = [
   prerequisites.messages,
   prerequisites.traffic,
   prerequisites.producing,
@@ -122,7 +128,10 @@ export interface FaultTrait {
   readonly what: string;
 }
 
-/** Joins the prerequisites of several declarations. Of any other trait, the last value counts. */
+/**
+ * Merges several trait declarations. Their `needs` and `gives` lists are concatenated, and for any other trait the last
+ * value applies.
+ */
 export function mergeTraits(...all: readonly StepTraits[]): StepTraits {
   const needs = all.flatMap((traits) => traits.needs ?? []);
   const gives = all.flatMap((traits) => traits.gives ?? []);
@@ -139,7 +148,10 @@ export function modesText(modes: readonly GroupMode[]): string {
   return modes.map((mode) => modeNames[mode]).join(' or ');
 }
 
-/** Null if the step works in this mode. */
+/**
+ * Returns the error text for a step that is used in a group mode that it does not support, or null if it works in this
+ * mode.
+ */
 export function wrongModeText({ modes, instead }: StepRequirements, mode: GroupMode): string | null {
   if (modes === undefined || modes.includes(mode)) return null;
   const remedy = instead === undefined ? 'Start such a group, or remove the step.' : `Write "${instead}".`;
@@ -153,4 +165,4 @@ export const lateSettingsText =
  * The tag of generated scenarios, in which a `When` step that cannot be carried out is skipped instead of failing. They
  * use the ordinary step texts, so that a shrunk scenario reads like any other.
  */
-export const asFarAsPossible = '@as-far-as-possible';
+export const asFarAsPossibleTag = '@as-far-as-possible';

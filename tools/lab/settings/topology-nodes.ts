@@ -1,6 +1,6 @@
 import type { Release } from '../../../reference-impl/base/release.ts';
 import type { Settings } from '../../base/input/settings-file.ts';
-import type { Sites } from '../../base/sites.ts';
+import type { HostsBySite } from '../../base/sites.ts';
 
 interface OnHost {
   /** Servers on the same host fail together. By default, each process has its own host, named after the process. */
@@ -9,9 +9,9 @@ interface OnHost {
 
 export interface NamesrvNode extends OnHost {
   readonly release: Release;
-  /** Has an embedded controller (`enableControllerInNamesrv`). */
+  /** Whether the NameServer has an embedded controller (`enableControllerInNamesrv`). */
   readonly controller: boolean;
-  /** This NameServer and its controller run the guest target instead of the main one. */
+  /** If true, this NameServer and its controller run the second target (`--guest`) instead of the main target. */
   readonly guest: boolean;
   readonly config: Settings;
 }
@@ -31,9 +31,9 @@ export interface TopologyGroup {
   readonly release: Release;
   readonly roles: 'fixed' | 'elected' | 'dledger';
   readonly replicas: number;
-  /** With fixed roles only: the brokers get the controller addresses anyway, which must have no effect. */
+  /** If true, brokers with fixed roles are given the controller addresses anyway, which must have no effect. */
   readonly toldControllers?: boolean;
-  /** The positions in the group, starting at 0, that run the guest target. */
+  /** The positions in the group, starting at 0, of the replicas that run the second target (`--guest`). */
   readonly guests: readonly number[];
   readonly config: Settings;
   /** The host of each replica, by position. */
@@ -49,8 +49,8 @@ export interface Topology {
   readonly brokers: readonly TopologyGroup[];
   /** Apache's Proxy, which is started by the steps whose clients need it. */
   readonly proxy?: { readonly config: Settings };
-  /** If sites are defined, each host belongs to exactly one. */
-  readonly sites?: Sites;
+  /** The hosts of each site. If sites are defined, each host belongs to exactly one. */
+  readonly sites?: HostsBySite;
 }
 
 export function hasOldRelease({ namesrvs, brokers }: Topology): boolean {

@@ -4,6 +4,6 @@
  * period to pass.
  * @param uri the path of the feature file
  */
-export function mostlyWaits({ uri }: { readonly uri: string }): boolean {
+export function isMostlyWaitingScenario({ uri }: { readonly uri: string }): boolean {
   return /(^|\/)features\/(client|upgrade|routing\/registration|replication\/periods)\b/.test(uri);
 }

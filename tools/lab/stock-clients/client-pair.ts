@@ -7,7 +7,7 @@ import { until } from '../../base/waiting/until.ts';
 import { type ClientProgram, startProgram, type StockClient } from './client-program.ts';
 import { namesrvAddressesForClient } from './namesrv-access.ts';
 import { programEnvironment, type ProgramEvent, protocolReader } from './protocol.ts';
-import { attemptOf, deliveryOf } from './rows.ts';
+import { sendAttemptFromEvent, deliveryFromEvent } from './rows.ts';
 import { stockGroup } from './stock-topic.ts';
 import { AsyncDisposableStack } from '../../base/disposable-stack.ts';
 
@@ -48,12 +48,15 @@ export class ClientPair implements AsyncDisposable {
     this.ledger = this.#resources.use(createLedger(options.folder));
   }
 
-  /** Resolves when both programs are running. The producer starts sending as soon as its client is ready. */
+  /**
+   * Starts the consumer and the producer, and resolves when both are running. The producer starts sending as soon as
+   * its client is ready.
+   */
   async start(): Promise<void> {
     const env = await this.#environment();
     this.#consumer = await this.#run('consumer', [], env, (event) => {
       this.#delivered.add(event.id);
-      this.ledger.delivered(deliveryOf(event, this.#options.topic));
+      this.ledger.delivered(deliveryFromEvent(event, this.#options.topic));
     });
     await this.#startProducer(env);
   }
@@ -105,7 +108,7 @@ export class ClientPair implements AsyncDisposable {
     const { topic, messages, perSecond } = this.#options;
     this.#producer = await this.#run('producer', [String(messages), String(perSecond)], env, (event) => {
       if (event.event === 'acknowledged') this.#acknowledged.add(event.id);
-      if (event.event !== 'sent') this.ledger.attempted(attemptOf(event, topic));
+      if (event.event !== 'sent') this.ledger.attempted(sendAttemptFromEvent(event, topic));
     });
   }
 
@@ -134,7 +137,9 @@ export class ClientPair implements AsyncDisposable {
   }
 }
 
-/** Ignores a timeout, because the ledger check reports the missing messages. */
+/**
+ * Swallows the timeout of a wait, because the ledger check reports the missing messages. Any other error is rethrown.
+ */
 function leaveToJudge(thrown: unknown): void {
   if (!(thrown instanceof ConditionFailure)) throw thrown;
 }

@@ -5,18 +5,18 @@ import { execa } from 'execa';
 import { errorText } from '../../../reference-impl/base/errors.ts';
 import { ProcessExit } from '../../base/errors.ts';
 import { bytesText } from '../../base/text/units.ts';
-import { lastLines } from '../machine/processes.ts';
+import { lastLinesOfFile } from '../machine/processes.ts';
 import { processRegistry } from '../machine/process-registry.ts';
-import { programMasker } from './program-secrets.ts';
+import { createSecretMasker } from './program-secrets.ts';
 
 const lineBytesMax = 64 * 1024;
-/** For standard output, and for standard error. */
+/** The most output that a program may print. The limit applies separately to standard output and standard error. */
 const outputBytesMax = 64 * 1024 * 1024;
 
 export interface ClientCommandLine {
   readonly command: string;
   readonly args: readonly string[];
-  /** Added to the environment of the runner. */
+  /** The variables that are added to the runner's environment for this program. */
   readonly env: Readonly<Record<string, string>>;
 }
 
@@ -25,7 +25,7 @@ export interface StockClient {
   /** The name used in features, such as `java:5.3.3` or `go`. */
   readonly name: string;
   readonly version: string;
-  /** The route polling interval of its programs, in ms. The client may learn of a failover this much later. */
+  /** The route polling interval of the client's programs, in ms. The client may learn of a failover this much later. */
   readonly routePollMs: number;
   /**
    * Writes the files that the program needs into `folder`, and returns its command line.
@@ -39,9 +39,11 @@ export interface ProgramRun extends ClientCommandLine {
   /** The working folder, created if missing. */
   readonly folder: string;
   readonly logFile: string;
-  /** The log also gets each line of standard output for which `onLine` does not return true. */
+  /** If true, the log file also receives each line of standard output for which `onLine` does not return true. */
   readonly logsToOutput?: boolean;
-  /** Masks a line of the log. By default, it knows the secrets of the arguments and the environment. */
+  /**
+   * Masks the secrets in a line of the log. The default masks the secrets found in the arguments and the environment.
+   */
   readonly masked?: (line: string) => string;
 }
 
@@ -53,7 +55,10 @@ export interface ClientProgram extends AsyncDisposable {
   readonly failure: ProcessExit | null;
 }
 
-/** @param onLine receives each line of standard output. If it throws, the program is killed. */
+/**
+ * Starts a client program.
+ * @param onLine receives each line of standard output. If it throws, the program is killed.
+ */
 export async function startProgram(run: ProgramRun, onLine: (line: string) => unknown): Promise<ClientProgram> {
   const { title, command, args, env, folder, logFile } = run;
   const registry = await processRegistry();
@@ -78,9 +83,9 @@ export async function startProgram(run: ProgramRun, onLine: (line: string) => un
       // The group has no process left.
     }
   };
-  // A process that outlives the program would keep the pipes open.
+  // Kill the whole group when the program exits, because any process that outlived it would keep the pipes open.
   child.nodeChildProcess.once('exit', killGroup);
-  const masked = run.masked ?? programMasker(args.join(' '), { ...process.env, ...env });
+  const masked = run.masked ?? createSecretMasker(args.join(' '), { ...process.env, ...env });
   const stop = (thrown: unknown) => {
     if (!isDisposed) failure ??= new ProcessExit(`${title} was stopped: ${errorText(thrown)}`, { cause: thrown });
     killGroup();
@@ -96,7 +101,7 @@ export async function startProgram(run: ProgramRun, onLine: (line: string) => un
     const [{ exitCode, signal }] = await Promise.all([child, Promise.all(reads)]);
     if (exitCode === 0) return;
     const how = signal ?? `exit code ${exitCode}`;
-    failure ??= new ProcessExit(`${title} exited with ${how}:\n${lastLines(logFile)}`);
+    failure ??= new ProcessExit(`${title} exited with ${how}:\n${lastLinesOfFile(logFile)}`);
   };
   const ended = watch();
   return {
@@ -125,7 +130,7 @@ async function readLines(stream: Readable, onLine: (line: string) => void): Prom
   if (rest !== '') onLine(rest);
 }
 
-/** Unlike `readLines`, truncates long lines. */
+/** Reads a stream line by line for the log. Unlike `readLines`, it truncates long lines instead of failing. */
 async function readLog(stream: Readable, name: string, write: (lines: readonly string[]) => void): Promise<void> {
   let rest = '';
   try {

@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { temporaryFolder } from '../machine/folders.ts';
-import { lastLines } from '../machine/processes.ts';
+import { lastLinesOfFile } from '../machine/processes.ts';
 import { ProcessExit } from '../../base/errors.ts';
 import { type FeatureEvent, type FeatureVerdict, judgeFeature } from '../judge/client-feature.ts';
 import { keysOf } from '../judge/history/ledger.ts';
@@ -36,7 +36,10 @@ export interface ClientFeatureRun {
   readonly account: Account | null;
   readonly messages: number;
   readonly perSecond: number;
-  /** Called when half of the messages are sent. If null, no server is lost and duplicates are not allowed. */
+  /**
+   * Causes the loss of a server. It is called when half of the messages have been sent. If null, no server is lost and
+   * duplicates are not allowed.
+   */
   readonly loseServer: (() => Promise<void>) | null;
   readonly say: (line: string) => void;
 }
@@ -44,7 +47,7 @@ export interface ClientFeatureRun {
 const shownMax = 5;
 const version = '5.3.3';
 const sourceFolder = path.join(import.meta.dirname, 'features');
-/** Shared with the programs in the `java` folder. */
+/** The source file for signing requests, which is shared with the programs in the `java` folder. */
 const signing = path.join(import.meta.dirname, 'java', 'Signing.java');
 
 /**
@@ -85,7 +88,7 @@ export async function runClientFeatures(run: ClientFeatureRun): Promise<boolean>
   await program.ended;
   const failed = (await Promise.all(losing)).flat().find(({ status }) => status === 'rejected');
   if (failed?.status === 'rejected') throw failed.reason;
-  if (!isDone) throw program.failure ?? new ProcessExit(`The client exited early:\n${lastLines(logFile)}`);
+  if (!isDone) throw program.failure ?? new ProcessExit(`The client exited early:\n${lastLinesOfFile(logFile)}`);
   const verdicts = Array.from(events, ([feature, featureEvents]) => {
     const verdict = judgeFeature(featureEvents, loseServer !== null);
     for (const text of resultLines(feature, featureEvents, verdict)) say(text);

@@ -5,9 +5,9 @@ import { cachedBuild } from './cached-build.ts';
 import type { StockClient } from './client-program.ts';
 
 const sourceFolder = path.join(import.meta.dirname, 'go');
-/** The first build downloads and compiles the client and all its dependencies. */
+/** How long the Go build may take. The first build downloads and compiles the client and all its dependencies. */
 const buildDeadlineMs = 240_000;
-/** The client's `_PullNameServerInterval`, which is not configurable. */
+/** The Go client's route polling interval, `_PullNameServerInterval`, which is not configurable. */
 const routePollMs = 30_000;
 
 export const goClientVersion = /rocketmq-client-go\/v2 v(\S+)/.exec(

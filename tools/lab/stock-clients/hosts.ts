@@ -1,8 +1,8 @@
 import type { Cluster } from '../cluster/cluster.ts';
-import { hostsText } from '../settings/hosts-text.ts';
-import { addressOf } from '../cluster/plan-servers.ts';
+import { jvmHostsFileText } from '../settings/hosts-text.ts';
+import { plannedAddress } from '../cluster/plan-servers.ts';
 
-export function hostsOf(cluster: Cluster): string {
-  const named = cluster.plan.servers.filter((server) => addressOf(server).startsWith(`${server.name}:`));
-  return hostsText(Object.fromEntries(named.map(({ name }) => [name, '127.0.0.1'])));
+export function clusterHostsFileText(cluster: Cluster): string {
+  const named = cluster.plan.servers.filter((server) => plannedAddress(server).startsWith(`${server.name}:`));
+  return jvmHostsFileText(Object.fromEntries(named.map(({ name }) => [name, '127.0.0.1'])));
 }

@@ -1,10 +1,10 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { execa } from 'execa';
-import { hostsText } from '../settings/hosts-text.ts';
-import { assertParts, installApache } from '../targets/apache-installation.ts';
-import { jarsOfArtifact } from '../targets/apache-library.ts';
-import { withoutVerification } from '../targets/class-data-archives.ts';
+import { jvmHostsFileText } from '../settings/hosts-text.ts';
+import { assertPartsInstalled, installApache } from '../targets/apache-installation.ts';
+import { fetchArtifactJars } from '../targets/apache-library.ts';
+import { skipVerificationOption } from '../targets/class-data-archives.ts';
 import { cachedJavaBuild } from './cached-build.ts';
 import { clientArchiveOptions } from './client-archive.ts';
 import type { StockClient } from './client-program.ts';
@@ -40,7 +40,7 @@ const javaOptions = [
   '-XX:TieredStopAtLevel=1',
   '-Xshare:auto',
   '-XX:+UnlockDiagnosticVMOptions',
-  withoutVerification,
+  skipVerificationOption,
 ];
 /** The route polling interval of these programs. A stock client's default is 30 s. */
 const routePollMs = 1_000;
@@ -82,14 +82,14 @@ export async function prepareJavaClient(version: ClientVersion): Promise<JavaCli
  */
 export async function clientJars(version: ClientVersion | null, hasGrpc: boolean): Promise<string[]> {
   const remoting = version === null ? [] : [(await installClient(version)).lib];
-  const grpc = hasGrpc ? [await jarsOfArtifact({ artifact: 'rocketmq-client-java', version: grpcVersion })] : [];
+  const grpc = hasGrpc ? [await fetchArtifactJars({ artifact: 'rocketmq-client-java', version: grpcVersion })] : [];
   // The server jars contain different gRPC classes with the same names, so the gRPC client's jars come first.
   return [...grpc, ...remoting].map((lib) => path.join(lib, '*'));
 }
 
 async function installClient(version: ClientVersion) {
   const installation = await installApache(version, version === '4.9.7' ? 'old' : 'new');
-  assertParts(version, installation, ['client', 'tools']);
+  assertPartsInstalled(version, installation, ['client', 'tools']);
   return installation;
 }
 
@@ -100,7 +100,7 @@ async function installClient(version: ClientVersion) {
 export async function javaArguments(
   version: ClientVersion,
   classPath: readonly string[],
-  { mainClass, args, folder, hosts = hostsText({}) }: JavaRun,
+  { mainClass, args, folder, hosts = jvmHostsFileText({}) }: JavaRun,
 ): Promise<string[]> {
   const logback = path.join(folder, 'logback.xml');
   const hostsFile = path.join(folder, 'hosts');

@@ -1,11 +1,14 @@
 import { lt, minor, patch } from 'semver';
-import { typedTopic } from '../audit/changes/changed-entries.ts';
+import { typedTopicName } from '../audit/changes/changed-entries.ts';
 
 /** The actual state of a healthy pair of brokers in controller mode. */
-export interface PairFacts {
+export interface BrokerPairState {
   readonly clusterName: string;
   readonly group: string;
-  /** In the NameServer's route, the master has id 0 and the slave has its controller id. */
+  /**
+   * The two replicas. In the NameServer's route, the master has id 0 and the slave has the id that the controller
+   * assigned.
+   */
   readonly master: ReplicaFacts;
   readonly slave: ReplicaFacts;
   /** The release that the brokers report, such as `5.3.3`. */
@@ -17,7 +20,7 @@ export interface PairFacts {
   readonly controllerGroup: string;
   readonly controllerAddress: string;
   readonly syncStateSetEpoch: number;
-  /** In ascending order. The last entry is the current master's epoch. */
+  /** The group's epochs in ascending order. The last entry is the current master's epoch. */
   readonly epochs: readonly { readonly epoch: number; readonly startOffset: number }[];
   readonly maxOffset: number;
 }
@@ -34,11 +37,11 @@ export interface MqadminCommand {
   /** The arguments after the `-n` option. */
   readonly args: readonly string[];
   readonly prints: ExpectedLines;
-  /** Optional lines. Brokers after 5.3 report additional and different fields. */
+  /** Patterns of lines that the command may also print. Brokers after 5.3 report additional and different fields. */
   readonly mayPrint?: readonly RegExp[];
 }
 
-export function mqadminCommands(facts: PairFacts): Readonly<Record<string, MqadminCommand>> {
+export function mqadminCommands(facts: BrokerPairState): Readonly<Record<string, MqadminCommand>> {
   const { group, controllerAddress, topic, master, version } = facts;
   const more = (line: RegExp) => (isAfter53(version) ? [line] : []);
   return {
@@ -46,8 +49,9 @@ export function mqadminCommands(facts: PairFacts): Readonly<Record<string, Mqadm
     topicList: {
       args: [],
       prints: topicListLines(facts),
-      // The audit creates its typed topic before or after the steps, depending on the release.
-      mayPrint: [...more(/^RMQ_SYS_ROCKSDB_TRANS_(OP_)?HALF_TOPIC$/), new RegExp(`^${typedTopic}$`)],
+      // The audit's typed topic may not exist yet, because the audit creates it before or after the steps, depending on
+      // the release.
+      mayPrint: [...more(/^RMQ_SYS_ROCKSDB_TRANS_(OP_)?HALF_TOPIC$/), new RegExp(`^${typedTopicName}$`)],
     },
     topicRoute: { args: ['-t', topic.topicName], prints: topicRouteLines(facts) },
     brokerStatus: {
@@ -61,7 +65,7 @@ export function mqadminCommands(facts: PairFacts): Readonly<Record<string, Mqadm
   };
 }
 
-export function outputDifferences(
+export function mqadminOutputDifferences(
   output: string,
   { prints, mayPrint = [] }: Pick<MqadminCommand, 'prints' | 'mayPrint'>,
 ): string[] {
@@ -89,7 +93,7 @@ function versionOrdinal(version: string): number {
   return 413 + 20 * minor(version) + 2 * patch(version);
 }
 
-function clusterListLines({ clusterName, group, version, master, slave }: PairFacts): ExpectedLines {
+function clusterListLines({ clusterName, group, version, master, slave }: BrokerPairState): ExpectedLines {
   const row = (brokerId: number, { address }: ReplicaFacts, activated: boolean) => {
     const known = [clusterName, group, brokerId, address, versionDesc(version)].join(' +');
     const load = String.raw`[\d.]+\(\d+,\d+ms\) +[\d.]+\(\d+,\d+ms\|\d+,\d+ms\) +\d+-\d+\([\d.]+w, [\d.]+, [\d.]+\)`;
@@ -103,7 +107,14 @@ function clusterListLines({ clusterName, group, version, master, slave }: PairFa
   ];
 }
 
-function topicListLines({ clusterName, group, version, topic, otherTopics, consumerGroups }: PairFacts): ExpectedLines {
+function topicListLines({
+  clusterName,
+  group,
+  version,
+  topic,
+  otherTopics,
+  consumerGroups,
+}: BrokerPairState): ExpectedLines {
   const system = [
     'RMQ_SYS_TRANS_HALF_TOPIC',
     'RMQ_SYS_TRANS_OP_HALF_TOPIC',
@@ -121,7 +132,7 @@ function topicListLines({ clusterName, group, version, topic, otherTopics, consu
   return [...system, clusterName, group, topic.topicName, ...otherTopics, ...retries];
 }
 
-function topicRouteLines({ clusterName, group, master, slave, topic }: PairFacts): ExpectedLines {
+function topicRouteLines({ clusterName, group, master, slave, topic }: BrokerPairState): ExpectedLines {
   return `{
 	"brokerDatas":[
 		{
@@ -146,7 +157,7 @@ function topicRouteLines({ clusterName, group, master, slave, topic }: PairFacts
 }
 
 /** Every key of GET_BROKER_RUNTIME_INFO, grouped by the format of its value. */
-function brokerStatusLines({ version, maxOffset }: PairFacts): ExpectedLines {
+function brokerStatusLines({ version, maxOffset }: BrokerPairState): ExpectedLines {
   const words = (text: string) => text.split(' ');
   const keysOf = (queue: string) => ['QueueSize', 'QueueCapacity', 'QueueHeadWaitTimeMills'].map((end) => queue + end);
   const acks = lt(version, '5.3.2') ? [] : ['ack'];
@@ -188,7 +199,7 @@ function brokerStatusLines({ version, maxOffset }: PairFacts): ExpectedLines {
   ];
 }
 
-function syncStateSetLines({ group, master, slave, epochs, syncStateSetEpoch }: PairFacts): ExpectedLines {
+function syncStateSetLines({ group, master, slave, epochs, syncStateSetEpoch }: BrokerPairState): ExpectedLines {
   return [
     `#brokerName\t${group}`,
     `#MasterBrokerId\t${master.controllerId}`,
@@ -203,7 +214,7 @@ function syncStateSetLines({ group, master, slave, epochs, syncStateSetEpoch }: 
   ];
 }
 
-function controllerLines({ controllerGroup, controllerAddress }: PairFacts): ExpectedLines {
+function controllerLines({ controllerGroup, controllerAddress }: BrokerPairState): ExpectedLines {
   return [
     `#ControllerGroup\t${controllerGroup}`,
     '#ControllerLeaderId\tn0',
@@ -212,7 +223,7 @@ function controllerLines({ controllerGroup, controllerAddress }: PairFacts): Exp
   ];
 }
 
-function epochLines({ clusterName, group, master, slave, epochs, maxOffset }: PairFacts): ExpectedLines {
+function epochLines({ clusterName, group, master, slave, epochs, maxOffset }: BrokerPairState): ExpectedLines {
   const entries = epochs.map(({ epoch, startOffset }, i) => {
     const endOffset = epochs[i + 1]?.startOffset ?? maxOffset;
     return `#Epoch: EpochEntry{epoch=${epoch}, startOffset=${startOffset}, endOffset=${endOffset}}`;

@@ -1,5 +1,5 @@
 import type { Cluster } from '../cluster/cluster.ts';
-import { addressOf, isAnnouncedByName } from '../cluster/plan-servers.ts';
+import { plannedAddress, isAnnouncedByName } from '../cluster/plan-servers.ts';
 import { reservePort } from '../machine/ports.ts';
 import { openRelayOnThread } from '../network/relay-thread.ts';
 import type { AsyncDisposableStack } from '../../base/disposable-stack.ts';
@@ -13,7 +13,7 @@ export async function namesrvAddressesForClient(cluster: Cluster, resources: Asy
   const named = cluster.plan.servers.flatMap(({ ports }) => ports).filter(isAnnouncedByName);
   const dialler = Object.fromEntries(named.map(({ announced, listens }) => [announced, listens]));
   const namesrvs = cluster.plan.servers.filter(({ role }) => role === 'namesrv');
-  if (Object.keys(dialler).length === 0) return namesrvs.map(addressOf);
+  if (Object.keys(dialler).length === 0) return namesrvs.map(plannedAddress);
   return await Promise.all(
     namesrvs.map(async ({ ports: [{ listens: upstream }] }) => {
       const listen = `127.0.0.1:${await reservePort()}`;

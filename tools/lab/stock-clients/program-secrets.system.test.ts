@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { temporaryFolder } from '../../../reference-impl/store/store.fixture.ts';
 import { startProgram } from './client-program.ts';
-import { quotableCommand } from './program-secrets.ts';
+import { maskSecretsInCommand } from './program-secrets.ts';
 
 test('secrets in the arguments of a program are masked', () => {
   for (const argument of [
@@ -25,8 +25,8 @@ test('secrets in the arguments of a program are masked', () => {
     '<password>hunter22</password>',
     '--url=jdbc:mysql://db/orders?user=a&password=hunter22',
   ])
-    assert.match(quotableCommand(`shop ${argument}`), /^shop (?!.*hunter).*\*{4}/, argument);
-  assert.equal(quotableCommand('java -jar shop.jar -p 18080'), 'java -jar shop.jar -p 18080');
+    assert.match(maskSecretsInCommand(`shop ${argument}`), /^shop (?!.*hunter).*\*{4}/, argument);
+  assert.equal(maskSecretsInCommand('java -jar shop.jar -p 18080'), 'java -jar shop.jar -p 18080');
 });
 
 test('secrets that a program logs reach neither its log file nor its failure', async (t) => {

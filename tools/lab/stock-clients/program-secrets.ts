@@ -1,9 +1,12 @@
-import { isSecret, mask, quotableLine } from '../../base/secrets.ts';
+import { isSecretKey, mask, maskLogLine } from '../../base/secrets.ts';
 
-/** Shorter values, such as `1` or `yes`, occur in ordinary text. */
+/** The minimum length of a secret that is masked. Shorter values, such as `1` or `yes`, occur in ordinary text. */
 const lengthMin = 4;
 const value = String.raw`(?:"([^"]*)"|'([^']*)'|([^\s"';&]+))`;
-/** `--password X`, `--db.password=X`, `-Dtoken=X`, `DB_PASS=X` or `?password=X`. Lookaheads let matches overlap. */
+/**
+ * Matches a named value, such as `--password X`, `--db.password=X`, `-Dtoken=X`, `DB_PASS=X` or `?password=X`.
+ * Lookaheads let matches overlap.
+ */
 const namedValue = new RegExp(String.raw`(?<![\w.-])(-[\w.-]+(?=\s)|[\w.-]+(?==))(?=(?:=|\s+)${value})`, 'g');
 /** Each pattern captures a password that has no name. */
 const unnamed = [
@@ -15,11 +18,11 @@ const unnamed = [
   /(?<!\S)-p ?["']?(?![\d:]+(?!\S))([^\s"']+)/g, // but not a port
 ];
 const jsonMember = /"([\w.-]+)"\s*:\s*"([^"]*)"/g;
-/** A value that follows its name after a space, or in XML. */
+/** Matches a password that follows its name after a space, or in an XML element. */
 const looseValue = /(\b(?:password|passwd|passphrase|secret)(?: is)?[ >])[^\s<]+/gi;
 const secretName = /pass(?:phrase)?$|(?:api|access|private)[_.-]?key|(?<![a-z])(?:sk|pw|key|auth)$/i;
 
-const namesSecret = (name: string) => (isSecret(name) || secretName.test(name)) && !/^(?:OLD)?PWD$/.test(name);
+const namesSecret = (name: string) => (isSecretKey(name) || secretName.test(name)) && !/^(?:OLD)?PWD$/.test(name);
 
 function secretsIn(text: string): string[] {
   const named = [...text.matchAll(namedValue), ...text.matchAll(jsonMember)]
@@ -33,7 +36,7 @@ function secretsIn(text: string): string[] {
  * Returns a function that makes a program's command, or a line of its output, safe to quote. A program may print a
  * secret without its name, so the values that its command and environment give it are masked wherever they occur.
  */
-export function programMasker(command: string, env: NodeJS.ProcessEnv = process.env): (line: string) => string {
+export function createSecretMasker(command: string, env: NodeJS.ProcessEnv = process.env): (line: string) => string {
   const inherited = Object.entries(env).flatMap(([name, text = '']) =>
     namesSecret(name) ? text.split('\n') : secretsIn(text),
   );
@@ -41,11 +44,11 @@ export function programMasker(command: string, env: NodeJS.ProcessEnv = process.
     .filter((secret) => secret.length >= lengthMin && secret !== 'true' && secret !== 'false')
     .sort((a, b) => b.length - a.length);
   return (line) =>
-    quotableLine(
+    maskLogLine(
       secrets.reduce((text, secret) => text.replaceAll(secret, mask), line).replaceAll(looseValue, `$1${mask}`),
     );
 }
 
-export function quotableCommand(command: string): string {
-  return programMasker(command)(command);
+export function maskSecretsInCommand(command: string): string {
+  return createSecretMasker(command)(command);
 }

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { mixedOutputReader, type ProgramEvent, protocolReader } from './protocol.ts';
-import { attemptOf } from './rows.ts';
+import { sendAttemptFromEvent } from './rows.ts';
 
 function eventsOf(...lines: readonly string[]): ProgramEvent[] {
   const events: ProgramEvent[] = [];
@@ -37,7 +37,7 @@ test('any other line is refused with its number and a remedy, and without secret
 
 test('a failed send of a stock program has no offset, and may have no response code', () => {
   const line = '{"event":"failed","id":"k","attemptNo":1,"sentMs":1,"answeredMs":2,"outcome":"unknown","remark":"no"}';
-  const row = attemptOf(eventsOf(hello, line)[0]!, 'T');
+  const row = sendAttemptFromEvent(eventsOf(hello, line)[0]!, 'T');
   assert.partialDeepStrictEqual(row, { key: 'k', outcome: 'unknown', queueOffset: null, code: null, remark: 'no' });
 });
 

@@ -5,8 +5,8 @@
 //   {"event":"sent","id":"order-1"}            also: acknowledged, failed, processed
 import { z } from 'zod';
 import type { Account } from '../../../reference-impl/remoting/types.ts';
-import { quotableLine } from '../../base/secrets.ts';
-import { oneLine } from '../../base/text/one-line.ts';
+import { maskLogLine } from '../../base/secrets.ts';
+import { toPrintableLine } from '../../base/text/one-line.ts';
 import { signingEnvironment } from './signing.ts';
 
 const version = 1;
@@ -14,8 +14,9 @@ export const idLengthMax = 256;
 const quotedLengthMax = 200;
 
 /**
- * Stock clients read the first, and Spring prefers the others to its configuration files. Each spelling is set, because
- * the user's shell may have set it to a production cluster.
+ * The environment variables that give a program the NameServer address. Stock clients read the first, and Spring
+ * prefers the others to its configuration files. The lab sets all of them, because the user's shell may have pointed
+ * any of them at a production cluster.
  */
 const namesrvVariables = [
   'NAMESRV_ADDR',
@@ -33,7 +34,7 @@ const eventMember = new RegExp(`"event":\\s*"(?:${eventLine.shape.event.options.
 export type ProgramEvent = z.output<typeof eventLine>;
 
 export interface ProgramSetup {
-  /** Separated by semicolons. */
+  /** The NameServer addresses, separated by semicolons. */
   readonly namesrvAddr: string;
   /** The Proxy's address, for gRPC clients. */
   readonly endpoint?: string;
@@ -60,12 +61,12 @@ export function programEnvironment({
 }
 
 /**
- * Returns a reader for the lines of one program. It throws, with the line and the remedy, if the program breaks the
- * protocol.
+ * Returns a function that parses each output line of one program. If a line breaks the protocol, the function throws an
+ * error that quotes the line and says how to fix it.
  */
 export function protocolReader(
   onEvent: (event: ProgramEvent) => void,
-  masked: (line: string) => string = quotableLine,
+  masked: (line: string) => string = maskLogLine,
 ): (line: string) => void {
   let count = 0;
   let hasVersion = false;
@@ -74,7 +75,9 @@ export function protocolReader(
     const line = untrimmed.trim();
     if (line === '') return;
     const refuse = (remedy: string) =>
-      new Error(`line ${count} of its output is “${oneLine(masked(line)).slice(0, quotedLengthMax)}”. ${remedy}`);
+      new Error(
+        `line ${count} of its output is “${toPrintableLine(masked(line)).slice(0, quotedLengthMax)}”. ${remedy}`,
+      );
     const value = parsedObject(line);
     if (value === null) throw refuse('Print each event on a line of its own, or print logs to standard error.');
     // Each process of a program may announce the version.
@@ -93,9 +96,9 @@ export function protocolReader(
 }
 
 /**
- * Like `protocolReader`, for a user's program, in whose output the protocol is optional and mixed with logs. The reader
- * returns whether a line belongs to the protocol. It refuses a damaged event, because the program would be blamed for
- * the missing one.
+ * Like `protocolReader`, but for a user's program, whose output may mix protocol lines with logs or not use the
+ * protocol at all. The returned function reports whether a line belongs to the protocol. It throws on a malformed
+ * event, because ignoring that event would get the program blamed for omitting it.
  */
 export function mixedOutputReader(
   onEvent: (event: ProgramEvent) => void,
@@ -124,13 +127,16 @@ export function mixedOutputReader(
 
 function parsedObject(line: string): Record<string, unknown> | null {
   try {
-    return line.startsWith('{') ? (JSON.parse(line, withExactId) as Record<string, unknown>) : null;
+    return line.startsWith('{') ? (JSON.parse(line, keepIdDigits) as Record<string, unknown>) : null;
   } catch {
     return null; // the caller quotes the line
   }
 }
 
-/** Keeps the digits of a 64-bit id, which a JavaScript number would round. */
-function withExactId(key: string, value: unknown, context?: { readonly source?: string }): unknown {
+/**
+ * A `JSON.parse` reviver that keeps an integer `id` as a string of digits, because a JavaScript number would round a
+ * 64-bit id.
+ */
+function keepIdDigits(key: string, value: unknown, context?: { readonly source?: string }): unknown {
   return key === 'id' && /^-?\d+$/.test(context?.source ?? '') ? context!.source : value;
 }

@@ -6,14 +6,14 @@ export interface FailoverLedger {
   readonly deliveries: readonly Delivery[];
   /** When the fault began, in ms since the epoch. */
   readonly lostAtMs: number;
-  /** Whether a send was acknowledged without the lost server. */
+  /** Returns true if a send was acknowledged without the involvement of the failed server. */
   readonly isRecovered: (attempt: SendAttempt) => boolean;
 }
 
 /**
- * The times in ms from the fault to the first recovered send, and to the first delivery of such
- * a message. Throws `Inconclusive` if the fault came after the last send, and `ConditionFailure` if no such message was
- * delivered.
+ * Returns the times in ms from the fault to the first send that satisfies `isRecovered`, and to the first delivery of
+ * such a message. Throws `Inconclusive` if the fault came after the last send, and `ConditionFailure` if no such
+ * message was delivered.
  */
 export function recoveryTimes({ attempts, deliveries, lostAtMs, isRecovered }: FailoverLedger) {
   const recovered = attempts.filter(({ answeredMs }) => answeredMs >= lostAtMs).filter(isRecovered);

@@ -4,14 +4,14 @@ import type { StockClient } from './client-program.ts';
 import { goClientVersion, prepareGoClient } from './go-client.ts';
 import { javaTools, prepareJavaClient } from './java-client.ts';
 
-interface Kind {
+interface StockClientKind {
   readonly version: string;
   /** Programs that must be on the PATH. */
   readonly needs: readonly string[];
   readonly prepare: () => Promise<StockClient>;
 }
 
-const kinds: Readonly<Record<string, Kind>> = {
+const kinds: Readonly<Record<string, StockClientKind>> = {
   'java:4.9.7': { version: '4.9.7', needs: javaTools, prepare: () => prepareJavaClient('4.9.7') },
   'java:5.3.3': { version: '5.3.3', needs: javaTools, prepare: () => prepareJavaClient('5.3.3') },
   go: { version: goClientVersion, needs: ['go'], prepare: prepareGoClient },
@@ -32,10 +32,10 @@ export function stockClientVersions(name: string | null): Record<string, string>
  * `Inconclusive` if a tool fails.
  */
 export async function prepareStockClient(name: string): Promise<StockClient> {
-  return await prepareWithTools(name, kinds[name]!.needs, kinds[name]!.prepare);
+  return await prepareIfToolsInstalled(name, kinds[name]!.needs, kinds[name]!.prepare);
 }
 
-export async function prepareWithTools<T>(
+export async function prepareIfToolsInstalled<T>(
   what: string,
   needs: readonly string[],
   prepare: () => Promise<T>,

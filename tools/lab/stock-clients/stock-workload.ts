@@ -1,12 +1,12 @@
 import path from 'node:path';
-import { checkTopic } from '../assertions/messages/topic-check.ts';
-import { nothingInvented } from '../judge/invariants/messages.ts';
+import { checkTopicMessages } from '../assertions/messages/topic-check.ts';
+import { checkNoUnsentMessages } from '../judge/invariants/messages.ts';
 import { type SendAttempt, type Violation, keysOf, keyRows } from '../judge/history/ledger.ts';
 import { faultText, type InjectedFault } from '../cluster/fault-list.ts';
 import { awaitGroupOnline } from '../assertions/roles/group.ts';
-import { isStoredElsewhere } from '../assertions/roles/masters.ts';
+import { isAcknowledgedByOtherBroker } from '../assertions/roles/masters.ts';
 import { writeRecovery } from '../run/recovery.ts';
-import { drain } from '../traffic/drain.ts';
+import { drainTopic } from '../traffic/drain.ts';
 import type { MessageSource } from '../trial/message-source.ts';
 import type { Trial } from '../trial/trial.ts';
 import { ConditionFailure, ScenarioError } from '../../base/errors.ts';
@@ -16,13 +16,14 @@ import { checkClientRun, duplicateCount } from '../judge/invariants/stock-client
 import { recoveryTimes } from './recovery-times.ts';
 import { prepareStockClient } from './stock-client.ts';
 import { createStockTopic, stockTopic } from './stock-topic.ts';
-import { arrivalsOf } from '../judge/history/messages-reading.ts';
-import type { Tolerance } from '../judge/history/reading.ts';
+import { arrivalEvidence } from '../judge/history/messages-reading.ts';
+import type { LossTolerance } from '../judge/history/reading.ts';
 
 type Clients = Pick<ClientPairOptions, 'client' | 'endpoint' | 'messages' | 'perSecond'>;
 
 /**
- * At this rate, a fault at the halfway point is followed by at least a second of sending, however fast the broker is.
+ * The number of messages and the send rate. At this rate, a fault at the halfway point is followed by at least a second
+ * of sending, however fast the broker is.
  */
 const load = { messages: 10_000, perSecond: 4_000 };
 /** Matches the error of the Java and Go clients when no NameServer knows the topic. */
@@ -75,10 +76,11 @@ export class StockWorkload implements MessageSource, AsyncDisposable {
     const { client, pair, endpoint } = this.#running;
     await pair.finished();
     const { attempts, deliveries } = pair.ledger;
-    // The Proxy does not say which broker has stored a message.
+    // The Proxy does not report which broker stored a message, so through the Proxy any successful send that began
+    // after the fault counts as recovered.
     const isRecovered = (attempt: SendAttempt) =>
       endpoint === undefined && 'server' in lost
-        ? isStoredElsewhere(attempt, lost.server)
+        ? isAcknowledgedByOtherBroker(attempt, lost.server)
         : attempt.outcome === 'SEND_OK' && attempt.sentMs > lost.atMs;
     const times = recoveryTimes({ attempts, deliveries, lostAtMs: lost.atMs, isRecovered });
     const { name, version, routePollMs } = client;
@@ -97,14 +99,14 @@ export class StockWorkload implements MessageSource, AsyncDisposable {
     const { operator, options } = this.#trial;
     const { pair, messages, endpoint } = this.#running;
     const { attempts, deliveries } = pair.ledger;
-    const log = await drain(operator, stockTopic.topicName, 'verdict');
+    const log = await drainTopic(operator, stockTopic.topicName, 'verdict');
     const text = `${messages} messages in ${attempts.length} sends; ${log.length} readable, ${deliveries.length} delivered, ${duplicateCount(deliveries)} of them duplicates`;
     options.observe('ledger', messages, text);
     this.#isChecked = true;
     const stored = keysOf(log);
     const lost = [
-      arrivalsOf(attempts, keyRows(stored)),
-      arrivalsOf(
+      arrivalEvidence(attempts, keyRows(stored)),
+      arrivalEvidence(
         attempts.filter(({ key }) => stored.has(key)),
         keyRows(keysOf(deliveries)),
       ),
@@ -113,7 +115,7 @@ export class StockWorkload implements MessageSource, AsyncDisposable {
     const others =
       endpoint === undefined
         ? checkClientRun({ attempts, deliveries, log, lostAtMs })
-        : nothingInvented(attempts, [...deliveries, ...log]);
+        : checkNoUnsentMessages(attempts, [...deliveries, ...log]);
     assertNoViolations([...lost, ...others], options.evidenceFolder);
   }
 
@@ -121,10 +123,10 @@ export class StockWorkload implements MessageSource, AsyncDisposable {
     return !this.#isChecked && (this.#work?.pair.ledger.tally.count('SEND_OK') ?? 0) > 0;
   }
 
-  async checkRemaining(isHealthy: boolean, tolerance?: Tolerance): Promise<readonly Violation[]> {
+  async checkRemaining(isHealthy: boolean, tolerance?: LossTolerance): Promise<readonly Violation[]> {
     this.#isChecked = true;
     await this.#running.pair[Symbol.asyncDispose]();
-    return await checkTopic(this.#trial, stockTopic.topicName, this.#running.pair.ledger.attempts, isHealthy, {
+    return await checkTopicMessages(this.#trial, stockTopic.topicName, this.#running.pair.ledger.attempts, isHealthy, {
       tolerance,
     });
   }

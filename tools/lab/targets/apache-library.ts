@@ -12,15 +12,15 @@ import { type ReleasePart, recentlyUnavailableParts, cacheUnavailableParts } fro
 import { removeOwnedAsync } from '../machine/ownership.ts';
 import { isVerified, recordAsVerified, verifyCachedJars } from './verified-jars.ts';
 
-const wanted: Record<Release, readonly ReleasePart[]> = {
+const partsByRelease: Record<Release, readonly ReleasePart[]> = {
   old: ['namesrv', 'broker', 'tools', 'client'],
   new: ['namesrv', 'broker', 'controller', 'tools', 'client'],
 };
 const fetchMs = 600_000;
 
-export function partsNotIn(lib: string, version: string, release: Release): readonly ReleasePart[] {
+export function partsMissingFromLib(lib: string, version: string, release: Release): readonly ReleasePart[] {
   const jars = existsSync(lib) ? readdirSync(lib) : [];
-  return wanted[release].filter((part) => !jars.includes(jarOf(part, version)));
+  return partsByRelease[release].filter((part) => !jars.includes(jarOf(part, version)));
 }
 
 /**
@@ -34,25 +34,26 @@ export async function fetchMissingParts(
   release: Release,
 ): Promise<readonly ReleasePart[]> {
   const lib = path.join(folder, 'lib');
-  const lacking = partsNotIn(lib, version, release);
-  const cached = wanted[release].filter((part) => !lacking.includes(part)).map(dependencyOn(version));
-  // A killed run may have left dependencies without any part.
+  const lacking = partsMissingFromLib(lib, version, release);
+  const cached = partsByRelease[release].filter((part) => !lacking.includes(part)).map(dependencyOn(version));
+  // If no part is cached, clear the folder: a killed run may have left dependencies in it.
   if (cached.length === 0) await removeOwnedAsync(lib, 'private');
   await verifyCachedJars(folder, `Apache RocketMQ ${version}`, (scratch) => fetchTogether(scratch, version, cached));
   if (lacking.length === 0 || isOffline()) return lacking;
   const refused = (await recentlyUnavailableParts(version)) ?? [];
-  const hoped = lacking.filter((part) => !refused.includes(part));
-  if (hoped.length === 0) return lacking;
+  const partsToFetch = lacking.filter((part) => !refused.includes(part));
+  if (partsToFetch.length === 0) return lacking;
   await requireMaven();
   console.error(`First use of Apache RocketMQ ${version}: downloading it with Maven, which can take a few minutes`);
   const scratch = path.join(folder, 'fetch');
-  // A killed run may have left this behind. The caller holds the folder's lock, so no other process is fetching.
+  // Remove any scratch folder that a killed run left behind. The caller holds the folder's lock, so no other process is
+  // fetching.
   await removeOwnedAsync(scratch, 'private');
   await mkdir(scratch, { recursive: true });
   try {
-    if (!(await fetchTogether(scratch, version, hoped.map(dependencyOn(version))))) {
-      const there = await findOut(scratch, version, hoped);
-      await cacheUnavailableParts(version, [...refused, ...hoped.filter((part) => !there.includes(part))]);
+    if (!(await fetchTogether(scratch, version, partsToFetch.map(dependencyOn(version))))) {
+      const there = await findAvailableParts(scratch, version, partsToFetch);
+      await cacheUnavailableParts(version, [...refused, ...partsToFetch.filter((part) => !there.includes(part))]);
       if (there.length > 0) await fetchTogether(scratch, version, there.map(dependencyOn(version)));
     }
     const hasOnlyDownloads = !existsSync(lib) || isVerified(folder);
@@ -61,7 +62,7 @@ export async function fetchMissingParts(
   } finally {
     await removeOwnedAsync(scratch, 'private');
   }
-  return partsNotIn(lib, version, release);
+  return partsMissingFromLib(lib, version, release);
 }
 
 /**
@@ -81,7 +82,11 @@ async function fetchTogether(scratch: string, version: string, dependencies: rea
  * Finds out which parts are available with all their dependencies. Each part is a separate Maven module, so that one
  * failure does not affect the others.
  */
-async function findOut(scratch: string, version: string, parts: readonly ReleasePart[]): Promise<ReleasePart[]> {
+async function findAvailableParts(
+  scratch: string,
+  version: string,
+  parts: readonly ReleasePart[],
+): Promise<ReleasePart[]> {
   const folder = path.join(scratch, 'parts');
   const libOf = (part: ReleasePart) => path.join(folder, part, 'lib');
   for (const part of parts) {
@@ -109,14 +114,14 @@ export function isArtifactUnavailable({ text }: MavenResult, version: string): t
 }
 
 /**
- * A part counts as installed when its own jar exists, so dependencies are moved first. A killed run then leaves no
- * incomplete part.
+ * Moves the downloaded jars into `lib`, dependencies first. A part counts as installed when its own jar exists, so this
+ * order ensures that a killed run leaves no incomplete part.
  */
 async function moveInto(lib: string, from: string, version: string): Promise<void> {
   if (!existsSync(from)) return;
   if (!existsSync(lib)) return await rename(from, lib);
   const there = await readdir(lib);
-  const wantedJars = new Set(wanted.new.map((part) => jarOf(part, version)));
+  const wantedJars = new Set(partsByRelease.new.map((part) => jarOf(part, version)));
   const jars = (await readdir(from)).filter((jar) => !there.includes(jar));
   for (const jar of jars.sort((a, b) => Number(wantedJars.has(a)) - Number(wantedJars.has(b))))
     await rename(path.join(from, jar), path.join(lib, jar));
@@ -126,7 +131,7 @@ async function moveInto(lib: string, from: string, version: string): Promise<voi
  * Returns the folder with the jars of an artifact and its dependencies, fetched once with Maven. Throws `SetupError` if
  * they are unavailable.
  */
-export async function jarsOfArtifact(dependency: Dependency): Promise<string> {
+export async function fetchArtifactJars(dependency: Dependency): Promise<string> {
   const { artifact, version } = dependency;
   const folder = await cacheFolder('jars', `${artifact}-${version}`);
   const lib = path.join(folder, 'lib');

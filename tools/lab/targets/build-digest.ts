@@ -2,14 +2,18 @@ import { hash } from 'node:crypto';
 import { globSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 
-/** An entry of a ZIP file's directory has the CRC-32 at byte 16, and the name at byte 46. */
+/**
+ * Matches the entry of a class file in a ZIP file's directory. An entry has the CRC-32 at byte 16, and the name at byte
+ * 46.
+ */
 const directoryEntry = /PK\cA\cB[^]{12}([^]{4})[^]{26}([\w/$]+)\.class/g;
 
 const isOfRocketmq = (jar: string) => /^(rocketmq|dledger)/.test(path.basename(jar));
 
 /**
- * Identifies the build in a folder of jars, by the classes of RocketMQ and DLedger and the names and sizes of the other
- * jars. The bytes of the jars would not do, because every build gives them new timestamps.
+ * Returns a digest that identifies the build in a folder of jars. It covers the classes of RocketMQ and DLedger, and
+ * the names and sizes of the other jars. Hashing whole jars would not work, because every build gives them new
+ * timestamps.
  */
 export function buildDigest(lib: string): string {
   const jars = globSync('*.jar', { cwd: lib })

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { test } from 'node:test';
 import { execa } from 'execa';
 import { temporaryFolder } from '../machine/folders.ts';
-import { unpackedDistribution } from './built-distribution.ts';
+import { unpackDistribution } from './built-distribution.ts';
 import { parseTargets } from './targets.ts';
 
 function create(root: string, ...files: readonly string[]): void {
@@ -34,7 +34,7 @@ test('an archive is unpacked into the cache, and one without a distribution is r
   t.after(() => (before === undefined ? delete process.env.XDG_CACHE_HOME : (process.env.XDG_CACHE_HOME = before)));
   create(folder.path, ...built('a/b'), 'other/file', 'damaged.tar.gz');
   for (const name of ['a', 'other']) await execa('tar', ['-czf', `${name}.tar.gz`, name], { cwd: folder.path });
-  const unpack = (name: string) => unpackedDistribution(path.join(folder.path, `${name}.tar.gz`));
+  const unpack = (name: string) => unpackDistribution(path.join(folder.path, `${name}.tar.gz`));
   assert.match(await unpack('a'), /\/cache\/.*\/unpacked\/a\/b$/);
   await assert.rejects(unpack('other'), /contains no RocketMQ distribution/);
   await assert.rejects(unpack('damaged'), /Cannot unpack/);

@@ -27,9 +27,10 @@ export function distributionsIn(folder: string): string[] {
 }
 
 /**
- * The distribution that a checkout or an unpacked archive contains; otherwise the folder itself. Throws `SetupError`.
+ * Returns the folder of the distribution inside a source checkout or an unpacked archive, or `folder` itself if there
+ * is none. Throws `SetupError` if there are several, or if a checkout has not been built.
  */
-export function distributionOf(folder: string): string {
+export function findDistributionFolder(folder: string): string {
   const found = distributionsIn(isCheckout(folder) ? path.join(folder, 'distribution/target') : folder);
   if (found.includes(path.join(folder))) return folder;
   if (found.length > 1)
@@ -39,8 +40,11 @@ export function distributionOf(folder: string): string {
   return found[0] ?? folder;
 }
 
-/** Unpacks an archive into the cache, keyed by its content, and returns its distribution. Throws `SetupError`. */
-export async function unpackedDistribution(archive: string): Promise<string> {
+/**
+ * Unpacks an archive into the cache, keyed by its content, and returns the folder of the distribution in it. Throws
+ * `SetupError`.
+ */
+export async function unpackDistribution(archive: string): Promise<string> {
   if (!existsSync(archive) || !statSync(archive).isFile()) throw new SetupError(`There is no archive ${archive}.`);
   const hash = createHash('sha256');
   await pipeline(createReadStream(archive), hash);
@@ -51,7 +55,7 @@ export async function unpackedDistribution(archive: string): Promise<string> {
     if (existsSync(unpacked)) return;
     await removeOwnedAsync(scratch, 'private');
     await mkdir(scratch);
-    const [program, ...args] = await unpacker(archive);
+    const [program, ...args] = await unpackCommand(archive);
     const { failed, stderr, shortMessage } = await execa(program, args, {
       cwd: scratch,
       reject: false,
@@ -64,11 +68,11 @@ export async function unpackedDistribution(archive: string): Promise<string> {
   });
   if (distributionsIn(unpacked).length === 0)
     throw new SetupError(`${archive} contains no RocketMQ distribution: no folder has both bin/mqbroker and lib.`);
-  return distributionOf(unpacked);
+  return findDistributionFolder(unpacked);
 }
 
-/** tar and unzip keep every entry inside the folder. */
-async function unpacker(archive: string): Promise<[string, ...string[]]> {
+/** Returns the command that unpacks an archive. Neither tar nor unzip lets an entry escape the working folder. */
+async function unpackCommand(archive: string): Promise<[string, ...string[]]> {
   if (!archive.endsWith('.zip')) return ['tar', '-xzf', archive];
   if (await whichCommand('unzip')) return ['unzip', '-q', archive];
   throw new SetupError(

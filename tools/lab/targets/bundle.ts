@@ -22,8 +22,9 @@ const programs = ['mqnamesrv', 'mqcontroller', 'mqbroker'].map((name) => `refere
 const keptMs = 24 * 60 * 60_000;
 
 /**
- * Bundles each program of the reference into one file, `<name>.cjs`. Node starts a bundle in half the time that
- * hundreds of modules take. CommonJS is faster still, because it loads Node's built-in modules lazily.
+ * The esbuild options that bundle each program of the reference server into one file, `<name>.cjs`. Node starts a
+ * bundle in half the time that hundreds of modules take. CommonJS is faster still, because it loads Node's built-in
+ * modules lazily.
  */
 const options = {
   entryPoints: [...programs, `tools/lab/targets/${codeCacheProgram}.ts`].map((file) => path.join(projectRoot, file)),
@@ -33,7 +34,7 @@ const options = {
   platform: 'node',
   format: 'cjs',
   target: 'node22',
-  // Without comments the source is ASCII, which V8 stores in half the memory.
+  // Minifying strips the comments. That leaves only ASCII, which V8 stores in half the memory.
   minifyWhitespace: true,
   lineLimit: 160,
   write: false,
@@ -54,12 +55,12 @@ export function bundlePrograms(folder: string): void {
  * Bundles the current sources into a folder below `cache` and returns it. Bundles of other sources are evicted after a
  * day.
  */
-export function bundleIn(cache: string): string {
-  return keepIn(cache, bundler().buildSync({ ...options, outdir: cache }).outputFiles);
+export function bundleIntoCache(cache: string): string {
+  return storeInCache(cache, bundler().buildSync({ ...options, outdir: cache }).outputFiles);
 }
 
 /**
- * Like `bundleIn`, but with modified source files.
+ * Like `bundleIntoCache`, but with modified source files.
  * @param alter returns the new text of a file, given its path in the project
  */
 export async function bundleWithChanges(cache: string, alter: (file: string, text: string) => string): Promise<string> {
@@ -72,10 +73,10 @@ export async function bundleWithChanges(cache: string, alter: (file: string, tex
       })),
   };
   const { outputFiles } = await bundler().build({ ...options, outdir: cache, plugins: [plugin] });
-  return keepIn(cache, outputFiles);
+  return storeInCache(cache, outputFiles);
 }
 
-function keepIn(cache: string, files: readonly esbuild.OutputFile[]): string {
+function storeInCache(cache: string, files: readonly esbuild.OutputFile[]): string {
   const hash = createHash('sha256');
   for (const { hash: part } of files) hash.update(part);
   const folder = path.join(cache, hash.digest('hex').slice(0, 16));

@@ -1,6 +1,6 @@
 /**
- * Behavior that RocketMQ's documentation does not promise. A check that relies on it runs only on targets that declare
- * it. The text completes "Not checked:" in a report.
+ * Behaviors that RocketMQ's documentation does not promise. A check that relies on such a behavior runs only on targets
+ * that declare it. In a report, each description follows the words "Not checked:".
  */
 export const capabilities = {
   'synchronous-metadata': "that in-sync slaves have an operator's change as soon as the master confirms it",

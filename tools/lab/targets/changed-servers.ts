@@ -3,30 +3,36 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { mapTargets } from './lab-defects.ts';
-import { referenceCache } from './reference-programs.ts';
+import { referenceCacheFolder } from './reference-programs.ts';
 import type { Target } from './target.ts';
 import type { Targets } from './targets.ts';
 
-/** Names a JSON file that has a `ChangedServer` for the absolute path of each feature file. */
+/**
+ * The environment variable that names a JSON file. That file maps the absolute path of each feature file to a
+ * `MutatedServerBuild`.
+ */
 export const changedServersVariable = 'SWITCHLAB_CHANGED_SERVERS';
 
-export interface ChangedServer {
-  /** The folder of its bundles. */
+export interface MutatedServerBuild {
+  /** The folder with the bundled programs of this build. */
   readonly programs: string;
   readonly env: Readonly<Record<string, string>>;
 }
 
-/** The targets with the server of this feature file, if the run has one for it. */
+/**
+ * Returns the targets, changed to start the server build that belongs to this feature file. Returns them unchanged if
+ * the run has no such builds.
+ */
 export function targetsForFeature(targets: Targets, featureFile: string): Targets {
   const file = process.env[changedServersVariable];
   if (file === undefined) return targets;
-  const server = (JSON.parse(readFileSync(file, 'utf8')) as Record<string, ChangedServer>)[featureFile];
+  const server = (JSON.parse(readFileSync(file, 'utf8')) as Record<string, MutatedServerBuild>)[featureFile];
   if (server === undefined) throw new Error(`${file} names no server for ${featureFile}.`);
   return mapTargets(targets, (target) => withServer(target, server));
 }
 
-function withServer(target: Target, { programs, env }: ChangedServer): Target {
-  const isProgram = (argument: string) => path.dirname(path.dirname(argument)) === referenceCache;
+function withServer(target: Target, { programs, env }: MutatedServerBuild): Target {
+  const isProgram = (argument: string) => path.dirname(path.dirname(argument)) === referenceCacheFolder;
   const inChangedBuild = (argument: string) =>
     isProgram(argument) ? path.join(programs, path.basename(argument)) : argument;
   return {

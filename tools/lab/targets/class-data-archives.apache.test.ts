@@ -9,7 +9,7 @@ import { skipWithout } from '../machine/needs.fixture.ts';
 import { type Role, roles } from '../settings/role.ts';
 import { apacheTarget } from './apache.ts';
 import { createClassDataArchives } from './class-data-archives.ts';
-import { type StartEveryRole, type Target, withoutLaunching } from './target.ts';
+import { type StartEveryRole, type Target, nonLaunchingTarget } from './target.ts';
 
 const skip = await skipWithout('java');
 
@@ -35,7 +35,7 @@ test('the archives that an interrupted run did not write are created by the next
   await using folder = await temporaryFolder();
   const archiveOf = (role: Role) => path.join(folder.path, `${role}.jsa`);
   const installation = { lib: path.join(folder.path, 'lib'), archiveOf };
-  const plain = withoutLaunching(apacheTarget('5.5.1'));
+  const plain = nonLaunchingTarget(apacheTarget('5.5.1'));
   const target: Target = {
     ...plain,
     launch: (spec) => ({

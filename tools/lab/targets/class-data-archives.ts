@@ -6,12 +6,12 @@ import type { ApacheInstallation } from './apache-installation.ts';
 import type { StartEveryRole, Target } from './target.ts';
 
 /**
- * A diagnostic option that saves a fifth of the CPU time of a start. The JVM that writes an archive still verifies its
- * classes.
+ * A diagnostic JVM option that turns off bytecode verification, which saves a fifth of the CPU time of a start. The JVM
+ * that writes an archive still verifies its classes.
  */
-export const withoutVerification = '-XX:-BytecodeVerificationRemote';
+export const skipVerificationOption = '-XX:-BytecodeVerificationRemote';
 
-/** The option that loads an archive, without its value. */
+/** The JVM option that loads a class-data archive. The archive's path must be appended. */
 export const archiveOption = '-XX:SharedArchiveFile=';
 
 const dumpDeadlineMs = 60_000;
@@ -32,16 +32,16 @@ export async function createClassDataArchives(
     const missing = roles.filter((role) => !existsSync(installation.archiveOf(role)));
     if (missing.length === 0 || !(await canDump())) return;
     console.error(`First use of ${target.name}: starting it once, to speed up later starts`);
-    await using running = await start({ ...target, launch: record(target) });
+    await using running = await start({ ...target, launch: recordingLaunch(target) });
     for (const role of missing) await dump(running.pidOf(role), installation.archiveOf(role));
   });
 }
 
-function record(target: Target): Target['launch'] {
+function recordingLaunch(target: Target): Target['launch'] {
   return (spec) => {
     const launch = target.launch(spec);
     // A JVM that has loaded an archive refuses to record another.
-    const args = launch.args.filter((arg) => arg !== withoutVerification && !arg.startsWith(archiveOption));
+    const args = launch.args.filter((arg) => arg !== skipVerificationOption && !arg.startsWith(archiveOption));
     return { ...launch, args: ['-XX:+RecordDynamicDumpInfo', ...args] };
   };
 }

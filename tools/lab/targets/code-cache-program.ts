@@ -13,7 +13,7 @@ const filename = process.argv[1]!;
 const cacheFile = `${filename}.${process.version}.cache`;
 const source = `(function (require) {${readFileSync(filename, 'utf8').replace(/^#!.*/, '')}\n})`;
 
-function cached(): Script | null {
+function loadCachedScript(): Script | null {
   try {
     // V8 rejects a cache that was made with other flags, and compiles as usual.
     return new Script(source, { filename, cachedData: readFileSync(cacheFile) });
@@ -22,7 +22,7 @@ function cached(): Script | null {
   }
 }
 
-function compiled(): Script {
+function compileAndCacheScript(): Script {
   setFlagsFromString('--no-lazy');
   const script = new Script(source, { filename });
   setFlagsFromString('--lazy');
@@ -37,10 +37,11 @@ function compiled(): Script {
   return script;
 }
 
-const run = (cached() ?? compiled()).runInThisContext() as (require: NodeJS.Require) => void;
+const run = (loadCachedScript() ?? compileAndCacheScript()).runInThisContext() as (require: NodeJS.Require) => void;
 run(createRequire(filename));
-// Most servers live for seconds, so it does not pay to optimize their warm functions or to shrink their heap when they
-// are idle. Optimizing earlier uses no less CPU time, nor does turning off Maglev and TurboFan, or Sparkplug.
+// These V8 flags delay optimization and turn off heap shrinking when idle. Most servers live for only seconds, so
+// neither is worth its cost. Optimizing earlier uses no less CPU time, nor does turning off Maglev and TurboFan, or
+// Sparkplug.
 const flags = '--invocation-count-for-maglev=10000 --invocation-count-for-turbofan=30000 --memory-reducer-gc-count=0';
 // Changed flags invalidate the code cache of Node's own modules, so this waits until they are loaded.
 setImmediate(() => setFlagsFromString(flags));

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { after, before, test } from 'node:test';
 import { Cluster } from '../cluster/cluster.ts';
-import { type Folder, temporaryFolder } from '../machine/folders.ts';
+import { type DisposableFolder, temporaryFolder } from '../machine/folders.ts';
 import { ProcessExit, SetupError, Unsupported } from '../../base/errors.ts';
 import { type Profile, readProfile } from '../settings/profile.ts';
 import { assertSupported } from './support.ts';
@@ -12,7 +12,7 @@ import type { Topology } from '../settings/topology.ts';
 import { until } from '../../base/waiting/until.ts';
 import { commandTarget } from './command.ts';
 
-let folder: Folder;
+let folder: DisposableFolder;
 before(async () => {
   folder = await temporaryFolder();
 });

@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { after, before, test } from 'node:test';
 import type { Cluster } from '../cluster/cluster.ts';
-import { type Folder, temporaryFolder } from '../machine/folders.ts';
+import { type DisposableFolder, temporaryFolder } from '../machine/folders.ts';
 import { SetupError, Unsupported } from '../../base/errors.ts';
 import { parseTargets } from './targets.ts';
 import { distTarget } from './dist.ts';
@@ -20,7 +20,7 @@ import {
   writeDistribution,
 } from './dist.fixture.ts';
 
-let folder: Folder;
+let folder: DisposableFolder;
 before(async () => {
   folder = await temporaryFolder();
 });

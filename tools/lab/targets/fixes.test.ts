@@ -3,12 +3,12 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
 import { projectRoot } from '../../base/paths/project-root.ts';
-import { hasRules, isSuperseded } from '../../model/known-issues/builds.ts';
+import { hasBytemanRules, hasOutdatedPatches } from '../../model/known-issues/builds.ts';
 import { knownIssues } from '../../model/known-issues/known-issue.ts';
 import { selectPatches, seriesDigest, sourcePatches } from '../../model/known-issues/patches.ts';
 import { simulatedIssues } from '../../model/known-issues/simulated-issues.ts';
-import { patchedIssues, ruledOutIssues, seriesOf } from './build-issues.ts';
-import { fixFile, fixFilesFor, fixIds, ruleIds, selectFixes } from './fixes.ts';
+import { patchedIssues, ruledOutIssues, patchSeriesDigest } from './build-issues.ts';
+import { bytemanFixFile, fixFilesFor, fixIds, bytemanFixIds, selectFixes } from './fixes.ts';
 import { parseTargets } from './targets.ts';
 
 const select = (asked: string | true, target: string) => selectFixes(asked, parseTargets(target).all);
@@ -27,8 +27,10 @@ test('without ids, the fixes of the issues that the release has are selected', (
 
 test('rules are used only where no patch applies', () => {
   const fixes = [since54, 'learner-becomes-master', 'acting-master-drops-timers'];
-  assert.deepEqual(fixFilesFor(parseTargets('apache:5.5.1').new, fixes), [fixFile('acting-master-drops-timers')]);
-  assert.deepEqual(fixFilesFor(parseTargets('apache:5.5.0').new, fixes), fixes.map(fixFile));
+  assert.deepEqual(fixFilesFor(parseTargets('apache:5.5.1').new, fixes), [
+    bytemanFixFile('acting-master-drops-timers'),
+  ]);
+  assert.deepEqual(fixFilesFor(parseTargets('apache:5.5.0').new, fixes), fixes.map(bytemanFixFile));
   assert.throws(() => select('recopied-log-not-queued', 'apache:5.3.3'), /is a source patch/);
 });
 
@@ -42,8 +44,8 @@ test('"patches" selects the whole series and no rules, and only where the series
   const target = parseTargets('apache:5.5.1').new;
   const fixes = select('patches', 'apache:5.5.1');
   assert.deepEqual(fixFilesFor(target, fixes), []);
-  assert.equal(seriesOf(target, { fixes }), seriesDigest());
-  assert.notEqual(seriesOf(target, { fixes: [since54] }), seriesDigest());
+  assert.equal(patchSeriesDigest(target, { fixes }), seriesDigest());
+  assert.notEqual(patchSeriesDigest(target, { fixes: [since54] }), seriesDigest());
   assert.throws(() => select('patches', 'apache:5.5.0'), /needs --target 5\.5\.1/);
 });
 
@@ -51,8 +53,8 @@ test('the whole series rules out the issues of its patches, also simulated ones,
   const target = parseTargets('apache:5.5.1').new;
   const fixes = select('patches', 'apache:5.5.1');
   const patches = patchedIssues([target], { fixes });
-  const build = { release: '5.5.1', fixes, patches, series: seriesOf(target, { fixes }) };
-  assert.deepEqual([fixFilesFor(target, fixes), hasRules(build), isSuperseded(build)], [[], false, false]);
+  const build = { release: '5.5.1', fixes, patches, series: patchSeriesDigest(target, { fixes }) };
+  assert.deepEqual([fixFilesFor(target, fixes), hasBytemanRules(build), hasOutdatedPatches(build)], [[], false, false]);
   for (const id of ['recopied-log-not-queued', 'split-handshake-loses-slave-id'])
     assert.ok(ruledOutIssues([target], { fixes }).includes(id), id);
   const issues = new Set([...knownIssues(), ...simulatedIssues()].map(({ id }) => id));
@@ -73,7 +75,7 @@ test('each line of needs.txt names two patches', () => {
 });
 
 test('every issue with rules has an analysis', () => {
-  for (const id of ruleIds()) assert.ok(knownIssues().find((issue) => issue.id === id)?.analysis, id);
+  for (const id of bytemanFixIds()) assert.ok(knownIssues().find((issue) => issue.id === id)?.analysis, id);
 });
 
 test('an old release beside 5.5.1 gets no rules with "patches", and otherwise those that match its code', () => {
@@ -82,9 +84,9 @@ test('an old release beside 5.5.1 gets no rules with "patches", and otherwise th
   const matching = 'oversized-message-acknowledged';
   const other = 'sent-back-message-not-replicated';
   assert.deepEqual(['patches', select('patches', targets).join(), other].flatMap(rulesAfter), []);
-  assert.deepEqual(rulesAfter(matching), [fixFile(matching)]);
+  assert.deepEqual(rulesAfter(matching), [bytemanFixFile(matching)]);
   assert.deepEqual(
-    [matching, other].map((id) => rulesAfter(true).includes(fixFile(id))),
+    [matching, other].map((id) => rulesAfter(true).includes(bytemanFixFile(id))),
     [true, false],
   );
 });

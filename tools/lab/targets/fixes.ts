@@ -6,7 +6,7 @@ import { satisfies } from 'semver';
 import { SetupError } from '../../base/errors.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { didYouMean } from '../../base/text/nearest.ts';
-import { fixedRelease } from '../../model/known-issues/fix-proofs.ts';
+import { patchBaseRelease } from '../../model/known-issues/fix-proofs.ts';
 import { knownIssues, releaseMayHaveIssue } from '../../model/known-issues/known-issue.ts';
 import { sourcePatches } from '../../model/known-issues/patches.ts';
 import { simulatedIssuesOf } from '../../model/known-issues/simulated-issues.ts';
@@ -15,28 +15,31 @@ import { inheritedRelease, type Target } from './target.ts';
 
 const folder = path.join(projectRoot, 'matrix/fixes');
 
-export const fixFile = (id: string): string => path.join(folder, `${id}.btm`);
+export const bytemanFixFile = (id: string): string => path.join(folder, `${id}.btm`);
 
 const patchedIds = () => sourcePatches().flatMap(({ fixes }) => fixes);
 
-/** The ids of the issues that have rules or a source patch, including those that only a simulation has shown. */
+/**
+ * Returns the ids of the issues that have Byteman rules or a source patch, including issues that were seen only in
+ * simulation.
+ */
 export function fixIds(): string[] {
-  return [...new Set([...ruleIds(), ...patchedIds()])].sort();
+  return [...new Set([...bytemanFixIds(), ...patchedIds()])].sort();
 }
 
-export function ruleIds(): string[] {
+export function bytemanFixIds(): string[] {
   return globSync('*.btm', { cwd: folder })
     .map((file) => path.parse(file).name)
     .sort();
 }
 
 /**
- * The rule files by which a target gets these fixes. The ids of `--fixes patches`, which reports and replays spell out,
- * select none.
+ * Returns the Byteman rule files that apply these fixes to a target. Returns none if the ids are exactly those of all
+ * source patches, because that is how reports and replays record `--fixes patches`.
  */
 export function fixFilesFor(target: Target, fixes: readonly string[]): string[] {
   if (new Set(fixes).symmetricDifference(new Set(patchedIds())).size === 0) return [];
-  return fixes.filter((id) => needsFix(target, id) && patchesFor(target, [id]).length === 0).map(fixFile);
+  return fixes.filter((id) => needsFix(target, id) && patchesFor(target, [id]).length === 0).map(bytemanFixFile);
 }
 
 function needsFix(target: Target, id: string): boolean {
@@ -45,7 +48,7 @@ function needsFix(target: Target, id: string): boolean {
 
 function hasRulesFor(target: Target, id: string): boolean {
   const releases = knownIssues().find((issue) => issue.id === id)?.analysis?.rulesFor;
-  return ruleIds().includes(id) && (releases === undefined || satisfies(inheritedRelease(target)!, releases));
+  return bytemanFixIds().includes(id) && (releases === undefined || satisfies(inheritedRelease(target)!, releases));
 }
 
 function hasIssue(target: Target, id: string): boolean {
@@ -71,14 +74,16 @@ export function selectFixes(asked: string | true, targets: readonly Target[]): s
   }
   const ids = asked === 'patches' ? patchedIds() : asked.split(',').map((id) => id.trim());
   if (asked === 'patches' && targets.every((target) => patchesFor(target, ids).length === 0))
-    throw new SetupError(`--fixes patches needs --target ${fixedRelease}. For a distribution, see docs/patches.md.`);
+    throw new SetupError(
+      `--fixes patches needs --target ${patchBaseRelease}. For a distribution, see docs/patches.md.`,
+    );
   for (const id of ids) {
     if (!all.includes(id))
       throw new SetupError(`There is no fix "${id}".${didYouMean(id, all)} Available fixes: ${all.join(', ')}.`);
     if (needed.includes(id)) continue;
     if (targets.some((target) => hasIssue(target, id)))
       throw new SetupError(
-        `The fix of ${id} is a source patch: use --target ${fixedRelease}, or patch a distribution (docs/patches.md).`,
+        `The fix of ${id} is a source patch: use --target ${patchBaseRelease}, or patch a distribution (docs/patches.md).`,
       );
     throw new SetupError(`The known issue ${id} does not affect ${names}: remove its fix.`);
   }

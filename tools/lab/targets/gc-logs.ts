@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync, readlinkSync, rmSync } from 'node:fs';
 import path from 'node:path';
 
-/** Java 8 writes `pid123` where later versions write `123`. */
+/** Matches the name of a GC log and captures the pid. Java 8 writes `pid123` where later versions write `123`. */
 const gcLogName = /^rmq_\w+?_gc_(?:pid)?(\d+)_/;
 
 /**

@@ -12,29 +12,30 @@ let latest: Promise<string> | null = null;
  * Prints the choice and any newer incomplete releases. Throws `SetupError` if there is none.
  */
 export function latestRelease(): Promise<string> {
-  latest ??= find();
+  latest ??= findLatestRelease();
   return latest;
 }
 
-async function find(): Promise<string> {
+async function findLatestRelease(): Promise<string> {
   const registry = await findRegistry();
   const releases = (registry?.releases ?? listedReleases()).filter((version) => major(version) >= 5);
   if (registry === null) {
     for (const version of releases)
-      if (await isInstalled(version, 'new')) return told(version, ' Maven was not queried or did not respond.');
+      if (await isInstalled(version, 'new'))
+        return announceRelease(version, ' Maven was not queried or did not respond.');
     if (isOffline()) throw new SetupError(`Cannot resolve apache:latest: ${whyPartIsMissing()}`);
   }
   const passedOver: string[] = [];
   for (const version of releases) {
     const { missing } = await installApache(version, 'new');
     const newer = `Newer, but incomplete in the repository that \`mvn\` uses: ${passedOver.join(', ')}.`;
-    if (missing.length === 0) return told(version, passedOver.length === 0 ? '' : ` ${newer}`);
+    if (missing.length === 0) return announceRelease(version, passedOver.length === 0 ? '' : ` ${newer}`);
     passedOver.push(version);
   }
   throw new SetupError(`Cannot resolve apache:latest: ${whyPartIsMissing()}`);
 }
 
-function told(version: string, more: string): string {
+function announceRelease(version: string, more: string): string {
   console.error(`apache:latest is ${version}.${more}`);
   return version;
 }

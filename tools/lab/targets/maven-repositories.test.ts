@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { repositoriesIn } from './maven-repositories.ts';
+import { parseMavenRepositories } from './maven-repositories.ts';
 
 const central = { id: 'central', url: 'https://one.example/maven' };
 
@@ -23,14 +23,16 @@ snapshots: [enabled => true, update => daily]
  * central (https://one.example/maven, default, releases)
  * nightly (https://two.example/snapshots, default, snapshots)
 `;
-  assert.deepEqual(repositoriesIn(older), [central]);
-  assert.deepEqual(repositoriesIn(newer), [central]);
-  assert.deepEqual(repositoriesIn(newer.replace('default, releases', 'default, releases+snapshots')), [central]);
-  assert.deepEqual(repositoriesIn('[INFO] BUILD SUCCESS'), []);
+  assert.deepEqual(parseMavenRepositories(older), [central]);
+  assert.deepEqual(parseMavenRepositories(newer), [central]);
+  assert.deepEqual(parseMavenRepositories(newer.replace('default, releases', 'default, releases+snapshots')), [
+    central,
+  ]);
+  assert.deepEqual(parseMavenRepositories('[INFO] BUILD SUCCESS'), []);
 });
 
 test('a mirror is reported instead of the repository that it mirrors', () => {
   const text =
     ' * central (https://one.example/maven, default, releases) mirrored by corp (http://mirror.example/m, default, releases)\n';
-  assert.deepEqual(repositoriesIn(text), [{ id: 'corp', url: 'http://mirror.example/m' }]);
+  assert.deepEqual(parseMavenRepositories(text), [{ id: 'corp', url: 'http://mirror.example/m' }]);
 });

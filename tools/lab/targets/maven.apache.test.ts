@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { execa } from 'execa';
 import { temporaryFolder } from '../machine/folders.ts';
 import { skipWithout } from '../machine/needs.fixture.ts';
-import { jarsOfArtifact } from './apache-library.ts';
+import { fetchArtifactJars } from './apache-library.ts';
 
 const skip = await skipWithout('java', 'mvn');
 
@@ -18,6 +18,6 @@ test('a build that the user has installed with Maven is not taken for the releas
   const coordinates = ['-DgroupId=org.apache.rocketmq', '-DartifactId=rocketmq-logging', '-Dversion=4.9.7'];
   const install = ['--batch-mode', 'install:install-file', '-Dfile=build.jar', '-Dpackaging=jar', ...coordinates];
   await execa('mvn', install, { cwd: folder.path });
-  const jar = path.join(await jarsOfArtifact(dependency), 'rocketmq-logging-4.9.7.jar');
+  const jar = path.join(await fetchArtifactJars(dependency), 'rocketmq-logging-4.9.7.jar');
   assert.match(readFileSync(jar, 'latin1'), /org\/apache\/rocketmq\/logging\/InternalLogger\.class/);
 });

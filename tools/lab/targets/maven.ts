@@ -3,7 +3,7 @@ import { lt } from 'semver';
 import { SetupError } from '../../base/errors.ts';
 import { cacheFolder } from '../machine/folders.ts';
 
-/** Earlier Maven versions access Maven Central over plain HTTP, which it rejects. */
+/** The oldest supported Maven version. Earlier versions access Maven Central over plain HTTP, which it rejects. */
 const oldest = '3.2.3';
 const versionMs = 60_000;
 
@@ -27,9 +27,9 @@ export async function requireMaven(): Promise<void> {
 }
 
 /**
- * Runs `mvn` with the user's mirrors and credentials, but with a local repository in Switchlab's cache. In the user's
- * own, `mvn install` replaces a release with a build of the same version. A failed build is returned as a result.
- * Throws `SetupError` on a timeout.
+ * Runs `mvn` with the user's mirrors and credentials, but with a local repository in Switchlab's cache. The user's
+ * local repository is avoided, because `mvn install` may have replaced a release there with a build of the same
+ * version. A failed build is returned as a result. Throws `SetupError` on a timeout.
  */
 export async function runMaven(args: readonly string[], deadlineMs: number): Promise<MavenResult> {
   const repository = `-Dmaven.repo.local=${await cacheFolder('maven')}`;

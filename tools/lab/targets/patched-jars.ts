@@ -4,21 +4,25 @@
 //   series/<digest>    the `seriesDigest` of its patches; absent in the jars of earlier versions
 import { globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import { changesController } from '../../model/known-issues/patches.ts';
+import { doPatchesChangeController } from '../../model/known-issues/patches.ts';
 import type { Target } from './target.ts';
 
 /**
- * A ZIP file stores names uncompressed. In its directory, each is followed by an extra field or the next `PK` record.
+ * Matches the entry of a patch marker in a ZIP file's directory. A ZIP file stores names uncompressed, and in the
+ * directory each name is followed by an extra field or the next `PK` record.
  */
 const directoryEntry = /PK\cA\cB[^]{42}META-INF\/switchlab\/(fixes|series)\/([a-z\d-]+)/g;
 
-/** What the jars in a folder say about their patches. Jars of different series have no digest. */
-export function patchesIn(lib: string): Pick<Target, 'patches' | 'series'> {
+/**
+ * Reads the fixed issues and the digest of the patch series from the jars in a folder. The digest is undefined if the
+ * jars were patched with different series.
+ */
+export function readPatchMarkers(lib: string): Pick<Target, 'patches' | 'series'> {
   const ofBroker = readJars(lib, '{store,broker}');
   const ofController = readJars(lib, 'controller');
   const patches = [...new Set([...ofBroker, ...ofController].flatMap(({ fixes }) => fixes))].sort();
   // `patch.sh` writes the controller's jar only if a patch changes it.
-  const written = changesController(patches) ? [...ofBroker, ...ofController] : ofBroker;
+  const written = doPatchesChangeController(patches) ? [...ofBroker, ...ofController] : ofBroker;
   const digests = new Set(written.map(({ series }) => series));
   return { patches, series: digests.size === 1 ? [...digests][0] : undefined };
 }

@@ -1,7 +1,7 @@
 const rocketmq = 'org.apache.rocketmq';
 
 export interface Dependency {
-  /** Default: `org.apache.rocketmq`. */
+  /** The Maven group id. Default: `org.apache.rocketmq`. */
   readonly group?: string;
   readonly artifact: string;
   readonly version: string;
@@ -11,9 +11,10 @@ export interface Dependency {
   readonly without?: readonly string[];
 }
 
-/** @param outputDirectory where `dependency:copy-dependencies` puts the dependencies */
+/** Returns a POM with these dependencies. `dependency:copy-dependencies` copies them into `outputDirectory`. */
 export function pomText(name: string, dependencies: readonly Dependency[], outputDirectory: string | null): string {
-  const properties = outputDirectory === null ? '' : `<outputDirectory>${escaped(outputDirectory)}</outputDirectory>`;
+  const properties =
+    outputDirectory === null ? '' : `<outputDirectory>${escapeXmlText(outputDirectory)}</outputDirectory>`;
   return project(
     name,
     `<properties>${properties}</properties>
@@ -37,8 +38,8 @@ ${content}
 }
 
 function dependencyText({ group = rocketmq, artifact, version, alone, without = [] }: Dependency): string {
-  const left = alone ? [exclusion('*', '*')] : without.map((other) => exclusion(rocketmq, other));
-  const exclusions = left.length === 0 ? '' : `<exclusions>${left.join('')}</exclusions>`;
+  const excluded = alone ? [exclusion('*', '*')] : without.map((other) => exclusion(rocketmq, other));
+  const exclusions = excluded.length === 0 ? '' : `<exclusions>${excluded.join('')}</exclusions>`;
   const coordinates = `<groupId>${group}</groupId><artifactId>${artifact}</artifactId><version>${version}</version>`;
   return `<dependency>${coordinates}${alone ? '<type>pom</type>' : ''}${exclusions}</dependency>`;
 }
@@ -47,6 +48,6 @@ function exclusion(group: string, artifact: string): string {
   return `<exclusion><groupId>${group}</groupId><artifactId>${artifact}</artifactId></exclusion>`;
 }
 
-function escaped(text: string): string {
+function escapeXmlText(text: string): string {
   return text.replaceAll('&', '&amp;').replaceAll('<', '&lt;');
 }

@@ -4,11 +4,14 @@ import type { Target } from './target.ts';
 export interface RefusedSetting {
   readonly key: string;
   readonly value: string;
-  /** Completes a sentence that begins with the setting. */
+  /** Why the setting is refused, worded to follow the setting in a sentence. */
   readonly why: string;
 }
 
-/** @param valueOf returns a key's value as the release reads it */
+/**
+ * Returns the broker settings with which a target refuses to start. Only the reference server is checked.
+ * @param valueOf returns a key's value as the release reads it
+ */
 export function refusedSettings(target: Target, valueOf: (key: string) => string): RefusedSetting[] {
   if (!target.isReference) return [];
   return unsupportedBrokerSettings(target.release, valueOf).map(({ key, value, why }) => ({

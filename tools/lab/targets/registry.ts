@@ -4,9 +4,9 @@ import path from 'node:path';
 import { temporaryFolder } from '../machine/folders.ts';
 import { SetupError } from '../../base/errors.ts';
 import { isOffline } from '../../base/offline.ts';
-import { newestFirst } from '../../model/known-issues/apache-releases.ts';
+import { sortNewestFirst } from '../../model/known-issues/apache-releases.ts';
 import { runMaven } from './maven.ts';
-import { repositoriesIn } from './maven-repositories.ts';
+import { parseMavenRepositories } from './maven-repositories.ts';
 import { pomText } from './pom.ts';
 
 /** The source of the user's Maven artifacts: Maven Central, or a mirror that may be incomplete. */
@@ -17,11 +17,11 @@ export interface MavenRegistry {
   readonly releases: readonly string[];
 }
 
-/** After this timeout, the caller continues with locally known data. */
-const answerMs = 60_000;
+/** How long to wait for Maven. After this timeout, the caller continues with locally known data. */
+const mavenTimeoutMs = 60_000;
 
-/** Passes the registry id to child processes, so that they need not query Maven. */
-const variable = 'SWITCHLAB_REGISTRY';
+/** The environment variable that passes the registry id to child processes, so that they need not query Maven. */
+const registryIdVariable = 'SWITCHLAB_REGISTRY';
 
 let asked: Promise<MavenRegistry | null> | null = null;
 
@@ -36,7 +36,7 @@ export function findRegistry(): Promise<MavenRegistry | null> {
 
 /** A hash of the repository URLs that `mvn` uses, or null if they are unknown. */
 export async function registryId(): Promise<string | null> {
-  return process.env[variable] ?? (await findRegistry())?.id ?? null;
+  return process.env[registryIdVariable] ?? (await findRegistry())?.id ?? null;
 }
 
 /** Runs `mvn` to find its repository. Throws `SetupError`, with Maven's output if there is any. */
@@ -45,10 +45,10 @@ export async function queryRegistry(): Promise<MavenRegistry> {
   const pom = path.join(folder.path, 'pom.xml');
   writeFileSync(pom, pomText('releases', [{ artifact: 'rocketmq-broker', version: 'RELEASE', alone: true }], null));
   const goals = ['dependency:list', '-DoutputAbsoluteArtifactFilename=true', 'dependency:list-repositories'];
-  const { succeeded, text } = await runMaven(['--file', pom, ...goals], answerMs);
+  const { succeeded, text } = await runMaven(['--file', pom, ...goals], mavenTimeoutMs);
   const registry = succeeded ? readRegistry(text) : null;
   if (registry === null) throw new SetupError(`\`mvn\` did not list the releases of RocketMQ:\n${text}`);
-  process.env[variable] = registry.id;
+  process.env[registryIdVariable] = registry.id;
   return registry;
 }
 
@@ -58,7 +58,7 @@ export async function queryRegistry(): Promise<MavenRegistry> {
  */
 function readRegistry(text: string): MavenRegistry | null {
   const folder = /:(\/[^\n]*\/rocketmq-broker)\/[^/\n]+\/[^/\n]+\.pom/.exec(text)?.[1];
-  const repositories = repositoriesIn(text);
+  const repositories = parseMavenRepositories(text);
   if (folder === undefined || repositories.length === 0) return null;
   const names = repositories.map(({ id }) => `maven-metadata-${id}.xml`);
   // The folder may also hold the metadata of previously used repositories.
@@ -72,5 +72,5 @@ function readRegistry(text: string): MavenRegistry | null {
     .sort()
     .join('\n');
   const id = createHash('sha256').update(addresses).digest('hex').slice(0, 16);
-  return { id, releases: newestFirst([...new Set(versions)]) };
+  return { id, releases: sortNewestFirst([...new Set(versions)]) };
 }

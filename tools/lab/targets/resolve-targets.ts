@@ -1,7 +1,7 @@
 import { tabledReleases } from '../../../reference-impl/config/keys/tabled-releases.ts';
 import { isOffline } from '../../base/offline.ts';
 import { resolveUserPath } from '../../base/paths/user-folder.ts';
-import { isArchive, unpackedDistribution } from './built-distribution.ts';
+import { isArchive, unpackDistribution } from './built-distribution.ts';
 import { isInstalled } from './apache-installation.ts';
 import { listedReleases } from '../../model/known-issues/apache-releases.ts';
 import { javaHome, requireJava } from './java.ts';
@@ -9,7 +9,7 @@ import { latestRelease } from './latest-release.ts';
 import { requireMaven } from './maven.ts';
 import { findRegistry } from './registry.ts';
 import { parseTarget, splitTargetList } from './targets.ts';
-import { unknownTarget } from './unknown-target.ts';
+import { unknownTargetError } from './unknown-target.ts';
 
 const latest = 'apache:latest';
 const noRelease = 'there is no such release';
@@ -21,14 +21,14 @@ const noRelease = 'there is no such release';
 export async function resolveTargets(list: string): Promise<string> {
   const items = await Promise.all(splitTargetList(list).map(unpack));
   for (const item of items) if (item !== latest) parseTarget(item);
-  const settled: string[] = [];
-  for (const item of items) settled.push(await settle(item));
-  return settled.join(',');
+  const resolvedItems: string[] = [];
+  for (const item of items) resolvedItems.push(await resolveTargetItem(item));
+  return resolvedItems.join(',');
 }
 
 /**
- * Resolves targets that are only named, never started. A release that Switchlab knows then needs neither Java nor
- * Maven.
+ * Like `resolveTargets`, for targets that will only be referred to by name and never started. If Switchlab knows all of
+ * the releases, neither Java nor Maven is needed.
  */
 export async function resolveNamedTargets(list: string): Promise<string> {
   const items = splitTargetList(list);
@@ -38,10 +38,10 @@ export async function resolveNamedTargets(list: string): Promise<string> {
 
 async function unpack(item: string): Promise<string> {
   if (!item.startsWith('dist:') || !isArchive(item)) return item;
-  return `dist:${await unpackedDistribution(resolveUserPath(item.slice('dist:'.length)))}`;
+  return `dist:${await unpackDistribution(resolveUserPath(item.slice('dist:'.length)))}`;
 }
 
-async function settle(item: string): Promise<string> {
+async function resolveTargetItem(item: string): Promise<string> {
   if (item === latest) {
     await requireJava();
     if (!isOffline()) await requireMaven();
@@ -56,11 +56,11 @@ async function settle(item: string): Promise<string> {
   const isListed = listedReleases().includes(version);
   if (isOffline()) {
     if (isListed) return item;
-    throw unknownTarget(item, noRelease);
+    throw unknownTargetError(item, noRelease);
   }
   await requireMaven();
   // Query the registry even for a listed release, so that child processes need not.
   const registry = await findRegistry();
   if (isListed || registry === null || registry.releases.includes(version)) return item;
-  throw unknownTarget(item, noRelease, registry.releases);
+  throw unknownTargetError(item, noRelease, registry.releases);
 }

@@ -5,7 +5,7 @@ import { pipeline } from 'node:stream/promises';
 import { openPromise } from 'yauzl';
 import { SetupError } from '../../base/errors.ts';
 
-/** The start of the names of RocksDB's native libraries, by Node's platform and architecture. */
+/** The file name prefix of RocksDB's native library, for each Node platform and architecture. */
 const libraries: Readonly<Record<string, string>> = {
   'linux x64': 'librocksdbjni-linux64',
   'linux arm64': 'librocksdbjni-linux-aarch64',
@@ -21,7 +21,7 @@ export async function unpackRocksdb(lib: string, folder: string): Promise<void> 
   const library = libraries[`${process.platform} ${process.arch}`];
   const [jar] = globSync('*rocksdb*.jar', { cwd: lib });
   if (library === undefined || jar === undefined || existsSync(folder)) return;
-  // The folder appears atomically, because a partial library would crash the JVM.
+  // Unpack into a temporary folder and then rename it, because a partially written library would crash the JVM.
   const unfinished = `${folder}.new`;
   await mkdir(unfinished, { recursive: true });
   const archive = await openPromise(path.join(lib, jar)).catch((cause: unknown) => {

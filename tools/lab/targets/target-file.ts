@@ -2,16 +2,22 @@ import { globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { z } from 'zod';
 import { errorText } from '../../../reference-impl/base/errors.ts';
-import { nearest } from '../../../reference-impl/config/nearest.ts';
+import { findClosestWord } from '../../../reference-impl/config/nearest.ts';
 import { releases } from '../../../reference-impl/base/release.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { targetProfiles } from '../settings/profile.ts';
 import { type Role, roles } from '../settings/role.ts';
-import { mapping, optional, settings, text, version } from '../../base/input/settings-file.ts';
+import {
+  strictMappingSchema,
+  optionalWithDefault,
+  settingsSchema,
+  textSchema,
+  versionSchema,
+} from '../../base/input/settings-file.ts';
 import { readErrorText } from '../../base/input/input-file.ts';
 import { readYaml } from '../../base/input/yaml-file.ts';
 import { allCapabilities } from './capabilities.ts';
-import { abilities } from './target.ts';
+import { targetAbilities } from './target.ts';
 
 export const unknownVersion = 'unknown version';
 
@@ -24,20 +30,22 @@ export const placeholderPattern = /\{(\w+)\}/g;
  * the line and key of each error.
  */
 export function readTargetFile(file: string) {
-  return readYaml(file, targetFile(path.dirname(file)), file);
+  return readYaml(file, targetFileSchema(path.dirname(file)), file);
 }
 
 export type TargetFile = ReturnType<typeof readTargetFile>;
 
-/** A command-line argument or variable value, which may contain placeholders. */
-const filled = z.union([z.string(), z.number(), z.boolean()]).transform((value, context) => {
+/**
+ * The schema of a command-line argument or an environment variable's value, either of which may contain placeholders.
+ */
+const textWithPlaceholders = z.union([z.string(), z.number(), z.boolean()]).transform((value, context) => {
   for (const [braces, name] of String(value).matchAll(placeholderPattern)) {
     if (placeholders.some((placeholder) => placeholder === name)) continue;
     context.addIssue(`${braces} is unknown; valid values are {${placeholders.join('}, {')}}`);
   }
   return String(value);
 });
-const commandLine = optional(z.array(filled), []);
+const commandLine = optionalWithDefault(z.array(textWithPlaceholders), []);
 const texts = z.array(z.union([z.string(), z.number()]).transform(String));
 
 /**
@@ -45,11 +53,11 @@ const texts = z.array(z.union([z.string(), z.number()]).transform(String));
  * the matrix cache.
  */
 const reserved = /^(reference|apache|dist):/;
-const ownName = text.refine((name) => !reserved.test(name), {
+const ownName = textSchema.refine((name) => !reserved.test(name), {
   error: ({ input }) => `another target is called ${String(input)}: choose a different name`,
 });
 
-const pattern = text.transform((written, context) => {
+const pattern = textSchema.transform((written, context) => {
   try {
     return new RegExp(written);
   } catch (thrown) {
@@ -58,8 +66,8 @@ const pattern = text.transform((written, context) => {
   }
 });
 
-const ability = z.enum(abilities, {
-  error: ({ input }) => `"${String(input)}" is unknown; valid values are ${abilities.join(', ')}`,
+const ability = z.enum(targetAbilities, {
+  error: ({ input }) => `"${String(input)}" is unknown; valid values are ${targetAbilities.join(', ')}`,
 });
 
 const capability = z.enum(allCapabilities, {
@@ -67,12 +75,12 @@ const capability = z.enum(allCapabilities, {
 });
 
 /** Maps feature tags, with or without @, to the reason why they are unsupported. */
-const lacks = settings.transform((written, context) => {
+const lacks = settingsSchema.transform((written, context) => {
   const tagged = Object.entries(written).map(([tag, reason]) => [`@${tag.replace(/^@/, '')}`, String(reason)] as const);
   const known = tagged.length === 0 ? [] : tagsOfFeatures();
   for (const [i, [tag]] of tagged.entries()) {
     if (known.includes(tag)) continue;
-    const near = nearest(tag, known);
+    const near = findClosestWord(tag, known);
     const hint = near === undefined ? '' : `: did you mean ${near}?`;
     context.addIssue({
       code: 'custom',
@@ -83,7 +91,7 @@ const lacks = settings.transform((written, context) => {
   return Object.fromEntries(tagged);
 });
 
-/** A row of a table can have tags too. */
+/** Returns all tags in the feature files, including the tags in table rows. */
 function tagsOfFeatures(): string[] {
   const folder = path.join(projectRoot, 'features');
   const lines = globSync('**/*.feature', { cwd: folder }).flatMap((file) =>
@@ -92,12 +100,15 @@ function tagsOfFeatures(): string[] {
   return lines.flatMap((line) => (/^\s*[@|]/.test(line) ? (line.match(/@[^\s|]+/g) ?? []) : []));
 }
 
-const accountFile = z.object({ accessKey: text, secretKey: text });
+const accountFile = z.object({ accessKey: textSchema, secretKey: textSchema });
 
-/** @param here the folder of the target file, against which its paths are resolved */
-export function targetFile(here: string) {
-  const template = text.transform((name, context) => {
-    const file = path.resolve(here, name);
+/**
+ * Returns the schema of a target file.
+ * @param targetFolder the folder of the target file, against which its paths are resolved
+ */
+export function targetFileSchema(targetFolder: string) {
+  const template = textSchema.transform((name, context) => {
+    const file = path.resolve(targetFolder, name);
     try {
       return readFileSync(file, 'utf8');
     } catch (thrown) {
@@ -106,48 +117,54 @@ export function targetFile(here: string) {
     }
   });
   // The account is in a separate file, so that the secret need not be stored with the target file.
-  const account = text.transform((name) => readYaml(path.resolve(here, name), accountFile, name));
+  const account = textSchema.transform((name) => readYaml(path.resolve(targetFolder, name), accountFile, name));
   return z
     .strictObject({
       name: ownName,
       release: z.enum(releases),
-      version: optional(text, unknownVersion),
-      /** The RocketMQ release that the target is or is derived from. */
-      rocketmq: optional(version.nullable(), null),
-      profile: optional(z.enum(targetProfiles), 'tuned'),
+      version: optionalWithDefault(textSchema, unknownVersion),
+      /** The RocketMQ release that the target runs or is derived from. */
+      rocketmq: optionalWithDefault(versionSchema.nullable(), null),
+      profile: optionalWithDefault(z.enum(targetProfiles), 'tuned'),
       /** The account that clients sign with, in a file like mqadmin's tools.yml. */
-      account: optional(account.nullable(), null),
-      commands: mapping({ namesrv: commandLine, controller: commandLine, broker: commandLine }),
-      environment: optional(z.record(z.string(), filled), {}),
-      config: mapping({
+      account: optionalWithDefault(account.nullable(), null),
+      commands: strictMappingSchema({ namesrv: commandLine, controller: commandLine, broker: commandLine }),
+      environment: optionalWithDefault(z.record(z.string(), textWithPlaceholders), {}),
+      config: strictMappingSchema({
         /** Maps a RocketMQ key to the target's name for it. */
-        rename: settings,
-        drop: optional(texts, []),
+        rename: settingsSchema,
+        drop: optionalWithDefault(texts, []),
         /** Additional keys that are specific to the target. */
-        set: settings,
+        set: settingsSchema,
         /** Configuration templates with `{{key}}` placeholders. A role without a template gets a properties file. */
-        templates: mapping({
+        templates: strictMappingSchema({
           namesrv: template.nullish(),
           controller: template.nullish(),
           broker: template.nullish(),
         }),
       }),
-      ready: mapping({
-        output: optional(pattern.nullable(), null),
-        probe: optional(z.enum(['answer', 'connect']), 'answer'),
+      ready: strictMappingSchema({
+        output: optionalWithDefault(pattern.nullable(), null),
+        probe: optionalWithDefault(z.enum(['answer', 'connect']), 'answer'),
       }),
-      stop: mapping({
-        signal: optional(z.enum(['SIGTERM', 'SIGINT', 'SIGQUIT', 'SIGHUP']), 'SIGTERM'),
-        reaches: optional(z.enum(['first', 'all']), 'first'),
+      stop: strictMappingSchema({
+        signal: optionalWithDefault(z.enum(['SIGTERM', 'SIGINT', 'SIGQUIT', 'SIGHUP']), 'SIGTERM'),
+        reaches: optionalWithDefault(z.enum(['first', 'all']), 'first'),
       }),
-      /** If absent, everything that has a command is supported. An empty value means nothing is. */
+      /**
+       * The abilities that the target supports. If absent, everything that has a command is supported. An empty value
+       * means that nothing is.
+       */
       supports: z
         .array(ability)
         .nullable()
         .transform((listed) => listed ?? [])
         .optional(),
       lacks,
-      /** Absent: those of RocketMQ if the file has `rocketmq`, otherwise none. */
+      /**
+       * The capabilities that the target declares. If absent, it has RocketMQ's capabilities if the file sets
+       * `rocketmq`, and otherwise none.
+       */
       capabilities: z
         .array(capability)
         .nullable()
@@ -159,11 +176,11 @@ export function targetFile(here: string) {
       const idle = roles.find((role) => supports.includes(role) && commands[role].length === 0);
       if (idle !== undefined) refuse('supports', `${idle} has no command`);
       for (const placeholder of ['dials', 'hosts'] as const) {
-        const told = rolesUsingPlaceholder(placeholder, commands, environment);
-        if (told.length === 1 && diallers(commands).length === 2)
+        const rolesWithPlaceholder = rolesUsingPlaceholder(placeholder, commands, environment);
+        if (rolesWithPlaceholder.length === 1 && diallers(commands).length === 2)
           refuse(
             'commands',
-            `{${placeholder}} is passed only to the ${told[0]}: pass it to both controllers and brokers`,
+            `{${placeholder}} is passed only to the ${rolesWithPlaceholder[0]}: pass it to both controllers and brokers`,
           );
       }
     });
@@ -175,8 +192,8 @@ const diallers = (commands: Commands) =>
   (['controller', 'broker'] as const).filter((role) => commands[role].length > 0);
 
 /**
- * The roles that open connections and receive this placeholder. A role without it would bypass the lab's proxies, and a
- * link fault would wrongly appear to be in effect.
+ * Returns the roles that open connections to other servers and are passed this placeholder. A role without the
+ * placeholder would bypass the lab's proxies, and a link fault would wrongly appear to be in effect.
  */
 export function rolesUsingPlaceholder(
   placeholder: Placeholder,

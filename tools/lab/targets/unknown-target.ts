@@ -1,6 +1,6 @@
 import { existsSync, globSync } from 'node:fs';
 import path from 'node:path';
-import { nearest } from '../../../reference-impl/config/nearest.ts';
+import { findClosestWord } from '../../../reference-impl/config/nearest.ts';
 import { resolveUserPath } from '../../base/paths/user-folder.ts';
 import { SetupError } from '../../base/errors.ts';
 import { switchlabCommand } from '../../base/text/own-command.ts';
@@ -9,7 +9,7 @@ import { listedReleases } from '../../model/known-issues/apache-releases.ts';
 const shownMax = 3;
 const names = ['reference', 'reference:new', 'reference:old', 'apache:latest', 'dist:<folder>'];
 
-export function unknownTarget(given: string, why: string, releases = listedReleases()): SetupError {
+export function unknownTargetError(given: string, why: string, releases = listedReleases()): SetupError {
   const near = isFile(given) ? nearestFiles(given) : nearestTargets(given, releases);
   const hint = near.length === 0 ? '' : ` Nearest: ${near.join(', ')}.`;
   return new SetupError(
@@ -24,7 +24,7 @@ function nearestTargets(given: string, releases: readonly string[]): string[] {
   const number = /\d+(\.\d+)*/.exec(given)?.[0];
   if (number !== undefined) return nearestReleases(number, releases).map((version) => `apache:${version}`);
   const within = names.filter((name) => given !== '' && name.split(':').includes(given.toLowerCase()));
-  const near = nearest(given, names);
+  const near = findClosestWord(given, names);
   return within.length > 0 ? within : near === undefined ? [] : [near];
 }
 
@@ -47,6 +47,6 @@ function nearestFiles(given: string): string[] {
   const folder = path.dirname(typed);
   if (!existsSync(resolveUserPath(folder))) return [];
   const there = globSync(family === '' ? '*.{yaml,yml}' : '*/', { cwd: resolveUserPath(folder) });
-  const near = nearest(path.basename(typed), there);
+  const near = findClosestWord(path.basename(typed), there);
   return near === undefined ? [] : [`${family}${path.join(folder, near)}`];
 }

@@ -1,6 +1,6 @@
-// Earlier versions filled the cache from the user's local Maven repository, in which `mvn install` replaces
-// a release with the user's own build. `verified.txt` beside a `lib` folder lists its jars and their sizes, once they
-// are known to be downloads.
+// Verifies that cached jars are the published ones. An older Switchlab may have filled the cache from the user's local
+// Maven repository, in which `mvn install` replaces a release with the user's own build. Once the jars in a `lib`
+// folder are known to be downloads, `verified.txt` beside it lists them and their sizes.
 import { existsSync, globSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { mkdir, rename, rm } from 'node:fs/promises';
 import path from 'node:path';
@@ -9,10 +9,16 @@ import { SetupError } from '../../base/errors.ts';
 import { isOffline } from '../../base/offline.ts';
 import { removeOwnedAsync } from '../machine/ownership.ts';
 
-/** Downloads the jars into `lib` in this folder. Returns false or throws `SetupError` if they are unavailable. */
+/**
+ * A function that downloads the jars into the `lib` subfolder of `scratch`. It returns false or throws `SetupError` if
+ * they are unavailable.
+ */
 type Download = (scratch: string) => Promise<boolean>;
 
-/** Each thread of a run opens the cache, and each would otherwise wait for an unreachable repository. */
+/**
+ * How long to wait before retrying a failed verification. Without this delay, every thread of a run that opens the
+ * cache would wait for an unreachable repository.
+ */
 const retryAfterMs = 60 * 60 * 1000;
 const warnedAbout = new Set<string>();
 
@@ -45,7 +51,7 @@ export async function verifyCachedJars(folder: string, title: string, download: 
   warnedAbout.add(folder);
 }
 
-/** Returns false if the download failed. */
+/** Downloads the jars again, and replaces the cached ones if they differ. Returns false if the download failed. */
 async function compareWithDownload(folder: string, title: string, download: Download): Promise<boolean> {
   const lib = path.join(folder, 'lib');
   const scratch = path.join(folder, 'fetch');
@@ -56,7 +62,7 @@ async function compareWithDownload(folder: string, title: string, download: Down
   try {
     if (!(await download(scratch))) return false;
     if (haveSameJars(lib, downloaded)) return true;
-    // Class-data archives hold the classes of the old jars.
+    // Delete the class-data archives, which hold the classes of the old jars.
     for (const archive of globSync('*.jsa', { cwd: folder })) await rm(path.join(folder, archive));
     await rename(lib, path.join(scratch, 'replaced'));
     await rename(downloaded, lib);

@@ -9,7 +9,7 @@ const durations = z.strictObject({
   clusterRow: seconds,
   programRow: seconds,
   startCluster: seconds,
-  /** One step of a plan, whose servers start together. */
+  /** The seconds to start the servers of one plan step, which start together. */
   startServers: seconds,
   stopBroker: seconds,
   wait: seconds,
@@ -21,7 +21,8 @@ const durations = z.strictObject({
 export type WorkDurations = Readonly<z.output<typeof durations>>;
 
 /**
- * The recorded seconds of work that has no built-in scenario. Any other server is assumed to be as fast as Apache's.
+ * Returns the recorded durations, in seconds, of work that has no built-in scenario. Any server other than Switchlab's
+ * own is assumed to be as fast as Apache's.
  */
 export function readWorkDurations(targets: readonly Pick<Target, 'isReference'>[]): WorkDurations {
   const file = path.join(projectRoot, 'matrix/work-durations.yaml');

@@ -1,31 +1,33 @@
 import type { ConsumerProgress, Delivery, SendAttempt } from '../judge/history/ledger.ts';
-import type { Flow } from '../judge/history/timeline-reading.ts';
+import type { TrafficTimes } from '../judge/history/timeline-reading.ts';
 
 type Send = Pick<SendAttempt, 'topic' | 'brokerName' | 'sentMs' | 'outcome'> & { readonly queueId?: number | null };
 
 /**
- * What some clients have done so far. The checks of a group's progress take it in this form from every kind of traffic.
+ * The sends, deliveries and offsets of some clients so far. Every kind of traffic reports them in this form to the
+ * checks of a broker group's progress.
  */
-export interface Activity {
+export interface TrafficActivity {
   readonly sends: readonly Send[];
   readonly deliveries: readonly Delivery[];
   readonly offsets: readonly ConsumerProgress[];
   /** The topics whose messages a consumer reads as soon as they are stored. */
   readonly consumed: readonly string[];
-  /** The topics that get messages now. */
+  /** The topics to which messages are currently being sent. */
   readonly sending: readonly string[];
 }
 
 /**
- * The flow of each topic that the group has ever accepted a message for.
- * @param others the other groups of the cluster
+ * Returns the times of sends and deliveries since `sinceMs`, for each topic for which the broker group has ever
+ * accepted a message.
+ * @param others the names of the cluster's other broker groups, whose rows are ignored
  */
-export function flowsOf(
-  { sends, deliveries, consumed }: Activity,
+export function topicFlowsSince(
+  { sends, deliveries, consumed }: TrafficActivity,
   others: ReadonlySet<string>,
   sinceMs: number,
-): Flow[] {
-  // A send that found no route names no group.
+): TrafficTimes[] {
+  // Exclude the other groups instead of selecting this one, because a send that found no route names no group.
   const byTopic = <Row extends Pick<Delivery, 'topic' | 'brokerName'>>(rows: readonly Row[]) =>
     Map.groupBy(
       rows.filter(({ brokerName }) => !others.has(brokerName)),
@@ -38,7 +40,7 @@ export function flowsOf(
       outcome === 'SEND_OK' ? 'acknowledged' : 'failed',
     );
     if (acknowledged === undefined) return [];
-    const flow: Flow = {
+    const flow: TrafficTimes = {
       topic,
       acknowledgedMs: recent(acknowledged.map(({ sentMs }) => sentMs)),
       failedMs: recent(failed?.map(({ sentMs }) => sentMs)),
@@ -54,8 +56,8 @@ export function flowsOf(
 }
 
 /**
- * The queues whose sends failed in a second in which their topic accepted others, so that the topic's flow hides the
- * failures.
+ * Returns the queues whose sends failed during a second in which their topic accepted other sends. The flow of the
+ * whole topic would hide those failures.
  */
 function refusingQueues(acknowledged: readonly Send[], failed: readonly Send[]) {
   const secondOf = ({ sentMs }: Send) => Math.floor(sentMs / 1000);

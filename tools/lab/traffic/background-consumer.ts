@@ -36,35 +36,36 @@ export interface BackgroundConsumer extends AsyncDisposable {
  */
 const pauseMs = 150;
 /** A poll that returns at least this many messages indicates a backlog. A full poll returns 32. */
-const backlog = 16;
+const backlogMinMessages = 16;
 
-export function consumerGroupOf(name: string): string {
+export function consumerGroupName(name: string): string {
   return `CG_${name}`;
 }
 
 /**
- * Reads every queue of the topic through all faults until it is stopped, and records each message in the ledger. It
- * starts at the beginning of each queue and obeys a broker that moves its offset back, so that duplicates are visible.
+ * Starts a consumer that reads every queue of the topic until it is stopped, regardless of faults, and records each
+ * message in the ledger. It starts at the beginning of each queue and obeys a broker that moves its offset back, so
+ * that duplicates are visible.
  */
 export async function startBackgroundConsumer(options: BackgroundConsumerOptions): Promise<BackgroundConsumer> {
   const { ledger, name, topic, brokerId, pollNameServerInterval } = options;
   const consumer = await createConsumer({
     ...options.client,
-    consumerGroup: consumerGroupOf(name),
+    consumerGroup: consumerGroupName(name),
     topic,
     pollNameServerInterval,
     heartbeatBrokerInterval: 30_000,
     brokerId,
   });
-  const progress = new OffsetCommitter({ ...options, consumerGroup: consumerGroupOf(name), consumer });
+  const progress = new OffsetCommitter({ ...options, consumerGroup: consumerGroupName(name), consumer });
   let delivered = 0;
   let lastFailure: string | null = null;
 
   let assigned = new Set<string>();
 
   /**
-   * The queues in the current route. For a queue that has just returned, the broker's stored offset may differ from
-   * this consumer's.
+   * Returns the queues in the current route. With `followsBroker`, a queue that has just returned to the route resumes
+   * from the broker's stored offset, which may differ from this consumer's.
    */
   async function queuesNow(): Promise<readonly MessageQueue[]> {
     const queues = await consumer.queues();
@@ -93,7 +94,7 @@ export async function startBackgroundConsumer(options: BackgroundConsumerOptions
 
   const reading = startLoop(options.pauseMs ?? pauseMs, async (pause) => {
     const counts = await Promise.all((await queuesNow()).map(read));
-    if (counts.every((count) => count < backlog)) await pause();
+    if (counts.every((count) => count < backlogMinMessages)) await pause();
   });
 
   async function stop(): Promise<void> {

@@ -24,11 +24,11 @@ export interface BackgroundProducerOptions {
   readonly window: number;
   /** The maximum attempts per message, each recorded as a ledger row. Default: 1, so no retries. */
   readonly attemptsMax?: number;
-  /** Default: a size between 64 and 191 that varies by message. */
+  /** The size of each message body. Default: between 64 and 191 bytes, varying by message. */
   readonly bodyBytes?: number;
   /** Mixes in batches, large messages and ordered sends. Default: only single sends. */
   readonly isMixed?: boolean;
-  /** Default: 3000 ms, as in the stock clients. */
+  /** The send timeout. Default: 3000 ms, as in the stock clients. */
   readonly sendMsgTimeout?: number;
   readonly pollNameServerInterval: number;
 }
@@ -39,7 +39,7 @@ export interface BackgroundProducer extends AsyncDisposable {
   /** The number of attempts with any other outcome so far. */
   readonly failed: number;
   readonly isStopped: boolean;
-  /** Fills the window immediately, ignoring the rate. */
+  /** Immediately starts sends until `window` of them are in flight, ignoring the rate. */
   burst(): void;
   /** Stops sending and waits until every send in flight has a response or a timeout. */
   stop(): Promise<void>;
@@ -57,14 +57,17 @@ interface Shipment {
 }
 
 const largeBytes = 100 * 1024;
-const batchMost = 5;
+const batchSizeMax = 5;
 
-/** Several messages are sent in one write, because waking the servers costs more than handling a message. */
+/**
+ * The number of messages per tick. They are sent in one write, because waking the servers costs more than handling a
+ * message.
+ */
 const messagesPerTick = 4;
 
 /**
- * Sends through all faults until it is stopped, and records each attempt in the ledger. After a failure, the next
- * attempt waits for the next tick, to avoid a busy loop against a dead cluster.
+ * Starts a producer that sends until it is stopped, regardless of faults, and records each attempt in the ledger. After
+ * a failure, the next attempt waits for the next tick, to avoid a busy loop against a dead cluster.
  */
 export async function startBackgroundProducer(options: BackgroundProducerOptions): Promise<BackgroundProducer> {
   const { ledger, topic, name, attemptsMax = 1, bodyBytes, sendMsgTimeout = 3_000 } = options;
@@ -72,7 +75,7 @@ export async function startBackgroundProducer(options: BackgroundProducerOptions
   const random = seededRandom(options.seed);
   const { client, pollNameServerInterval } = options;
   const sender = new Sender({ client, name, sendMsgTimeout, pollNameServerInterval });
-  const again: Pending[] = [];
+  const retryQueue: Pending[] = [];
   let queues: readonly MessageQueue[] = [];
   let started = 0;
   let budget = 0;
@@ -83,7 +86,7 @@ export async function startBackgroundProducer(options: BackgroundProducerOptions
   let stopping: (() => void) | null = null;
 
   function next(): Pending {
-    return again.shift() ?? { key: `${options.run}-${name}-${started++}`, attemptNo: 1 };
+    return retryQueue.shift() ?? { key: `${options.run}-${name}-${started++}`, attemptNo: 1 };
   }
 
   function maySend(): boolean {
@@ -103,7 +106,7 @@ export async function startBackgroundProducer(options: BackgroundProducerOptions
     const dice = options.isMixed === true && first.attemptNo === 1 ? random.int(200) : Infinity;
     if (dice === 0) return { pending: [first], kind: 'large' };
     if (dice < 10) {
-      const others = Array.from({ length: 1 + random.int(batchMost - 1) }, next);
+      const others = Array.from({ length: 1 + random.int(batchSizeMax - 1) }, next);
       return { pending: [first, ...others], kind: 'batch' };
     }
     // An ordered message is sent only after the previous ordered message has a response.
@@ -128,7 +131,7 @@ export async function startBackgroundProducer(options: BackgroundProducerOptions
       pump();
     } else failed += rows.length;
     for (const { key, attemptNo } of mayRetry(outcome) ? pending : [])
-      if (attemptNo < attemptsMax) again.push({ key, attemptNo: attemptNo + 1 });
+      if (attemptNo < attemptsMax) retryQueue.push({ key, attemptNo: attemptNo + 1 });
     if (inFlight === 0) stopping?.();
   }
 

@@ -4,12 +4,12 @@ import { startLoop } from './loops.ts';
 export interface VisitedBroker {
   readonly operator: Operator;
   readonly brokerName: string;
-  /** 0 is the master. */
+  /** The broker's id in its group. 0 is the master. */
   readonly brokerId: number;
   readonly address: string;
 }
 
-export interface BrokerVisits {
+export interface BrokerVisitLoop {
   /** Stops visiting and aborts the visits that are waiting for a response. */
   stop(): Promise<void>;
 }
@@ -20,11 +20,11 @@ const pauseMs = 750;
  * Repeatedly calls `visit` for every broker in the route of a topic, also during faults. Failed visits are ignored, and
  * a hanging visit does not delay other brokers.
  */
-export function visitBrokers(
+export function startVisitingBrokers(
   client: BaseClientOptions,
   topic: string,
   visit: (broker: VisitedBroker) => Promise<void>,
-): BrokerVisits {
+): BrokerVisitLoop {
   const operator = createOperator(client);
   const underWay = new Map<string, Promise<void>>();
 

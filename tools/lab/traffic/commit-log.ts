@@ -1,19 +1,19 @@
 import { closeSync, openSync, readdirSync, readFileSync, readSync, statSync, writeSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { viewOf } from '../../../reference-impl/base/bytes.ts';
+import { dataViewOf } from '../../../reference-impl/base/bytes.ts';
 import {
-  blankRecord,
+  segmentEndResult,
   bodyLengthPosition,
   decodeRecord,
   decodeRecords,
-  incompleteRecord,
+  incompleteRecordResult,
   isBodyIntact,
   propertiesLengthPosition,
   recordSizeAt,
 } from '../../../reference-impl/message/record.ts';
-import { keyOf } from '../judge/history/contents.ts';
+import { messageLedgerKey } from '../judge/history/contents.ts';
 
-/** The size and magic code at the start of a record. */
+/** The combined length of the size and magic code fields at the start of a record. */
 const headBytes = 8;
 const dledgerHeaderBytes = 48;
 /** The position of `sysFlag`, which determines the length of the addresses in a record. */
@@ -42,7 +42,7 @@ export function segmentFiles(...folders: readonly string[]): SegmentFile[] {
   });
   return files
     .flatMap((file) => {
-      // A running broker may have deleted it since the folder was read.
+      // A running broker may have deleted the file since the folder was listed.
       const found = statSync(file, { throwIfNoEntry: false });
       return found === undefined ? [] : [{ file, startOffset: Number(basename(file)), size: found.size }];
     })
@@ -50,7 +50,7 @@ export function segmentFiles(...folders: readonly string[]): SegmentFile[] {
 }
 
 /** Reads the files of a commit log in order, up to `endOffset`. Safe while the broker is running. */
-export function* segmentsUpTo(folder: string, endOffset = Infinity): Generator<LogSegment> {
+export function* readSegmentsUpTo(folder: string, endOffset = Infinity): Generator<LogSegment> {
   for (const { file, startOffset, size } of segmentFiles(folder)) {
     if (startOffset >= endOffset) return;
     yield { startOffset, bytes: readStart(file, Math.min(size, endOffset - startOffset)) };
@@ -75,17 +75,17 @@ function readStart(file: string, length: number): Buffer {
  * The end offset of the last complete record before `endOffset`. An end-of-file marker extends to the end of its
  * segment.
  */
-export function wholeRecordsEnd(folder: string, endOffset: number): number {
+export function completeRecordsEndOffset(folder: string, endOffset: number): number {
   let end = 0;
-  for (const { startOffset, bytes } of segmentsUpTo(folder, endOffset)) {
-    const view = viewOf(bytes);
+  for (const { startOffset, bytes } of readSegmentsUpTo(folder, endOffset)) {
+    const view = dataViewOf(bytes);
     let at = 0;
     let size = recordSizeAt(view, at, bytes.length - at);
     for (; size > 0 && isIntact(bytes, view, at, size); size = recordSizeAt(view, at, bytes.length - at)) at += size;
-    end = startOffset + (size === blankRecord ? bytes.length : at);
+    end = startOffset + (size === segmentEndResult ? bytes.length : at);
     // The log continues only after an end-of-file marker. The next segment may exist already, because brokers
     // preallocate it.
-    if (size !== blankRecord) break;
+    if (size !== segmentEndResult) break;
   }
   return end;
 }
@@ -125,14 +125,17 @@ export function zeroLastProperties(folder: string): number {
   return overwrite(file, propertiesAt, Buffer.alloc(next - propertiesAt));
 }
 
-/** The last record of a log: `at` and `next` are its bounds in `bytes`. Null if the log ends at the edge of a file. */
+/**
+ * Returns the last record of a log with the bytes of its file: `at` and `next` are the record's start and end in
+ * `bytes`. Returns null if the log ends exactly at a file boundary.
+ */
 function lastRecord(folder: string) {
   const files = segmentFiles(folder);
-  const end = logEnd(files);
+  const end = commitLogEndOffset(files);
   const last = files.find(({ startOffset, size }) => startOffset < end && end < startOffset + size);
   if (last === undefined) return null;
   const bytes = readFileSync(last.file);
-  const view = viewOf(bytes);
+  const view = dataViewOf(bytes);
   let at = 0;
   let next = recordSizeAt(view, 0, bytes.length);
   while (last.startOffset + next < end) {
@@ -157,7 +160,7 @@ const windowBytes = 1024 * 1024;
  * The end offset of the last complete record of an inactive log, or the log's start offset if it is empty. Reads only
  * the last non-empty file, in chunks, because production files are a gigabyte each.
  */
-export function logEnd(files: readonly SegmentFile[]): number {
+export function commitLogEndOffset(files: readonly SegmentFile[]): number {
   const window = Buffer.allocUnsafe(windowBytes);
   for (const { file, startOffset, size } of files.toReversed()) {
     const descriptor = openSync(file, 'r');
@@ -173,7 +176,7 @@ export function logEnd(files: readonly SegmentFile[]): number {
 
 /** The end of the last complete record in one file, relative to the start of the file. */
 function recordsEnd(descriptor: number, fileBytes: number, window: Buffer): number {
-  const view = viewOf(window);
+  const view = dataViewOf(window);
   let windowAt = 0;
   let filled = readSync(descriptor, window, 0, windowBytes, 0);
   for (let at = 0; ; ) {
@@ -182,7 +185,7 @@ function recordsEnd(descriptor: number, fileBytes: number, window: Buffer): numb
       filled = readSync(descriptor, window, 0, windowBytes, windowAt);
     }
     const size = recordSizeAt(view, at - windowAt, fileBytes - at);
-    if (size === blankRecord) return fileBytes;
+    if (size === segmentEndResult) return fileBytes;
     if (size < 0) return at;
     at += size;
   }
@@ -206,7 +209,7 @@ export function keysInCommitLog(
     for (const { bytes, view, at, size } of recordsFrom(file, Math.max(0, fromOffset - file.startOffset))) {
       if (!isIntact(bytes, view, at, size)) continue;
       const message = decodeRecord(bytes, at, view);
-      if (topic === null || message.topic === topic) keys.add(keyOf(message));
+      if (topic === null || message.topic === topic) keys.add(messageLedgerKey(message));
     }
   }
   return keys;
@@ -216,7 +219,8 @@ export function keysInCommitLog(
 export function keysInDledgerLog(folders: readonly string[]): Set<string> {
   const keys = new Set<string>();
   for (const file of segmentFiles(...folders))
-    for (const entry of dledgerEntries(file)) for (const message of decodeRecords(entry)) keys.add(keyOf(message));
+    for (const entry of dledgerEntries(file))
+      for (const message of decodeRecords(entry)) keys.add(messageLedgerKey(message));
   return keys;
 }
 
@@ -240,14 +244,14 @@ function* recordsFrom({ file, size: fileBytes }: SegmentFile, position: number) 
     let window = Buffer.allocUnsafe(windowBytes);
     for (let windowAt = position; ; ) {
       const bytes = window.subarray(0, readSync(descriptor, window, 0, window.length, windowAt));
-      const view = viewOf(bytes);
+      const view = dataViewOf(bytes);
       let at = 0;
       let size = recordSizeAt(view, at, bytes.length);
       for (; size > 0; size = recordSizeAt(view, at, bytes.length - at)) {
         yield { bytes, view, at, size };
         at += size;
       }
-      if (size !== incompleteRecord || windowAt + bytes.length >= fileBytes) return;
+      if (size !== incompleteRecordResult || windowAt + bytes.length >= fileBytes) return;
       if (at === 0) window = Buffer.allocUnsafe(4 * window.length);
       windowAt += at;
     }

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Operator } from '../../../reference-impl/client/operator.ts';
 import { until } from '../../base/waiting/until.ts';
-import { atFixedRate, startLoop } from './loops.ts';
-import { popOnce } from './pop-consumer.ts';
+import { startFixedRateLoop, startLoop } from './loops.ts';
+import { popFromEachMaster } from './pop-consumer.ts';
 import { followQueues } from './queue-follower.ts';
 
 const route = {
@@ -20,8 +20,10 @@ const request = { topic: 'T', consumerGroup: 'G', maxMsgNums: 1, invisibleTime: 
 
 type Consume = () => Promise<void>;
 const consumers = {
-  'a POP loop': (consume: Consume) => startLoop(1, (pause) => popOnce(operator, request, consume).then(pause)),
-  'POP at a fixed rate': (consume: Consume) => atFixedRate(1000, () => popOnce(operator, request, consume)),
+  'a POP loop': (consume: Consume) =>
+    startLoop(1, (pause) => popFromEachMaster(operator, request, consume).then(pause)),
+  'POP at a fixed rate': (consume: Consume) =>
+    startFixedRateLoop(1000, () => popFromEachMaster(operator, request, consume)),
   'a queue follower': (consume: Consume) => followQueues(operator, [{ topic: 'T' }], 1, consume),
 };
 

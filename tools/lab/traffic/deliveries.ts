@@ -1,21 +1,21 @@
 import { inflateSync } from 'node:zlib';
 import { type StoredMessage, SysFlag } from '../../../reference-impl/message/types.ts';
-import { alterationOf, keyOf } from '../judge/history/contents.ts';
-import type { Delivery, Served } from '../judge/history/ledger.ts';
+import { detectAlteration, messageLedgerKey } from '../judge/history/contents.ts';
+import type { Delivery, ServedMessage } from '../judge/history/ledger.ts';
 import type { TimedDelivery } from '../judge/invariants/timers.ts';
 
-export interface ReadFrom {
+export interface DeliverySource {
   readonly consumer: string;
   readonly brokerName: string;
   readonly address: string;
 }
 
-export function timedDeliveryOf(message: StoredMessage, from: ReadFrom): TimedDelivery {
+export function deliveryWithStoreTime(message: StoredMessage, from: DeliverySource): TimedDelivery {
   return { ...deliveryOf(message, from), storedMs: message.storeTimestamp };
 }
 
-export function deliveryOf(message: StoredMessage, from: ReadFrom): Delivery {
-  const key = keyOf(message);
+export function deliveryOf(message: StoredMessage, from: DeliverySource): Delivery {
+  const key = messageLedgerKey(message);
   return {
     consumer: from.consumer,
     key,
@@ -26,15 +26,15 @@ export function deliveryOf(message: StoredMessage, from: ReadFrom): Delivery {
     queueOffset: message.queueOffset,
     physicalOffset: message.physicalOffset,
     readMs: Date.now(),
-    ...alterationOf(key, inflated(message)),
+    ...detectAlteration(key, decompressMessage(message)),
   };
 }
 
 /**
- * The message with its body as the application sent it. One that cannot be decompressed becomes empty, which counts as
- * altered.
+ * Returns the message with its body decompressed, as the application sent it. A body that cannot be decompressed
+ * becomes empty, which counts as altered.
  */
-export function inflated(message: StoredMessage): StoredMessage {
+export function decompressMessage(message: StoredMessage): StoredMessage {
   if ((message.sysFlag & SysFlag.COMPRESSED) === 0) return message;
   try {
     return { ...message, body: inflateSync(message.body, { chunkSize: 256 }) };
@@ -43,17 +43,17 @@ export function inflated(message: StoredMessage): StoredMessage {
   }
 }
 
-export function bornDeliveryOf(message: StoredMessage, from: ReadFrom): Delivery {
-  return { ...timedDeliveryOf(message, from), bornMs: message.bornTimestamp };
+export function deliveryWithBornTime(message: StoredMessage, from: DeliverySource): Delivery {
+  return { ...deliveryWithStoreTime(message, from), bornMs: message.bornTimestamp };
 }
 
 /** The key of a message, and how it differs from what was sent. */
-export function servedOf(message: StoredMessage): Served {
-  const key = keyOf(message);
-  return { key, ...alterationOf(key, message) };
+export function keyAndAlteration(message: StoredMessage): ServedMessage {
+  const key = messageLedgerKey(message);
+  return { key, ...detectAlteration(key, message) };
 }
 
-/** A retry is accounted for apart from its message, under this key. */
+/** Returns the key under which a retry of this message is tracked, separately from the original message. */
 export function retryKeyOf(message: StoredMessage): string {
-  return `retry-of-${keyOf(message)}`;
+  return `retry-of-${messageLedgerKey(message)}`;
 }

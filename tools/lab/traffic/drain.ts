@@ -1,6 +1,6 @@
 import { SwitchlabError } from '../../../reference-impl/base/errors.ts';
 import type { Operator } from '../../../reference-impl/client/operator.ts';
-import { brokerAddress } from '../../../reference-impl/client/queues.ts';
+import { brokerAddressInRoute } from '../../../reference-impl/client/queues.ts';
 import type { StoredMessage } from '../../../reference-impl/message/types.ts';
 import type { Delivery } from '../judge/history/ledger.ts';
 import { deliveryOf } from './deliveries.ts';
@@ -9,11 +9,11 @@ import { deliveryOf } from './deliveries.ts';
  * Reads every message of the topic from the masters, queue by queue. Throws CONSUMER_NO_BROKER if a group has no
  * master.
  */
-export async function drain(operator: Operator, topic: string, consumer: string): Promise<Delivery[]> {
+export async function drainTopic(operator: Operator, topic: string, consumer: string): Promise<Delivery[]> {
   const route = await operator.topicRoute(topic);
   const rows: Delivery[] = [];
   for (const { brokerName } of route.queueDatas) {
-    const address = brokerAddress(route, brokerName, 0);
+    const address = brokerAddressInRoute(route, brokerName, 0);
     if (address === null)
       throw new SwitchlabError('CONSUMER_NO_BROKER', `The route of ${topic} lists no master of ${brokerName}.`);
     rows.push(...(await drainBroker(operator, { topic, brokerName, address, consumer })));
@@ -21,7 +21,7 @@ export async function drain(operator: Operator, topic: string, consumer: string)
   return rows;
 }
 
-export interface DrainedBroker {
+export interface BrokerDrainOptions {
   readonly topic: string;
   readonly brokerName: string;
   readonly address: string;
@@ -32,15 +32,15 @@ export interface DrainedBroker {
  * Reads every message of the topic from one broker, master or slave. Throws RefusedError if a slave does not serve
  * reads, and BODY_MALFORMED if a queue ends before its max offset.
  */
-export async function drainBroker(operator: Operator, from: DrainedBroker): Promise<Delivery[]> {
-  return await drainAs(deliveryOf, operator, from);
+export async function drainBroker(operator: Operator, from: BrokerDrainOptions): Promise<Delivery[]> {
+  return await drainBrokerAs(deliveryOf, operator, from);
 }
 
 /** Like `drainBroker`, but `rowOf` converts each message. */
-export async function drainAs<R>(
-  rowOf: (message: StoredMessage, from: DrainedBroker) => R,
+export async function drainBrokerAs<R>(
+  rowOf: (message: StoredMessage, from: BrokerDrainOptions) => R,
   operator: Operator,
-  from: DrainedBroker,
+  from: BrokerDrainOptions,
 ): Promise<R[]> {
   const rows: R[] = [];
   for (const { queue, minOffset, maxOffset } of await operator.topicStats(from.address, from.topic)) {

@@ -1,23 +1,23 @@
 import type { FilteredDeliveries } from '../judge/invariants/filtered.ts';
-import type { Filter } from '../judge/invariants/filters.ts';
+import type { ConsumerFilterSpec } from '../judge/invariants/filters.ts';
 import { type Delivery, queueName } from '../judge/history/ledger.ts';
 import type { VisitedBroker } from './broker-visits.ts';
 import { deliveryOf } from './deliveries.ts';
 import type { ConsumerQueueLocks } from './queue-locks.ts';
 
-const pullMost = 32;
+const pullMessagesMax = 32;
 
 /** A consumer that pulls from masters with a filter, and reads each queue in order. */
 export class FilterReader {
   readonly #topic: string;
-  readonly #filter: Filter;
+  readonly #filter: ConsumerFilterSpec;
   /** If set, only the queues that this consumer has locked are read. */
   readonly #held: ConsumerQueueLocks | null;
   readonly #rows: Delivery[] = [];
   readonly #ends = new Map<string, number>();
   readonly #sentBack: object[] = [];
 
-  constructor(topic: string, filter: Filter, held: ConsumerQueueLocks | null = null) {
+  constructor(topic: string, filter: ConsumerFilterSpec, held: ConsumerQueueLocks | null = null) {
     this.#topic = topic;
     this.#filter = filter;
     this.#held = held;
@@ -48,7 +48,7 @@ export class FilterReader {
     let queueOffset = Math.min(this.#ends.get(name) ?? minOffset, maxOffset);
     while (queueOffset < maxOffset) {
       const place = { consumerGroup, topic, queueId, queueOffset };
-      const request = { ...place, maxMsgNums: pullMost, suspendTimeoutMillis: 0, subscription, expressionType };
+      const request = { ...place, maxMsgNums: pullMessagesMax, suspendTimeoutMillis: 0, subscription, expressionType };
       const answer = await operator.pull(address, request);
       // The broker has become a slave and truncated its log. It redirects consumers to the master, at the same offset.
       if (answer.maxOffset <= queueOffset) return;

@@ -1,15 +1,15 @@
-import { type Contents, derivedContents } from '../judge/history/contents.ts';
+import { type MessageContents, derivedContents } from '../judge/history/contents.ts';
 
 /**
- * A message whose contents any reader can verify.
+ * Returns the contents of a test message. They are derived from its key, so that any reader can verify them.
  * @param length the body length in bytes; by default derived from the key
  */
-export function contentsOf(
+export function verifiableContents(
   key: string,
   length?: number,
   bornTimestamp = Date.now(),
-  more?: Contents['properties'],
-): Contents {
+  more?: MessageContents['properties'],
+): MessageContents {
   const contents = derivedContents(key, bornTimestamp, length);
   return more === undefined ? contents : { ...contents, properties: { ...contents.properties, ...more } };
 }

@@ -1,18 +1,19 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { SendAttempt, Delivery, ConsumerProgress } from '../judge/history/ledger.ts';
-import { Tally } from '../judge/invariants/tally.ts';
-import { LineFile } from './line-file.ts';
+import { LedgerTally } from '../judge/invariants/tally.ts';
+import { JsonLinesWriter } from './line-file.ts';
 
 /**
- * The ledger of one scenario while it runs: rows in memory for the checkers, and as JSON lines in the evidence folder.
+ * The record of a running scenario's sends, deliveries and consumer offsets. The rows are kept in memory for the
+ * checkers, and written as JSON lines to the evidence folder.
  */
 export interface Ledger extends AsyncDisposable {
   readonly attempts: readonly SendAttempt[];
   readonly deliveries: readonly Delivery[];
   /** The consumer offsets that brokers stored or returned, in order. */
   readonly progress: readonly ConsumerProgress[];
-  readonly tally: Tally;
+  readonly tally: LedgerTally;
   attempted(row: SendAttempt): void;
   delivered(row: Delivery): void;
   progressed(row: ConsumerProgress): void;
@@ -22,6 +23,7 @@ export interface Ledger extends AsyncDisposable {
 }
 
 /**
+ * Creates an empty ledger.
  * @param folder the scenario's evidence folder, which receives `attempts.jsonl`, `deliveries.jsonl` and
  * `progress.jsonl`
  */
@@ -30,10 +32,10 @@ export function createLedger(folder: string): Ledger {
   const attempts: SendAttempt[] = [];
   const deliveries: Delivery[] = [];
   const progress: ConsumerProgress[] = [];
-  const tally = new Tally();
-  const attemptLines = new LineFile(join(folder, 'attempts.jsonl'));
-  const deliveryLines = new LineFile(join(folder, 'deliveries.jsonl'));
-  const progressLines = new LineFile(join(folder, 'progress.jsonl'));
+  const tally = new LedgerTally();
+  const attemptLines = new JsonLinesWriter(join(folder, 'attempts.jsonl'));
+  const deliveryLines = new JsonLinesWriter(join(folder, 'deliveries.jsonl'));
+  const progressLines = new JsonLinesWriter(join(folder, 'progress.jsonl'));
   const files = [attemptLines, deliveryLines, progressLines];
 
   async function close(): Promise<void> {

@@ -3,7 +3,7 @@ import { errorText } from '../../../reference-impl/base/errors.ts';
 import { Inconclusive } from '../../base/errors.ts';
 
 /** Appends one JSON line per row. Rows from the same turn of the event loop are batched into one write. */
-export class LineFile {
+export class JsonLinesWriter {
   readonly #file: string;
   #descriptor: number | undefined;
   #text = '';
@@ -38,7 +38,10 @@ export class LineFile {
     this.#text = '';
   }
 
-  /** A full disk must fail this scenario, and not crash the whole run. */
+  /**
+   * Runs a file operation and saves its error for `assertWritten`, so that a full disk fails this scenario without
+   * crashing the whole run.
+   */
   #attempt(work: () => unknown): void {
     try {
       if (this.#failure === null) work();

@@ -7,7 +7,7 @@ export interface BackgroundLoop {
 }
 
 /** Calls `work` at a fixed rate, whether or not earlier calls have finished. */
-export function atFixedRate(perSecond: number, work: () => Promise<void>): BackgroundLoop {
+export function startFixedRateLoop(perSecond: number, work: () => Promise<void>): BackgroundLoop {
   const underWay = new Set<Promise<void>>();
   const timer = systemClock.every(1000 / perSecond, () => {
     const begun = work();

@@ -9,7 +9,7 @@ export interface MeasureOptions {
   readonly client: BaseClientOptions;
   readonly topic: string;
   readonly bodyBytes: number;
-  /** Sends in flight, all on one connection per broker. */
+  /** The number of sends to keep in flight. All sends to a broker share one connection. */
   readonly inFlight: number;
   readonly warmUpMs: number;
   readonly measureMs: number;
@@ -25,8 +25,8 @@ export interface SendMeasurement {
 }
 
 /**
- * Keeps `inFlight` sends outstanding during the warm-up and the measurement. Throws SetupError if the topic has no
- * writable queue.
+ * Measures the throughput and latency of sends, keeping `inFlight` of them outstanding during the warm-up and the
+ * measurement. Throws SetupError if the topic has no writable queue.
  */
 export async function measureSends(options: MeasureOptions): Promise<SendMeasurement> {
   await using producer = createProducer({
@@ -50,7 +50,7 @@ export async function measureSends(options: MeasureOptions): Promise<SendMeasure
   };
 }
 
-interface Sent {
+interface SendSamples {
   readonly latencies: number[];
   readonly outcomes: Partial<Record<SendKind, number>>;
   readonly elapsedMs: number;
@@ -62,7 +62,7 @@ function sendFor(
   producer: Producer,
   queues: readonly MessageQueue[],
   options: MeasureOptions,
-): Promise<Sent> {
+): Promise<SendSamples> {
   const message = { body: Buffer.alloc(options.bodyBytes, 'x') };
   const latencies: number[] = [];
   const outcomes: Partial<Record<SendKind, number>> = {};

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { directDial } from '../../../reference-impl/base/address.ts';
+import { directAddressBook } from '../../../reference-impl/base/address.ts';
 import { silentLog } from '../../../reference-impl/base/log.ts';
 import { startTestBroker } from '../../../reference-impl/broker/test-broker.fixture.ts';
 import { createOperator } from '../../../reference-impl/client/operator.ts';
@@ -8,8 +8,8 @@ import { startTestNamesrv } from '../../../reference-impl/namesrv/test-namesrv.f
 import { judgeMessages } from '../judge/messages/messages.ts';
 import { temporaryFolder } from '../machine/folders.ts';
 import { until } from '../../base/waiting/until.ts';
-import { visitBrokers } from './broker-visits.ts';
-import { drain } from './drain.ts';
+import { startVisitingBrokers } from './broker-visits.ts';
+import { drainTopic } from './drain.ts';
 import { SlaveReader } from './slave-reader.ts';
 import { Traffic } from './traffic.ts';
 
@@ -19,7 +19,12 @@ const deadline = { deadlineMs: 20_000 };
 test('mixed traffic uses every kind of send and filter without violations, and slaves serve the same messages', async () => {
   await using folder = await temporaryFolder();
   await using namesrv = await startTestNamesrv('new');
-  const client = { namesrvAddrs: [namesrv.address], release: 'new' as const, log: silentLog, addressBook: directDial };
+  const client = {
+    namesrvAddrs: [namesrv.address],
+    release: 'new' as const,
+    log: silentLog,
+    addressBook: directAddressBook,
+  };
   await using operator = createOperator(client);
   await using master = await startTestBroker('new', { namesrvAddr: namesrv.address, enablePropertyFilter: true });
   await operator.createTopic(master.address, { topicName: topic, readQueueNums: 4, writeQueueNums: 4, perm: 6 });
@@ -43,7 +48,7 @@ test('mixed traffic uses every kind of send and filter without violations, and s
   await traffic.stop();
   const sends = traffic.ledger.attempts.length;
 
-  const readable = await drain(operator, topic, 'verdict');
+  const readable = await drainTopic(operator, topic, 'verdict');
   const { attempts, progress } = traffic.ledger;
   const rest = { progress, givesOutSafely: true };
   const evidence = {
@@ -63,7 +68,7 @@ test('mixed traffic uses every kind of send and filter without violations, and s
     await using slave = await startTestBroker('new', settings, master.storePathRootDir);
     const reader = new SlaveReader(topic);
     let visits = 0;
-    const rounds = visitBrokers(client, topic, async (broker) => {
+    const rounds = startVisitingBrokers(client, topic, async (broker) => {
       if (broker.address === slave.address) await reader.read(broker).finally(() => visits++);
     });
     await until(

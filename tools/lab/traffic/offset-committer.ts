@@ -8,7 +8,7 @@ export interface OffsetCommitterOptions {
   readonly consumerGroup: string;
   readonly topic: string;
   readonly ledger: Ledger;
-  /** See `BackgroundConsumerOptions`. */
+  /** The interval between offset commits of a queue, in ms. With 0, every poll that returns messages commits. */
   readonly commitInterval: number;
 }
 
@@ -25,7 +25,10 @@ export class OffsetCommitter {
     this.#options = options;
   }
 
-  /** Call this after each poll of a queue. Throws if the broker rejects a request. */
+  /**
+   * Handles the result of a poll: records the stored offset if the queue is on a new broker, and commits if a commit is
+   * due. Call it after each poll. Throws if the broker rejects a request.
+   */
   async onPoll(queue: MessageQueue, { address, messages, nextBeginOffset }: PollResult): Promise<void> {
     const { consumer, commitInterval } = this.#options;
     const name = `${queue.brokerName}/${queue.queueId}`;

@@ -1,4 +1,4 @@
-import { brokerAddress } from '../../../reference-impl/client/queues.ts';
+import { brokerAddressInRoute } from '../../../reference-impl/client/queues.ts';
 import type { Operator } from '../../../reference-impl/client/operator.ts';
 import type { PoppedMessage } from '../../../reference-impl/client/pop-calls.ts';
 import { ignoreUnlessLabBug } from '../../base/errors.ts';
@@ -12,15 +12,18 @@ export interface PopConsumerOptions {
   readonly pollTime: number;
 }
 
-/** Pops once from the master of each group. It throws only bugs of the lab, because requests fail during faults. */
-export async function popOnce(
+/**
+ * Pops once from the master of each broker group, and passes each message to `consume`. Failed requests are ignored,
+ * because they are expected during faults. Only errors that indicate a bug in the lab are thrown.
+ */
+export async function popFromEachMaster(
   operator: Operator,
   options: PopConsumerOptions,
   consume: (popped: PoppedMessage, from: ServingBroker) => Promise<void>,
 ): Promise<void> {
   const route = await operator.topicRoute(options.topic).catch(ignoreUnlessLabBug);
   const take = async ({ brokerName }: { readonly brokerName: string }) => {
-    const address = brokerAddress(route!, brokerName, 0);
+    const address = brokerAddressInRoute(route!, brokerName, 0);
     if (address === null) return;
     const messages = await operator.pop(address, { ...options, brokerName });
     await Promise.all(messages.map((popped) => consume(popped, { brokerName, address }).catch(ignoreUnlessLabBug)));

@@ -4,10 +4,11 @@ import { RefusedError } from '../../../reference-impl/client/refused.ts';
 import { type Deadline, until } from '../../base/waiting/until.ts';
 
 /**
- * Resolves when a broker has the topic. A fixed slave of 5.x would copy it only after a minute, so it is created there
- * too. A slave of 4.9 refuses that, and copies it from its master within 10 s.
+ * Creates a topic on a broker, and resolves when the broker has it. Use it for slaves too: a 5.x slave with a fixed
+ * role would copy the topic only after a minute. A 4.9 slave refuses the request, but copies the topic from its master
+ * within 10 s.
  */
-export async function provideTopic(
+export async function ensureTopicOnBroker(
   operator: Operator,
   address: string,
   config: TopicConfig,

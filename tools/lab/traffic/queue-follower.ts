@@ -1,4 +1,4 @@
-import { brokerAddress } from '../../../reference-impl/client/queues.ts';
+import { brokerAddressInRoute } from '../../../reference-impl/client/queues.ts';
 import type { Operator } from '../../../reference-impl/client/operator.ts';
 import type { StoredMessage } from '../../../reference-impl/message/types.ts';
 import { ignoreUnlessLabBug } from '../../base/errors.ts';
@@ -6,9 +6,9 @@ import { type BackgroundLoop, startLoop } from './loops.ts';
 import type { ServingBroker } from './workload/served-queues.ts';
 
 /**
- * Consumes topics message by message from the masters in the first topic's route. A master that has failed a request or
- * has changed may have other offsets, so its queues are read again from the start.
- * @param sources with a `consumerGroup`, the offsets are committed
+ * Consumes topics message by message from the masters in the first topic's route. After a failed request or a change of
+ * master, the offsets may differ, so that master's queues are read again from the start.
+ * @param sources the topics to read. Offsets are committed for those that have a `consumerGroup`
  */
 export function followQueues(
   operator: Operator,
@@ -29,7 +29,8 @@ export function followQueues(
         maxOffset,
       } of await operator.topicStats(address, topic)) {
         const committed = offsets.get(`${topic}/${queueId}`);
-        // An empty queue gets a commit too, because its messages may have expired unread.
+        // Skip the queue only if its offset is up to date. Even an empty queue needs a commit, because its messages may
+        // have expired unread.
         if (committed === maxOffset) continue;
         let offset = committed === undefined || committed > maxOffset ? minOffset : Math.max(committed, minOffset);
         for await (const messages of operator.readQueue(address, {
@@ -51,7 +52,7 @@ export function followQueues(
   async function readAll(): Promise<void> {
     const route = await operator.topicRoute(sources[0]!.topic);
     const masters = route.queueDatas.flatMap(({ brokerName }) => {
-      const address = brokerAddress(route, brokerName, 0);
+      const address = brokerAddressInRoute(route, brokerName, 0);
       return address === null ? [] : [{ brokerName, address }];
     });
     positions = new Map(masters.map(({ address }) => [address, positions.get(address) ?? new Map()]));

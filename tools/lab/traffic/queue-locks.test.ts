@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { directDial, parseAddress } from '../../../reference-impl/base/address.ts';
+import { directAddressBook, parseAddress } from '../../../reference-impl/base/address.ts';
 import { ManualClock } from '../../../reference-impl/base/manual-clock.fixture.ts';
 import { silentLog } from '../../../reference-impl/base/log.ts';
 import { startTestBroker } from '../../../reference-impl/broker/test-broker.fixture.ts';
@@ -11,7 +11,7 @@ import { ConsumerQueueLocks } from './queue-locks.ts';
 test('a locked queue is granted to another consumer only after the lock expires', async () => {
   const clock = new ManualClock(Date.now());
   await using broker = await startTestBroker('new', {}, undefined, undefined, clock);
-  const client = { namesrvAddrs: [], release: 'new' as const, log: silentLog, addressBook: directDial };
+  const client = { namesrvAddrs: [], release: 'new' as const, log: silentLog, addressBook: directAddressBook };
   await using operator = createOperator(client);
   const master = { operator, brokerName: 'broker-a', brokerId: 0, address: broker.address };
   const queues = new ConsumerQueueLocks('T');
@@ -31,7 +31,7 @@ test('a locked queue is granted to another consumer only after the lock expires'
 });
 
 test('a restarted master forgets its locks, which does not count as a stolen queue', async () => {
-  const client = { namesrvAddrs: [], release: 'new' as const, log: silentLog, addressBook: directDial };
+  const client = { namesrvAddrs: [], release: 'new' as const, log: silentLog, addressBook: directAddressBook };
   await using operator = createOperator(client);
   const queues = new ConsumerQueueLocks('T');
   const clock = new ManualClock(Date.now());

@@ -1,8 +1,8 @@
 import type { VisitedBroker } from './broker-visits.ts';
-import { type Probe, probeOf } from '../judge/probes.ts';
+import { type SafetyProbeResult, createProbeResult } from '../judge/probes.ts';
 
 /** A queue whose lock was granted to a second consumer while the first still held it. */
-export interface StolenQueue {
+export interface DoublyLockedQueue {
   readonly address: string;
   readonly queueId: number;
   /** The time since the holder last locked the queue, in ms. */
@@ -11,27 +11,27 @@ export interface StolenQueue {
 
 /** The interval at which clients renew their locks: `rocketmq.client.rebalance.lockInterval`. */
 const renewalMs = 20_000;
-/** A lock is certain to last this long, because brokers expire it after a minute. */
+/** The time for which a lock is certain to last. Brokers expire a lock after a minute. */
 const surelyHeldMs = 50_000;
 const consumerGroup = 'CG_in_order';
 const members = ['first', 'second'].map((name) => `127.0.0.1@${process.pid}#${name}`) as [string, string];
 
-interface Held {
-  /** One of `members`. */
+interface HeldQueueLocks {
+  /** The client id of the lock holder, which is one of `members`. */
   readonly holder: string;
   readonly queueIds: ReadonlySet<number>;
   readonly askedMs: number;
 }
 
 /**
- * Checks queue locks. One member of a consumer group holds the locks on a topic's queues, and the other tries to take
- * them on each visit.
+ * Checks that a broker never grants the lock on a queue to two consumers. One member of a consumer group holds the
+ * locks on a topic's queues, and the other member tries to acquire them on each call of `lockOn`.
  */
 export class ConsumerQueueLocks {
   readonly #topic: string;
-  readonly #stolen: StolenQueue[] = [];
+  readonly #stolen: DoublyLockedQueue[] = [];
   /** The locks by master address. */
-  readonly #held = new Map<string, Held>();
+  readonly #held = new Map<string, HeldQueueLocks>();
 
   #wasContested = false;
 
@@ -39,15 +39,18 @@ export class ConsumerQueueLocks {
     this.#topic = topic;
   }
 
-  get stolen(): readonly StolenQueue[] {
+  get stolen(): readonly DoublyLockedQueue[] {
     return this.#stolen;
   }
 
-  get probe(): Probe {
-    return probeOf('queue-locks', this.#wasContested, this.stolen);
+  get probe(): SafetyProbeResult {
+    return createProbeResult('queue-locks', this.#wasContested, this.stolen);
   }
 
-  /** Renews or contests the locks on this master, and returns the ids of the locked queues. */
+  /**
+   * Renews the locks on this master if a renewal is due, and otherwise tries to acquire them as the other consumer.
+   * Returns the ids of the locked queues.
+   */
   async lockOn(master: VisitedBroker, queueIds: readonly number[]): Promise<ReadonlySet<number>> {
     const { address } = master;
     const known = this.#held.get(address);
@@ -59,7 +62,7 @@ export class ConsumerQueueLocks {
     this.#wasContested = true;
     if (got.size === 0) return known.queueIds;
     // A restarted master has lost its locks, so the first consumer to ask becomes the holder.
-    if ((await startOf(master)) > known.askedMs) return got;
+    if ((await brokerStartTimeMs(master)) > known.askedMs) return got;
     this.#held.set(address, known);
     const heldMs = Date.now() - known.askedMs;
     if (heldMs < surelyHeldMs) this.#stolen.push(...Array.from(got, (queueId) => ({ address, queueId, heldMs })));
@@ -76,6 +79,6 @@ export class ConsumerQueueLocks {
 }
 
 /** The broker's start time. Apache RocketMQ takes up to a second to respond to this request. */
-async function startOf({ operator, address }: VisitedBroker): Promise<number> {
+async function brokerStartTimeMs({ operator, address }: VisitedBroker): Promise<number> {
   return Number((await operator.brokerRuntimeInfo(address)).bootTimestamp);
 }

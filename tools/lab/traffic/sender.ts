@@ -1,6 +1,6 @@
 import {
   createProducer,
-  type Destination,
+  type SendDestination,
   type Producer,
   type ProducerOptions,
 } from '../../../reference-impl/client/producer.ts';
@@ -12,35 +12,44 @@ import {
   type TransactionProducer,
 } from '../../../reference-impl/client/transaction-producer.ts';
 import { PropertyName } from '../../../reference-impl/message/properties.ts';
-import { type Contents, keyOf } from '../judge/history/contents.ts';
+import { type MessageContents, messageLedgerKey } from '../judge/history/contents.ts';
 import type { SendAttempt, TransactionDecision } from '../judge/history/ledger.ts';
-import { contentsOf } from './lab-messages.ts';
+import { verifiableContents } from './lab-messages.ts';
 
-/** One send request. */
-export interface SendOrder {
-  readonly to: Destination;
+/** The description of one send request: its destination, its message keys and its options. */
+export interface SendSpec {
+  readonly to: SendDestination;
   readonly keys: readonly string[];
   readonly isBatch?: boolean;
   readonly bodyBytes?: number;
   readonly properties?: Readonly<Record<string, string>>;
   /** With false, the broker responds without waiting for its disk or its slaves. */
   readonly waitStoreMsgOK?: boolean;
-  /** Makes it a half message. The sender answers a broker's transaction check with this decision. */
+  /**
+   * If set, the message is sent as a transactional half message. The sender answers a broker's transaction check with
+   * this decision.
+   */
   readonly decision?: TransactionDecision;
 }
 
-export interface SentRequest {
+export interface SendRequestResult {
   readonly outcome: SendOutcome;
   /** One ledger row for each key. */
   readonly rows: readonly SendAttempt[];
-  /** For a half message that was acknowledged: sends the decision. Throws if the broker misses or rejects it. */
+  /**
+   * Ends the transaction by sending its decision. Present only for a half message that was acknowledged. Throws if the
+   * broker misses or rejects the request.
+   */
   readonly end?: () => Promise<void>;
 }
 
 export interface SenderOptions extends Partial<Pick<ProducerOptions, 'sendMsgTimeout' | 'pollNameServerInterval'>> {
   readonly client: BaseClientOptions;
   readonly name: string;
-  /** The answer to a check of a transaction that another client began. Default: none. */
+  /**
+   * The decision with which to answer a broker's check of a transaction that another client began. By default, the
+   * answer is `UNKNOW`.
+   */
   readonly otherwise?: TransactionDecision;
   readonly onCheck?: (key: string) => void;
 }
@@ -49,19 +58,19 @@ export interface SenderOptions extends Partial<Pick<ProducerOptions, 'sendMsgTim
 export const senderIntervals = { pollNameServerInterval: 200, heartbeatBrokerInterval: 500, sendMsgTimeout: 3_000 };
 
 /** The first two levels of the default `messageDelayLevel`: one is shorter than a failover, the other longer. */
-export const levelsMs = [1_000, 5_000];
+export const delayLevelsMs = [1_000, 5_000];
 
 /** The properties that make a broker hold a message back, and the earliest time at which it may deliver it. */
-export interface Hold {
+export interface DeliveryDelay {
   readonly dueMs: number;
   readonly properties: Readonly<Record<string, string>>;
 }
 
-export function timerHold(dueMs: number): Hold {
+export function delayByTimer(dueMs: number): DeliveryDelay {
   return { dueMs, properties: { TIMER_DELIVER_MS: String(dueMs) } };
 }
 
-export function levelHold(level: number, delayMs = levelsMs[level - 1]!): Hold {
+export function delayByLevel(level: number, delayMs = delayLevelsMs[level - 1]!): DeliveryDelay {
   return { dueMs: Date.now() + delayMs, properties: { [PropertyName.DELAY]: String(level) } };
 }
 
@@ -79,17 +88,20 @@ export class Sender implements AsyncDisposable {
     this.#producer = createProducer(this.#options);
   }
 
-  /** The writable queues of a topic. Without any, a placeholder, so that the client's own refusal is recorded. */
-  async queuesOf(topic: string): Promise<readonly Destination[]> {
+  /**
+   * Returns the writable queues of a topic. If there are none, returns a placeholder queue, so that the send is
+   * attempted and the client's refusal is recorded.
+   */
+  async queuesOf(topic: string): Promise<readonly SendDestination[]> {
     const queues = await this.#producer.publishQueues(topic);
     return queues.length > 0 ? queues : [{ topic, brokerName: '', queueId: 0 }];
   }
 
-  async send(order: SendOrder): Promise<SentRequest> {
+  async send(order: SendSpec): Promise<SendRequestResult> {
     const { to, keys, bodyBytes, properties, waitStoreMsgOK } = order;
     const sentMs = Date.now();
     const messages = keys.map((key) =>
-      Object.assign(contentsOf(key, bodyBytes, sentMs, properties), { waitStoreMsgOK }),
+      Object.assign(verifiableContents(key, bodyBytes, sentMs, properties), { waitStoreMsgOK }),
     );
     const { outcome, end } = await this.#request(order, messages);
     const { kind, code, remark, brokerName, queueId, queueOffset, offsetMsgId } = outcome;
@@ -118,16 +130,16 @@ export class Sender implements AsyncDisposable {
   }
 
   async #request(
-    { to, keys, isBatch, decision }: SendOrder,
-    messages: readonly Contents[],
-  ): Promise<Omit<SentRequest, 'rows'>> {
+    { to, keys, isBatch, decision }: SendSpec,
+    messages: readonly MessageContents[],
+  ): Promise<Omit<SendRequestResult, 'rows'>> {
     if (isBatch) return { outcome: await this.#producer.sendBatch(to, messages) };
     if (decision === undefined) return { outcome: await this.#producer.send(to, messages[0]!) };
     this.#decisions.set(keys[0]!, decision);
     const producer = await (this.#transactions ??= createTransactionProducer({
       ...this.#options,
       topic: to.topic,
-      checkLocalTransaction: (message) => this.#check(keyOf(message)),
+      checkLocalTransaction: (message) => this.#check(messageLedgerKey(message)),
     }));
     const half = await producer.sendHalf(to, messages[0]!);
     return { outcome: half.outcome, end: () => producer.end(half, decision, to.address) };

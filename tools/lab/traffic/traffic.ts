@@ -2,10 +2,10 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { type Release, releases } from '../../../reference-impl/base/release.ts';
 import type { BaseClientOptions } from '../../../reference-impl/client/operator.ts';
 import { MASTER_ID } from '../../../reference-impl/remoting/bodies/broker-data.ts';
-import type { deliveryWait } from '../../base/retry-rule.ts';
-import { sendsText } from '../judge/invariants/checker.ts';
+import type { deliveryWaitId } from '../../base/retry-rule.ts';
+import { summarizeSends } from '../judge/invariants/checker.ts';
 import type { FilteredDeliveries } from '../judge/invariants/filtered.ts';
-import { type Filter, sqlFilter, tagFilter } from '../judge/invariants/filters.ts';
+import { type ConsumerFilterSpec, sqlFilter, tagFilter } from '../judge/invariants/filters.ts';
 import type { Delivery, SendAttempt } from '../judge/history/ledger.ts';
 import { overwrittenKeys } from '../judge/invariants/overwritten.ts';
 import { conclusiveStreak } from '../judge/invariants/sends.ts';
@@ -13,7 +13,7 @@ import { type Deadline, until } from '../../base/waiting/until.ts';
 import {
   type BackgroundConsumer,
   type BackgroundConsumerOptions,
-  consumerGroupOf,
+  consumerGroupName,
   startBackgroundConsumer,
 } from './background-consumer.ts';
 import {
@@ -21,15 +21,15 @@ import {
   type BackgroundProducerOptions,
   startBackgroundProducer,
 } from './background-producer.ts';
-import { type BrokerVisits, type VisitedBroker, visitBrokers } from './broker-visits.ts';
+import { type BrokerVisitLoop, type VisitedBroker, startVisitingBrokers } from './broker-visits.ts';
 import { describeKeys, describeSends } from './descriptions.ts';
 import { FilterReader } from './filter-reader.ts';
 import { ConsumerQueueLocks } from './queue-locks.ts';
 import { createLedger, type Ledger } from './ledger-files.ts';
 import { SlaveReader } from './slave-reader.ts';
 import { ScenarioError } from '../../base/errors.ts';
-import type { Activity } from './activity.ts';
-import type { Probe } from '../judge/probes.ts';
+import type { TrafficActivity } from './activity.ts';
+import type { SafetyProbeResult } from '../judge/probes.ts';
 
 export interface TrafficOptions {
   readonly client: (release: Release) => BaseClientOptions;
@@ -39,18 +39,21 @@ export interface TrafficOptions {
   readonly deadline: Deadline;
   /** One producer runs for each of these releases. Default: all releases. */
   readonly producers?: readonly Release[];
-  /** If there are any, one producer runs with each of these clients instead, under its name. */
+  /**
+   * Client options by name. If there are any, one producer runs with each, under that name, instead of one for each
+   * release.
+   */
   readonly siteClients?: ReadonlyMap<string, BaseClientOptions>;
-  readonly pace?: Partial<Pace>;
+  readonly pace?: Partial<ProducerPace>;
   /** How the consumer commits its offsets. See `BackgroundConsumerOptions`. */
   readonly offsets?: Pick<BackgroundConsumerOptions, 'followsBroker' | 'commitInterval'>;
   /** Adds batch, large and ordered sends, filtering consumers, and reads from slaves. */
   readonly isMixed?: boolean;
-  /** The brokers support property filters, so mixed traffic includes a consumer with one. */
+  /** True if the brokers support property filters. Mixed traffic then includes a consumer with such a filter. */
   readonly hasPropertyFilter?: boolean;
 }
 
-export interface Pace {
+export interface ProducerPace {
   /** Messages per second. */
   readonly rate: number;
   /**
@@ -62,11 +65,14 @@ export interface Pace {
   readonly tickMs?: number;
 }
 
-const defaultPace: Pace = { rate: 40, window: 16, pollNameServerInterval: 250 };
-/** After this time, the first messages of a burst have reached the master but few are replicated. */
+const defaultPace: ProducerPace = { rate: 40, window: 16, pollNameServerInterval: 250 };
+/**
+ * How long `burst` waits before it resolves. After this time, the first messages of a burst have reached the master but
+ * few are replicated.
+ */
 const inFlightMs = 2;
 const readerName = 'reader';
-export const readerGroup = consumerGroupOf(readerName);
+export const readerConsumerGroup = consumerGroupName(readerName);
 
 export type ExtraProducerOptions = Partial<BackgroundProducerOptions> & Pick<BackgroundProducerOptions, 'name'>;
 
@@ -80,18 +86,24 @@ export class Traffic implements AsyncDisposable {
   readonly #consumer: BackgroundConsumer;
   readonly #slaveReader: SlaveReader;
   readonly #heldQueues: ConsumerQueueLocks;
-  readonly #filters: readonly Filter[];
+  readonly #filters: readonly ConsumerFilterSpec[];
   readonly #filterReaders: readonly FilterReader[];
   /** Drives the slave and filter readers. Null unless the traffic is mixed. */
-  readonly #visits: BrokerVisits | null;
+  readonly #visits: BrokerVisitLoop | null;
   readonly #options: TrafficOptions;
   #producers: readonly BackgroundProducer[] = [];
-  /** Includes the additional producers, whose later messages a check would miss. */
+  /**
+   * Every producer that was ever started. This includes the extra producers, because a check would miss the messages
+   * that they send after it.
+   */
   readonly #everStarted: BackgroundProducer[] = [];
-  /** The acknowledgements of producers that have stopped. */
+  /** The number of acknowledgements that producers received before they were stopped. */
   #acknowledgedBefore = 0;
   #rounds = 0;
-  /** The name of the client that each producer in the ledger used. A producer gets a new name when it starts again. */
+  /**
+   * Maps each producer name in the ledger to the name of the client that it used. A producer gets a new name when it
+   * starts again.
+   */
   readonly #clientNames = new Map<string, string>();
   #consumedUntilMs = Infinity;
 
@@ -111,7 +123,7 @@ export class Traffic implements AsyncDisposable {
       const readers = broker.brokerId === MASTER_ID ? this.#filterReaders : [this.#slaveReader];
       await Promise.all(readers.map((reader) => reader.read(broker)));
     };
-    this.#visits = isMixed ? visitBrokers(client('new'), topic, visit) : null;
+    this.#visits = isMixed ? startVisitingBrokers(client('new'), topic, visit) : null;
   }
 
   /** Starts the consumer; producers begin with `startProducing`. */
@@ -130,7 +142,7 @@ export class Traffic implements AsyncDisposable {
     return new Traffic(options, ledger, await startBackgroundConsumer({ ...reader, ...offsets }));
   }
 
-  /** Throws `Inconclusive` if a ledger row could not be written. */
+  /** The ledger of this traffic. Throws `Inconclusive` if a row could not be written. */
   get ledger(): Ledger {
     this.#ledger.assertWritten();
     return this.#ledger;
@@ -153,12 +165,12 @@ export class Traffic implements AsyncDisposable {
     return readers.map(({ filtered }) => filtered);
   }
 
-  get queueLocks(): Probe {
+  get queueLocks(): SafetyProbeResult {
     return this.#heldQueues.probe;
   }
 
   /** What the ordinary producers and the consumer have done. */
-  get activity(): Activity {
+  get activity(): TrafficActivity {
     const { deliveries, progress: offsets } = this.ledger;
     const sends = this.attemptsOf(null);
     const isConsumed = sends.every(({ sentMs }) => sentMs <= this.#consumedUntilMs);
@@ -191,7 +203,10 @@ export class Traffic implements AsyncDisposable {
     this.#producers = await Promise.all(clients.map(start));
   }
 
-  /** The sends of the producers that use one of `siteClients`; with null, of all producers except additional ones. */
+  /**
+   * Returns the sends of the producers that use the named client in `siteClients`. With null, returns the sends of all
+   * producers except the extra ones.
+   */
   attemptsOf(client: string | null): SendAttempt[] {
     return this.ledger.attempts.filter(({ producer }) =>
       client === null ? this.#clientNames.has(producer) : this.#clientNames.get(producer) === client,
@@ -215,7 +230,10 @@ export class Traffic implements AsyncDisposable {
     return producer;
   }
 
-  /** For a step that waits for new messages, and would otherwise blame the server. */
+  /**
+   * Throws `ScenarioError` if all producers are stopped. A step that waits for new messages calls this first, so that
+   * its timeout is not blamed on the server.
+   */
   assertProducing(): void {
     if (this.#everStarted.every(({ isStopped }) => isStopped))
       throw new ScenarioError(
@@ -284,7 +302,7 @@ export class Traffic implements AsyncDisposable {
       'every acknowledged message is delivered',
       poll,
       all,
-      { ...this.#options.deadline, id: 'acknowledged-delivered' satisfies typeof deliveryWait },
+      { ...this.#options.deadline, id: 'acknowledged-delivered' satisfies typeof deliveryWaitId },
       (seen) => ({
         undelivered: seen.undelivered,
         seen:
@@ -311,7 +329,7 @@ export class Traffic implements AsyncDisposable {
 
   summary(log: readonly Delivery[]): string {
     const { attempts, deliveries, tally } = this.ledger;
-    return `${sendsText(attempts, tally, log)}; ${log.length} readable, ${deliveries.length} delivered`;
+    return `${summarizeSends(attempts, tally, log)}; ${log.length} readable, ${deliveries.length} delivered`;
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

@@ -1,17 +1,17 @@
 import { ScenarioError } from '../../base/errors.ts';
-import type { Area } from '../cluster/network.ts';
+import type { NetworkArea } from '../cluster/network.ts';
 import type { Trial } from './trial.ts';
 
 /** Matches the phrases for a host or a site in a step. */
-export const areaPattern = '(?:site|host) "[^"]+"';
-export const areaExamples = ['site "east"', 'host "mq-1"'];
+export const hostOrSitePattern = '(?:site|host) "[^"]+"';
+export const hostOrSiteExamples = ['site "east"', 'host "mq-1"'];
 
-export function isArea(phrase: string): boolean {
-  return new RegExp(`^${areaPattern}$`).test(phrase);
+export function isHostOrSitePhrase(phrase: string): boolean {
+  return new RegExp(`^${hostOrSitePattern}$`).test(phrase);
 }
 
 /** The host or site that a phrase names. Throws `ScenarioError` if it does not exist or has no servers. */
-export function areaOf(trial: Trial, phrase: string): Area {
+export function resolveHostOrSite(trial: Trial, phrase: string): NetworkArea {
   const name = phrase.slice(phrase.indexOf('"') + 1, -1);
   const area = phrase.startsWith('site') ? siteArea(trial, name) : hostArea(trial, name);
   if (area.servers.length === 0)
@@ -19,7 +19,7 @@ export function areaOf(trial: Trial, phrase: string): Area {
   return area;
 }
 
-export function siteArea({ cluster: { plan, placement } }: Trial, site: string): Area {
+export function siteArea({ cluster: { plan, placement } }: Trial, site: string): NetworkArea {
   if (!placement.sites.includes(site)) {
     const known =
       placement.sites.length === 0
@@ -31,7 +31,7 @@ export function siteArea({ cluster: { plan, placement } }: Trial, site: string):
   return { name: `site ${site}`, servers, site };
 }
 
-function hostArea({ cluster: { plan, placement } }: Trial, host: string): Area {
+function hostArea({ cluster: { plan, placement } }: Trial, host: string): NetworkArea {
   if (!placement.hosts.includes(host))
     throw new ScenarioError(`This cluster has no host "${host}". Its hosts are ${placement.hosts.join(', ')}.`);
   const servers = plan.servers.filter(({ process }) => placement.of(process).host === host);

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { ReplicasInfoResponse } from '../../../reference-impl/client/controller-calls.ts';
-import { describeControllerRecord, describeViews } from './descriptions.ts';
+import { describeControllerRecord, describeNamesrvViews } from './descriptions.ts';
 import type { Trial } from './trial.ts';
 
 const servers = ['namesrv-0', 'namesrv-1', 'broker-a-0'].map((name, port) => ({ name, address: `127.0.0.1:${port}` }));
@@ -11,7 +11,7 @@ const trial = { cluster } as unknown as Trial;
 test('NameServers with the same view are described together, and an unknown address is kept as it is', () => {
   const view = { namesrv: '127.0.0.1:0', master: '127.0.0.1:2', slaves: ['127.0.0.1:22'] };
   assert.equal(
-    describeViews(trial)([view, { ...view, namesrv: '127.0.0.1:1' }]),
+    describeNamesrvViews(trial)([view, { ...view, namesrv: '127.0.0.1:1' }]),
     'namesrv-0, namesrv-1 listed broker-a-0 as master and 127.0.0.1:22 as slave',
   );
 });

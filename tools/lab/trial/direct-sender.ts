@@ -1,11 +1,14 @@
 import type { Release } from '../../../reference-impl/base/release.ts';
-import type { Destination } from '../../../reference-impl/client/producer.ts';
-import { clientOptions } from '../cluster/client-options.ts';
+import type { SendDestination } from '../../../reference-impl/client/producer.ts';
+import { labClientOptions } from '../cluster/client-options.ts';
 import type { PlannedServer } from '../cluster/plan-servers.ts';
-import { type SendOrder, type SentRequest, Sender } from '../traffic/sender.ts';
+import { type SendSpec, type SendRequestResult, Sender } from '../traffic/sender.ts';
 import type { Trial } from './trial.ts';
 
-/** Longer than a master waits for its disk or its slaves by default, so that its own answer is seen. */
+/**
+ * The send timeout. It is longer than a master waits by default for its disk or its slaves, so that the master's
+ * response arrives before the client gives up.
+ */
 const sendMsgTimeout = 8_000;
 
 /** Sends to a given broker of a trial, whatever the routes say. */
@@ -19,13 +22,13 @@ export class DirectSender implements AsyncDisposable {
 
   async send(
     server: PlannedServer,
-    queue: Pick<Destination, 'topic' | 'queueId'>,
-    order: Omit<SendOrder, 'to'>,
-  ): Promise<SentRequest> {
+    queue: Pick<SendDestination, 'topic' | 'queueId'>,
+    order: Omit<SendSpec, 'to'>,
+  ): Promise<SendRequestResult> {
     const { cluster } = this.#trial;
     const { release } = server.target;
     const sender = (this.#senders[release] ??= new Sender({
-      client: clientOptions(cluster, cluster.addresses('namesrv'), release),
+      client: labClientOptions(cluster, cluster.addresses('namesrv'), release),
       name: 'direct',
       otherwise: 'COMMIT_MESSAGE',
       sendMsgTimeout,

@@ -1,13 +1,16 @@
 import type { Violation } from '../judge/history/ledger.ts';
-import type { Tolerance } from '../judge/history/reading.ts';
+import type { LossTolerance } from '../judge/history/reading.ts';
 
-/** State of a trial that sends messages of its own. The final audit checks those that no step has checked. */
+/**
+ * A part of a trial's state that sends its own messages. The final audit checks any of those messages that no step has
+ * checked.
+ */
 export interface MessageSource {
   readonly hasUnchecked: boolean;
   /**
-   * Returns the losses.
+   * Checks the messages that no step has checked, and returns a violation for each loss.
    * @param isHealthy whether the group has a master, so that waiting makes sense
-   * @param tolerance replaces the losses that the source accepts by default
+   * @param tolerance the losses to accept, instead of those that this source accepts by default
    */
-  checkRemaining(isHealthy: boolean, tolerance?: Tolerance): Promise<readonly Violation[]>;
+  checkRemaining(isHealthy: boolean, tolerance?: LossTolerance): Promise<readonly Violation[]>;
 }

@@ -1,28 +1,31 @@
 import { ConditionFailure, failureDetails, Inconclusive, ScenarioError } from '../../base/errors.ts';
-import { isOn } from '../../base/input/settings-file.ts';
+import { isSettingTrue } from '../../base/input/settings-file.ts';
 import type { InjectedFault } from '../cluster/fault-list.ts';
 import type { PlannedServer } from '../cluster/plan-servers.ts';
 import { type FaultName, faults } from '../faults/faults.ts';
-import type { Timed } from '../judge/history/events.ts';
+import type { TimedEvent } from '../judge/history/events.ts';
 import { faultPeriods } from '../judge/history/fault-periods.ts';
 import type { AwaitedMaster } from '../settings/step-traits.ts';
-import { type ElectionFacts, type ReplicaFacts, setText, whyNoMaster } from './no-election.ts';
-import { isCut, isTakenDown, mayComeFromFault } from './taken-down.ts';
+import { type ElectionFacts, type ReplicaFacts, syncStateSetClause, whyNoMaster } from './no-election.ts';
+import { isLinkCut, isTakenDown, mayComeFromFault } from './taken-down.ts';
 import type { Trial } from './trial.ts';
 
-/** The id of the failure that a replica which should have returned as a slave is master. */
-export const masterAgain = 'master-again';
+/** The failure id for a replica that should have come back as a slave, but is master. */
+export const masterAgainFailureId = 'master-again';
 
-/** A slave of Apache RocketMQ dials its master every 5 s, and may need two attempts. */
+/**
+ * The time that a slave may need to reconnect to its master. A slave of Apache RocketMQ tries every 5 s, and may need
+ * two attempts.
+ */
 const rejoinMs = 10_000;
 const silencingLinkFaults: ReadonlySet<string> = new Set(['blackholed', 'refused', 'frozen', 'half-open', 'late']);
-/** A lower bound of the timeout after which DLedger's followers elect, in every profile. */
+/** A lower bound, valid in every profile, on the timeout after which DLedger followers start an election. */
 const dledgerTimeoutMs = 500;
 
 /**
- * Returns the error to report for a step that waited in vain for a master. If the scenario's faults rule one out, that
- * is a
- * `ScenarioError`. Otherwise a missing election is reported with the SyncStateSet.
+ * Returns the error to report for a step that timed out waiting for a master. If the scenario's own faults make a
+ * master impossible, the error is a `ScenarioError`. Otherwise, if no election took place, the SyncStateSet is added to
+ * the original error.
  */
 export function explainMissingMaster(trial: Trial, awaited: AwaitedMaster, thrown: unknown): unknown {
   const facts = isExplainable(trial, thrown) ? electionFacts(trial) : null;
@@ -32,8 +35,8 @@ export function explainMissingMaster(trial: Trial, awaited: AwaitedMaster, throw
 }
 
 /**
- * Like `explainMissingMaster`, for a step that states what a deployment must achieve. It fails whatever the reason, but
- * names it.
+ * Like `explainMissingMaster`, but for a step that states what a deployment must achieve. Such a step fails whatever
+ * the reason, so the reason is only added to the error message.
  */
 export function explainMissedObjective(trial: Trial, thrown: unknown): unknown {
   const facts = isExplainable(trial, thrown) ? electionFacts(trial) : null;
@@ -42,14 +45,17 @@ export function explainMissedObjective(trial: Trial, thrown: unknown): unknown {
   return why === null ? withSyncStateSet(thrown, facts) : withClause(thrown, why.reason);
 }
 
-/** A generated scenario cuts its waits short on purpose. */
+/**
+ * Returns true if the failure is a missing or wrong master that the scenario's faults could explain. A generated
+ * scenario is excluded, because its deadlines are deliberately short.
+ */
 function isExplainable(trial: Trial, thrown: unknown): boolean {
   const { kind, id } = failureDetails(thrown);
-  return (kind === 'timeout' || id === masterAgain) && !trial.hasShortDeadlines && mayComeFromFault(thrown);
+  return (kind === 'timeout' || id === masterAgainFailureId) && !trial.hasShortDeadlines && mayComeFromFault(thrown);
 }
 
 function withSyncStateSet(thrown: unknown, { mode, successor, syncStateSet }: ElectionFacts): unknown {
-  return mode === 'elected' && successor === null ? withClause(thrown, setText(syncStateSet)) : thrown;
+  return mode === 'elected' && successor === null ? withClause(thrown, syncStateSetClause(syncStateSet)) : thrown;
 }
 
 function withClause(thrown: unknown, clause: string): Error {
@@ -63,15 +69,18 @@ function withClause(thrown: unknown, clause: string): Error {
   });
 }
 
-/** Null if no fault can have cost the group its master. */
+/**
+ * Collects the facts that decide whether the group can have a master. Returns null if no fault can have cost the group
+ * its master.
+ */
 function electionFacts(trial: Trial): ElectionFacts | null {
   const { cluster, controllers, group, mode, replicas } = trial;
   const lost = trial.faults.ofMasters.findLast(({ server }) => replicas.includes(server));
   if (lost === undefined && mode === 'elected') return null;
   const master = lost?.server ?? replicas[0]!;
   const settings = cluster.configOf(master);
-  // An acting master can forward sends to another group.
-  if (isOn(settings.enableSlaveActingMaster)) return null;
+  // Offer no explanation if slaves may act as master, because an acting master can forward sends to another group.
+  if (isSettingTrue(settings.enableSlaveActingMaster)) return null;
   const record = cluster.observer.history
     .filter((event) => event.kind === 'record')
     .findLast((event) => event.group === group);
@@ -87,10 +96,12 @@ function electionFacts(trial: Trial): ElectionFacts | null {
     others: others.map((replica) => replicaFacts(trial, replica, lost)),
     syncStateSet: record?.inSync ?? [],
     controllers: { all: controllers.length, available: controllers.filter(isAvailable).length },
-    electsUnclean: controllers.some((controller) => isOn(cluster.configOf(controller).enableElectUncleanMaster)),
+    electsUnclean: controllers.some((controller) =>
+      isSettingTrue(cluster.configOf(controller).enableElectUncleanMaster),
+    ),
     leastReplicas: Math.max(
       Number(settings.minInSyncReplicas ?? 1),
-      isOn(settings.allAckInSyncStateSet) ? 1 : Number(settings.inSyncReplicas ?? 1),
+      isSettingTrue(settings.allAckInSyncStateSet) ? 1 : Number(settings.inSyncReplicas ?? 1),
     ),
   };
 }
@@ -99,7 +110,7 @@ function replicaFacts(trial: Trial, replica: PlannedServer, lost: InjectedFault 
   return {
     name: replica.name,
     isTakenDown: isTakenDown(trial, replica),
-    isCutOff: voters(trial, replica).every((voter) => isCut(trial, replica, voter)),
+    isCutOff: voters(trial, replica).every((voter) => isLinkCut(trial, replica, voter)),
     isLearner: !trial.electable.includes(replica),
     wasKeptBehind: lost !== undefined && wasKeptBehind(trial.cluster.observer.history, replica.name, lost),
   };
@@ -116,7 +127,7 @@ function isStillHeard(trial: Trial, { server, name, atMs }: InjectedFault): bool
   // of a fault inside it.
   if (name !== 'power-loss' && (isInternal || endsProcess)) return false;
   const peers = new Set(voters(trial, server).map((voter) => voter.name));
-  const isSilence = (event: Timed) =>
+  const isSilence = (event: TimedEvent) =>
     event.kind === 'link' &&
     event.link[0] === server.name &&
     peers.has(event.link[1]) &&
@@ -131,7 +142,11 @@ function isStillHeard(trial: Trial, { server, name, atMs }: InjectedFault): bool
   return periods.every(({ fromMs, untilMs }) => Math.min(untilMs, Date.now()) - fromMs < timeoutMs);
 }
 
-function wasKeptBehind(history: readonly Timed[], replica: string, { server: master, atMs }: InjectedFault): boolean {
+function wasKeptBehind(
+  history: readonly TimedEvent[],
+  replica: string,
+  { server: master, atMs }: InjectedFault,
+): boolean {
   const isCutAt = (fromMs: number) =>
     history.some(
       (event) =>

@@ -5,12 +5,12 @@ import type { AwaitedMaster, GroupMode } from '../settings/step-traits.ts';
 export interface ReplicaFacts {
   readonly name: string;
   readonly isTakenDown: boolean;
-  /** From the controllers, or in DLedger mode from the other replicas. */
+  /** True if the replica is cut off from the controllers, or in DLedger mode from the other replicas. */
   readonly isCutOff: boolean;
   readonly isLearner: boolean;
   /**
-   * A step kept it from replicating until the master failed, or so shortly before that it has not rejoined the
-   * SyncStateSet.
+   * True if a step kept this replica from replicating until the master failed, or until so shortly before that the
+   * replica has not rejoined the SyncStateSet.
    */
   readonly wasKeptBehind: boolean;
 }
@@ -19,7 +19,7 @@ export interface ElectionFacts {
   readonly mode: GroupMode;
   /** The latest master that had a fault, or else the first replica. */
   readonly master: ReplicaFacts;
-  /** The master's fault left its heartbeats intact, or ended before their timeout. */
+  /** True if the master's fault left its heartbeats intact, or ended before they timed out. */
   readonly isMasterHeard: boolean;
   /** The replica that took over, if any. */
   readonly successor: string | null;
@@ -27,12 +27,12 @@ export interface ElectionFacts {
   readonly syncStateSet: readonly string[];
   readonly controllers: { readonly all: number; readonly available: number };
   readonly electsUnclean: boolean;
-  /** The replicas that the settings require for a send. */
+  /** The number of replicas that the settings require for a send to be acknowledged. */
   readonly leastReplicas: number;
 }
 
-export interface MissingMaster {
-  /** A clause. */
+export interface MissingMasterReason {
+  /** Why the group has no master, as a clause to embed in a sentence. */
   readonly reason: string;
   /** Sentences that say how to correct the scenario. */
   readonly remedy: string;
@@ -40,8 +40,11 @@ export interface MissingMaster {
 
 const bringBack = 'Bring one back first, or expect "no other replica becomes master".';
 
-/** Returns null if a correct server would have the master. */
-export function whyNoMaster(facts: ElectionFacts, awaited: AwaitedMaster): MissingMaster | null {
+/**
+ * Returns the reason why the scenario's faults leave the group without the awaited master, or null if a correct server
+ * would have that master.
+ */
+export function whyNoMaster(facts: ElectionFacts, awaited: AwaitedMaster): MissingMasterReason | null {
   const { mode, master, successor } = facts;
   if (successor !== null) return whyNoWrites(facts);
   if (mode === 'dledger') return whyNoLeader(facts, awaited);
@@ -53,11 +56,11 @@ export function whyNoMaster(facts: ElectionFacts, awaited: AwaitedMaster): Missi
   };
 }
 
-export function setText(syncStateSet: readonly string[]): string {
+export function syncStateSetClause(syncStateSet: readonly string[]): string {
   return `the SyncStateSet was {${syncStateSet.join(', ')}}`;
 }
 
-function whyNoWrites({ mode, master, others, successor, leastReplicas }: ElectionFacts): MissingMaster | null {
+function whyNoWrites({ mode, master, others, successor, leastReplicas }: ElectionFacts): MissingMasterReason | null {
   const available = [master, ...others].filter((replica) => !replica.isTakenDown && !replica.isLearner).length;
   if (mode !== 'elected' || available >= leastReplicas) return null;
   return {
@@ -66,7 +69,7 @@ function whyNoWrites({ mode, master, others, successor, leastReplicas }: Electio
   };
 }
 
-function whyNoLeader(facts: ElectionFacts, awaited: AwaitedMaster): MissingMaster | null {
+function whyNoLeader(facts: ElectionFacts, awaited: AwaitedMaster): MissingMasterReason | null {
   const members = [facts.master, ...facts.others];
   const available = members.filter(isAvailable).length;
   if (2 * available > members.length)
@@ -77,9 +80,9 @@ function whyNoLeader(facts: ElectionFacts, awaited: AwaitedMaster): MissingMaste
   };
 }
 
-function whyNoElection(facts: ElectionFacts): MissingMaster | null {
+function whyNoElection(facts: ElectionFacts): MissingMasterReason | null {
   const { controllers, others, syncStateSet } = facts;
-  const opening = `no election is possible: ${setText(syncStateSet)}`;
+  const opening = `no election is possible: ${syncStateSetClause(syncStateSet)}`;
   if (facts.isMasterHeard) return noElectionDue(facts);
   if (2 * controllers.available <= controllers.all)
     return {
@@ -108,8 +111,8 @@ function obstacleOf(replica: ReplicaFacts, { syncStateSet, electsUnclean }: Elec
     : null;
 }
 
-function noElectionDue({ master, mode, syncStateSet }: ElectionFacts): MissingMaster {
-  const set = mode === 'elected' ? `${setText(syncStateSet)}, but ` : '';
+function noElectionDue({ master, mode, syncStateSet }: ElectionFacts): MissingMasterReason {
+  const set = mode === 'elected' ? `${syncStateSetClause(syncStateSet)}, but ` : '';
   return {
     reason: `no election is due: ${set}the fault of ${master.name} has not stopped its heartbeats for as long as their timeout`,
     remedy: 'Write "the master is disconnected" or "the master is killed", or expect "the master stays master".',

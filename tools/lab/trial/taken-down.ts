@@ -1,5 +1,5 @@
-// A server that a step has stopped or cut off cannot do what a later step expects of it. That is a mistake in the
-// scenario.
+// Detects steps that expect something of a server that an earlier step has stopped or cut off. Such a failure is a
+// mistake in the scenario, not in the server.
 import {
   ConditionFailure,
   failureDetails,
@@ -22,8 +22,8 @@ export function isTakenDown({ cluster }: Trial, { name }: PlannedServer): boolea
   return state !== 'running' && !unexpectedExit;
 }
 
-/** Whether nothing passes, in one direction at least, on the connections that `from` opens to `to`. */
-export function isCut({ cluster }: Trial, from: PlannedServer, to: PlannedServer): boolean {
+/** Returns true if the connections that `from` opens to `to` are blocked in at least one direction. */
+export function isLinkCut({ cluster }: Trial, from: PlannedServer, to: PlannedServer): boolean {
   const link = cluster.links.find((candidate) => candidate.from === from.name && candidate.to === to.name);
   return link?.fault === 'blackholed' || link?.fault === 'refused';
 }
@@ -35,14 +35,20 @@ export function takenDownError({ name }: PlannedServer, options?: ErrorOptions):
   );
 }
 
-/** Returns the error to report for a step that failed on these servers. */
+/**
+ * Returns the error to report for a step that failed on these servers: a `ScenarioError` if the scenario has taken one
+ * of them down and that can explain the failure, and otherwise the original error.
+ */
 export function explainTakenDown(trial: Trial, servers: readonly PlannedServer[], thrown: unknown): unknown {
   const down = servers.find((server) => isTakenDown(trial, server));
   return down !== undefined && mayComeFromFault(thrown) ? takenDownError(down, { cause: thrown }) : thrown;
 }
 
-/** Like `explainTakenDown`, for a step that asks the NameServers or the leading controller. */
-export function explainNobodyToAsk(trial: Trial, asked: NonNullable<StepTraits['asks']>, thrown: unknown): unknown {
+/**
+ * Like `explainTakenDown`, but for a step that queries the NameServers or the leading controller while too few of them
+ * are running.
+ */
+export function explainTooFewRunning(trial: Trial, asked: NonNullable<StepTraits['asks']>, thrown: unknown): unknown {
   if (!mayComeFromFault(thrown)) return thrown;
   for (const role of asked) {
     const servers = trial.cluster.plan.servers.filter((server) => server.role === role);
@@ -57,7 +63,10 @@ export function explainNobodyToAsk(trial: Trial, asked: NonNullable<StepTraits['
   return thrown;
 }
 
-/** Like `explainTakenDown`, for a step that waits until these replicas have copied something. */
+/**
+ * Like `explainTakenDown`, but for a step that waits for these replicas to copy data while the scenario has cut one of
+ * them off from the master.
+ */
 export function explainCutOff(trial: Trial, replicas: readonly PlannedServer[], thrown: unknown): unknown {
   const masterName = trial.cluster.observer.lastListed(trial.group);
   const master = trial.replicas.find(({ name }) => name === masterName);
@@ -66,7 +75,7 @@ export function explainCutOff(trial: Trial, replicas: readonly PlannedServer[], 
     (replica) =>
       master !== undefined &&
       replica !== master &&
-      (isCut(trial, replica, master) || isStalled(replica) || isStalled(master)),
+      (isLinkCut(trial, replica, master) || isStalled(replica) || isStalled(master)),
   );
   if (
     cutOff === undefined ||
@@ -80,7 +89,10 @@ export function explainCutOff(trial: Trial, replicas: readonly PlannedServer[], 
   );
 }
 
-/** No fault of the scenario excuses a safety violation or a crash. */
+/**
+ * Returns true if a fault of the scenario could explain this error. A fault never explains a safety violation or a
+ * crash.
+ */
 export function mayComeFromFault(thrown: unknown): boolean {
   const isOtherVerdict = [ScenarioError, Unsupported, ProcessExit].some((kind) => thrown instanceof kind);
   return !isOtherVerdict && !isLabBug(thrown) && !isSafetyFailure(failureDetails(thrown));

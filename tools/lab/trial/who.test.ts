@@ -4,7 +4,7 @@ import { FaultList } from '../cluster/fault-list.ts';
 import type { PlannedServer } from '../cluster/plan-servers.ts';
 import { ScenarioError } from '../../base/errors.ts';
 import type { Trial } from './trial.ts';
-import { serversOf } from './who.ts';
+import { resolveServers } from './who.ts';
 
 const [first, second, third] = [0, 1, 2].map((i) => ({ name: `broker-a-${i}`, role: 'broker' }) as PlannedServer) as [
   PlannedServer,
@@ -20,31 +20,31 @@ function trialWith(faults: FaultList): Trial {
 
 test('a count selects that many servers, and an ordinal selects the server at that position', async () => {
   const trial = trialWith(new FaultList());
-  assert.deepEqual(await serversOf(trial, '1 slave'), [second]);
-  assert.deepEqual(await serversOf(trial, '2 slaves'), [second, third]);
-  assert.deepEqual(await serversOf(trial, 'the third replica'), [third]);
-  await assert.rejects(serversOf(trial, '3 slaves'), ScenarioError);
-  await assert.rejects(serversOf(trial, 'the third controller'), ScenarioError);
+  assert.deepEqual(await resolveServers(trial, '1 slave'), [second]);
+  assert.deepEqual(await resolveServers(trial, '2 slaves'), [second, third]);
+  assert.deepEqual(await resolveServers(trial, 'the third replica'), [third]);
+  await assert.rejects(resolveServers(trial, '3 slaves'), ScenarioError);
+  await assert.rejects(resolveServers(trial, 'the third controller'), ScenarioError);
 });
 
 test('earlier faults determine what "it", "they", "the slave" and the old masters refer to', async () => {
   const faults = new FaultList();
   const trial = trialWith(faults);
-  assert.deepEqual(await serversOf(trial, 'the slave'), [second]);
-  await assert.rejects(serversOf(trial, 'they'), ScenarioError);
-  await assert.rejects(serversOf(trial, 'the old master'), ScenarioError);
+  assert.deepEqual(await resolveServers(trial, 'the slave'), [second]);
+  await assert.rejects(resolveServers(trial, 'they'), ScenarioError);
+  await assert.rejects(resolveServers(trial, 'the old master'), ScenarioError);
   for (const [server, wasMaster] of [
     [first, true],
     [third, false],
     [second, true],
   ] as const)
     faults.begin({ server, name: 'killed', wasMaster });
-  assert.deepEqual(await serversOf(trial, 'it'), [second]);
-  assert.deepEqual(await serversOf(trial, 'the slave'), [third]);
-  assert.deepEqual(await serversOf(trial, 'the old master'), [second]);
-  assert.deepEqual(await serversOf(trial, 'the master before it'), [first]);
+  assert.deepEqual(await resolveServers(trial, 'it'), [second]);
+  assert.deepEqual(await resolveServers(trial, 'the slave'), [third]);
+  assert.deepEqual(await resolveServers(trial, 'the old master'), [second]);
+  assert.deepEqual(await resolveServers(trial, 'the master before it'), [first]);
   assert.deepEqual(faults.takeFaultsOf(first), ['killed']);
-  assert.deepEqual(await serversOf(trial, 'they'), [third, second]);
+  assert.deepEqual(await resolveServers(trial, 'they'), [third, second]);
 });
 
 test('phrases for brokers follow the roles, and tell a learner from an electable slave', async () => {
@@ -65,7 +65,7 @@ test('phrases for brokers follow the roles, and tell a learner from an electable
     'the last broker': [third],
     'the new broker': [second],
   }))
-    assert.deepEqual(await serversOf(trial, who), servers, who);
+    assert.deepEqual(await resolveServers(trial, who), servers, who);
 });
 
 test('the former leader is the controller that led before the first fault, and not its successor', async () => {
@@ -89,5 +89,5 @@ test('the former leader is the controller that led before the first fault, and n
     'the controller that is left': 'a,c',
     'every controller': 'a,b,c',
   }))
-    assert.equal((await serversOf(trial, who)).map(({ name }) => name).join(), names, who);
+    assert.equal((await resolveServers(trial, who)).map(({ name }) => name).join(), names, who);
 });

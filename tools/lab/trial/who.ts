@@ -1,4 +1,4 @@
-import { addressOf, type PlannedServer } from '../cluster/plan-servers.ts';
+import { plannedAddress, type PlannedServer } from '../cluster/plan-servers.ts';
 import { ScenarioError } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';
 import {
@@ -8,20 +8,26 @@ import {
   type StepRequirements,
   type SubjectKind,
 } from '../settings/step-traits.ts';
-import { areaExamples, areaOf, isArea } from './areas.ts';
-import { nameAt } from './descriptions.ts';
+import { hostOrSiteExamples, resolveHostOrSite, isHostOrSitePhrase } from './areas.ts';
+import { serverNameAtAddress } from './descriptions.ts';
 import { explainMissingMaster } from './missing-master.ts';
-import { explainNobodyToAsk, isTakenDown, takenDownError } from './taken-down.ts';
+import { explainTooFewRunning, isTakenDown, takenDownError } from './taken-down.ts';
 import type { Trial } from './trial.ts';
 
 type Servers = readonly PlannedServer[];
 
-/** A way to name servers, with what a scenario needs in order to have them. */
-export interface Subject extends Pick<StepRequirements, 'modes' | 'instead' | 'needs' | 'least'> {
-  /** Null if it may be any server. */
+/**
+ * The meaning of a phrase that names servers in a step, such as "a slave": how to find those servers, and what the
+ * scenario needs in order to have them.
+ */
+export interface ServerPhrase extends Pick<StepRequirements, 'modes' | 'instead' | 'needs' | 'least'> {
+  /** The kind of server that the phrase names, or null if it may be any server. */
   readonly kind: SubjectKind | null;
   find(trial: Trial): Servers | Promise<Servers>;
-  /** For a phrase that picks servers by their present role: those that had this role at a fault which still lasts. */
+  /**
+   * Returns the servers that had this role when they got a fault that is still active. Defined only for phrases that
+   * select servers by their current role.
+   */
   findFaulty?(trial: Trial): Servers;
 }
 
@@ -42,27 +48,27 @@ const ofControllers = { kind: 'controller', least: { controller: 1 } } as const;
 const ofFollowers = { kind: 'controller', least: { controller: 2 } } as const;
 const afterControllerFault = { ...ofControllers, needs: [prerequisites.controllerFault] } as const;
 
-const everyReplica: Subject = { kind: 'all replicas', find: ({ replicas }) => replicas };
-const everyController: Subject = { ...ofControllers, find: ({ controllers }) => controllers };
-const everyNamesrv: Subject = {
+const everyReplica: ServerPhrase = { kind: 'all replicas', find: ({ replicas }) => replicas };
+const everyController: ServerPhrase = { ...ofControllers, find: ({ controllers }) => controllers };
+const everyNamesrv: ServerPhrase = {
   kind: 'namesrv',
   find: ({ cluster }) => cluster.plan.servers.filter(({ role }) => role === 'namesrv'),
 };
 /** The brokers that are held back until a step starts them. */
-const newBrokers: Subject = {
+const newBrokers: ServerPhrase = {
   kind: 'replica',
   needs: [prerequisites.heldBack],
   find: ({ replicas, options }) => replicas.filter(({ name }) => options.heldBack?.includes(name)),
 };
-const oldMaster: Subject = {
+const oldMaster: ServerPhrase = {
   kind: 'replica',
   needs: [prerequisites.lostMaster],
   find: ({ faults }) => [faults.lostMaster.server],
 };
-const killedControllers: Subject = { ...afterControllerFault, find: faultyControllers };
+const killedControllers: ServerPhrase = { ...afterControllerFault, find: faultyControllers };
 
 /** Maps each phrase to the servers that it means, resolved when the step runs. */
-const table: Readonly<Record<string, Subject>> = {
+const table: Readonly<Record<string, ServerPhrase>> = {
   'the master': {
     kind: 'master',
     find: async (trial) => [stoppedFixedMaster(trial) ?? (await trial.master())],
@@ -87,7 +93,7 @@ const table: Readonly<Record<string, Subject>> = {
     find: async (trial) => (await slaves(trial)).filter((server) => trial.electable.includes(server)).slice(0, 1),
     findFaulty: (trial) => faultySlaves(trial).slice(-1),
   },
-  // It may have been elected since its fault.
+  // "The slave" means the slave that last had a fault, even if it has since been elected master.
   'the slave': {
     kind: 'replica',
     least: { broker: 2 },
@@ -101,7 +107,7 @@ const table: Readonly<Record<string, Subject>> = {
   'all replicas': everyReplica,
   'every broker': everyReplica,
   'the last broker': { kind: 'replica', find: ({ running }) => running.slice(0, 1) },
-  // Apache's controllers can elect a learner.
+  // The learner's kind is `replica` and not `slave`, because Apache's controllers can elect a learner.
   'the learner': {
     kind: 'replica',
     needs: [prerequisites.learner],
@@ -143,7 +149,7 @@ const table: Readonly<Record<string, Subject>> = {
 };
 
 const countedPhrase = /^(\d+) (\w+?)s?$/;
-const counted: Readonly<Record<string, (count: number) => Subject>> = {
+const counted: Readonly<Record<string, (count: number) => ServerPhrase>> = {
   slave: (count) => ({
     kind: 'slave',
     least: { broker: count + 1 },
@@ -160,28 +166,28 @@ const counted: Readonly<Record<string, (count: number) => Subject>> = {
 };
 
 /** Every phrase for servers, except those with a count such as `2 slaves`. */
-export const whoWords = [...Object.keys(table), ...Object.keys(serversByPosition)];
-export const countedWords = Object.keys(counted);
+export const serverPhraseTexts = [...Object.keys(table), ...Object.keys(serversByPosition)];
+export const countableServerKinds = Object.keys(counted);
 
 const rows = Object.values(table);
 /** The phrases to show in lists. Of several synonyms, only the first is included. */
-export const listedWords = [
+export const listedServerPhrases = [
   ...Object.keys(table).filter((_, i) => rows.indexOf(rows[i]!) === i),
   ...Object.keys(serversByPosition),
-  ...countedWords.map((kind) => `2 ${kind}s`),
-  ...areaExamples,
+  ...countableServerKinds.map((kind) => `2 ${kind}s`),
+  ...hostOrSiteExamples,
 ];
 
-/** What a value of `{who}` means. */
-export function subjectOf(who: string): Subject {
-  if (isArea(who)) return { kind: null, find: (trial) => areaOf(trial, who).servers };
+/** Returns the definition of a server phrase, which is the value of a step's `{who}` parameter. */
+export function parseServerPhrase(who: string): ServerPhrase {
+  if (isHostOrSitePhrase(who)) return { kind: null, find: (trial) => resolveHostOrSite(trial, who).servers };
   const [, count, kind] = countedPhrase.exec(who) ?? [];
   if (kind !== undefined) return counted[kind]!(Number(count));
-  return table[who] ?? subjectAt(serversByPosition[who as keyof typeof serversByPosition]);
+  return table[who] ?? serverPhraseForName(serversByPosition[who as keyof typeof serversByPosition]);
 }
 
-/** The subject for a value of `serversByPosition`. */
-export function subjectAt(name: string): Subject {
+/** Returns the phrase definition for a server name from `serversByPosition`, such as `broker-a-0`. */
+export function serverPhraseForName(name: string): ServerPhrase {
   const count = Number(name.split('-').at(-1)) + 1;
   // In a user's cluster, the group under test has another name.
   const find = ({ cluster, group }: Trial) =>
@@ -194,41 +200,42 @@ export function subjectAt(name: string): Subject {
 
 /** Whether a phrase means the current master, which may differ between two lookups. */
 export function meansCurrentMaster(who: string): boolean {
-  return subjectOf(who).kind === 'master';
+  return parseServerPhrase(who).kind === 'master';
 }
 
 /**
- * The target of a fault, for planning endings. Any broker that may be a slave counts as one, unless it has been master.
+ * Returns the kind of server that a fault on this phrase hits, for planning the final restarts. Any broker that may be
+ * a slave counts as a slave, unless it has been master.
  */
-export function kindOfServers(who: string): FaultTrait['on'] {
-  if (isArea(who)) return 'area';
-  const { kind, needs = [] } = subjectOf(who);
+export function faultTargetKind(who: string): FaultTrait['on'] {
+  if (isHostOrSitePhrase(who)) return 'area';
+  const { kind, needs = [] } = parseServerPhrase(who);
   if (kind === 'controller' || kind === 'namesrv') return kind;
   return kind === 'master' || kind === 'all replicas' || needs.includes(prerequisites.lostMaster) ? 'master' : 'slave';
 }
 
 /**
- * Resolves a phrase to one or more servers. Throws `ScenarioError` if the cluster has too few, or cannot have the
- * master that it needs.
+ * Resolves a phrase to one or more servers. Throws `ScenarioError` if the cluster has too few, or if the phrase needs a
+ * master that the scenario's faults make impossible.
  */
-export async function serversOf(trial: Trial, who: string): Promise<Servers> {
-  const subject = subjectOf(who);
+export async function resolveServers(trial: Trial, who: string): Promise<Servers> {
+  const subject = parseServerPhrase(who);
   let servers: Servers;
   try {
     servers = await subject.find(trial);
   } catch (thrown) {
-    if (subject.kind === 'controller') throw explainNobodyToAsk(trial, ['controller'], thrown);
+    if (subject.kind === 'controller') throw explainTooFewRunning(trial, ['controller'], thrown);
     const awaited = who === 'the new master' ? 'failover' : 'master';
-    throw explainMissingMaster(trial, awaited, explainNobodyToAsk(trial, ['namesrv'], thrown));
+    throw explainMissingMaster(trial, awaited, explainTooFewRunning(trial, ['namesrv'], thrown));
   }
   if (servers.length === 0)
     throw new ScenarioError(`This step needs a server for "${who}", and the cluster has too few at this point.`);
   return servers;
 }
 
-/** For a step that acts on one server. */
-export async function serverOf(trial: Trial, who: string): Promise<PlannedServer> {
-  const servers = await serversOf(trial, who);
+/** Resolves a phrase to exactly one server. Throws `ScenarioError` if it names several. */
+export async function resolveOneServer(trial: Trial, who: string): Promise<PlannedServer> {
+  const servers = await resolveServers(trial, who);
   if (servers.length > 1)
     throw new ScenarioError(
       `This step needs one server, but "${who}" names ${servers.length}. Name one, such as "a slave".`,
@@ -236,9 +243,12 @@ export async function serverOf(trial: Trial, who: string): Promise<PlannedServer
   return servers[0]!;
 }
 
-/** For a step that sends requests. A paused server counts, because a step may be about its silence. */
-export async function runningServersOf(trial: Trial, who: string): Promise<Servers> {
-  const servers = await serversOf(trial, who);
+/**
+ * Like `resolveServers`, but throws `ScenarioError` if the scenario has stopped one of the servers. Use it in steps
+ * that send requests. A paused server is accepted, because a step may test that it does not respond.
+ */
+export async function resolveRunningServers(trial: Trial, who: string): Promise<Servers> {
+  const servers = await resolveServers(trial, who);
   const stopped = servers.find(
     (server) => isTakenDown(trial, server) && trial.cluster.process(server.name).state !== 'paused',
   );
@@ -247,23 +257,25 @@ export async function runningServersOf(trial: Trial, who: string): Promise<Serve
 }
 
 /**
- * For a step that ends faults. After "a slave is killed", the phrase "a slave" means that broker, and not one that
- * runs.
+ * Resolves a phrase for a step that ends faults, preferring servers with an active fault. After "a slave is killed",
+ * the phrase "a slave" means the killed broker, and not a running one.
  */
-export async function returningServersOf(trial: Trial, who: string): Promise<Servers> {
-  const faulty = subjectOf(who).findFaulty?.(trial) ?? [];
-  return faulty.length > 0 ? faulty : await serversOf(trial, who);
+export async function resolveServersToRestore(trial: Trial, who: string): Promise<Servers> {
+  const faulty = parseServerPhrase(who).findFaulty?.(trial) ?? [];
+  return faulty.length > 0 ? faulty : await resolveServers(trial, who);
 }
 
 export async function leadingController(trial: Trial): Promise<PlannedServer> {
   const { cluster } = trial;
   const poll = async () => (await cluster.observer.controllers())[0]!.metadata.controllerLeaderAddress;
   const named = (address: string | null) =>
-    cluster.running('controller').find((controller) => addressOf(controller) === address);
+    cluster.running('controller').find((controller) => plannedAddress(controller) === address);
   const isThere = (address: string | null) => named(address) !== undefined;
   return named(
     await until('the controllers have a leader', poll, isThere, trial.within('switch'), (address) =>
-      address === null ? 'they reported none' : `they reported ${nameAt(trial, address)}, which is not running`,
+      address === null
+        ? 'they reported none'
+        : `they reported ${serverNameAtAddress(trial, address)}, which is not running`,
     ),
   )!;
 }
@@ -277,7 +289,10 @@ function atLeast(count: number, servers: Servers): Servers {
   return servers.length < count ? [] : servers;
 }
 
-/** With fixed roles, the master keeps its role while it is down, although no NameServer lists it. */
+/**
+ * Returns the master of a group with fixed roles if the scenario has taken it down. Such a master keeps its role,
+ * although no NameServer lists it.
+ */
 function stoppedFixedMaster(trial: Trial): PlannedServer | undefined {
   const [master] = trial.replicas;
   return trial.mode === 'fixed' && isTakenDown(trial, master!) ? master : undefined;

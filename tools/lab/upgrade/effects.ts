@@ -1,17 +1,27 @@
-// What a step does. Each verb declares it, and all other code asks for it here and never for the verb's name.
+// The effects of a plan step. Each verb declares its effects, and all other code tests those effects, never the verb's
+// name.
 import type { Settings } from '../../base/input/settings-file.ts';
 import type { Condition } from './conditions/condition.ts';
 
-/** The effects that a verb has with any argument. A missing key means that it has none of that kind. */
+/**
+ * The effects that a verb has regardless of its argument. A missing key means that the verb has no effect of that kind.
+ */
 export interface VerbEffects {
   readonly process?: 'stops' | 'starts';
   /**
-   * The permission of a running broker. `forbids` and `allows` also change its file, whereas a restart ends `suspends`.
+   * How the verb changes a running broker's write permission. `forbids` and `allows` also change the broker's
+   * configuration file, whereas `suspends` lasts only until a restart.
    */
   readonly writes?: 'forbids' | 'suspends' | 'allows';
-  /** Whether a running master appends its own messages, such as delayed ones. */
+  /**
+   * Whether the verb stops or resumes the messages that a running master appends by itself, such as delayed messages
+   * that become due.
+   */
   readonly appends?: 'freezes' | 'resumes';
-  /** What the next start reads. `completes` and `advises` become `sets`, with the keys that each broker lacks. */
+  /**
+   * How the verb changes the release or configuration that the server uses at its next start. `completes` and `advises`
+   * are turned into `sets`, with the keys that each broker lacks.
+   */
   readonly files?: 'switches release' | 'sets' | 'removes' | 'restores' | 'completes' | 'advises';
   readonly accounts?: 'edits files' | 'copies files' | 'copies to broker';
   readonly store?:
@@ -24,7 +34,7 @@ export interface VerbEffects {
     | 'reverts conversion'
     | 'renames backup'
     | 'renames epochs';
-  /** The controllers' record of the group. */
+  /** How the verb changes the controllers' record of the broker group. */
   readonly record?: 'elects' | 'deletes';
   readonly waits?: 'until condition' | 'checks condition' | 'for time';
   readonly command?: 'mqadmin' | 'shell';
@@ -34,7 +44,7 @@ export interface VerbEffects {
 
 /** The effects that follow from a verb's argument. */
 export interface ArgumentEffects {
-  /** The release of the next start. */
+  /** The release that the server runs at its next start. */
   readonly release?: 'from' | 'to';
   readonly setKeys?: Settings;
   readonly removedKeys?: readonly string[];
@@ -42,7 +52,7 @@ export interface ArgumentEffects {
   readonly pauseSeconds?: number;
   readonly adminArguments?: readonly string[];
   readonly shellCommand?: string | readonly string[];
-  /** Paths or patterns below the store. */
+  /** The files that the step removes, as paths or patterns below the store folder. */
   readonly removedFiles?: { readonly only: readonly string[] } | { readonly except: readonly string[] };
   readonly copy?: { readonly from: 'master' | 'old master' | 'kept'; readonly only?: readonly string[] | undefined };
   readonly kills?: boolean;

@@ -2,22 +2,25 @@ import type { PlanAction } from './action.ts';
 import type { Condition } from './conditions/condition.ts';
 import type { PlanHeader, PlanStart } from './format/plan-header.ts';
 import type { InstructionTemplate } from './instructions/instruction-schema.ts';
-import type { StageSelector, Selection } from './format/selectors.ts';
+import type { StageSelector, ServerSelection } from './format/selectors.ts';
 
 /**
- * One action on the members that `on` selects. Its verb supplies the instruction, conditions and undo that it lacks.
+ * One step of a plan: an action on the members that `on` selects. The action's verb supplies defaults for the
+ * instruction, the conditions and the undo.
  */
-export interface PlanStep extends Selection {
+export interface PlanStep extends ServerSelection {
   readonly do: PlanAction;
 
-  /** The file and line. */
+  /** Returns the file and line of the step, for messages. */
   readonly place: () => string;
-  /** The step is from a shipped plan, whose commands have tests of their own. */
+  /**
+   * True if the step comes from a plan that ships with Switchlab. The commands of those plans are tested separately.
+   */
   readonly isShipped?: boolean;
   /**
-   * The step edits the files of running servers in case they restart unplanned. The plan does not count on it: later
-   * steps repeat its changes while each server is stopped, so that their rollback restores the file before the server
-   * starts.
+   * True if the step edits the files of running servers only in case they restart unexpectedly. The plan does not rely
+   * on it: later steps repeat its changes while each server is stopped, so that their rollback restores the file before
+   * the server starts.
    */
   readonly isPrecaution?: true;
   readonly hand?: InstructionTemplate;
@@ -32,7 +35,7 @@ export interface PlanStep extends Selection {
   readonly onlyWithOtherGroups?: boolean;
   readonly before?: readonly Condition[];
   readonly after?: readonly Condition[];
-  /** Null if there is nothing to undo. */
+  /** How to undo the step. Null if there is nothing to undo. */
   readonly rollback?: {
     readonly do?: PlanAction;
     readonly after?: readonly Condition[];

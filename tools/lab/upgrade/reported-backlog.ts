@@ -1,5 +1,5 @@
-// `mqadmin consumerProgress` tells an operator when a group is drained. Its lag is the reported end of each queue minus
-// the consumer's offset.
+// Checks the lag that `mqadmin consumerProgress` reports, from which an operator learns that a group is drained. The
+// lag is the reported end of each queue minus the consumer's offset.
 import { ConditionFailure } from '../../base/errors.ts';
 import type { Load } from './load/load.ts';
 import type { Site } from './site.ts';

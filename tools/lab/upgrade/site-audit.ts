@@ -3,12 +3,12 @@ import { ignoreUnlessLabBug } from '../../base/errors.ts';
 import { TimelineCheck } from '../assertions/group/timeline-check.ts';
 import { isRunning as isServerRunning, replicasOf, type WatchedGroup } from '../assertions/group/watched-group.ts';
 import { GroupAudit } from '../audit/group-audit.ts';
-import { KnownFindings, notingIssues } from '../audit/known-findings.ts';
+import { KnownIssueFilter, knownIssueReporter } from '../audit/known-findings.ts';
 import { isSafetyViolation } from '../judge/checks.ts';
 import type { Violation } from '../judge/history/ledger.ts';
-import { type Probe, probeOf } from '../judge/probes.ts';
+import { type SafetyProbeResult, createProbeResult } from '../judge/probes.ts';
 import type { Profile } from '../settings/profile.ts';
-import type { Observe } from '../trial/trial.ts';
+import type { RecordObservation } from '../trial/trial.ts';
 import { replacesLog } from './effects.ts';
 import type { UpgradeLoad } from './load/upgrade-load.ts';
 import { watchedSiteGroup } from './load/watched-site.ts';
@@ -20,32 +20,41 @@ import { effectsOf } from './verbs/verbs.ts';
 interface AuditedGroup {
   readonly watch: () => WatchedGroup;
   readonly audit: GroupAudit;
-  /** The plan adds the group. */
+  /** True if the plan adds this group to the cluster. */
   readonly joins: boolean;
 }
 
 /**
- * Applies `GroupAudit` to each group of a site, as far as the plan promises to keep its stores, and collects the
- * violations.
+ * Applies `GroupAudit` to each broker group of a site, and collects the violations. Checks that rely on a group's
+ * stores are skipped if the plan does not promise to keep them.
  */
 export class SiteAudit {
   readonly #site: Site;
   readonly #plan: UpgradePlan;
   readonly #load: UpgradeLoad;
   readonly #groups: readonly AuditedGroup[];
-  readonly #known: KnownFindings;
+  readonly #known: KnownIssueFilter;
   readonly #readyMs: number;
   readonly #found = new Map<string, Violation>();
 
-  /** @param observe is told each known issue that shows, and each check that was left out */
-  constructor(site: Site, plan: UpgradePlan, load: UpgradeLoad, deadlines: Profile['deadlines'], observe: Observe) {
+  /**
+   * Creates an audit for each group, including those that the plan adds.
+   * @param observe called for each known issue that appears, and for each check that was skipped
+   */
+  constructor(
+    site: Site,
+    plan: UpgradePlan,
+    load: UpgradeLoad,
+    deadlines: Profile['deadlines'],
+    observe: RecordObservation,
+  ) {
     this.#site = site;
     this.#plan = plan;
     this.#load = load;
     this.#readyMs = deadlines.ready;
-    this.#known = new KnownFindings({
+    this.#known = new KnownIssueFilter({
       brokers: [site.from, site.to],
-      onIssue: notingIssues(observe),
+      onIssue: knownIssueReporter(observe),
       evidenceFolder: path.dirname(site.brokers[0]!.prepared.spec.logFile),
     });
     const audited = (name: string, joins: boolean): AuditedGroup => {
@@ -60,14 +69,17 @@ export class SiteAudit {
     return [...this.#found.values()];
   }
 
-  /** Call this when every group has messages, before the first step. */
+  /** Begins the audit of the existing groups. Call this before the first step, once every group has messages. */
   async begin(): Promise<void> {
     await Promise.all(this.#groups.filter(({ joins }) => !joins).map(({ audit }) => audit.begin()));
   }
 
-  /** Gives the slaves in controller mode time to copy the operator's changes. Only then must a new master have them. */
+  /**
+   * Gives the slaves in controller mode time to copy the operator's changes. A new master is required to have those
+   * changes only after this wait.
+   */
   async awaitCopiedChanges(): Promise<void> {
-    if (this.#exchangesStores) return;
+    if (this.#replacesStores) return;
     const awaitCopy = async ({ audit }: AuditedGroup) => {
       await audit.changes.restore();
       this.#note(await audit.uncopiedChanges());
@@ -77,9 +89,9 @@ export class SiteAudit {
   }
 
   async check(): Promise<void> {
-    if (!this.#exchangesStores) {
+    if (!this.#replacesStores) {
       for (const { audit } of this.#running) this.#note([...(await audit.lostChanges()), ...audit.discardedLogs()]);
-      this.#note(this.#load.history.record(await this.#emptiedLogs()).violations);
+      this.#note(this.#load.history.record(await this.#probeFirstEpochs()).violations);
     }
     if (demonstratesHarm(this.#plan)) return;
     await this.#recordReadiness();
@@ -92,15 +104,18 @@ export class SiteAudit {
   }
 
   /**
-   * A step does not record that the process it started serves, and the audit takes a process without that record for a
-   * fault.
+   * Waits for each running process to be ready, which records that it serves. A plan step does not record this, and the
+   * audit would mistake a process without that record for a faulty one.
    */
   async #recordReadiness(): Promise<void> {
     const running = this.#site.members.map(processOf).filter(({ state }) => state === 'running');
     await Promise.all(running.map((process) => process.waitReady(this.#readyMs).catch(ignoreUnlessLabBug)));
   }
 
-  /** A plan stops writes on purpose, and its runner requires that they resume, so progress is not judged here. */
+  /**
+   * Runs the checks of one group. Progress is not checked here, because a plan stops writes on purpose, and the plan
+   * runner already requires that they resume.
+   */
   async #checkGroup({ watch, audit }: AuditedGroup): Promise<void> {
     this.#note([...new TimelineCheck(watch).elections(), ...audit.routeGaps(), ...audit.stolenQueues()]);
     this.#note(await audit.checkServing());
@@ -119,17 +134,20 @@ export class SiteAudit {
     return this.#groups.filter(({ watch }) => replicasOf(watch()).some(isServerRunning));
   }
 
-  /** A plan that replaces stores specifies its own guarantees. */
-  get #exchangesStores(): boolean {
+  /**
+   * True if the plan replaces commit logs. Such a plan specifies its own guarantees, so the checks for lost changes and
+   * discarded logs are skipped.
+   */
+  get #replacesStores(): boolean {
     return this.#plan.stages.some(({ steps }) => steps.some((step) => replacesLog(effectsOf(step.do))));
   }
 
   /**
-   * A master that enters controller mode should start its first epoch at the end of its log. If the epoch starts at 0,
-   * slaves find no common prefix and copy the whole log again.
+   * Checks that a master that entered controller mode started its first epoch at the end of its log. If the epoch
+   * starts at 0, slaves find no common prefix and copy the whole log again.
    */
-  async #emptiedLogs(): Promise<Probe> {
-    if (this.#plan.start.roles !== 'fixed') return probeOf('first-epochs', false);
+  async #probeFirstEpochs(): Promise<SafetyProbeResult> {
+    if (this.#plan.start.roles !== 'fixed') return createProbeResult('first-epochs', false);
     const elected = this.#site.brokers.filter(
       (member) => !member.joins && isRunning(member) && roleModeOf(member.prepared.config) === 'elected',
     );
@@ -139,6 +157,6 @@ export class SiteAudit {
         return first?.startOffset === 0 ? [{ broker: name, firstEpoch: first.epoch }] : [];
       }),
     );
-    return probeOf('first-epochs', elected.length > 0, begins.flat());
+    return createProbeResult('first-epochs', elected.length > 0, begins.flat());
   }
 }

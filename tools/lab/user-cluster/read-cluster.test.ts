@@ -3,19 +3,19 @@ import { mkdtempDisposableSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { test } from 'node:test';
-import { keysAt } from '../../../reference-impl/config/keys-at.ts';
+import { keysInRelease } from '../../../reference-impl/config/keys-at.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
-import type { Sites } from '../../base/sites.ts';
+import type { HostsBySite } from '../../base/sites.ts';
 import { placedProcesses } from '../settings/placement.ts';
 import { readProfile } from '../settings/profile.ts';
-import { topologyPart } from '../settings/topology.ts';
-import { withOwnTimeouts } from './own-timeouts.ts';
+import { topologyFileSchema } from '../settings/topology.ts';
+import { profileForClusterTimeouts } from './own-timeouts.ts';
 import { readUserCluster } from './read-cluster.ts';
 
 const broker = (host: string, more = '') =>
   `brokerName=orders\nbrokerIP1=${host}\nnamesrvAddr=n1:9876;n2:9876\nenableControllerMode=true\ncontrollerAddr=n1:9878;n2:9878;c3:9878\n${more}`;
 
-function read(files: Readonly<Record<string, string>>, sites: Sites = {}, release = '5.3.3') {
+function read(files: Readonly<Record<string, string>>, sites: HostsBySite = {}, release = '5.3.3') {
   using folder = mkdtempDisposableSync(path.join(tmpdir(), 'switchlab-test-'));
   for (const [name, text] of Object.entries(files)) writeFileSync(path.join(folder.path, name), text);
   return readUserCluster({ base: folder.path, path: '.', sites, hosts: [], release });
@@ -25,7 +25,7 @@ test('the two-site sample becomes a valid topology with its hosts and sites', ()
   const sites = { east: ['*.east.*'], west: ['*.west.*'] };
   const request = { base: projectRoot, path: 'configs/samples/two-sites', sites, hosts: [], release: null };
   const { topology, notes } = readUserCluster(request);
-  assert.ok(topologyPart.safeParse(topology).success);
+  assert.ok(topologyFileSchema.safeParse(topology).success);
   assert.equal(
     placedProcesses(topology)
       .map(({ name, site }) => `${name} ${site}`)
@@ -61,7 +61,7 @@ test('each replica keeps its own settings as RocketMQ reads them, and a learner 
   assert.deepEqual([group, hosts], ['orders', ['b2', 'b1']]);
   assert.notEqual(configs![0]!.allAckInSyncStateSet, 'true');
   assert.deepEqual(configs![1], { asyncLearner: 'true' });
-  const { keys, deadlines } = withOwnTimeouts(readProfile('compressed'), topology);
+  const { keys, deadlines } = profileForClusterTimeouts(readProfile('compressed'), topology);
   assert.deepEqual([keys.broker, deadlines.switch], [{}, readProfile('documented').deadlines.switch + 60_000]);
 });
 
@@ -82,7 +82,7 @@ const member = (id: string) =>
 
 test('a pair with fixed roles keeps its roles and its release, and its master comes first', () => {
   const { topology } = read(pair, {}, '4.9.7');
-  assert.ok(topologyPart.safeParse(topology).success);
+  assert.ok(topologyFileSchema.safeParse(topology).success);
   assert.partialDeepStrictEqual(topology, {
     namesrvs: [{ release: 'old' }, { release: 'old' }],
     brokers: [{ release: 'old', roles: 'fixed', hosts: ['b0', 'b1'], configs: [{ brokerRole: 'SYNC_MASTER' }, {}] }],
@@ -129,7 +129,7 @@ test('the Proxy keeps its numbers and switches, but no address or secret', () =>
   const cluster = read({ ...pair, 'rmq-proxy.json': JSON.stringify(proxy) });
   assert.deepEqual(cluster.topology.proxy, { config: { topicRouteServiceCacheRefreshSeconds: '5' } });
   assert.doesNotMatch(JSON.stringify(cluster), /hunter2/);
-  assert.ok(!topologyPart.safeParse({ proxy: { config: { namesrvAddr: 'n1:9876' } } }).success);
+  assert.ok(!topologyFileSchema.safeParse({ proxy: { config: { namesrvAddr: 'n1:9876' } } }).success);
   assert.match(read({ ...pair, 'rmq-proxy.json': '{"proxyMode":"local"}' }).notes.join(), /inside a broker/);
   assert.throws(() => read({ ...pair, 'rmq-proxy.json': '{"proxyMode":' }), /rmq-proxy\.json/);
 });
@@ -153,7 +153,7 @@ test("plain texts and a fork's switches are kept, and any other line is named by
 });
 
 test('every switch, number and enumeration of a broker, other than a port or the mode, is kept or reported', () => {
-  const keys = [...keysAt('broker', '5.5.1')].filter(
+  const keys = [...keysInRelease('broker', '5.5.1')].filter(
     ([key, { spec }]) => spec.kind !== 'string' && !/Port$|^enable(ControllerMode|DLegerCommitLog)$/.test(key),
   );
   const lines = keys.map(

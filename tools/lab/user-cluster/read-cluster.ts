@@ -1,34 +1,34 @@
 import { SetupError } from '../../base/errors.ts';
-import { isOn, type Settings } from '../../base/input/settings-file.ts';
-import { resolveSites, type Sites } from '../../base/sites.ts';
+import { isSettingTrue, type Settings } from '../../base/input/settings-file.ts';
+import { resolveSites, type HostsBySite } from '../../base/sites.ts';
 import { listText } from '../../base/text/list.ts';
-import { oneLine } from '../../base/text/one-line.ts';
+import { toPrintableLine } from '../../base/text/one-line.ts';
 import type { ConfFile } from '../../model/deployment/conf-file.ts';
 import { type Deployment, hasEmbeddedController, isHostInferred } from '../../model/deployment/deployment.ts';
-import { namesrvsOf } from '../../model/deployment/namesrvs.ts';
+import { namesrvsWithAddresses } from '../../model/deployment/namesrvs.ts';
 import {
-  atAddress,
-  hostsWithFiles,
+  serverAtAddress,
+  fileNamesByHost,
   type PlacedServer,
   placedControllers,
-  podsOf,
+  serversReadingFile,
 } from '../../model/deployment/placed-servers.ts';
 import { type DeploymentReading, readDeployment } from '../../model/deployment/read/read-deployment.ts';
 import type { Role } from '../settings/role.ts';
 import type { Topology, TopologyGroup } from '../settings/topology.ts';
-import { placedGroup, rolesOf } from './group-roles.ts';
-import { differingSettings, scenarioCopy } from './scenario-copy.ts';
+import { placedGroup, roleModeOfFile } from './group-roles.ts';
+import { differingSettings, copySettingsForScenario } from './scenario-copy.ts';
 import { readProxy } from './read-proxy.ts';
 
 export interface UserClusterRequest {
   /** The folder against which paths are resolved. */
   readonly base: string;
   readonly path: string;
-  readonly sites: Sites;
-  /** `file=host`, for files that do not name their host. */
+  readonly sites: HostsBySite;
+  /** Host assignments in the form `file=host`, for files that do not name their host. */
   readonly hosts: readonly string[];
   readonly hostsByFolder?: boolean;
-  /** The release that reads the files; null for the doctor's default. */
+  /** The RocketMQ release by whose rules the files are read, or null for the doctor's default. */
   readonly release: string | null;
 }
 
@@ -51,7 +51,7 @@ export function readUserCluster(request: UserClusterRequest): UserCluster {
   const { path, sites } = request;
   const { deployment, clusters, leftOut } = readUserFiles(request);
   for (const file of deployment.brokers) assertUnderstood(file);
-  const hasControllers = deployment.brokers.map(rolesOf).includes('elected');
+  const hasControllers = deployment.brokers.map(roleModeOfFile).includes('elected');
   for (const file of [...deployment.namesrvs, ...(hasControllers ? deployment.controllers : [])])
     assertUnderstood(file);
   assertOneCluster(path, deployment, clusters.filter(({ brokers }) => hasControllers || brokers.length > 0).length);
@@ -63,32 +63,33 @@ export function readUserCluster(request: UserClusterRequest): UserCluster {
   const groups = deployment.groups.map((group) => placedGroup(deployment, group));
   const all = [...namesrvs, ...controllers, ...groups.flatMap(({ replicas }) => replicas)];
 
-  const front = readProxy(deployment);
+  const proxyConfiguration = readProxy(deployment);
   const copies: [ConfFile, Settings][] = [];
   const settingsOf = (file: ConfFile | null | undefined, role: Role): Settings => {
     if (!file) return {};
-    const copy = scenarioCopy(file, role);
+    const copy = copySettingsForScenario(file, role);
     copies.push([file, copy]);
     return copy;
   };
   // Controllers without a file are assumed to have the settings of the first controller.
-  const [typical] = deployment.controllers;
-  // A NameServer's file seldom names its host, and is usually the same on all of them.
+  const [firstControllerFile] = deployment.controllers;
+  // Use the first plain NameServer file for all NameServers that have none. Such a file seldom names its host, and is
+  // usually the same on all of them.
   const plainNamesrv = deployment.namesrvs.find((file) => !hasEmbeddedController(file));
-  const carriers = carriersOf(controllers, namesrvs, typical);
+  const carriers = carriersOf(controllers, namesrvs, firstControllerFile);
   const names = groupNames(deployment.groups.map(({ name }) => name));
-  const resolved = Object.entries(resolveSites(sites, hostsWithFiles(all)));
+  const resolved = Object.entries(resolveSites(sites, fileNamesByHost(all)));
   const topology: Topology = {
     namesrvs: namesrvs.map((server) => {
       const controller = [...carriers.values()].includes(server);
-      const config = settingsOf(server.file ?? (controller ? typical : plainNamesrv), 'namesrv');
+      const config = settingsOf(server.file ?? (controller ? firstControllerFile : plainNamesrv), 'namesrv');
       return { release: generation, controller, guest: false, config, host: hostName(server.host) };
     }),
     controllers: controllers
       .filter((server) => !carriers.has(server))
       .map(({ file, host }) => ({
         guest: false,
-        config: settingsOf(file ?? typical, 'controller'),
+        config: settingsOf(file ?? firstControllerFile, 'controller'),
         host: hostName(host),
       })),
     brokers: groups.map(({ roles, replicas }, i) =>
@@ -103,24 +104,27 @@ export function readUserCluster(request: UserClusterRequest): UserCluster {
         })),
       ),
     ),
-    ...(front && { proxy: front.proxy }),
+    ...(proxyConfiguration && { proxy: proxyConfiguration.proxy }),
     ...(resolved.length === 0
       ? {}
       : { sites: Object.fromEntries(resolved.map(([site, siteHosts]) => [site, siteHosts.map(hostName)])) }),
   };
-  const unread = leftOut.map(({ path: file, line, why }) => `Not read: ${oneLine(`${file}:${line}: ${why}`)}.`);
-  const omitted = new Set([...differingSettings(copies), ...(front?.omitted ?? [])]);
+  const unread = leftOut.map(({ path: file, line, why }) => `Not read: ${toPrintableLine(`${file}:${line}: ${why}`)}.`);
+  const omitted = new Set([...differingSettings(copies), ...(proxyConfiguration?.omitted ?? [])]);
   const unused = omitted.size === 0 ? [] : [`Settings that the lab does not use: ${[...omitted].sort().join(', ')}.`];
   const idle =
-    hasControllers || typical === undefined
+    hasControllers || firstControllerFile === undefined
       ? []
       : ['The controllers are not run, because no broker is in controller mode.'];
-  return { topology, notes: [...unread, ...assumptionsAbout(all), ...idle, ...(front?.notes ?? []), ...unused] };
+  return {
+    topology,
+    notes: [...unread, ...assumptionsAbout(all), ...idle, ...(proxyConfiguration?.notes ?? []), ...unused],
+  };
 }
 
 /**
- * Throws if the file has no setting. This is checked first, because its server would otherwise seem to belong to
- * another cluster.
+ * Throws `SetupError` if the file sets no key that its role knows. This is checked first, because the file's server
+ * would otherwise seem to belong to another cluster.
  */
 function assertUnderstood(file: ConfFile): void {
   const { pairs } = file.facts;
@@ -141,22 +145,25 @@ function assertOneCluster(path: string, { brokers, controllerGroups }: Deploymen
 
 function placedNamesrvs(deployment: Deployment): PlacedServer[] {
   const { brokers, namesrvs } = deployment;
-  // Brokers may get the addresses from their command line instead.
+  // The brokers' files may lack `namesrvAddr`, because brokers can get the addresses from their command line instead.
   const isListed = brokers.every((broker) => broker.text('namesrvAddr') !== '' && !broker.isUnresolved('namesrvAddr'));
-  const pods = namesrvs.flatMap((file) => podsOf(deployment, file));
+  const pods = namesrvs.flatMap((file) => serversReadingFile(deployment, file));
   if (pods.length > namesrvs.length || (!isListed && pods.length > 0)) return pods;
-  // Brokers often get the address from -n, and a NameServer needs no file unless it has a controller.
-  if (!isListed && deployment.controllerModeBrokers.length === 0) return [atAddress('one-assumed-nameserver', null)];
+  // Assume a single NameServer. Brokers often get its address from -n, and a NameServer needs no file unless it has a
+  // controller.
+  if (!isListed && deployment.controllerModeBrokers.length === 0)
+    return [serverAtAddress('one-assumed-nameserver', null)];
   if (!isListed)
     throw new SetupError(
       `${brokers[0]!.path}: nothing says how many NameServers there are. Add their files, or set namesrvAddr in each broker's file.`,
     );
-  // Loopback addresses such as 127.0.0.11 can stand for hosts, which only the brokers' list then tells apart.
+  // Loopback addresses such as 127.0.0.11 can represent different hosts. Only the brokers' address list then
+  // distinguishes the NameServers.
   const isAssumedLocal = (file: ConfFile) => isHostInferred(file) && deployment.hostOf(file) === '127.0.0.1';
-  return namesrvsOf(deployment, []).map(({ address, file, hasFile }) =>
+  return namesrvsWithAddresses(deployment, []).map(({ address, file, hasFile }) =>
     hasFile && deployment.hostOf(file) !== null && !isAssumedLocal(file)
-      ? podsOf(deployment, file)[0]!
-      : atAddress(address, hasFile ? file : null),
+      ? serversReadingFile(deployment, file)[0]!
+      : serverAtAddress(address, hasFile ? file : null),
   );
 }
 
@@ -164,11 +171,11 @@ function placedNamesrvs(deployment: Deployment): PlacedServer[] {
 function carriersOf(
   controllers: readonly PlacedServer[],
   namesrvs: readonly PlacedServer[],
-  typical: ConfFile | undefined,
+  firstControllerFile: ConfFile | undefined,
 ): Map<PlacedServer, PlacedServer> {
   const carriers = new Map<PlacedServer, PlacedServer>();
   for (const controller of controllers) {
-    const file = controller.file ?? typical;
+    const file = controller.file ?? firstControllerFile;
     if (file === undefined || !hasEmbeddedController(file)) continue;
     const free = namesrvs.filter((namesrv) => ![...carriers.values()].includes(namesrv));
     const arePods = namesrvs.filter((namesrv) => namesrv.file === file).length > 1;
@@ -187,7 +194,9 @@ function groupOf(
   given: readonly Replica[],
 ): TopologyGroup {
   // Sort learners last, so that "the first replica" is the first master.
-  const replicas = given.toSorted((a, b) => Number(isOn(a.config.asyncLearner)) - Number(isOn(b.config.asyncLearner)));
+  const replicas = given.toSorted(
+    (a, b) => Number(isSettingTrue(a.config.asyncLearner)) - Number(isSettingTrue(b.config.asyncLearner)),
+  );
   const shared = Object.entries(replicas[0]!.config).filter(([key, value]) =>
     replicas.every(({ config }) => config[key] === value),
   );
@@ -218,12 +227,12 @@ function groupNames(names: readonly string[]): string[] {
 
 /** Makes a host name safe for step texts, which enclose it in double quotes. */
 function hostName(host: string): string {
-  return oneLine(host).replaceAll('"', "'");
+  return toPrintableLine(host).replaceAll('"', "'");
 }
 
 function assumptionsAbout(servers: readonly PlacedServer[]): string[] {
   const note = (text: string, some: readonly PlacedServer[], name: (server: PlacedServer) => string) =>
-    some.length === 0 ? [] : [`${text}: ${listText([...new Set(some.map(name))].map(oneLine))}.`];
+    some.length === 0 ? [] : [`${text}: ${listText([...new Set(some.map(name))].map(toPrintableLine))}.`];
   const pathOf = ({ file }: PlacedServer) => file!.path;
   const isOpen = ({ file }: PlacedServer) =>
     file !== null && file.origin(file.role === 'broker' ? 'allAckInSyncStateSet' : 'listenPort') === 'assumed';

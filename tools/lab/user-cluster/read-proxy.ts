@@ -1,8 +1,8 @@
 import type { Deployment } from '../../model/deployment/deployment.ts';
-import { refuseDamaged } from '../../model/deployment/read/damaged-files.ts';
+import { throwIfAnyUnparsable } from '../../model/deployment/read/damaged-files.ts';
 import { isProxySetting } from '../settings/proxy-settings.ts';
 import type { Topology } from '../settings/topology.ts';
-import { assertResolved } from './scenario-copy.ts';
+import { assertKeyResolved } from './scenario-copy.ts';
 
 export interface ProxyConfiguration {
   readonly proxy: NonNullable<Topology['proxy']>;
@@ -10,13 +10,13 @@ export interface ProxyConfiguration {
   readonly notes: readonly string[];
 }
 
-/** Keys for what the lab always assigns itself. */
+/** Matches the Proxy keys whose values the lab always assigns itself. */
 const assigned = /Port$|Addr$|Name$|^proxyMode$/;
 
 /** The Proxy that a user's files configure or start. Null if there is none. */
 export function readProxy({ files, workloads }: Deployment): ProxyConfiguration | null {
   const [file, second] = files.filter(({ role }) => role === 'proxy');
-  if (file !== undefined) refuseDamaged([file.facts]);
+  if (file !== undefined) throwIfAnyUnparsable([file.facts]);
   const isEmbedded =
     files.some(({ facts }) => facts.start?.withProxy) ||
     workloads.some(({ command }) => command?.words.some((word) => word.includes('--enable-proxy')));
@@ -25,7 +25,7 @@ export function readProxy({ files, workloads }: Deployment): ProxyConfiguration 
     .map(({ key }) => key)
     .filter((key) => file!.keys.has(key) && !assigned.test(key));
   const kept = keys.filter(isProxySetting);
-  for (const key of kept) assertResolved(file!, key);
+  for (const key of kept) assertKeyResolved(file!, key);
   const isLocal = isEmbedded || file?.text('proxyMode').toLowerCase() === 'local';
   return {
     proxy: { config: Object.fromEntries(kept.map((key) => [key, file!.text(key)])) },

@@ -1,5 +1,5 @@
 import type { NamesrvSnapshot } from './snapshot.ts';
-import { isOutOfReach } from './unreachable.ts';
+import { hasNoRoute } from './unreachable.ts';
 
 const portOf = (address: string) => address.slice(address.lastIndexOf(':'));
 
@@ -14,8 +14,9 @@ export function withoutAliases<T extends Pick<NamesrvSnapshot, 'address' | 'unre
 ): T[] {
   const known = namesrvs.filter(({ address }) => named.has(address));
   const others = namesrvs.filter((namesrv) => !known.includes(namesrv) && isListing(namesrv));
-  // Container names do not resolve from outside.
-  if (known.every(isOutOfReach) && known.length <= others.length)
+  // If none of the addresses in the brokers' settings can be reached, keep the other addresses instead. They may be
+  // container names, which do not resolve from outside.
+  if (known.every(hasNoRoute) && known.length <= others.length)
     return namesrvs.filter((namesrv) => !known.includes(namesrv));
   const isAlias = (namesrv: T) =>
     others.includes(namesrv) &&

@@ -1,12 +1,19 @@
 import { createBrokerCalls } from '../../../reference-impl/client/broker-calls.ts';
 import { createConfigCalls } from '../../../reference-impl/client/config-calls.ts';
 import { createOffsetCalls } from '../../../reference-impl/client/offset-calls.ts';
-import { replicationStatus, runtimeInfo, sendRate } from './broker-state.ts';
-import { fetchReplicatedTables, settledTables } from './copied-tables.ts';
+import { fetchReplicationStatus, fetchBrokerRuntimeInfo, fetchSendRate } from './broker-state.ts';
+import { fetchReplicatedTables, entriesInBothPolls } from './copied-tables.ts';
 import { fetchPendingMessages } from './pending-messages.ts';
 import type { ReadOnlyClient } from './read-only-client.ts';
 import type { ServerPoll } from './server-poll.ts';
-import { type BrokerSnapshot, isBeingDrained, isEnabled, nextLogEnd, noBrokerState, responds } from './snapshot.ts';
+import {
+  type BrokerSnapshot,
+  isBeingDrained,
+  isSettingEnabled,
+  nextLogEnd,
+  noBrokerState,
+  isResponding,
+} from './snapshot.ts';
 import { fetchConsumerLag } from './unread-messages.ts';
 
 /**
@@ -20,9 +27,12 @@ export type PollDetail = 'status' | 'progress' | 'full';
 
 export type ListedBroker = Pick<BrokerSnapshot, 'address' | 'cluster' | 'brokerName' | 'brokerId'>;
 
-/** A broker updates its counters every 10 s. */
+/** How long a send rate is reused before it is requested again. A broker updates its counters only every 10 s. */
 const sendRateEveryMs = 5000;
-/** The most queue offsets for which lag is requested: the broker reads one message from disk for each. */
+/**
+ * The maximum number of queue offsets that a broker may have for its consumer lag to be requested. The broker reads one
+ * message from disk for each offset.
+ */
 const offsetsMax = 1000;
 
 /** Polls one broker repeatedly, and caches the data that need not be requested again. */
@@ -39,14 +49,18 @@ export class BrokerReader {
     this.#detail = detail;
   }
 
-  /** The first phase of a poll. The settings name the other servers of the cluster. */
+  /**
+   * Reads the broker's settings. This is the first phase of a poll, because the settings name the other servers of the
+   * cluster.
+   */
   async readSettings(poll: ServerPoll, listed: ListedBroker): Promise<BrokerSnapshot> {
     const known = this.#detail === 'full' ? null : (this.#previous?.settings ?? null);
-    // An unlisted broker's own `brokerId` may be needed to find the master, and it changes with the role.
+    // Always reread the settings of a broker that no NameServer lists: its `brokerId` may be needed to find the master,
+    // and changes with its role.
     const isCurrent =
       this.#detail === 'status' &&
       listed.brokerId !== null &&
-      responds(this.#previous ?? undefined) &&
+      isResponding(this.#previous ?? undefined) &&
       this.#isCurrent(poll, 'settings');
     const calls = createConfigCalls(this.#client.remoting);
     const received = isCurrent ? null : await poll.request('its settings', () => calls.config('broker', poll.address));
@@ -58,10 +72,11 @@ export class BrokerReader {
     const { remoting } = this.#client;
     const { address, release, settings } = broker;
     const isNew = release?.startsWith('5.') === true || settings?.has('enableControllerMode') === true;
-    const hasHa = isNew && !isEnabled(broker, 'enableDLegerCommitLog');
-    const ha = hasHa ? await poll.request('its replication', () => replicationStatus(remoting, address)) : null;
+    const hasHa = isNew && !isSettingEnabled(broker, 'enableDLegerCommitLog');
+    const ha = hasHa ? await poll.request('its replication', () => fetchReplicationStatus(remoting, address)) : null;
     const runtime = await this.#runtime(poll, ha !== null);
-    // Without a replication status, this request is also what shows that the broker responds.
+    // Request the send rate from masters, and from brokers without a replication status. For the latter, this request
+    // also shows that the broker responds.
     const needsSendRate = this.#detail === 'status' && (isMaster || !hasHa);
     const sendsPerSecond = needsSendRate ? await this.#sendsPerSecond(poll, broker, hasHa, atMs) : null;
     const figure = (key: string) => (runtime?.[key] === undefined ? null : Number(runtime[key]));
@@ -91,13 +106,13 @@ export class BrokerReader {
   }
 
   /**
-   * This request costs a 5.x broker up to a second of CPU time. 4.x and DLedger brokers have nothing cheaper, so
-   * `follow` sends it to them in every poll.
+   * Requests the broker's runtime information, unless the poll can do without it. The request costs a 5.x broker up to
+   * a second of CPU time. 4.x and DLedger brokers have nothing cheaper, so `follow` sends it to them in every poll.
    */
   async #runtime(poll: ServerPoll, hasLogEnd: boolean): Promise<BrokerSnapshot['runtime']> {
     if (this.#detail === 'status') return null;
     if (this.#detail === 'progress' && hasLogEnd && this.#isCurrent(poll, 'runtime')) return null;
-    const runtime = await poll.request('its state', () => runtimeInfo(this.#client.remoting, poll.address));
+    const runtime = await poll.request('its state', () => fetchBrokerRuntimeInfo(this.#client.remoting, poll.address));
     if (runtime !== null) this.#receivedOn.runtime = this.#client.connectionIdOf(poll.address);
     return runtime;
   }
@@ -110,7 +125,9 @@ export class BrokerReader {
   ): Promise<number | null> {
     if (mayReuse && this.#sendRate !== null && atMs - this.#sendRate.atMs < sendRateEveryMs)
       return poll.server.unreachable === null ? this.#sendRate.value : null;
-    const value = await poll.request('its send rate', () => sendRate(this.#client.remoting, poll.address, cluster));
+    const value = await poll.request('its send rate', () =>
+      fetchSendRate(this.#client.remoting, poll.address, cluster),
+    );
     this.#sendRate = value === null ? null : { value, atMs };
     return value;
   }
@@ -122,10 +139,10 @@ export class BrokerReader {
     const { remoting } = this.#client;
     const copied = await poll.request('its tables', () => fetchReplicatedTables(remoting, broker.address));
     const tables = copied?.tables ?? null;
-    const settled = settledTables(tables, this.#previous?.tables ?? tables);
+    const settled = entriesInBothPolls(tables, this.#previous?.tables ?? tables);
     if (broker.brokerId !== 0) return { tables, settled, unread: null };
     const what = 'the lag of its consumer groups';
-    const cost = costOfLag(broker, copied?.queueOffsets);
+    const cost = whyLagIsTooCostly(broker, copied?.queueOffsets);
     const unread =
       cost === null
         ? await poll.request(what, () => fetchConsumerLag(remoting, broker.address))
@@ -134,8 +151,11 @@ export class BrokerReader {
   }
 }
 
-/** Why computing the lag of all consumer groups may be too expensive for the broker; null: it is not. */
-function costOfLag({ settings }: BrokerSnapshot, queueOffsets: number | undefined): string | null {
+/**
+ * Returns the reason why computing the lag of all consumer groups may be too expensive for the broker, or null if it is
+ * not.
+ */
+function whyLagIsTooCostly({ settings }: BrokerSnapshot, queueOffsets: number | undefined): string | null {
   if (settings?.get('messageStorePlugIn')) return 'the broker may have to read from a tiered store';
   if (queueOffsets === undefined) return 'the number of its offsets is unknown';
   return queueOffsets > offsetsMax ? `the broker has more than ${offsetsMax} offsets` : null;

@@ -2,7 +2,8 @@ import { t } from '../../base/text/language.ts';
 import type { ReplicasInfo } from './snapshot.ts';
 
 /**
- * A broker that restarted on a different store. From 5.1.1 on its id is in the store, so it counts as a new replica.
+ * A broker that restarted on a different store. From 5.1.1 on, a broker's id is kept in its store, so the controllers
+ * treat this broker as a new replica.
  */
 export interface ChangedStore {
   readonly address: string;
@@ -11,8 +12,11 @@ export interface ChangedStore {
   readonly id: number;
 }
 
-/** Non-null if no member of the SyncStateSet is alive, and a live non-member has a member's address. */
-export function changedStoreIn({ inSyncReplicas, notInSyncReplicas }: ReplicasInfo): ChangedStore | null {
+/**
+ * Detects a broker that restarted on a different store: no member of the SyncStateSet is alive, and a live non-member
+ * has a member's address. Returns null otherwise.
+ */
+export function findChangedStore({ inSyncReplicas, notInSyncReplicas }: ReplicasInfo): ChangedStore | null {
   if (inSyncReplicas.some(({ alive }) => alive)) return null;
   for (const { brokerAddress: address, brokerId: id, alive } of notInSyncReplicas) {
     const former = inSyncReplicas.find(({ brokerAddress }) => brokerAddress === address);
@@ -26,9 +30,9 @@ export function changedStoreText(group: string, { address, formerId, id }: Chang
 }
 
 /**
- * The records do not show which store is the right one. The remedy avoids the controllers: `electMaster` rejects a
- * replica outside the SyncStateSet, and `cleanBrokerMetadata` for its last member drops the group's epochs and leaves
- * the other ids unable to register.
+ * The advice for a broker that restarted on a different store. The controllers' records do not show which store is the
+ * right one. The advice avoids controller commands: `electMaster` rejects a replica outside the SyncStateSet, and
+ * `cleanBrokerMetadata` for the set's last member drops the group's epochs and leaves the other ids unable to register.
  */
 export const changedStoreRemedy =
   'Check which of the two stores has your messages in its commitlog folder. Stop the broker, delete nothing, and do not run cleanBrokerMetadata. If it is the former store, start the broker on that one. Otherwise never start the former store again.';

@@ -17,7 +17,10 @@ export async function fetchReplicatedTables(
 }
 
 /** The entries present in both polls, which slaves have had time to replicate. */
-export function settledTables(now: ReplicatedTables | null, before: ReplicatedTables | null): ReplicatedTables | null {
+export function entriesInBothPolls(
+  now: ReplicatedTables | null,
+  before: ReplicatedTables | null,
+): ReplicatedTables | null {
   if (now === null || before === null) return null;
   const both = (kind: keyof ReplicatedTables) => new Set([...now[kind]].filter((name) => before[kind].has(name)));
   return { topics: both('topics'), groups: both('groups'), offsets: both('offsets') };

@@ -2,9 +2,9 @@ import { MASTER_ID } from '../../../reference-impl/remoting/bodies/broker-data.t
 import {
   type BrokerSnapshot,
   runsInControllerMode,
-  isEnabled,
+  isSettingEnabled,
   type ReplicasInfo,
-  responds,
+  isResponding,
   type Snapshot,
 } from './snapshot.ts';
 
@@ -14,12 +14,12 @@ export interface BrokerGroup {
   /** The master according to the controllers, else the NameServers, else the brokers themselves. It may be dead. */
   readonly master: BrokerSnapshot | undefined;
   readonly record: ReplicasInfo | undefined;
-  /** One for each NameServer that returned its list of brokers. */
-  readonly listings: readonly Listing[];
+  /** The group's entry from each NameServer that returned its list of brokers. */
+  readonly listings: readonly NamesrvGroupListing[];
 }
 
 /** One NameServer's entry for a broker group. All servers are given by address. */
-export interface Listing {
+export interface NamesrvGroupListing {
   readonly namesrv: string;
   readonly master: string | null;
   /** Addresses listed under a non-master broker id, sorted. */
@@ -43,12 +43,13 @@ export function groupOf(snapshot: Snapshot, name: string): BrokerGroup {
 
 function groupWith({ namesrvs, records }: Snapshot, name: string, replicas: readonly BrokerSnapshot[]): BrokerGroup {
   const record = records?.get(name);
-  const listings = namesrvs.flatMap(({ address, groups }): Listing[] => {
+  const listings = namesrvs.flatMap(({ address, groups }): NamesrvGroupListing[] => {
     if (groups === null) return [];
     return [listingOf(address, groups.get(name)?.brokerAddrs)];
   });
   const named = record?.masterAddress || listings.find(({ master }) => master !== null)?.master;
-  // A NameServer that has just restarted lists only some brokers, or none, while clients still use the master.
+  // If no controller or NameServer names a master, ask the brokers themselves. A NameServer that has just restarted
+  // lists only some brokers, or none, while clients still use the master.
   const master = named
     ? replicas.find(({ address }) => address === named)
     : replicas.find(
@@ -58,30 +59,35 @@ function groupWith({ namesrvs, records }: Snapshot, name: string, replicas: read
   return { name, replicas, master, record, listings };
 }
 
-export function listingOf(namesrv: string, addresses: ReadonlyMap<number, string> = new Map()): Listing {
+export function listingOf(namesrv: string, addresses: ReadonlyMap<number, string> = new Map()): NamesrvGroupListing {
   const slaves = [...addresses].flatMap(([id, address]) => (id === MASTER_ID ? [] : [address])).sort();
   return { namesrv, master: addresses.get(MASTER_ID) ?? null, slaves, brokers: [...addresses.values()] };
 }
 
 function claimsMaster(broker: BrokerSnapshot): boolean {
-  return responds(broker) && (broker.ha?.master ?? broker.settings?.get('brokerId') === String(MASTER_ID));
+  return isResponding(broker) && (broker.ha?.master ?? broker.settings?.get('brokerId') === String(MASTER_ID));
 }
 
 /** The replicas that belong in the SyncStateSet: running, in controller mode, and not learners. */
 export function electableReplicas({ replicas }: BrokerGroup): BrokerSnapshot[] {
   return replicas.filter(
-    (broker) => responds(broker) && runsInControllerMode(broker) && !isEnabled(broker, 'asyncLearner'),
+    (broker) => isResponding(broker) && runsInControllerMode(broker) && !isSettingEnabled(broker, 'asyncLearner'),
   );
 }
 
 /** Bytes of the master's commit log that a replica lacks; null unless both reported their offset in this snapshot. */
-export function lagOf({ atMs }: Snapshot, { master }: BrokerGroup, { logEnd }: BrokerSnapshot): number | null {
+export function replicationLagBytes(
+  { atMs }: Snapshot,
+  { master }: BrokerGroup,
+  { logEnd }: BrokerSnapshot,
+): number | null {
   if (master?.logEnd?.atMs !== atMs || logEnd?.atMs !== atMs) return null;
   return Math.max(0, master.logEnd.offset - logEnd.offset);
 }
 
 /**
- * Merges the records of several controller leaders. If two know a group, one was deposed, and the newer record wins.
+ * Merges the records of several controller leaders. If two leaders know the same group, one of them has been deposed,
+ * so the newer record wins.
  */
 export function newestRecords(all: readonly ReadonlyMap<string, ReplicasInfo>[]): Snapshot['records'] {
   const oldestFirst = all

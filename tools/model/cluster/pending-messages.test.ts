@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { fetchPendingMessages, pendingText } from './pending-messages.ts';
+import { fetchPendingMessages, describePendingMessages } from './pending-messages.ts';
 
 /** @param ends the max offset of queues, by `topic/queueId` */
 async function pendingOf(runtime: Record<string, string>, ends: Record<string, number>, checked?: number) {
@@ -9,7 +9,7 @@ async function pendingOf(runtime: Record<string, string>, ends: Record<string, n
     consumerOffsets: async () => ({ 'RMQ_SYS_TRANS_HALF_TOPIC@CID_RMQ_SYS_TRANS': { 0: checked ?? 0 } }),
   };
   const settings = new Map([['messageDelayLevel', '1s 5s 2h']]);
-  return pendingText(await fetchPendingMessages(calls, '10.0.0.1:10911', settings, runtime));
+  return describePendingMessages(await fetchPendingMessages(calls, '10.0.0.1:10911', settings, runtime));
 }
 
 test('a delay level counts although it has no row in the runtime information before its first delivery', async () => {

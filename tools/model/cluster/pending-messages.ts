@@ -1,19 +1,20 @@
-// Counts the messages that a master holds back, which no consumer group's backlog includes.
+// Counts the delayed, timer and transactional messages that a master holds back. They are not part of any consumer
+// group's backlog.
 import type { BrokerCalls } from '../../../reference-impl/client/broker-calls.ts';
 import type { OffsetCalls } from '../../../reference-impl/client/offset-calls.ts';
-import { CHECK_GROUP, HALF_TOPIC } from '../../../reference-impl/message/transaction-topics.ts';
+import { TRANSACTION_CHECK_GROUP, HALF_TOPIC } from '../../../reference-impl/message/transaction-topics.ts';
 import { SwitchlabError } from '../../../reference-impl/base/errors.ts';
-import { counted } from '../../base/text/units.ts';
+import { countWithNoun } from '../../base/text/units.ts';
 
 /** Queue n-1 of this topic holds the messages of delay level n. */
 export const scheduleTopic = 'SCHEDULE_TOPIC_XXXX';
 
 export interface PendingMessages {
-  /** Messages with a delay level, which include the retries of consumers. */
+  /** The number of messages with a delay level. These include consumers' retries. */
   readonly delayed: number;
-  /** Transactions that the broker's periodic check has not yet found to be committed or rolled back. */
+  /** The number of transactions that the broker's periodic check has not yet found to be committed or rolled back. */
   readonly transactions: number;
-  /** Always 0 on 4.x, which has no timer. */
+  /** The number of timer messages. Always 0 on 4.x, which has no timer. */
   readonly timers: number;
 }
 
@@ -42,18 +43,23 @@ export async function fetchPendingMessages(
   // that are still open.
   const hasHalves = (await calls.maxOffset(address, HALF_TOPIC, 0)) > 0;
   const offsets = hasHalves ? await calls.consumerOffsets(address) : {};
-  const checked = offsets[`${HALF_TOPIC}@${CHECK_GROUP}`]?.[0] ?? 0;
+  const checked = offsets[`${HALF_TOPIC}@${TRANSACTION_CHECK_GROUP}`]?.[0] ?? 0;
   const halves = hasHalves ? await calls.maxOffset(address, HALF_TOPIC, 0) : 0;
   const timers = Number(runtime.timerCongestNum ?? 0) + Number(runtime.timerOffsetBehind ?? 0);
   return { delayed, transactions: Math.max(0, halves - checked), timers };
 }
 
-/** For example, `2 delayed messages or retries, 1 timer message`. Empty if nothing is pending. */
-export function pendingText({ delayed, transactions, timers }: PendingMessages): string {
+/**
+ * Describes the pending messages, for example `2 delayed messages or retries, 1 timer message`. Returns an empty string
+ * if nothing is pending.
+ */
+export function describePendingMessages({ delayed, transactions, timers }: PendingMessages): string {
   return [
-    delayed === 0 ? [] : counted(delayed, 'delayed message or retry', 'delayed messages or retries'),
-    transactions === 0 ? [] : counted(transactions, 'transaction that may be open', 'transactions that may be open'),
-    timers === 0 ? [] : counted(timers, 'timer message'),
+    delayed === 0 ? [] : countWithNoun(delayed, 'delayed message or retry', 'delayed messages or retries'),
+    transactions === 0
+      ? []
+      : countWithNoun(transactions, 'transaction that may be open', 'transactions that may be open'),
+    timers === 0 ? [] : countWithNoun(timers, 'timer message'),
   ]
     .flat()
     .join(', ');

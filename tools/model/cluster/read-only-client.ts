@@ -1,17 +1,17 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { type AddressBook, directDial } from '../../../reference-impl/base/address.ts';
+import { type AddressBook, directAddressBook } from '../../../reference-impl/base/address.ts';
 import { assert, AssertionFailure } from '../../../reference-impl/base/assert.ts';
 import { silentLog } from '../../../reference-impl/base/log.ts';
 import { createRemotingClient } from '../../../reference-impl/remoting/client.ts';
 import type { Account, ClientTls, RemotingClient } from '../../../reference-impl/remoting/types.ts';
 import { isReadOnlyRequest } from './requests.ts';
-import { withDeadline } from './tls-deadline.ts';
+import { withHandshakeTimeout } from './tls-deadline.ts';
 
 export interface ReadOnlyClientOptions {
-  /** The account that signs requests; null: they are not signed. */
+  /** The account that signs requests, or null to leave them unsigned. */
   readonly account: Account | null;
   readonly tls: ClientTls | null;
-  /** Rate limit across all servers. Default 50. */
+  /** The maximum number of requests per second, across all servers. Default: 50. */
   readonly perSecond?: number;
   /** Response timeout. Default 5000. */
   readonly answerMs?: number;
@@ -21,16 +21,16 @@ export interface ReadOnlyClientOptions {
 }
 
 /**
- * The only path to a user's servers. It sends only the requests of `requests.ts`, only to admitted addresses, one at a
- * time to each server, and at a limited rate.
+ * The client through which all requests to a user's servers go. It sends only the requests listed in `requests.ts`,
+ * only to addresses passed to `admit`, one at a time to each server, and at a limited rate.
  */
 export class ReadOnlyClient implements AsyncDisposable {
   /** The restricted client to pass to the calls in `reference-impl/client`. */
   readonly remoting: RemotingClient;
   readonly #client: RemotingClient;
   readonly #admitted = new Set<string>();
-  /** By address, a promise that settles when the last queued request completes. */
-  readonly #turns = new Map<string, Promise<unknown>>();
+  /** For each server address, a promise that settles when its last queued request completes. */
+  readonly #requestQueues = new Map<string, Promise<unknown>>();
   /** The `MQVersion` in each server's responses. */
   readonly #versions = new Map<string, number>();
   readonly #connectionIds = new Map<string, number>();
@@ -42,7 +42,7 @@ export class ReadOnlyClient implements AsyncDisposable {
     tls,
     perSecond = 50,
     answerMs = 5000,
-    addressBook = directDial,
+    addressBook = directAddressBook,
     localAddress,
   }: ReadOnlyClientOptions) {
     this.#gapMs = 1000 / perSecond;
@@ -51,7 +51,7 @@ export class ReadOnlyClient implements AsyncDisposable {
     this.#client = createRemotingClient({
       ...clientOptions,
       connectTimeoutMs,
-      tls: tls && withDeadline(tls, connectTimeoutMs),
+      tls: tls && withHandshakeTimeout(tls, connectTimeoutMs),
     });
     const refuse = () => Promise.reject(new AssertionFailure('one-way requests are not allowed'));
     this.remoting = {
@@ -61,7 +61,7 @@ export class ReadOnlyClient implements AsyncDisposable {
       invoke: async (address, request, timeoutMs) => {
         assert(isReadOnlyRequest(request.code), `request ${request.code} is not a read-only request`);
         assert(this.#admitted.has(address), `neither the user nor the cluster named ${address}`);
-        return await this.#inTurn(address, async () => {
+        return await this.#enqueueRequest(address, async () => {
           const limitMs = Math.min(timeoutMs, answerMs);
           const { id } = await this.#client.connect(address, limitMs);
           const answer = await this.#client.invoke(address, request, limitMs);
@@ -92,8 +92,8 @@ export class ReadOnlyClient implements AsyncDisposable {
     await this.#client.close();
   }
 
-  #inTurn<T>(address: string, ask: () => Promise<T>): Promise<T> {
-    const before = this.#turns.get(address) ?? Promise.resolve();
+  #enqueueRequest<T>(address: string, ask: () => Promise<T>): Promise<T> {
+    const before = this.#requestQueues.get(address) ?? Promise.resolve();
     const turn = before.then(async () => {
       const nowMs = performance.now();
       const atMs = Math.max(nowMs, this.#nextMs);
@@ -101,7 +101,7 @@ export class ReadOnlyClient implements AsyncDisposable {
       if (atMs > nowMs) await delay(atMs - nowMs);
       return await ask();
     });
-    this.#turns.set(
+    this.#requestQueues.set(
       address,
       turn.catch(() => undefined),
     );

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { type AddressInfo, createServer, type Socket } from 'node:net';
 import { test, type TestContext } from 'node:test';
-import { toolTls } from '../../../reference-impl/admin/credentials.ts';
+import { readMqadminTls } from '../../../reference-impl/admin/credentials.ts';
 import { RequestCode } from '../../../reference-impl/remoting/codes.ts';
 import {
   type CannedResponses,
@@ -19,7 +19,7 @@ import { Probe } from '../../operate/watch/probe.ts';
 import { isAddress, resolvedAddress } from './same-server.ts';
 import type { PollDetail } from './broker-reader.ts';
 import { ClusterReader } from './reader.ts';
-import { uncheckedAt } from './unchecked.ts';
+import { uncheckedTextsForServer } from './unchecked.ts';
 
 const readerOf = (client: ReadOnlyClient, address: string, detail: PollDetail = 'full') =>
   new ClusterReader({ client, namesrvAddrs: [address], detail, announce: () => undefined });
@@ -34,7 +34,9 @@ async function seen(t: TestContext, others: CannedResponses = new Map(), detail:
   return {
     broker: cluster.brokers[0]!,
     reached,
-    refusals: uncheckedAt(cluster.unchecked, address).filter((reason) => !reason.startsWith('its settings')),
+    refusals: uncheckedTextsForServer(cluster.unchecked, address).filter(
+      (reason) => !reason.startsWith('its settings'),
+    ),
   };
 }
 
@@ -92,7 +94,10 @@ test('a response above the frame limit is reported as unchecked, and its broker 
   server.answers.set(RequestCode.GET_BROKER_CLUSTER_INFO, clusterInfo({ 'broker-a': [address] }));
   const { brokers, unchecked } = await readerOf(clientFor(t), address).poll();
   assert.equal(brokers[0]!.unreachable, null);
-  assert.match(uncheckedAt(unchecked, address).join('\n'), /^its tables: the response is larger than .* 16 MiB/m);
+  assert.match(
+    uncheckedTextsForServer(unchecked, address).join('\n'),
+    /^its tables: the response is larger than .* 16 MiB/m,
+  );
 });
 
 test('the records of two controller leaders are merged, and the newer record of a group wins', async (t) => {
@@ -130,7 +135,7 @@ test('a stalled TLS handshake times out and does not block shutdown', async (t) 
     for (const socket of frozen) socket.destroy();
     server.close();
   });
-  const access = { account: null, tls: toolTls(new Map([['tls.enable', 'true']]), 'new'), answerMs: 500 };
+  const access = { account: null, tls: readMqadminTls(new Map([['tls.enable', 'true']]), 'new'), answerMs: 500 };
   const namesrvAddrs = [`127.0.0.1:${(server.address() as AddressInfo).port}`];
   const client = new ReadOnlyClient(access);
   const probe = new Probe('Orders', namesrvAddrs, access);

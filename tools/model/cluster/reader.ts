@@ -2,7 +2,7 @@ import { createConfigCalls } from '../../../reference-impl/client/config-calls.t
 import { createControllerCalls } from '../../../reference-impl/client/controller-calls.ts';
 import { createNamesrvCalls } from '../../../reference-impl/client/namesrv-calls.ts';
 import { SetupError } from '../../base/errors.ts';
-import { oneLine } from '../../base/text/one-line.ts';
+import { toPrintableLine } from '../../base/text/one-line.ts';
 import { withoutAliases } from './aliases.ts';
 import { BrokerReader, type PollDetail, type ListedBroker } from './broker-reader.ts';
 import { groupsOf, newestRecords } from './groups.ts';
@@ -15,9 +15,9 @@ import {
   type ControllerSnapshot,
   emptySnapshot,
   runsInControllerMode,
-  isEnabled,
+  isSettingEnabled,
   type NamesrvSnapshot,
-  responds,
+  isResponding,
   type Snapshot,
 } from './snapshot.ts';
 import { unreachableText } from './unreachable.ts';
@@ -35,7 +35,7 @@ export interface ReaderOptions {
    */
   readonly groups?: readonly string[];
   readonly detail: PollDetail;
-  /** Receives a line before a server is contacted for the first time. */
+  /** Called with a line for the user before a server is contacted for the first time. */
   readonly announce: (line: string) => void;
 }
 
@@ -92,7 +92,10 @@ export class ClusterReader {
     return snapshot;
   }
 
-  /** NameServers list brokers, and the settings of brokers name more NameServers. */
+  /**
+   * Discovers NameServers and brokers in turn until no new ones appear: NameServers list brokers, and the brokers'
+   * settings name more NameServers.
+   */
   async #discover(found: ServerAddressSet): Promise<{ namesrvs: NamesrvSnapshot[]; brokers: BrokerSnapshot[] }> {
     const polled = [] as NamesrvSnapshot[];
     const brokers = [] as BrokerSnapshot[];
@@ -159,7 +162,10 @@ export class ClusterReader {
     return controllers;
   }
 
-  /** Several clusters under one NameServer can each have their own leader. */
+  /**
+   * Reads the group records from every controller that is a leader. Several clusters under one NameServer can each have
+   * their own leader.
+   */
   async #readRecords(
     controllers: readonly ControllerSnapshot[],
     brokers: readonly BrokerSnapshot[],
@@ -176,7 +182,10 @@ export class ClusterReader {
     return newestRecords(responses.filter((records) => records !== null));
   }
 
-  /** Each master is read before its slaves, so that messages stored in between do not count as lag. */
+  /**
+   * Reads the state of every broker. Each master is read before its slaves, so that messages stored in between do not
+   * count as lag.
+   */
   async #readStates(partial: Snapshot): Promise<BrokerSnapshot[]> {
     const read = (broker: BrokerSnapshot, isMaster: boolean) =>
       this.#readerOf(broker.address).readState(this.#pollOf('broker', broker.address), broker, isMaster, partial.atMs);
@@ -189,7 +198,7 @@ export class ClusterReader {
 
   async #readSettings(poll: ServerPoll): Promise<ReadonlyMap<string, string> | null> {
     const { client, detail } = this.#options;
-    // The type of a controller decides whether its peers can be polled.
+    // A `progress` poll still reads a controller's settings, because its type decides whether its peers can be polled.
     if (detail === 'status' || (detail === 'progress' && poll.role === 'namesrv')) return null;
     return await poll.request('its settings', () => createConfigCalls(client.remoting).config(poll.role, poll.address));
   }
@@ -214,15 +223,15 @@ export class ClusterReader {
   }
 }
 
-export function assertListed({ namesrvs, unchecked }: Snapshot): void {
+export function assertBrokerListAvailable({ namesrvs, unchecked }: Snapshot): void {
   if (namesrvs.some(({ groups }) => groups !== null)) return;
   const reasons = namesrvs.map(({ address, unreachable }) => {
     if (unreachable !== null) return `${address} ${unreachableText(unreachable)}`;
     const reason = unchecked.find(({ subject }) => subject === address)!.reason.replace(/\.$/, '');
     return reason.includes(address) ? reason : `${address}: ${reason}`;
   });
-  const problem = namesrvs.some(responds) ? 'lists its brokers' : 'answers';
-  throw new SetupError(oneLine(`No NameServer ${problem}: ${reasons.join('; ')}.`));
+  const problem = namesrvs.some(isResponding) ? 'lists its brokers' : 'answers';
+  throw new SetupError(toPrintableLine(`No NameServer ${problem}: ${reasons.join('; ')}.`));
 }
 
 /** Whether an unlisted broker has restarted at another address, as pods do. */
@@ -236,11 +245,11 @@ function isReplaced(broker: BrokerSnapshot, listed: readonly BrokerSnapshot[], r
         (replica) => replica.brokerAddress === broker.address,
       )
     );
-  const key = isEnabled(broker, 'enableDLegerCommitLog') ? 'dLegerSelfId' : 'brokerId';
+  const key = isSettingEnabled(broker, 'enableDLegerCommitLog') ? 'dLegerSelfId' : 'brokerId';
   const id = broker.settings?.get(key);
   return (
     id !== undefined &&
-    !responds(broker) &&
+    !isResponding(broker) &&
     listed.some(
       (other) =>
         other.brokerName === broker.brokerName && !runsInControllerMode(other) && other.settings?.get(key) === id,

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
-import { addressBook } from '../../../reference-impl/base/address.ts';
+import { createAddressBook } from '../../../reference-impl/base/address.ts';
 import { RequestCode } from '../../../reference-impl/remoting/codes.ts';
 import { fakeServer, clientFor, brokerAnswers, clusterInfo, leaderAnswers } from './fake-server.fixture.ts';
 import { groupsOf } from './groups.ts';
@@ -34,7 +34,7 @@ test('two clusters under one NameServer have controllers of their own', async (t
 test('a NameServer that the user and the brokers address differently appears once', async (t) => {
   const { address, answers } = await fakeServer(t, brokerAnswers({ namesrvAddr: '10.0.0.9:9876' }));
   answers.set(RequestCode.GET_BROKER_CLUSTER_INFO, clusterInfo({ 'broker-a': [address] }));
-  const book = addressBook({ '127.0.0.1:9876': address, '10.0.0.9:9876': address });
+  const book = createAddressBook({ '127.0.0.1:9876': address, '10.0.0.9:9876': address });
   const reader = readerOf(clientFor(t, { addressBook: book }), '127.0.0.1:9876');
   await reader.poll();
   const { namesrvs } = await reader.poll();

@@ -3,13 +3,13 @@ import { isIPv6 } from 'node:net';
 import { parseAddress, withoutBrackets } from '../../../reference-impl/base/address.ts';
 import type { BrokerData } from '../../../reference-impl/remoting/bodies/broker-data.ts';
 
-const known = new Map<string, Promise<string>>();
+const ipByHost = new Map<string, Promise<string>>();
 
 /** Resolves an address to `ip:port`, so that two names of one server compare equal. An unresolvable name is kept. */
 export async function resolvedAddress(address: string): Promise<string> {
   const { host, port } = parseAddress(address);
-  const place = known.get(host) ?? ipOf(host);
-  known.set(host, place);
+  const place = ipByHost.get(host) ?? ipOf(host);
+  ipByHost.set(host, place);
   return `${await place}:${port}`;
 }
 

@@ -2,16 +2,19 @@ import { versionText } from '../../../reference-impl/admin/version-text.ts';
 import type { ReadOnlyClient } from './read-only-client.ts';
 import type { ServerRole } from './server.ts';
 import type { ServerSnapshot } from './snapshot.ts';
-import type { Unchecked } from './unchecked.ts';
-import { isTimeout, isTooLarge, refusalText, type Unreachable, unreachableOf } from './unreachable.ts';
+import type { UncheckedItem } from './unchecked.ts';
+import { isTimeout, isFrameTooLarge, refusalText, type UnreachableReason, classifyUnreachable } from './unreachable.ts';
 
-/** The requests to one server in one poll. After a timeout no more are sent, because the server may still be busy. */
+/**
+ * Sends the requests to one server during one poll. After a timeout it sends no more, because the server may still be
+ * busy.
+ */
 export class ServerPoll {
   readonly address: string;
   readonly role: ServerRole;
-  readonly unchecked: Unchecked[] = [];
+  readonly unchecked: UncheckedItem[] = [];
   readonly #client: ReadOnlyClient;
-  #unreachable: Unreachable | null = null;
+  #unreachable: UnreachableReason | null = null;
   #hasResponded = false;
   #isBusy = false;
 
@@ -37,11 +40,13 @@ export class ServerPoll {
       this.#hasResponded = true;
       return response;
     } catch (thrown) {
-      // A healthy server can time out on an expensive request.
+      // If the server has already responded in this poll, a timeout means only that it is busy: a healthy server can
+      // time out on an expensive request.
       this.#isBusy = this.#hasResponded && isTimeout(thrown);
-      // Without an earlier response, a huge frame length may just be the first bytes of another protocol.
-      const isAlive = this.#isBusy || (this.#hasResponded && isTooLarge(thrown));
-      this.#unreachable = isAlive ? null : unreachableOf(thrown);
+      // An oversized frame shows that the server is alive only if it has responded before. Otherwise the huge frame
+      // length may just be the first bytes of another protocol.
+      const isAlive = this.#isBusy || (this.#hasResponded && isFrameTooLarge(thrown));
+      this.#unreachable = isAlive ? null : classifyUnreachable(thrown);
       this.#hasResponded ||= this.#unreachable === null;
       return this.skip(what, refusalText(thrown));
     }

@@ -4,14 +4,14 @@ import type { BrokerData } from '../../../reference-impl/remoting/bodies/broker-
 import type { TopicRouteData } from '../../../reference-impl/remoting/commands/namesrv/get-routeinfo-by-topic.ts';
 import type { ServerIdentity } from './server.ts';
 import type { PendingMessages } from './pending-messages.ts';
-import type { Unchecked } from './unchecked.ts';
-import type { Unreachable } from './unreachable.ts';
+import type { UncheckedItem } from './unchecked.ts';
+import type { UnreachableReason } from './unreachable.ts';
 
 export type { ReplicasInfoResponse as ReplicasInfo } from '../../../reference-impl/client/controller-calls.ts';
 
 /**
- * A running cluster at one time, from the lab's `Observer` or from a `ClusterReader`. Throughout, null means that a
- * value was not requested or not reported; it never stands for zero or for "none".
+ * The state of a running cluster at one time, from the lab's `Observer` or from a `ClusterReader`. Throughout, null
+ * means that a value was not requested or not reported; it never means zero or "none".
  */
 export interface Snapshot {
   /** When the poll began, ms since the epoch. */
@@ -22,20 +22,20 @@ export interface Snapshot {
   /** The records of the leading controllers, by `brokerName`. */
   readonly records: ReadonlyMap<string, ReplicasInfoResponse> | null;
   /** Requests that running servers rejected or answered with unusable data. */
-  readonly unchecked: readonly Unchecked[];
+  readonly unchecked: readonly UncheckedItem[];
   /**
-   * The doctor's findings in the previous snapshot, keyed by `findingKeysOf`. Others may be transient. Absent in the
-   * first one.
+   * The keys (see `findingKeysOf`) of the doctor's findings in the previous snapshot. A finding that is not among them
+   * may be transient. Absent in the first snapshot.
    */
   readonly lasting?: ReadonlySet<string>;
 }
 
 export interface ServerSnapshot extends ServerIdentity {
-  /** For example `5.3.3`. Apache's standalone controllers report no release. */
+  /** The server's RocketMQ release, such as `5.3.3`. Apache's standalone controllers report none. */
   readonly release: string | null;
-  /** Null if the server responds. */
-  readonly unreachable: Unreachable | null;
-  /** The lab's observer includes only the keys that conditions read. */
+  /** Why the server cannot be reached, or null if it responds. */
+  readonly unreachable: UnreachableReason | null;
+  /** The server's settings. The lab's observer includes only the keys that conditions read. */
   readonly settings: ReadonlyMap<string, string> | null;
 }
 
@@ -55,7 +55,7 @@ export interface BrokerSnapshot extends ServerSnapshot {
   readonly brokerName: string;
   /** The id under which NameServers list the broker, 0 for the master; null if none lists it. */
   readonly brokerId: number | null;
-  /** The last reported end of its commit log. */
+  /** The last reported end of the broker's commit log. */
   readonly logEnd: LogEnd | null;
   /** The start time of the broker's process, by the broker's clock. */
   readonly bootMs: number | null;
@@ -66,7 +66,10 @@ export interface BrokerSnapshot extends ServerSnapshot {
   readonly sendsPerSecond: number | null;
   /** The lag of each consumer group. Requested from masters only. */
   readonly unread: readonly ConsumerLag[] | null;
-  /** Requested only from a DLedger leader that refuses writes, which is how a group is drained. */
+  /**
+   * The delayed, timer and transactional messages that the broker holds back. Requested only from a DLedger leader that
+   * refuses writes, which is how a group is drained.
+   */
   readonly pending: PendingMessages | null;
   readonly tables: ReplicatedTables | null;
   /** The entries of `tables` that were also in the previous snapshot. */
@@ -75,7 +78,7 @@ export interface BrokerSnapshot extends ServerSnapshot {
 
 export interface LogEnd {
   readonly offset: number;
-  /** The time of the first poll that reported this offset. `atMs` is that of the latest. */
+  /** The time of the first poll that reported this offset. `atMs` is the time of the latest such poll. */
   readonly sinceMs: number;
   readonly atMs: number;
 }
@@ -84,7 +87,7 @@ export interface LogEnd {
 export interface ReplicatedTables {
   readonly topics: ReadonlySet<string>;
   readonly groups: ReadonlySet<string>;
-  /** `topic@group` of each offset. */
+  /** The key of each consumer offset entry, in the form `topic@group`. */
   readonly offsets: ReadonlySet<string>;
 }
 
@@ -141,22 +144,22 @@ export function addressNamed(snapshot: Snapshot, name: string): string {
   return serverNamed(snapshot, name)?.address ?? name;
 }
 
-export const responds = (server: ServerSnapshot | undefined): boolean => server?.unreachable === null;
+export const isResponding = (server: ServerSnapshot | undefined): boolean => server?.unreachable === null;
 
-export const isEnabled = ({ settings }: Pick<ServerSnapshot, 'settings'>, key: string): boolean =>
+export const isSettingEnabled = ({ settings }: Pick<ServerSnapshot, 'settings'>, key: string): boolean =>
   settings?.get(key) === 'true';
 
 export const runsInControllerMode = (broker: Pick<ServerSnapshot, 'settings'>): boolean =>
-  isEnabled(broker, 'enableControllerMode');
+  isSettingEnabled(broker, 'enableControllerMode');
 
 /** The write bit in `brokerPermission` and in a queue's permission. */
-export const writable = 2;
+export const writePermissionBit = 2;
 
-export function takesWrites(broker: ServerSnapshot | undefined): boolean | null {
+export function hasWritePermission(broker: ServerSnapshot | undefined): boolean | null {
   const permission = broker?.settings?.get('brokerPermission');
-  return permission === undefined ? null : (Number(permission) & writable) !== 0;
+  return permission === undefined ? null : (Number(permission) & writePermissionBit) !== 0;
 }
 
 export function isBeingDrained(broker: BrokerSnapshot): boolean {
-  return isEnabled(broker, 'enableDLegerCommitLog') && takesWrites(broker) === false;
+  return isSettingEnabled(broker, 'enableDLegerCommitLog') && hasWritePermission(broker) === false;
 }

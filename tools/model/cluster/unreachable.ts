@@ -2,8 +2,11 @@ import { errorText, SwitchlabError } from '../../../reference-impl/base/errors.t
 import { RefusedError } from '../../../reference-impl/client/refused.ts';
 import { t } from '../../base/text/language.ts';
 
-export type Unreachable =
-  /** The connection is refused, or the lab knows that the process has exited. `evidence` describes any other proof. */
+export type UnreachableReason =
+  /**
+   * The server is known to have stopped: the connection is refused, or the lab knows that the process has exited. If
+   * there is other proof, `evidence` describes it.
+   */
   | { readonly kind: 'stopped'; readonly evidence?: string }
   /** The server accepts connections, but is frozen, overloaded or starting. */
   | { readonly kind: 'timeout' }
@@ -11,7 +14,10 @@ export type Unreachable =
   | { readonly kind: 'unready' }
   | { readonly kind: 'closed' }
   | { readonly kind: 'wrong-protocol' }
-  /** The server may be reachable from other machines: containers and clouds have private addresses. */
+  /**
+   * The server cannot be reached from this machine. It may be reachable from others, because containers and clouds have
+   * private addresses.
+   */
   | { readonly kind: 'no-route'; readonly detail: string };
 
 const texts = () => ({
@@ -22,8 +28,8 @@ const texts = () => ({
   'wrong-protocol': t`does not speak RocketMQ's protocol`,
 });
 
-/** Text that follows the server's name, such as `does not respond`. */
-export function unreachableText(unreachable: Unreachable): string {
+/** Describes why a server is unreachable, in words that follow its name, such as `does not respond`. */
+export function unreachableText(unreachable: UnreachableReason): string {
   if (unreachable.kind === 'stopped' && unreachable.evidence !== undefined)
     return t`is not running (${unreachable.evidence})`;
   return unreachable.kind === 'no-route'
@@ -32,16 +38,16 @@ export function unreachableText(unreachable: Unreachable): string {
 }
 
 /** Whether the server is known to be down. A server that is unreachable for any other reason may be running. */
-export function isStopped({ unreachable }: { readonly unreachable: Unreachable | null }): boolean {
+export function isStopped({ unreachable }: { readonly unreachable: UnreachableReason | null }): boolean {
   return unreachable?.kind === 'stopped';
 }
 
-export function isOutOfReach({ unreachable }: { readonly unreachable: Unreachable | null }): boolean {
+export function hasNoRoute({ unreachable }: { readonly unreachable: UnreachableReason | null }): boolean {
   return unreachable?.kind === 'no-route';
 }
 
-/** Classifies the failure of a request. Null: the server responded, although with an error. */
-export function unreachableOf(thrown: unknown): Unreachable | null {
+/** Classifies the failure of a request. Returns null if the server did respond, although with an error. */
+export function classifyUnreachable(thrown: unknown): UnreachableReason | null {
   if (thrown instanceof RefusedError || !(thrown instanceof SwitchlabError)) return null;
   // An error without a cause means that TCP connected but the TLS handshake did not start.
   const isConnected =
@@ -58,10 +64,10 @@ export function isTimeout(thrown: unknown): boolean {
   return thrown instanceof SwitchlabError && thrown.code === 'REMOTING_TIMEOUT';
 }
 
-export function isTooLarge(thrown: unknown): boolean {
+export function isFrameTooLarge(thrown: unknown): boolean {
   return thrown instanceof SwitchlabError && (thrown.cause as SwitchlabError | undefined)?.code === 'FRAME_TOO_LARGE';
 }
 
 export function refusalText(thrown: unknown): string {
-  return isTooLarge(thrown) ? "the response is larger than Switchlab's limit of 16 MiB" : errorText(thrown);
+  return isFrameTooLarge(thrown) ? "the response is larger than Switchlab's limit of 16 MiB" : errorText(thrown);
 }

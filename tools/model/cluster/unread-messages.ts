@@ -1,11 +1,11 @@
 import { objectKeyEntries } from '../../../reference-impl/base/fastjson.ts';
-import { call, jsonBody } from '../../../reference-impl/client/call.ts';
+import { callCommand, parseJsonBody } from '../../../reference-impl/client/call.ts';
 import type { MessageQueue } from '../../../reference-impl/client/queues.ts';
 import { getBrokerConsumeStats } from '../../../reference-impl/remoting/commands/offsets/get-broker-consume-stats.ts';
 import type { RemotingClient } from '../../../reference-impl/remoting/types.ts';
 import type { ConsumerLag } from './snapshot.ts';
 
-interface Place {
+interface QueueOffsets {
   readonly brokerOffset: number;
   readonly consumerOffset: number;
   readonly lastTimestamp: number;
@@ -13,14 +13,14 @@ interface Place {
 
 interface Stats {
   readonly consumeStatsList: readonly Readonly<
-    Record<string, readonly { readonly offsetTable: Record<string, Place> }[]>
+    Record<string, readonly { readonly offsetTable: Record<string, QueueOffsets> }[]>
   >[];
 }
 
 /** The lag of each consumer group, counting only queues whose last consumed message is still stored. */
 export async function fetchConsumerLag(remoting: RemotingClient, address: string): Promise<ConsumerLag[]> {
-  const { body } = await call(remoting, address, getBrokerConsumeStats, { isOrder: false });
-  const groups = (jsonBody(body) as Stats).consumeStatsList.flatMap((groupStats) => Object.entries(groupStats));
+  const { body } = await callCommand(remoting, address, getBrokerConsumeStats, { isOrder: false });
+  const groups = (parseJsonBody(body) as Stats).consumeStatsList.flatMap((groupStats) => Object.entries(groupStats));
   return groups.flatMap(([group, topics]) => {
     const places = topics
       .flatMap(({ offsetTable }) => objectKeyEntries(offsetTable))

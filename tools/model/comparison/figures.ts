@@ -1,22 +1,30 @@
-// Sums up the records of the comparison. One rule counts every build.
-import { otherKinds, type Outcome, type stopKinds } from './records.ts';
+// Summarizes the records of the comparison. Every build is counted by the same rule.
+import { specialMessageKinds, type OutageOutcome, type interruptionKinds } from './records.ts';
 
-/** A message that its consumer has skipped is lost to that consumer, although the broker has it. */
-export const ordinaryLost = ({ lost }: Outcome): number => (lost === null ? 0 : lost.ordinary + lost.skipped);
-const othersLost = ({ lost }: Outcome): number => otherKinds.reduce((sum, kind) => sum + (lost?.[kind] ?? 0), 0);
-export const topicsLost = ({ lost }: Outcome): number => lost?.topics ?? 0;
+/**
+ * Returns the number of ordinary messages lost in an event. This includes messages that their consumer skipped, which
+ * are lost to that consumer although the broker has them.
+ */
+export const ordinaryMessagesLost = ({ lost }: OutageOutcome): number =>
+  lost === null ? 0 : lost.ordinary + lost.skipped;
+const othersLost = ({ lost }: OutageOutcome): number =>
+  specialMessageKinds.reduce((sum, kind) => sum + (lost?.[kind] ?? 0), 0);
+export const topicsLost = ({ lost }: OutageOutcome): number => lost?.topics ?? 0;
 
-const losesOrdinary = (outcome: Outcome) => ordinaryLost(outcome) + topicsLost(outcome) > 0;
+const losesOrdinary = (outcome: OutageOutcome) => ordinaryMessagesLost(outcome) + topicsLost(outcome) > 0;
 
-/** Numbers of events. */
-export interface Tally {
+/**
+ * Counts of outage events: all of them, those that lost anything, those that lost ordinary messages or topics, and
+ * those without recovery.
+ */
+export interface OutageEventCounts {
   readonly events: number;
   readonly losing: number;
   readonly losingOrdinary: number;
   readonly unrecovered: number;
 }
 
-export function tallyOf(all: readonly Outcome[]): Tally {
+export function countOutageEvents(all: readonly OutageOutcome[]): OutageEventCounts {
   return {
     events: all.length,
     losing: all.filter((event) => losesOrdinary(event) || othersLost(event) > 0).length,
@@ -25,8 +33,11 @@ export function tallyOf(all: readonly Outcome[]): Tally {
   };
 }
 
-/** In seconds, such as `20–42`. A stop that did not end is `∞`. @param all at least one */
-export function stopRange(all: readonly Outcome[], kind: (typeof stopKinds)[number]): string {
+/**
+ * Returns the range of outage durations in seconds, such as `20–42`. An outage that did not end is shown as
+ * `∞`.\n@param all the events, of which there must be at least one
+ */
+export function outageDurationRange(all: readonly OutageOutcome[], kind: (typeof interruptionKinds)[number]): string {
   const seconds = all.map(({ stopMs }) => Math.round((stopMs[kind] ?? Infinity) / 1000));
   return [...new Set([Math.min(...seconds), Math.max(...seconds)])].join('–').replace('Infinity', '∞');
 }

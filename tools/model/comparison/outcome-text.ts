@@ -1,28 +1,42 @@
-// The words in which the commands state the comparison.
+// The sentences in which commands report the results of the comparison.
 import { t } from '../../base/text/language.ts';
-import type { Layout } from '../known-issues/failovers.ts';
-import { usageIssuesOf, usageWarning } from '../known-issues/usages.ts';
-import { type ConfigurationName, configurationNames, configurations, setupOf } from './configurations.ts';
-import { ordinaryLost, tallyOf } from './figures.ts';
-import { currentEvents, type Outcome, recordedEvents } from './records.ts';
+import type { MeasuredLayout } from '../known-issues/failovers.ts';
+import { usageDependentIssues, usageWarning } from '../known-issues/usages.ts';
+import {
+  type ConfigurationName,
+  configurationNames,
+  configurations,
+  configurationFingerprint,
+} from './configurations.ts';
+import { ordinaryMessagesLost, countOutageEvents } from './figures.ts';
+import { currentEvents, type OutageOutcome, recordedEvents } from './records.ts';
 
 export const comparisonPagePath = 'docs/reference/comparison.md';
 
-/** A kind of broker group that the comparison has. */
-export type Shape = Layout | 'fixed' | 'dledger';
+/** A kind of broker group that the comparison covers. */
+export type ComparedGroupShape = MeasuredLayout | 'fixed' | 'dledger';
 
-const shapes = (): Record<Shape, readonly [ConfigurationName, text: string]> => ({
+const shapes = (): Record<ComparedGroupShape, readonly [ConfigurationName, text: string]> => ({
   pair: ['pair', t`two replicas`],
   three: ['three-min-2', t`three replicas and minInSyncReplicas = 2`],
   fixed: ['fixed', t`a SYNC_MASTER with inSyncReplicas = 2`],
   dledger: ['dledger', 'DLedger'],
 });
 
-/** The losses of an official release. @param shape null if the settings resemble no measured ones */
-export function measuredOutcome(release: string, shape: Shape | null, all = recordedEvents()): string {
+/**
+ * Describes the measured losses of an official release.
+ * @param shape the kind of broker group, or null if its settings resemble none that were measured
+ */
+export function describeMeasuredLosses(
+  release: string,
+  shape: ComparedGroupShape | null,
+  all = recordedEvents(),
+): string {
   const [base, text] = shape === null ? [] : shapes()[shape];
-  const setup = base && setupOf({ ...configurations[base], release });
-  const name = configurationNames.find((name) => setupOf({ ...configurations[name], topics: undefined }) === setup);
+  const setup = base && configurationFingerprint({ ...configurations[base], release });
+  const name = configurationNames.find(
+    (name) => configurationFingerprint({ ...configurations[name], topics: undefined }) === setup,
+  );
   if (name === undefined) return t`Failovers of ${release} were not measured with these settings.`;
   const losses = lossText(currentEvents(name, 'simulated', all), currentEvents(name, 'namespaces', all));
   const { topics } = configurations[name];
@@ -30,21 +44,24 @@ export function measuredOutcome(release: string, shape: Shape | null, all = reco
   return t`${release} with SYNC_FLUSH and ${cluster}: ${losses.replace(/^./, (letter) => letter.toLowerCase())}`;
 }
 
-/** The hazards for a former DLedger group, which has three replicas and waited for two of them. */
+/**
+ * Returns the warnings about a release for a group that is leaving DLedger mode. Such a group has three replicas, and
+ * waited for two of them.
+ */
 export function adviceAfterDledger(release: string | undefined): string {
   if (release === undefined)
     return 'No release is known to be safe. The releases command gives the main hazard of each.';
-  const warnings = usageIssuesOf(release).map((issue) => usageWarning(release, issue));
-  return [...warnings, measuredOutcome(release, 'three'), `See ${comparisonPagePath}.`].join(' ');
+  const warnings = usageDependentIssues(release).map((issue) => usageWarning(release, issue));
+  return [...warnings, describeMeasuredLosses(release, 'three'), `See ${comparisonPagePath}.`].join(' ');
 }
 
-function lossText(simulated: readonly Outcome[], real: readonly Outcome[]): string {
-  const ofSimulated = tallyOf(simulated);
-  const ofReal = tallyOf(real);
-  const both = tallyOf([...simulated, ...real]);
+function lossText(simulated: readonly OutageOutcome[], real: readonly OutageOutcome[]): string {
+  const ofSimulated = countOutageEvents(simulated);
+  const ofReal = countOutageEvents(real);
+  const both = countOutageEvents([...simulated, ...real]);
   if (both.events === 0) return t`Losses not measured.`;
   const counts = countsText(ofSimulated, ofReal);
-  const largest = Math.max(...[...simulated, ...real].map(ordinaryLost));
+  const largest = Math.max(...[...simulated, ...real].map(ordinaryMessagesLost));
   const size = largest === 0 ? '' : t` (up to ${largest.toLocaleString('en')})`;
   return sentences([
     both.losing === 0
@@ -54,7 +71,7 @@ function lossText(simulated: readonly Outcome[], real: readonly Outcome[]): stri
   ]);
 }
 
-type Tally = ReturnType<typeof tallyOf>;
+type Tally = ReturnType<typeof countOutageEvents>;
 
 function countsText(simulated: Tally, real: Tally): string {
   if (real.events === 0) return t`${simulated.losing} of ${simulated.events} simulated`;
@@ -62,7 +79,10 @@ function countsText(simulated: Tally, real: Tally): string {
   return t`${simulated.losing} of ${simulated.events} simulated and ${real.losing} of ${real.events} real`;
 }
 
-/** Chinese says "none of either" instead of two zeros, so that case is a sentence of its own. */
+/**
+ * Returns the sentence for no losses. If both counts are 0, it is a separate translatable sentence, because Chinese
+ * says "none of either" instead of giving two zeros.
+ */
 function noLossText(simulated: Tally, real: Tally): string {
   return simulated.events > 0 && real.events > 0
     ? t`Losses in 0 of ${simulated.events} simulated and 0 of ${real.events} real events.`

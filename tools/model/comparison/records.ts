@@ -2,28 +2,28 @@
 import path from 'node:path';
 import { z } from 'zod';
 import { projectRoot } from '../../base/paths/project-root.ts';
-import { recordFile } from '../known-issues/record-file.ts';
+import { defineRecordFile } from '../known-issues/record-file.ts';
 import {
-  conditions,
+  testConditionsVersion,
   type ConfigurationName,
   configurations,
-  events,
-  type Method,
-  methods,
-  setupOf,
+  outageEventNames,
+  type MeasurementMethod,
+  measurementMethods,
+  configurationFingerprint,
 } from './configurations.ts';
 
-export const otherKinds = ['timer', 'transaction', 'retry', 'pop'] as const;
-export const stopKinds = ['writes', 'deliveries', 'backlog'] as const;
+export const specialMessageKinds = ['timer', 'transaction', 'retry', 'pop'] as const;
+export const interruptionKinds = ['writes', 'deliveries', 'backlog'] as const;
 
 /** A line that `Outages.java` prints. Its README explains the fields. */
 export const outcomeSchema = z.strictObject({
-  event: z.enum(events),
+  event: z.enum(outageEventNames),
   checked: z.int(),
   recovered: z.boolean(),
   failedOver: z.boolean(),
-  lost: z.record(z.enum(['topics', 'ordinary', 'skipped', ...otherKinds]), z.int()).nullable(),
-  stopMs: z.record(z.enum(stopKinds), z.int().nullable()),
+  lost: z.record(z.enum(['topics', 'ordinary', 'skipped', ...specialMessageKinds]), z.int()).nullable(),
+  stopMs: z.record(z.enum(interruptionKinds), z.int().nullable()),
 });
 
 /** A line that `Costs.java` prints. */
@@ -47,30 +47,34 @@ const eventRecord = outcomeSchema.extend({
   faultModel: z.string(),
   setup: z.string(),
   seed: z.int(),
-  /** How many events the same cluster had come through before. */
+  /** The number of events that the same cluster had undergone before this one. */
   position: z.int(),
 });
 const costRecord = z.strictObject({ ...origin, release: z.string(), samples: z.array(costSchema) });
 
-export type Outcome = z.output<typeof outcomeSchema>;
+export type OutageOutcome = z.output<typeof outcomeSchema>;
 export type EventRecord = z.output<typeof eventRecord>;
 export type CostRecord = z.output<typeof costRecord>;
 
 export const recordsFolder = path.join(projectRoot, 'matrix/comparison');
-export const { read: recordedEvents, schema: eventRecordSchema } = recordFile(
+export const { read: recordedEvents, schema: eventRecordSchema } = defineRecordFile(
   eventRecord,
   path.join(recordsFolder, 'events.ndjson'),
 );
-export const { read: recordedCosts, schema: costRecordSchema } = recordFile(
+export const { read: recordedCosts, schema: costRecordSchema } = defineRecordFile(
   costRecord,
   path.join(recordsFolder, 'costs.ndjson'),
 );
 
-/** The records of today's conditions, fault model, code and settings. */
-export function currentEvents(name: ConfigurationName, method: Method, all = recordedEvents()): EventRecord[] {
-  const setup = setupOf(configurations[name]);
-  const { faultModel } = methods[method];
+/** Returns a configuration's records that match the current test conditions, fault model, code and settings. */
+export function currentEvents(
+  name: ConfigurationName,
+  method: MeasurementMethod,
+  all = recordedEvents(),
+): EventRecord[] {
+  const setup = configurationFingerprint(configurations[name]);
+  const { faultModel } = measurementMethods[method];
   return all.filter(
-    (event) => event.setup === setup && event.conditions === conditions && event.faultModel === faultModel,
+    (event) => event.setup === setup && event.conditions === testConditionsVersion && event.faultModel === faultModel,
   );
 }

@@ -3,14 +3,17 @@ import { yaml11Text } from '../../../reference-impl/base/yaml11.ts';
 import type { ConfFile } from './conf-file.ts';
 import type { ScalarAtLine } from './auxiliary-files/auxiliary-file.ts';
 
-/** ACL 1.0 is enabled by `aclEnable`. ACL 2.0 is its successor. */
+/** The first release without ACL 1.0, which `aclEnable` enables. ACL 2.0 is its successor. */
 export const firstReleaseWithoutAcl1 = '5.3.3';
 export const firstReleaseWithAcl2 = '5.3.0';
 
 /** How a broker authenticates requests: by accounts in `plain_acl.yml`, by users in its own database, or not at all. */
 export type AuthenticationMode = 'accounts' | 'users' | 'nothing';
 
-/** Only brokers authenticate requests, and only keys that their release supports take effect. */
+/**
+ * Returns how a broker authenticates requests. Only the keys that its release supports take effect. Other kinds of
+ * server do not authenticate requests.
+ */
 export function accessControlOf(broker: ConfFile): AuthenticationMode {
   if (gte(broker.version, firstReleaseWithAcl2) && broker.flag('authenticationEnabled')) return 'users';
   return !gte(broker.version, firstReleaseWithoutAcl1) && broker.flag('aclEnable') ? 'accounts' : 'nothing';
@@ -27,14 +30,14 @@ export interface Credentials {
 }
 
 /** The credentials with which the broker signs its requests; null if it does not sign, or they are not valid JSON. */
-export function signerOf(broker: ConfFile): Credentials | null {
+export function signingCredentials(broker: ConfFile): Credentials | null {
   return signsRequests(broker)
     ? credentialsIn(broker, 'innerClientAuthenticationCredentials', 'accessKey', 'secretKey')
     : null;
 }
 
 /** The user that the broker creates at its first start; null if the setting is missing or not valid JSON. */
-export function firstUserOf(broker: ConfFile): Credentials | null {
+export function initialUserCredentials(broker: ConfFile): Credentials | null {
   return credentialsIn(broker, 'initAuthenticationUser', 'username', 'password');
 }
 

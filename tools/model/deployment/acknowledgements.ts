@@ -3,14 +3,16 @@ import { inControllerMode } from './deployment.ts';
 import { inDLedgerMode } from './dledger-groups.ts';
 
 interface Acknowledgements {
-  /** The replicas that a send waits for while all are in sync, including the master. */
+  /** The number of replicas, including the master, that a send waits for while all are in sync. */
   readonly awaited: number;
-  /** The replicas that must run for a send to succeed. */
+  /** The number of replicas that must be running for a send to succeed. */
   readonly needed: number;
 }
 
-/** What this broker requires as the master of `size` replicas. */
-export function acknowledgementsOf(broker: ConfFile, size: number): Acknowledgements {
+/**
+ * Returns how many replicas this broker waits for, and how many it needs, as the master of a group of `size` replicas.
+ */
+export function replicaAckRequirements(broker: ConfFile, size: number): Acknowledgements {
   if (inDLedgerMode(broker)) return exactly(Math.floor(size / 2) + 1);
   if (!inControllerMode(broker) && broker.text('brokerRole') !== 'SYNC_MASTER') return exactly(1);
   if (broker.release === 'old') return exactly(2);

@@ -1,4 +1,4 @@
-// Which server an address reaches.
+// Determines which server an address refers to.
 import type { ConfFile } from './conf-file.ts';
 import { normalizedAddress } from './host.ts';
 import { haPort } from './ports.ts';

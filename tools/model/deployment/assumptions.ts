@@ -1,21 +1,21 @@
 // A fact of a deployment is read from a file or an option, is a default of RocketMQ, or is assumed. This module lists
 // the assumed ones.
 import path from 'node:path';
-import { type ConfFacts, ConfFile, type FactOrigin } from './conf-file.ts';
+import { type ConfFileFacts, ConfFile, type FactOrigin } from './conf-file.ts';
 import { type Deployment, isHostInferred } from './deployment.ts';
 import { isApacheImage, releaseOfImage } from './platforms/image.ts';
-import { manyCopies, type Mount, type Workload } from './platforms/workload.ts';
+import { unboundedReplicaCount, type Mount, type Workload } from './platforms/workload.ts';
 import { isFixedMaster, isFixedSlave } from './fixed-roles.ts';
-import { replicaStandIns, standInsFor } from './stand-ins.ts';
-import { type JvmOption, unseenSourcesOf, userHomeIn } from './platforms/jvm-options.ts';
+import { standInReplicaConfs, standInConfsFor } from './stand-ins.ts';
+import { type JvmOption, unknownSourcesOfOption, userHomeIn } from './platforms/jvm-options.ts';
 import { likelyHomeOf } from './home-folder.ts';
 
 export interface Assumption {
   /** A clause that follows "assuming that". */
   readonly text: string;
-  /** How the user can verify the assumption, as a clause that follows "First". */
+  /** How the user can verify the assumption, as a clause that follows the word "First". */
   readonly check: string;
-  /** The deployment with other plausible values in place of the assumed one. */
+  /** Variants of the deployment with other plausible values in place of the assumed one. */
   readonly alternatives: readonly Deployment[];
 }
 
@@ -28,7 +28,8 @@ export function originsOf(deployment: Deployment, file: ConfFile): { version: Fa
 }
 
 /**
- * The assumptions about images, clients, processes, hosts and releases. A running cluster reports these facts itself.
+ * Returns the assumptions about images, clients, processes, hosts and releases. There are none for a running cluster,
+ * which reports these facts itself.
  */
 export function assumptionsOf(deployment: Deployment): Assumption[] {
   if (deployment.running !== null) return [];
@@ -54,7 +55,9 @@ export function assumptionsOf(deployment: Deployment): Assumption[] {
   return finders.flatMap((find) => find(deployment) ?? []);
 }
 
-/** Assumes that the programs through which a file passes change nothing that matters. */
+/**
+ * Assumes that the commands that rewrite a configuration file before the server reads it change nothing that matters.
+ */
 function unchangedText(deployment: Deployment): Assumption | null {
   const [at, ...others] = deployment.files.flatMap(({ facts }) => facts.rewrittenAt ?? []);
   if (at === undefined) return null;
@@ -66,7 +69,10 @@ function unchangedText(deployment: Deployment): Assumption | null {
   };
 }
 
-/** Assumes that unresolved start commands start nothing that the other files lack, and read none of those files. */
+/**
+ * Assumes that the start commands that could not be resolved start no server beyond those in the other files, and read
+ * none of those files.
+ */
 function noOtherServers(deployment: Deployment): Assumption | null {
   const [first, ...others] = deployment.unresolvedStarts;
   if (first === undefined) return null;
@@ -75,23 +81,24 @@ function noOtherServers(deployment: Deployment): Assumption | null {
     ...(docker && { docker: { ...docker, neighbours: null } }),
     ...(pods && { pods: { ...pods, idleServices: [] } }),
   }));
-  const allRead = changed(inOpenNetwork, ({ facts: { start } }) =>
+  const allRead = withChangedFacts(inOpenNetwork, ({ facts: { start } }) =>
     start?.ignored === undefined ? null : { start: { ...start, ignored: undefined } },
   );
   const place = `${first.path}:${first.line}`;
   return {
     text: `${others.length === 0 ? `${place} starts` : `${place} and the other unresolved places start`} no further server`,
     check: 'find out which servers run, for example with --live',
-    alternatives: [allRead.with([...allRead.files, ...standInsFor(deployment)])],
+    alternatives: [allRead.with([...allRead.files, ...standInConfsFor(deployment)])],
   };
 }
 
 /**
- * Assumes that a group is complete although it has fewer files than its `totalReplicas`, or one file that nothing is
- * known to start.
+ * Assumes that a group is complete although it has fewer files than its `totalReplicas`, or only a single file for
+ * which no start command is known.
  */
 function noOtherReplicas(deployment: Deployment): Assumption | null {
-  // NameServers know a group by its name alone, so a slave whose master has another cluster name lacks no file.
+  // Group the brokers by name alone, as NameServers do. A slave's master is then not considered missing just because it
+  // has a different cluster name.
   const byName = Map.groupBy(deployment.brokers, (broker) => broker.text('brokerName'));
   const hasMaster = (file: ConfFile) => isFixedSlave(file) && byName.get(file.text('brokerName'))!.some(isFixedMaster);
   const partial = deployment.groups.filter(
@@ -107,7 +114,7 @@ function noOtherReplicas(deployment: Deployment): Assumption | null {
   return {
     text: 'the files of all replicas were given',
     check: 'add the file of any other replica',
-    alternatives: [deployment.with([...deployment.files, ...replicaStandIns(partial)])],
+    alternatives: [deployment.with([...deployment.files, ...standInReplicaConfs(partial)])],
   };
 }
 
@@ -138,7 +145,7 @@ function imageLayout(deployment: Deployment): Assumption | null {
   };
 }
 
-/** Assumes that a configured store is not also the default one, where the home folder is unknown. */
+/** Assumes, for a broker whose home folder is unknown, that its configured store folder is not also the default one. */
 function otherHome(deployment: Deployment): Assumption | null {
   const homeOf = (file: ConfFile) =>
     file.home === null && file.given('storePathRootDir') ? likelyHomeOf(file.text('storePathRootDir')) : undefined;
@@ -147,7 +154,7 @@ function otherHome(deployment: Deployment): Assumption | null {
   return {
     text: `the broker's home folder is not ${[...homes].join(' or ')}`,
     check: 'find out which user runs the broker, and whether it has -Duser.home',
-    alternatives: [changed(deployment, (file) => ({ home: homeOf(file) }))],
+    alternatives: [withChangedFacts(deployment, (file) => ({ home: homeOf(file) }))],
   };
 }
 
@@ -160,7 +167,8 @@ function withUnknownImage(workload: Workload): Workload {
 }
 
 /**
- * Assumes that mounted folders have their local owners. A copy may have other owners, and Docker Desktop ignores them.
+ * Assumes that mounted folders have the same owners as on this machine. A copy of the files may have other owners, and
+ * Docker Desktop ignores owners.
  */
 function folderOwners(deployment: Deployment): Assumption | null {
   const isAssumed = ({ owner }: Mount) => typeof owner === 'object';
@@ -175,9 +183,12 @@ function folderOwners(deployment: Deployment): Assumption | null {
   };
 }
 
-/** Assumes that the parts of a container's environment that the files do not show leave a JVM option as it is. */
+/**
+ * Returns a finder for the assumption that a JVM option is not set in the parts of a container's environment that the
+ * files do not show.
+ */
 function unseenOption(option: JvmOption, name: string, change: (workload: Workload) => Workload) {
-  const sourcesOf = ({ environment }: Workload) => unseenSourcesOf(environment, option);
+  const sourcesOf = ({ environment }: Workload) => unknownSourcesOfOption(environment, option);
   return (deployment: Deployment): Assumption | null => {
     const sources = new Set(deployment.workloads.flatMap(sourcesOf));
     if (sources.size === 0) return null;
@@ -193,7 +204,8 @@ function unseenOption(option: JvmOption, name: string, change: (workload: Worklo
 
 function withOtherHome(workload: Workload): Workload {
   const { docker, pods, mounts } = workload;
-  // Without a mounted folder, data is lost in any home folder. An unknown one would hide that.
+  // If no folder is mounted, data is lost whatever the home folder is. Invent a home folder in that case, because an
+  // unknown one would hide the loss.
   const home = mounts.every(({ target }) => /\.\w+$/.test(target)) ? `/${inventedValue}` : null;
   return { ...workload, ...(docker && { docker: { ...docker, home } }), ...(pods && { pods: { ...pods, home } }) };
 }
@@ -256,7 +268,7 @@ function noContainer(deployment: Deployment): Assumption | null {
       : containers.find((container) => container.role === role);
   const reader = deployment.files.map(readerOf).find((reader) => reader !== undefined);
   if (reader === undefined) return null;
-  const alternative = changed(deployment, (file) => {
+  const alternative = withChangedFacts(deployment, (file) => {
     const container = readerOf(file);
     if (container === undefined) return null;
     const release = file.facts.versionGiven ? null : releaseOfImage(imageOf(container));
@@ -276,7 +288,7 @@ function sharedHost(deployment: Deployment): Assumption | null {
   return {
     text: 'processes whose files do not identify their host run on the same host',
     check: 'specify the hosts with --host or --hosts-by-folder',
-    alternatives: [changed(deployment, (file) => (isAssumed(file) ? { host: ownHost(file) } : null))],
+    alternatives: [withChangedFacts(deployment, (file) => (isAssumed(file) ? { host: ownHost(file) } : null))],
   };
 }
 
@@ -288,7 +300,7 @@ function hostFolders(deployment: Deployment): Assumption | null {
   return {
     text: `a folder such as ${first.facts.host} holds the files of only one host`,
     check: 'specify the hosts with --host',
-    alternatives: [changed(deployment, inOwnFolder)],
+    alternatives: [withChangedFacts(deployment, inOwnFolder)],
   };
 }
 
@@ -313,11 +325,12 @@ function copyCounts(deployment: Deployment): Assumption | null {
 function withOtherCount(workload: Workload): Workload {
   const { otherCount, pods, name } = workload;
   if (otherCount === undefined) return workload;
-  const length = Math.min(otherCount, manyCopies);
+  const length = Math.min(otherCount, unboundedReplicaCount);
   if (pods === undefined || pods.names.length === 0) return { ...workload, replicas: length };
   const first = Number(pods.names[0]!.slice(pods.owner.length + 1));
   const names = Array.from({ length }, (_, i) => `${pods.owner}-${first + i}`);
-  // A pod with a configuration of its own stays its only reader.
+  // Keep the replica count of a pod that has its own configuration, because it remains the only reader of that
+  // configuration.
   return { ...workload, replicas: name === pods.owner ? length : workload.replicas, pods: { ...pods, names } };
 }
 
@@ -335,7 +348,9 @@ function defaultRelease(deployment: Deployment): Assumption | null {
     deployment.files.every((file, i) =>
       file.facts.pairs.every(({ key }) => !file.keys.has(key) || other.files[i]!.keys.has(key)),
     );
-  const older = olderReleases.map((version) => changed(deployment, (file) => (isAssumed(file) ? { version } : null)));
+  const older = olderReleases.map((version) =>
+    withChangedFacts(deployment, (file) => (isAssumed(file) ? { version } : null)),
+  );
   const alternatives = older.filter(hasAllKeys).slice(0, 1);
   return {
     text: `the release is ${assumed.version}`,
@@ -350,16 +365,18 @@ function earlierRelease(deployment: Deployment): Assumption | null {
   return {
     text: `you upgrade from ${[...releases].join(' and ')}, as named in your files`,
     check: 'run the doctor again with your current release as --from',
-    alternatives: [changed(deployment, ({ facts }) => (facts.isFromAssumed ? { from: facts.version } : null))],
+    alternatives: [withChangedFacts(deployment, ({ facts }) => (facts.isFromAssumed ? { from: facts.version } : null))],
   };
 }
 
 export const inventedValue = 'invented-value';
 
-/** The deployment with other facts in the files for which `change` returns any. */
-export function changed(
+/**
+ * Returns a copy of the deployment in which each file's facts are overridden with those that `change` returns for it.
+ */
+export function withChangedFacts(
   deployment: Deployment,
-  change: (file: ConfFile, index: number) => Partial<ConfFacts> | null,
+  change: (file: ConfFile, index: number) => Partial<ConfFileFacts> | null,
 ): Deployment {
   return deployment.with(
     deployment.files.map((file, i) => {
@@ -371,7 +388,7 @@ export function changed(
 
 function withWorkloads(deployment: Deployment, change: (workload: Workload) => Workload): Deployment {
   const workloads = new Map(deployment.workloads.map((workload) => [workload, change(workload)]));
-  const { files } = changed(deployment, ({ facts: { workload } }) =>
+  const { files } = withChangedFacts(deployment, ({ facts: { workload } }) =>
     workload ? { workload: workloads.get(workload) ?? change(workload) } : null,
   );
   return deployment.with(files, [...workloads.values()]);

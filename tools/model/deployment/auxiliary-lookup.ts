@@ -9,19 +9,19 @@ import type {
   ToolsFile,
 } from './auxiliary-files/auxiliary-file.ts';
 
-export function accountsOf(
+export function accountsFilesFor(
   broker: ConfFile,
   { auxiliaryFiles }: Pick<Deployment, 'auxiliaryFiles'>,
 ): readonly ParsedAccountsFile[] {
-  return nearest(broker, auxiliaryFiles, 'accounts');
+  return nearestFilesOfKind(broker, auxiliaryFiles, 'accounts');
 }
 
 export function toolsFilesOf(broker: ConfFile, deployment: Deployment): readonly ToolsFile[] {
-  return nearest(broker, deployment.auxiliaryFiles, 'tools');
+  return nearestFilesOfKind(broker, deployment.auxiliaryFiles, 'tools');
 }
 
 export function startOptionsOf(file: ConfFile, deployment: Deployment): readonly JavaOptions[] {
-  return nearest(file, deployment.auxiliaryFiles, 'options');
+  return nearestFilesOfKind(file, deployment.auxiliaryFiles, 'options');
 }
 
 export function tlsFilesOf({ auxiliaryFiles }: Deployment): TlsFile[] {
@@ -34,9 +34,11 @@ type OfKind<K extends Kind> = Extract<AuxiliaryFile, { kind: K }>;
 const homes = new WeakMap<readonly AuxiliaryFile[], ReadonlyMap<string, readonly AuxiliaryFile[]>>();
 
 /**
- * The files of a kind in `file`'s home folder, else in its nearest ancestor, else in a subfolder if no other has any.
+ * Returns the auxiliary files of the given kind that belong to `file`: those in its home folder (see `homeOf`), or else
+ * those in the nearest ancestor that has any. Failing that, a subfolder is used if it is the only folder with files of
+ * this kind.
  */
-function nearest<K extends Kind>(
+function nearestFilesOfKind<K extends Kind>(
   file: ConfFile,
   auxiliaryFiles: readonly AuxiliaryFile[],
   kind: K,

@@ -12,12 +12,13 @@ import { announcedAddress } from './ports.ts';
  * several environments, or alternatives like a distribution's samples. Parts that share an address form one cluster.
  * Parts that define the same broker, or have separate NameServers, are separate clusters.
  */
-export function clustersOf(files: readonly ConfFile[]): ConfFile[][] {
+export function splitIntoClusters(files: readonly ConfFile[]): ConfFile[][] {
   return clustersBelow(files.map((file) => ({ file, folders: foldersOf(file) })));
 }
 
 /**
- * A Compose file counts as a folder, so that its services are separate from those of other Compose files next to it.
+ * Returns the names of the folders on a file's path. A Compose file counts as a folder, so that its services are
+ * separate from those of other Compose files next to it.
  */
 function foldersOf({ path: file, facts: { workload } }: ConfFile): string[] {
   const place = workload?.docker === undefined ? path.dirname(file) : workload.path;
@@ -41,8 +42,9 @@ function clustersBelow(files: readonly Located[]): ConfFile[][] {
   );
   const all = [...(here.length === 0 ? [] : [here]), ...below];
   const versions = versionsAmong(all);
-  const parts = joined(all.filter((part) => !versions.has(part)));
-  const others = parts.length > 1 && areApart(parts) ? parts : [parts.flat()].filter(({ length }) => length > 0);
+  const parts = mergePartsSharingAddresses(all.filter((part) => !versions.has(part)));
+  const others =
+    parts.length > 1 && areSeparateClusters(parts) ? parts : [parts.flat()].filter(({ length }) => length > 0);
   return [...versions, ...others];
 }
 
@@ -65,14 +67,15 @@ function versionsAmong(parts: readonly ConfFile[][]): Set<ConfFile[]> {
   return versions;
 }
 
-function joined(parts: readonly ConfFile[][]): ConfFile[][] {
+function mergePartsSharingAddresses(parts: readonly ConfFile[][]): ConfFile[][] {
   return connectedComponents(parts, (part) => part.flatMap(addressesOf)).map((same) => same.flat());
 }
 
 /**
- * Whether the parts are separate clusters: two define the same process, or one shares no broker group with the others.
+ * Whether the parts are separate clusters. They are if two parts define the same process, or if a part shares no broker
+ * group with the others.
  */
-function areApart(parts: readonly ConfFile[][]): boolean {
+function areSeparateClusters(parts: readonly ConfFile[][]): boolean {
   const seen = new Set<string>();
   for (const part of parts) {
     const identities = new Set(part.flatMap(identityOf));
@@ -83,12 +86,19 @@ function areApart(parts: readonly ConfFile[][]): boolean {
   const groups = parts
     .filter((part) => part.some((file) => file.role === 'broker' && addressesOf(file).length > 0))
     .map((part) => new Set(part.flatMap(groupOf)));
-  const parted = new Map<string, number>();
-  for (const group of groups.flatMap((group) => [...group])) parted.set(group, (parted.get(group) ?? 0) + 1);
-  return groups.length > 1 && groups.some((groupNames) => [...groupNames].every((group) => parted.get(group) === 1));
+  const partCountByGroup = new Map<string, number>();
+  for (const group of groups.flatMap((group) => [...group]))
+    partCountByGroup.set(group, (partCountByGroup.get(group) ?? 0) + 1);
+  return (
+    groups.length > 1 &&
+    groups.some((groupNames) => [...groupNames].every((group) => partCountByGroup.get(group) === 1))
+  );
 }
 
-/** An identity that must be unique within a cluster, if the file has one. */
+/**
+ * Returns the identity of the file's server, which must be unique within a cluster: the group and id of a broker with a
+ * fixed role, or the address of a controller. The list is empty if there is no such identity.
+ */
 function identityOf(file: ConfFile): string[] {
   if (file.role === 'broker') {
     const isElected = file.flag('enableControllerMode') || file.flag('enableDLegerCommitLog');
@@ -105,8 +115,8 @@ function groupOf(file: ConfFile): string[] {
 }
 
 /**
- * The remote addresses in a file. A name without a dot is qualified with its container network, where alone it
- * resolves.
+ * Returns the non-loopback addresses that a file mentions. A host name without a dot is prefixed with its container
+ * network, because it resolves only there.
  */
 function addressesOf(file: ConfFile): string[] {
   const lists = ['namesrvAddr', 'controllerAddr', 'haMasterAddress'].map((key) => file.given(key)?.value ?? '');

@@ -1,35 +1,36 @@
 import { gte } from 'semver';
 import { type AppliedProperties, applyProperties } from '../../../reference-impl/config/apply.ts';
-import { defaultOf, type KeyTable, type Machine } from '../../../reference-impl/config/key-table.ts';
+import { keyDefaultValue, type KeyTable, type MachineInfo } from '../../../reference-impl/config/key-table.ts';
 import {
-  everyKeyOf,
-  type FileRole,
+  keysOfAllReleases,
+  type ConfigFileRole,
   type KeyInRelease,
-  keysAt,
-  specOf,
+  keysInRelease,
+  findKeySpec,
   nearestReleaseWithKeyTable,
 } from '../../../reference-impl/config/keys-at.ts';
 import type { PropertyLine } from '../../../reference-impl/config/properties.ts';
-import type { Sites } from '../../base/sites.ts';
+import type { HostsBySite } from '../../base/sites.ts';
 import type { Role } from './role.ts';
-import type { FileLocation, PlacedLine, StartCommand, Workload } from './platforms/workload.ts';
+import type { FileLocation, LocatedSetting, StartCommand, Workload } from './platforms/workload.ts';
 import type { BrokerStore, ControllerStore } from './store/store-facts.ts';
 import { normalizedValue } from './values.ts';
 
-/** Every key that a file of a role may set, whatever its release. */
+/** For each role, every key that its configuration file may set in any release. */
 export const keysOfRole: Readonly<Record<Role, KeyTable>> = {
-  namesrv: everyKeyOf('namesrv'),
-  controller: everyKeyOf('controller'),
-  broker: everyKeyOf('broker'),
-  proxy: everyKeyOf('proxy'),
+  namesrv: keysOfAllReleases('namesrv'),
+  controller: keysOfAllReleases('controller'),
+  broker: keysOfAllReleases('broker'),
+  proxy: keysOfAllReleases('proxy'),
 };
 
 /**
- * The source of a fact: a file or option, a RocketMQ default, or a guess for which `assumptions.ts` has alternatives.
+ * Where a setting's value comes from: `read` from a file or option, a RocketMQ `default`, or `assumed`. An assumed
+ * value is a guess, for which `assumptions.ts` lists alternatives.
  */
 export type FactOrigin = 'read' | 'default' | 'assumed';
 
-export interface ConfFacts {
+export interface ConfFileFacts {
   /** The path as the user gave it. */
   readonly path: string;
   readonly role: Role;
@@ -37,49 +38,66 @@ export interface ConfFacts {
   readonly version: string;
   /** The release before the upgrade to `version`; absent unless an upgrade is being checked. */
   readonly from?: string;
-  /** True if `from` is the release that the input names, and the user has not confirmed it. */
+  /** True if `from` was inferred from the input files, and the user has not confirmed it. */
   readonly isFromAssumed?: boolean;
   /** True if the user gave the version, so that findings that depend only on the version are worth reporting. */
   readonly versionGiven: boolean;
   /** The file's host as given by the user; null if it must be inferred from the addresses in the file. */
   readonly host: string | null;
-  /** Set if `host` is the name of a folder. `assumed`: another folder of the path could be the host instead. */
+  /**
+   * Set if `host` was taken from the name of a folder in the file's path. The value is `assumed` if another folder in
+   * the path could be the host instead.
+   */
   readonly hostFolder?: 'read' | 'assumed';
-  readonly pairs: readonly PlacedLine[];
+  readonly pairs: readonly LocatedSetting[];
   /**
    * Name of the configuration inside of `path`, such as `broker.conf` of a ConfigMap; null when it is the whole file.
    */
   readonly within?: string | null;
-  /** Where the configuration begins in `path`. */
+  /** The line of `path` at which the configuration begins. */
   readonly begins?: number;
-  /** True if a script adds unknown settings, so that a missing key proves nothing. */
+  /** True if a script adds settings that cannot be determined, so a key that is missing here may still be set. */
   readonly isPartial?: boolean;
-  /** A command that may change the text before the process reads it. No value of such a file is certain. */
+  /**
+   * The location of a command that may edit the file before the process reads it. If this is set, none of the file's
+   * values is certain.
+   */
   readonly rewrittenAt?: FileLocation;
-  /** True if those commands only replace values, so that a missing key is worth a finding with an assumption. */
+  /**
+   * True if the commands that edit the file (see `rewrittenAt`) only replace values and add no keys. A missing key can
+   * then still be reported, as a finding that states its assumption.
+   */
   readonly addsNoKey?: boolean;
-  /** True if the command that reads the file is unresolved. It may supply what the file lacks. */
+  /**
+   * True if the command that starts the server with this file could not be fully resolved. That command may supply
+   * settings that the file lacks.
+   */
   readonly isCompletable?: boolean;
   /**
-   * True for an unfilled template that varies only in its values, so that every file made from it has the same keys.
+   * True if the file is an unfilled template whose variables appear only in values, so that every file generated from
+   * it has the same keys.
    */
   readonly hasFixedKeys?: boolean;
-  /** Values of a running server that are not in `pairs`: its file may set them, or they may be defaults. */
+  /**
+   * Settings that a running server reported but that are not in `pairs`, because it is unknown whether its file sets
+   * them or they are defaults.
+   */
   readonly possibleDefaults?: ReadonlyMap<string, string>;
   /** The container that reads the file, if known. */
   readonly workload?: Workload | null;
   /**
-   * The container that generates the real file, if this one only records its settings. Editing this one has no effect.
+   * Set if a container generates the real configuration file, and this file only records its settings. It is the
+   * location of that container. Editing this file has no effect.
    */
   readonly generatedBy?: FileLocation;
   /** The script command that starts the process, if known. */
   readonly start?: StartCommand;
-  /** A home folder to try in place of an unknown one. */
+  /** A home folder to assume when the process's real home folder is unknown. */
   readonly home?: string;
   /** True if a BrokerContainer (`mqbrokercontainer`) lists the file. */
   readonly isContained?: boolean;
   /** The hosts of each site, if the user gave them. */
-  readonly sites?: Sites;
+  readonly sites?: HostsBySite;
   readonly store?: BrokerStore;
   readonly controllerStore?: ControllerStore;
   /** Called whenever an assumed setting is used. */
@@ -87,29 +105,29 @@ export interface ConfFacts {
 }
 
 /** Placeholders for machine-dependent defaults, since the file comes from another machine. */
-const anyMachine: Machine = { cores: 4, home: '~', hostName: '(host name)', address: '', env: {} };
+const anyMachine: MachineInfo = { cores: 4, home: '~', hostName: '(host name)', address: '', env: {} };
 
 /** A configuration file as its process would read it: what it sets, on which line, and defaults for the rest. */
 export class ConfFile {
-  readonly facts: ConfFacts;
+  readonly facts: ConfFileFacts;
   readonly release: 'old' | 'new';
-  /** Selects the RocketMQ configuration classes that read the file. */
-  readonly reader: FileRole;
-  /** All keys that the file's release supports for this reader. */
+  /** The kind of program that reads the file, which determines the RocketMQ configuration classes that apply. */
+  readonly reader: ConfigFileRole;
+  /** All keys that the file's release supports for the kind of program in `reader`. */
   readonly keys: ReadonlyMap<string, KeyInRelease>;
   readonly #isTiered: boolean;
   readonly #applied: AppliedProperties<KeyTable>;
   /** The last line that sets each key, which is the one that takes effect. */
-  readonly #last: ReadonlyMap<string, PlacedLine>;
+  readonly #last: ReadonlyMap<string, LocatedSetting>;
 
-  constructor(facts: ConfFacts) {
+  constructor(facts: ConfFileFacts) {
     this.facts = facts;
     this.#last = new Map(facts.pairs.map((pair) => [pair.key, pair]));
     this.release = gte(facts.version, '5.0.0') ? 'new' : 'old';
     this.reader = readerOf(facts);
     this.#isTiered = this.reader === 'broker' && namesTieredStore(facts);
-    const knownKeys = keysAt(this.reader, facts.version);
-    this.keys = this.#isTiered ? new Map([...keysAt('tiered', facts.version), ...knownKeys]) : knownKeys;
+    const knownKeys = keysInRelease(this.reader, facts.version);
+    this.keys = this.#isTiered ? new Map([...keysInRelease('tiered', facts.version), ...knownKeys]) : knownKeys;
     const known = facts.pairs.filter(({ key }) => this.keys.has(key));
     const table = Object.fromEntries(known.map(({ key }) => [key, this.keys.get(key)!.spec])) as KeyTable;
     this.#applied = applyProperties(table, nearestReleaseWithKeyTable(facts.version), known);
@@ -133,13 +151,18 @@ export class ConfFile {
     return home ?? (workload?.docker ?? workload?.pods)?.home ?? start?.userHome ?? null;
   }
 
-  /** The reader that supports `key` in this file in any release; undefined if there is none. */
-  readerOf(key: string): FileRole | undefined {
+  /**
+   * Returns the kind of program that reads `key` from this file in at least one release: the file's `reader`, or the
+   * tiered store. Returns undefined if neither supports the key.
+   */
+  readerOf(key: string): ConfigFileRole | undefined {
     const readers = this.#isTiered ? [this.reader, 'tiered' as const] : [this.reader];
-    return readers.find((reader) => specOf(reader, key) !== undefined);
+    return readers.find((reader) => findKeySpec(reader, key) !== undefined);
   }
 
-  /** The reference server's remarks on lines whose value has no effect. */
+  /**
+   * Remarks about lines whose value has no effect, as reported by the configuration parser of Switchlab's own server.
+   */
   get remarks(): AppliedProperties<KeyTable>['remarks'] {
     return this.#applied.remarks;
   }
@@ -154,7 +177,7 @@ export class ConfFile {
   /**
    * The last commented-out line for `key`. Includes lines starting with // or ;, which Java reads as a different key.
    */
-  commentedOut(key: string): PlacedLine | undefined {
+  commentedOut(key: string): LocatedSetting | undefined {
     const comments = this.facts.pairs.flatMap((pair) => {
       const commentedKey = /^(?:\/\/|;|--)\s*(\w+)$/.exec(pair.key)?.[1];
       const others = pair.commentedOut?.map((comment) => ({ ...comment, path: pair.path ?? this.path })) ?? [];
@@ -192,7 +215,10 @@ export class ConfFile {
     return this.place(key).line;
   }
 
-  /** The value in effect, normalized. Compare this, and quote the text of `given`. */
+  /**
+   * Returns the effective value of `key` as normalized text. Use this for comparisons; to quote the value as the user
+   * wrote it, use `given`.
+   */
   text(key: string): string {
     return String(this.#value(key));
   }
@@ -219,22 +245,29 @@ export class ConfFile {
   #default(key: string): unknown {
     if (key === 'listenPort' && this.reader in listenPorts) return listenPorts[this.reader];
     const spec =
-      this.keys.get(key)?.spec ?? specOf(this.reader, key) ?? specOf(this.role, key) ?? specOf('tiered', key);
+      this.keys.get(key)?.spec ??
+      findKeySpec(this.reader, key) ??
+      findKeySpec(this.role, key) ??
+      findKeySpec('tiered', key);
     const home = this.home?.replace(/\/$/, '') ?? anyMachine.home;
-    return defaultOf<unknown>(spec!, this.version, { ...anyMachine, home });
+    return keyDefaultValue<unknown>(spec!, this.version, { ...anyMachine, home });
   }
 }
 
 /** The ports that the startup code sets in place of the configuration class's default. */
-const listenPorts: Readonly<Partial<Record<FileRole, number>>> = { broker: 10911, namesrv: 9876, container: 10811 };
+const listenPorts: Readonly<Partial<Record<ConfigFileRole, number>>> = {
+  broker: 10911,
+  namesrv: 9876,
+  container: 10811,
+};
 
-function readerOf({ role, pairs, isContained }: ConfFacts): FileRole {
+function readerOf({ role, pairs, isContained }: ConfFileFacts): ConfigFileRole {
   if (role !== 'broker') return role;
   if (pairs.some(({ key }) => key === 'brokerConfigPaths')) return 'container';
   return isContained ? 'containerBroker' : 'broker';
 }
 
 /** Whether the broker uses the tiered store, which reads its own keys from the same file. */
-function namesTieredStore({ pairs }: ConfFacts): boolean {
+function namesTieredStore({ pairs }: ConfFileFacts): boolean {
   return pairs.some(({ key, value }) => key === 'messageStorePlugIn' && value.includes('TieredMessageStore'));
 }

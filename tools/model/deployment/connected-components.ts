@@ -1,5 +1,5 @@
-/** Groups items that share a key from `signsOf`, directly or transitively (union-find). Preserves their order. */
-export function connectedComponents<T>(items: readonly T[], signsOf: (item: T) => Iterable<string>): T[][] {
+/** Groups items that share a key from `linkKeysOf`, directly or transitively (union-find). Preserves their order. */
+export function connectedComponents<T>(items: readonly T[], linkKeysOf: (item: T) => Iterable<string>): T[][] {
   const joins = items.map((_, i) => i);
   const first = (i: number): number => {
     let at = i;
@@ -11,7 +11,7 @@ export function connectedComponents<T>(items: readonly T[], signsOf: (item: T) =
   };
   const bySign = new Map<string, number>();
   for (const [i, item] of items.entries())
-    for (const sign of signsOf(item)) {
+    for (const sign of linkKeysOf(item)) {
       const other = bySign.get(sign);
       if (other === undefined) bySign.set(sign, i);
       else joins[Math.max(first(i), first(other))] = Math.min(first(i), first(other));

@@ -30,25 +30,28 @@ export function isJRaft(controller: ConfFile): boolean {
   return controller.text('controllerType') === 'jRaft';
 }
 
-export function commaList(text: string): string[] {
+export function splitCommaList(text: string): string[] {
   return text.split(',').map((item) => item.trim());
 }
 
-/** The key that lists the addresses at which brokers reach the controller's group. */
-export function addressKey(controller: ConfFile): 'jRaftControllerRPCAddr' | 'controllerDLegerPeers' {
+/**
+ * Returns the configuration key that lists the addresses at which brokers reach the members of this controller's group.
+ */
+export function controllerAddressKey(controller: ConfFile): 'jRaftControllerRPCAddr' | 'controllerDLegerPeers' {
   return isJRaft(controller) ? 'jRaftControllerRPCAddr' : 'controllerDLegerPeers';
 }
 
 export function memberAddresses(controller: ConfFile): string[] {
-  if (isJRaft(controller)) return commaList(controller.text('jRaftControllerRPCAddr')).filter((item) => item !== '');
+  if (isJRaft(controller))
+    return splitCommaList(controller.text('jRaftControllerRPCAddr')).filter((item) => item !== '');
   return readPeers(controller.text('controllerDLegerPeers')).peers.map(({ address }) => address);
 }
 
 /** The `host:port` at which brokers reach this controller; null if its file does not determine it. */
 export function ownAddress(controller: ConfFile): string | null {
   if (isJRaft(controller)) {
-    const place = commaList(controller.text('jRaftInitConf')).indexOf(controller.text('jRaftServerId'));
-    return commaList(controller.text('jRaftControllerRPCAddr'))[place] ?? null;
+    const place = splitCommaList(controller.text('jRaftInitConf')).indexOf(controller.text('jRaftServerId'));
+    return splitCommaList(controller.text('jRaftControllerRPCAddr'))[place] ?? null;
   }
   const selfId = controller.text('controllerDLegerSelfId');
   return readPeers(controller.text('controllerDLegerPeers')).peers.find(({ id }) => id === selfId)?.address ?? null;

@@ -1,17 +1,20 @@
-// Which paths hold a server's data. Changing or deleting one makes the server start empty.
+// Identifies the paths that hold a server's data. If such a path is changed or deleted, the server starts with no data.
 import type { ConfFile } from './conf-file.ts';
 
-/** Finds the name of such a setting in a key, or in a line of a script. By default, the data is in `user.home`. */
+/**
+ * Matches the name of a setting that holds a data path, in a configuration key or in a line of a script. It also
+ * matches `user.home`, where the data is by default.
+ */
 const dataKey = /\b(\w*[sS]tore(File)?[pP]ath\w*|kvConfigPath|authConfigPath|storeCheckpoint|abortFile)\b|user\.home/;
 
-export const namesDataKey = (text: string): boolean => dataKey.test(text);
+export const mentionsDataPathKey = (text: string): boolean => dataKey.test(text);
 
 /** The setting that names a server's store. A NameServer has a store only for its embedded controller. */
-export function storeKeyOf(role: 'namesrv' | 'controller' | 'broker'): 'storePathRootDir' | 'controllerStorePath' {
+export function storeFolderKey(role: 'namesrv' | 'controller' | 'broker'): 'storePathRootDir' | 'controllerStorePath' {
   return role === 'broker' ? 'storePathRootDir' : 'controllerStorePath';
 }
 
-/** The settings that move a part of a broker's store out of its folder. */
+/** The settings that can place a part of a broker's store outside the store's root folder. */
 export const storePartKeys = [
   'storePathCommitLog',
   'storePathDLedgerCommitLog',
@@ -19,8 +22,8 @@ export const storePartKeys = [
   'storePathBrokerIdentity',
 ] as const;
 
-/** The paths in the value of a setting. A commit log can have several. */
-export function pathsIn(value = ''): string[] {
+/** Splits the value of a setting into its comma-separated paths. A commit log can have several paths. */
+export function splitPathList(value = ''): string[] {
   return value
     .split(',')
     .map((path) => path.trim())
@@ -29,5 +32,5 @@ export function pathsIn(value = ''): string[] {
 
 /** The files and folders that a configuration names for its data, as they are written. */
 export function dataPathsOf({ facts }: ConfFile): string[] {
-  return facts.pairs.flatMap(({ key, value }) => (namesDataKey(key) ? pathsIn(value) : []));
+  return facts.pairs.flatMap(({ key, value }) => (mentionsDataPathKey(key) ? splitPathList(value) : []));
 }

@@ -6,7 +6,7 @@ import type { AuxiliaryFile } from './auxiliary-files/auxiliary-file.ts';
 import type { FileLocation, Workload } from './platforms/workload.ts';
 import { announcedHost, parseEndpoint, isLoopback, isWildcard, normalizedHost } from './host.ts';
 import { isPlaceholder } from './text/placeholder.ts';
-import { membersOf, ownMember } from './raft-members.ts';
+import { raftMembersOf, ownRaftMember } from './raft-members.ts';
 
 export interface ConfiguredGroup {
   readonly cluster: string;
@@ -17,7 +17,7 @@ export interface ConfiguredGroup {
 /** All given configuration files, indexed by role, with the groups and hosts inferred from them. */
 export class Deployment {
   readonly files: readonly ConfFile[];
-  /** Ports, or `host:port`, that health probes dial. */
+  /** The ports, or `host:port` addresses, to which health probes connect. */
   readonly probes: readonly string[];
   readonly brokers: readonly ConfFile[];
   readonly namesrvs: readonly ConfFile[];
@@ -25,7 +25,7 @@ export class Deployment {
   readonly controllers: readonly ConfFile[];
   readonly controllerGroups: readonly (readonly ConfFile[])[];
   readonly groups: readonly ConfiguredGroup[];
-  /** Containers that run a program of RocketMQ, also those without a configuration file. */
+  /** The containers that run a RocketMQ program, including those without a configuration file. */
   readonly workloads: readonly Workload[];
   #declaredHosts: Map<ConfFile, string | null> | undefined;
   #isOneMachine: boolean | undefined;
@@ -37,9 +37,15 @@ export class Deployment {
   readonly auxiliaryFiles: readonly AuxiliaryFile[];
   /** The snapshot of the running cluster from which `files` were built; null for files on disk. */
   readonly running: Snapshot | null;
-  /** The user's files for a running cluster, to be compared with its live settings. */
+  /**
+   * The configuration files that the user keeps for a running cluster. They are compared with the cluster's live
+   * settings.
+   */
   readonly kept: readonly ConfFile[];
-  /** The places that may start servers other than these, or start them with other files. */
+  /**
+   * The locations of commands that could not be resolved. They may start additional servers, or start the known servers
+   * with different files.
+   */
   readonly unresolvedStarts: readonly FileLocation[];
 
   constructor(
@@ -88,7 +94,10 @@ export class Deployment {
     return this.#declaredHosts.get(file) ?? (this.#isOneMachine ? '127.0.0.1' : null);
   }
 
-  /** A host other than `file`'s own that any file names; null if everything runs on one machine. */
+  /**
+   * Returns a host that is named in any of the files and differs from the host of `file`; null if everything runs on
+   * one machine.
+   */
   otherHostThan(file: ConfFile): string | null {
     this.#namedHosts ??= namedHosts(this.files);
     const fileHost = file.facts.host === null ? null : normalizedHost(file.facts.host);
@@ -98,7 +107,8 @@ export class Deployment {
 }
 
 /**
- * The host of each file. NameServers and controllers inherit it from other processes of their script, if those agree.
+ * Maps each file to its host. If the processes that one script starts all declare the same host, the script's
+ * NameServers and controllers are assigned that host too.
  */
 function declaredHosts(files: readonly ConfFile[]): Map<ConfFile, string | null> {
   const declared = new Map(files.map((file) => [file, declaredHost(file)]));
@@ -117,7 +127,7 @@ function isOnlyLoopback(declared: readonly (string | null)[]): boolean {
 
 interface NamedHost {
   readonly host: string;
-  /** The file that names this host as its own, if nothing else mentions the host; otherwise null. */
+  /** The file whose server runs on this host, if nothing else mentions the host; otherwise null. */
   readonly by: ConfFile | null;
 }
 
@@ -125,9 +135,9 @@ function namedHosts(files: readonly ConfFile[]): Map<string, NamedHost> {
   const named = new Map<string, NamedHost>();
   for (const file of files) {
     const fileHost = declaredHost(file);
-    for (const host of new Set([...contacted(file), ...(fileHost === null ? [] : [fileHost])])) {
+    for (const host of new Set([...contactedHosts(file), ...(fileHost === null ? [] : [fileHost])])) {
       if (isLoopback(host)) continue;
-      const isOwn = host === fileHost && !named.has(host) && !contacted(file).includes(host);
+      const isOwn = host === fileHost && !named.has(host) && !contactedHosts(file).includes(host);
       named.set(host, { host, by: isOwn ? file : null });
     }
   }
@@ -151,11 +161,11 @@ function declaredHost(file: ConfFile): string | null {
   const named = ownHost(file);
   if (named !== null && named !== '' && !isWildcard(named)) return normalizedHost(named);
   // A broker that reaches all other servers by loopback runs on their machine.
-  const others = contacted(file);
+  const others = contactedHosts(file);
   return others.length > 0 && others.every(isLoopback) ? '127.0.0.1' : null;
 }
 
-/** Whether neither the user nor the file names the host of its process. */
+/** Whether the host of the file's process has to be inferred, because neither the user nor the file names it. */
 export function isHostInferred(file: ConfFile): boolean {
   const named = file.facts.host ?? ownHost(file);
   return named === null || named === '' || isWildcard(named);
@@ -179,19 +189,19 @@ function boundHost(file: ConfFile): string | null {
  * A broker's host according to its entry in `dLegerPeers`. Ignores loopback, which may be left over from the samples.
  */
 function raftHost(file: ConfFile): string | null {
-  const host = file.flag('enableDLegerCommitLog') ? ownMember(file)?.host : undefined;
+  const host = file.flag('enableDLegerCommitLog') ? ownRaftMember(file)?.host : undefined;
   return host === undefined || isLoopback(host) ? null : host;
 }
 
 /** The hosts that a broker is configured to connect to. */
-function contacted(file: ConfFile): string[] {
+function contactedHosts(file: ConfFile): string[] {
   if (file.role !== 'broker') return [];
   const lists = [file.text('controllerAddr'), file.text('namesrvAddr')].flatMap(splitAddresses);
-  const members = file.flag('enableDLegerCommitLog') ? membersOf(file).map(({ address }) => address) : [];
+  const members = file.flag('enableDLegerCommitLog') ? raftMembersOf(file).map(({ address }) => address) : [];
   return [...lists, ...members].flatMap((address) => normalizedHost(parseEndpoint(address)?.host ?? '') || []);
 }
 
-/** A cap on the pods counted per configuration, above the size of any real group. */
+/** The maximum number of pods that are counted for one configuration. It exceeds the size of any real broker group. */
 const podsMax = 16;
 
 /** Groups brokers by cluster and name. Without a `brokerName`, a broker is named after its host. */

@@ -2,7 +2,7 @@ import { connectedComponents } from './connected-components.ts';
 import { type Deployment, inControllerMode } from './deployment.ts';
 import type { ConfFile } from './conf-file.ts';
 import { isLoopback, normalizedAddress } from './host.ts';
-import { membersOf } from './raft-members.ts';
+import { raftMembersOf } from './raft-members.ts';
 
 /** Whether the broker's commit log is a DLedger log. With controller mode enabled too, the broker does not start. */
 export function inDLedgerMode(broker: ConfFile): boolean {
@@ -11,13 +11,13 @@ export function inDLedgerMode(broker: ConfFile): boolean {
 
 /** Groups DLedger brokers that share a member address, or have the same cluster, broker and group names. */
 export function dledgerGroups(deployment: Deployment): ConfFile[][] {
-  return connectedComponents(deployment.brokers.filter(inDLedgerMode), (file) => signsOf(file, deployment));
+  return connectedComponents(deployment.brokers.filter(inDLedgerMode), (file) => groupingKeysOf(file, deployment));
 }
 
-function signsOf(file: ConfFile, deployment: Deployment): string[] {
+function groupingKeysOf(file: ConfFile, deployment: Deployment): string[] {
   // Qualify a loopback address with its machine, since every machine has one.
   const machine = deployment.hostOf(file) ?? '';
-  const addresses = membersOf(file).map(({ host, address }) =>
+  const addresses = raftMembersOf(file).map(({ host, address }) =>
     isLoopback(host) ? `${machine} ${normalizedAddress(address)}` : normalizedAddress(address),
   );
   if (file.given('brokerName') === undefined) return addresses;

@@ -1,4 +1,5 @@
-// A failure domain is a host or a pod: all servers in it stop together. Servers share one only if the files show that.
+// A failure domain is a host or a pod: all servers in it stop together. Two servers count as sharing a domain only if
+// the files show that they do.
 import { splitAddresses } from '../../../reference-impl/base/address.ts';
 import type { ConfFile } from './conf-file.ts';
 import { ownAddress } from './controllers.ts';
@@ -7,10 +8,13 @@ import { inDLedgerMode } from './dledger-groups.ts';
 import { announcedHost, isLoopback, normalizedHost, parseEndpoint, normalizedAddress } from './host.ts';
 import { placedControllers } from './placed-servers.ts';
 import type { Workload } from './platforms/workload.ts';
-import { membersOf } from './raft-members.ts';
+import { raftMembersOf } from './raft-members.ts';
 
 export interface FailureDomain {
-  /** `host of`: the host is unknown, and `name` is a file that it reads. */
+  /**
+   * The kind `host of` means that the host is unknown. In that case, `name` is the path of a file that is read on the
+   * host.
+   */
   readonly kind: 'host' | 'pod' | 'host of';
   readonly name: string;
 }
@@ -22,27 +26,32 @@ export interface PlacedReplica {
 
 export const domainKey = ({ kind, name }: FailureDomain) => `${kind} ${name}`;
 
-/** The replicas of a group. A DLedger group has all of its peers, even if their files are missing. */
+/**
+ * Returns each replica of a broker group with its failure domain. For a DLedger group, all listed peers are included,
+ * even if their files are missing.
+ */
 export function replicaDomains(deployment: Deployment, { replicas }: ConfiguredGroup): PlacedReplica[] {
   const placements = [...new Set(replicas)].flatMap((file) =>
     domainsOf(deployment, file).map((domain) => ({ domain, file })),
   );
   const file = replicas[0]!;
-  const peers = inDLedgerMode(file) ? membersOf(file) : [];
+  const peers = inDLedgerMode(file) ? raftMembersOf(file) : [];
   return peers.length > placements.length ? peers.map(({ host }) => ({ domain: hostNamed(host), file })) : placements;
 }
 
-/** One entry for each member of a controller group; empty if they are unknown. */
+/** Returns the failure domain of each member of a controller group; empty if the members are unknown. */
 export function controllerDomains(deployment: Deployment, files: readonly ConfFile[]): FailureDomain[] {
   const fileDomains = files.flatMap((file) => domainsOf(deployment, file));
   const members = placedControllers(deployment, files);
-  // The peer list has the DNS names of containers, which do not show what they share.
+  // For containers, use the domains from their files. The peer list has only their DNS names, which do not show whether
+  // they share a host.
   if (fileDomains.length === members.length && files.some(({ facts }) => facts.workload != null)) return fileDomains;
-  // A broker learns the other members from one address, so a single entry does not show a single controller.
+  // If there are no controller files and only one address is known, the group's size is unknown: a broker can discover
+  // the other members from that one address.
   return files.length === 0 && members.length === 1 ? [] : members.map(({ host }) => hostNamed(host));
 }
 
-/** One entry for each NameServer; empty if they are unknown. */
+/** Returns the failure domain of each NameServer; empty if the NameServers are unknown. */
 export function namesrvDomains(deployment: Deployment): FailureDomain[] {
   const { brokers, workloads } = deployment;
   const listed = [
@@ -50,14 +59,14 @@ export function namesrvDomains(deployment: Deployment): FailureDomain[] {
   ];
   const contained = workloads
     .filter(({ role }) => role === 'namesrv')
-    .flatMap((workload) => ofWorkload(deployment, workload));
+    .flatMap((workload) => workloadDomains(deployment, workload));
   if (contained.length >= listed.length) return contained;
   return listed.flatMap((address) => parseEndpoint(address) ?? []).map(({ host }) => hostNamed(host));
 }
 
 function domainsOf(deployment: Deployment, file: ConfFile): FailureDomain[] {
   const { workload, within } = file.facts;
-  if (workload != null) return ofWorkload(deployment, workload, dockerHostOf(file));
+  if (workload != null) return workloadDomains(deployment, workload, dockerHostOf(file));
   const host = deployment.hostOf(file);
   return [
     host === null
@@ -66,7 +75,7 @@ function domainsOf(deployment: Deployment, file: ConfFile): FailureDomain[] {
   ];
 }
 
-function ofWorkload({ files }: Deployment, workload: Workload, host: string | null = null): FailureDomain[] {
+function workloadDomains({ files }: Deployment, workload: Workload, host: string | null = null): FailureDomain[] {
   const { name, replicas: length, pods, path } = workload;
   if (pods !== undefined) {
     const names = pods.names.slice(Math.max(0, pods.names.indexOf(name)));
@@ -76,14 +85,17 @@ function ofWorkload({ files }: Deployment, workload: Workload, host: string | nu
       name: prefix + (names[i] ?? (length === 1 ? name : `${name}-${i}`)),
     }));
   }
-  // The containers of one file run on one host, unless they announce different ones.
+  // Assume that the containers defined in one file run on the same host, unless they announce different hosts.
   const beside = files.flatMap((file) => (file.facts.workload?.path === path ? (dockerHostOf(file) ?? []) : []));
   const [only, other] = new Set(host === null ? beside : [host]);
   const unknown = { kind: 'host of', name: other === undefined ? path : `${path} (${name})` } as const;
   return Array.from({ length }, () => (only === undefined || other !== undefined ? unknown : hostNamed(only)));
 }
 
-/** The address that a container announces, unless that is its own. */
+/**
+ * Returns the Docker host of a container, judging by the host in the address that its server announces. Returns null if
+ * that is the container's own name, or if no address is announced.
+ */
 function dockerHostOf(file: ConfFile): string | null {
   const isController = file.keys.has('controllerDLegerPeers');
   const host = isController ? parseEndpoint(ownAddress(file) ?? '')?.host : announcedHost(file);

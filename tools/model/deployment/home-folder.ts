@@ -2,7 +2,7 @@ import path from 'node:path';
 import { gte } from 'semver';
 import type { ConfFile } from './conf-file.ts';
 
-/** The home folder whose default store is `store`, if it looks like one. */
+/** If `store` looks like a default store path, such as `/root/store`, returns the home folder that contains it. */
 export function likelyHomeOf(store: string): string | undefined {
   return /^(~|\/root|\/home\/[^/]+)\/store$/.exec(store)?.[1];
 }

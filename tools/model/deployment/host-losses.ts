@@ -1,6 +1,6 @@
-// What the loss of each host or pod stops, derived from the files alone.
+// Determines, from the configuration files alone, what stops working when each host or pod is lost.
 import { splitAddresses } from '../../../reference-impl/base/address.ts';
-import { acknowledgementsOf } from './acknowledgements.ts';
+import { replicaAckRequirements } from './acknowledgements.ts';
 import type { ConfFile } from './conf-file.ts';
 import { connectedComponents } from './connected-components.ts';
 import { memberAddresses } from './controllers.ts';
@@ -10,7 +10,7 @@ import { controllerDomains, domainKey, type FailureDomain, namesrvDomains, repli
 import { hasFixedRole, isFixedSlave } from './fixed-roles.ts';
 import { isLoopback, normalizedAddress } from './host.ts';
 
-export type EffectKind =
+export type HostLossEffectKind =
   | 'only-replica'
   | 'all-replicas'
   | 'no-successor'
@@ -29,8 +29,8 @@ export type EffectKind =
   | 'all-namesrvs';
 
 export interface LossEffect {
-  readonly kind: EffectKind;
-  /** Null if it concerns the whole cluster. */
+  readonly kind: HostLossEffectKind;
+  /** The affected broker group; null if the effect concerns the whole cluster. */
   readonly group: string | null;
   /** A file of an affected server. */
   readonly file: ConfFile;
@@ -38,21 +38,27 @@ export interface LossEffect {
 
 export interface HostLoss {
   readonly domain: FailureDomain;
-  /** Empty if nothing stops. */
+  /** The effects of losing this host or pod; empty if nothing stops working. */
   readonly effects: readonly LossEffect[];
 }
 
-/** Servers that can replace each other. `lost` is the key of a failure domain. */
+/**
+ * A set of servers that can replace each other. `effectOf` returns the effect on the set of losing the failure domain
+ * whose key is `lost`.
+ */
 interface ServerSet extends Omit<LossEffect, 'kind'> {
   readonly domains: readonly FailureDomain[];
-  effectOf(lost: string): EffectKind | null;
+  effectOf(lost: string): HostLossEffectKind | null;
 }
 
 interface ControllerSet extends ServerSet {
   readonly addresses: readonly string[];
 }
 
-/** Loopback addresses are left out: they belong to a test cluster, or do not identify a host. */
+/**
+ * Returns the effects of losing each host or pod of the deployment. Loopback addresses are left out, because they
+ * either belong to a test cluster or do not identify a host.
+ */
 export function hostLossesOf(deployment: Deployment): HostLoss[] {
   const controllers = allControllerSets(deployment);
   const sets = [
@@ -75,8 +81,11 @@ export function hostLossesOf(deployment: Deployment): HostLoss[] {
   );
 }
 
-/** A whole cluster on one host is not meant to survive its loss. A pod, by contrast, is replaced routinely. */
-export function isOneHost(losses: readonly HostLoss[]): boolean {
+/**
+ * Whether the whole cluster runs on a single host, and so is not meant to survive the loss of that host. A single pod
+ * does not count, because pods are replaced routinely.
+ */
+export function isSingleHostCluster(losses: readonly HostLoss[]): boolean {
   return losses.length === 1 && losses[0]!.domain.kind !== 'pod';
 }
 
@@ -85,7 +94,10 @@ const countLeft = (domains: readonly FailureDomain[], lost: string) =>
 
 const dialledBy = (broker: ConfFile) => splitAddresses(broker.text('controllerAddr')).map(normalizedAddress);
 
-/** Without the controllers' files, brokers that list a common address share a controller group. */
+/**
+ * Returns the controller groups of the deployment. If no controller files were given, brokers that list a common
+ * controller address are assumed to share a group.
+ */
 function allControllerSets(deployment: Deployment): ControllerSet[] {
   const { controllerGroups, controllerModeBrokers } = deployment;
   if (controllerGroups.length > 0)
@@ -100,7 +112,8 @@ function allControllerSets(deployment: Deployment): ControllerSet[] {
 }
 
 /**
- * The controller groups that may serve a broker group. An unlisted address, such as that of a Service, can lead to any.
+ * Returns the controller groups that may serve a broker group. If the brokers' `controllerAddr` matches no known
+ * member, as with the address of a Kubernetes Service, any group may serve them.
  */
 function controllersOf({ replicas }: ConfiguredGroup, all: readonly ControllerSet[]): ServerSet[] {
   const dialled = new Set(replicas.filter(inControllerMode).flatMap(dialledBy));
@@ -126,9 +139,9 @@ function replicaSet(deployment: Deployment, group: ConfiguredGroup, controllers:
   const all = replicaDomains(deployment, group);
   const file = group.replicas.find((replica) => !isFixedSlave(replica) && !isLearner(replica)) ?? group.replicas[0]!;
   const counting = all.filter((replica) => !isLearner(replica.file));
-  const { needed } = acknowledgementsOf(file, counting.length);
+  const { needed } = replicaAckRequirements(file, counting.length);
   const domains = all.map(({ domain }) => domain);
-  const effectOf = (lost: string): EffectKind | null => {
+  const effectOf = (lost: string): HostLossEffectKind | null => {
     if (countLeft(domains, lost) === 0) return all.length === 1 ? 'only-replica' : 'all-replicas';
     const left = counting.filter(({ domain }) => domainKey(domain) !== lost);
     const areTooFew = left.length < needed;

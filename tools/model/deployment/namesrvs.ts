@@ -11,7 +11,7 @@ export interface AddressedNamesrv {
   readonly file: ConfFile;
   /** False if the NameServer runs with default settings; `file` is then an empty placeholder. */
   readonly hasFile: boolean;
-  /** True if only its position ties the file to this address. */
+  /** True if the file was matched to this address only by its position in the list, not by host or port. */
   readonly isAddressGuessed: boolean;
 }
 
@@ -21,7 +21,7 @@ export interface AddressedNamesrv {
  * default settings. Throws `SetupError`.
  * @param namesrvAddrs addresses given by the user, for brokers that get them on their command line
  */
-export function namesrvsOf(deployment: Deployment, namesrvAddrs: readonly string[]): AddressedNamesrv[] {
+export function namesrvsWithAddresses(deployment: Deployment, namesrvAddrs: readonly string[]): AddressedNamesrv[] {
   const listed = listedBy(deployment, namesrvAddrs);
   const { namesrvs, brokers } = deployment;
   const [first] = brokers;
@@ -40,14 +40,14 @@ export function namesrvsOf(deployment: Deployment, namesrvAddrs: readonly string
   return [...withFiles, ...others];
 }
 
-/** The NameServers that all brokers list. */
+/** Returns the NameServer addresses, and checks that all brokers list the same ones. Throws `SetupError` otherwise. */
 function listedBy({ brokers }: Deployment, namesrvAddrs: readonly string[]): readonly string[] {
   const lists = brokers.map((broker) => ({ broker, addresses: splitAddresses(broker.text('namesrvAddr')) }));
-  const silent = lists.find(({ addresses }) => addresses.length === 0);
-  if (silent !== undefined && namesrvAddrs.length === 0) {
+  const brokerWithoutList = lists.find(({ addresses }) => addresses.length === 0);
+  if (brokerWithoutList !== undefined && namesrvAddrs.length === 0) {
     const remedy =
       'specify the NameServers that the broker gets from -n or NAMESRV_ADDR, for example --namesrv mq-1:9876 mq-2:9876';
-    throw new SetupError(`${silent.broker.path} sets no namesrvAddr: ${remedy}.`);
+    throw new SetupError(`${brokerWithoutList.broker.path} sets no namesrvAddr: ${remedy}.`);
   }
   for (const { broker, addresses } of lists) {
     const illegal = addresses.find((address) => parseEndpoint(address) === null);
@@ -94,7 +94,8 @@ function assignAddresses(deployment: Deployment, free: Set<string>): AddressedNa
 }
 
 /**
- * The host of the brokers whose files are nearest to a NameServer's, if they agree, and no other NameServer is as near.
+ * Guesses a NameServer's host from the broker files in the nearest enclosing folder. Returns null if those brokers
+ * announce different hosts, or if the folder also contains another NameServer's file.
  */
 function hostOfFolder(namesrv: ConfFile, { brokers, namesrvs }: Deployment): string | null {
   for (let folder = path.dirname(namesrv.path); ; folder = path.dirname(folder)) {

@@ -11,35 +11,39 @@ export interface PlacedServer {
   /** The host name or, if that is unknown, the path of the server's file. */
   readonly host: string;
   readonly isHostKnown: boolean;
-  /** Null for a server that only other files mention. */
+  /** The server's configuration file; null if the server is known only from other servers' files. */
   readonly file: ConfFile | null;
 }
 
 export function placedReplicas(deployment: Deployment, { replicas }: ConfiguredGroup): PlacedServer[] {
-  return [...Map.groupBy(replicas, (file) => file)].flatMap(([file, { length }]) => podsOf(deployment, file, length));
+  return [...Map.groupBy(replicas, (file) => file)].flatMap(([file, { length }]) =>
+    serversReadingFile(deployment, file, length),
+  );
 }
 
 /**
- * Returns every member of a controller group.
+ * Returns every member of a controller group, with its host.
  * @param files the group's files; if there are none, the members are taken from the brokers' `controllerAddr`
  */
 export function placedControllers(deployment: Deployment, files: readonly ConfFile[]): PlacedServer[] {
   const [first] = files;
   const listed = first === undefined ? dialledControllers(deployment) : memberAddresses(first);
   const addresses = listed.filter((address) => parseEndpoint(address) !== null).map(normalizedAddress);
-  if (addresses.length < files.length) return files.flatMap((file) => podsOf(deployment, file));
+  if (addresses.length < files.length) return files.flatMap((file) => serversReadingFile(deployment, file));
   return [...new Set(addresses)].map((address) => {
     const file = files.find((file) => normalizedAddress(ownAddress(file) ?? '') === address) ?? null;
-    return file !== null && podCount(file) === 1 ? podsOf(deployment, file)[0]! : atAddress(address, file);
+    return file !== null && podCount(file) === 1
+      ? serversReadingFile(deployment, file)[0]!
+      : serverAtAddress(address, file);
   });
 }
 
-export function atAddress(address: string, file: ConfFile | null): PlacedServer {
+export function serverAtAddress(address: string, file: ConfFile | null): PlacedServer {
   return { host: normalizedHost(parseEndpoint(address)?.host ?? address), isHostKnown: true, file };
 }
 
 /** The servers that read one file. Each pod counts as a host. */
-export function podsOf(deployment: Deployment, file: ConfFile, count = podCount(file)): PlacedServer[] {
+export function serversReadingFile(deployment: Deployment, file: ConfFile, count = podCount(file)): PlacedServer[] {
   const known = deployment.hostOf(file);
   const host = known ?? file.path;
   return Array.from({ length: count }, (_, i) => ({
@@ -50,7 +54,7 @@ export function podsOf(deployment: Deployment, file: ConfFile, count = podCount(
 }
 
 /** Maps each host to the paths and base names of its files, which `--site` accepts as aliases for the host. */
-export function hostsWithFiles(servers: readonly PlacedServer[]): Map<string, string[]> {
+export function fileNamesByHost(servers: readonly PlacedServer[]): Map<string, string[]> {
   const namesOf = ({ file }: PlacedServer) => (file === null ? [] : [file.path, path.basename(file.path)]);
   return new Map(
     [...Map.groupBy(servers, ({ host }) => host)].map(([host, onHost]) => [host, onHost.flatMap(namesOf)]),

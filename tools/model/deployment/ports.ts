@@ -1,17 +1,17 @@
-import { commaList, isJRaft, ownAddress } from './controllers.ts';
+import { splitCommaList, isJRaft, ownAddress } from './controllers.ts';
 import type { ConfFile } from './conf-file.ts';
 import { hasEmbeddedController } from './deployment.ts';
 import { announcedHost, parseEndpoint, isLoopback, isWildcard, normalizedHost } from './host.ts';
-import { ownMember } from './raft-members.ts';
+import { ownRaftMember } from './raft-members.ts';
 
-export interface Port {
+export interface ListeningPort {
   readonly port: number;
   /** The port's purpose, as worded in findings. */
   readonly use: string;
   readonly key: string;
 }
 
-export function portsOf(file: ConfFile): Port[] {
+export function listeningPortsOf(file: ConfFile): ListeningPort[] {
   if (file.role === 'broker') return [...brokerPorts(file), ...metricsPort(file)];
   if (file.role === 'controller') return [...controllerPorts(file), ...metricsPort(file)];
   if (file.role === 'proxy') {
@@ -36,7 +36,7 @@ export function haPort(broker: ConfFile): number {
   return broker.release === 'new' && given > 0 ? given : listenPort(broker, 10911) + 1;
 }
 
-function brokerPorts(broker: ConfFile): Port[] {
+function brokerPorts(broker: ConfFile): ListeningPort[] {
   const listen = listenPort(broker, 10911);
   return [
     { port: listen, use: 'listen port', key: 'listenPort' },
@@ -45,32 +45,35 @@ function brokerPorts(broker: ConfFile): Port[] {
   ];
 }
 
-function replicationPort(broker: ConfFile, listen: number): Port {
+function replicationPort(broker: ConfFile, listen: number): ListeningPort {
   const port = haPort(broker);
   if (port === listen + 1) return { port, use: 'HA port (listenPort + 1)', key: 'listenPort' };
   return { port, use: 'HA port', key: 'haListenPort' };
 }
 
-/** Members of a DLedger group replicate by Raft, and have no HA port. */
-function raftPort(broker: ConfFile): Port[] {
-  const member = ownMember(broker);
+/** Returns the Raft port of a DLedger broker. Such brokers replicate through Raft, and have no HA port. */
+function raftPort(broker: ConfFile): ListeningPort[] {
+  const member = ownRaftMember(broker);
   return member === null ? [] : [{ port: member.port, use: 'Raft port', key: 'dLegerPeers' }];
 }
 
-function controllerPorts(file: ConfFile): Port[] {
+function controllerPorts(file: ConfFile): ListeningPort[] {
   const endpoint = parseEndpoint(ownAddress(file) ?? '');
   const key = isJRaft(file) ? 'jRaftControllerRPCAddr' : 'controllerDLegerPeers';
   const ports = endpoint === null ? [] : [{ port: endpoint.port, use: 'controller port', key }];
-  const raft = isJRaft(file) ? parseEndpoint(commaList(file.text('jRaftServerId'))[0]!) : null;
+  const raft = isJRaft(file) ? parseEndpoint(splitCommaList(file.text('jRaftServerId'))[0]!) : null;
   return raft === null ? ports : [...ports, { port: raft.port, use: 'Raft port', key: 'jRaftServerId' }];
 }
 
-function metricsPort(file: ConfFile): Port[] {
+function metricsPort(file: ConfFile): ListeningPort[] {
   if (file.release === 'old' || file.text('metricsExporterType') !== 'PROM') return [];
   return [{ port: file.number('metricsPromExporterPort'), use: 'metrics port', key: 'metricsPromExporterPort' }];
 }
 
-/** The configured `listenPort`, or else `startUp`: each program overrides the key table's default at startup. */
-export function listenPort(file: ConfFile, startUp: number): number {
-  return file.given('listenPort') === undefined ? startUp : file.number('listenPort');
+/**
+ * Returns the configured `listenPort`, or else `defaultPort`. The caller supplies the default because each program
+ * overrides the key table's default at startup.
+ */
+export function listenPort(file: ConfFile, defaultPort: number): number {
+  return file.given('listenPort') === undefined ? defaultPort : file.number('listenPort');
 }

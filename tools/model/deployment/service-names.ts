@@ -3,7 +3,7 @@
 import type { Role } from './role.ts';
 import type { Service, Workload } from './platforms/workload.ts';
 
-interface Behind {
+interface ServiceBackends {
   readonly service: Service;
   readonly workloads: readonly Workload[];
   readonly pods: number;
@@ -48,7 +48,7 @@ function namesOf(workloads: readonly Workload[]): Names {
 const none: readonly Service[] = [];
 
 /** Resolves a host name to a Service and its workloads; null unless the Service selects containers of this role. */
-export function backendsOfService(host: string, role: Role, workloads: readonly Workload[]): Behind | null {
+export function backendsOfService(host: string, role: Role, workloads: readonly Workload[]): ServiceBackends | null {
   const behindService = (namesOf(workloads).behind.get(dnsLabelsOf(host)[0]!) ?? []).filter(
     (workload) => workload.role === role,
   );
@@ -96,8 +96,11 @@ export function podOfHostName(host: string, workloads: readonly Workload[]) {
   return statefulSet === undefined ? null : { pod, service, workload: statefulSet };
 }
 
-/** An address list with each pod's own DNS name; null if a workload's pods have no such names. */
-export function listOfPods(workloads: readonly Workload[], port: number): string | null {
+/**
+ * Returns a semicolon-separated address list with the DNS name of each pod; null if the pods of some workload have no
+ * individual DNS names.
+ */
+export function podAddressList(workloads: readonly Workload[], port: number): string | null {
   const lists = workloads.map(({ pods }) => {
     const service = pods?.services.find(({ name, isHeadless }) => isHeadless && name === pods.serviceName);
     return service === undefined ? [] : pods!.names.map((name) => `${name}.${service.name}:${port}`);

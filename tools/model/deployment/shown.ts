@@ -1,11 +1,11 @@
 import { javaTrim } from '../../../reference-impl/config/convert.ts';
-import { isSecret, mask } from '../../base/secrets.ts';
-import { oneLine } from '../../base/text/one-line.ts';
+import { isSecretKey, mask } from '../../base/secrets.ts';
+import { toPrintableLine } from '../../base/text/one-line.ts';
 import type { ConfFile } from './conf-file.ts';
 import { decodedForDisplay } from './text/readable.ts';
 
 export function settingText(key: string, value: string): string {
-  return `${decodedForDisplay(key)} = ${isSecret(key) ? mask : oneLine(decodedForDisplay(value))}`;
+  return `${decodedForDisplay(key)} = ${isSecretKey(key) ? mask : toPrintableLine(decodedForDisplay(value))}`;
 }
 
 /**
@@ -17,7 +17,7 @@ export function displayDecoderFor(files: readonly ConfFile[]): (sentence: string
   for (const { role, facts } of files)
     for (const { value } of facts.pairs) {
       const raw = javaTrim(value);
-      if (/[^ -~]/.test(raw)) signs.set(raw, oneLine(role === 'proxy' ? raw : decodedForDisplay(raw)));
+      if (/[^ -~]/.test(raw)) signs.set(raw, toPrintableLine(role === 'proxy' ? raw : decodedForDisplay(raw)));
     }
   const longestFirst = [...signs].sort(([a], [b]) => b.length - a.length);
   return (sentence) => longestFirst.reduce((text, [raw, written]) => text.replaceAll(raw, () => written), sentence);

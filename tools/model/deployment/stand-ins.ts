@@ -1,8 +1,8 @@
-// Invariant: a missing server is not reported as an error while a start command is unresolved. The rules need no code
-// for this. They run a second time with stand-ins for all servers that the files refer to, and a finding that
-// disappears was caused by a missing server.
+// Ensures that a missing server is not reported as an error while some start command is unresolved. The doctor's rules
+// need no special code for this. They run a second time with a stand-in (a made-up configuration) for every server that
+// the files refer to. A finding that disappears in that run was caused by a missing server.
 import { splitAddresses } from '../../../reference-impl/base/address.ts';
-import { type ConfFacts, ConfFile } from './conf-file.ts';
+import { type ConfFileFacts, ConfFile } from './conf-file.ts';
 import { memberAddresses } from './controllers.ts';
 import { type ConfiguredGroup, type Deployment, inControllerMode } from './deployment.ts';
 import { isFixedMaster, isFixedSlave } from './fixed-roles.ts';
@@ -11,8 +11,11 @@ import { normalizedAddress, parseEndpoint } from './host.ts';
 /** An upper limit on the replicas of a group, above any realistic setting. */
 const replicasMax = 8;
 
-/** The NameServers, controllers and replicas that the brokers refer to, or that would complete their groups. */
-export function standInsFor(deployment: Deployment): ConfFile[] {
+/**
+ * Returns made-up configurations for the NameServers and controllers that the brokers refer to, and for the replicas
+ * that would complete their groups.
+ */
+export function standInConfsFor(deployment: Deployment): ConfFile[] {
   return filesOf([
     ...namesrvsFor(deployment),
     ...controllersFor(deployment),
@@ -20,7 +23,7 @@ export function standInsFor(deployment: Deployment): ConfFile[] {
   ]);
 }
 
-export function replicaStandIns(groups: readonly ConfiguredGroup[]): ConfFile[] {
+export function standInReplicaConfs(groups: readonly ConfiguredGroup[]): ConfFile[] {
   return filesOf(groups.flatMap(replicasFor));
 }
 
@@ -34,7 +37,7 @@ function filesOf(all: readonly StandIn[]): ConfFile[] {
   });
 }
 
-interface StandIn extends Pick<ConfFacts, 'role'> {
+interface StandIn extends Pick<ConfFileFacts, 'role'> {
   /** The broker whose release is assumed for this server. A replica also inherits its settings. */
   readonly like: ConfFile;
   readonly settings: Readonly<Record<string, string>>;
@@ -52,7 +55,7 @@ function namesrvsFor({ brokers }: Deployment): StandIn[] {
   });
 }
 
-/** A controller group for each `controllerAddr` that names none of the known controllers. */
+/** Returns stand-ins for a controller group for each `controllerAddr` that lists none of the known controllers. */
 function controllersFor({ controllerModeBrokers, controllers }: Deployment): StandIn[] {
   const known = new Set(controllers.flatMap(memberAddresses).map(normalizedAddress));
   const lists = new Map(controllerModeBrokers.map((broker) => [broker.text('controllerAddr'), broker]));

@@ -1,9 +1,10 @@
-// Advice to change a setting says what it rests on: real runs without and with the setting, or only Apache's source.
-// tools/suite/published/workarounds.test.ts checks every trial against the published results.
+// Advice to change a setting states its evidence: either a trial (a pair of real runs, without and with the setting),
+// or only Apache's source code. tools/suite/published/workarounds.test.ts checks every trial against the published
+// results.
 import path from 'node:path';
 import { z } from 'zod';
 import { assert } from '../../../reference-impl/base/assert.ts';
-import { text } from '../../base/input/settings-file.ts';
+import { textSchema } from '../../base/input/settings-file.ts';
 import { readYaml } from '../../base/input/yaml-file.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { t } from '../../base/text/language.ts';
@@ -13,11 +14,14 @@ export type AdviceBasis = 'proved' | 'source';
 const trial = z.strictObject({
   settings: z.record(z.string(), z.union([z.string(), z.number(), z.boolean()])),
   /** The scenario that shows the harm without the settings. */
-  without: text,
-  /** The step of `without` that asserts the harm. If absent, a result of that scenario must have lost messages. */
-  harmStep: text.optional(),
+  without: textSchema,
+  /**
+   * The step of the `without` scenario that asserts the harm. If this is absent, a recorded result of that scenario
+   * must show lost messages.
+   */
+  harmStep: textSchema.optional(),
   /** The scenario that has the settings and the same fault, and passes. */
-  with: text,
+  with: textSchema,
 });
 
 export type SettingTrial = Readonly<z.output<typeof trial>>;
@@ -30,24 +34,30 @@ export function settingTrials(): Readonly<Record<string, SettingTrial>> {
   return read;
 }
 
-export function basisSentence(basis: AdviceBasis): string {
+export function adviceBasisSentence(basis: AdviceBasis): string {
   return basis === 'proved'
     ? t`A real run fails without this setting, and passes with it.`
     : t`This advice comes from the source code.`;
 }
 
-/** Marks advice that no pair of runs has proved. */
-export function fromSource(advice: string): string {
-  return `${advice} ${basisSentence('source')}`;
+/**
+ * Appends a sentence saying that the advice is based only on the source code, and has not been proved by a pair of
+ * runs.
+ */
+export function markAdviceFromSource(advice: string): string {
+  return `${advice} ${adviceBasisSentence('source')}`;
 }
 
-/** Marks advice as proved by these trials. It must name their settings. */
-export function provedBy(trialIds: readonly string[], advice: string): string {
+/**
+ * Appends a sentence saying that real runs proved the advice. Asserts that the advice names the settings of each given
+ * trial.
+ */
+export function markAdviceAsProved(trialIds: readonly string[], advice: string): string {
   for (const id of trialIds) {
     const settings = settingTrials()[id]?.settings;
     assert(settings !== undefined, `there is no trial ${id}`);
     for (const [key, value] of Object.entries(settings))
       assert(advice.includes(`${key} = ${value}`), `the trial ${id} does not prove "${advice}"`);
   }
-  return `${advice} ${basisSentence('proved')}`;
+  return `${advice} ${adviceBasisSentence('proved')}`;
 }

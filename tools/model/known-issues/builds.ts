@@ -1,13 +1,13 @@
-// Identifies the code that the servers of a recorded run, search or failover ran.
+// The schema fields that identify which build of RocketMQ was used in a recorded run, search or failover.
 import { z } from 'zod';
-import { fixedRelease, seriesDigest } from './patches.ts';
+import { patchBaseRelease, seriesDigest } from './patches.ts';
 
-export const buildFields = {
-  /** The known issues that `--fixes` named. */
+export const buildSchemaFields = {
+  /** The ids of the known issues that were fixed in the build, as given to `--fixes`. */
   fixes: z.array(z.string()).optional(),
-  /** The known issues that source patches removed. The other `fixes` were Byteman rules. */
+  /** The known issues that were fixed by source patches. The other entries of `fixes` were fixed by Byteman rules. */
   patches: z.array(z.string()).optional(),
-  /** The digest of those patches. Old records lack it. */
+  /** The digest of the build's source patches. Old records lack this field. */
   series: z.string().optional(),
 };
 
@@ -20,30 +20,43 @@ export interface Build {
 
 export const isStock = ({ fixes, patches }: Build): boolean => fixes === undefined && patches === undefined;
 
-export const hasRules = ({ fixes = [], patches = [] }: Build): boolean => fixes.some((id) => !patches.includes(id));
+export const hasBytemanRules = ({ fixes = [], patches = [] }: Build): boolean =>
+  fixes.some((id) => !patches.includes(id));
 
-/** Whether a build has other patches than today's series, so that its results say nothing about that series. */
-export const isSuperseded = ({ patches, series }: Build): boolean => patches !== undefined && series !== seriesDigest();
+/** Whether a build's patches differ from the current patch series, so that its results do not apply to that series. */
+export const hasOutdatedPatches = ({ patches, series }: Build): boolean =>
+  patches !== undefined && series !== seriesDigest();
 
-/** The build that `patch.sh` writes today. Byteman rules on top of it could hide its losses. */
-export const patchedBuild = (): Build => ({ release: fixedRelease, patches: [], series: seriesDigest() });
+/**
+ * Returns the build that `patch.sh` currently produces. It has no Byteman rules, because those could hide message
+ * losses of the patched build.
+ */
+export const patchedBuild = (): Build => ({ release: patchBaseRelease, patches: [], series: seriesDigest() });
 
 export const isSameBuild = (a: Build, b: Build): boolean =>
-  a.release === b.release && a.series === b.series && isStock(a) === isStock(b) && hasRules(a) === hasRules(b);
+  a.release === b.release &&
+  a.series === b.series &&
+  isStock(a) === isStock(b) &&
+  hasBytemanRules(a) === hasBytemanRules(b);
 
-/** The records of each build that is not superseded: stock releases, the newest first, then patches, then rules. */
-export function byBuild<T extends Build>(records: readonly T[]): T[][] {
-  const current = records.filter((record) => !isSuperseded(record));
-  const rank = (build: Build) => (isStock(build) ? 0 : hasRules(build) ? 2 : 1);
+/**
+ * Groups records by build, omitting builds with outdated patches. Stock releases come first, newest first, then patched
+ * builds, then builds with Byteman rules.
+ */
+export function groupByCurrentBuild<T extends Build>(records: readonly T[]): T[][] {
+  const current = records.filter((record) => !hasOutdatedPatches(record));
+  const rank = (build: Build) => (isStock(build) ? 0 : hasBytemanRules(build) ? 2 : 1);
   return current
     .filter((build, i) => current.findIndex((other) => isSameBuild(build, other)) === i)
     .sort((a, b) => rank(a) - rank(b) || b.release.localeCompare(a.release, 'en', { numeric: true }))
     .map((first) => current.filter((build) => isSameBuild(build, first)));
 }
 
-/** Such as `5.5.1`, `5.5.1 with patches 1a2b3c4d` or `5.5.1 with Byteman rules`. */
+/**
+ * Returns the display name of a build, such as `5.5.1`, `5.5.1 with patches 1a2b3c4d` or `5.5.1 with Byteman rules`.
+ */
 export function buildName(build: Build): string {
   const { release, patches, series = 'of an unknown series' } = build;
-  const changes = [...(patches ? [`patches ${series}`] : []), ...(hasRules(build) ? ['Byteman rules'] : [])];
+  const changes = [...(patches ? [`patches ${series}`] : []), ...(hasBytemanRules(build) ? ['Byteman rules'] : [])];
   return changes.length === 0 ? release : `${release} with ${changes.join(' and ')}`;
 }

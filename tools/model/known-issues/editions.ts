@@ -12,7 +12,7 @@ function laterEditions(): Readonly<Record<string, number>> {
   ));
 }
 
-/** The edition of the catalogue that added a known or simulated issue. */
-export const editionOf = (id: string): number => laterEditions()[id] ?? 1;
+/** Returns the edition of the issue catalogue in which a known or simulated issue was added. */
+export const catalogueEditionOf = (id: string): number => laterEditions()[id] ?? 1;
 
-export const currentEdition = (): number => Math.max(...Object.values(laterEditions()));
+export const currentCatalogueEdition = (): number => Math.max(...Object.values(laterEditions()));

@@ -7,7 +7,7 @@ import { evidenceOf, evidenceText } from './evidence.ts';
 import { type KnownIssue, knownIssues } from './known-issue.ts';
 import { type RecordedResult, type RecordedRun, recordedRuns, recordRun } from './recorded-results.ts';
 import { trackRecordPage } from '../../dev/publish/track-record-page.ts';
-import { outcomeOf } from './track-record.ts';
+import { proofOutcomeOf } from './track-record.ts';
 
 const issue = {
   id: 'one',
@@ -54,7 +54,7 @@ test('a run is no evidence for a release or role that it did not test, or agains
 
 test('a scenario that another issue ended neither reproduces an issue nor passes', () => {
   const outcome = (result: Partial<RecordedResult>) =>
-    outcomeOf('one', [
+    proofOutcomeOf('one', [
       { scenario: 'a', verdict: 'pass' },
       { scenario: 'b', verdict: 'pass', ...result },
     ]);

@@ -1,24 +1,27 @@
-// matrix/failovers.ndjson: what the failure of a master did to a real release with RocketMQ's default timeouts. Each
-// line is one `Failover`. The advice on releases and settings is derived from this file.
+// matrix/failovers.ndjson records the effects of master failures on real releases with RocketMQ's default timeouts.
+// Each line is one `FailoverRecord`. The advice on releases and settings is derived from this file.
 import path from 'node:path';
 import { satisfies } from 'semver';
 import { z } from 'zod';
-import { memoized } from '../../base/memoized.ts';
+import { memoizeByIdentity } from '../../base/memoized.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
-import { buildFields, isStock } from './builds.ts';
+import { buildSchemaFields, isStock } from './builds.ts';
 import { knownIssues } from './known-issue.ts';
-import { recordFile } from './record-file.ts';
+import { defineRecordFile } from './record-file.ts';
 
 /** The topologies in `configs/topologies/measured`, with their descriptions. Both set `allAckInSyncStateSet`. */
-export const layouts = { pair: 'two replicas', three: 'three replicas and minInSyncReplicas = 2' } as const;
-export type Layout = keyof typeof layouts;
+export const measuredLayouts = { pair: 'two replicas', three: 'three replicas and minInSyncReplicas = 2' } as const;
+export type MeasuredLayout = keyof typeof measuredLayouts;
 
-/** How many events a cell of the table needs. */
-export const wantedEvents: Readonly<Record<Layout, number>> = { pair: 10, three: 3 };
+/** For each layout, the number of measured events that each cell of the published failover table needs. */
+export const eventsWantedPerCell: Readonly<Record<MeasuredLayout, number>> = { pair: 10, three: 3 };
 
-export const layoutFile = (layout: string): string => `configs/topologies/measured/${layout}.yaml`;
+export const layoutTopologyFile = (layout: string): string => `configs/topologies/measured/${layout}.yaml`;
 
-/** The measured rows of `conformance --cluster`, each on a new cluster, with their headings in the published table. */
+/**
+ * The failures that are measured with `conformance --cluster`, each on a new cluster, mapped to their headings in the
+ * published table.
+ */
 export const measuredFailures = {
   'master killed': 'Killed',
   'master paused': 'Paused',
@@ -27,14 +30,17 @@ export const measuredFailures = {
   'planned switch': 'Planned switch',
 } as const;
 
-/** The same for the events of `campaign --failovers`, which follow each other on long-lived clusters. */
+/**
+ * The events that are measured with `campaign --failovers`, mapped to their headings in the published table. These
+ * events run one after another on long-lived clusters.
+ */
 export const measuredEvents = {
   ...measuredFailures,
   'master loses power': 'Power loss',
   'rolling restart': 'Rolling restart',
 } as const;
-export type EventName = keyof typeof measuredEvents;
-export const eventNames = Object.keys(measuredEvents) as EventName[];
+export type FailoverEventName = keyof typeof measuredEvents;
+export const failoverEventNames = Object.keys(measuredEvents) as FailoverEventName[];
 
 export const failoversPagePath = 'docs/reference/failovers.md';
 
@@ -42,32 +48,33 @@ const duration = z.union([z.int(), z.enum(['unending', 'unknown'])]);
 
 const failover = z.strictObject({
   release: z.string(),
-  ...buildFields,
-  layout: z.enum(Object.keys(layouts) as Layout[]),
+  ...buildSchemaFields,
+  layout: z.enum(Object.keys(measuredLayouts) as MeasuredLayout[]),
   failure: z.enum([...Object.keys(measuredEvents), 'unknown']),
   /**
    * The number of acknowledged messages that were lost. `some` if they could not be counted, `unknown` if not checked.
    */
   lost: z.union([z.int(), z.enum(['some', 'unknown'])]),
-  /** Messages were missing that no known issue explains, although no loss was proven. */
+  /** True if messages were missing and no known issue explains it, although it was not proven that they were lost. */
   missing: z.literal(true).optional(),
   /**
-   * The number of further messages that were lost as the settings allow. A cluster counts them once, so if it had any,
-   * its last event has the number and the others have `unknown`. Old records lack it.
+   * The number of additional lost messages whose loss the settings permit. They are counted once per cluster, so if a
+   * cluster had any, its last event has the number and its other events have `unknown`. Old records lack this field.
    */
   allowed: z.union([z.int(), z.literal('unknown')]).optional(),
   /** The longest time without an acknowledgement, in ms. `unending`: writes did not resume while the fault lasted. */
   stopped: duration,
-  /** Absent if the failure had a new cluster of its own. */
+  /** Details of an event on a long-lived cluster. Absent if the failure was measured on a new cluster. */
   longLived: z
     .strictObject({
-      /** 1 for the first event on its cluster. */
+      /** The position of the event among the events on its cluster, starting at 1. */
       ordinal: z.int(),
       hasTypedTopics: z.boolean(),
       /** How many topics of the workload the master lacked afterwards. */
       lostTopics: z.union([z.int(), z.literal('unknown')]),
       /**
-       * How long the SyncStateSet had one member, in ms. `unending`: it still had one when the cluster was given up.
+       * How long the SyncStateSet had only one member, in ms. `unending` means that it still had only one when the test
+       * abandoned the cluster.
        */
       oneCopy: duration,
       /**
@@ -87,66 +94,80 @@ const failover = z.strictObject({
   seed: z.int(),
   hardware: z.string().optional(),
   commit: z.string().optional(),
-  /** The origin of a record that `publish.ts` did not write. */
+  /** A note on where the record came from, if `publish.ts` did not write it. */
   note: z.string().optional(),
 });
 
-export type Failover = z.output<typeof failover>;
+export type FailoverRecord = z.output<typeof failover>;
 
 export const {
   read: recordedFailovers,
   add: recordFailovers,
   schema: failoverSchema,
-} = recordFile(failover, path.join(projectRoot, 'matrix/failovers.ndjson'));
+} = defineRecordFile(failover, path.join(projectRoot, 'matrix/failovers.ndjson'));
 
-/** Earlier power losses closed the server's connections, and so caused an election at once. */
+/**
+ * When the lab's current way of simulating a power loss took effect. In records before this time, a power loss closed
+ * the server's connections, and so caused an immediate election.
+ */
 const powerLossModelSinceMs = Date.parse('2027-01-02T13:14:00Z');
 
 /** Whether the lab still injects the fault as it did for this record. Tables and advice count only such records. */
-export const hasCurrentFault = ({ failure, started }: Failover): boolean =>
+export const hasCurrentFault = ({ failure, started }: FailoverRecord): boolean =>
   failure !== 'master loses power' || Date.parse(started) >= powerLossModelSinceMs;
 
-export const hasLost = ({ lost }: Failover): boolean => lost !== 0 && lost !== 'unknown';
+export const hasLostMessages = ({ lost }: FailoverRecord): boolean => lost !== 0 && lost !== 'unknown';
 
-export const hasLostTopics = ({ longLived }: Failover): boolean =>
+export const hasLostTopics = ({ longLived }: FailoverRecord): boolean =>
   longLived !== undefined && longLived.lostTopics !== 0 && longLived.lostTopics !== 'unknown';
 
 /** Whether a failover lost messages or topics. */
-function lossIn(failover: Failover): 'yes' | 'no' | 'unknown' {
-  if (hasLost(failover) || hasLostTopics(failover)) return 'yes';
+function lossIn(failover: FailoverRecord): 'yes' | 'no' | 'unknown' {
+  if (hasLostMessages(failover) || hasLostTopics(failover)) return 'yes';
   return failover.lost === 'unknown' || failover.longLived?.lostTopics === 'unknown' || mayHideLoss(failover)
     ? 'unknown'
     : 'no';
 }
 
 /**
- * Whether missing messages may have been excused. Old checks excused the last seconds before a power loss, and kept no
- * count.
+ * Whether the record may hide a loss, because the checks treated missing messages as permitted. Records without
+ * `allowed` come from checks that permitted losses in the last seconds before a power loss, and did not count them.
  */
-export const mayHideLoss = ({ allowed, failure }: Failover): boolean =>
+export const mayHideLoss = ({ allowed, failure }: FailoverRecord): boolean =>
   allowed === undefined ? failure === 'master loses power' : allowed !== 0;
 
-export const hasDiverged = ({ longLived }: Failover): boolean => longLived?.diverged === true;
+export const hasDiverged = ({ longLived }: FailoverRecord): boolean => longLived?.diverged === true;
 
-/** Whether an event fills its cell: only one that showed nothing, good or bad, is measured again. */
-export const isCounted = (failover: Failover): boolean =>
+/**
+ * Whether an event counts towards its cell of the failover table. An event is measured again only if it gave no result
+ * at all, good or bad.
+ */
+export const isConclusiveEvent = (failover: FailoverRecord): boolean =>
   failover.lost !== 'unknown' ||
   hasLostTopics(failover) ||
   hasDiverged(failover) ||
   (failover.issues ?? failover.missing ?? failover.unexplained) !== undefined;
 
-/** How many more events on long-lived clusters each cell of one line of the table needs. */
-export function lackingEvents(line: readonly Failover[], wanted: number): Map<EventName, number> {
-  const done = line.filter((failover) => failover.longLived !== undefined && isCounted(failover));
-  const lacking = (name: EventName) => Math.max(0, wanted - done.filter(({ failure }) => failure === name).length);
-  return new Map(eventNames.map((name) => [name, lacking(name)]));
+/**
+ * For one row of the failover table, returns how many more events of each kind must be measured on long-lived clusters.
+ */
+export function missingEventCounts(line: readonly FailoverRecord[], wanted: number): Map<FailoverEventName, number> {
+  const done = line.filter((failover) => failover.longLived !== undefined && isConclusiveEvent(failover));
+  const lacking = (name: FailoverEventName) =>
+    Math.max(0, wanted - done.filter(({ failure }) => failure === name).length);
+  return new Map(failoverEventNames.map((name) => [name, lacking(name)]));
 }
 
 export interface FailoverCounts {
   readonly total: number;
-  /** The number of runs that lost messages or topics, or are known to have done no harm. */
+  /**
+   * The number of runs with a known outcome: those that lost messages or topics, and those known to have done no harm.
+   */
   readonly runs: number;
-  /** The number of further runs, after which in-sync replicas diverged. */
+  /**
+   * The number of runs that showed no loss, but after which in-sync replicas differed. These are not included in
+   * `runs`.
+   */
   readonly diverging: number;
   /** The number of the remaining runs, whose outcome is unknown. */
   readonly unchecked: number;
@@ -158,9 +179,9 @@ export interface FailoverCounts {
   readonly unexplained: number;
 }
 
-/** The one rule by which every build is counted. */
-export function countFailovers(all: readonly Failover[]): FailoverCounts {
-  const outcomeOf = (failover: Failover) =>
+/** Counts the outcomes of failovers. Every build is counted with this function, so that the counts are comparable. */
+export function countFailovers(all: readonly FailoverRecord[]): FailoverCounts {
+  const outcomeOf = (failover: FailoverRecord) =>
     lossIn(failover) !== 'yes' && hasDiverged(failover) ? 'diverged' : lossIn(failover);
   const { yes = [], no = [], diverged = [], unknown = [] } = Object.groupBy(all, outcomeOf);
   return {
@@ -175,25 +196,25 @@ export function countFailovers(all: readonly Failover[]): FailoverCounts {
 }
 
 /** The measurements of one build in one layout. */
-export interface MeasuredChoice extends FailoverCounts {
+export interface MeasuredReleaseLayout extends FailoverCounts {
   readonly release: string;
-  readonly layout: Layout;
-  /** Whether the checked runs include every failure. */
+  readonly layout: MeasuredLayout;
+  /** Whether every kind of measured failure has at least one run that was checked for loss. */
   readonly isComplete: boolean;
-  /** Whether all runs are events on long-lived clusters, and include every event. */
+  /** Whether all counted runs are events on long-lived clusters, and they include every kind of event. */
   readonly isLongLived: boolean;
 }
 
 /**
- * The stock releases, the least harmful first. A choice that has had a lighter test comes after the others, because
- * that may hide a loss. The advice assumes typed topics, so a release that drops them gets no credit for events without
- * any.
+ * Returns the measured combinations of a stock release and a layout, least harmful first. A combination that was tested
+ * less thoroughly comes after the others, because the lighter test may have missed a loss. The advice assumes typed
+ * topics, so for a release that drops typed topics, only events that had such topics are counted.
  */
-export function measuredChoices(all = recordedFailovers()): readonly MeasuredChoice[] {
+export function rankMeasuredReleases(all = recordedFailovers()): readonly MeasuredReleaseLayout[] {
   return stockChoices(all);
 }
 
-const stockChoices = memoized((all: readonly Failover[]) =>
+const stockChoices = memoizeByIdentity((all: readonly FailoverRecord[]) =>
   choicesOf(
     all.filter(
       (failover) =>
@@ -206,20 +227,20 @@ export function dropsTypedTopics(release: string): boolean {
   return knownIssues().some(({ usage, affected }) => usage?.id === 'typed-topics' && satisfies(release, affected));
 }
 
-function choicesOf(all: readonly Failover[]): MeasuredChoice[] {
+function choicesOf(all: readonly FailoverRecord[]): MeasuredReleaseLayout[] {
   return [...Map.groupBy(all, ({ release, layout }) => `${release} ${layout}`).values()]
-    .map((line) => choiceOf(decisive(line)))
+    .map((line) => choiceOf(recordsForRanking(line)))
     .filter(({ runs }) => runs > 0)
     .sort(
       (a, b) =>
         Number(b.isLongLived) - Number(a.isLongLived) ||
         Number(b.isComplete) - Number(a.isComplete) ||
-        damageRate(a) - damageRate(b) ||
+        lossOrDivergenceRate(a) - lossOrDivergenceRate(b) ||
         stallRate(a) - stallRate(b),
     );
 }
 
-function choiceOf(line: readonly Failover[]): MeasuredChoice {
+function choiceOf(line: readonly FailoverRecord[]): MeasuredReleaseLayout {
   const { release, layout } = line[0]!;
   const wasChecked = (name: string) =>
     line.some((failover) => failover.failure === name && lossIn(failover) !== 'unknown');
@@ -232,23 +253,29 @@ function choiceOf(line: readonly Failover[]): MeasuredChoice {
   };
 }
 
-/** Leaves out the runs with an unknown outcome, which would otherwise rank as harmless. */
-export function damageRate({ losing, diverging, runs }: FailoverCounts): number {
+/**
+ * Returns the fraction of runs that lost data or left replicas diverged. Runs with an unknown outcome are left out,
+ * because they would otherwise count as harmless.
+ */
+export function lossOrDivergenceRate({ losing, diverging, runs }: FailoverCounts): number {
   return (losing + diverging) / (runs + diverging);
 }
 
-const stallRate = ({ stalling, total }: MeasuredChoice) => stalling / total;
+const stallRate = ({ stalling, total }: MeasuredReleaseLayout) => stalling / total;
 
-/** An event with an unknown stop does not count, because it could hide that writes do not resume. */
-function hasEveryEvent(line: readonly Failover[]): boolean {
+/**
+ * Whether every kind of event was measured on a long-lived cluster. An event whose write outage is unknown does not
+ * count, because writes may never have resumed.
+ */
+function hasEveryEvent(line: readonly FailoverRecord[]): boolean {
   const timed = line.filter(({ stopped }) => stopped !== 'unknown');
-  return [...lackingEvents(timed, 1).values()].every((count) => count === 0);
+  return [...missingEventCounts(timed, 1).values()].every((count) => count === 0);
 }
 
 /**
- * Runs on new clusters had other settings and a lighter load, so they count only until long-lived clusters have had
- * every event.
+ * Returns the records by which a release and layout are ranked. Runs on new clusters had different settings and a
+ * lighter load, so they are used only until every kind of event has been measured on long-lived clusters.
  */
-export function decisive(line: readonly Failover[]): readonly Failover[] {
+export function recordsForRanking(line: readonly FailoverRecord[]): readonly FailoverRecord[] {
   return hasEveryEvent(line) ? line.filter(({ longLived }) => longLived !== undefined) : line;
 }

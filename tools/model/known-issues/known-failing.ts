@@ -2,31 +2,37 @@
 // The comment `# catalogue: 2` names the edition of the catalogue from which the list was chosen.
 import { SetupError } from '../../base/errors.ts';
 import { decodeText } from '../../base/input/decoded.ts';
-import { readInput } from '../../base/input/input-file.ts';
+import { readInputFile } from '../../base/input/input-file.ts';
 import { inputLimits } from '../../base/input/input-limits.ts';
 import { didYouMean } from '../../base/text/nearest.ts';
-import { editionOf } from './editions.ts';
+import { catalogueEditionOf } from './editions.ts';
 import { knownIssues } from './known-issue.ts';
 import { simulatedIssues } from './simulated-issues.ts';
 
-/** The known issues that a build still has, according to its repository. */
-export interface KnownFailing {
+/** The known issues that a build is expected to still have, as listed in a file in its repository. */
+export interface KnownFailingList {
   readonly file: string;
   /** The line number of each issue, by id. */
   readonly lines: Readonly<Record<string, number>>;
   readonly edition?: number;
 }
 
-export const editionLine = (edition: number): string => `# catalogue: ${edition}`;
+export const catalogueEditionComment = (edition: number): string => `# catalogue: ${edition}`;
 
-/** Whether the list's author could not know the issue. A list without an edition is as old as its newest issue. */
-export function isNewerThan({ lines, edition }: KnownFailing, id: string): boolean {
-  return editionOf(id) > (edition ?? Math.max(1, ...Object.keys(lines).map(editionOf)));
+/**
+ * Whether the issue was added to the catalogue after the list was written. A list that names no edition is assumed to
+ * have the edition of its newest issue.
+ */
+export function isIssueNewerThanList({ lines, edition }: KnownFailingList, id: string): boolean {
+  return catalogueEditionOf(id) > (edition ?? Math.max(1, ...Object.keys(lines).map(catalogueEditionOf)));
 }
 
-/** Throws `SetupError`. */
-export function readKnownFailing(file: string): KnownFailing {
-  const bytes = readInput(file, inputLimits.settingsBytes);
+/**
+ * Reads the file of expected failures that `--known-failing` names. Throws `SetupError` if it is unreadable, or has an
+ * unknown or repeated id.
+ */
+export function readKnownFailing(file: string): KnownFailingList {
+  const bytes = readInputFile(file, inputLimits.settingsBytes);
   if ('why' in bytes) throw new SetupError(`--known-failing: ${file} cannot be read, because ${bytes.why}.`);
   const ids = [...knownIssues(), ...simulatedIssues()].map(({ id }) => id);
   const lines: Record<string, number> = {};
@@ -35,7 +41,7 @@ export function readKnownFailing(file: string): KnownFailing {
     const id = line.replace(/#.*/, '').trim();
     const place = `${file}:${index + 1}`;
     if (id === '') continue;
-    // The line is not quoted, because a file that was named by mistake can hold secrets.
+    // The error message does not quote the line, because a file that was passed by mistake may contain secrets.
     if (!ids.includes(id))
       throw new SetupError(
         `${place} is not the id of a known issue.${didYouMean(id, ids) || ' Start from known-failing.txt in the folder of a run.'}`,

@@ -5,11 +5,11 @@ import { test } from 'node:test';
 import { satisfies, validRange } from 'semver';
 import { parseDocument, visit } from 'yaml';
 import { projectRoot } from '../../base/paths/project-root.ts';
-import { regressions } from '../../suite/report/known-issues.ts';
+import { knownRegressions } from '../../suite/report/known-issues.ts';
 import { scenariosWithId } from '../../suite/report/scenarios/scenario-ids.ts';
 import { readRequirements } from '../../suite/report/scenarios/requirements.ts';
-import { issuesDespite, knownIssues } from './known-issue.ts';
-import { allTextsOf } from '../../lab/settings/former-steps.ts';
+import { issuesRemainingAfterFixes, knownIssues } from './known-issue.ts';
+import { allStepWordings } from '../../lab/settings/former-steps.ts';
 
 const families = readRequirements();
 
@@ -24,7 +24,7 @@ test("an issue's affected range includes the releases on which it was seen, and 
 test('each CTL-REG requirement corresponds to exactly one issue', () => {
   const { requirements } = families.find(({ family }) => family === 'CTL-REG')!;
   assert.deepEqual(
-    regressions().map(({ requirement }) => requirement),
+    knownRegressions().map(({ requirement }) => requirement),
     requirements.map(({ id }) => id),
   );
 });
@@ -43,7 +43,7 @@ test('signatures refer to existing scenarios and steps, and no log pattern match
         const texts = scenariosWithId(reference).flatMap((scenario) => scenario.steps.map(({ text }) => text));
         for (const words of steps)
           assert.ok(
-            words === replacedSteps[reference] || texts.flatMap(allTextsOf).some((text) => text.includes(words)),
+            words === replacedSteps[reference] || texts.flatMap(allStepWordings).some((text) => text.includes(words)),
             `${id}: no step of ${reference} has "${words}"`,
           );
       }
@@ -85,7 +85,7 @@ test('no text is cut short by a "#", which begins a YAML comment', () => {
 
 test('a fix removes its issue, except for the symptoms that it does not cover', () => {
   const fixes = ['lone-master-acknowledges', 'timer-messages-dropped-after-three-tries'];
-  const left = issuesDespite(fixes).filter(({ id }) => fixes.includes(id));
+  const left = issuesRemainingAfterFixes(fixes).filter(({ id }) => fixes.includes(id));
   assert.deepEqual(
     left.flatMap(({ shows = [] }) => shows.map(({ scenarios }) => scenarios)),
     [['timers-due-on-full-disk/default'], undefined],

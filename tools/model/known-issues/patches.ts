@@ -6,28 +6,28 @@ import path from 'node:path';
 import { projectRoot } from '../../base/paths/project-root.ts';
 
 /** The release for which the patches are written, and on which all fixes are tested. */
-export const fixedRelease = '5.5.1';
+export const patchBaseRelease = '5.5.1';
 
 export interface SourcePatch {
-  /** Relative to the project. */
+  /** The path of the patch file, relative to the project root. */
   readonly file: string;
   /** The file's name without its extension. */
   readonly name: string;
   readonly number: number;
   readonly subject: string;
-  /** What the patch makes true: the paragraph after its subject. */
+  /** The invariant that the patch establishes. It is the paragraph after the subject in the patch's message. */
   readonly invariant: string;
-  /** Everything after the message. */
+  /** The patch's edits: everything in the file after its message. */
   readonly code: string;
-  /** The modules of RocketMQ that it changes, such as `store`. */
+  /** The RocketMQ modules that the patch changes, such as `store`. */
   readonly modules: readonly string[];
-  /** The ids of the issues that it removes, together with the other patches that name them. */
+  /** The ids of the issues that the patch fixes. An issue that several patches list needs all of them. */
   readonly fixes: readonly string[];
 }
 
 let read: readonly SourcePatch[] | undefined;
 
-/** In the order of the series. */
+/** Returns all source patches, in the order of the series. */
 export function sourcePatches(): readonly SourcePatch[] {
   read ??= globSync('matrix/fixes/series/*.edit', { cwd: projectRoot }).sort().map(readPatch);
   return read;
@@ -36,8 +36,8 @@ export function sourcePatches(): readonly SourcePatch[] {
 let digest: string | undefined;
 
 /**
- * Identifies a build: the start of the SHA-256 of its patches' code, in order. `patch.sh` writes the same into the
- * jars.
+ * Returns the digest that identifies a patched build: the first 8 hex digits of the SHA-256 of its patches' code, in
+ * order. `patch.sh` writes the same digest into the jars.
  */
 export function seriesDigest(patches?: readonly SourcePatch[]): string {
   if (patches === undefined) return (digest ??= seriesDigest(sourcePatches()));
@@ -46,26 +46,27 @@ export function seriesDigest(patches?: readonly SourcePatch[]): string {
   return hash.digest('hex').slice(0, 8);
 }
 
-export function patchesNaming(issues: readonly string[]): SourcePatch[] {
+export function patchesForIssues(issues: readonly string[]): SourcePatch[] {
   return sourcePatches().filter(({ fixes }) => fixes.some((id) => issues.includes(id)));
 }
 
 /** Whether the patches of these issues change the controller's jar. */
-export function changesController(issues: readonly string[]): boolean {
-  return patchesNaming(issues).some(({ modules }) => modules.includes('controller'));
+export function doPatchesChangeController(issues: readonly string[]): boolean {
+  return patchesForIssues(issues).some(({ modules }) => modules.includes('controller'));
 }
 
 /**
- * The patches that remove these issues, as `patch.sh` selects them. Each brings those that it needs. It also brings
- * those that share an issue with it, because a build counts as free of every issue that one of its patches names.
+ * Returns the patches that fix these issues, selected as `patch.sh` does. Each patch adds the patches that it depends
+ * on. It also adds all other patches for the issues that it lists, because a build counts as free of every issue that
+ * any of its patches lists.
  */
 export function selectPatches(issues: readonly string[]): SourcePatch[] {
   const needs = readFileSync(path.join(projectRoot, 'matrix/fixes/needs.txt'), 'utf8').split('\n');
-  const selected = new Set(patchesNaming(issues));
+  const selected = new Set(patchesForIssues(issues));
   // The loop also visits the patches that it adds.
   for (const { name, fixes } of selected) {
     const needed = sourcePatches().filter((other) => needs.includes(`${name} ${other.name}`));
-    for (const other of [...needed, ...patchesNaming(fixes)]) selected.add(other);
+    for (const other of [...needed, ...patchesForIssues(fixes)]) selected.add(other);
   }
   return sourcePatches().filter((patch) => selected.has(patch));
 }

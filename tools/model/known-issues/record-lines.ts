@@ -12,8 +12,8 @@ import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
 import { SetupError } from '../../base/errors.ts';
 
-/** Glob patterns of those files, relative to the project. */
-export const recordFiles = [
+/** Glob patterns for all files of published records, relative to the project root. */
+export const recordFilePatterns = [
   'matrix/comparison/*.ndjson',
   'matrix/failovers.ndjson',
   'matrix/searches.ndjson',
@@ -28,29 +28,32 @@ const amendment = z.strictObject({
   digest: z.string(),
   reason: z.string().trim().min(1),
   set: fields.optional(),
-  /** The retraction was made by publishing the run again, which may also bring the record back. */
+  /**
+   * True if the record was retracted because its run was published again. Publishing the run once more may then restore
+   * the record.
+   */
   republished: z.literal(true).optional(),
 });
 type Amendment = z.output<typeof amendment>;
 
 export interface RecordLine {
-  /** Counted from 1. */
+  /** The line number, counted from 1. */
   readonly number: number;
   readonly text: string;
-  /** With its corrections. */
+  /** The record's fields, with all amendments applied. */
   readonly value: z.output<typeof fields>;
   readonly amendments: Amendment[];
 }
 
 export const isRetracted = ({ amendments }: RecordLine): boolean => amendments.some(({ set }) => set === undefined);
 
-/** All records, also the retracted ones. */
+/** Reads all records of a file, including retracted records. */
 export function recordLines(file: string): RecordLine[] {
   const lines = new Map<number, RecordLine>();
   for (const [index, text] of (existsSync(file) ? readFileSync(file, 'utf8').split('\n') : []).entries()) {
     if (text.trim() === '') continue;
     const number = index + 1;
-    atLine(file, number, () => {
+    withErrorLocation(file, number, () => {
       const value = fields.parse(JSON.parse(text));
       if ('amends' in value) apply(amendment.parse(value), lines);
       else lines.set(number, { number, text, value, amendments: [] });
@@ -67,8 +70,8 @@ function apply(change: Amendment, lines: ReadonlyMap<number, RecordLine>): void 
   Object.assign(line.value, change.set);
 }
 
-/** Runs `read`, and turns its error into a `SetupError` with the place. */
-export function atLine<T>(file: string, number: number, read: () => T): T {
+/** Calls `read`, and converts any error into a `SetupError` that names the file and line. */
+export function withErrorLocation<T>(file: string, number: number, read: () => T): T {
   try {
     return read();
   } catch (thrown) {
@@ -87,10 +90,11 @@ export function amendmentOf(line: RecordLine, change: Omit<Amendment, 'amends' |
 }
 
 /**
- * What to append so that a run has the `wanted` records. A record that was retracted or corrected by hand stays so.
- * @param earlier the lines that the run has already
+ * Returns the records and retractions to append so that a run has exactly the `wanted` records. A record that was
+ * retracted or corrected by hand keeps that change.
+ * @param earlier the lines already recorded for the run
  */
-export function changesOf(earlier: readonly RecordLine[], wanted: readonly object[]): object[] {
+export function recordChangesToAppend(earlier: readonly RecordLine[], wanted: readonly object[]): object[] {
   const left = new Set(earlier.filter(({ amendments }) => !amendments.some(({ republished }) => republished)));
   const added = wanted.filter((record) => {
     const stored: unknown = JSON.parse(JSON.stringify(record));

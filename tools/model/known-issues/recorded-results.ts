@@ -1,33 +1,40 @@
-// matrix/results/<release>.ndjson: the results of scenarios on one Apache release, one JSON value per line. A line with
-// `run` describes a run, and the lines up to the next one are its results. A run that is published again repeats that
-// line. record-lines.ts describes retractions and corrections. reference.ndjson has the same for Switchlab's own
-// server.
+// matrix/results/<release>.ndjson holds the results of scenarios on one Apache release, one JSON value per line. A line
+// with `run` describes a run, and the lines up to the next such line are its results. If a run is published again, its
+// `run` line is repeated. record-lines.ts describes retractions and corrections. reference.ndjson has the same format,
+// for Switchlab's own server.
 //
-// The results page, the track record, the evidence of each known issue and the comparison in reports are derived from
+// The results page, the track record, the evidence for each known issue and the comparison in reports are derived from
 // these files.
 import { globSync } from 'node:fs';
 import path from 'node:path';
 import { z } from 'zod';
-import { memoized } from '../../base/memoized.ts';
+import { memoizeByIdentity } from '../../base/memoized.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
-import { newestFirst } from './apache-releases.ts';
-import { buildFields, isStock } from './builds.ts';
+import { sortNewestFirst } from './apache-releases.ts';
+import { buildSchemaFields, isStock } from './builds.ts';
 import { knownIssues } from './known-issue.ts';
-import { appendRecords, atLine, changesOf, isRetracted, type RecordLine, recordLines } from './record-lines.ts';
+import {
+  appendRecords,
+  withErrorLocation,
+  recordChangesToAppend,
+  isRetracted,
+  type RecordLine,
+  recordLines,
+} from './record-lines.ts';
 
 const runLine = z.strictObject({
   /**
-   * `suite`: a run with the final audit, for the results page. `proof`: a run of one issue's scenario without endings,
-   * for the track record.
+   * Why the run was made. `suite`: a run with the final audit, for the results page. `proof`: a run of one issue's
+   * scenario without the final restarts, for the track record.
    */
   purpose: z.enum(['suite', 'proof']),
   /** The start time. The oldest `proof` runs have only a date, and none of the optional fields. */
   started: z.union([z.iso.datetime(), z.iso.date()]),
   /** The value of `--target`. */
   target: z.string().optional(),
-  /** The only role that ran this release, if the others ran `target`. */
+  /** Set if only this role ran the release in the file's name, while the other roles ran `target`. */
   role: z.string().optional(),
-  ...buildFields,
+  ...buildSchemaFields,
   profile: z.string().optional(),
   seed: z.int().optional(),
   hardware: z.string().optional(),
@@ -50,20 +57,24 @@ const resultLine = z.strictObject({
   /** The verdict of the steps, without the final audit. */
   steps: verdict.optional(),
   /**
-   * Unless `steps` is `pass`: how many steps passed before the first that did not, and the numbers of those that failed
-   * without an explanation. Preconditions are not counted. Old results lack it.
+   * Set unless `steps` is `pass`. `passed` is the number of steps that passed before the first that did not, and
+   * `failed` has the numbers of the steps that failed without an explanation. Preconditions are not counted. Old
+   * results lack this field.
    */
   progress: z.strictObject({ passed: z.int(), failed: z.array(z.int()) }).optional(),
   ending: z.string().optional(),
   /** The known issues that explain failures. */
   issues: z.array(z.string()).optional(),
-  /** Those of `issues` that explain only failures of the final audit. */
+  /** The subset of `issues` that explain only failures of the final audit. */
   inAudit: z.array(z.string()).optional(),
   /** The known issues that the final audit noted without failing the scenario. */
   noted: z.array(z.string()).optional(),
-  /** Whether acknowledged messages were lost. Absent for no. */
+  /** Whether acknowledged messages were lost. Absent if none were. */
   loss: z.enum(['yes', 'unknown']).optional(),
-  /** What was lost, and the step or ending that detected it. If neither is given, the final audit detected it. */
+  /**
+   * What was lost, and the step or final restart (`ending`) that detected it. If neither is given, the final audit
+   * detected it.
+   */
   losses: z
     .array(
       z.strictObject({
@@ -74,21 +85,30 @@ const resultLine = z.strictObject({
       }),
     )
     .optional(),
-  /** Messages were missing that no known issue explains, although no loss was proven. */
+  /** True if messages were missing and no known issue explains it, although it was not proven that they were lost. */
   missing: z.literal(true).optional(),
   /** The scenario failed, but not when it was rerun alone. */
   flaky: z.literal(true).optional(),
-  /** How many messages were lost as the settings allow. */
+  /** The number of lost messages whose loss the cluster's settings permit. */
   allowed: z.int().optional(),
-  /** The failures that no known issue explains, each with its kind, its check or wait, and its place. */
+  /**
+   * The failures that no known issue explains, each with its kind, the check or wait that failed, and where in the
+   * scenario it occurred.
+   */
   findings: z.array(z.string()).optional(),
-  /** In old results, instead of `findings`: those of the worst step, without places, separated by commas. */
+  /**
+   * Old results have this field instead of `findings`. It lists the unexplained failures of the worst step, separated
+   * by commas and without their locations.
+   */
   failure: z.string().optional(),
   /** Why the scenario failed, or has no result. */
   reason: z.string().optional(),
-  /** The version of the judge. Older results lack it. */
+  /** The version of the judge, the code that decides the verdicts. Older results lack this field. */
   judge: z.int().optional(),
-  /** For an upgrade: a digest of what the plan's verbs did, with their default conditions and rollbacks. */
+  /**
+   * For an upgrade scenario, a digest of what the verbs (step types) of its plan did, including their default
+   * conditions and rollbacks.
+   */
   verbs: z.string().optional(),
   /** The commit of Switchlab. */
   commit: z.string().optional(),
@@ -97,10 +117,10 @@ const resultLine = z.strictObject({
 export type RecordedResult = z.output<typeof resultLine>;
 
 /**
- * Converts old results. They have `lost` instead of `loss`, and count as passed if only the final audit found a loss
- * that a known issue explains.
+ * Parses a result line, converting the old format. Old results have `lost` instead of `loss`, and were recorded as
+ * passed if only the final audit found a loss and a known issue explains it.
  */
-export function readResult({ lost, ...line }: { readonly lost?: unknown }): RecordedResult {
+export function parseRecordedResult({ lost, ...line }: { readonly lost?: unknown }): RecordedResult {
   const result = resultLine.parse(line);
   if (lost !== true) return result;
   if (result.verdict === 'inconclusive') return { ...result, loss: 'unknown' };
@@ -116,17 +136,20 @@ export type RecordedRun = z.output<typeof runLine> & {
 
 const resultsFolder = path.join(projectRoot, 'matrix/results');
 const cache = new Map<string, readonly RecordedRun[]>();
-const stockRuns = memoized((all: readonly RecordedRun[]) => all.filter(isStock));
+const stockRuns = memoizeByIdentity((all: readonly RecordedRun[]) => all.filter(isStock));
 
 /** The recorded runs of stock releases, those of the newest release first. */
 export function recordedRuns(folder = resultsFolder): readonly RecordedRun[] {
   return stockRuns(allRecordedRuns(folder));
 }
 
-/** Includes the runs with fixes, which say nothing about a stock release. */
+/**
+ * Returns all recorded runs of Apache's releases. This includes runs with fixes, whose results do not apply to a stock
+ * release.
+ */
 export function allRecordedRuns(folder = resultsFolder): readonly RecordedRun[] {
   if (!cache.has(folder)) {
-    const releases = newestFirst(globSync('[0-9]*.ndjson', { cwd: folder }).map((file) => path.parse(file).name));
+    const releases = sortNewestFirst(globSync('[0-9]*.ndjson', { cwd: folder }).map((file) => path.parse(file).name));
     cache.set(
       folder,
       releases.flatMap((release) => runsOf(release, folder)),
@@ -135,19 +158,25 @@ export function allRecordedRuns(folder = resultsFolder): readonly RecordedRun[] 
   return cache.get(folder)!;
 }
 
-/** Stands for the release in the records of Switchlab's own server. */
+/** The value that is used as the release in the records of Switchlab's own server. */
 export const referenceRelease = 'reference';
 
-/** The runs of Switchlab's own server. They are kept apart, because they say nothing about Apache's. */
+/**
+ * Returns the recorded runs of Switchlab's own server. They are kept separately, because their results do not apply to
+ * Apache's servers.
+ */
 export function referenceRuns(folder = resultsFolder): readonly RecordedRun[] {
   return runsOf(referenceRelease, folder);
 }
 
-/** Adds a run. If it was recorded before it was resumed, the results that it no longer has are retracted. */
+/**
+ * Appends a run to the results file. If the run was recorded earlier and then resumed, the earlier results that it no
+ * longer has are retracted.
+ */
 export function recordRun({ release, results, ...run }: RecordedRun, folder = resultsFolder): void {
   const file = path.join(folder, `${release}.ndjson`);
   const earlier = storedRuns(file).get(runKey(run));
-  const changes = changesOf(earlier?.lines ?? [], results);
+  const changes = recordChangesToAppend(earlier?.lines ?? [], results);
   if (earlier === undefined || changes.length > 0) appendRecords(file, [{ run }, ...changes]);
   cache.delete(folder);
 }
@@ -163,7 +192,7 @@ function storedRuns(file: string): Map<string, StoredRun> {
   const runs = new Map<string, StoredRun>();
   let current: StoredRun | undefined;
   for (const line of recordLines(file))
-    atLine(file, line.number, () => {
+    withErrorLocation(file, line.number, () => {
       if ('run' in line.value) {
         const run = runLine.parse(line.value.run);
         // A date alone does not identify a run.
@@ -171,7 +200,7 @@ function storedRuns(file: string): Map<string, StoredRun> {
         current = { run, lines: runs.get(key)?.lines ?? [] };
         runs.set(key, current);
       } else if (current === undefined) throw new Error('a result must follow a run');
-      else current.lines.push({ ...line, result: readResult(line.value) });
+      else current.lines.push({ ...line, result: parseRecordedResult(line.value) });
     });
   return runs;
 }
@@ -183,8 +212,11 @@ function runsOf(release: string, folder: string): RecordedRun[] {
   });
 }
 
-/** False if only servers of other releases ran, such as a DLedger group of the old release. */
-export function isResultOf(release: string, { releases }: RecordedResult): boolean {
+/**
+ * Whether a result applies to `release`. False if only servers of other releases ran in the scenario, such as a DLedger
+ * group of the old release.
+ */
+export function isResultOfRelease(release: string, { releases }: RecordedResult): boolean {
   return release === referenceRelease || (releases?.includes(release) ?? true);
 }
 

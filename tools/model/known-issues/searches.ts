@@ -1,14 +1,14 @@
-// matrix/searches.ndjson: what campaigns found on Apache's releases and on the patched build. Each line is one
-// `Search`.
+// matrix/searches.ndjson records what campaigns found on Apache's releases and on the patched build. Each line is one
+// `RecordedSearch`.
 import path from 'node:path';
 import { z } from 'zod';
 import { projectRoot } from '../../base/paths/project-root.ts';
-import { buildFields } from './builds.ts';
-import { recordFile } from './record-file.ts';
+import { buildSchemaFields } from './builds.ts';
+import { defineRecordFile } from './record-file.ts';
 
 const search = z.strictObject({
   release: z.string(),
-  ...buildFields,
+  ...buildSchemaFields,
   started: z.iso.datetime(),
   seeds: z.array(z.int()),
   commits: z.array(z.string()),
@@ -21,15 +21,15 @@ const search = z.strictObject({
   /** The number of further faults whose check was inconclusive. */
   unchecked: z.int(),
   /**
-   * Each check that found protected messages lost: the faults since the check before it, and the known issues or
-   * another cause.
+   * One entry for each check that found protected messages lost. It has the faults injected since the previous check,
+   * and the known issues or other cause of the loss.
    */
   losses: z.array(
     z.strictObject({ after: z.array(z.string()), issues: z.array(z.string()), unexplained: z.string().optional() }),
   ),
   /**
-   * Each other check that failed or missed messages. Old records lack it, and show such a check only as the end of a
-   * clean run.
+   * One entry for each other check that failed or found messages missing. Old records lack this field; in them, such a
+   * check appears only as the end of an entry of `cleanRuns`.
    */
   failures: z
     .array(
@@ -42,44 +42,44 @@ const search = z.strictObject({
       }),
     )
     .optional(),
-  /** The number of messages that were lost as the settings allow. Old records lack it. */
+  /** The number of lost messages whose loss the settings permit. Old records lack this field. */
   allowed: z.int().optional(),
-  /** What is known of the search from other sources than its journal. */
+  /** Information about the search that comes from sources other than its journal. */
   note: z.string().optional(),
   /**
-   * The lengths of the runs of consecutive checked faults without a loss, in order. A run also ends where a check
+   * The length of each streak of consecutive checked faults without a loss, in order. A streak also ends where a check
    * failed or messages were missing, even if no loss was proven.
    */
   cleanRuns: z.array(z.int()).min(1),
 });
 
-export type Search = z.output<typeof search>;
+export type RecordedSearch = z.output<typeof search>;
 
 export const {
   read: recordedSearches,
   add: recordSearches,
   schema: searchSchema,
-} = recordFile(search, path.join(projectRoot, 'matrix/searches.ndjson'));
+} = defineRecordFile(search, path.join(projectRoot, 'matrix/searches.ndjson'));
 
 export interface SearchTotals {
   /** The settings that all of the searches had. */
   readonly settings: readonly string[];
   readonly checked: number;
-  /** The most frequent first. */
+  /** The number of checked faults of each kind, the most frequent kind first. */
   readonly kinds: readonly (readonly [kind: string, count: number])[];
   readonly unchecked: number;
-  readonly losses: Search['losses'];
+  readonly losses: RecordedSearch['losses'];
   /** The number of checks that failed or missed messages without proving a loss. */
   readonly failed: number;
-  /** In how many of those in-sync replicas differed. */
+  /** The number of failed checks in which in-sync replicas differed. */
   readonly diverged: number | 'unknown';
   readonly allowed: number | 'unknown';
   readonly longestRun: number;
   readonly lastRun: number;
 }
 
-/** Adds up the searches of one build. A run of faults without a loss continues from one search into the next. */
-export function totalsOf(searches: readonly Search[]): SearchTotals {
+/** Adds up the searches of one build. A streak of faults without a loss continues from one search into the next. */
+export function sumSearches(searches: readonly RecordedSearch[]): SearchTotals {
   const kinds = new Map<string, number>();
   const runs = [0];
   for (const { faults, cleanRuns } of searches.toSorted((a, b) => a.started.localeCompare(b.started))) {
@@ -107,7 +107,8 @@ export function totalsOf(searches: readonly Search[]): SearchTotals {
   };
 }
 
-const failedIn = ({ failures, cleanRuns, losses }: Search) => failures?.length ?? cleanRuns.length - 1 - losses.length;
+const failedIn = ({ failures, cleanRuns, losses }: RecordedSearch) =>
+  failures?.length ?? cleanRuns.length - 1 - losses.length;
 
 function sumOf(counts: readonly (number | undefined)[]): number | 'unknown' {
   return counts.every((count) => count !== undefined) ? counts.reduce((a, b) => a + b, 0) : 'unknown';

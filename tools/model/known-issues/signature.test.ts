@@ -4,13 +4,13 @@ import { ConditionFailure, failureDetails } from '../../base/errors.ts';
 import { shortDeadline } from '../../base/waiting/failed-wait.fixture.ts';
 import { until } from '../../base/waiting/until.ts';
 import { inAuditPhase } from '../../lab/audit/audit-phase.ts';
-import { contentsKept } from '../../lab/judge/history/contents.ts';
+import { checkContentsKept } from '../../lab/judge/history/contents.ts';
 import { type Violation, violation } from '../../lab/judge/history/ledger.ts';
-import { nothingInvented } from '../../lab/judge/invariants/messages.ts';
+import { checkNoUnsentMessages } from '../../lab/judge/invariants/messages.ts';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
-import { assertNoViolations, causedBy } from '../../lab/run/violations.ts';
+import { assertNoViolations, failureWithConsequence } from '../../lab/run/violations.ts';
 import { knownIssues } from './known-issue.ts';
-import { failureParts, matchesPart } from './signature.ts';
+import { failureParts, matchesFailurePart } from './signature.ts';
 
 async function thrownBy(run: () => Promise<unknown>): Promise<ConditionFailure> {
   return await run().then(
@@ -44,7 +44,8 @@ function issuesFor(thrown: unknown): string[] {
     .filter(({ shows = [] }) =>
       parts.every((part) =>
         shows.some(
-          ({ scenarios, failure }) => scenarios === undefined && failure.some((pattern) => matchesPart(pattern, part)),
+          ({ scenarios, failure }) =>
+            scenarios === undefined && failure.some((pattern) => matchesFailurePart(pattern, part)),
         ),
       ),
     )
@@ -72,16 +73,16 @@ test('a wait is recognized by its id and fields, and does not explain an earlier
     'slave-reports-log-it-lacks',
     'slave-stays-with-former-master',
   ]);
-  assert.deepEqual(issuesFor(causedBy(await violated('election'), outOfSync)), []);
+  assert.deepEqual(issuesFor(failureWithConsequence(await violated('election'), outOfSync)), []);
   assert.deepEqual(issuesFor(new ConditionFailure('the group is online: not within 1 s')), []);
 });
 
 test('only a non-batch message that lacks its keys is credited as a partial write', async () => {
   const count = async (violations: readonly Violation[]) => issuesFor(await thrownBy(() => violate(violations))).length;
-  const invented = (key: string) => count(nothingInvented([], [{ key }]));
+  const invented = (key: string) => count(checkNoUnsentMessages([], [{ key }]));
   assert.deepEqual(await Promise.all(['', 'null with body x', 'stranger-1'].map(invented)), [1, 1, 0]);
   const altered = (lacksKeys?: true, kind?: 'batch') =>
-    count(contentsKept([{ key: 'a', kind }], [{ key: 'a', altered: 'changed', lacksKeys }]));
+    count(checkContentsKept([{ key: 'a', kind }], [{ key: 'a', altered: 'changed', lacksKeys }]));
   assert.equal(await altered(true), 1);
   assert.equal(await altered(), 0);
   assert.equal(await altered(true, 'batch'), 0);

@@ -7,36 +7,39 @@ import {
   type ViolatedInvariant,
   lossTraitNames,
 } from '../../base/failure.ts';
-import { text } from '../../base/input/settings-file.ts';
+import { textSchema } from '../../base/input/settings-file.ts';
 
-const anyOf = z.array(text).min(1);
+const anyOf = z.array(textSchema).min(1);
 
 export const violationSignature = z.strictObject({
-  /** Checks, as `violations.json` names them. */
+  /** The names of the checks that match, as they appear in `violations.json`. */
   check: anyOf.optional(),
   /** Ids of waits, assertions or violations. */
   id: anyOf.optional(),
-  /** Regular expressions that the whole values of these fields match. */
+  /** For each named field of the failure, a regular expression that its whole value must match. */
   fields: z.record(z.string(), z.string()).optional(),
 });
 
-export const signature = violationSignature.extend({
+export const failureSignatureSchema = violationSignature.extend({
   kind: z.enum(failureKinds),
-  /** If true, matches only when there was no unexpected failover and the final audit's ending had not begun. */
+  /**
+   * If true, the signature matches only if there was no unexpected failover and the final audit's restarts had not
+   * begun.
+   */
   undisturbed: z.boolean().optional(),
 });
 
-export type Signature = z.output<typeof signature>;
+export type FailureSignature = z.output<typeof failureSignatureSchema>;
 
 /**
  * A regular expression for a line in the log of the acknowledging broker. `{successor}` is the broker id of the next
  * master.
  */
-const logLine = text;
+const logLine = textSchema;
 
 /**
- * Each period from a line that matches `from` to the next that matches `to`, if no line in it matches `unless`. In
- * `to`, `$` is the end of the log.
+ * Describes periods in a broker's log. Each period runs from a line that matches `from` to the next line that matches
+ * `to`, and counts only if no line in it matches `unless`. In `to`, `$` means the end of the log.
  */
 export const logPeriod = z.strictObject({ from: logLine, to: logLine, unless: logLine.optional() });
 
@@ -47,38 +50,45 @@ export const lossMechanism = z
     acknowledged: logPeriod.optional(),
     /** Each of these lines was logged between the send and its acknowledgement. */
     inFlightAt: z.array(logLine).min(1).optional(),
-    /** Text that matches this regular expression, in any log, contains the message's key or the queue's name. */
-    namedBy: text.optional(),
-    /** A regular expression for the whole key, where a scenario sends particular messages to show the issue. */
-    key: text.optional(),
-    /** The message was lost in all of these ways. */
+    /** A regular expression. Some log must have matching text that contains the message's key or its queue's name. */
+    namedBy: textSchema.optional(),
+    /**
+     * A regular expression that the whole message key must match. It is used when a scenario sends particular messages
+     * to show the issue.
+     */
+    key: textSchema.optional(),
+    /** Traits of the loss, all of which the lost message must have. */
     traits: z.array(z.enum(lossTraitNames)).min(1).optional(),
     /** The mechanism loses no more than this many messages at a time. */
     atMost: z.int().positive().optional(),
-    /** The mechanism can cost the traffic a whole queue. No other explains that. */
+    /** True if the issue can lose all test messages of a queue. Only such a mechanism can explain an empty queue. */
     emptiesQueues: z.literal(true).optional(),
   })
   .refine((given) => Object.keys(given).length > 0, { error: 'needs a condition' });
 
-/** How an issue shows in a simulated search, where no scenario has arranged its trigger. */
-export const sign = z.strictObject({
+/** Describes how to recognize an issue in a simulated search, where no scenario triggers it deliberately. */
+export const simulatedSignSchema = z.strictObject({
   failure: z.array(violationSignature).min(1),
-  /** Regular expressions that the log of one server must all match. They show that the mechanism has run. */
-  log: z.array(text).min(1),
-  /** That server must be the one that the violation names. */
+  /**
+   * Regular expressions that must all match the log of a single server. They show that the faulty behavior occurred.
+   */
+  log: z.array(textSchema).min(1),
+  /** If true, the server whose log matches must be the server that the violation names. */
   ofDamaged: z.literal(true).optional(),
   /**
-   * Only the lines since this many checks before the failed one count. Default: all lines, because damage can stay
-   * latent.
+   * If set, only the log lines of this many most recent intervals between checks are searched. By default all lines are
+   * searched, because damage can stay latent.
    */
   checksBack: z.int().positive().optional(),
-  /** Settings of that server. `null` means that the key is not set. */
-  settings: z.record(text, z.union([text, z.null()])).optional(),
-  /** By default, a sign explains only messages that the master's log still has. */
+  /** The settings that the server with the matching log must have. `null` means that the key is not set. */
+  settings: z.record(textSchema, z.union([textSchema, z.null()])).optional(),
+  /**
+   * Which lost messages the sign explains. By default, it explains only messages that are still in the master's log.
+   */
   loses: lossMechanism.default({ traits: ['in-log'] }),
 });
 
-export type SimulatedSign = z.output<typeof sign>;
+export type SimulatedSign = z.output<typeof simulatedSignSchema>;
 export type LogPeriod = z.output<typeof logPeriod>;
 export type LossMechanism = z.output<typeof lossMechanism>;
 
@@ -97,8 +107,8 @@ export interface FailurePart extends Partial<ViolatedInvariant> {
 }
 
 /**
- * The parts of a failure that known issues must explain. A timeout after a violation is its consequence, and adds no
- * part.
+ * Splits a failure into the parts that known issues must explain. A timeout that follows a violation is a consequence
+ * of that violation, and is not a separate part.
  */
 export function failureParts(failure: FailureDetails): FailurePart[] {
   const { consequence, failover, phase } = failure;
@@ -109,7 +119,7 @@ export function failureParts(failure: FailureDetails): FailurePart[] {
   );
 }
 
-export function matchesPart(wanted: Signature, part: FailurePart): boolean {
+export function matchesFailurePart(wanted: FailureSignature, part: FailurePart): boolean {
   return (
     wanted.kind === part.kind && matchesViolation(wanted, part) && (wanted.undisturbed !== true || part.isUndisturbed)
   );
@@ -122,6 +132,6 @@ function hasFields(patterns: FailureFields, fields: FailureFields): boolean {
 }
 
 /** Whether `reference` selects the scenario `id`. The id of an outline selects all of its rows. */
-export function refersTo(reference: string, id: string | undefined): boolean {
+export function selectsScenario(reference: string, id: string | undefined): boolean {
   return id !== undefined && (id === reference || id.startsWith(`${reference}/`));
 }

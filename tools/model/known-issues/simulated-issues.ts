@@ -1,20 +1,24 @@
-// The known issues that a simulated search can recognize. Those in `matrix/known-issues/unconfirmed` have never shown
-// on real processes, so they feed no advice.
+// A known issue that a simulated search can recognize. The issues in `matrix/known-issues/unconfirmed` have never
+// appeared on real processes, so no advice is based on them.
 import { globSync } from 'node:fs';
 import path from 'node:path';
 import { z } from 'zod';
 import { readYaml } from '../../base/input/yaml-file.ts';
-import { text } from '../../base/input/settings-file.ts';
+import { textSchema } from '../../base/input/settings-file.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { type KnownIssue, knownIssues, releaseMayHaveIssue } from './known-issue.ts';
-import { sign, type SimulatedSign } from './signature.ts';
+import { simulatedSignSchema, type SimulatedSign } from './signature.ts';
 
 export interface SimulatedIssue extends Pick<KnownIssue, 'id' | 'affected' | 'fixed'> {
   readonly signs: readonly SimulatedSign[];
   readonly unconfirmed?: true;
 }
 
-const unconfirmedFile = z.strictObject({ title: text, affected: text, signs: z.array(sign).min(1) });
+const unconfirmedFile = z.strictObject({
+  title: textSchema,
+  affected: textSchema,
+  signs: z.array(simulatedSignSchema).min(1),
+});
 const folder = path.join(projectRoot, 'matrix/known-issues/unconfirmed');
 let issues: readonly SimulatedIssue[] | undefined;
 

@@ -1,34 +1,40 @@
-// matrix/simulations.ndjson: the results of simulated searches. They are never added to those of real processes.
+// matrix/simulations.ndjson records the results of simulated searches. They are never combined with results from real
+// processes.
 import path from 'node:path';
 import { z } from 'zod';
 import { projectRoot } from '../../base/paths/project-root.ts';
-import { buildFields } from './builds.ts';
-import { recordFile } from './record-file.ts';
+import { buildSchemaFields } from './builds.ts';
+import { defineRecordFile } from './record-file.ts';
 
-/** How long a single fault lasts unless it is brief. It is longer than a failover with default timeouts. */
+/**
+ * The duration of a long fault in a search of single faults. It exceeds the time of a failover with default timeouts.
+ */
 export const lastingFaultMs = 35_000;
 
-/** The modes of replication that are compared, and the files of each. */
-export const modeFolders = {
+/** The replication modes that are compared, each mapped to the folder with its configuration files. */
+export const configFoldersByMode = {
   'fixed roles': 'matrix/modes/fixed-roles',
   DLedger: 'matrix/modes/dledger',
   'controller mode': 'configs/samples/production',
 } as const;
-export type Mode = keyof typeof modeFolders;
-export const modes = Object.keys(modeFolders) as Mode[];
+export type ComparedMode = keyof typeof configFoldersByMode;
+export const comparedModes = Object.keys(configFoldersByMode) as ComparedMode[];
 
 /**
- * What can go wrong in a cluster. `lost`: protected messages are lost. `allowed`: others are. `unrecovered`: the group
- * stayed unwritable, or without a replica. `other`: only another check failed.
+ * What can go wrong in a cluster. `lost`: protected messages were lost. `allowed`: only unprotected messages were lost.
+ * `unrecovered`: the group stayed unwritable, or a replica did not return. `other`: only some other check failed.
  */
 const outcomes = ['lost', 'allowed', 'diverged', 'unrecovered', 'other', 'unknown'] as const;
-export type Outcome = (typeof outcomes)[number];
+export type SimulatedFailureOutcome = (typeof outcomes)[number];
 
 const stops = z.strictObject({
   count: z.int(),
-  /** The stops that had not ended when their cluster did. Each counts as the longest, and makes such a figure null. */
+  /**
+   * The number of write outages that had not ended when their cluster was stopped. They count as the longest outages,
+   * so `longestMs`, and possibly `medianMs`, is then null.
+   */
   unended: z.int(),
-  /** The upper one. */
+  /** The median duration of the outages. For an even count, it is the upper of the two middle values. */
   medianMs: z.int().nullable(),
   longestMs: z.int().nullable(),
 });
@@ -36,17 +42,20 @@ const stops = z.strictObject({
 const totals = z.strictObject({
   clusters: z.int(),
   checks: z.int(),
-  /** The most consecutive checks that passed, in clusters that passed their last check of deliveries too. */
+  /**
+   * The longest streak of consecutive passed checks. Only clusters that also passed their final check of deliveries
+   * count.
+   */
   longestRun: z.int(),
   failures: z.array(
     z.strictObject({
       outcomes: z.array(z.enum(outcomes)),
-      /** Some server had lost power by then. */
+      /** True if some server had lost power before the failure. */
       hadPowerLoss: z.boolean(),
-      /** The known issues whose signs fit. */
+      /** The known issues whose signs match the failure. */
       issues: z.array(z.string()),
       unexplained: z.literal(true).optional(),
-      /** One for each cluster. */
+      /** The seed of each cluster that had this failure. */
       seeds: z.array(z.int()),
     }),
   ),
@@ -56,10 +65,16 @@ const totals = z.strictObject({
 
 const simulation = totals.extend({
   release: z.string(),
-  ...buildFields,
-  /** Single faults in this mode. Without it, the search had ordinary faults in various clusters in controller mode. */
-  mode: z.enum(modes).optional(),
-  /** On a release that drops typed topics, the clusters that had them get a record of their own. */
+  ...buildSchemaFields,
+  /**
+   * Set if the search injected single faults into clusters of this mode. If absent, the search injected ordinary faults
+   * into various clusters in controller mode.
+   */
+  mode: z.enum(comparedModes).optional(),
+  /**
+   * Whether the clusters had typed topics. On a release that drops typed topics, the clusters that had them are
+   * recorded separately.
+   */
   hasTypedTopics: z.boolean().optional(),
   started: z.iso.datetime(),
   seeds: z.array(z.int()),
@@ -74,11 +89,11 @@ export const {
   read: recordedSimulations,
   add: recordSimulations,
   schema: simulationSchema,
-} = recordFile(simulation, path.join(projectRoot, 'matrix/simulations.ndjson'));
+} = defineRecordFile(simulation, path.join(projectRoot, 'matrix/simulations.ndjson'));
 
 type Failure = SimulatedFigures['failures'][number];
 
-export function countClusters(
+export function countFailedClusters(
   { failures }: Pick<SimulatedFigures, 'failures'>,
   test: (failure: Failure) => unknown,
 ): number {

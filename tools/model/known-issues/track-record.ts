@@ -1,29 +1,30 @@
-// What the recorded runs say about one known issue.
+// Summarizes what the recorded runs show about a known issue.
 import { gte, satisfies } from 'semver';
 import type { KnownIssue } from './known-issue.ts';
 import { type RecordedResult, type RecordedRun, recordedRuns, showsIssue } from './recorded-results.ts';
 
 /**
- * `reproduced`: the scenario failed with the issue's signature. `failed`: it failed in a way that no known issue explains.
- * `undecided`: it could not be carried out, or another known issue ended it.
+ * The outcome of running an issue's scenario. `reproduced`: the scenario failed with the issue's signature. `failed`:
+ * it failed in a way that no known issue explains. `undecided`: it could not be carried out, or another known issue
+ * ended it.
  */
 export type ProofOutcome = 'reproduced' | 'passed' | 'failed' | 'undecided';
 
 /** One run of an issue's proof scenario. */
-export interface Proof {
+export interface ProofRun {
   readonly release: string;
   readonly outcome: ProofOutcome;
 }
 
 type Issue = Pick<KnownIssue, 'id' | 'role' | 'proof' | 'affected' | 'fixed'>;
 
-/** The runs in which the release ran the issue's role. */
+/** Returns the runs in which the server role that has the issue ran the tested release. */
 export function runsOfRole({ role }: Pick<KnownIssue, 'role'>, runs: readonly RecordedRun[]): RecordedRun[] {
   return runs.filter((run) => run.role === undefined || run.role === role);
 }
 
-/** The runs of an issue's scenario, those of the oldest release first. */
-export function proofsOf(issue: Issue, runs = recordedRuns()): Proof[] {
+/** Returns the outcome of each recorded run of an issue's scenario, oldest release first. */
+export function proofRunsOf(issue: Issue, runs = recordedRuns()): ProofRun[] {
   const wanted = issue.proof?.scenario;
   if (wanted === undefined) return [];
   return runsOfRole(issue, runs)
@@ -31,13 +32,16 @@ export function proofsOf(issue: Issue, runs = recordedRuns()): Proof[] {
       const scenarioResults = results.filter(
         ({ scenario }) => scenario === wanted || scenario.startsWith(`${wanted}/`),
       );
-      return scenarioResults.length === 0 ? [] : [{ release, outcome: outcomeOf(issue.id, scenarioResults) }];
+      return scenarioResults.length === 0 ? [] : [{ release, outcome: proofOutcomeOf(issue.id, scenarioResults) }];
     })
     .reverse();
 }
 
-/** @param results one for each row of the scenario's examples */
-export function outcomeOf(id: string, results: readonly RecordedResult[]): ProofOutcome {
+/**
+ * Returns the outcome of one run of the scenario that should reproduce the issue `id`.\n@param results one result for
+ * each row of the scenario's examples
+ */
+export function proofOutcomeOf(id: string, results: readonly RecordedResult[]): ProofOutcome {
   if (results.some((result) => showsIssue(result, id))) return 'reproduced';
   if (results.some(({ verdict }) => verdict === 'fail')) return 'failed';
   return results.every(({ verdict }) => verdict === 'pass') ? 'passed' : 'undecided';

@@ -10,7 +10,10 @@ export function referenceLink(issue: Links, url = issue.references[0]!): string 
   return `[${kindOf(url, issue)}${number === undefined ? '' : ` #${number}`}](${url})`;
 }
 
-/** The first reference of a fixed issue. For an unfixed one, all references, and whether a report is among them. */
+/**
+ * Returns Markdown that describes an issue's status at Apache. For a fixed issue, it is a link to the first reference.
+ * For an unfixed issue, it links to all references, and says so if no bug report is known.
+ */
 export function upstreamStatus(issue: Links): string {
   const { fixed, upstream, references, searched } = issue;
   if (fixed !== null) return referenceLink(issue);
@@ -20,7 +23,7 @@ export function upstreamStatus(issue: Links): string {
   return isReported ? links : `no report known; ${links}`;
 }
 
-/** The links of `upstreamStatus` that lead to reports, changes and advisories. */
+/** Like `upstreamStatus`, but returns only the links to bug reports, pull requests and security advisories. */
 export function trackerLinks(issue: Links): string {
   const urls = issue.fixed === null ? issue.references : issue.references.slice(0, 1);
   return urls
@@ -41,7 +44,7 @@ function kindOf(url: string, { upstream, introducedBy, fixed }: Links): string {
 const docs = 'https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/docs';
 
 /** The URL of a page as named in `matrix/requirements.yaml`; null if it has no stable URL. */
-export function pageUrl(page: string): string | null {
+export function apacheDocumentUrl(page: string): string | null {
   const issue = /^issues? (\d+)/.exec(page)?.[1];
   if (issue !== undefined) return `https://github.com/apache/rocketmq/issues/${issue}`;
   const [, name, language] =

@@ -9,14 +9,14 @@ import { openClient } from '../../api/open-client.ts';
 import { AsyncDisposableStack } from '../../base/disposable-stack.ts';
 import type { Settings } from '../../base/input/settings-file.ts';
 import { until } from '../../base/waiting/until.ts';
-import { clientOptions } from '../../lab/cluster/client-options.ts';
+import { labClientOptions } from '../../lab/cluster/client-options.ts';
 import { Cluster } from '../../lab/cluster/cluster.ts';
 import { prepareTargets } from '../../lab/cluster/prepare-targets.ts';
 import { readProfile } from '../../lab/settings/profile.ts';
 import type { Topology } from '../../lab/settings/topology.ts';
 import type { Target } from '../../lab/targets/target.ts';
 import { parseTargets } from '../../lab/targets/targets.ts';
-import { drainAs } from '../../lab/traffic/drain.ts';
+import { drainBrokerAs } from '../../lab/traffic/drain.ts';
 import type { BrokerMode } from './procedure.ts';
 
 const group = 'broker-a';
@@ -76,7 +76,7 @@ export class FilledGroup implements AsyncDisposable {
     const namesrvs = cluster.addresses('namesrv');
     const options = { namesrvAddr: namesrvs.join(';'), sendTimeoutMs: 3000 };
     this.#client = this.#resources.use(openClient(options, cluster.addressBook));
-    this.#operator = this.#resources.use(createOperator(clientOptions(cluster, namesrvs, 'new')));
+    this.#operator = this.#resources.use(createOperator(labClientOptions(cluster, namesrvs, 'new')));
   }
 
   static async start(mode: BrokerMode, version: string, evidenceFolder: string): Promise<FilledGroup> {
@@ -214,7 +214,7 @@ export class FilledGroup implements AsyncDisposable {
     for (const broker of this.brokers) {
       const address = this.#address(broker);
       const readable = async () => {
-        const rows = await drainAs(
+        const rows = await drainBrokerAs(
           ({ queueId, queueOffset, body }) => [`${queueId}/${queueOffset}`, Buffer.from(body).toString()] as const,
           this.#operator,
           { topic, brokerName: group, address, consumer: 'reader' },

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { instructionsFor, proceduresText, unknownScope } from './instructions.ts';
+import { instructionsFor, proceduresText, unknownRepairScope } from './instructions.ts';
 import { brokerModes, procedureIds, procedureNamed, procedureReferencesSchema, testedModes } from './procedure.ts';
 import { withProcedures } from './references.ts';
 
@@ -13,7 +13,7 @@ test('a procedure exists only for its tested modes, and its printed commands beg
       const { script } = instructions.scripts[0]!;
       assert.match(script, /^mkdir "\$\{(BACKUP|NEW):\?\}" && cp -aL "\$\{STORE:\?\}\/\." "\$\1" &&\n/);
       // With a known or unknown scope, the output must contain the script that the long test runs.
-      for (const printed of proceduresText([instructions, instructionsFor(id, unknownScope)!], 60))
+      for (const printed of proceduresText([instructions, instructionsFor(id, unknownRepairScope)!], 60))
         assert.ok(printed.replaceAll(/^ +/gm, '').includes(script), `${id} in ${mode}`);
     }
 });

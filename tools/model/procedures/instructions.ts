@@ -1,7 +1,7 @@
 // Tailors a procedure to an operator's mode and release, and renders it as text.
 import { satisfies } from 'semver';
 import { currentLanguage, translated } from '../../base/text/language.ts';
-import { wrap } from '../../base/text/wrap.ts';
+import { wrapWithIndent } from '../../base/text/wrap.ts';
 import {
   type BrokerMode,
   type ProcedureRestrictions,
@@ -18,9 +18,9 @@ export interface RepairScope {
   readonly release: string | null;
 }
 
-export const unknownScope: RepairScope = { mode: null, release: null };
+export const unknownRepairScope: RepairScope = { mode: null, release: null };
 
-export interface Instructions {
+export interface ProcedureInstructions {
   readonly id: ProcedureId;
   readonly title: string;
   /** The tested releases by mode, limited to the scope's mode if that is known. */
@@ -28,11 +28,11 @@ export interface Instructions {
   /** Whether writes stop, for each mode and each kind of server that the procedure stops. */
   readonly writes: readonly WriteEffect[];
   readonly before: readonly string[];
-  /** The meaning of each shell variable. */
+  /** The description of each shell variable that the operator must set. */
   readonly variables: Readonly<Record<string, string>>;
-  /** One script for each set of modes that share it. */
+  /** The shell scripts of the procedure. Modes that use the same script share one entry. */
   readonly scripts: readonly { readonly modes: readonly BrokerMode[]; readonly script: string }[];
-  /** `condition` is empty if the settings are always needed. */
+  /** The settings to change in the configuration file. `condition` is empty if they are always needed. */
   readonly settings: readonly { readonly condition: string; readonly set: Procedure['settings'][number]['set'] }[];
   readonly after: readonly string[];
 }
@@ -48,8 +48,10 @@ const inWords = new Intl.ListFormat('en-GB');
 /** The word that a script prints last if every command succeeded. */
 export const successMarker = 'finished';
 
-/** Null if the procedure was not tested in the mode of the scope. */
-export function instructionsFor(id: ProcedureId, { mode, release }: RepairScope): Instructions | null {
+/**
+ * Returns a procedure's instructions for the given mode and release; null if the procedure was not tested in that mode.
+ */
+export function instructionsFor(id: ProcedureId, { mode, release }: RepairScope): ProcedureInstructions | null {
   const procedure = procedureNamed(id);
   const modes = testedModes(procedure).filter((tested) => mode === null || tested === mode);
   if (modes.length === 0) return null;
@@ -86,14 +88,17 @@ export function instructionsFor(id: ProcedureId, { mode, release }: RepairScope)
   };
 }
 
-export function proceduresText(all: readonly Instructions[], columns: number): string[] {
+export function proceduresText(all: readonly ProcedureInstructions[], columns: number): string[] {
   return [...new Set(all.map((instructions) => instructionsText(instructions, columns)))];
 }
 
-/** Numbered steps. Prose is wrapped at `columns`; commands are never wrapped, so that they can be pasted. */
-function instructionsText(instructions: Instructions, columns: number): string {
+/**
+ * Formats a procedure as numbered steps. Prose is wrapped at `columns`; commands are never wrapped, so that they can be
+ * pasted.
+ */
+function instructionsText(instructions: ProcedureInstructions, columns: number): string {
   const { id, title, testedOn, writes, before, variables, scripts, settings, after } = instructions;
-  const prose = (text: string, indent = '   ') => wrap(text, columns - indent.length, indent);
+  const prose = (text: string, indent = '   ') => wrapWithIndent(text, columns - indent.length, indent);
   const scriptLines = scripts.flatMap(({ modes, script }) =>
     (scripts.length === 1 ? [] : [`   For ${modesText(modes)}:`]).concat(script.replaceAll(/^/gm, '     ')),
   );

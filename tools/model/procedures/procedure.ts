@@ -2,7 +2,7 @@
 import path from 'node:path';
 import { validRange } from 'semver';
 import { z } from 'zod';
-import { text, version } from '../../base/input/settings-file.ts';
+import { textSchema, versionSchema } from '../../base/input/settings-file.ts';
 import { readYaml } from '../../base/input/yaml-file.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 
@@ -23,32 +23,37 @@ export type BrokerMode = (typeof brokerModes)[number];
 const stoppedServers = ['master', 'slave', 'controller'] as const;
 export type StoppedServer = (typeof stoppedServers)[number];
 
-/** The procedures that a remedy refers to, each with the condition for using it: `If a replica has more data`. */
-export const procedureReferencesSchema = z.partialRecord(z.enum(procedureIds), text);
+/**
+ * The schema for the procedures that a remedy refers to. Each id maps to the condition for using that procedure, such
+ * as `If a replica has more data`.
+ */
+export const procedureReferencesSchema = z.partialRecord(z.enum(procedureIds), textSchema);
 export type ProcedureReferences = Readonly<z.output<typeof procedureReferencesSchema>>;
 
 /** Restricts a part of a procedure to certain modes or releases. Default: all of them. */
 const limits = z.strictObject({
   modes: z.array(z.enum(brokerModes)).min(1).optional(),
-  releases: text.refine((range) => validRange(range) !== null).optional(),
+  releases: textSchema.refine((range) => validRange(range) !== null).optional(),
 });
 export type ProcedureRestrictions = z.output<typeof limits>;
 
-const instruction = limits.extend({ text });
+const instruction = limits.extend({ text: textSchema });
 
 const procedure = z.strictObject({
-  title: text,
-  /** The kinds of server that the procedure can be applied to. It stops that server, which can stop writes. */
+  title: textSchema,
+  /**
+   * The kinds of server to which the procedure can be applied. The procedure stops that server, which can stop writes.
+   */
   stops: z.array(z.enum(stoppedServers)).min(1),
   /** The releases on which the procedure is tested, by mode. It is offered for these modes only. */
-  testedOn: z.partialRecord(z.enum(brokerModes), z.array(version).min(1)),
+  testedOn: z.partialRecord(z.enum(brokerModes), z.array(versionSchema).min(1)),
   /** If true, the data is copied to `$NEW` and the original is the backup. Otherwise it is copied to `$BACKUP`. */
   keepsOriginal: z.literal(true).optional(),
   /** Shell variables that the operator sets, besides `STORE` and the target of the copy. */
   variables: z.record(z.string().regex(/^[A-Z]+$/), instruction).default({}),
   before: z.array(instruction).min(1),
   /** POSIX shell commands that follow the copy. Each runs only if the previous one succeeded. */
-  commands: z.array(limits.omit({ releases: true }).extend({ run: text })).default([]),
+  commands: z.array(limits.omit({ releases: true }).extend({ run: textSchema })).default([]),
   /** Changes of the configuration file. Values can contain the variables. */
   settings: z
     .array(limits.extend({ set: z.record(z.string(), z.union([z.string(), z.number(), z.boolean()])) }))

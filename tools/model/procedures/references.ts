@@ -1,19 +1,22 @@
 // Expands a remedy's procedure references into instructions and sentences.
 import { t, translated } from '../../base/text/language.ts';
-import { type Instructions, instructionsFor, modesText, type RepairScope } from './instructions.ts';
+import { type ProcedureInstructions, instructionsFor, modesText, type RepairScope } from './instructions.ts';
 import { type ProcedureId, procedureNamed, type ProcedureReferences, testedModes } from './procedure.ts';
 
-export const proceduresPageName = 'docs/reference/procedures.md';
+export const proceduresPagePath = 'docs/reference/procedures.md';
 
-export const controllerScope: RepairScope = { mode: 'controller', release: null };
+export const controllerModeRepairScope: RepairScope = { mode: 'controller', release: null };
 
 export interface Remedy {
   /** The remedy's text, with one sentence appended per procedure. */
   readonly remedy: string;
-  readonly procedures: readonly Instructions[];
+  readonly procedures: readonly ProcedureInstructions[];
 }
 
-/** Completes a remedy with those of its procedures that were tested in the mode of `scope`. */
+/**
+ * Completes a remedy's text with references to its procedures. Only procedures that were tested in the mode of `scope`
+ * are included.
+ */
 export function withProcedures(text: string, references: ProcedureReferences | undefined, scope: RepairScope): Remedy {
   const ids = Object.keys(references ?? {}) as ProcedureId[];
   const procedures = ids.flatMap((id) => instructionsFor(id, scope) ?? []);
@@ -23,12 +26,15 @@ export function withProcedures(text: string, references: ProcedureReferences | u
   return { remedy: [text, ...sentences, ...untested].join(' '), procedures };
 }
 
-/** What a procedure does to writes, for a remedy that is printed without the procedure's steps. */
-export function writesText({ procedures }: Remedy): string {
+/**
+ * Describes how a remedy's procedures affect writes. This is used when the remedy is printed without the procedures'
+ * steps.
+ */
+export function writeEffectsText({ procedures }: Remedy): string {
   return procedures.flatMap(({ writes }) => writes.map(({ text }) => text)).join(' ');
 }
 
 function procedureSentence(condition: string, id: ProcedureId, { mode }: RepairScope): string {
   const modes = mode === null ? t`, tested for ${modesText(testedModes(procedureNamed(id)))}` : '';
-  return t`${translated(condition)}, follow the procedure ${id} (${proceduresPageName}${modes}).`;
+  return t`${translated(condition)}, follow the procedure ${id} (${proceduresPagePath}${modes}).`;
 }

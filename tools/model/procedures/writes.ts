@@ -9,7 +9,10 @@ export interface WriteEffect {
   readonly text: string;
 }
 
-/** procedures.apache.test.ts measures each row. */
+/**
+ * The effect on writes of stopping each kind of server in each mode. procedures.apache.test.ts verifies each entry by
+ * measurement.
+ */
 export const writeEffects: readonly WriteEffect[] = [
   {
     modes: ['fixed-roles'],

@@ -1,15 +1,15 @@
 import { closeSync, openSync, readdirSync, readSync, statSync } from 'node:fs';
 import path from 'node:path';
-import { readInt64, viewOf } from '../../../reference-impl/base/bytes.ts';
+import { readInt64, dataViewOf } from '../../../reference-impl/base/bytes.ts';
 import { systemDisk } from '../../../reference-impl/base/disk.ts';
 import { errorText } from '../../../reference-impl/base/errors.ts';
 import { silentLog } from '../../../reference-impl/base/log.ts';
 import { ConfigFile } from '../../../reference-impl/base/config-file.ts';
-import { consumeQueueUnitSize } from '../../../reference-impl/store/queues/consume-queue.ts';
+import { consumeQueueUnitBytes } from '../../../reference-impl/store/queues/consume-queue.ts';
 import { SetupError } from '../../base/errors.ts';
 
-/** Offsets by a name, such as `TopicA@GroupA`, and by queue or delay level. */
-export type Offsets = Readonly<Record<string, Readonly<Record<string, number>>>>;
+/** A table of offsets, keyed first by a name such as `TopicA@GroupA`, and then by queue id or delay level. */
+export type OffsetTable = Readonly<Record<string, Readonly<Record<string, number>>>>;
 
 export interface QueueEnd {
   readonly topic: string;
@@ -21,35 +21,39 @@ export interface QueueEnd {
 }
 
 /**
- * A member's state outside its log, which must be carried over. Members of a group may each have different parts of it.
+ * The state of a DLedger member that is not in its log, and must be carried over to the converted store. Each member of
+ * a group may have different parts of that state.
  */
-export interface CarriedState {
+export interface CarriedOverState {
   /** Tables of `consumerOffset.json` by their names. */
-  readonly progress: Readonly<Record<string, Offsets>>;
+  readonly progress: Readonly<Record<string, OffsetTable>>;
   /** `delayOffset.json`: queue offset by level. */
   readonly delayProgress: Readonly<Record<string, number>>;
   /** Queues whose messages have all expired. Only their last entry records the next queue offset. */
   readonly spentQueues: readonly QueueEnd[];
 }
 
-export const progressTables = ['offsetTable', 'pullOffsetTable'] as const;
+export const consumerOffsetTableNames = ['offsetTable', 'pullOffsetTable'] as const;
 
 /**
- * @param queueEnds the queue ends of the same store
+ * Reads the consumer offsets, delay offsets and expired queues of the store at `root`.\n@param queueEnds the queue ends
+ * of the same store
  * @param logBegin the log's first remaining offset
  */
-export function readCarried(root: string, queueEnds: readonly QueueEnd[], logBegin: number): CarriedState {
-  const offsets = readTable(root, 'consumerOffset.json');
-  const delays = readTable(root, 'delayOffset.json');
+export function readCarriedOverState(root: string, queueEnds: readonly QueueEnd[], logBegin: number): CarriedOverState {
+  const offsets = readConfigTable(root, 'consumerOffset.json');
+  const delays = readConfigTable(root, 'delayOffset.json');
   return {
-    progress: Object.fromEntries(progressTables.map((name) => [name, (offsets?.[name] ?? {}) as Offsets])),
+    progress: Object.fromEntries(
+      consumerOffsetTableNames.map((name) => [name, (offsets?.[name] ?? {}) as OffsetTable]),
+    ),
     delayProgress: (delays?.offsetTable ?? {}) as Record<string, number>,
     spentQueues: queueEnds.filter(({ physicalOffset }) => physicalOffset < logBegin),
   };
 }
 
 /** Loads a file in `config`, or its `.bak`; null if neither exists. Throws `SetupError` if neither is readable. */
-export function readTable(root: string, name: string): Record<string, unknown> | null {
+export function readConfigTable(root: string, name: string): Record<string, unknown> | null {
   try {
     return new ConfigFile(path.join(root, 'config', name), silentLog).load();
   } catch (thrown) {
@@ -57,8 +61,11 @@ export function readTable(root: string, name: string): Record<string, unknown> |
   }
 }
 
-/** Takes the maximum of each offset. A member that was never leader may be behind, but none is ever too far ahead. */
-export function mergeCarried(all: readonly CarriedState[]): CarriedState {
+/**
+ * Merges the states of several members by taking the maximum of each offset. A member that was never the leader may be
+ * behind, but no member is ever too far ahead.
+ */
+export function mergeCarriedOverStates(all: readonly CarriedOverState[]): CarriedOverState {
   const spent = new Map<string, QueueEnd>();
   for (const queue of all.flatMap(({ spentQueues }) => spentQueues)) {
     const key = `${queue.topic}/${queue.queueId}`;
@@ -66,14 +73,14 @@ export function mergeCarried(all: readonly CarriedState[]): CarriedState {
   }
   return {
     progress: Object.fromEntries(
-      progressTables.map((table) => [table, mergeOffsets(all.map(({ progress }) => progress[table] ?? {}))]),
+      consumerOffsetTableNames.map((table) => [table, mergeOffsets(all.map(({ progress }) => progress[table] ?? {}))]),
     ),
     delayProgress: largest(all.map(({ delayProgress }) => delayProgress)),
     spentQueues: [...spent].toSorted(([a], [b]) => (a < b ? -1 : 1)).map(([, queue]) => queue),
   };
 }
 
-function mergeOffsets(tables: readonly Offsets[]): Offsets {
+function mergeOffsets(tables: readonly OffsetTable[]): OffsetTable {
   const names = new Set(tables.flatMap((table) => Object.keys(table)));
   return Object.fromEntries(
     [...names].toSorted().map((name) => [name, largest(tables.map((table) => table[name] ?? {}))]),
@@ -117,12 +124,12 @@ function lastUnit(folder: string): Omit<QueueEnd, 'topic' | 'queueId'> | null {
     const file = path.join(folder, name);
     const fd = openSync(file, 'r');
     try {
-      const bytes = Buffer.alloc(consumeQueueUnitSize);
+      const bytes = Buffer.alloc(consumeQueueUnitBytes);
       const sizeAt = (unit: number) => (
-        readSync(fd, bytes, 0, consumeQueueUnitSize, unit * consumeQueueUnitSize), bytes.readInt32BE(8)
+        readSync(fd, bytes, 0, consumeQueueUnitBytes, unit * consumeQueueUnitBytes), bytes.readInt32BE(8)
       );
       let low = 0;
-      let high = Math.floor(statSync(file).size / consumeQueueUnitSize);
+      let high = Math.floor(statSync(file).size / consumeQueueUnitBytes);
       while (low < high) {
         const middle = Math.floor((low + high) / 2);
         if (sizeAt(middle) > 0) low = middle + 1;
@@ -130,7 +137,11 @@ function lastUnit(folder: string): Omit<QueueEnd, 'topic' | 'queueId'> | null {
       }
       if (low === 0) continue;
       const size = sizeAt(low - 1);
-      return { next: Number(name) / consumeQueueUnitSize + low, physicalOffset: readInt64(viewOf(bytes), 0), size };
+      return {
+        next: Number(name) / consumeQueueUnitBytes + low,
+        physicalOffset: readInt64(dataViewOf(bytes), 0),
+        size,
+      };
     } finally {
       closeSync(fd);
     }

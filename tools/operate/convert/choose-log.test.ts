@@ -5,10 +5,10 @@ import { test } from 'node:test';
 import { chooseLog } from './choose-log.ts';
 import { expectedContentsOf, goldenGroups, temporaryFolder, unpack } from './convert.fixture.ts';
 import { readMember } from './group.ts';
-import { formatMemberLog, type MemberLog, memberLogsIn, parseMemberLog } from './member-log.ts';
+import { formatMemberLog, type MemberLogSummary, readMemberLogSummaries, parseMemberLog } from './member-log.ts';
 
 /** Parses `n2 1:0-65 3:66-224`: a member's id, then each term with its first and last index. */
-function member(text: string, more: Partial<MemberLog> = {}): MemberLog {
+function member(text: string, more: Partial<MemberLogSummary> = {}): MemberLogSummary {
   const [id, ...terms] = text.split(' ');
   const runs = terms.map((run) => {
     const [term, first, last] = run.split(/[:-]/).map(Number) as [number, number, number];
@@ -41,7 +41,7 @@ for (const [title, texts, winner, common] of logs) {
   });
 }
 
-const refused: [title: string, members: MemberLog[], groupSize: number, why: RegExp][] = [
+const refused: [title: string, members: MemberLogSummary[], groupSize: number, why: RegExp][] = [
   ['one killed member of three', [member('n0 1:0-9')], 3, /n0 did not stop cleanly/],
   ['two killed members of five', [member('n0 1:0-9'), member('n1 1:0-9')], 5, /group of 5/],
   ['a store that is named twice', [member('n0 1:0-9'), member('n0 1:0-9')], 3, /Two of the stores/],
@@ -86,7 +86,7 @@ test('a file of summary lines is read in UTF-8 or UTF-16, and a missing file is 
   const text = `> npm says what it runs\r\n${members.map(formatMemberLog).join('\r\n')}\r\n\r\n`;
   for (const bytes of [text, `\ufeff${text}`, Buffer.from(`\ufeff${text}`, 'utf16le')]) {
     writeFileSync(file, bytes);
-    assert.deepEqual(memberLogsIn(file), members);
+    assert.deepEqual(readMemberLogSummaries(file), members);
   }
-  assert.throws(() => memberLogsIn('gruop.txt'), /^SetupError: gruop\.txt: there is no such file/);
+  assert.throws(() => readMemberLogSummaries('gruop.txt'), /^SetupError: gruop\.txt: there is no such file/);
 });

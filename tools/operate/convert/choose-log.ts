@@ -1,11 +1,14 @@
 import { SetupError } from '../../base/errors.ts';
-import type { MemberLog } from './member-log.ts';
+import type { MemberLogSummary } from './member-log.ts';
 import type { TermRun } from './term-runs.ts';
 
 /** The authoritative log of a group. */
 export interface LogChoice {
-  readonly winner: MemberLog;
-  /** By member id, the last index at which its log matches the winner's; -1 for none. */
+  readonly winner: MemberLogSummary;
+  /**
+   * For each member id, the last index at which that member's log matches the winner's; -1 if they have no entry in
+   * common.
+   */
   readonly common: ReadonlyMap<string, number>;
 }
 
@@ -14,7 +17,7 @@ export interface LogChoice {
  * log has every acknowledged message. `committedIndex` is less reliable, because it is saved only every few seconds.
  * @param groupSize the total number of members in the group
  */
-export function chooseLog(members: readonly MemberLog[], groupSize: number): LogChoice {
+export function chooseLog(members: readonly MemberLogSummary[], groupSize: number): LogChoice {
   const [first, ...others] = members;
   const winner = others.reduce((best, member) => (isBehind(best, member) ? member : best), first!);
   for (const member of members) assertSameGroup(winner, member);
@@ -23,17 +26,18 @@ export function chooseLog(members: readonly MemberLog[], groupSize: number): Log
     throw new SetupError(`Two of the stores belong to ${twice.id}. Specify the members of one group, each only once.`);
   }
   const majority = Math.floor(groupSize / 2) + 1;
-  // After a clean stop all members have the same log, so one is enough.
-  if (members.length < majority && !winner.stoppedCleanly) throw new SetupError(fewText(members, groupSize));
-  return { winner, common: new Map(members.map((member) => [member.id, commonEnd(member.runs, winner.runs)])) };
+  // Require a majority of the members, unless the winner stopped cleanly: after a clean stop, all members have the same
+  // log.
+  if (members.length < majority && !winner.stoppedCleanly) throw new SetupError(tooFewMembersText(members, groupSize));
+  return { winner, common: new Map(members.map((member) => [member.id, lastCommonIndex(member.runs, winner.runs)])) };
 }
 
-export function lastIndex({ runs }: Pick<MemberLog, 'runs'>): number {
+export function lastLogIndex({ runs }: Pick<MemberLogSummary, 'runs'>): number {
   return runs.at(-1)?.last ?? -1;
 }
 
 /** The last index at which two logs of a group match, which is in the last term that both have. */
-export function commonEnd(memberRuns: readonly TermRun[], winners: readonly TermRun[]): number {
+export function lastCommonIndex(memberRuns: readonly TermRun[], winners: readonly TermRun[]): number {
   for (const { term, last } of memberRuns.toReversed()) {
     const same = winners.find((run) => run.term === term);
     if (same !== undefined) return Math.min(last, same.last);
@@ -41,12 +45,12 @@ export function commonEnd(memberRuns: readonly TermRun[], winners: readonly Term
   return -1;
 }
 
-function isBehind(a: MemberLog, b: MemberLog): boolean {
+function isBehind(a: MemberLogSummary, b: MemberLogSummary): boolean {
   const [termA, termB] = [a, b].map(({ runs }) => runs.at(-1)?.term ?? -1) as [number, number];
-  return termA < termB || (termA === termB && lastIndex(a) < lastIndex(b));
+  return termA < termB || (termA === termB && lastLogIndex(a) < lastLogIndex(b));
 }
 
-function assertSameGroup(winner: MemberLog, member: MemberLog): void {
+function assertSameGroup(winner: MemberLogSummary, member: MemberLogSummary): void {
   if (member.segmentBytes !== winner.segmentBytes) {
     throw new SetupError(
       `The log of ${winner.id} has segments of ${winner.segmentBytes} bytes, but the log of ${member.id} has segments of ${member.segmentBytes}. They are not members of the same group.`,
@@ -61,7 +65,7 @@ function assertSameGroup(winner: MemberLog, member: MemberLog): void {
   }
 }
 
-function fewText(members: readonly MemberLog[], groupSize: number): string {
+function tooFewMembersText(members: readonly MemberLogSummary[], groupSize: number): string {
   const names = members.map(({ id }) => id).join(' and ');
   return (
     `${names} did not stop cleanly, and a group of ${groupSize} may have acknowledged messages that only the others have. ` +

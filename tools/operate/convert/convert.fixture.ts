@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import type { TestContext } from 'node:test';
 import { fileURLToPath } from 'node:url';
-import { convert, type Converted, type ConvertOptions } from './convert.ts';
+import { convertGroupStores, type ConvertedMember, type ConvertOptions } from './convert.ts';
 
 const golden = new URL('../../../golden/dledger/', import.meta.url);
 
@@ -49,9 +49,9 @@ export function newConf(folder: string, settings = ''): string {
 
 export function convertQuietly(
   options: Partial<ConvertOptions> & Pick<ConvertOptions, 'stores'>,
-): Promise<Converted[]> {
+): Promise<ConvertedMember[]> {
   const all = { to: null, conf: null, inPlace: false, others: [], groupSize: 3, ...options };
-  return convert(all, { planned() {}, progress() {} });
+  return convertGroupStores(all, { planned() {}, progress() {} });
 }
 
 export function contents(folder: string): Map<string, Buffer> {

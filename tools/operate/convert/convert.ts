@@ -3,15 +3,15 @@ import path from 'node:path';
 import { lockFolder } from '../../../reference-impl/base/folder-lock.ts';
 import { SetupError } from '../../base/errors.ts';
 import { queueFileBytes } from './carried.ts';
-import { lastIndex } from './choose-log.ts';
+import { lastLogIndex } from './choose-log.ts';
 import { type GroupPlan, type LocalMember, planGroup, readMember } from './group.ts';
 import { defaultStepBytes } from './log-conversion.ts';
-import { isBelow, MemberConversion, workName } from './member-conversion.ts';
-import type { MemberLog } from './member-log.ts';
+import { isInsideFolder, MemberConversion, workFolderName } from './member-conversion.ts';
+import type { MemberLogSummary } from './member-log.ts';
 import { readNewSettings } from './new-settings.ts';
 import { assertDiskSpace, nearestExistingPath } from './room.ts';
 import { assertStoreConvertible } from './refusals.ts';
-import { isWithin, realPath } from '../../base/paths/real-path.ts';
+import { isWithinFolder, realPath } from '../../base/paths/real-path.ts';
 
 export interface ConvertOptions {
   /** The absolute store folders of stopped members. */
@@ -21,13 +21,13 @@ export interface ConvertOptions {
   /** The new broker.conf. */
   readonly conf: string | null;
   readonly inPlace: boolean;
-  readonly others: readonly MemberLog[];
+  readonly others: readonly MemberLogSummary[];
   readonly groupSize: number;
-  /** See `LogTask`; 256 MiB by default. */
+  /** How much of the log is converted in one step; 256 MiB by default. See `LogConversionTask`. */
   readonly stepBytes?: number;
 }
 
-export interface Converted {
+export interface ConvertedMember {
   readonly member: MemberConversion;
   /** The source member; null if an in-place conversion was resumed after parts of the old store were deleted. */
   readonly from: LocalMember | null;
@@ -43,12 +43,15 @@ export interface ConversionListener {
  * Converts the stores of a group, or resumes an interrupted conversion. Throws `SetupError`, before writing anything,
  * if the stores cannot be converted, and `VerificationFailure` if the output differs from the input.
  */
-export async function convert(options: ConvertOptions, listener: ConversionListener): Promise<Converted[]> {
+export async function convertGroupStores(
+  options: ConvertOptions,
+  listener: ConversionListener,
+): Promise<ConvertedMember[]> {
   if (options.inPlace && options.to !== null) {
     throw new SetupError('--to cannot be used with --in-place, which puts the new store where the old one was.');
   }
-  const inPlace = options.inPlace ? resumed(options) : null;
-  const work = inOrder(inPlace ?? (await begun(options, listener)));
+  const inPlace = options.inPlace ? resumeInPlaceConversion(options) : null;
+  const work = sourceMembersLast(inPlace ?? (await planAndBeginConversion(options, listener)));
   const locks = [];
   for (const { member } of work) if (member.plan !== null) locks.push(await lockFolder(member.workFolder));
   const sizes = work.map(({ member: { plan } }) => (plan === null ? 0 : plan.end - plan.files[0]!.startOffset));
@@ -66,7 +69,7 @@ export async function convert(options: ConvertOptions, listener: ConversionListe
 }
 
 /** Resumes an in-place conversion. Returns null if nothing was deleted yet, so that it can be planned afresh. */
-function resumed({ stores, conf }: ConvertOptions): Converted[] | null {
+function resumeInPlaceConversion({ stores, conf }: ConvertOptions): ConvertedMember[] | null {
   const work = stores.map((store) => ({ member: new MemberConversion(store), from: null }));
   const plan = work.find(({ member }) => member.hasFreed)?.member.plan;
   if (plan === undefined || plan === null) return null;
@@ -85,7 +88,10 @@ function isConverted(folder: string): boolean {
   return existsSync(path.join(folder, 'epochFileCheckpoint')) && existsSync(path.join(folder, 'commitlog'));
 }
 
-async function begun(options: ConvertOptions, listener: ConversionListener): Promise<Converted[]> {
+async function planAndBeginConversion(
+  options: ConvertOptions,
+  listener: ConversionListener,
+): Promise<ConvertedMember[]> {
   const { stores, conf, inPlace, others, groupSize } = options;
   for (const store of stores) await assertStoreConvertible(store);
   const members = stores.map(readMember);
@@ -105,12 +111,15 @@ async function begun(options: ConvertOptions, listener: ConversionListener): Pro
   return work;
 }
 
-/** Puts last any log that other members copy from, because an in-place conversion deletes it. */
-function inOrder(work: readonly Converted[]): Converted[] {
+/**
+ * Orders the members so that any member whose log the others copy from is converted last, because an in-place
+ * conversion deletes that log.
+ */
+function sourceMembersLast(work: readonly ConvertedMember[]): ConvertedMember[] {
   const used = new Set(
     work.flatMap(({ member: { plan, folder } }) =>
       (plan?.files ?? []).flatMap((file) => {
-        return work.filter(({ member }) => member.folder !== folder && isBelow(file.path, member.folder));
+        return work.filter(({ member }) => member.folder !== folder && isInsideFolder(file.path, member.folder));
       }),
     ),
   );
@@ -123,13 +132,13 @@ function targetOf({ store }: LocalMember, { to, inPlace, stores }: ConvertOption
   return stores.length === 1 ? to : path.join(to, store.selfId);
 }
 
-const ownNames = new Set([workName, 'lost+found']);
+const ownNames = new Set([workFolderName, 'lost+found']);
 
 function assertFree({ folder, plan, hasOtherLog }: MemberConversion, stores: readonly string[]): void {
   const near = nearestExistingPath(folder);
   if (!statSync(near).isDirectory())
     throw new SetupError(`${near} is a file. Specify a folder for the converted store.`);
-  const around = stores.find((store) => isWithin(realPath(folder), realPath(store)));
+  const around = stores.find((store) => isWithinFolder(realPath(folder), realPath(store)));
   if (around !== undefined)
     throw new SetupError(`${folder} is inside the old store ${around}. Specify a folder outside it.`);
   // Ignore `lost+found`, which a freshly created file system already has.
@@ -138,11 +147,14 @@ function assertFree({ folder, plan, hasOtherLog }: MemberConversion, stores: rea
   throw new SetupError(`${folder} is not empty. Specify a new folder for the converted store.`);
 }
 
-/** Whether a summary line is that of a local member. Throws if it is stale. */
-function isLineOf(line: MemberLog, { log, store }: LocalMember): boolean {
+/**
+ * Whether a summary line (printed by `--line`) describes this local member. Throws `SetupError` if it does, but the
+ * member's log has changed since.
+ */
+function isLineOf(line: MemberLogSummary, { log, store }: LocalMember): boolean {
   if (line.id !== log.id) return false;
-  if (lastIndex(line) === lastIndex(log)) return true;
+  if (lastLogIndex(line) === lastLogIndex(log)) return true;
   throw new SetupError(
-    `The summary line of ${log.id} ends at entry ${lastIndex(line)}, but ${store.root} ends at ${lastIndex(log)}, so its broker has run since the line was printed. Stop the whole group, and print all lines again.`,
+    `The summary line of ${log.id} ends at entry ${lastLogIndex(line)}, but ${store.root} ends at ${lastLogIndex(log)}, so its broker has run since the line was printed. Stop the whole group, and print all lines again.`,
   );
 }

@@ -4,7 +4,7 @@ import { entryHeaderBytes } from '../../../reference-impl/raft/entry.ts';
 import type { LogCursor } from './log-cursor.ts';
 
 /** The header of the DLedger entry at the cursor; null in the plain (pre-DLedger) part of a log. */
-export function entryOf(cursor: LogCursor): EntryLocation | null {
+export function entryHeaderAtCursor(cursor: LogCursor): EntryLocation | null {
   return cursor.file!.isPlain ? null : entryLocationAt(cursor.view, cursor.at - entryHeaderBytes);
 }
 
@@ -14,7 +14,7 @@ export function entryOf(cursor: LogCursor): EntryLocation | null {
  */
 export function isIntactFrame(cursor: LogCursor, previous: EntryLocation | null): boolean {
   const { bytes, view, at, size, position } = cursor;
-  const entry = entryOf(cursor);
+  const entry = entryHeaderAtCursor(cursor);
   if (entry !== null) {
     if (entry.pos !== position) return false;
     if (previous !== null && (entry.index !== previous.index + 1 || entry.term < previous.term)) return false;

@@ -1,18 +1,18 @@
 import { SetupError } from '../../base/errors.ts';
-import { mergeCarried, type QueueEnd, readCarried, readQueueEnds } from './carried.ts';
-import { chooseLog, type LogChoice, lastIndex } from './choose-log.ts';
+import { mergeCarriedOverStates, type QueueEnd, readCarriedOverState, readQueueEnds } from './carried.ts';
+import { chooseLog, type LogChoice, lastLogIndex } from './choose-log.ts';
 import type { DLedgerLogFile } from './log-cursor.ts';
 import type { MemberPlan } from './member-conversion.ts';
-import type { MemberLog } from './member-log.ts';
-import type { NewSettings } from './new-settings.ts';
+import type { MemberLogSummary } from './member-log.ts';
+import type { NewStoreSettings } from './new-settings.ts';
 import { readSourceStore, type SourceStore } from './source-store.ts';
-import { type Survey, surveyLog } from './survey.ts';
-import { chooseTables } from './tables.ts';
+import { type LogSurvey, surveyLog } from './survey.ts';
+import { chooseConfigFileCopies } from './tables.ts';
 
 export interface LocalMember {
   readonly store: SourceStore;
-  readonly survey: Survey;
-  readonly log: MemberLog;
+  readonly survey: LogSurvey;
+  readonly log: MemberLogSummary;
   readonly queueEnds: readonly QueueEnd[];
 }
 
@@ -23,13 +23,13 @@ export function readMember(root: string): LocalMember {
   const begin = store.files[0]!.startOffset;
   const queueEnds = readQueueEnds(root);
   const committed = store.checkpoint?.committedIndex ?? -1;
-  const log: MemberLog = {
+  const log: MemberLogSummary = {
     id: store.selfId,
     begin,
     segmentBytes: store.segmentBytes,
     runs: survey.runs,
-    stoppedCleanly: !store.aborted && committed === lastIndex(survey),
-    carried: readCarried(root, queueEnds, begin),
+    stoppedCleanly: !store.aborted && committed === lastLogIndex(survey),
+    carried: readCarriedOverState(root, queueEnds, begin),
   };
   return { store, survey, log, queueEnds };
 }
@@ -41,9 +41,9 @@ export interface GroupPlan {
 
 export interface GroupOptions {
   /** Members whose stores are on other machines. */
-  readonly others: readonly MemberLog[];
+  readonly others: readonly MemberLogSummary[];
   readonly groupSize: number;
-  readonly settings: NewSettings;
+  readonly settings: NewStoreSettings;
   readonly inPlace: boolean;
 }
 
@@ -57,19 +57,19 @@ export function planGroup(members: readonly LocalMember[], options: GroupOptions
   const logs = [...members.map(({ log }) => log), ...others];
   const choice = chooseLog(logs, groupSize);
   const winner = members.find(({ log }) => log === choice.winner);
-  const carried = mergeCarried(logs.map((log) => log.carried));
+  const carried = mergeCarriedOverStates(logs.map((log) => log.carried));
   const roots = [...members].sort((a, b) => Number(b === winner) - Number(a === winner)).map(({ store }) => store.root);
-  const tables = chooseTables(roots);
+  const tables = chooseConfigFileCopies(roots);
   const plans = members.map((member): [LocalMember, MemberPlan] => {
     const common = choice.common.get(member.log.id)!;
-    if (winner === undefined && common === -1 && lastIndex(choice.winner) !== -1) throw nothingInCommon(member);
+    if (winner === undefined && common === -1 && lastLogIndex(choice.winner) !== -1) throw nothingInCommon(member);
     const files = winner === undefined ? member.store.files : filesFor(member, winner, common, inPlace);
     return [
       member,
       {
         files,
         segmentBytes: member.store.segmentBytes,
-        lastIndex: winner === undefined ? common : lastIndex(winner.log),
+        lastIndex: winner === undefined ? common : lastLogIndex(winner.log),
         settings,
         end: (winner ?? member).survey.end,
         from: roots[0]!,
@@ -79,11 +79,14 @@ export function planGroup(members: readonly LocalMember[], options: GroupOptions
       },
     ];
   });
-  assertPlaces(plans, options);
+  assertSameNewOffsets(plans, options);
   return { choice, plans: new Map(plans) };
 }
 
-/** The source files for a member. In place, it uses its own segments as far as they match, and then the winner's. */
+/**
+ * Returns the segment files from which a member's new log is built. Normally these are the winner's. An in-place
+ * conversion uses the member's own segments as far as they match, and then the winner's.
+ */
 function filesFor(
   member: LocalMember,
   winner: LocalMember,
@@ -91,7 +94,7 @@ function filesFor(
   inPlace: boolean,
 ): readonly DLedgerLogFile[] {
   if (!inPlace || member === winner) return winner.store.files;
-  if (common === lastIndex(winner.log) && common === lastIndex(member.log)) return member.store.files;
+  if (common === lastLogIndex(winner.log) && common === lastLogIndex(member.log)) return member.store.files;
   const [shared] = [...member.survey.firstIndexes].findLast(([, index]) => index <= common) ?? [];
   const from = shared?.startOffset ?? 0;
   const rest = winner.store.files.filter(({ startOffset }) => startOffset >= from);
@@ -106,14 +109,15 @@ function nothingInCommon({ log }: LocalMember): SetupError {
 }
 
 /**
- * Rejects plans whose logs would diverge: with a new segment size or growing records, offsets depend on the log's
- * start.
+ * Rejects plans that would give the members different converted logs. If the segment size changes or the records grow,
+ * the new offsets depend on where each member's log starts.
  */
-function assertPlaces(plans: readonly (readonly [LocalMember, MemberPlan])[], options: GroupOptions): void {
+function assertSameNewOffsets(plans: readonly (readonly [LocalMember, MemberPlan])[], options: GroupOptions): void {
   const { settings, others, groupSize } = options;
   const begins = new Set([...plans.map(([, { files }]) => files[0]!.startOffset), ...others.map(({ begin }) => begin)]);
   const [, { segmentBytes, files }] = plans[0]!;
-  // Growth matters only in the plain part: in the DLedger part, the dropped entry header is larger than the checksum.
+  // Adding the properties checksum makes records grow only in the plain (pre-DLedger) part of the log. In the DLedger
+  // part, the entry header that is dropped is larger than the checksum.
   const grows = settings.forceVerifyPropCRC && files[0]!.isPlain;
   if (segmentBytes === settings.mappedFileSizeCommitLog && !grows) return;
   const isAlike = begins.size === 1 && (begins.has(0) || plans.length + others.length >= groupSize);

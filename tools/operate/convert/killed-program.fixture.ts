@@ -19,6 +19,6 @@ for (const name of ['writeSync', 'ftruncateSync', 'renameSync', 'rmSync', 'mkdir
 }
 syncBuiltinESMExports();
 
-const { convert } = await import('./convert.ts');
-await convert(JSON.parse(options!) as ConvertOptions, { planned() {}, progress() {} });
+const { convertGroupStores } = await import('./convert.ts');
+await convertGroupStores(JSON.parse(options!) as ConvertOptions, { planned() {}, progress() {} });
 console.log(changes);

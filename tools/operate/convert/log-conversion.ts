@@ -1,16 +1,16 @@
 import path from 'node:path';
-import { readInt64, viewOf, writeInt64 } from '../../../reference-impl/base/bytes.ts';
+import { readInt64, dataViewOf, writeInt64 } from '../../../reference-impl/base/bytes.ts';
 import { systemDisk } from '../../../reference-impl/base/disk.ts';
 import type { EntryLocation } from '../../../reference-impl/dledger/entry-format.ts';
 import { physicalOffsetOf } from '../../../reference-impl/message/record.ts';
 import { SetupError } from '../../base/errors.ts';
-import { entryOf, isIntactFrame } from './entries.ts';
+import { entryHeaderAtCursor, isIntactFrame } from './entries.ts';
 import { LogCursor, type DLedgerLogFile } from './log-cursor.ts';
-import type { NewSettings } from './new-settings.ts';
-import { NewStore, type StoreMark } from './new-store.ts';
+import type { NewStoreSettings } from './new-settings.ts';
+import { NewStore, type NewStoreCheckpoint } from './new-store.ts';
 import { OffsetMap } from './place-map.ts';
 import { ConversionVerifier } from './proof.ts';
-import { sync } from './synced.ts';
+import { fsyncPath } from './synced.ts';
 import {
   isReferencedByOffset,
   preparedOffsetPosition,
@@ -19,16 +19,19 @@ import {
   writeWithChecksum,
 } from './record-changes.ts';
 
-export interface LogTask {
-  /** The source segments in ascending order. They may include another member's where this one's log ends early. */
+export interface LogConversionTask {
+  /**
+   * The source segments in ascending order. If this member's log ends early, they may include segments of another
+   * member.
+   */
   readonly files: readonly DLedgerLogFile[];
   readonly segmentBytes: number;
-  /** The index of the last entry to convert; -1 for only the plain part. */
+  /** The index of the last DLedger entry to convert; -1 to convert only the plain (pre-DLedger) part of the log. */
   readonly lastIndex: number;
-  readonly settings: NewSettings;
+  readonly settings: NewStoreSettings;
   readonly folder: string;
   readonly placesFile: string;
-  /** Source bytes per step of converting, verifying and checkpointing. A step is at least one segment. */
+  /** How many source bytes are converted, verified and checkpointed in one step. A step covers at least one segment. */
   readonly stepBytes: number;
   /** True if the machine has rebooted since the last step, so that data that was not fsynced may be lost. */
   readonly isAfterRestart: boolean;
@@ -37,14 +40,17 @@ export interface LogTask {
 }
 
 /** A conversion's checkpoint. Everything before it has been written and verified. */
-export interface LogProgress {
+export interface LogConversionCheckpoint {
   /** The start offset of the next source segment. */
   readonly next: number;
-  readonly store: StoreMark;
+  readonly store: NewStoreCheckpoint;
   readonly places: number;
   readonly lastEntry: EntryLocation | null;
   readonly records: number;
-  /** See `ConversionVerifier`. */
+  /**
+   * The number of converted records that are in no consume queue. See `ConversionVerifier`, which also defines
+   * `shifted`.
+   */
   readonly hidden: number;
   readonly shifted: number;
 }
@@ -53,15 +59,16 @@ export const defaultStepBytes = 256 * 1048576;
 const recordsBetweenReports = 4096;
 
 /**
- * Copies the records of an old log into a new store in steps: write, reread and compare, checkpoint, delete the source.
- * If the segment size is unchanged, each old segment becomes the new one of the same name. A record's offset then does
- * not depend on where the log starts, so members agree even if they have expired different amounts of it.
+ * Copies the records of an old log into a new store. Each step writes a part, rereads and compares it, saves a
+ * checkpoint, and then may delete the source files. If the segment size is unchanged, each old segment becomes the new
+ * segment of the same name. A record's offset then does not depend on where the log starts, so the members' new logs
+ * agree even if different amounts of their old logs have expired.
  */
 export class LogConversion {
-  readonly #task: LogTask;
+  readonly #task: LogConversionTask;
   readonly #store: NewStore;
-  readonly #places: OffsetMap;
-  readonly #proof: ConversionVerifier;
+  readonly #offsetMap: OffsetMap;
+  readonly #verifier: ConversionVerifier;
   readonly #next: number;
   #lastEntry: EntryLocation | null;
   #records: number;
@@ -69,17 +76,17 @@ export class LogConversion {
   #syncedEnd: number;
   #scratch = Buffer.alloc(0);
 
-  constructor(task: LogTask, progress: LogProgress | null) {
+  constructor(task: LogConversionTask, progress: LogConversionCheckpoint | null) {
     this.#task = task;
     const { files, segmentBytes, settings, folder } = task;
     const { mappedFileSizeCommitLog: newBytes } = settings;
     // Round up, so that queue entries of expired messages point before the start of the new log.
     const begin = Math.ceil(files[0]!.startOffset / newBytes) * newBytes;
     this.#store = new NewStore(folder, settings, progress?.store ?? null, begin, task.isAfterRestart);
-    this.#places = new OffsetMap(task.placesFile, progress?.places ?? 0);
-    this.#proof = new ConversionVerifier(this.#store, segmentBytes);
-    this.#proof.hidden = progress?.hidden ?? 0;
-    this.#proof.shifted = progress?.shifted ?? 0;
+    this.#offsetMap = new OffsetMap(task.placesFile, progress?.places ?? 0);
+    this.#verifier = new ConversionVerifier(this.#store, segmentBytes);
+    this.#verifier.hidden = progress?.hidden ?? 0;
+    this.#verifier.shifted = progress?.shifted ?? 0;
     this.#next = progress?.next ?? 0;
     this.#lastEntry = progress?.lastEntry ?? null;
     this.#records = progress?.records ?? 0;
@@ -92,42 +99,43 @@ export class LogConversion {
    * @param onProgress must persist the checkpoint, because source files are deleted afterwards
    * @param onRead periodically receives the offset reached in the old log
    */
-  run(onProgress: (progress: LogProgress) => void, onRead: (position: number) => void): NewStore {
+  run(onProgress: (progress: LogConversionCheckpoint) => void, onRead: (position: number) => void): NewStore {
     const { files, segmentBytes, stepBytes, freed } = this.#task;
     const left = files.filter(({ startOffset }) => startOffset >= this.#next);
     const filesAtOnce = Math.max(1, Math.floor(stepBytes / segmentBytes));
     for (let from = 0; from < left.length; from += filesAtOnce) {
       const step = left.slice(from, from + filesAtOnce);
       const { firstPlace, count } = this.#convert(step, onRead);
-      this.#places.write();
+      this.#offsetMap.write();
       const store = this.#store.mark();
-      this.#proof.run(step, firstPlace, count);
+      this.#verifier.run(step, firstPlace, count);
       // Sync only the log: consume queues and the key index can be rebuilt from it.
       if (freed.size > 0) this.#syncLog();
       this.#records += count;
       onProgress({
         next: step.at(-1)!.startOffset + segmentBytes,
         store,
-        places: this.#places.count,
+        places: this.#offsetMap.count,
         lastEntry: this.#lastEntry,
         records: this.#records,
-        hidden: this.#proof.hidden,
-        shifted: this.#proof.shifted,
+        hidden: this.#verifier.hidden,
+        shifted: this.#verifier.shifted,
       });
       for (const file of step) if (freed.has(file)) systemDisk.remove(file.path);
     }
     this.#assertComplete(left.at(-1)!);
-    this.#places.close();
+    this.#offsetMap.close();
     return this.#store;
   }
 
   #syncLog(): void {
     const { placesFile, folder, settings } = this.#task;
-    // A segment's end marker is written together with the first record of the next segment.
+    // Also sync the segment that was current at the last sync: its end marker is written together with the first record
+    // of the next segment.
     const isChanged = ({ startOffset }: DLedgerLogFile) =>
       startOffset + settings.mappedFileSizeCommitLog > this.#syncedEnd;
-    for (const file of this.#store.files.filter(isChanged)) sync(file.path);
-    for (const name of [placesFile, path.join(folder, 'commitlog')]) sync(name);
+    for (const file of this.#store.files.filter(isChanged)) fsyncPath(file.path);
+    for (const name of [placesFile, path.join(folder, 'commitlog')]) fsyncPath(name);
     this.#syncedEnd = this.#store.log.maxOffset;
   }
 
@@ -142,7 +150,7 @@ export class LogConversion {
     let firstPlace = -1;
     let count = 0;
     while (cursor.next()) {
-      const entry = entryOf(cursor);
+      const entry = entryHeaderAtCursor(cursor);
       if (entry !== null && entry.index > lastIndex) break;
       if (!isIntactFrame(cursor, this.#lastEntry)) break;
       this.#lastEntry = entry;
@@ -174,9 +182,9 @@ export class LogConversion {
       );
     }
     const place = this.#store.placeFor(newSize);
-    if (isReferencedByOffset(bytes, view, at)) this.#places.add(physicalOffsetOf(view, at), place);
+    if (isReferencedByOffset(bytes, view, at)) this.#offsetMap.add(physicalOffsetOf(view, at), place);
     const preparedAt = preparedOffsetPosition(view, at);
-    const prepared = preparedAt === -1 ? undefined : this.#places.find(readInt64(view, preparedAt));
+    const prepared = preparedAt === -1 ? undefined : this.#offsetMap.find(readInt64(view, preparedAt));
     if (prepared !== undefined) writeInt64(view, preparedAt, prepared);
     setPhysicalOffset(view, at, place);
     if (!forceVerifyPropCRC) {
@@ -186,7 +194,7 @@ export class LogConversion {
     if (this.#scratch.length < newSize) this.#scratch = Buffer.allocUnsafeSlow(newSize);
     bytes = this.#scratch;
     writeWithChecksum(cursor.bytes, view, at, size, bytes, newSize);
-    this.#store.append(bytes, viewOf(bytes), 0, newSize, place);
+    this.#store.append(bytes, dataViewOf(bytes), 0, newSize, place);
     return place;
   }
 

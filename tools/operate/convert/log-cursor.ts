@@ -1,7 +1,7 @@
 import { closeSync, openSync, readSync } from 'node:fs';
-import { viewOf } from '../../../reference-impl/base/bytes.ts';
-import { blankRecord, blankSize, incompleteRecord } from '../../../reference-impl/message/record.ts';
-import { type Framing, plainFraming } from '../../../reference-impl/store/commit-log/framing.ts';
+import { dataViewOf } from '../../../reference-impl/base/bytes.ts';
+import { segmentEndResult, blankMarkerBytes, incompleteRecordResult } from '../../../reference-impl/message/record.ts';
+import { type RecordFraming, plainFraming } from '../../../reference-impl/store/commit-log/framing.ts';
 import { EntryFraming } from './entry-framing.ts';
 
 export interface DLedgerLogFile {
@@ -15,7 +15,10 @@ const windowBytes = 256 * 1024;
 /** The largest plausible frame. A larger size field means corruption. */
 const frameBytesMax = 128 * 1048576;
 const entryFraming = new EntryFraming();
-/** Buffers of closed cursors, for reuse. The garbage collector would let dozens of them accumulate. */
+/**
+ * The buffers of closed cursors, kept for reuse. Otherwise dozens of them would accumulate before the garbage collector
+ * frees them.
+ */
 const spareWindows: Buffer[] = [];
 const noBytes = Buffer.alloc(0);
 
@@ -25,10 +28,10 @@ const noBytes = Buffer.alloc(0);
  */
 export class LogCursor {
   bytes = spareWindows.pop() ?? Buffer.allocUnsafeSlow(windowBytes);
-  view = viewOf(this.bytes);
+  view = dataViewOf(this.bytes);
   /** The record's position in `bytes`. Its entry header, if any, directly precedes it. */
   at = 0;
-  /** 0 for an entry without a record. */
+  /** The record's size in bytes; 0 for a DLedger entry without a record. */
   size = 0;
   /** The frame's offset in the log. */
   position = 0;
@@ -37,7 +40,7 @@ export class LogCursor {
   readonly #fileBytes: number;
   #fd = -1;
   #fileNumber = -1;
-  #framing: Framing = plainFraming;
+  #framing: RecordFraming = plainFraming;
   /** The file position of the buffer's first byte. */
   #windowStart = 0;
   #windowLength = 0;
@@ -55,7 +58,10 @@ export class LogCursor {
     this.#windowStart = Math.max(0, position - this.file!.startOffset);
   }
 
-  /** Advances to the next frame. Returns false at the end of the log or at invalid bytes, with `position` set there. */
+  /**
+   * Advances to the next frame. Returns false at the end of the log or at invalid bytes; `position` is then the offset
+   * at which reading stopped.
+   */
   next(): boolean {
     if (this.#fileNumber === -1 && !this.#open(0)) return false;
     for (;;) {
@@ -70,9 +76,9 @@ export class LogCursor {
         this.#nextAt = at + size;
         return true;
       }
-      if (size === blankRecord || this.#windowStart + at + blankSize > this.#fileBytes) {
+      if (size === segmentEndResult || this.#windowStart + at + blankMarkerBytes > this.#fileBytes) {
         if (!this.#open(this.#fileNumber + 1)) return false;
-      } else if (size !== incompleteRecord || !this.#fill(at, available)) return false;
+      } else if (size !== incompleteRecordResult || !this.#fill(at, available)) return false;
     }
   }
 
@@ -114,7 +120,7 @@ export class LogCursor {
     if (needed > frameBytesMax || start + needed > this.#fileBytes) return false;
     if (needed > this.bytes.length) {
       this.bytes = Buffer.allocUnsafeSlow(needed);
-      this.view = viewOf(this.bytes);
+      this.view = dataViewOf(this.bytes);
     }
     this.#windowStart = start;
     this.#nextAt = 0;

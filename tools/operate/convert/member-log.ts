@@ -8,41 +8,43 @@ import { deflateRawSync, inflateRawSync } from 'node:zlib';
 import { SetupError } from '../../base/errors.ts';
 import { resolveUserPath } from '../../base/paths/user-folder.ts';
 import { decodeText } from '../../base/input/decoded.ts';
-import type { CarriedState } from './carried.ts';
+import type { CarriedOverState } from './carried.ts';
 import type { TermRun } from './term-runs.ts';
 
-export interface MemberLog {
-  /** `dLegerSelfId`. */
+export interface MemberLogSummary {
+  /** The member's `dLegerSelfId`. */
   readonly id: string;
-  /** The log's first offset, including the plain part. */
+  /** The log's first offset, including the plain (pre-DLedger) part. */
   readonly begin: number;
   readonly segmentBytes: number;
   readonly runs: readonly TermRun[];
   readonly stoppedCleanly: boolean;
-  readonly carried: CarriedState;
+  readonly carried: CarriedOverState;
 }
 
-export function formatMemberLog({ id, begin, segmentBytes, runs, stoppedCleanly, carried }: MemberLog): string {
+export function formatMemberLog({ id, begin, segmentBytes, runs, stoppedCleanly, carried }: MemberLogSummary): string {
   const terms = runs.map(({ term, first, last, crc }) => `${term}:${first}-${last}:${crc.toString(16)}`).join(',');
   const rest = deflateRawSync(JSON.stringify(carried)).toString('base64url');
   const stopped = stoppedCleanly ? 'cleanly' : 'killed';
   return `${id} begin=${begin} segment=${segmentBytes} terms=${terms} stopped=${stopped} rest=${rest}`;
 }
 
-/** Parses the summary lines in the file `typed`, or `typed` itself as one line. Throws `SetupError`. */
-export function memberLogsIn(typed: string): MemberLog[] {
-  const file = resolveUserPath(typed);
+/**
+ * Parses summary lines. The argument is either the name of a file of such lines, or a single line. Throws `SetupError`.
+ */
+export function readMemberLogSummaries(fileOrLine: string): MemberLogSummary[] {
+  const file = resolveUserPath(fileOrLine);
   if (!existsSync(file)) {
-    if (typed.includes('=')) return [parseMemberLog(typed)];
-    throw new SetupError(`${typed}: there is no such file of summary lines.`);
+    if (fileOrLine.includes('=')) return [parseMemberLog(fileOrLine)];
+    throw new SetupError(`${fileOrLine}: there is no such file of summary lines.`);
   }
   const lines = decodeText(readFileSync(file)).split('\n');
   // Skip the banner that npm prints before a script's output.
   return lines.filter((line) => line.trim() !== '' && !line.startsWith('>')).map(parseMemberLog);
 }
 
-/** Throws `SetupError` for a truncated or altered line. */
-export function parseMemberLog(line: string): MemberLog {
+/** Parses a one-line summary of a member's log. Throws `SetupError` for a truncated or altered line. */
+export function parseMemberLog(line: string): MemberLogSummary {
   const match = /^(\S+) begin=(\d+) segment=(\d+) terms=(\S*) stopped=(cleanly|killed) rest=([\w-]+)$/.exec(
     line.trim(),
   );
@@ -65,9 +67,9 @@ function parseRun(text: string, line: string): TermRun {
   return { term, first, last, crc: Number.parseInt(match[4]!, 16) };
 }
 
-function parseRest(rest: string, line: string): CarriedState {
+function parseRest(rest: string, line: string): CarriedOverState {
   try {
-    return JSON.parse(inflateRawSync(Buffer.from(rest, 'base64url')).toString()) as CarriedState;
+    return JSON.parse(inflateRawSync(Buffer.from(rest, 'base64url')).toString()) as CarriedOverState;
   } catch {
     // The cause does not matter: the user must copy the whole line again.
     throw damaged(line);

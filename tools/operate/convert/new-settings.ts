@@ -1,56 +1,60 @@
 import path from 'node:path';
 import { applyProperties } from '../../../reference-impl/config/apply.ts';
 import { brokerFileKeys } from '../../../reference-impl/config/broker.ts';
-import { defaultsOf, thisMachine } from '../../../reference-impl/config/key-table.ts';
+import { tableDefaults, thisMachine } from '../../../reference-impl/config/key-table.ts';
 import { type PropertyLine, readProperties } from '../../../reference-impl/config/properties.ts';
 import { SwitchlabError } from '../../../reference-impl/base/errors.ts';
 import { SetupError } from '../../base/errors.ts';
 
 /** The new broker's store settings, named as in its configuration. */
-export interface NewSettings {
+export interface NewStoreSettings {
   readonly mappedFileSizeCommitLog: number;
   readonly mappedFileSizeConsumeQueue: number;
   readonly maxHashSlotNum: number;
   readonly maxIndexNum: number;
   readonly messageIndexEnable: boolean;
   readonly messageDelayLevel: string;
-  /** If true, recovery truncates the log at the first record without a checksum, and DLedger brokers write none. */
+  /**
+   * If true, the broker's recovery truncates the log at the first record without a properties checksum. DLedger brokers
+   * write no such checksums, so the conversion must add them.
+   */
   readonly forceVerifyPropCRC: boolean;
 }
 
 /** The old store's file sizes, used if no new configuration is given. */
-export interface OldSizes {
+export interface OldStoreFileSizes {
   readonly commitLog: number;
-  /** Null when there are no queues. */
+  /** The size of a consume queue file; null if the store has no queues. */
   readonly consumeQueue: number | null;
 }
 
 const sizeKeys = ['mappedFileSizeCommitLog', 'mappedFileSizeConsumeQueue', 'maxHashSlotNum', 'maxIndexNum'] as const;
 const settingKeys = [...sizeKeys, 'messageIndexEnable', 'messageDelayLevel', 'forceVerifyPropCRC'] as const;
 
-/** Keys that make a broker look for its queues, index or timers in RocksDB, where a conversion puts nothing. */
+/** Keys that make a broker look for its queues, index or timers in RocksDB, to which the conversion writes nothing. */
 const rocksDbKeys = ['timerRocksDBEnable', 'transRocksDBEnable', 'indexRocksDBEnable'];
 
 /**
  * Reads the store settings from the new `broker.conf`. Without one, the old sizes are kept. Throws `SetupError` if the
  * file is the old configuration, or would make the broker ignore the converted data.
  */
-export function readNewSettings(conf: string | null, old: OldSizes): NewSettings {
+export function readNewSettings(conf: string | null, old: OldStoreFileSizes): NewStoreSettings {
   const pairs = conf === null ? [] : pairsOf(conf);
-  const defaults = defaultsOf(brokerFileKeys, 'new', thisMachine());
+  const defaults = tableDefaults(brokerFileKeys, 'new', thisMachine());
   const sizes = {
     mappedFileSizeCommitLog: old.commitLog,
     mappedFileSizeConsumeQueue: old.consumeQueue ?? defaults.mappedFileSizeConsumeQueue,
   };
   const { values } = applyProperties(brokerFileKeys, 'new', pairs);
-  if (conf !== null) refuse(conf, pairs);
+  if (conf !== null) assertUsableNewConf(conf, pairs);
   const all = { ...defaults, ...(conf === null ? sizes : {}), ...values };
   for (const key of sizeKeys) if (all[key] <= 0) throw new SetupError(`${conf}: ${key}=${all[key]} is not a size.`);
-  return Object.fromEntries(settingKeys.map((key) => [key, all[key]])) as unknown as NewSettings;
+  return Object.fromEntries(settingKeys.map((key) => [key, all[key]])) as unknown as NewStoreSettings;
 }
 
 /**
- * The moves needed because `conf` expects parts of the store at other paths, where the broker would start an empty log.
+ * Returns the moves that the operator must make because `conf` expects the store, or parts of it, at other paths.
+ * Without these moves, the broker would start with an empty log.
  * @param folder the new store's folder
  */
 export function requiredMoves(conf: string, folder: string): { readonly from: string; readonly to: string }[] {
@@ -75,7 +79,7 @@ function pairsOf(conf: string): PropertyLine[] {
   }
 }
 
-function refuse(conf: string, pairs: readonly PropertyLine[]): void {
+function assertUsableNewConf(conf: string, pairs: readonly PropertyLine[]): void {
   const last = (key: string) => pairs.findLast((pair) => pair.key === key);
   const isOn = (key: string) => last(key)?.value.trim().toLowerCase() === 'true';
   const place = (key: string) => `${conf}:${last(key)!.line}: ${key}=${last(key)!.value.trim()}`;

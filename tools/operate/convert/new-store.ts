@@ -2,9 +2,9 @@ import { utimesSync } from 'node:fs';
 import path from 'node:path';
 import { systemDisk } from '../../../reference-impl/base/disk.ts';
 import { silentLog } from '../../../reference-impl/base/log.ts';
-import { positionFor } from '../../../reference-impl/raft/entry.ts';
+import { nextEntryPosition } from '../../../reference-impl/raft/entry.ts';
 import { StoreCheckpoint } from '../../../reference-impl/store/recovery/checkpoint.ts';
-import { logFolders } from '../../../reference-impl/store/commit-log/log-folders.ts';
+import { parseLogFolders } from '../../../reference-impl/store/commit-log/log-folders.ts';
 import { CommitLog } from '../../../reference-impl/store/commit-log/commit-log.ts';
 import { parseDelayLevels } from '../../../reference-impl/store/queues/delay-levels.ts';
 import { Dispatcher } from '../../../reference-impl/store/queues/dispatcher.ts';
@@ -13,11 +13,11 @@ import { type KeyIndexSnapshot, KeyIndex } from '../../../reference-impl/store/k
 import { QueueTable } from '../../../reference-impl/store/queues/queue-table.ts';
 import type { QueueEnd } from './carried.ts';
 import { LogCursor, type DLedgerLogFile } from './log-cursor.ts';
-import type { NewSettings } from './new-settings.ts';
+import type { NewStoreSettings } from './new-settings.ts';
 import { VerificationFailure } from './proof-failure.ts';
 
 /** A checkpoint of a new store. Data written after it is discarded on resume. */
-export interface StoreMark {
+export interface NewStoreCheckpoint {
   readonly end: number;
   readonly index: KeyIndexSnapshot | null;
   /** Store time of the last record, ms. */
@@ -43,16 +43,23 @@ export class NewStore {
   #markedEnd = 0;
 
   /**
+   * Opens a new store, either empty or at a checkpoint.
    * @param mark the checkpoint to resume from; null for an empty store
    * @param begin the first log offset of an empty store
-   * @param isLogAlone true if only the existing log can be trusted, so that queues and index must be rebuilt
+   * @param isOnlyLogTrusted true if only the existing log can be trusted, so that queues and index must be rebuilt
    */
-  constructor(folder: string, settings: NewSettings, mark: StoreMark | null, begin: number, isLogAlone: boolean) {
+  constructor(
+    folder: string,
+    settings: NewStoreSettings,
+    mark: NewStoreCheckpoint | null,
+    begin: number,
+    isOnlyLogTrusted: boolean,
+  ) {
     this.#folder = folder;
     this.#segmentBytes = settings.mappedFileSizeCommitLog;
     const directory = path.join(folder, 'commitlog');
     systemDisk.makeDirectory(directory);
-    this.log = new CommitLog(systemDisk, logFolders(directory, ''), this.#segmentBytes, plainFraming, 1);
+    this.log = new CommitLog(systemDisk, parseLogFolders(directory, ''), this.#segmentBytes, plainFraming, 1);
     this.queues = new QueueTable(systemDisk, { ...settings, storePathRootDir: folder });
     this.#index = new KeyIndex(systemDisk, { ...settings, log: silentLog, storePathRootDir: folder });
     this.#dispatcher = new Dispatcher(this.log, this.queues, this.#index, {
@@ -63,11 +70,11 @@ export class NewStore {
     if (mark === null) {
       this.log.beginAt(begin);
       this.log.beginSegment();
-    } else if (isLogAlone) this.#dispatchAgain(mark.end);
+    } else if (isOnlyLogTrusted) this.#dispatchAgain(mark.end);
     else this.#rewind(mark);
   }
 
-  #rewind({ end, index, storeTimestamp }: StoreMark): void {
+  #rewind({ end, index, storeTimestamp }: NewStoreCheckpoint): void {
     this.queues.load();
     this.queues.truncateTo(end);
     this.log.truncateTo(end);
@@ -96,7 +103,7 @@ export class NewStore {
 
   /** The log offset at which the next record of `size` bytes will be stored. */
   placeFor(size: number): number {
-    return positionFor(this.log.maxOffset, size, this.#segmentBytes);
+    return nextEntryPosition(this.log.maxOffset, size, this.#segmentBytes);
   }
 
   /** Appends a record whose physical offset is already set to `place`, the result of `placeFor`. */
@@ -112,7 +119,7 @@ export class NewStore {
   }
 
   /** Writes buffered data, without fsync, and returns a checkpoint to which the store can later be rewound. */
-  mark(): StoreMark {
+  mark(): NewStoreCheckpoint {
     this.write();
     const index = this.#index.snapshot();
     const { storeTimestamp } = this.#dispatcher;

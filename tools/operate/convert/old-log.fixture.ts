@@ -1,8 +1,8 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { encodeEntry, encodeFiller } from '../../../reference-impl/dledger/entry-format.ts';
+import { encodeEntry, encodeSegmentEndMarker } from '../../../reference-impl/dledger/entry-format.ts';
 import { blankMagic } from '../../../reference-impl/message/record.ts';
-import { entryHeaderBytes, positionFor } from '../../../reference-impl/raft/entry.ts';
+import { entryHeaderBytes, nextEntryPosition } from '../../../reference-impl/raft/entry.ts';
 
 /** An in-memory DLedger log, built frame by frame independently of the reference server's store. */
 export class OldLog {
@@ -31,7 +31,7 @@ export class OldLog {
   /** @param record encodes the record for the given log offset */
   append(term: number, size: number, record: (place: number) => Buffer): number {
     const headerBytes = this.isPlain ? 0 : entryHeaderBytes;
-    const position = positionFor(this.end, size + headerBytes, this.#segmentBytes);
+    const position = nextEntryPosition(this.end, size + headerBytes, this.#segmentBytes);
     if (position > this.end) this.#close();
     const body = record(position + headerBytes);
     this.#put(this.isPlain ? body : encodeEntry({ index: this.#index++, term, pos: position, body }));
@@ -61,7 +61,7 @@ export class OldLog {
 
   #close(): void {
     const left = this.#segmentBytes - (this.end % this.#segmentBytes);
-    const mark = encodeFiller(left);
+    const mark = encodeSegmentEndMarker(left);
     if (this.isPlain) {
       mark.writeInt32BE(left, 0);
       mark.writeInt32BE(blankMagic, 4);

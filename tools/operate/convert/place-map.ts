@@ -6,14 +6,20 @@ const pairBytes = 16;
 /** The number of newest pairs kept in memory. They are looked up most often. */
 const recentMax = 65536;
 
-/** Maps old to new log offsets for records that others refer to by offset. File-backed, so memory use is constant. */
+/**
+ * Maps old log offsets to new ones, for the records that are referenced by offset from elsewhere. The map is stored in
+ * a file, so its memory use is constant.
+ */
 export class OffsetMap {
   readonly #fd: number;
   readonly #recent = new Float64Array(2 * recentMax);
   #written: number;
   #count: number;
 
-  /** @param count the number of valid pairs in the file; later ones come from an interrupted run and are discarded */
+  /**
+   * Opens the map's file.
+   * @param count the number of valid pairs in the file; later pairs come from an interrupted run and are discarded
+   */
   constructor(path: string, count: number) {
     this.#fd = openSync(path, count === 0 ? 'w+' : 'r+');
     ftruncateSync(this.#fd, count * pairBytes);

@@ -1,8 +1,12 @@
 import { readInt64 } from '../../../reference-impl/base/bytes.ts';
-import { physicalOffsetOf, propertiesLengthPosition, recordPosition } from '../../../reference-impl/message/record.ts';
+import {
+  physicalOffsetOf,
+  propertiesLengthPosition,
+  recordFieldPositions,
+} from '../../../reference-impl/message/record.ts';
 import { hasConsumeQueueEntry } from '../../../reference-impl/message/types.ts';
-import { type ConsumeQueue, consumeQueueUnitSize } from '../../../reference-impl/store/queues/consume-queue.ts';
-import type { Units } from '../../../reference-impl/store/queues/unit-log.ts';
+import { type ConsumeQueue, consumeQueueUnitBytes } from '../../../reference-impl/store/queues/consume-queue.ts';
+import type { UnitRange } from '../../../reference-impl/store/queues/unit-log.ts';
 import { LogCursor, type DLedgerLogFile } from './log-cursor.ts';
 import type { NewStore } from './new-store.ts';
 import { VerificationFailure } from './proof-failure.ts';
@@ -15,23 +19,25 @@ import {
 } from './record-changes.ts';
 
 const unitsAhead = 128;
-/** The last bytes of a record with a checksum: 10 digits and the property terminator. */
+/** The length of the end of a record's checksum property: 10 digits and the property terminator. */
 const checksumDigits = 11;
 
 /** Verifies a conversion: rereads both logs from disk, and compares every record and its consume queue entry. */
 export class ConversionVerifier {
   /**
-   * Records that are in no queue, as in the old store: their topic was recreated, or two leaders assigned one offset.
+   * The number of records that are in no consume queue, just as in the old store. This happens if their topic was
+   * recreated, or if two leaders assigned the same queue offset.
    */
   hidden = 0;
   /**
-   * Records whose queue position differs from their stored queue offset, as in the old store: a leader skipped offsets.
+   * The number of records whose position in the queue differs from the queue offset stored in them, just as in the old
+   * store. This happens if a leader skipped offsets.
    */
   shifted = 0;
   readonly #store: NewStore;
   readonly #oldSegmentBytes: number;
   /** A read-ahead cache of consume queue entries, by queue. */
-  readonly #ahead = new Map<ConsumeQueue, { readonly from: number; readonly units: Units }>();
+  readonly #ahead = new Map<ConsumeQueue, { readonly from: number; readonly units: UnitRange }>();
 
   constructor(store: NewStore, oldSegmentBytes: number) {
     this.#store = store;
@@ -78,16 +84,17 @@ export class ConversionVerifier {
   }
 
   #checkQueueEntry(bytes: Buffer, view: DataView, at: number, size: number, place: number): void {
-    if (!hasConsumeQueueEntry(view.getInt32(at + recordPosition.sysFlag))) return;
+    if (!hasConsumeQueueEntry(view.getInt32(at + recordFieldPositions.sysFlag))) return;
     const topicAt = topicPosition(view, at);
     const topic = this.#store.queues.topicOfBytes(bytes, topicAt, topicAt + topicLength(view, at, topicAt));
-    const queueId = view.getInt32(at + recordPosition.queueId);
-    const offset = readInt64(view, at + recordPosition.queueOffset);
+    const queueId = view.getInt32(at + recordFieldPositions.queueId);
+    const offset = readInt64(view, at + recordFieldPositions.queueOffset);
     const queue = topic.queues.has(queueId) ? this.#store.queues.simpleQueue(topic, queueId) : undefined;
     const unit = queue && this.#unit(queue, offset);
     if (unit?.offset === place && unit.size === size) return;
-    if (queue !== undefined && isIn(queue, place)) this.shifted++;
-    // A queue that starts after the record was recreated without its earlier entries.
+    if (queue !== undefined && queueHasEntryFor(queue, place)) this.shifted++;
+    // The record is in no queue: either another record has its queue offset, or the queue starts after it because it
+    // was recreated without its earlier entries.
     else if (unit !== undefined || (queue?.physicalOffsetAt(0) ?? -1) > place) this.hidden++;
     else throw new VerificationFailure(`${topic.topic}, queue ${queueId}: offset ${offset} is not in the new queue.`);
   }
@@ -101,12 +108,12 @@ export class ConversionVerifier {
       this.#ahead.set(queue, ahead);
     }
     const { view, at } = ahead.units;
-    const unitAt = at + (queueOffset - ahead.from) * consumeQueueUnitSize;
+    const unitAt = at + (queueOffset - ahead.from) * consumeQueueUnitBytes;
     return { offset: readInt64(view, unitAt), size: view.getInt32(unitAt + 8) };
   }
 }
 
-function isIn(queue: ConsumeQueue, place: number): boolean {
+function queueHasEntryFor(queue: ConsumeQueue, place: number): boolean {
   let low = queue.minOffset;
   let high = queue.maxOffset;
   while (low < high) {

@@ -3,7 +3,7 @@ import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { test } from 'node:test';
-import { javaCrc32, readInt64, viewOf } from '../../../reference-impl/base/bytes.ts';
+import { javaCrc32, readInt64, dataViewOf } from '../../../reference-impl/base/bytes.ts';
 import { seededRandom } from '../../../reference-impl/base/random.ts';
 import { testVariants } from '../../../reference-impl/base/full-run.fixture.ts';
 import { decodeRecord, propertiesLengthPosition } from '../../../reference-impl/message/record.ts';
@@ -50,10 +50,10 @@ async function check(seed: number, folder: string): Promise<void> {
       places.set(record, newPlace);
       assert.equal(hasChecksum(found, 0, found.length), settings.forceVerifyPropCRC);
       const bytes = settings.forceVerifyPropCRC ? withoutChecksum(found, record.bytes) : Buffer.from(found);
-      setPhysicalOffset(viewOf(bytes), 0, place);
-      const halfAt = preparedOffsetPosition(viewOf(bytes), 0);
+      setPhysicalOffset(dataViewOf(bytes), 0, place);
+      const halfAt = preparedOffsetPosition(dataViewOf(bytes), 0);
       if (half !== null && places.has(half)) {
-        assert.equal(readInt64(viewOf(bytes), halfAt), places.get(half));
+        assert.equal(readInt64(dataViewOf(bytes), halfAt), places.get(half));
         record.bytes.copy(bytes, halfAt, halfAt, halfAt + 8);
       }
       assert.deepEqual(bytes, record.bytes);
@@ -78,7 +78,7 @@ function withoutChecksum(found: Buffer, old: Buffer): Buffer {
     .join('');
   assert.equal(Number(digits), javaCrc32(found.subarray(0, -20)));
   const bytes = Buffer.from(found.subarray(0, old.length));
-  const lengthAt = propertiesLengthPosition(viewOf(old), 0, old.length);
+  const lengthAt = propertiesLengthPosition(dataViewOf(old), 0, old.length);
   bytes.writeInt32BE(old.length, 0);
   bytes.writeInt16BE(old.readInt16BE(lengthAt), lengthAt);
   return bytes;

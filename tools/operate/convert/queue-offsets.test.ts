@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import path from 'node:path';
 import { test } from 'node:test';
-import { viewOf } from '../../../reference-impl/base/bytes.ts';
+import { dataViewOf } from '../../../reference-impl/base/bytes.ts';
 import { encodeRecord, magicV1 } from '../../../reference-impl/message/record.ts';
 import { testMessage } from '../../../reference-impl/store/store.fixture.ts';
 import { convertQuietly, temporaryFolder } from './convert.fixture.ts';
@@ -21,7 +21,7 @@ for (const [title, offsets, next, hidden, shifted] of cases) {
       const bytes = Buffer.alloc(300);
       const topic = Buffer.from('TopicA');
       const encode = (place: number) =>
-        encodeRecord(bytes, viewOf(bytes), 0, testMessage(), topic, magicV1, offset, place, 1_700_000_000_000);
+        encodeRecord(bytes, dataViewOf(bytes), 0, testMessage(), topic, magicV1, offset, place, 1_700_000_000_000);
       const size = encode(0);
       log.append(1, size, (place) => (encode(place), bytes.subarray(0, size)));
     }

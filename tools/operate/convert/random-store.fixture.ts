@@ -1,4 +1,4 @@
-import { javaHashCode, viewOf } from '../../../reference-impl/base/bytes.ts';
+import { javaHashCode, dataViewOf } from '../../../reference-impl/base/bytes.ts';
 import { systemDisk } from '../../../reference-impl/base/disk.ts';
 import type { Random } from '../../../reference-impl/base/random.ts';
 import { encodeRecord, magicV1, recordSizeBound } from '../../../reference-impl/message/record.ts';
@@ -101,7 +101,7 @@ function encode(message: MessageToStore, queueOffset: number, place: number, i: 
   const bytes = Buffer.alloc(recordSizeBound(message, topic));
   const size = encodeRecord(
     bytes,
-    viewOf(bytes),
+    dataViewOf(bytes),
     0,
     message,
     topic,

@@ -3,8 +3,8 @@ import {
   bodyLengthPosition,
   magicV2,
   propertiesLengthPosition,
-  propertiesSizeMax,
-  recordPosition,
+  maxPropertiesBytes,
+  recordFieldPositions,
 } from '../../../reference-impl/message/record.ts';
 import { SysFlag } from '../../../reference-impl/message/types.ts';
 
@@ -16,39 +16,45 @@ const crcBytes = 20;
 const propertyEnd = 2;
 
 /** Topics whose records are referenced by log offset: half messages by commits, and timer messages by the timer log. */
-const namedTopics = ['RMQ_SYS_TRANS_HALF_TOPIC', 'rmq_sys_wheel_timer'].map((topic) => Buffer.from(topic));
+const offsetReferencedTopics = ['RMQ_SYS_TRANS_HALF_TOPIC', 'rmq_sys_wheel_timer'].map((topic) => Buffer.from(topic));
 
 export function isReferencedByOffset(bytes: Buffer, view: DataView, at: number): boolean {
   const start = topicPosition(view, at);
   const length = topicLength(view, at, start);
-  for (const topic of namedTopics) {
+  for (const topic of offsetReferencedTopics) {
     if (topic.length === length && bytes.compare(topic, 0, length, start, start + length) === 0) return true;
   }
   return false;
 }
 
 export function topicPosition(view: DataView, at: number): number {
-  const bodyLengthAt = at + bodyLengthPosition(view.getInt32(at + recordPosition.sysFlag));
-  const lengthBytes = view.getInt32(at + recordPosition.magic) === magicV2 ? 2 : 1;
+  const bodyLengthAt = at + bodyLengthPosition(view.getInt32(at + recordFieldPositions.sysFlag));
+  const lengthBytes = view.getInt32(at + recordFieldPositions.magic) === magicV2 ? 2 : 1;
   return bodyLengthAt + 4 + view.getInt32(bodyLengthAt) + lengthBytes;
 }
 
-/** @param position from `topicPosition` */
+/**
+ * Returns the length of a record's topic name.
+ * @param position the result of `topicPosition`
+ */
 export function topicLength(view: DataView, at: number, position: number): number {
-  const isLong = view.getInt32(at + recordPosition.magic) === magicV2;
+  const isLong = view.getInt32(at + recordFieldPositions.magic) === magicV2;
   return isLong ? view.getInt16(position - 2) : view.getUint8(position - 1);
 }
 
-/** The position of the half message's offset in a commit record; -1 for any other record. */
+/**
+ * For the record of a committed transaction, returns the position of the field that holds the half message's offset; -1
+ * for any other record.
+ */
 export function preparedOffsetPosition(view: DataView, at: number): number {
-  const sysFlag = view.getInt32(at + recordPosition.sysFlag);
+  const sysFlag = view.getInt32(at + recordFieldPositions.sysFlag);
   if ((sysFlag & SysFlag.TRANSACTION_COMMIT) === 0) return -1;
   const position = at + bodyLengthPosition(sysFlag) - 8;
   return readInt64(view, position) > 0 ? position : -1;
 }
 
 export function setPhysicalOffset(view: DataView, at: number, place: number): void {
-  writeInt64(view, at + recordPosition.physicalOffset, place);
+  writeInt64(view, at + recordFieldPositions.physicalOffset, place);
 }
 
 export function hasChecksum(bytes: Buffer, at: number, size: number): boolean {
@@ -63,7 +69,7 @@ export function sizeWithChecksum(bytes: Buffer, view: DataView, at: number, size
   const lengthAt = propertiesLengthPosition(view, at, size);
   const propertiesBytes = view.getInt16(lengthAt);
   const added = crcBytes + (propertiesBytes > 0 && bytes[at + size - 1] !== propertyEnd ? 1 : 0);
-  return propertiesBytes + added > propertiesSizeMax ? null : size + added;
+  return propertiesBytes + added > maxPropertiesBytes ? null : size + added;
 }
 
 /**

@@ -1,9 +1,9 @@
-import { counted, durationText, bytesText } from '../../base/text/units.ts';
+import { countWithNoun, durationText, bytesText } from '../../base/text/units.ts';
 import type { LogChoice } from './choose-log.ts';
-import { lastIndex } from './choose-log.ts';
-import type { Converted } from './convert.ts';
+import { lastLogIndex } from './choose-log.ts';
+import type { ConvertedMember } from './convert.ts';
 import type { GroupPlan, LocalMember } from './group.ts';
-import type { MemberLog } from './member-log.ts';
+import type { MemberLogSummary } from './member-log.ts';
 import { requiredMoves } from './new-settings.ts';
 import type { QueueSummary } from './new-store.ts';
 import { tableLines } from '../../base/text/table.ts';
@@ -13,10 +13,10 @@ import type { CommandResult } from '../../base/text/result.ts';
  * Lines that say which log was chosen, and which entries each other member lacks or drops.
  * @param groupSize the total number of members in the group
  */
-export function choiceText({ choice, plans }: GroupPlan, groupSize: number): string[] {
+export function logChoiceLines({ choice, plans }: GroupPlan, groupSize: number): string[] {
   const { winner, common } = choice;
   const isHere = [...plans.keys()].some(({ log }) => log === winner);
-  const end = lastIndex(winner);
+  const end = lastLogIndex(winner);
   const others = [...common].filter(([id]) => id !== winner.id);
   const first =
     others.length > 0 && others.every(([, shared]) => shared === end)
@@ -32,10 +32,10 @@ export function choiceText({ choice, plans }: GroupPlan, groupSize: number): str
   return [first, ...unseen, ...lines.flatMap((log) => differenceText(log, choice, isHere))];
 }
 
-function differenceText(log: MemberLog, { winner, common }: LogChoice, isHere: boolean): string[] {
+function differenceText(log: MemberLogSummary, { winner, common }: LogChoice, isHere: boolean): string[] {
   const shared = common.get(log.id)!;
-  const memberEnd = lastIndex(log);
-  const end = lastIndex(winner);
+  const memberEnd = lastLogIndex(log);
+  const end = lastLogIndex(winner);
   const lines = [];
   if (memberEnd > shared) {
     lines.push(
@@ -52,19 +52,23 @@ function differenceText(log: MemberLog, { winner, common }: LogChoice, isHere: b
   return lines;
 }
 
-export function conversionResult(converted: readonly Converted[], conf: string | null, advice: string): CommandResult {
+export function conversionResult(
+  converted: readonly ConvertedMember[],
+  conf: string | null,
+  advice: string,
+): CommandResult {
   const whole = converted.filter(({ member }) => member.plan !== null);
-  const [{ member: first }] = whole as [Converted];
+  const [{ member: first }] = whole as [ConvertedMember];
   const { hidden, shifted } = first.log!;
   const { inPlace } = first.plan!;
   const isAlone = whole.length === 1;
   const evidence = [
-    `Verified: ${verifiedText(converted)}.`,
+    `Verified: ${verifiedRecordsText(converted)}.`,
     ...(hidden === 0 ? [] : [`${hidden} of them are in no queue, as before: their topic was deleted and recreated.`]),
     ...(shifted === 0
       ? []
       : [`${shifted} of them have a queue offset that differs from the one in their record, as before.`]),
-    ...whole.flatMap(({ from }) => (from === null ? [] : shorterText(from, first.queues))),
+    ...whole.flatMap(({ from }) => (from === null ? [] : shortenedQueueWarnings(from, first.queues))),
     ...whole.map(({ member }) => `New store: ${member.folder}`),
     ...(conf !== null && isAlone
       ? requiredMoves(conf, first.folder).map(({ from, to }) => `Move ${from} to ${to}, where broker.conf expects it.`)
@@ -74,8 +78,8 @@ export function conversionResult(converted: readonly Converted[], conf: string |
       : 'The old store is unchanged. To roll back, start the group on it with the old configuration; messages written after the conversion are not in it.',
   ];
   return {
-    details: [queuesText(first.queues).join('\n'), advice],
-    verdict: `${counted(whole.length, 'store was', 'stores were')} converted.`,
+    details: [queueTableLines(first.queues).join('\n'), advice],
+    verdict: `${countWithNoun(whole.length, 'store was', 'stores were')} converted.`,
     evidence,
     notTested: ['starting a broker on the new store'],
     next: ['Start the group in controller mode on the new stores, as docs/leave-dledger.md describes.'],
@@ -83,7 +87,7 @@ export function conversionResult(converted: readonly Converted[], conf: string |
 }
 
 /** Warnings about queues that were longer in a cleanly stopped member's old store than in the new one. */
-function shorterText({ log, queueEnds }: LocalMember, queues: readonly QueueSummary[]): string[] {
+function shortenedQueueWarnings({ log, queueEnds }: LocalMember, queues: readonly QueueSummary[]): string[] {
   const ends = new Map(queues.map(({ topic, queueId, next }) => [`${topic}/${queueId}`, next]));
   return queueEnds.flatMap(({ topic, queueId, next }) => {
     const end = ends.get(`${topic}/${queueId}`) ?? 0;
@@ -92,7 +96,7 @@ function shorterText({ log, queueEnds }: LocalMember, queues: readonly QueueSumm
   });
 }
 
-export function queuesText(queues: readonly QueueSummary[]): string[] {
+export function queueTableLines(queues: readonly QueueSummary[]): string[] {
   const byTopic = Map.groupBy(
     queues.toSorted((a, b) => a.queueId - b.queueId),
     ({ topic }) => topic,
@@ -133,12 +137,13 @@ export function progressPrinter(
 
 const printEveryMs = 2000;
 /**
- * The interval between progress lines grows to the elapsed time divided by this, so long conversions print less often.
+ * The interval between progress lines is at least the elapsed time divided by this number, so that long conversions
+ * print less often.
  */
 const linesMax = 20;
 
-/** For example `120 records, each in its queue at its offset`. */
-export function verifiedText(converted: readonly Converted[]): string {
+/** Describes the records that were verified, for example `120 records, each in its queue at its offset`. */
+export function verifiedRecordsText(converted: readonly ConvertedMember[]): string {
   const logs = converted.filter(({ member }) => member.plan !== null).map(({ member }) => member.log!);
   const counts = logs.map(({ records }) => records);
   const { hidden, shifted } = logs[0]!;

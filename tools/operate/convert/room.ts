@@ -6,9 +6,9 @@ import { switchlabCommand } from '../../base/text/own-command.ts';
 import { defaultStepBytes } from './log-conversion.ts';
 import type { MemberPlan } from './member-conversion.ts';
 
-/** The space for queues, key index and progress files, as a fraction of the log's size. */
-const besideShare = 0.1;
-const besideBytes = 64 * 1024 * 1024;
+/** The disk space needed for the consume queues, key index and progress files, as a fraction of the log's size. */
+const overheadFraction = 0.1;
+const overheadBytes = 64 * 1024 * 1024;
 
 /**
  * Throws `SetupError` if the new stores do not fit on their disks. A resumed conversion needs space only for the rest.
@@ -24,8 +24,8 @@ export function assertDiskSpace(work: readonly { folder: string; plan: MemberPla
     const logBytes = left.reduce((sum, file) => sum + statSync(file.path).blocks * 512, 0);
     // In place, deleting the old queues and index frees the space for the new ones.
     found.needed += plan.inPlace
-      ? Math.min(logBytes, Math.max(defaultStepBytes, plan.segmentBytes)) + besideBytes
-      : logBytes * (1 + besideShare) + besideBytes;
+      ? Math.min(logBytes, Math.max(defaultStepBytes, plan.segmentBytes)) + overheadBytes
+      : logBytes * (1 + overheadFraction) + overheadBytes;
     byDisk.set(dev, found);
   }
   for (const { folder, needed } of byDisk.values()) {

@@ -3,8 +3,8 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { systemDisk } from '../../../reference-impl/base/disk.ts';
-import { folderDisk } from '../../../reference-impl/dledger/folder-disk.ts';
-import { type Checkpoint, readCheckpoint } from '../../../reference-impl/dledger/state-file.ts';
+import { openDLedgerFolder } from '../../../reference-impl/dledger/folder-disk.ts';
+import { type DLedgerCheckpoint, readCheckpoint } from '../../../reference-impl/dledger/state-file.ts';
 import { SetupError } from '../../base/errors.ts';
 import type { DLedgerLogFile } from './log-cursor.ts';
 
@@ -18,21 +18,24 @@ export interface SourceStore {
   readonly segmentBytes: number;
   /** The segments in ascending order and without gaps, plain ones first. */
   readonly files: readonly DLedgerLogFile[];
-  readonly checkpoint: Checkpoint | null;
+  readonly checkpoint: DLedgerCheckpoint | null;
   /** True if the broker did not shut down cleanly. */
   readonly aborted: boolean;
 }
 
 /** The marker file that keeps a broker from opening a partly converted log. */
-export const unfinishedMark = 'CONVERSION-UNFINISHED';
+export const unfinishedMarkerFileName = 'CONVERSION-UNFINISHED';
 
-/** Throws `SetupError` if the folder is not a DLedger store, or its segments are inconsistent. */
+/**
+ * Reads the file layout of a stopped DLedger store. Throws `SetupError` if the folder is not a DLedger store, or its
+ * segments are inconsistent.
+ */
 export function readSourceStore(root: string): SourceStore {
   const folder = dledgerFolderOf(root);
   const entries = segmentsOf(path.join(folder, 'data'), false);
   const plain = segmentsOf(path.join(root, 'commitlog'), true);
   const first = entries[0]?.startOffset ?? Infinity;
-  // Plain segments at or after the first entry were preallocated and never written.
+  // Drop plain segments that start at or after the first DLedger segment: they were preallocated and never written.
   const files = [...plain.filter(({ startOffset }) => startOffset < first), ...entries];
   if (files.length === 0) {
     throw new SetupError(
@@ -47,7 +50,7 @@ export function readSourceStore(root: string): SourceStore {
     folder,
     segmentBytes,
     files,
-    checkpoint: readCheckpoint(folderDisk(folder)),
+    checkpoint: readCheckpoint(openDLedgerFolder(folder)),
     aborted: existsSync(path.join(root, 'abort')),
   };
 }

@@ -5,12 +5,12 @@ import { decodeEntryHeader, decodeIndexUnit, indexUnitBytes } from '../../../ref
 import { entryHeaderBytes } from '../../../reference-impl/raft/entry.ts';
 import { indexSegmentBytes } from '../../../reference-impl/store/dledger/dledger-index.ts';
 import { SetupError } from '../../base/errors.ts';
-import { entryOf, isIntactFrame } from './entries.ts';
+import { entryHeaderAtCursor, isIntactFrame } from './entries.ts';
 import { LogCursor, type DLedgerLogFile } from './log-cursor.ts';
 import type { SourceStore } from './source-store.ts';
-import { type TermRunEntry, termStarts, type TermRun } from './term-runs.ts';
+import { type TermRunEntry, findTermStarts, type TermRun } from './term-runs.ts';
 
-export interface Survey {
+export interface LogSurvey {
   /** The terms in ascending order; empty if DLedger has no entry yet. */
   readonly runs: readonly TermRun[];
   /** The offset after the last intact record. */
@@ -20,12 +20,12 @@ export interface Survey {
 }
 
 /** Scans the last segment, and samples the others to find term boundaries. Throws `SetupError` for a damaged entry. */
-export function surveyLog(store: SourceStore): Survey {
+export function surveyLog(store: SourceStore): LogSurvey {
   const files = store.files.filter(({ isPlain }) => !isPlain);
   const heads = files.map((file) => entryAt(file, 0));
   const count = heads.findLastIndex((head) => head !== null) + 1;
   const damaged = heads.slice(0, count).indexOf(null);
-  if (damaged !== -1) throw new SetupError(damageText(files[damaged]!.path, 0, store));
+  if (damaged !== -1) throw new SetupError(damagedEntryMessage(files[damaged]!.path, 0, store));
   const { last, end } = lastEntry(store, files.slice(0, count));
   const firstIndexes = new Map(files.slice(0, count).map((file, i) => [file, heads[i]!.index]));
   if (last === null) return { runs: [], end, firstIndexes };
@@ -37,14 +37,14 @@ export function surveyLog(store: SourceStore): Survey {
   }
   const known = [...(heads.slice(0, count) as TermRunEntry[]).filter(({ index }) => index < last.index), last];
   const find = (index: number) => findEntry(store, files, known, index);
-  const starts = [known[0]!, ...known.slice(1).flatMap((entry, i) => termStarts(known[i]!, entry, find))];
+  const starts = [known[0]!, ...known.slice(1).flatMap((entry, i) => findTermStarts(known[i]!, entry, find))];
   const runs = starts.map(({ term, index, pos }, i) => {
     return { term, first: index, last: (starts[i + 1]?.index ?? last.index + 1) - 1, crc: crcAt(store, pos) };
   });
   return { runs, end, firstIndexes };
 }
 
-export function damageText(file: string, position: number, { folder }: SourceStore): string {
+export function damagedEntryMessage(file: string, position: number, { folder }: SourceStore): string {
   return `${file}, byte ${position}: the log entry there is unreadable, and more entries follow. ${folder} is damaged. Use the stores of the other members.`;
 }
 
@@ -52,7 +52,8 @@ export function damageText(file: string, position: number, { folder }: SourceSto
 function lastEntry(store: SourceStore, files: readonly DLedgerLogFile[]): { last: TermRunEntry | null; end: number } {
   const committed = indexedPosition(store, store.checkpoint?.committedIndex ?? -1);
   for (const file of files.toReversed()) {
-    // Start at the committed entry: earlier ones are on disk, and are checked during the conversion.
+    // Start scanning at the committed entry. Earlier entries are known to be on disk, and are checked during the
+    // conversion.
     const isInside = committed > file.startOffset && committed < file.startOffset + store.segmentBytes;
     const known = isInside ? readOn(store, file, committed) : null;
     const found = known ?? readOn(store, file, file.startOffset);
@@ -70,7 +71,7 @@ function readOn(
   const cursor = new LogCursor([file], store.segmentBytes);
   cursor.seek(position);
   let last = null;
-  while (cursor.next() && isIntactFrame(cursor, last)) last = entryOf(cursor)!;
+  while (cursor.next() && isIntactFrame(cursor, last)) last = entryHeaderAtCursor(cursor)!;
   cursor.close();
   return last === null ? null : { last, end: last.pos + last.size };
 }
@@ -90,10 +91,10 @@ function findEntry(
   const cursor = new LogCursor(files, store.segmentBytes);
   cursor.seek(from.pos);
   let entry = null;
-  while (entry?.index !== index && cursor.next()) entry = entryOf(cursor);
+  while (entry?.index !== index && cursor.next()) entry = entryHeaderAtCursor(cursor);
   cursor.close();
   if (entry?.index === index) return entry;
-  throw new SetupError(damageText(cursor.file!.path, cursor.position - cursor.file!.startOffset, store));
+  throw new SetupError(damagedEntryMessage(cursor.file!.path, cursor.position - cursor.file!.startOffset, store));
 }
 
 /** An entry's offset according to DLedger's index file; -1 if the index lacks it. */

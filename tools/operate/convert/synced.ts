@@ -4,9 +4,9 @@ import path from 'node:path';
 import pMap from 'p-map';
 import { systemDisk } from '../../../reference-impl/base/disk.ts';
 
-const atOnce = 32;
+const syncConcurrency = 32;
 
-export function sync(file: string): void {
+export function fsyncPath(file: string): void {
   const opened = systemDisk.open(file, 'r');
   opened.sync();
   opened.close();
@@ -15,7 +15,7 @@ export function sync(file: string): void {
 /** Copies a file and syncs the copy, so that the source may be deleted afterwards. */
 export function copyDurably(from: string, to: string): void {
   copyFileSync(from, to);
-  sync(to);
+  fsyncPath(to);
 }
 
 /** Syncs all files and folders below `folder`. When running as root, also sets their owner. */
@@ -35,5 +35,5 @@ export async function syncAndChownTree(
       await file.close();
     }
   };
-  await pMap(paths, finish, { concurrency: atOnce });
+  await pMap(paths, finish, { concurrency: syncConcurrency });
 }

@@ -3,7 +3,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
 import { temporaryFolder } from './convert.fixture.ts';
-import { chooseTables, writeTables } from './tables.ts';
+import { chooseConfigFileCopies, writeConfigFiles } from './tables.ts';
 
 test("a topic that only the leader has is kept, even if a follower's table is newer", (t) => {
   const folder = temporaryFolder(t);
@@ -19,7 +19,7 @@ test("a topic that only the leader has is kept, even if a follower's table is ne
     return root;
   });
   const to = path.join(folder, 'new');
-  writeTables(to, chooseTables(roots), { progress: {}, delayProgress: {}, spentQueues: [] }, roots[0]!);
+  writeConfigFiles(to, chooseConfigFileCopies(roots), { progress: {}, delayProgress: {}, spentQueues: [] }, roots[0]!);
   const { topicConfigTable } = JSON.parse(readFileSync(path.join(to, 'config/topics.json'), 'utf8')) as Record<
     string,
     object

@@ -4,7 +4,7 @@ export interface TermRun {
   /** The index of the term's first entry that is still in the log. */
   readonly first: number;
   readonly last: number;
-  /** CRC-32 of the record of `first`, which is the same in every log of a group. */
+  /** The CRC-32 of the record in the entry `first`. It is the same in the logs of all members of a group. */
   readonly crc: number;
 }
 
@@ -18,7 +18,7 @@ export interface TermRunEntry {
  * Finds the first entry of every term after `low` up to `high` by bisection, which works because terms never decrease.
  * @param entry looks up an entry by its index
  */
-export function termStarts(
+export function findTermStarts(
   low: TermRunEntry,
   high: TermRunEntry,
   entry: (index: number) => TermRunEntry,
@@ -26,5 +26,5 @@ export function termStarts(
   if (low.term === high.term) return [];
   if (high.index === low.index + 1) return [high];
   const middle = entry(Math.floor((low.index + high.index) / 2));
-  return [...termStarts(low, middle, entry), ...termStarts(middle, high, entry)];
+  return [...findTermStarts(low, middle, entry), ...findTermStarts(middle, high, entry)];
 }

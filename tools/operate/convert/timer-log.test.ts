@@ -3,7 +3,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
 import { temporaryFolder } from './convert.fixture.ts';
-import { writeTimers } from './timer-log.ts';
+import { copyTimerFiles } from './timer-log.ts';
 
 test('only the commit log offsets in the timer log are rewritten', (t) => {
   const folder = temporaryFolder(t);
@@ -21,7 +21,7 @@ test('only the commit log offsets in the timer log are rewritten', (t) => {
   log.writeInt32BE(30, 45_000 * 52);
   writeFileSync(path.join(from, 'timerwheel'), wheel);
   writeFileSync(path.join(from, 'timerlog', '0'.repeat(20)), log);
-  writeTimers(from, to, (place) => (place === 0 ? undefined : place - 48));
+  copyTimerFiles(from, to, (place) => (place === 0 ? undefined : place - 48));
   for (let unit = 1; unit < 45_000; unit++) log.writeBigInt64BE(BigInt(1000 * unit - 48), unit * 52 + 28);
   assert.ok(readFileSync(path.join(to, 'timerlog', '0'.repeat(20))).equals(log));
   assert.deepEqual(readFileSync(path.join(to, 'timerwheel')), wheel);

@@ -1,7 +1,7 @@
 import { closeSync, copyFileSync, existsSync, mkdirSync, openSync, readdirSync, readSync, writeSync } from 'node:fs';
 import path from 'node:path';
-import { readInt64, viewOf, writeInt64 } from '../../../reference-impl/base/bytes.ts';
-import { copyDurably, sync } from './synced.ts';
+import { readInt64, dataViewOf, writeInt64 } from '../../../reference-impl/base/bytes.ts';
+import { copyDurably, fsyncPath } from './synced.ts';
 
 // timerlog/<20 digits>, units of 52 bytes, big-endian:  0 size = 52 i32 | 28 commit log offset of the message i64 | …
 //   `timerwheel` and `config/timercheck` refer to units and queue offsets, which do not change.
@@ -11,7 +11,7 @@ const placeAt = 28;
 const windowBytes = unitBytes * 20000;
 
 /** Copies a store's timer files, translating commit log offsets with `find`. */
-export function writeTimers(from: string, to: string, find: (oldPlace: number) => number | undefined): void {
+export function copyTimerFiles(from: string, to: string, find: (oldPlace: number) => number | undefined): void {
   const wheel = path.join(from, 'timerwheel');
   if (!existsSync(wheel)) return;
   copyDurably(wheel, path.join(to, 'timerwheel'));
@@ -25,7 +25,7 @@ function writeFile(from: string, to: string, find: (oldPlace: number) => number 
   copyFileSync(from, to);
   const fd = openSync(to, 'r+');
   const bytes = Buffer.alloc(windowBytes);
-  const view = viewOf(bytes);
+  const view = dataViewOf(bytes);
   try {
     for (let position = 0; ; position += windowBytes) {
       const count = readSync(fd, bytes, 0, windowBytes, position);
@@ -40,6 +40,6 @@ function writeFile(from: string, to: string, find: (oldPlace: number) => number 
     }
   } finally {
     closeSync(fd);
-    sync(to);
+    fsyncPath(to);
   }
 }

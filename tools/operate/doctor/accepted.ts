@@ -1,12 +1,12 @@
-// The file of `--accept` is a YAML list. Each entry has `finding` (rule/case), `reason` and optionally `file`. Those
-// for `rehearse` have `upgrade` in place of a rule.
+// The file that `--accept` names is a YAML list. Each entry has a `finding` in the form rule/case, a `reason`, and
+// optionally a `file`. Entries for `rehearse` have `upgrade` in place of the rule.
 import path from 'node:path';
 import { z } from 'zod';
 import { SetupError } from '../../base/errors.ts';
 import { readYaml } from '../../base/input/yaml-file.ts';
-import { type Finding, placesOf } from './diagnose.ts';
+import { type Finding, findingLocations } from './diagnose.ts';
 
-export const upgradePrefix = 'upgrade/';
+export const upgradeFindingPrefix = 'upgrade/';
 
 const entry = z
   .strictObject({
@@ -19,12 +19,12 @@ const entry = z
     file: z.string().min(1).optional(),
     reason: z.string().trim().min(1, 'must say why the finding is acceptable'),
   })
-  .refine(({ finding, file }) => file === undefined || !finding.startsWith(upgradePrefix), {
+  .refine(({ finding, file }) => file === undefined || !finding.startsWith(upgradeFindingPrefix), {
     path: ['file'],
     error: 'must be left out, because this entry covers the whole upgrade',
   });
 
-export type Acceptance = Readonly<z.output<typeof entry>>;
+export type AcceptanceEntry = Readonly<z.output<typeof entry>>;
 
 export interface AcceptedFinding {
   readonly finding: Finding;
@@ -34,26 +34,33 @@ export interface AcceptedFinding {
 interface Triage {
   readonly open: Finding[];
   readonly accepted: AcceptedFinding[];
-  readonly unused: Acceptance[];
+  readonly unused: AcceptanceEntry[];
 }
 
 export const findingId = ({ rule, caseName }: Finding): string => `${rule.id}/${caseName}`;
 
-/** The names under which earlier versions reported a finding. Users' files have them, so no entry may be removed. */
+/**
+ * Maps a finding's id to the ids under which earlier versions of Switchlab reported it. Users' files contain those ids,
+ * so no entry may be removed.
+ */
 const formerIds: ReadonlyMap<string, readonly string[]> = new Map([['D47/growth', ['D47/heap']]]);
 
-export function readAcceptances(file: string, base: string): Acceptance[] {
+export function readAcceptances(file: string, base: string): AcceptanceEntry[] {
   return readYaml(path.resolve(base, file), z.array(entry).nullable(), file) ?? [];
 }
 
 /**
- * Separates the accepted findings, place by place. The consequences of an accepted finding stay open unless they are
- * accepted too.
+ * Separates accepted findings from open ones. Each location of a finding is decided separately. The consequences of an
+ * accepted finding stay open unless they are accepted too.
  */
-export function triage(findings: readonly Finding[], acceptances: readonly Acceptance[], base: string): Triage {
+export function separateAcceptedFindings(
+  findings: readonly Finding[],
+  acceptances: readonly AcceptanceEntry[],
+  base: string,
+): Triage {
   const open = new Map<Finding | null, Finding>();
   const accepted: AcceptedFinding[] = [];
-  const unused = new Set(acceptances.filter(({ finding }) => !finding.startsWith(upgradePrefix)));
+  const unused = new Set(acceptances.filter(({ finding }) => !finding.startsWith(upgradeFindingPrefix)));
   for (const finding of findings) {
     const ids = [findingId(finding), ...(formerIds.get(findingId(finding)) ?? [])];
     const matching = ids.flatMap((id) => acceptances.filter((acceptance) => acceptance.finding === id));
@@ -61,11 +68,11 @@ export function triage(findings: readonly Finding[], acceptances: readonly Accep
       throw new SetupError(
         `${findingId(finding)} cannot be accepted, because it keeps ${finding.file} from being checked. Remove the entry, and fix the finding.`,
       );
-    const byAcceptance = Map.groupBy(placesOf(finding), (place) =>
+    const byAcceptance = Map.groupBy(findingLocations(finding), (place) =>
       matching.find(({ file = place.path }) => path.resolve(base, file) === path.resolve(base, place.path)),
     );
     for (const [acceptance, [first, ...places]] of byAcceptance) {
-      // A cause precedes its consequences in `findings`.
+      // A cause precedes its consequences in `findings`, so `open` already has the cause if that is still open.
       const part = {
         ...finding,
         file: first!.path,

@@ -4,10 +4,10 @@ import path from 'node:path';
 import { test } from 'node:test';
 import { folderWith } from '../../model/deployment/folder.fixture.ts';
 import { readDeployment, type DeploymentRequest } from '../../model/deployment/read/read-deployment.ts';
-import { readReferences } from '../../cli/doctor/references.ts';
+import { readRuleReferences } from '../../cli/doctor/references.ts';
 import { diagnose } from './diagnose.ts';
 import { renderJson } from './output/render-machine.ts';
-import { withUnresolved } from './unresolved-values.ts';
+import { addUnresolvedToUnchecked } from './unresolved-values.ts';
 import { notCheckedLines } from './output/not-checked.ts';
 
 const sample = (file: string) => readFileSync(path.join(import.meta.dirname, 'testing/cases', file), 'utf8');
@@ -15,7 +15,7 @@ const sample = (file: string) => readFileSync(path.join(import.meta.dirname, 'te
 async function check(files: Record<string, string>, request: Partial<DeploymentRequest> = {}) {
   await using folder = await folderWith(files);
   const all = { base: folder.base, paths: ['.'], ...request };
-  const read = withUnresolved(readDeployment(all));
+  const read = addUnresolvedToUnchecked(readDeployment(all));
   const findings = diagnose(...read.clusters);
   return {
     read,
@@ -145,7 +145,8 @@ test('a finding depends on every assumed key that its rule reads, whether or not
 test('the JSON output has the origin of each fact', async () => {
   const origins = async (lines: string, versions: string[]) => {
     const { read } = await check({ 'install.sh': `cat > broker.conf <<EOF\n${lines}\nEOF\n` }, { versions });
-    return (JSON.parse(renderJson(read, [], readReferences())) as { files: { origins: unknown }[] }).files[0]!.origins;
+    return (JSON.parse(renderJson(read, [], readRuleReferences())) as { files: { origins: unknown }[] }).files[0]!
+      .origins;
   };
   assert.deepEqual(await origins('brokerName=$NAME\nnamesrvAddr=127.0.0.1:9876\nlistenPort=x', []), {
     version: 'assumed',

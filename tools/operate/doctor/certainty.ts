@@ -4,8 +4,9 @@ import type { Deployment } from '../../model/deployment/deployment.ts';
 import { type RuleCase, type Rule, severities, type Diagnostic } from './rule.ts';
 
 /**
- * Returns a function that finds the assumption on which a diagnostic depends: with another plausible value, its rule
- * reports nothing as severe at that place. Each rule runs at most once on each alternative.
+ * Returns a function that finds the assumption on which a diagnostic depends. A diagnostic depends on an assumption if,
+ * with another plausible value, its rule reports nothing equally severe at the same location. Each rule runs at most
+ * once on each alternative deployment.
  */
 export function assumptionFinder(
   deployment: Deployment,
@@ -39,13 +40,14 @@ export function assumptionFinder(
     return results.get(rule)!;
   };
   return (rule, diagnostic) => {
-    // This diagnostic concerns a release that the user named, and does not depend on the files.
+    // A diagnostic about the release that the user named does not depend on the files, and so needs no assumption.
     if (rule.cases[diagnostic.case]?.harm === 'release') return undefined;
     const remains = (names: readonly string[]) => (alternative: Deployment) =>
       names.some((name) => (trial(alternative, rule).get(name) ?? Infinity) <= rank(rule, diagnostic));
     const dependsOn = (names: readonly string[]) => (assumption: Assumption) =>
       !assumption.alternatives.every(remains(names));
-    // An invented value for a key may be wrong in its own way, so there only the same case confirms the diagnostic.
+    // Try the general assumptions first, and then those about single keys. A made-up value for a key may cause a
+    // different problem on the same line, so for keys only the same case confirms the diagnostic.
     return (
       general.find(dependsOn(placesOf(diagnostic))) ??
       (isIncomplete ? ofKeys(rule, diagnostic) : []).find(dependsOn(casesOf(diagnostic)))
@@ -54,8 +56,8 @@ export function assumptionFinder(
 }
 
 /**
- * Whether `key` is a switch that no script is known to set. Nearly every finding would vanish in some other mode, so
- * such a switch counts only for a finding about its own absence.
+ * Whether `key` is a boolean setting that no script is known to set. Nearly every finding would disappear in some other
+ * mode, so an assumption about such a setting applies only to a finding that the setting itself is missing.
  */
 function isUntouchedSwitch({ files }: Deployment, key: string): boolean {
   const filesWithKey = files.filter((file) => file.keys.has(key));

@@ -1,17 +1,17 @@
 import { ConfFile } from '../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../model/deployment/deployment.ts';
 import type { SuggestedSetting } from './rule.ts';
-import type { FileLocation, PlacedLine } from '../../model/deployment/platforms/workload.ts';
+import type { FileLocation, LocatedSetting } from '../../model/deployment/platforms/workload.ts';
 import { intendedLines } from './text/intended.ts';
 
-/** Lines that do not have their intended effect, or a setting that is missing. */
-export interface Mistake {
+/** A mistake in a configuration: either lines that do not have their intended effect, or a missing setting. */
+export interface ConfMistake {
   readonly lacks: SuggestedSetting | null;
   readonly places: readonly FileLocation[];
 }
 
 /** The deployment with these mistakes corrected; null if nothing changes, or the intended values are unknown. */
-export function withMistakesCorrected(cluster: Deployment, mistakes: readonly Mistake[]): Deployment | null {
+export function withMistakesCorrected(cluster: Deployment, mistakes: readonly ConfMistake[]): Deployment | null {
   const wrong = new Set(
     mistakes.flatMap(({ lacks, places }) => (lacks === null ? places.map(({ path, line }) => `${path}:${line}`) : [])),
   );
@@ -32,6 +32,6 @@ export function withMistakesCorrected(cluster: Deployment, mistakes: readonly Mi
   return cluster.with(files);
 }
 
-function others({ key, value }: PlacedLine, lines: readonly PlacedLine[]): readonly PlacedLine[] {
+function others({ key, value }: LocatedSetting, lines: readonly LocatedSetting[]): readonly LocatedSetting[] {
   return lines.filter((line) => line.key !== key || line.value !== value);
 }

@@ -3,11 +3,11 @@ import { assumptionFinder, qualifiedByAssumption } from './certainty.ts';
 import type { Assumption } from '../../model/deployment/assumptions.ts';
 import { withMistakesCorrected } from './corrected.ts';
 import type { Deployment } from '../../model/deployment/deployment.ts';
-import { placeText } from './place-text.ts';
-import { independentOfUnresolved } from './unresolved-values.ts';
+import { locationText } from './place-text.ts';
+import { createUnresolvedValueFilter } from './unresolved-values.ts';
 import {
   type RuleCase,
-  harms,
+  harmKinds,
   type KnownRule,
   severities,
   type SuggestedSetting,
@@ -16,12 +16,12 @@ import {
 } from './rule.ts';
 import { rules } from './rules/index.ts';
 import { displayDecoderFor } from '../../model/deployment/shown.ts';
-import { withoutSecrets } from '../../base/secrets.ts';
-import { oneLine } from '../../base/text/one-line.ts';
+import { maskSecretsInMessage } from '../../base/secrets.ts';
+import { toPrintableLine } from '../../base/text/one-line.ts';
 import type { FileLocation } from '../../model/deployment/platforms/workload.ts';
-import { type Instructions, unknownScope } from '../../model/procedures/instructions.ts';
+import { type ProcedureInstructions, unknownRepairScope } from '../../model/procedures/instructions.ts';
 import { withProcedures } from '../../model/procedures/references.ts';
-import { scopeAt } from './procedure-scope.ts';
+import { repairScopeForPath } from './procedure-scope.ts';
 
 export interface Finding {
   readonly rule: KnownRule;
@@ -35,7 +35,7 @@ export interface Finding {
   readonly text: string;
   readonly about: RuleCase;
   /** The procedures that the remedy refers to, tailored to the server's mode and release. */
-  readonly procedures: readonly Instructions[];
+  readonly procedures: readonly ProcedureInstructions[];
   /** The assumption that the finding depends on, as a clause; null if it is certain. */
   readonly assumption: string | null;
   /** The setting that the file is missing; null for other kinds of findings. */
@@ -44,7 +44,7 @@ export interface Finding {
   readonly follows: Finding | null;
 }
 
-export function placesOf({ file, line, places }: Finding): FileLocation[] {
+export function findingLocations({ file, line, places }: Finding): FileLocation[] {
   return [{ path: file, line }, ...places];
 }
 
@@ -52,10 +52,13 @@ export function placesOf({ file, line, places }: Finding): FileLocation[] {
 export function remedyOf(finding: Finding): string {
   if (hasOwnRemedy(finding)) return finding.about.remedy;
   const { file, line } = finding.follows!;
-  return `Correct ${placeText({ path: file, line })}, which causes this.`;
+  return `Correct ${locationText({ path: file, line })}, which causes this.`;
 }
 
-/** A summary lists its details, but does not cause them. */
+/**
+ * Whether a finding's own remedy is shown: it is a root cause, or it follows a summary. A summary lists the findings
+ * that follow it, but does not cause them.
+ */
 export const hasOwnRemedy = ({ follows }: Finding) => follows === null || follows.about.summarizes === true;
 
 /** Runs every rule on each cluster. Returns root causes, most severe first, each followed by its consequences. */
@@ -73,20 +76,20 @@ export function diagnose(...clusters: readonly Deployment[]): Finding[] {
 
 /** Keys that identify a finding by rule, case and file, independently of its wording. */
 export function findingKeysOf(finding: Finding): string[] {
-  return placesOf(finding).map(({ path }) => `${finding.rule.id}/${finding.caseName} ${path}`);
+  return findingLocations(finding).map(({ path }) => `${finding.rule.id}/${finding.caseName} ${path}`);
 }
 
 function runRules(deployment: Deployment, assumptionOf?: ReturnType<typeof assumptionFinder>): Finding[] {
   const order = new Map(deployment.files.map(({ path }, i) => [path, i]));
-  const stands = independentOfUnresolved(deployment);
+  const isIndependentOfUnresolved = createUnresolvedValueFilter(deployment);
   const legible = displayDecoderFor(deployment.files);
-  const said = (text: string) => oneLine(withoutSecrets(legible(text)));
+  const toDisplayText = (text: string) => toPrintableLine(maskSecretsInMessage(legible(text)));
   const findings = rules.flatMap((rule) =>
     rule
       .check(deployment)
-      .filter((diagnostic) => stands(rule, diagnostic))
-      .map((diagnostic) => findingOf(rule, diagnostic, assumptionOf?.(rule, diagnostic), said, deployment))
-      .filter((finding) => finding.about.harm !== 'now' || lasts(finding, deployment)),
+      .filter((diagnostic) => isIndependentOfUnresolved(rule, diagnostic))
+      .map((diagnostic) => findingOf(rule, diagnostic, assumptionOf?.(rule, diagnostic), toDisplayText, deployment))
+      .filter((finding) => finding.about.harm !== 'now' || wasSeenInPreviousPoll(finding, deployment)),
   );
   const hidden = new Set(findings.flatMap(({ about, file }) => (about.hidesFile ? [file] : [])));
   const reported = findings.filter(({ about, file }) => about.hidesFile || !hidden.has(file));
@@ -95,7 +98,7 @@ function runRules(deployment: Deployment, assumptionOf?: ReturnType<typeof assum
 }
 
 /** Whether a runtime finding was also present in the previous poll; always true in the first poll. */
-function lasts(finding: Finding, { running }: Deployment): boolean {
+function wasSeenInPreviousPoll(finding: Finding, { running }: Deployment): boolean {
   const { lasting } = running ?? {};
   return lasting === undefined || findingKeysOf(finding).some((kind) => lasting.has(kind));
 }
@@ -104,7 +107,7 @@ function findingOf(
   rule: KnownRule,
   diagnostic: Diagnostic,
   assumption: Assumption | undefined,
-  said: (text: string) => string,
+  toDisplayText: (text: string) => string,
   deployment: Deployment,
 ): Finding {
   const { case: caseName, file, line, places = [], lacks = null } = diagnostic;
@@ -112,21 +115,21 @@ function findingOf(
   assert(known !== undefined, `${rule.id} has no case ${caseName}`);
   const { consequence = known.consequence } = diagnostic;
   const advice = diagnostic.remedy === undefined ? known : diagnostic;
-  const scope = advice.procedures === undefined ? unknownScope : scopeAt(file.path, deployment);
+  const scope = advice.procedures === undefined ? unknownRepairScope : repairScopeForPath(file.path, deployment);
   const { remedy, procedures } = withProcedures(advice.remedy!, advice.procedures, scope);
   const severity = diagnostic.isUnavoidable ? 'note' : known.severity;
   const certain = { about: { ...known, severity, remedy, consequence }, text: diagnostic.text };
   const { about: raw, text } =
     assumption === undefined ? certain : qualifiedByAssumption(certain.about, certain.text, assumption);
-  const about = { ...raw, remedy: said(raw.remedy), consequence: said(raw.consequence) };
-  const finding = { severity: about.severity, file: file.path, line, places, text: said(text) };
+  const about = { ...raw, remedy: toDisplayText(raw.remedy), consequence: toDisplayText(raw.consequence) };
+  const finding = { severity: about.severity, file: file.path, line, places, text: toDisplayText(text) };
   return {
     rule,
     caseName,
     ...finding,
     about,
     procedures,
-    assumption: assumption === undefined ? null : said(assumption.text),
+    assumption: assumption === undefined ? null : toDisplayText(assumption.text),
     lacks,
     follows: null,
   };
@@ -162,7 +165,7 @@ function causesByCorrection(
   const removedByCorrecting = (mistakes: readonly Finding[]) => {
     const better = withMistakesCorrected(
       cluster,
-      mistakes.map((finding) => ({ ...finding, places: placesOf(finding) })),
+      mistakes.map((finding) => ({ ...finding, places: findingLocations(finding) })),
     );
     if (better === null) return [];
     const left = new Set(runRules(better).map(idOf));
@@ -172,12 +175,13 @@ function causesByCorrection(
   const malformed = candidates.filter(({ about, lacks }) => about.invalidates === 'lines' && lacks === null);
   const missing = candidates.filter(({ lacks }) => lacks !== null);
   const causeOf = new Map<Finding, Finding>();
-  // Each trial runs all rules again, so malformed lines get separate trials only if correcting all of them removes a
-  // finding.
+  // A trial corrects some mistakes and runs all rules again, which is expensive. So try the malformed lines separately
+  // only if correcting all of them together removes a finding.
   const malformedTrials = removedByCorrecting(malformed).length > 0 ? groupedByMistake(malformed) : [];
-  // A finding keeps its first cause, and a malformed line is better evidence than a missing one.
+  // Try malformed lines before missing settings. A finding keeps the first cause that is found for it, and a malformed
+  // line is better evidence than a missing one.
   for (const causes of [...malformedTrials, ...groupedByMistake(missing)]) {
-    // A finding that has a cause itself is not a root cause.
+    // Skip findings that already have a cause, since they are not root causes.
     if (causes.some((finding) => causeOf.has(finding))) continue;
     for (const finding of removedByCorrecting(causes))
       if (!causeOf.has(finding)) causeOf.set(finding, nearest(finding, causes, cluster));
@@ -185,7 +189,10 @@ function causesByCorrection(
   return causeOf;
 }
 
-/** Each trial runs all rules on the whole cluster. */
+/**
+ * The maximum number of distinct mistakes that are corrected in separate trials. Each trial runs all rules on the whole
+ * cluster.
+ */
 const trialsMax = 8;
 
 /**
@@ -198,7 +205,10 @@ function groupedByMistake(findings: readonly Finding[]): Finding[][] {
   return [...(same.size > trialsMax ? Map.groupBy(findings, kindOf) : same).values()];
 }
 
-/** Prefers a cause in the same file, then one in the same broker group. */
+/**
+ * Chooses the cause that is nearest to a finding: one in the same file, or else in the same broker group, or else the
+ * first.
+ */
 function nearest({ file }: Finding, causes: readonly Finding[], { groups }: Deployment): Finding {
   const fileCause = causes.find((cause) => cause.file === file);
   if (fileCause !== undefined || causes.length === 1) return fileCause ?? causes[0]!;
@@ -207,7 +217,10 @@ function nearest({ file }: Finding, causes: readonly Finding[], { groups }: Depl
   return causes.find((cause) => paths.has(cause.file)) ?? causes[0]!;
 }
 
-/** The causes that cases declare, through `leadsTo` and `invalidates`. */
+/**
+ * Returns a function that looks up a finding's cause among those that the rules' cases declare with `leadsTo` and
+ * `invalidates`.
+ */
 function declaredCauses(findings: readonly Finding[]): (finding: Finding) => Finding | undefined {
   const causes = new Map<string, Map<string, Finding>>();
   for (const finding of findings)
@@ -218,7 +231,7 @@ function declaredCauses(findings: readonly Finding[]): (finding: Finding) => Fin
   const invalidating = findings.filter(({ about }) => about.invalidates !== undefined);
   const invalidated = new Map(
     invalidating.flatMap((finding) => {
-      const places = placesOf(finding).map(({ path, line }) =>
+      const places = findingLocations(finding).map(({ path, line }) =>
         finding.about.invalidates === 'file' ? path : `${path}:${line}`,
       );
       return places.map((place) => [place, finding] as const);
@@ -246,7 +259,7 @@ function merged(findings: readonly Finding[]): Merged[] {
   return [...same.values()].map((sources) => {
     const [first] = sources as [Finding, ...Finding[]];
     const known = new Set<string>();
-    const places = sources.flatMap(placesOf).filter((place) => {
+    const places = sources.flatMap(findingLocations).filter((place) => {
       const isNew = !known.has(`${place.path}:${place.line}`);
       known.add(`${place.path}:${place.line}`);
       return isNew;
@@ -256,11 +269,11 @@ function merged(findings: readonly Finding[]): Merged[] {
 }
 
 function weight({ severity, about }: Finding): number {
-  if (about.harm === 'release') return severities.length * harms.length;
+  if (about.harm === 'release') return severities.length * harmKinds.length;
   if (about.harm === 'now') return severities.indexOf(severity) - severities.length;
-  return severities.indexOf(severity) * harms.length + harms.indexOf(about.harm ?? 'service');
+  return severities.indexOf(severity) * harmKinds.length + harmKinds.indexOf(about.harm ?? 'service');
 }
 
-export function exitCodeOf(findings: readonly Finding[], strict: boolean): 0 | 1 {
+export function exitCodeForFindings(findings: readonly Finding[], strict: boolean): 0 | 1 {
   return findings.some(({ severity }) => severity === 'error' || (strict && severity === 'warning')) ? 1 : 0;
 }

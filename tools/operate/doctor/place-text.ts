@@ -1,4 +1,4 @@
-import { oneLine } from '../../base/text/one-line.ts';
+import { toPrintableLine } from '../../base/text/one-line.ts';
 import type { FileLocation } from '../../model/deployment/platforms/workload.ts';
 
 /** Whether a finding's path is the address of a running server, which has no line numbers. */
@@ -6,6 +6,6 @@ export function isServerAddress(path: string): boolean {
   return /^[^\s/\\]+:\d+$/.test(path);
 }
 
-export function placeText({ path, line }: FileLocation): string {
-  return isServerAddress(path) ? path : `${oneLine(path)}:${line}`;
+export function locationText({ path, line }: FileLocation): string {
+  return isServerAddress(path) ? path : `${toPrintableLine(path)}:${line}`;
 }

@@ -6,13 +6,13 @@ import type { BrokerMode } from '../../model/procedures/procedure.ts';
 /**
  * Returns the mode and release of the servers that the file at `path` configures or, if there are none, of all brokers.
  */
-export function scopeAt(path: string, { brokers, controllers }: Deployment): RepairScope {
+export function repairScopeForPath(path: string, { brokers, controllers }: Deployment): RepairScope {
   const atPath = [...brokers, ...controllers].filter((file) => file.path === path);
-  return scopeOf(atPath.length > 0 ? atPath : brokers);
+  return commonRepairScope(atPath.length > 0 ? atPath : brokers);
 }
 
 /** The mode and the release that these servers have in common. An assumed release counts as unknown. */
-export function scopeOf(files: readonly ConfFile[]): RepairScope {
+export function commonRepairScope(files: readonly ConfFile[]): RepairScope {
   return {
     mode: shared(files.map(modeOf)),
     release: shared(files.map(({ facts, version }) => (facts.versionGiven ? version : null))),
@@ -24,7 +24,7 @@ function modeOf(file: ConfFile): BrokerMode | null {
   const isDledger = file.flag('enableDLegerCommitLog');
   if (inControllerMode(file)) return isDledger ? null : 'controller';
   if (isDledger) return 'dledger';
-  // A partial file can prove that a mode is on, but not that it is off.
+  // If a script adds unknown settings to the file, it may enable another mode, so the mode is unknown.
   return file.facts.isPartial ? null : 'fixed-roles';
 }
 

@@ -1,6 +1,6 @@
 import type { ConfFile } from '../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../model/deployment/deployment.ts';
-import type { FileLocation, PlacedLine } from '../../model/deployment/platforms/workload.ts';
+import type { FileLocation, LocatedSetting } from '../../model/deployment/platforms/workload.ts';
 import type { ProcedureReferences } from '../../model/procedures/procedure.ts';
 
 /** `error`: something fails or loses messages. `warning`: it may do so later. `note`: worth knowing. */
@@ -8,7 +8,7 @@ export const severities = ['error', 'warning', 'note'] as const;
 export type Severity = (typeof severities)[number];
 
 /** The kinds of harm, worst first. Findings of equal severity are sorted in this order. */
-export const harms = [
+export const harmKinds = [
   /** A current problem of a running cluster. It outranks all potential problems. */
   'now',
   /** Stored data is destroyed. */
@@ -25,9 +25,9 @@ export const harms = [
   /** A known issue of the release. It ranks below all errors in the files. */
   'release',
 ] as const;
-export type Harm = (typeof harms)[number];
+export type HarmKind = (typeof harmKinds)[number];
 
-export interface Proof {
+export interface ProofScenario {
   /** The id of a scenario, an outline or a row. */
   readonly scenario: string;
 }
@@ -36,8 +36,8 @@ export interface Proof {
 export interface RuleCase {
   readonly severity: Severity;
   /** Default: `service`. */
-  readonly harm?: Harm;
-  /** Given where `harm` does not tell, as for the known issues of a release. */
+  readonly harm?: HarmKind;
+  /** Whether the case can lose data. Set it where `harm` does not show that, as for the known issues of a release. */
   readonly losesData?: boolean;
   /** A description of what the case detects, for the table that `--rules` prints. */
   readonly finds: string;
@@ -51,17 +51,23 @@ export interface RuleCase {
   readonly link?: string;
   readonly reason?: string;
   /** The scenario that demonstrates the effect, or the reason why there is none. */
-  readonly proof: Proof | string;
-  /** The findings that this one causes, as a case (`D4/stranger`) or a whole rule (`D13`). */
+  readonly proof: ProofScenario | string;
+  /** The findings that this finding causes, each given as a case (`D4/stranger`) or as a whole rule (`D13`). */
   readonly leadsTo?: readonly string[];
-  /** The findings in `leadsTo` are details of this one, which its remedy need not resolve. */
+  /**
+   * True if this finding is a summary. The findings in `leadsTo` are then its details, and its remedy need not resolve
+   * them.
+   */
   readonly summarizes?: boolean;
   /**
    * Marks these lines, or the whole file, as not read the way their author intended. Other findings there count as
    * consequences of this one, as do those that would disappear if the lines took effect.
    */
   readonly invalidates?: 'lines' | 'file';
-  /** The file cannot be interpreted, so all other findings about it are suppressed. */
+  /**
+   * True if the finding means that the file cannot be interpreted. All other findings about that file are then
+   * suppressed.
+   */
   readonly hidesFile?: true;
 }
 
@@ -74,7 +80,7 @@ export interface Diagnostic {
   readonly text: string;
   /** True if the operator has no better choice in this deployment. The finding is then only a note. */
   readonly isUnavoidable?: boolean;
-  /** Overrides the case's remedy where that would do harm. */
+  /** Replaces the case's remedy, in situations where that remedy would do harm. */
   readonly remedy?: string;
   /** The procedures for the overriding `remedy`, which does not inherit those of the case. */
   readonly procedures?: ProcedureReferences | undefined;
@@ -93,7 +99,10 @@ export interface Diagnostic {
 
 export type SuggestedSetting = readonly [key: string, value: string];
 
-/** The `rule` export of the `rule.ts` in each folder of `rules`. Its id and name come from the folder's name. */
+/**
+ * A check of the doctor. Each folder in `rules` has a `rule.ts` that exports one as `rule`. The rule's id and name come
+ * from the folder's name.
+ */
 export interface Rule {
   readonly title: string;
   readonly cases: Readonly<Record<string, RuleCase>>;
@@ -101,13 +110,13 @@ export interface Rule {
 }
 
 export interface KnownRule extends Rule {
-  /** For example `D1`. */
+  /** The rule's id, such as `D1`. */
   readonly id: string;
   /** A machine-readable name, such as `loopback-peers`. */
   readonly name: string;
 }
 
-type Line = Pick<PlacedLine, 'path' | 'line'>;
+type Line = Pick<LocatedSetting, 'path' | 'line'>;
 
 /**
  * A diagnostic at the line of `key`, or at the start of the file if it is unset.

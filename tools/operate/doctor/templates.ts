@@ -3,8 +3,8 @@ import { ConfFile } from '../../model/deployment/conf-file.ts';
 import { Deployment } from '../../model/deployment/deployment.ts';
 import { diagnose, type Finding } from './diagnose.ts';
 
-/** The rules and cases that judge a line by its own text. */
-const ofOneLine = new Set([
+/** The rules and cases that need only the text of a single line. */
+const singleLineCases = new Set([
   'D2/peers',
   'D4/blank',
   'D4/commas',
@@ -32,9 +32,10 @@ const ofOneLine = new Set([
 ]);
 
 /**
- * Those that combine the lines of one file, or depend on the release. All others need to know which servers there are.
+ * The rules and cases that combine several lines of one file, or depend on the release. Those in neither set need to
+ * know which servers the cluster has.
  */
-const ofOneFile = new Set([
+const singleFileCases = new Set([
   'D3/port',
   'D3/off',
   'D4/namesrv',
@@ -60,26 +61,29 @@ const ofOneFile = new Set([
   'D86',
 ]);
 
-/** The count and the ranking of a release's issues would be wrong without the other servers. */
+/**
+ * Whether a finding is the summary of a release's known issues. Its count and ranking of the issues would be wrong
+ * without the other servers.
+ */
 const isReleaseSummary = ({ rule, severity }: Finding) => rule.id === 'D19' && severity === 'note';
 
 const isAmong = (cases: ReadonlySet<string>, { rule, caseName }: Finding) =>
   cases.has(rule.id) || cases.has(`${rule.id}/${caseName}`);
 
-/** Rules read these keys to tell servers apart, which changes nothing for a single file. */
+/** The keys that rules read only to distinguish servers. Their values do not affect the findings for a single file. */
 const identifyingKeys = new Set(['brokerName', 'brokerClusterName', 'namesrvAddr', ...ownAddressKeys]);
 
-/** The mistakes in the fixed text of templates that could not be filled in. */
+/** Diagnoses templates whose variables could not be filled in, and returns the mistakes in their literal text. */
 export function diagnoseTemplates(templates: readonly ConfFile[]): Finding[] {
   return templates.flatMap(({ facts }) => {
-    // Findings about a missing key are located at the beginning, which line 0 sets apart from the lines of the
-    // template.
+    // A finding about a missing key is located at the line `begins`. Setting that to 0 distinguishes such findings from
+    // those on the template's lines, so they can be dropped below.
     const alone = new Deployment([new ConfFile({ ...facts, begins: 0 })]);
     const readsOnlyFixedText = ({ rule }: Finding) =>
       assumedKeysUsedBy(alone, (observed) => rule.check(observed)).every((key) => identifyingKeys.has(key));
     const isDecided = (finding: Finding) =>
-      isAmong(ofOneLine, finding) ||
-      (facts.hasFixedKeys === true && isAmong(ofOneFile, finding) && readsOnlyFixedText(finding));
+      isAmong(singleLineCases, finding) ||
+      (facts.hasFixedKeys === true && isAmong(singleFileCases, finding) && readsOnlyFixedText(finding));
     return diagnose(alone)
       .filter((finding) => finding.line > 0 && !isReleaseSummary(finding) && isDecided(finding))
       .map((finding) => Object.assign(finding, { follows: null }));

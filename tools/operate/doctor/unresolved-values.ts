@@ -2,21 +2,21 @@ import { ownAddressKeys, withInventedValues } from '../../model/deployment/assum
 import { inventedValue } from '../../model/deployment/assumptions.ts';
 import { type ConfFile, keysOfRole } from '../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../model/deployment/deployment.ts';
-import type { LeftOut } from '../../model/deployment/platforms/workload.ts';
+import type { UncheckedInput } from '../../model/deployment/platforms/workload.ts';
 import type { DeploymentReading } from '../../model/deployment/read/read-deployment.ts';
-import { abridged } from './output/not-checked.ts';
+import { abridgedList } from './output/not-checked.ts';
 import type { Diagnostic, Rule } from './rule.ts';
-import { knownPartsOf } from '../../model/deployment/text/known-parts.ts';
+import { literalPartsOf } from '../../model/deployment/text/known-parts.ts';
 
 /**
- * Returns a filter for the diagnostics that hold regardless of unresolved values. One that quotes such a value, or is
- * located at its line, stays only if its rule reports the same with other values, or if the known part of the value is
- * wrong.
+ * Returns a filter that keeps only the diagnostics that hold whatever the unresolved values are. A diagnostic that
+ * quotes an unresolved value, or is located at its line, is kept only if its rule reports the same diagnostic with
+ * substitute values, or if the known part of the value is wrong.
  */
-export function independentOfUnresolved(deployment: Deployment): (rule: Rule, diagnostic: Diagnostic) => boolean {
+export function createUnresolvedValueFilter(deployment: Deployment): (rule: Rule, diagnostic: Diagnostic) => boolean {
   const { files } = deployment;
   const open = files.flatMap(unresolvedValuesOf);
-  // A finding about a missing key is located at the start of the configuration.
+  // Collect the first line of each incomplete configuration, because a finding about a missing key is located there.
   const beginnings = new Set(
     files
       .filter(({ facts }) => facts.isPartial === true && facts.addsNoKey !== true)
@@ -35,11 +35,11 @@ export function independentOfUnresolved(deployment: Deployment): (rule: Rule, di
     const here = byPlace.get(place) ?? [];
     if (here.some(({ isKnownKey }) => !isKnownKey)) return true;
     const known = here.flatMap((unresolved) =>
-      unresolved.key === wrongPart?.key ? knownPartsOf(unresolved.text) : [],
+      unresolved.key === wrongPart?.key ? literalPartsOf(unresolved.text) : [],
     );
     if (known.some((part) => part.includes(wrongPart!.text))) return true;
-    // An invented list or number can be as wrong as the unresolved text, so it cannot confirm a finding about its own
-    // line.
+    // Drop a finding on a line with an unresolved value (except the server's own address) without trying substitutes:
+    // an invented list or number can be just as invalid as the unresolved text, so it confirms nothing.
     if (beginnings.has(place) || here.some(({ key }) => !ownAddressKeys.has(key))) return false;
     const quoted = [...quotable.values()].filter((unresolved) => text.includes(unresolved.text));
     const isSame = (other: Diagnostic, value: UnresolvedValue) =>
@@ -58,8 +58,8 @@ interface UnresolvedValue {
   readonly text: string;
   readonly isKnownKey: boolean;
   /**
-   * True for the name of a group in a file that a program edits. Findings quote it only to say which group they
-   * concern.
+   * True if the value is the brokerName in a file that a program edits. Findings quote this value only to say which
+   * group they concern.
    */
   readonly isLabel: boolean;
 }
@@ -78,7 +78,7 @@ function unresolvedValuesOf({ facts, role }: ConfFile): UnresolvedValue[] {
     }));
 }
 
-/** Returns a function that runs a rule with each invented value of a key, at most once. */
+/** Returns a function that runs a rule once for each invented value of a key. The function caches its results. */
 function trialRunner(deployment: Deployment): (rule: Rule, key: string) => (readonly Diagnostic[])[] {
   const trials = new Map<string, { deployments: Deployment[]; results: Map<Rule, (readonly Diagnostic[])[]> }>();
   return (rule, key) => {
@@ -93,8 +93,10 @@ function trialRunner(deployment: Deployment): (rule: Rule, key: string) => (read
   };
 }
 
-/** Adds what could not be resolved to the list of what was not checked: one entry for each file. */
-export function withUnresolved(read: DeploymentReading): DeploymentReading {
+/**
+ * Adds the values that could not be resolved to the list of unchecked items (`leftOut`), with one entry for each file.
+ */
+export function addUnresolvedToUnchecked(read: DeploymentReading): DeploymentReading {
   const entries = read.deployment.files.flatMap((file) => {
     const { pairs, isPartial, rewrittenAt, begins = 1 } = file.facts;
     const values = pairs
@@ -114,8 +116,8 @@ export function withUnresolved(read: DeploymentReading): DeploymentReading {
         ]
       : values;
   });
-  const unresolved = [...Map.groupBy(entries, ({ path }) => path)].map(([path, fileEntries]): LeftOut => {
-    const names = abridged([...new Set(fileEntries.map(({ what }) => what))], 6);
+  const unresolved = [...Map.groupBy(entries, ({ path }) => path)].map(([path, fileEntries]): UncheckedInput => {
+    const names = abridgedList([...new Set(fileEntries.map(({ what }) => what))], 6);
     return { path, line: fileEntries[0]!.line, why: `cannot be determined from these files: ${names}` };
   });
   return { ...read, leftOut: [...read.leftOut, ...unresolved] };

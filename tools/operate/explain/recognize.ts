@@ -1,8 +1,9 @@
-// What `explain` recognizes in each line, for a page that shows whole logs. It draws no conclusion about causes.
-import { filledIn } from './diagnosis/advice.ts';
-import { Matcher } from './diagnosis/matcher.ts';
-import { issueOf, type LogLineSignature, marks, signaturesOf } from './diagnosis/signatures.ts';
-import { findTraces, type FoundTrace } from './diagnosis/traces.ts';
+// Annotates each log line with what `explain` recognizes in it, for a page that shows whole logs. No conclusions about
+// causes are drawn.
+import { fillPlaceholders } from './diagnosis/advice.ts';
+import { FragmentMatcher } from './diagnosis/matcher.ts';
+import { issueOf, type LogLineSignature, marks, signaturesForRelease } from './diagnosis/signatures.ts';
+import { findLossTraces, type FoundLossTrace } from './diagnosis/traces.ts';
 import { type LogEvent, LogEvidence } from './input/evidence.ts';
 import { LogReader } from './input/read-log.ts';
 import { timelineOf } from './timeline/timeline.ts';
@@ -18,21 +19,27 @@ export interface RecognizedSymptom {
 export interface RecognizedLines {
   readonly events: readonly LogEvent[];
   readonly symptoms: readonly RecognizedSymptom[];
-  readonly traces: readonly FoundTrace[];
+  readonly traces: readonly FoundLossTrace[];
 }
 
 /**
+ * Finds the timeline events, symptoms and loss traces in the given logs.
  * @param logs the text of each file, by its name
  * @param version the release whose known issues to look for; null for all releases
  */
 export function recognizeLines(logs: ReadonlyMap<string, string>, version: string | null): RecognizedLines {
-  const matcher = new Matcher([...signaturesOf(version), ...marks()]);
+  const matcher = new FragmentMatcher([...signaturesForRelease(version), ...marks()]);
   const evidence = new LogEvidence();
   const symptoms: RecognizedSymptom[] = [];
   evidence.onMatch = ({ file, line, signature, values }) => {
-    // Such a line means nothing by itself.
+    // Skip signatures that count only after a message loss, because their lines mean nothing by themselves.
     if (signature.onlyAfterLoss === true) return;
-    symptoms.push({ file, line, signature, text: filledIn(signature.cause ?? issueOf(signature)!.title, values) });
+    symptoms.push({
+      file,
+      line,
+      signature,
+      text: fillPlaceholders(signature.cause ?? issueOf(signature)!.title, values),
+    });
   };
   const modified = new Date();
   for (const [name, text] of logs) {
@@ -40,5 +47,5 @@ export function recognizeLines(logs: ReadonlyMap<string, string>, version: strin
     reader.take(text);
     reader.end();
   }
-  return { events: evidence.facts, symptoms, traces: findTraces(evidence, timelineOf(evidence), version) };
+  return { events: evidence.facts, symptoms, traces: findLossTraces(evidence, timelineOf(evidence), version) };
 }

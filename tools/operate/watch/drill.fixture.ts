@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { setTimeout as delay } from 'node:timers/promises';
-import { directDial } from '../../../reference-impl/base/address.ts';
+import { directAddressBook } from '../../../reference-impl/base/address.ts';
 import { silentLog } from '../../../reference-impl/base/log.ts';
 import { createOperator } from '../../../reference-impl/client/operator.ts';
 import { startCluster } from '../../api/index.ts';
@@ -21,7 +21,12 @@ export async function assertDrillFindsLoss(target: string): Promise<void> {
   await cluster.createTopic('Orders', { queues: 1 });
   const master = await cluster.master();
   const { name: slave, address } = cluster.brokers.find(({ name }) => name !== master)!;
-  await using operator = createOperator({ namesrvAddrs: [], release: 'new', log: silentLog, addressBook: directDial });
+  await using operator = createOperator({
+    namesrvAddrs: [],
+    release: 'new',
+    log: silentLog,
+    addressBook: directAddressBook,
+  });
   await until(
     'the slave has the topic',
     () => operator.topicConfigs(address),

@@ -1,14 +1,17 @@
-import { oneLine } from '../../base/text/one-line.ts';
+import { toPrintableLine } from '../../base/text/one-line.ts';
 import { type BrokerGroup, groupsOf } from '../../model/cluster/groups.ts';
-import { responds, type ServerSnapshot, type Snapshot } from '../../model/cluster/snapshot.ts';
+import { isResponding, type ServerSnapshot, type Snapshot } from '../../model/cluster/snapshot.ts';
 import { unreachableText } from '../../model/cluster/unreachable.ts';
-import { type Unchecked, uncheckedKey } from '../../model/cluster/unchecked.ts';
+import { type UncheckedItem, uncheckedKey } from '../../model/cluster/unchecked.ts';
 
 export interface WatchEvent {
   /** When the change was observed, in ms since the epoch. */
   readonly atMs: number;
   readonly event: 'master' | 'sync-state-set' | 'server' | 'leader' | 'probe' | 'unchecked';
-  /** A group, `controllers` or `NameServers`; for `unchecked`, a group or the address of a server. */
+  /**
+   * What the event concerns: a broker group, `controllers` or `NameServers`. For an `unchecked` event, it is a group or
+   * the address of a server.
+   */
   readonly about: string;
   readonly text: string;
   /** The content of `text` as separate fields, for programs. */
@@ -31,7 +34,7 @@ export function eventsBetween(before: Snapshot, now: Snapshot): WatchEvent[] {
 type Untimed = Omit<WatchEvent, 'atMs'>;
 
 function servers(about: string, before: readonly ServerSnapshot[], now: readonly ServerSnapshot[]): Untimed[] {
-  const responded = new Map(before.map((server) => [server.address, responds(server)]));
+  const responded = new Map(before.map((server) => [server.address, isResponding(server)]));
   return now.flatMap(({ address, unreachable }): Untimed[] => {
     const answers = unreachable === null;
     if ((responded.get(address) ?? true) === answers) return [];
@@ -41,7 +44,7 @@ function servers(about: string, before: readonly ServerSnapshot[], now: readonly
 }
 
 /** Reports each failed check once when it starts failing, and not again while it keeps failing. */
-function uncheckedEvents(before: readonly Unchecked[], now: readonly Unchecked[]): Untimed[] {
+function uncheckedEvents(before: readonly UncheckedItem[], now: readonly UncheckedItem[]): Untimed[] {
   const known = new Set(before.map(uncheckedKey));
   return now
     .filter((entry) => !known.has(uncheckedKey(entry)))
@@ -109,10 +112,10 @@ function setEvents(before: BrokerGroup, now: BrokerGroup): Untimed[] {
 
 /** Formats an event: `14:02:11 broker-a: 10.0.1.1:10911 is master, epoch 7; previously 10.0.1.2:10911` */
 export function eventText({ atMs, about, text }: WatchEvent): string {
-  return `${timeText(atMs)} ${oneLine(`${about}: ${text}`)}`;
+  return `${localTimeText(atMs)} ${toPrintableLine(`${about}: ${text}`)}`;
 }
 
-export function timeText(ms: number): string {
+export function localTimeText(ms: number): string {
   return new Date(ms).toLocaleTimeString('sv');
 }
 

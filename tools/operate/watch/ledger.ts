@@ -4,11 +4,11 @@ export const probeTag = 'switchlab-watch';
 
 /** A message of the probe that a broker acknowledged with SEND_OK. */
 export interface AcknowledgedSend {
-  /** The position among the probe's sends to its group. */
+  /** The message's sequence number among the probe's sends to its group. */
   readonly number: number;
   readonly queueId: number;
   readonly queueOffset: number;
-  /** In ms since the epoch. */
+  /** When the message was acknowledged, in milliseconds since the epoch. */
   readonly atMs: number;
 }
 
@@ -16,11 +16,14 @@ export interface AcknowledgedSend {
  * The number of sends that are kept, about six hours' worth. `watch` can run for weeks, so older sends are only
  * counted.
  */
-export const keptSends = 21_600;
+export const maxKeptSends = 21_600;
 
 /** Numbers the probe's messages to one group, and keeps those that were acknowledged. */
 export class SendLedger {
-  /** Tells these messages from those of other probes, and of earlier runs. */
+  /**
+   * The prefix of every message body, which distinguishes this ledger's messages from those of other probes and of
+   * earlier runs.
+   */
   readonly #prefix = `switchlab watch ${randomUUID()} `;
   readonly #kept = new Set<AcknowledgedSend>();
   #sends = 0;
@@ -47,7 +50,7 @@ export class SendLedger {
   add(send: AcknowledgedSend): void {
     this.#acknowledged++;
     this.#kept.add(send);
-    if (this.#kept.size > keptSends) this.#kept.delete(this.#kept.values().next().value!);
+    if (this.#kept.size > maxKeptSends) this.#kept.delete(this.#kept.values().next().value!);
   }
 
   /** Returns the number of a message from this ledger; null for any other message. */

@@ -3,7 +3,10 @@ import type { ProbeAttempt } from './probe.ts';
 import type { ProbeFailure } from './probe-route.ts';
 import type { WatchEvent } from './events.ts';
 
-/** The outages of one kind in one group. Each lasts from the first failed attempt to the next successful one. */
+/**
+ * The combined outages of sending or of reading in one group. Each outage lasts from the first failed attempt to the
+ * next successful one.
+ */
 export interface ProbeOutage {
   readonly group: string;
   readonly what: ProbeAttempt['what'];
@@ -11,16 +14,16 @@ export interface ProbeOutage {
   /** The total duration of these outages. */
   readonly ms: number;
   readonly longestMs: number;
-  /** The outage is still ongoing. */
+  /** True if the outage is still ongoing. */
   readonly isOpen: boolean;
-  /** The outage is ongoing because the route has no writable queue in the group. */
+  /** True if the outage is ongoing because the route has no writable queue in the group. */
   readonly isReadOnly: boolean;
 }
 
 export interface SingleOutage extends Pick<ProbeAttempt, 'group' | 'what' | 'beganMs'> {
   readonly ms: number;
   readonly isOpen: boolean;
-  /** The failure with which it began. */
+  /** The failure with which the outage began. */
   readonly failure: ProbeFailure;
 }
 
@@ -34,7 +37,10 @@ function outageSince({ group, what, beganMs, failure }: ProbeAttempt, endMs: num
 export class OutageTracker {
   readonly #since = new Map<string, ProbeAttempt>();
   readonly #readOnly = new Set<string>();
-  /** Finished outages are summed up by group and kind, because `watch` can run for weeks. */
+  /**
+   * The totals of the finished outages, by group and by sending or reading. Only totals are kept, because `watch` can
+   * run for weeks.
+   */
   readonly #over = new Map<string, ProbeOutage>();
   readonly #latest: SingleOutage[] = [];
   #omitted = 0;
@@ -67,14 +73,14 @@ export class OutageTracker {
     return event(`${what} works again after ${secondsText(ms)}`, ms);
   }
 
-  /** Returns the latest outages one by one, and the number of earlier ones. */
+  /** Returns the most recent outages individually, and the number of earlier ones that were not kept. */
   each(nowMs: number): { readonly outages: SingleOutage[]; readonly omittedOutages: number } {
     const open = Array.from(this.#since.values(), (first) => outageSince(first, nowMs, true));
     const outages = [...this.#latest, ...open].toSorted((a, b) => a.beganMs - b.beganMs);
     return { outages, omittedOutages: this.#omitted };
   }
 
-  /** Returns the finished outages, followed by the ongoing ones. */
+  /** Returns the totals of the finished outages, followed by the ongoing outages. */
   all(nowMs: number): ProbeOutage[] {
     const open = Array.from(this.#since, ([key, { group, what, beganMs }]): ProbeOutage => {
       const ms = nowMs - beganMs;

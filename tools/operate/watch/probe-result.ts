@@ -1,13 +1,13 @@
-import { printable } from '../../base/text/printable.ts';
-import { counted, secondsText } from '../../base/text/units.ts';
-import { timeText } from './events.ts';
+import { escapeUnprintable } from '../../base/text/printable.ts';
+import { countWithNoun, secondsText } from '../../base/text/units.ts';
+import { localTimeText } from './events.ts';
 import type { SingleOutage } from './outages.ts';
-import type { ReadBack } from './read-back.ts';
+import type { ReadBackResult } from './read-back.ts';
 
 /** What the probe found in a whole run of `watch`. */
 export interface ProbeResult {
   readonly atMs: number;
-  readonly groups: readonly ReadBack[];
+  readonly groups: readonly ReadBackResult[];
   /** The latest outages, oldest first. */
   readonly outages: readonly SingleOutage[];
   /** The number of earlier outages, which were not kept. */
@@ -19,7 +19,7 @@ const printedOutages = 20;
 const sum = (counts: Iterable<number>): number => [...counts].reduce((a, b) => a + b, 0);
 const isoTime = (ms: number): string => new Date(ms).toISOString();
 
-function totalsOf(groups: readonly ReadBack[]) {
+function totalsOf(groups: readonly ReadBackResult[]) {
   return {
     acknowledged: sum(groups.map(({ acknowledged }) => acknowledged)),
     lost: sum(groups.map(({ lost }) => lost.length)),
@@ -28,9 +28,9 @@ function totalsOf(groups: readonly ReadBack[]) {
   };
 }
 
-function totalsText(groups: readonly ReadBack[]): string {
+function totalsText(groups: readonly ReadBackResult[]): string {
   const { acknowledged, lost, duplicated, unchecked } = totalsOf(groups);
-  const start = `${counted(acknowledged, 'message')} acknowledged`;
+  const start = `${countWithNoun(acknowledged, 'message')} acknowledged`;
   if (acknowledged === 0) return `${start}, so loss was not checked.`;
   if (unchecked === acknowledged) return `${start}; none could be checked.`;
   const found = `${lost === 0 ? '0 lost' : `${lost} LOST`}, ${duplicated} duplicated`;
@@ -41,13 +41,13 @@ export function probeResultLines({ groups, outages, omittedOutages }: ProbeResul
   const printed = outages.slice(-printedOutages);
   const earlier = omittedOutages + outages.length - printed.length;
   const outageLines = printed.map(({ group, what, beganMs, ms, isOpen, failure }) => {
-    return `  ${timeText(beganMs)} ${group}: no ${what} for ${secondsText(ms)}${isOpen ? ' so far' : ''} (${failure.text})`;
+    return `  ${localTimeText(beganMs)} ${group}: no ${what} for ${secondsText(ms)}${isOpen ? ' so far' : ''} (${failure.text})`;
   });
   const groupLines = groups.flatMap(({ group, lost, duplicated, unchecked }) => [
     ...(lost.length === 0
       ? []
       : [
-          `  ${group}: ${lost.length} lost, acknowledged from ${timeText(lost[0]!.atMs)} to ${timeText(lost.at(-1)!.atMs)}`,
+          `  ${group}: ${lost.length} lost, acknowledged from ${localTimeText(lost[0]!.atMs)} to ${localTimeText(lost.at(-1)!.atMs)}`,
         ]),
     ...(duplicated === 0 ? [] : [`  ${group}: ${duplicated} stored more than once`]),
     ...Array.from(unchecked, ([reason, count]) => `  ${group}: ${count} not checked: ${reason}`),
@@ -57,7 +57,7 @@ export function probeResultLines({ groups, outages, omittedOutages }: ProbeResul
     ...outageLines,
     totalsText(groups),
     ...groupLines,
-  ].map(printable);
+  ].map(escapeUnprintable);
 }
 
 export function probeResultJson({ atMs, groups, outages, omittedOutages }: ProbeResult): string {

@@ -1,10 +1,10 @@
 import { errorText } from '../../../reference-impl/base/errors.ts';
 import type { NamesrvCalls } from '../../../reference-impl/client/namesrv-calls.ts';
 import {
-  brokerAddress,
+  brokerAddressInRoute,
   type MessageQueue,
-  publishQueues,
-  subscribeQueues,
+  writableQueues,
+  readableQueues,
 } from '../../../reference-impl/client/queues.ts';
 import { refusalCode } from '../../../reference-impl/client/refused.ts';
 import { ResponseCode } from '../../../reference-impl/remoting/codes.ts';
@@ -31,8 +31,8 @@ export class ProbeRoute {
   #route: TopicRouteData | null = null;
   #request: Promise<void> | null = null;
   /**
-   * The NameServer does not know the topic: it has been deleted, all its brokers are down, or the NameServer has just
-   * started.
+   * True if the NameServer does not know the topic: the topic has been deleted, all its brokers are down, or the
+   * NameServer has just started.
    */
   #isWithdrawn = false;
   readonly #dropped = new Set<string>();
@@ -66,9 +66,9 @@ export class ProbeRoute {
   forSending(group: string): { readonly address: string; readonly queues: readonly MessageQueue[] } | ProbeFailure {
     const route = this.#routeOf(group);
     if (route === null) return noRoute;
-    const address = brokerAddress(route, group, 0);
+    const address = brokerAddressInRoute(route, group, 0);
     if (address === null) return { cause: 'no-master', text: 'no master in the route' };
-    const queues = publishQueues(this.#topic, route);
+    const queues = writableQueues(this.#topic, route);
     if (queues.length > 0) return { address, queues };
     return { cause: 'not-writable', text: 'the route has no writable queue in this group, so the probe sends nothing' };
   }
@@ -78,14 +78,17 @@ export class ProbeRoute {
     const { brokerAddrs } = route?.brokerDatas.find(({ brokerName }) => brokerName === group) ?? {};
     const address = brokerAddrs?.get(0) ?? brokerAddrs?.values().next().value;
     if (route === null || address === undefined) return noRoute;
-    if (subscribeQueues(this.#topic, route).length > 0) return { address };
+    if (readableQueues(this.#topic, route).length > 0) return { address };
     return { cause: 'not-readable', text: 'the route has no readable queue in this group' };
   }
 
-  /** Returns the master of a group; null if the route has none. A slave can lack messages that are not lost. */
+  /**
+   * Returns the address of a group's master; null if the route has none. There is no fallback to a slave, because a
+   * slave can lack messages that are not lost.
+   */
   masterOf(group: string): string | null {
     const route = this.#routeOf(group);
-    return route === null ? null : brokerAddress(route, group, 0);
+    return route === null ? null : brokerAddressInRoute(route, group, 0);
   }
 
   #routeOf(group: string): TopicRouteData | null {

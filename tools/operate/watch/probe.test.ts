@@ -3,7 +3,7 @@ import { test, type TestContext } from 'node:test';
 import { RequestCode, ResponseCode } from '../../../reference-impl/remoting/codes.ts';
 import { fakeServer, response } from '../../model/cluster/fake-server.fixture.ts';
 import { type ProbeAttempt, Probe } from './probe.ts';
-import type { ReadBack } from './read-back.ts';
+import type { ReadBackResult } from './read-back.ts';
 
 const { GET_ROUTEINFO_BY_TOPIC, SEND_MESSAGE_V2, PULL_MESSAGE, GET_ALL_SUBSCRIPTIONGROUP_CONFIG } = RequestCode;
 const noTopic = { code: ResponseCode.TOPIC_NOT_EXIST };
@@ -102,7 +102,7 @@ test('the probe does not pull from a broker on which that might create the consu
     answers.set(GET_ALL_SUBSCRIPTIONGROUP_CONFIG, answer);
     assert.deepEqual(await round(), { sends: 1, pulls: 0, cause: undefined });
     assert.match(probe.unchecked[0]!.reason, /TOOLS_CONSUMER/);
-    const [{ unchecked }] = (await probe.readBack(0)) as [ReadBack];
+    const [{ unchecked }] = (await probe.readBack(0)) as [ReadBackResult];
     assert.match([...unchecked.keys()].join(), /TOOLS_CONSUMER/);
     assert.ok(!reached.includes(PULL_MESSAGE));
   }

@@ -1,16 +1,16 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { directDial } from '../../../reference-impl/base/address.ts';
+import { directAddressBook } from '../../../reference-impl/base/address.ts';
 import { silentLog } from '../../../reference-impl/base/log.ts';
 import { createOperator, type Operator } from '../../../reference-impl/client/operator.ts';
 import { TOOLS_CONSUMER } from '../../../reference-impl/client/pull.ts';
 import type { MessageQueue } from '../../../reference-impl/client/queues.ts';
 import type { ReadOnlyClientOptions } from '../../model/cluster/read-only-client.ts';
 import { probeTag, SendLedger } from './ledger.ts';
-import { type GroupAccess, type ReadBack, readBack } from './read-back.ts';
+import { type GroupAccess, type ReadBackResult, readBackAcknowledged } from './read-back.ts';
 import { errorFailure, type ProbeFailure, ProbeRoute } from './probe-route.ts';
-import { withDeadline } from '../../model/cluster/tls-deadline.ts';
+import { withHandshakeTimeout } from '../../model/cluster/tls-deadline.ts';
 import { ToolsGroupCheck } from './tools-group.ts';
-import type { Unchecked } from '../../model/cluster/unchecked.ts';
+import type { UncheckedItem } from '../../model/cluster/unchecked.ts';
 
 export interface ProbeAttempt {
   readonly group: string;
@@ -21,7 +21,7 @@ export interface ProbeAttempt {
   readonly failure: ProbeFailure | null;
 }
 
-/** Null means success. */
+/** The result of one probe attempt: a failure, `skipped`, or null for success. */
 type Result = ProbeFailure | 'skipped' | null;
 
 /** How long a round waits for a new route. */
@@ -56,13 +56,13 @@ export class Probe implements AsyncDisposable {
     { account, tls, answerMs = 3000 }: ReadOnlyClientOptions,
   ) {
     this.#topic = topic;
-    const client = { release: 'new', log: silentLog, addressBook: directDial, account } as const;
-    this.#operator = createOperator({ namesrvAddrs, ...client, tls: tls && withDeadline(tls, answerMs) });
+    const client = { release: 'new', log: silentLog, addressBook: directAddressBook, account } as const;
+    this.#operator = createOperator({ namesrvAddrs, ...client, tls: tls && withHandshakeTimeout(tls, answerMs) });
     this.#route = new ProbeRoute(this.#operator, topic);
     this.#toolsGroup = new ToolsGroupCheck(this.#operator);
   }
 
-  get unchecked(): Unchecked[] {
+  get unchecked(): UncheckedItem[] {
     return Array.from(this.#unread, ([subject, reason]) => ({ subject, what: 'reading', reason }));
   }
 
@@ -89,11 +89,11 @@ export class Probe implements AsyncDisposable {
   }
 
   /** Checks which of the acknowledged messages each group still has. */
-  async readBack(patienceMs = readBackPatienceMs): Promise<ReadBack[]> {
+  async readBack(patienceMs = readBackPatienceMs): Promise<ReadBackResult[]> {
     await this.#refreshRoute();
     const refreshing = setInterval(() => void this.#refreshRoute(), routeWaitMs);
     const checks = Array.from(this.#ledgers, ([group, ledger]) =>
-      readBack(group, ledger, this.#accessTo(group), patienceMs),
+      readBackAcknowledged(group, ledger, this.#accessTo(group), patienceMs),
     );
     return await Promise.all(checks).finally(() => clearInterval(refreshing));
   }
@@ -102,7 +102,10 @@ export class Probe implements AsyncDisposable {
     await this.#operator.close();
   }
 
-  /** Like other clients, the probe keeps the last route while no NameServer responds. */
+  /**
+   * Refreshes the route, and ignores failures: like other clients, the probe keeps the last route while no NameServer
+   * responds.
+   */
   async #refreshRoute(): Promise<void> {
     await Promise.race([this.#route.refresh().catch(() => undefined), delay(routeWaitMs, undefined, { ref: false })]);
   }

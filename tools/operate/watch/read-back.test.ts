@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { fc } from '../../../reference-impl/base/fast-check.fixture.ts';
 import type { PullResult } from '../../../reference-impl/client/pull.ts';
-import { keptSends, SendLedger } from './ledger.ts';
+import { maxKeptSends, SendLedger } from './ledger.ts';
 import { probeResultJson, probeResultLines } from './probe-result.ts';
-import { type GroupAccess, type ReadBack, readBack } from './read-back.ts';
+import { type GroupAccess, type ReadBackResult, readBackAcknowledged } from './read-back.ts';
 
 /** One queue of a master, and the ledger of the probe that sends to it. */
 function queueWith(sends: number) {
@@ -26,11 +26,16 @@ function queueWith(sends: number) {
     },
   };
   send(sends);
-  return { state, send, access, check: (patienceMs = 0) => readBack('broker-a', ledger, access, patienceMs) };
+  return {
+    state,
+    send,
+    access,
+    check: (patienceMs = 0) => readBackAcknowledged('broker-a', ledger, access, patienceMs),
+  };
 }
 
-const numbers = ({ lost }: ReadBack) => lost.map(({ number }) => number);
-const linesOf = (...groups: ReadBack[]) => probeResultLines({ atMs: 0, groups, outages: [], omittedOutages: 0 });
+const numbers = ({ lost }: ReadBackResult) => lost.map(({ number }) => number);
+const linesOf = (...groups: ReadBackResult[]) => probeResultLines({ atMs: 0, groups, outages: [], omittedOutages: 0 });
 
 test('exactly the truncated messages are lost, whatever else the queue holds', async () => {
   const action = fc.constantFrom('send', 'send', 'send', 'truncate', 'other probe');
@@ -96,6 +101,6 @@ test('a message that is stored twice is counted as duplicated', async () => {
 });
 
 test('sends that are too old to be kept are reported as not checked', async () => {
-  const { acknowledged, unchecked } = await queueWith(keptSends + 7).check();
-  assert.deepEqual([acknowledged, [...unchecked.values()]], [keptSends + 7, [7]]);
+  const { acknowledged, unchecked } = await queueWith(maxKeptSends + 7).check();
+  assert.deepEqual([acknowledged, [...unchecked.values()]], [maxKeptSends + 7, [7]]);
 });

@@ -3,16 +3,16 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { errorText } from '../../../reference-impl/base/errors.ts';
 import type { PullResult } from '../../../reference-impl/client/pull.ts';
-import { type AcknowledgedSend, keptSends, type SendLedger } from './ledger.ts';
+import { type AcknowledgedSend, maxKeptSends, type SendLedger } from './ledger.ts';
 
-export interface ReadBack {
+export interface ReadBackResult {
   readonly group: string;
   readonly acknowledged: number;
-  /** Oldest first. */
+  /** The acknowledged messages that the master does not have, oldest first. */
   readonly lost: readonly AcknowledgedSend[];
   /** The number of messages that are stored more than once. */
   readonly duplicated: number;
-  /** The numbers of acknowledged messages that may or may not be stored, by reason. */
+  /** The number of acknowledged messages that could not be checked, for each reason. They may or may not be stored. */
   readonly unchecked: ReadonlyMap<string, number>;
 }
 
@@ -24,30 +24,33 @@ export interface GroupAccess {
 }
 
 interface QueueContents {
-  /** The number of copies of each message, by its number. */
+  /** How many copies of each message the queue has, keyed by the message's sequence number. */
   readonly copies: ReadonlyMap<number, number>;
   readonly minOffset: number;
   /** The end of the readable messages. */
   readonly maxOffset: number;
 }
 
-type QueueResult = Omit<ReadBack, 'group' | 'acknowledged'>;
+type QueueResult = Omit<ReadBackResult, 'group' | 'acknowledged'>;
 
 const reasons = {
-  old: `only the latest ${keptSends.toLocaleString('en')} are kept track of`,
+  old: `only the latest ${maxKeptSends.toLocaleString('en')} are kept track of`,
   deleted: 'the queue now begins after them: they have expired, or this master never copied them',
   unreadable: 'the queue ends before them: they are lost, or not readable until the slaves have them',
 } as const;
 
 const retryMs = 500;
 
-/** @param patienceMs how long to retry while it is unclear whether a message is lost or only late */
-export async function readBack(
+/**
+ * Checks which of a group's acknowledged probe messages its master still has.
+ * @param patienceMs how long to retry while it is unclear whether a message is lost or only late
+ */
+export async function readBackAcknowledged(
   group: string,
   ledger: SendLedger,
   access: GroupAccess,
   patienceMs: number,
-): Promise<ReadBack> {
+): Promise<ReadBackResult> {
   const { acknowledged, kept } = ledger;
   const untilMs = performance.now() + patienceMs;
   const queues = await Promise.all(

@@ -1,14 +1,14 @@
-import { oneLine } from '../../base/text/one-line.ts';
+import { toPrintableLine } from '../../base/text/one-line.ts';
 import { bytesText } from '../../base/text/units.ts';
 import { tableLines } from '../../base/text/table.ts';
 import { wrapLines } from '../../base/text/wrap.ts';
-import { evaluate } from '../../model/cluster/conditions/conditions.ts';
-import { type BrokerGroup, groupsOf, lagOf } from '../../model/cluster/groups.ts';
+import { evaluateClusterCondition } from '../../model/cluster/conditions/conditions.ts';
+import { type BrokerGroup, groupsOf, replicationLagBytes } from '../../model/cluster/groups.ts';
 import {
   type BrokerSnapshot,
   type ControllerSnapshot,
   runsInControllerMode,
-  responds,
+  isResponding,
   type ServerSnapshot,
   type Snapshot,
 } from '../../model/cluster/snapshot.ts';
@@ -19,7 +19,7 @@ export interface ScreenSize {
 }
 
 const heading = ['GROUP', 'BROKER', 'ROLE', 'BEHIND', 'SENDS/S'];
-/** The columns that may be shortened (broker, then group), and their minimum width. */
+/** The indexes of the columns that may be shortened (first the broker, then the group), and their minimum width. */
 const nameColumns = [1, 0];
 const nameMin = 16;
 
@@ -45,7 +45,7 @@ function uncheckedLines(unchecked: Snapshot['unchecked']): string[] {
     ([what, [first, ...others]]) =>
       `${first!.subject}${others.length === 0 ? '' : ` and ${others.length} more`} (${what})`,
   );
-  return parts.length === 0 ? [] : [oneLine(`NOT CHECKED  ${parts.join(', ')}`)];
+  return parts.length === 0 ? [] : [toPrintableLine(`NOT CHECKED  ${parts.join(', ')}`)];
 }
 
 function table(rows: readonly (readonly string[])[], columns: number): string[] {
@@ -71,9 +71,9 @@ function groupRows(now: Snapshot, group: BrokerGroup): string[][] {
     const isMaster = broker === group.master;
     const { sendsPerSecond } = broker;
     const sends = isMaster ? (sendsPerSecond?.toFixed(sendsPerSecond < 10 ? 1 : 0) ?? '?') : '';
-    const lag = isMaster ? null : lagOf(now, group, broker);
+    const lag = isMaster ? null : replicationLagBytes(now, group, broker);
     return [
-      i === 0 ? oneLine(group.name) : '',
+      i === 0 ? toPrintableLine(group.name) : '',
       broker.address,
       roleText(now, group, broker),
       lag === null ? '' : bytesText(lag),
@@ -85,15 +85,15 @@ function groupRows(now: Snapshot, group: BrokerGroup): string[][] {
 const syncTexts = { yes: 'in sync', no: 'NOT IN SYNC', unknown: 'sync unknown' };
 
 function roleText(now: Snapshot, { master, record }: BrokerGroup, broker: BrokerSnapshot): string {
-  if (!responds(broker)) return 'SILENT';
+  if (!isResponding(broker)) return 'SILENT';
   if (broker === master) return record === undefined ? 'master' : `master, epoch ${record.masterEpoch}`;
   if (record === undefined)
     return broker.settings === null || runsInControllerMode(broker) ? syncTexts.unknown : 'slave';
-  return syncTexts[evaluate('in the SyncStateSet', now, { servers: [broker.name] }).value];
+  return syncTexts[evaluateClusterCondition('in the SyncStateSet', now, { servers: [broker.name] }).value];
 }
 
 function serverText(server: ServerSnapshot): string {
-  return responds(server) ? server.address : `${server.address} SILENT`;
+  return isResponding(server) ? server.address : `${server.address} SILENT`;
 }
 
 function controllerText(controller: ControllerSnapshot): string {

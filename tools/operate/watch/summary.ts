@@ -1,21 +1,21 @@
-import { oneLine } from '../../base/text/one-line.ts';
+import { toPrintableLine } from '../../base/text/one-line.ts';
 import { groupsOf } from '../../model/cluster/groups.ts';
-import { allServers, responds, type Snapshot } from '../../model/cluster/snapshot.ts';
-import { type Unchecked, uncheckedKey } from '../../model/cluster/unchecked.ts';
+import { allServers, isResponding, type Snapshot } from '../../model/cluster/snapshot.ts';
+import { type UncheckedItem, uncheckedKey } from '../../model/cluster/unchecked.ts';
 import type { WatchEvent } from './events.ts';
 import { type ProbeOutage } from './outages.ts';
 import { secondsText } from '../../base/text/units.ts';
 
-/** Counts events instead of keeping them, because `watch` can run for weeks. */
+/** Counts the events of a `watch` run. The events themselves are not kept, because `watch` can run for weeks. */
 export class EventTally {
   events = 0;
   readonly #lastMasters = new Map<string, unknown>();
   /** How often the master of each group changed to another broker. */
   readonly masters = new Map<string, number>();
   /** Everything that could not be checked at some point, with the latest reason. */
-  readonly unchecked = new Map<string, Unchecked>();
+  readonly unchecked = new Map<string, UncheckedItem>();
 
-  addUnchecked(unchecked: readonly Unchecked[]): void {
+  addUnchecked(unchecked: readonly UncheckedItem[]): void {
     for (const entry of unchecked) this.unchecked.set(uncheckedKey(entry), entry);
   }
 
@@ -46,7 +46,7 @@ export function watchSummary(
     ];
   });
   const silent = allServers(last)
-    .filter((server) => !responds(server))
+    .filter((server) => !isResponding(server))
     .map(({ address }) => address);
   const stopped = (outages ?? []).map(({ group, what, times, ms, longestMs, isOpen, isReadOnly }) => {
     if (isOpen)
@@ -68,5 +68,5 @@ export function watchSummary(
     ...(silent.length === 0 ? [] : [`No response from ${[...new Set(silent)].join(', ')}.`]),
     ...gaps,
     ...(outages?.length === 0 ? [`Sending ${wasRead ? 'and reading ' : ''}never stopped.`] : stopped),
-  ].map(oneLine);
+  ].map(toPrintableLine);
 }

@@ -1,10 +1,10 @@
 import type { GroupCalls } from '../../../reference-impl/client/group-calls.ts';
 import { TOOLS_CONSUMER } from '../../../reference-impl/client/pull.ts';
-import { isTooLarge, refusalText, unreachableOf } from '../../model/cluster/unreachable.ts';
+import { isFrameTooLarge, refusalText, classifyUnreachable } from '../../model/cluster/unreachable.ts';
 
 /**
- * How long a response is cached, per consumer group in it. A broker with a few dozen groups is queried before every
- * pull; one with 1000 groups, every 10 s.
+ * How long a broker's list of consumer groups is cached, in milliseconds for each group in the list. A broker with a
+ * few dozen groups is therefore queried before every pull, and one with 1000 groups every 10 s.
  */
 const reuseMsPerGroup = 10;
 const reuseRefusalMs = 60_000;
@@ -40,7 +40,7 @@ export class ToolsGroupCheck {
       const missing = `${address} lacks the consumer group ${TOOLS_CONSUMER}, and a pull would create it`;
       return { obstacle: names.includes(TOOLS_CONSUMER) ? null : missing, reuseMs: names.length * reuseMsPerGroup };
     } catch (thrown) {
-      if (unreachableOf(thrown) !== null && !isTooLarge(thrown)) throw thrown;
+      if (classifyUnreachable(thrown) !== null && !isFrameTooLarge(thrown)) throw thrown;
       const obstacle = `a pull might create the consumer group ${TOOLS_CONSUMER}, and the list of groups is unavailable: ${refusalText(thrown)}`;
       return { obstacle, reuseMs: reuseRefusalMs };
     }

@@ -3,13 +3,13 @@ import type { Snapshot } from '../../model/cluster/snapshot.ts';
 import { eventJson, eventText, type WatchEvent } from './events.ts';
 import { wrapForScreen, renderSnapshot } from './render-snapshot.ts';
 
-export interface View {
+export interface WatchView {
   /** Receives each snapshot, with the events since the previous one. */
   show(now: Snapshot, events: readonly WatchEvent[]): void;
   end(): void;
 }
 
-export function lineView(print: (line: string) => void, asJson: boolean): View {
+export function lineView(print: (line: string) => void, asJson: boolean): WatchView {
   const text = asJson ? eventJson : eventText;
   return { show: (_, events) => events.forEach((event) => print(text(event))), end: () => undefined };
 }
@@ -27,7 +27,7 @@ const clearBelow = '\u001B[J';
  * Returns a full-screen view with the cluster at the top and the latest events below. It uses the alternate screen, so
  * the previous content is restored at the end.
  */
-export function screenView(stream: Pick<WriteStream, 'columns' | 'rows' | 'write'>): View {
+export function screenView(stream: Pick<WriteStream, 'columns' | 'rows' | 'write'>): WatchView {
   const past: string[] = [];
   stream.write(otherScreen.begin);
   return {

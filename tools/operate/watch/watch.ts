@@ -1,35 +1,35 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { oneLine } from '../../base/text/one-line.ts';
+import { toPrintableLine } from '../../base/text/one-line.ts';
 import { untilAborted } from '../../lab/machine/interrupts.ts';
 import { SetupError } from '../../base/errors.ts';
 import { errorText } from '../../../reference-impl/base/errors.ts';
 import type { ReadOnlyClient, ReadOnlyClientOptions } from '../../model/cluster/read-only-client.ts';
 import { groupsOf } from '../../model/cluster/groups.ts';
-import { assertListed, ClusterReader } from '../../model/cluster/reader.ts';
+import { assertBrokerListAvailable, ClusterReader } from '../../model/cluster/reader.ts';
 import { emptySnapshot, runsInControllerMode, type Snapshot } from '../../model/cluster/snapshot.ts';
-import type { Unchecked } from '../../model/cluster/unchecked.ts';
+import type { UncheckedItem } from '../../model/cluster/unchecked.ts';
 import { Probe } from './probe.ts';
 import { eventsBetween, type WatchEvent } from './events.ts';
 import { OutageTracker } from './outages.ts';
 import { type ProbeResult, probeResultLines } from './probe-result.ts';
 import { watchSummary, EventTally } from './summary.ts';
-import type { View } from './view.ts';
+import type { WatchView } from './view.ts';
 
 export interface WatchOptions {
   readonly client: ReadOnlyClient;
   readonly access: ReadOnlyClientOptions;
   readonly namesrvAddrs: readonly string[];
-  /** The topic that the probe writes to and reads; null: no probe. */
+  /** The topic that the probe writes to and reads from; null to run without a probe. */
   readonly probeTopic: string | null;
   readonly say: (line: string) => void;
   /** Creates the view. Called only after the cluster has responded. */
-  readonly viewOf: () => View;
+  readonly viewOf: () => WatchView;
   readonly signal: AbortSignal;
 }
 
 export interface WatchResult {
   readonly summary: readonly string[];
-  /** Null without a probe. */
+  /** What the probe found; null if there was no probe. */
   readonly probed: ProbeResult | null;
 }
 
@@ -57,9 +57,11 @@ export async function watch({
     };
   };
   let now = await poll();
-  assertListed(now);
+  assertBrokerListAvailable(now);
   await probe?.findTopic().catch((thrown: unknown) => {
-    throw new SetupError(oneLine(`--probe ${probeTopic}: ${errorText(thrown)} Specify an existing, ordinary topic.`));
+    throw new SetupError(
+      toPrintableLine(`--probe ${probeTopic}: ${errorText(thrown)} Specify an existing, ordinary topic.`),
+    );
   });
   const beganMs = Date.now();
   const tally = new EventTally();
@@ -72,7 +74,7 @@ export async function watch({
   try {
     for (;;) {
       const events = [...probeEvents.splice(0), ...eventsBetween(last, now)].toSorted((a, b) => a.atMs - b.atMs);
-      // The initial state is shown as events, but is not a change.
+      // Do not count the events of the first snapshot: they show the initial state, which is not a change.
       if (last !== emptySnapshot) tally.add(events);
       tally.addUnchecked(now.unchecked);
       view.show(now, events);
@@ -98,7 +100,7 @@ export async function watch({
   return { summary: [...summary, ...probeResultLines(probed)], probed };
 }
 
-function unknownSyncStates(snapshot: Snapshot): Unchecked[] {
+function unknownSyncStates(snapshot: Snapshot): UncheckedItem[] {
   return groupsOf(snapshot)
     .filter(({ record, replicas }) => record === undefined && replicas.some(runsInControllerMode))
     .map(({ name }) => ({ subject: name, what: 'its SyncStateSet', reason: 'no controller leader reports it' }));

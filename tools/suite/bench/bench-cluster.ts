@@ -1,6 +1,6 @@
 import { awaitGroupOnline } from '../../lab/assertions/roles/group.ts';
-import type { GroupView } from '../../lab/cluster/observer.ts';
-import { addressOf } from '../../lab/cluster/plan-servers.ts';
+import type { NamesrvGroupView } from '../../lab/cluster/observer.ts';
+import { plannedAddress } from '../../lab/cluster/plan-servers.ts';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
 import { AsyncDisposableStack } from '../../base/disposable-stack.ts';
 import { until } from '../../base/waiting/until.ts';
@@ -20,15 +20,16 @@ export interface BenchCluster extends AsyncDisposable {
   readonly trial: Trial;
   readonly folder: string;
   readonly namesrvAddrs: readonly string[];
-  /** `host:port` */
+  /** The master's address, as `host:port`. */
   readonly master: string;
   /** The brokers' process ids by name, the master first. */
   readonly pids: Readonly<Record<string, number>>;
 }
 
 /**
- * Resolves when every NameServer has a route for each topic. @param broker settings that override the benchmark's
- * defaults
+ * Starts a broker group for a benchmark and creates its topics. Resolves when every NameServer has a route for each
+ * topic.
+ * @param broker settings that override the benchmark's defaults
  */
 export async function startBenchCluster(
   shape: keyof typeof benchTopologies,
@@ -51,10 +52,10 @@ export async function startBenchCluster(
   await awaitGroupOnline(trial);
   const { cluster, operator, replicas } = trial;
   // The first broker of a group starts alone and becomes its master.
-  const master = addressOf(replicas[0]!);
+  const master = plannedAddress(replicas[0]!);
   for (const topicName of topics) {
     await operator.createTopic(master, { topicName, readQueueNums: 4, writeQueueNums: 4, perm: 6 });
-    const isRouted = (routes: readonly GroupView[]) => routes.every((route) => route.master === master);
+    const isRouted = (routes: readonly NamesrvGroupView[]) => routes.every((route) => route.master === master);
     await until('the topic has a route', () => trial.routes(topicName), isRouted, trial.within('online'));
   }
   const pids = replicas.map(({ name }) => [name, cluster.process(name).pid!] as const);

@@ -7,7 +7,7 @@ import { readProfile } from '../../lab/settings/profile.ts';
 import type { Targets } from '../../lab/targets/targets.ts';
 import { readTopology } from '../../lab/settings/topology.ts';
 import { Trial } from '../../lab/trial/trial.ts';
-import { rowOfTimes, table } from './table.ts';
+import { medianMinMaxRow, formatBenchTable } from './table.ts';
 
 const runs = 5;
 const pair = readTopology('nameservers/new-and-controller', 'brokers/controller-mode');
@@ -26,9 +26,9 @@ export async function benchBoot(targets: Targets): Promise<void> {
     await bootPair(targets, counted);
   }
   console.log(
-    `\n${table(
+    `\n${formatBenchTable(
       ['boot', 'median ms', 'least', 'most'],
-      Object.entries(times).map(([what, ms]) => rowOfTimes(what, ms)),
+      Object.entries(times).map(([what, ms]) => medianMinMaxRow(what, ms)),
     )}`,
   );
 }

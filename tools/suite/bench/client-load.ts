@@ -1,12 +1,12 @@
 import path from 'node:path';
 import { createInterface } from 'node:readline';
 import { execa } from 'execa';
-import { lastLines } from '../../lab/machine/processes.ts';
+import { lastLinesOfFile } from '../../lab/machine/processes.ts';
 import { processRegistry } from '../../lab/machine/process-registry.ts';
 import { serverCpuSeconds } from '../../lab/machine/process-stat.ts';
 import { ProcessExit } from '../../base/errors.ts';
-import { hostsText } from '../../lab/settings/hosts-text.ts';
-import { assertParts, installApache } from '../../lab/targets/apache-installation.ts';
+import { jvmHostsFileText } from '../../lab/settings/hosts-text.ts';
+import { assertPartsInstalled, installApache } from '../../lab/targets/apache-installation.ts';
 import { cachedJavaBuild } from '../../lab/stock-clients/cached-build.ts';
 import { javaArguments } from '../../lab/stock-clients/java-client.ts';
 import { withServerJvmOptions } from './java-options.ts';
@@ -22,7 +22,10 @@ export interface ClientLoadRun {
 
 /** A Java process that sends or consumes with Apache's client on command. Disposal kills it. */
 export interface ClientLoad extends AsyncDisposable {
-  /** @param order a command line in the format that `java/ClientLoad.java` reads */
+  /**
+   * Makes the client run one workload, and returns its measurements.
+   * @param order a command line in the format that `java/ClientLoad.java` reads
+   */
   run(order: string): Promise<ClientLoadRun>;
 }
 
@@ -41,7 +44,7 @@ const sourceFolder = path.join(import.meta.dirname, 'java');
  */
 export async function prepareClientLoad(): Promise<string[]> {
   const installation = await installApache(clientVersion, 'new');
-  assertParts(clientVersion, installation, ['client']);
+  assertPartsInstalled(clientVersion, installation, ['client']);
   const jars = path.join(installation.lib, '*');
   const classes = await cachedJavaBuild(`load-${clientVersion}`, sourceFolder, [jars]);
   return [classes, jars];
@@ -49,7 +52,7 @@ export async function prepareClientLoad(): Promise<string[]> {
 
 export async function startClientLoad(classPath: readonly string[], options: ClientLoadOptions): Promise<ClientLoad> {
   const { namesrvAddrs, folder } = options;
-  const program = { mainClass: 'ClientLoad', args: [namesrvAddrs.join(';')], folder, hosts: hostsText({}) };
+  const program = { mainClass: 'ClientLoad', args: [namesrvAddrs.join(';')], folder, hosts: jvmHostsFileText({}) };
   const args = withServerJvmOptions(await javaArguments(clientVersion, classPath, program));
   const registry = await processRegistry();
   const logFile = path.join(folder, 'client.log');
@@ -65,7 +68,7 @@ export async function startClientLoad(classPath: readonly string[], options: Cli
 
   async function next(word: string): Promise<string[]> {
     const { value, done } = await lines.next();
-    if (done) throw new ProcessExit(`The Java client exited:\n${lastLines(logFile)}`);
+    if (done) throw new ProcessExit(`The Java client exited:\n${lastLinesOfFile(logFile)}`);
     const [first, ...rest] = value.split(' ');
     if (first !== word) throw new Error(`The client printed "${value}" instead of "${word}".`);
     return rest;

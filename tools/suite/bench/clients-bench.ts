@@ -12,10 +12,10 @@ import {
   startClientLoad,
 } from './client-load.ts';
 import { tunedForThroughput } from './java-options.ts';
-import { median, table } from './table.ts';
+import { median, formatBenchTable } from './table.ts';
 
 export interface ClientsBenchOptions {
-  /** Must be prepared already. Ratios are relative to the last target. */
+  /** The targets to measure, which must already be prepared. Ratios are relative to the last target. */
   readonly targets: readonly Targets[];
   readonly rounds: number;
 }
@@ -29,13 +29,15 @@ const threads = 64;
 const sendMs = 2_000;
 /** Unmeasured rounds, in which servers and clients JIT-compile their hot paths. */
 const warmUps = 3;
-/** The most messages to consume per round. A consumer can get only what earlier rounds have sent. */
-const consumed = 60_000;
+/**
+ * The maximum number of messages to consume in one round. A consumer can receive only what earlier rounds have sent.
+ */
+const maxConsumedPerRound = 60_000;
 const topics = ['Bench128', 'Bench1024'];
 const work: Readonly<Record<string, (round: number) => string>> = {
   'send 128 B': () => `send Bench128 128 ${threads} ${sendMs}`,
   'send 1 KiB': () => `send Bench1024 1024 ${threads} ${sendMs}`,
-  'consume 1 KiB': (round) => `consume Bench1024 CG_BENCH_${round + warmUps} ${consumed}`,
+  'consume 1 KiB': (round) => `consume Bench1024 CG_BENCH_${round + warmUps} ${maxConsumedPerRound}`,
 };
 
 /**
@@ -45,7 +47,7 @@ const work: Readonly<Record<string, (round: number) => string>> = {
 export async function benchClients({ targets, rounds }: ClientsBenchOptions): Promise<void> {
   console.log(
     `Java client ${clientVersion}: ${threads} threads send for ${sendMs / 1000} s, one message at a time each; a push consumer ` +
-      `receives up to ${consumed} messages. Median of ${rounds} rounds after ${warmUps} of warm-up.`,
+      `receives up to ${maxConsumedPerRound} messages. Median of ${rounds} rounds after ${warmUps} of warm-up.`,
   );
   console.log(
     `${availableParallelism()} cores for servers and clients. Every JVM has full JIT compilation and 1 GiB of heap. ASYNC_FLUSH, 4 queues.`,
@@ -64,7 +66,7 @@ export async function benchClients({ targets, rounds }: ClientsBenchOptions): Pr
     console.log(`started: ${shape}, of ${contenders.map(({ version }) => version).join(' and ')}`);
     const measured = await measure(contenders, rounds);
     const rows = Object.entries(measured).flatMap(([what, runs]) => rowsOf(what, contenders, runs));
-    console.log(`\n${table([shape, ...heading], rows)}\n`);
+    console.log(`\n${formatBenchTable([shape, ...heading], rows)}\n`);
   }
 }
 
@@ -74,13 +76,16 @@ function loadOf({ folder, namesrvAddrs, pids }: BenchCluster) {
   return { folder: clientFolder, namesrvAddrs, pids: Object.values(pids) };
 }
 
-/** @returns for each workload, a list of runs per contender */
+/**
+ * Runs every workload on every contender, for the warm-up rounds and then for the measured rounds.
+ * @returns for each workload, a list of runs per contender
+ */
 async function measure(contenders: readonly Contender[], rounds: number): Promise<Record<string, ClientLoadRun[][]>> {
   const measured: Record<string, ClientLoadRun[][]> = {};
   for (let round = 1 - warmUps; round <= rounds; round++) {
     for (const [what, order] of Object.entries(work)) {
       const runs = (measured[what] ??= contenders.map(() => []));
-      // A server still flushes and compiles after its turn, so the order alternates.
+      // Alternate the order of the contenders, because a server is still flushing and compiling after its turn.
       const turns = [...contenders.entries()];
       for (const [i, { client }] of round % 2 === 0 ? turns.toReversed() : turns) {
         const run = await client.run(order(round));

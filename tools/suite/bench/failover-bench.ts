@@ -10,21 +10,21 @@ import { temporaryFolder } from '../../lab/machine/folders.ts';
 import { readProfile } from '../../lab/settings/profile.ts';
 import type { Targets } from '../../lab/targets/targets.ts';
 import { readTopology } from '../../lab/settings/topology.ts';
-import type { Pace } from '../../lab/traffic/traffic.ts';
+import type { ProducerPace } from '../../lab/traffic/traffic.ts';
 import { Trial } from '../../lab/trial/trial.ts';
-import { rowOfTimes, table } from './table.ts';
+import { medianMinMaxRow, formatBenchTable } from './table.ts';
 
 export interface FailoverBenchOptions {
-  /** Must be prepared already. They are measured in turn. */
+  /** The targets, which must already be prepared. They are measured one after another. */
   readonly targets: readonly Targets[];
   readonly profile: string;
   readonly runs: number;
 }
 
 const topology = readTopology('nameservers/three-controllers', 'brokers/controller-mode');
-// The window must hold every send that a dead broker leaves unanswered, or the benchmark would measure a full window
-// instead of the failover.
-const pace: Pace = { rate: 100, window: 4096, pollNameServerInterval: 100, tickMs: 20 };
+// The producer's pace. Its window of sends in flight must hold every send that a dead broker leaves unanswered, or the
+// benchmark would measure a full window instead of the failover.
+const pace: ProducerPace = { rate: 100, window: 4096, pollNameServerInterval: 100, tickMs: 20 };
 
 /** A fault, and the servers that get it simultaneously. */
 interface Loss {
@@ -54,11 +54,11 @@ export async function benchFailover({ targets, profile, runs }: FailoverBenchOpt
   for (const target of targets) {
     for (const [what, loss] of Object.entries(losses)) {
       const times = await measure(target, profile, runs, loss);
-      rows.push(rowOfTimes(`${target.new.version}: ${what}`, times));
+      rows.push(medianMinMaxRow(`${target.new.version}: ${what}`, times));
       console.log(`measured: ${target.new.version}, ${what}: ${times.join(', ')} ms; no acknowledged message was lost`);
     }
   }
-  console.log(`\n${table(['failover', 'median ms', 'least', 'most'], rows)}`);
+  console.log(`\n${formatBenchTable(['failover', 'median ms', 'least', 'most'], rows)}`);
 }
 
 async function measure(targets: Targets, profile: string, runs: number, { who, fault }: Loss): Promise<number[]> {

@@ -1,8 +1,11 @@
-import { compilerDirectivesOption, lateCompilation } from '../../lab/targets/jvm-options.ts';
+import { compilerDirectivesOption, lateCompilationOptions } from '../../lab/targets/jvm-options.ts';
 import type { Target } from '../../lab/targets/target.ts';
 import type { Targets } from '../../lab/targets/targets.ts';
 
-/** Overrides the lab's JVM options, which are tuned for processes that live for seconds. */
+/**
+ * The JVM options for benchmarked servers. They override the lab's options, which are tuned for processes that live for
+ * only seconds.
+ */
 const serverOptions = ['-XX:TieredStopAtLevel=4', '-Xmx1g'];
 
 /**
@@ -11,11 +14,14 @@ const serverOptions = ['-XX:TieredStopAtLevel=4', '-Xmx1g'];
  */
 function tuned(options: readonly string[]): string[] {
   const limitsCompiler = (option: string) =>
-    option.startsWith(compilerDirectivesOption) || lateCompilation.includes(option);
+    option.startsWith(compilerDirectivesOption) || lateCompilationOptions.includes(option);
   return [...options.filter((option) => !limitsCompiler(option)), ...serverOptions];
 }
 
-/** The same for the arguments of `java`, whose options end at the class path. */
+/**
+ * Adds full JIT compilation and the benchmarks' heap limit to the arguments of `java`. The JVM options are those before
+ * the class path.
+ */
 export function withServerJvmOptions(args: readonly string[]): string[] {
   const at = args.indexOf('-cp');
   return [...tuned(args.slice(0, at)), ...args.slice(at)];

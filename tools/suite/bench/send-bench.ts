@@ -2,7 +2,7 @@ import { availableParallelism } from 'node:os';
 import path from 'node:path';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
 import { reservePort } from '../../lab/machine/ports.ts';
-import { probe } from '../../lab/machine/probe.ts';
+import { probeTcpAddress } from '../../lab/machine/probe.ts';
 import { createProcess } from '../../lab/machine/processes.ts';
 import { AsyncDisposableStack } from '../../base/disposable-stack.ts';
 import type { Targets } from '../../lab/targets/targets.ts';
@@ -13,7 +13,7 @@ import {
   type SendProcessInput,
 } from '../../lab/traffic/sends-subprocess.ts';
 import { benchTopologies, startBenchCluster } from './bench-cluster.ts';
-import { median, table } from './table.ts';
+import { median, formatBenchTable } from './table.ts';
 import { moduleExtension } from '../../base/paths/project-root.ts';
 
 interface Receiver {
@@ -25,12 +25,15 @@ interface Receiver {
 interface Comparison {
   readonly header: SendProcessInput['header'];
   readonly bodyBytes: number;
-  /** One run per round, by receiver. */
+  /** The measurements by receiver name, one for each round. */
   readonly runs: Readonly<Record<string, SubprocessMeasurement[]>>;
 }
 
 const topic = 'BenchTopic';
-/** The warm-up of each receiver before the first round. `warmUpMs` is the warm-up of each producer. */
+/**
+ * How long each receiver warms up before the first round. In contrast, `warmUpMs` is how long each new producer process
+ * warms up.
+ */
 const firstWarmUpMs = 3_000;
 const warmUpMs = 1_000;
 const measureMs = 1_500;
@@ -80,7 +83,7 @@ async function startNaive(resources: AsyncDisposableStack): Promise<Receiver> {
     env: {},
     workingFolder: folder.path,
     logFile: path.join(folder.path, 'naive.log'),
-    isReady: async () => (await probe({ address, question: null, waitMs: 10 })).outcome === 'silent',
+    isReady: async () => (await probeTcpAddress({ address, question: null, waitMs: 10 })).outcome === 'silent',
     note: discardEvent,
   });
   resources.use(server);
@@ -130,7 +133,7 @@ function render(comparisons: readonly Comparison[]): string {
       ];
     }),
   );
-  return table([...heading, ...cpu], rows);
+  return formatBenchTable([...heading, ...cpu], rows);
 }
 
 /** The median ratio to the naive server. Runs are paired by round, to cancel out machine load. */

@@ -1,6 +1,6 @@
 import { tableLines } from '../../base/text/table.ts';
 
-export function table(heading: readonly string[], rows: readonly (readonly string[])[]): string {
+export function formatBenchTable(heading: readonly string[], rows: readonly (readonly string[])[]): string {
   return tableLines([heading, ...rows], { isRight: (column) => column > 0 }).join('\n');
 }
 
@@ -10,6 +10,6 @@ export function median(values: readonly number[]): number {
   return ((sorted[Math.floor(middle)] ?? Number.NaN) + (sorted[Math.ceil(middle)] ?? Number.NaN)) / 2;
 }
 
-export function rowOfTimes(what: string, ms: readonly number[]): string[] {
+export function medianMinMaxRow(what: string, ms: readonly number[]): string[] {
   return [what, ...[median(ms), Math.min(...ms), Math.max(...ms)].map((value) => value.toFixed(0))];
 }

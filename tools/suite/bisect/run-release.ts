@@ -2,7 +2,7 @@ import path from 'node:path';
 import { runFolderOf } from '../conformance/finish.ts';
 import { runLineUp } from '../conformance/run-line-up.ts';
 import type { Screen } from '../conformance/output/screen.ts';
-import { SetupError, UnfitRelease } from '../../base/errors.ts';
+import { SetupError, UnsuitableReleaseError } from '../../base/errors.ts';
 import { resultsFolder } from '../../base/paths/user-folder.ts';
 import { parseTargets } from '../../lab/targets/targets.ts';
 import { reportOfScenarios } from '../matrix/assemble.ts';
@@ -10,13 +10,13 @@ import { type CellCache, copyEvidence, type CellResult } from '../matrix/cache.t
 import { hashOf, hashOfFeature, hashOfStockClient, hashOfTarget } from '../matrix/content-hash.ts';
 import { writeLineUpReport } from '../matrix/write.ts';
 import type { NamedScenario } from '../report/scenarios/scenario-names.ts';
-import { reasonOf } from '../report/verdict.ts';
+import { verdictReasonText } from '../report/verdict.ts';
 import { isInvalidScenario } from '../report/invalid-scenario.ts';
-import { answerOf, type ReleaseRun, type TestedRelease } from './tested-release.ts';
+import { releaseResultOfScenario, type ReleaseRun, type TestedRelease } from './tested-release.ts';
 
 export interface BisectRequest {
   readonly scenario: NamedScenario;
-  /** Null selects each release's default profile. */
+  /** The timing profile to use. Null selects each release's default profile. */
   readonly profile: string | null;
   /** The seed of the first run. Each further run adds 1. */
   readonly seed: number;
@@ -26,7 +26,7 @@ export interface BisectRequest {
   readonly client: string | null;
 }
 
-interface Surroundings {
+interface BisectContext {
   /** The name of the whole bisection, used as its results folder. */
   readonly run: string;
   readonly cache: CellCache;
@@ -37,12 +37,12 @@ interface Surroundings {
 
 /**
  * Runs a scenario on a release until it fails, at most `request.times` times. Returns null if stopped early. Throws
- * `SetupError` if the scenario cannot start on any release.
+ * `SetupError` if the scenario is invalid, so that no release could run it.
  */
-export async function runRelease(
+export async function runScenarioOnRelease(
   release: string,
   request: BisectRequest,
-  surroundings: Surroundings,
+  surroundings: BisectContext,
 ): Promise<TestedRelease | null> {
   const runs: ReleaseRun[] = [];
   while (runs.length < request.times) {
@@ -58,15 +58,15 @@ async function runOnce(
   release: string,
   seed: number,
   { scenario, client, times, ...request }: BisectRequest,
-  { run, cache, useCache, stop, screen }: Surroundings,
+  { run, cache, useCache, stop, screen }: BisectContext,
 ): Promise<ReleaseRun | null> {
   const target = `apache:${release}`;
   const targets = parseTargets(target);
   const profile = request.profile ?? targets.defaultProfile;
   const lineUp = { name: target, target, roles: {}, client, targets, profile };
   const feature = `${scenario.uri}:${scenario.line}`;
-  // With several runs the user is looking for a race, so one failure counts. With a single run, retry to rule out
-  // machine load.
+  // When the user asks for several runs, they are looking for a race, so a single failure counts. When they ask for one
+  // run, a failure is rerun to rule out machine load.
   const confirm = times === 1;
   const keyNow = () =>
     hashOf([
@@ -82,7 +82,7 @@ async function runOnce(
   const runName = `${run}/${release}-seed-${seed}`;
   const known = useCache ? cache.find(key) : null;
   const cell = known ?? (await runNow());
-  if (cell === null || 'unfit' in cell) return cell && unfit(seed, cell.unfit);
+  if (cell === null || 'unfit' in cell) return cell && unsupportedRun(seed, cell.unfit);
   const { result } = cell;
   if (isInvalidScenario(result)) throw new SetupError(`${feature}: ${result.failure}`);
   if (known === null && keyNow() === key) cache.keep(key, cell);
@@ -91,9 +91,9 @@ async function runOnce(
   writeLineUpReport(report, report, runFolderOf(runName));
   return {
     seed,
-    answer: answerOf(result),
+    answer: releaseResultOfScenario(result),
     verdict: result.verdict,
-    reason: result.verdict === 'pass' ? null : reasonOf(result),
+    reason: result.verdict === 'pass' ? null : verdictReasonText(result),
     seconds: Math.round(result.durationMs / 100) / 10,
     source: known === null ? 'played' : 'cache',
     report: path.relative(resultsFolder(), path.join(runFolderOf(runName), 'report.html')),
@@ -111,12 +111,12 @@ async function runOnce(
       const [result] = await runLineUp(lineUp, { ...asked, stop, screen: quiet });
       return result === undefined || result.steps.length === 0 ? null : { result, folder: runFolderOf(runName) };
     } catch (thrown) {
-      if (thrown instanceof UnfitRelease) return { unfit: thrown.message };
+      if (thrown instanceof UnsuitableReleaseError) return { unfit: thrown.message };
       throw thrown;
     }
   }
 }
 
-function unfit(seed: number, reason: string): ReleaseRun {
+function unsupportedRun(seed: number, reason: string): ReleaseRun {
   return { seed, answer: 'none', verdict: 'unsupported', reason, seconds: 0, source: 'played', report: null };
 }

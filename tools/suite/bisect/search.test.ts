@@ -1,20 +1,24 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { type ReleaseAnswer, changesOf, nextRelease, bisectSummary } from './search.ts';
+import { type ReleaseResult, findResultChanges, nextReleaseToRun, bisectSummary } from './search.ts';
 
 const releases = ['5.0.0', '5.1.0', '5.1.1', '5.2.0', '5.3.0', '5.3.1', '5.3.2', '5.3.3', '5.3.4', '5.4.0', '5.5.0'];
 
 /** Runs a search to completion. @param others the answers of the releases that do not pass */
-function search(others: Readonly<Record<string, ReleaseAnswer>>, among: readonly string[] = releases) {
-  const answers = new Map<string, ReleaseAnswer>();
-  for (let next = nextRelease(among, answers); next !== null; next = nextRelease(among, answers)) {
+function search(others: Readonly<Record<string, ReleaseResult>>, among: readonly string[] = releases) {
+  const answers = new Map<string, ReleaseResult>();
+  for (let next = nextReleaseToRun(among, answers); next !== null; next = nextReleaseToRun(among, answers)) {
     assert.ok(!answers.has(next), `${next} is run twice`);
     answers.set(next, others[next] ?? 'passes');
   }
-  return { tested: [...answers.keys()], text: bisectSummary(among, answers), changes: changesOf(among, answers) };
+  return {
+    tested: [...answers.keys()],
+    text: bisectSummary(among, answers),
+    changes: findResultChanges(among, answers),
+  };
 }
 
-const all = (answer: ReleaseAnswer, some: readonly string[] = releases) =>
+const all = (answer: ReleaseResult, some: readonly string[] = releases) =>
   Object.fromEntries(some.map((release) => [release, answer]));
 
 test('the first failing release is found by binary search', () => {

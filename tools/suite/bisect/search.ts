@@ -1,30 +1,34 @@
-/** The result of a release. `none`: it was run, but neither passed nor failed. */
-export type ReleaseAnswer = 'passes' | 'fails' | 'none';
+/** Whether the scenario passes or fails on a release. `none` means that it was run, but neither passed nor failed. */
+export type ReleaseResult = 'passes' | 'fails' | 'none';
 /** Results by release. Releases that were not run are absent. */
-export type ReleaseAnswers = ReadonlyMap<string, ReleaseAnswer>;
+export type ResultsByRelease = ReadonlyMap<string, ReleaseResult>;
 
 /** A release whose result differs from that of the previous release with a result. */
-export interface AnswerChange {
+export interface ResultChange {
   readonly release: string;
   readonly to: 'passes' | 'fails';
-  /** The releases just before it that gave no result. The change may have come in one of them. */
+  /**
+   * The releases just before `release` that neither passed nor failed. The change may have been introduced in any of
+   * them.
+   */
   readonly perhaps: readonly string[];
 }
 
 /** Consecutive releases that were not run, and the results on either side. */
 interface Gap {
   readonly open: readonly string[];
-  readonly before: ReleaseAnswer;
-  readonly after: ReleaseAnswer;
+  readonly before: ReleaseResult;
+  readonly after: ReleaseResult;
 }
 
 /**
- * Returns the next release to run, or null when the search is complete. The order is both ends, the middle, then the
- * midpoint between a passing and a failing release. While nothing fails, every release is run, because a single one may
- * be bad. A release without a result is replaced by its neighbour.
+ * Returns the next release to run, or null when the search is complete. The search runs the oldest and newest releases,
+ * then the middle one, and then bisects between a passing and a failing release. As long as none fails, it goes on to
+ * run every release, because the failure may be limited to a single one. A release that neither passes nor fails is
+ * replaced by its neighbour.
  * @param releases oldest first
  */
-export function nextRelease(releases: readonly string[], answers: ReleaseAnswers): string | null {
+export function nextReleaseToRun(releases: readonly string[], answers: ResultsByRelease): string | null {
   const isAsked = (release: string) => answers.get(release) !== 'none';
   const candidates = releases.filter(isAsked);
   const end = [candidates[0], candidates.at(-1)].find((release) => release !== undefined && !answers.has(release));
@@ -39,35 +43,36 @@ export function nextRelease(releases: readonly string[], answers: ReleaseAnswers
   return middleOf(gaps.reduce((first, second) => (second.open.length >= first.open.length ? second : first)));
 }
 
-export function changesOf(releases: readonly string[], answers: ReleaseAnswers): AnswerChange[] {
-  const changes: AnswerChange[] = [];
-  let last: ReleaseAnswer | null = null;
-  let silent: string[] = [];
+export function findResultChanges(releases: readonly string[], answers: ResultsByRelease): ResultChange[] {
+  const changes: ResultChange[] = [];
+  let last: ReleaseResult | null = null;
+  let withoutResult: string[] = [];
   for (const release of releases) {
     const answer = answers.get(release);
-    if (answer === 'none') silent.push(release);
+    if (answer === 'none') withoutResult.push(release);
     if (answer === undefined || answer === 'none') continue;
-    if (last !== null && answer !== last) changes.push({ release, to: answer, perhaps: silent });
+    if (last !== null && answer !== last) changes.push({ release, to: answer, perhaps: withoutResult });
     last = answer;
-    silent = [];
+    withoutResult = [];
   }
   return changes;
 }
 
 /** Summarizes the search: `The scenario fails from 5.3.2 on; passes again in 5.3.4. No result for 5.1.2.` */
-export function bisectSummary(releases: readonly string[], answers: ReleaseAnswers): string {
-  const silent = releases.filter((release) => answers.get(release) === 'none');
-  return [answerOfAll(releases, answers), ...(silent.length === 0 ? [] : [`No result for ${silent.join(', ')}.`])].join(
-    ' ',
-  );
+export function bisectSummary(releases: readonly string[], answers: ResultsByRelease): string {
+  const withoutResult = releases.filter((release) => answers.get(release) === 'none');
+  return [
+    answerOfAll(releases, answers),
+    ...(withoutResult.length === 0 ? [] : [`No result for ${withoutResult.join(', ')}.`]),
+  ].join(' ');
 }
 
-function answerOfAll(releases: readonly string[], answers: ReleaseAnswers): string {
+function answerOfAll(releases: readonly string[], answers: ResultsByRelease): string {
   const known = releases.filter((release) => ['passes', 'fails'].includes(answers.get(release) ?? 'none'));
   const first = known[0];
   const last = known.at(-1);
   if (first === undefined) return 'It is not known in which releases the scenario fails.';
-  const changes = changesOf(releases, answers);
+  const changes = findResultChanges(releases, answers);
   const isBadFirst = answers.get(first) === 'fails';
   if (changes.length === 0) {
     const range = first === last ? `in ${first}` : `from ${first} to ${last}`;
@@ -81,8 +86,11 @@ function answerOfAll(releases: readonly string[], answers: ReleaseAnswers): stri
   return `The scenario ${[...(isBadFirst ? [`already fails in ${first}`] : []), ...texts].join('; ')}.`;
 }
 
-/** @param candidates the first and the last must have results */
-function gapsOf(candidates: readonly string[], answers: ReleaseAnswers): Gap[] {
+/**
+ * Returns each range of releases that has not been run yet.
+ * @param candidates the first and the last release must have results
+ */
+function gapsOf(candidates: readonly string[], answers: ResultsByRelease): Gap[] {
   const known = candidates.flatMap((release, at) =>
     answers.has(release) ? [{ at, answer: answers.get(release)! }] : [],
   );

@@ -1,8 +1,14 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { StepResult, Verdict } from '../report/types.ts';
-import { answerOf, decidingRun, releaseLine, type ReleaseRun, renderTable } from './tested-release.ts';
-import type { ReleaseAnswer } from './search.ts';
+import {
+  releaseResultOfScenario,
+  decidingRun,
+  releaseLine,
+  type ReleaseRun,
+  renderBisectTable,
+} from './tested-release.ts';
+import type { ReleaseResult } from './search.ts';
 
 const step = (status: string) => ({ status }) as StepResult;
 
@@ -10,7 +16,7 @@ test('a known issue counts as a failure, and an unexpected pass counts as a pass
   const whole = [step('PASSED')];
   const broken = [step('PASSED'), step('FAILED')];
   const answers = (steps: readonly StepResult[], verdicts: readonly Verdict[]) =>
-    verdicts.map((verdict) => answerOf({ verdict, steps }));
+    verdicts.map((verdict) => releaseResultOfScenario({ verdict, steps }));
   assert.deepEqual(answers(broken, ['deviates', 'fail', 'inconclusive', 'unsupported']), [
     'fails',
     'fails',
@@ -20,7 +26,7 @@ test('a known issue counts as a failure, and an unexpected pass counts as a pass
   assert.deepEqual(answers(whole, ['pass', 'fail']), ['passes', 'passes']);
 });
 
-const run = (answer: ReleaseAnswer, verdict: Verdict, reason: string | null = null): ReleaseRun => ({
+const run = (answer: ReleaseResult, verdict: Verdict, reason: string | null = null): ReleaseRun => ({
   seed: 1,
   answer,
   verdict,
@@ -41,6 +47,9 @@ test('among several runs of a release, a failure decides, and otherwise a pass',
 });
 
 test('the table lists every release, including those that were not run', () => {
-  const table = renderTable(['5.3.2', '5.3.3'], [{ release: '5.3.3', plays: [run('fails', 'deviates', 'a reason')] }]);
+  const table = renderBisectTable(
+    ['5.3.2', '5.3.3'],
+    [{ release: '5.3.3', plays: [run('fails', 'deviates', 'a reason')] }],
+  );
   assert.match(table, /^5\.3\.2 +not run\n5\.3\.3 +known issue +20 s\n +a reason$/);
 });

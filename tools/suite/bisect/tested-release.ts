@@ -1,11 +1,11 @@
 import type { ScenarioResult, Verdict } from '../report/types.ts';
 import { verdictWords } from '../report/verdicts.ts';
-import type { ReleaseAnswer } from './search.ts';
+import type { ReleaseResult } from './search.ts';
 import { tableLines } from '../../base/text/table.ts';
 
 export interface ReleaseRun {
   readonly seed: number;
-  readonly answer: ReleaseAnswer;
+  readonly answer: ReleaseResult;
   readonly verdict: Verdict;
   readonly reason: string | null;
   readonly seconds: number;
@@ -16,7 +16,7 @@ export interface ReleaseRun {
 
 export interface TestedRelease {
   readonly release: string;
-  /** The runs. The name `plays` is part of the output of `bisect --json`. */
+  /** The runs of the scenario on this release. The field is named `plays` in the output of `bisect --json`. */
   readonly plays: readonly ReleaseRun[];
 }
 
@@ -24,7 +24,7 @@ export interface TestedRelease {
  * Whether the scenario itself failed. A scenario that passes although a known issue predicts a failure has the verdict
  * `fail`, but counts as passing here.
  */
-export function answerOf({ verdict, steps }: Pick<ScenarioResult, 'verdict' | 'steps'>): ReleaseAnswer {
+export function releaseResultOfScenario({ verdict, steps }: Pick<ScenarioResult, 'verdict' | 'steps'>): ReleaseResult {
   if (verdict === 'inconclusive' || verdict === 'unsupported') return 'none';
   const isWhole = steps.every(({ status }) => status === 'PASSED' || status === 'SKIPPED');
   return verdict === 'pass' || (verdict === 'fail' && isWhole) ? 'passes' : 'fails';
@@ -32,11 +32,14 @@ export function answerOf({ verdict, steps }: Pick<ScenarioResult, 'verdict' | 's
 
 /** The run that determines a release's result. One failure is enough, because it proves that a race exists. */
 export function decidingRun({ plays }: TestedRelease): ReleaseRun {
-  const first = (answer: ReleaseAnswer) => plays.find((run) => run.answer === answer);
+  const first = (answer: ReleaseResult) => plays.find((run) => run.answer === answer);
   return first('fails') ?? first('passes') ?? plays.at(-1)!;
 }
 
-/** Rows are printed as their releases finish, so the columns have fixed widths. */
+/**
+ * Formats one row of the table. The columns have fixed widths, because each row is printed as soon as its release
+ * finishes.
+ */
 function rowLine(...cells: string[]): string {
   return tableLines([cells], { minWidths: [6, 13, 6], isRight: (column) => column === 2 })[0]!;
 }
@@ -51,7 +54,7 @@ export function releaseLine(tested: TestedRelease): string {
   return `${rowLine(release, word, `${seconds} s`)}${count}${isKnown ? ', from the cache' : ''}`;
 }
 
-export function renderTable(releases: readonly string[], all: readonly TestedRelease[]): string {
+export function renderBisectTable(releases: readonly string[], all: readonly TestedRelease[]): string {
   return releases
     .flatMap((release) => {
       const tested = all.find((tested) => tested.release === release);

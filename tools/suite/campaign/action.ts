@@ -1,4 +1,9 @@
-import { type Crossing, crossings, type Situation, situations } from '../../lab/actions/faults/hold-points.ts';
+import {
+  type EventDuringHold,
+  eventsDuringHold,
+  type FailpointSituation,
+  failpointSituations,
+} from '../../lab/actions/faults/hold-points.ts';
 import { recoveryCheckStep } from '../../lab/actions/faults/recovery-check.ts';
 import { damageText, type StoreDamage, type StorePart } from '../../lab/actions/faults/store-damage.ts';
 import { failpoints } from '../../lab/faults/failpoint.ts';
@@ -7,10 +12,13 @@ import { pluralVerb } from '../../lab/trial/plural.ts';
 
 export interface FaultOperation {
   readonly kind: 'fault';
-  /** Each entry names one server as steps do, such as `the master`. All get the fault at the same moment. */
+  /**
+   * The affected servers, each named as in a scenario step, such as `the master`. All of them get the fault at the same
+   * moment.
+   */
   readonly who: readonly string[];
   readonly fault: FaultName;
-  /** Null: the fault lasts until a recovery. */
+  /** How long the fault lasts. If null, it lasts until a `recovery` operation. */
   readonly durationMs: number | null;
 }
 
@@ -19,7 +27,12 @@ export type Operation =
   | FaultOperation
   | { readonly kind: 'restart' | 'upgrade' | 'recovery'; readonly who: string }
   | { readonly kind: 'damage'; readonly who: string; readonly damages: readonly StoreDamage[] }
-  | { readonly kind: 'hold'; readonly situation: Situation; readonly point: string; readonly crossing: Crossing }
+  | {
+      readonly kind: 'hold';
+      readonly situation: FailpointSituation;
+      readonly point: string;
+      readonly crossing: EventDuringHold;
+    }
   /** Clears the faults, and checks the group. `ends` is the id of the enumerated case that this check completes. */
   | { readonly kind: 'check'; readonly ends?: string }
   | { readonly kind: 'wait'; readonly ms: number }
@@ -28,40 +41,45 @@ export type Operation =
 
 export type Action = Operation & {
   /**
-   * Its trigger: the `{event}` of the step "the scenario waits until {event}". Null: it follows the previous action at
-   * once.
+   * The event that triggers the action, as the `{event}` of the step "the scenario waits until {event}". If null, the
+   * action follows the previous one immediately.
    */
   readonly at: string | null;
 };
 
-/** The subjects of recoveries that name several servers. */
+/** Values of `who` for a recovery that applies to several servers. */
 export const faultedServersPronoun = 'they';
 export const killedControllers = 'the killed controllers';
 
-export function faultOf(who: readonly string[], fault: FaultName, durationMs: number | null = null): FaultOperation {
+export function faultOperation(
+  who: readonly string[],
+  fault: FaultName,
+  durationMs: number | null = null,
+): FaultOperation {
   return { kind: 'fault', who, fault, durationMs };
 }
 
-export const plannedSwitch = 'an operator elects a slave';
+export const plannedSwitchStep = 'an operator elects a slave';
 
-/** Also works if no slave can be elected. */
-export const forcedElection = 'an election is forced';
+/** The step that forces an election. Unlike a planned switch, it also works if no slave can be elected. */
+export const forcedElectionStep = 'an election is forced';
 
-export const burst = 'the workload sends a burst';
-export const idle = 'the workload is idle';
-export const snapshotOf = (part: StorePart) => `a snapshot is taken of each replica's ${part}`;
+export const workloadBurstStep = 'the workload sends a burst';
+export const idleWorkloadStep = 'the workload is idle';
+export const storeSnapshotStep = (part: StorePart) => `a snapshot is taken of each replica's ${part}`;
 
-/** Whether an operation counts as a fault in a campaign's rate. */
+/** Whether an operation counts as a fault when a campaign's fault rate is computed. */
 export function isFault(operation: Operation): boolean {
   return operation.kind === 'command'
-    ? [plannedSwitch, forcedElection].includes(operation.command)
+    ? [plannedSwitchStep, forcedElectionStep].includes(operation.command)
     : !['check', 'recovery', 'wait'].includes(operation.kind);
 }
 
-/** The name under which a published search counts a fault. */
+/** Returns the category under which this fault is counted in the published results of a search. */
 export function faultKind(operation: Operation): string {
   if (operation.kind === 'fault') return operation.fault;
-  if (operation.kind === 'command') return operation.command === plannedSwitch ? 'planned-switch' : 'forced-election';
+  if (operation.kind === 'command')
+    return operation.command === plannedSwitchStep ? 'planned-switch' : 'forced-election';
   return operation.kind === 'damage' ? 'damaged-store' : operation.kind === 'hold' ? 'hold-point' : operation.kind;
 }
 
@@ -70,14 +88,14 @@ export function caseIdsOf(actions: readonly Action[]): string[] {
 }
 
 /** Splits actions after each check that completes a case. */
-export function byCase(actions: readonly Action[]): Action[][] {
+export function splitActionsByCase(actions: readonly Action[]): Action[][] {
   const ends = actions.flatMap((action, i) =>
     (action.kind === 'check' && action.ends !== undefined) || i === actions.length - 1 ? i + 1 : [],
   );
   return ends.map((end, i) => actions.slice(ends[i - 1] ?? 0, end));
 }
 
-/** The step that carries out an operation. */
+/** Returns the text of the scenario step that carries out an operation. */
 export function stepText(operation: Operation): string {
   if (operation.kind === 'command') return operation.command;
   if (operation.kind === 'check') return recoveryCheckStep;
@@ -86,7 +104,7 @@ export function stepText(operation: Operation): string {
   if (operation.kind === 'damage') return `${operation.who} restarts with ${damageText(operation.damages)}`;
   if (operation.kind === 'hold') {
     const { situation, point, crossing } = operation;
-    return `${situations[situation].text} is held ${failpoints.find(({ name }) => name === point)!.text}, ${crossings[crossing]}`;
+    return `${failpointSituations[situation].text} is held ${failpoints.find(({ name }) => name === point)!.text}, ${eventsDuringHold[crossing]}`;
   }
   if (operation.kind === 'fault') {
     const { who, fault, durationMs } = operation;

@@ -1,37 +1,37 @@
-import { isOn } from '../../base/input/settings-file.ts';
-import { counted } from '../../base/text/units.ts';
+import { isSettingTrue } from '../../base/input/settings-file.ts';
+import { countWithNoun } from '../../base/text/units.ts';
 import { type LossEvent, lossEvents } from '../../lab/judge/account.ts';
 import type { Schedule } from './schedule.ts';
 
-/** How many acknowledged messages each kind of event cost, as the settings allow. */
-export type AllowedCounts = Partial<Record<LossEvent['event'], number>>;
+/** The number of acknowledged messages whose loss the settings allow, for each kind of event that caused a loss. */
+export type AllowedLossCounts = Partial<Record<LossEvent['event'], number>>;
 
 interface Entry {
   readonly schedule: Schedule;
   readonly allowed?: number;
-  readonly allowedAfter?: AllowedCounts;
+  readonly allowedAfter?: AllowedLossCounts;
 }
 
-export function allowedCounts(losses: Iterable<LossEvent & { readonly count?: number }>): AllowedCounts {
-  const counts: AllowedCounts = {};
+export function countAllowedLosses(losses: Iterable<LossEvent & { readonly count?: number }>): AllowedLossCounts {
+  const counts: AllowedLossCounts = {};
   for (const { event, count = 1 } of losses) counts[event] = (counts[event] ?? 0) + count;
   return counts;
 }
 
 /**
- * Lists the allowed losses by the setting that allows them. They fail no check, so no other line of a summary counts
- * them.
+ * Returns summary lines for the allowed losses, grouped by the setting that allows them. These losses fail no check, so
+ * no other line of a summary counts them.
  */
 export function allowedLossLines(entries: readonly Entry[]): string[] {
   const losses = entries.flatMap(lossesOf).filter(({ count }) => count > 0);
   if (losses.length === 0) return [];
   const total = (some: typeof losses) => some.reduce((sum, { count }) => sum + count, 0);
   return [
-    `Lost as the settings allow, which fails no check: ${counted(total(losses), 'acknowledged message')}.`,
+    `Lost as the settings allow, which fails no check: ${countWithNoun(total(losses), 'acknowledged message')}.`,
     ...Array.from(
       Map.groupBy(losses, ({ reason }) => reason),
       ([reason, same]) =>
-        `- ${total(same)} ${reason} (${counted(same.length, 'cluster')}, such as seed ${same[0]!.seed})`,
+        `- ${total(same)} ${reason} (${countWithNoun(same.length, 'cluster')}, such as seed ${same[0]!.seed})`,
     ),
   ];
 }
@@ -40,7 +40,7 @@ function lossesOf({ schedule: { seed, settings }, allowed = 0, allowedAfter }: E
   if (allowedAfter === undefined)
     return [{ seed, count: allowed, reason: 'whose cause an earlier version did not record' }];
   const reasons: Record<LossEvent['event'], string> = {
-    failover: `in a failover, with ${isOn(settings.allAckInSyncStateSet) ? 'enableElectUncleanMaster=true' : 'allAckInSyncStateSet=false'}`,
+    failover: `in a failover, with ${isSettingTrue(settings.allAckInSyncStateSet) ? 'enableElectUncleanMaster=true' : 'allAckInSyncStateSet=false'}`,
     'power-loss': 'in a power loss, with flushDiskType=ASYNC_FLUSH',
     crash: 'in a crash, with transientStorePoolEnable=true',
   };

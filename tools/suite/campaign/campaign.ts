@@ -3,36 +3,45 @@ import { parallelismOf } from '../conformance/run.ts';
 import type { Screen } from '../conformance/output/screen.ts';
 import { parseTargets } from '../../lab/targets/targets.ts';
 import { SetupError } from '../../base/errors.ts';
-import { counted } from '../../base/text/units.ts';
+import { countWithNoun } from '../../base/text/units.ts';
 import { hasUnexplainedMissing } from '../published/failed-checks.ts';
 import { writeBugReportDraft } from './draft.ts';
 import { examineFinding } from './examine.ts';
 import { CampaignJournal } from './journal.ts';
-import { keepEvidence, type ScheduleRun, runSchedules, type CampaignSetup } from './run-schedules.ts';
+import { deleteEvidenceExcept, type ScheduleRun, runSchedules, type CampaignSetup } from './run-schedules.ts';
 import { ScheduleSource, type SearchSpace } from './schedule-source.ts';
 import type { Schedule } from './schedule.ts';
 import { interleaveRoundsAndFindings } from './turns.ts';
 
 /** The number of schedules whose evidence is kept for each cause. One symptom can have several bugs behind it. */
-const evidenceEach = 5;
-/** A schedule that is stopped has no result, so it gets this long to finish its case and wait for its last timers. */
+const maxEvidencePerCause = 5;
+/**
+ * How long before the end of the campaign a schedule begins to wind down. An interrupted schedule has no result, so it
+ * needs this time to finish its current case and wait for its last timers.
+ */
 const finishingMs = 90_000;
 /** The share of the parallel clusters that may rerun findings. */
 const examiningShare = 1 / 4;
-/** Enumerated cases take turns with single reruns, each of which needs a new cluster. */
+/**
+ * Scales down the number of reruns between two search rounds when the search has enumerated cases. Such rounds then
+ * alternate with single reruns, each of which needs a new cluster.
+ */
 const roundWeight = 1 / 3;
 
 interface CampaignOptions extends CampaignSetup {
   /** The campaign's folder in `test-results`. */
   readonly name: string;
   readonly space: SearchSpace;
-  /** When `stop` will end the campaign. */
+  /** The time at which the `stop` signal will end the campaign. */
   readonly endMs: number;
   readonly stop: AbortSignal;
   readonly screen: Screen;
 }
 
-/** Each worker runs one cluster after another. Some also examine the findings. */
+/**
+ * Runs a campaign on real processes, and returns its journal. Each worker runs one cluster after another, and some
+ * workers also rerun and shrink the findings.
+ */
 export async function runCampaign({
   name,
   space,
@@ -54,7 +63,10 @@ export async function runCampaign({
   const run = async (schedules: readonly Schedule[], what: string, limits: { parallel: number; cutOffMs?: number }) => {
     if (stop.aborted) return [];
     const status = () =>
-      screen.status(`${counted(journal.entries.length, 'schedule')} run, ${journal.findings.length} found`, running);
+      screen.status(
+        `${countWithNoun(journal.entries.length, 'schedule')} run, ${journal.findings.length} found`,
+        running,
+      );
     const quiet: Screen = { say: () => undefined, status, end: () => undefined };
     running.push(what);
     const runs = await runSchedules(schedules, { ...stage, ...limits, campaign: name, stop, screen: quiet }).catch(
@@ -78,13 +90,13 @@ export async function runCampaign({
     const alike = journal.entries.filter(
       (entry) => entry.verdict === verdict && entry.cause?.text === cause?.text && (entry.missing ?? false) === missing,
     );
-    return verdict !== 'pass' && alike.length < evidenceEach;
+    return verdict !== 'pass' && alike.length < maxEvidencePerCause;
   };
   const runRound = async () => {
     using taken = source.take();
     const runs = await run(taken.schedules, taken.text, { parallel: 1, cutOffMs: endMs - finishingMs });
     const kept = [...noteNew(runs), ...runs.filter(isRare)];
-    keepEvidence(runs, kept);
+    deleteEvidenceExcept(runs, kept);
     // Record the runs after their findings, so that a campaign killed in between reruns these schedules.
     journal.add(runs, kept);
   };
@@ -100,7 +112,8 @@ export async function runCampaign({
       async examine(finding, until, afterRuns) {
         let lastBatch = 0;
         const again = async (schedules: readonly Schedule[]) => {
-          // A round can take minutes, so it waits until the result of the previous batch is recorded.
+          // Wait for any search round that is due here, after the previous batch's result has been recorded, because a
+          // round can take minutes.
           await afterRuns(lastBatch);
           lastBatch = schedules.length;
           const runs = await run(schedules, `again “${finding.cause}”`, { parallel: places });
@@ -130,7 +143,7 @@ export async function runCampaign({
       },
     });
   const workers = [searchAndExamine(), ...Array.from({ length: clusters - places }, search)];
-  // After an error, the other workers stop their clusters before it is thrown.
+  // If a worker throws, let the other workers stop their clusters before rethrowing the error.
   await Promise.all(workers.map((worker) => worker.catch((thrown: unknown) => broken.abort(thrown))));
   broken.signal.throwIfAborted();
   return journal;

@@ -1,24 +1,24 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { timeoutFailure, lapseFailure } from '../../base/waiting/failed-wait.fixture.ts';
-import { fingerprint, causeOf } from './cause.ts';
+import { fingerprint, scenarioFailureCause } from './cause.ts';
 import { scenario } from './draft.fixture.ts';
 import { ConditionFailure } from '../../base/errors.ts';
 import type { FailureDetails } from '../../base/failure.ts';
 import type { SendAttempt, Violation } from '../../lab/judge/history/ledger.ts';
-import { nothingInvented } from '../../lab/judge/invariants/messages.ts';
+import { checkNoUnsentMessages } from '../../lab/judge/invariants/messages.ts';
 import { reportedViolation } from '../report/message-verdict.ts';
 import { noAcknowledgedLoss } from '../../lab/judge/invariants/correct-run.fixture.ts';
 
 const causeOfLoss = (violations: readonly Violation[]) =>
-  causeOf({ ...scenario, broken: violations.map(reportedViolation) });
+  scenarioFailureCause({ ...scenario, broken: violations.map(reportedViolation) });
 const acknowledged = (...keys: readonly string[]) => keys.map((key) => ({ key, outcome: 'SEND_OK' }) as SendAttempt);
 
 test('violations of one check have the same cause, regardless of which and how many messages they affect', () => {
   const cause = causeOfLoss(noAcknowledgedLoss(acknowledged('a'), []));
   assert.equal(cause?.check, 'no-acknowledged-loss');
   assert.deepEqual(causeOfLoss(noAcknowledgedLoss(acknowledged('b', 'c'), [])), cause);
-  assert.notDeepEqual(causeOfLoss(nothingInvented([], [{ key: 'a' }])), cause);
+  assert.notDeepEqual(causeOfLoss(checkNoUnsentMessages([], [{ key: 'a' }])), cause);
 });
 
 test('a fingerprint ignores server names, addresses, times and numbers', () => {
@@ -28,7 +28,8 @@ test('a fingerprint ignores server names, addresses, times and numbers', () => {
 });
 
 test('the text of a cause stays compatible with existing campaign folders', async () => {
-  const keyOf = (failureDetails: FailureDetails) => causeOf({ ...scenario, failureDetails, broken: [] })!.text;
+  const keyOf = (failureDetails: FailureDetails) =>
+    scenarioFailureCause({ ...scenario, failureDetails, broken: [] })!.text;
   const fields = { missing: 'broker-a-1 is not in the SyncStateSet of broker-a' };
   assert.equal(
     keyOf(await timeoutFailure('the group is online', false, () => ({ seen: 'it was not', fields }), 'it is up')),

@@ -1,14 +1,14 @@
 import type { FailureDetails, FailureFields } from '../../base/failure.ts';
-import { isArtificial } from '../../lab/actions/faults/store-damage.ts';
-import { isLoss, violationsIn } from '../../lab/judge/checks.ts';
+import { isUnrealisticDamage } from '../../lab/actions/faults/store-damage.ts';
+import { isLoss, violationsInFailure } from '../../lab/judge/checks.ts';
 import { decisiveViolation } from '../report/text/reason.ts';
-import { detailsOf, violationParts } from '../report/failure-details.ts';
+import { failureDetailsOfResult, violationParts } from '../report/failure-details.ts';
 import { capitalized, withFullStop } from '../report/text/plain-failure.ts';
-import { withoutData } from '../report/text/readable-json.ts';
+import { splitMessageAndJson } from '../report/text/readable-json.ts';
 import type { ScenarioResult } from '../report/types.ts';
 import type { Action } from './action.ts';
 
-/** What identifies a failure, without any wording that a later version may change. */
+/** The fields that identify a failure. They contain no wording that a later version of Switchlab may change. */
 export interface CauseKey {
   readonly kind: FailureDetails['kind'];
   readonly check?: string;
@@ -16,43 +16,54 @@ export interface CauseKey {
   readonly fields?: FailureFields;
 }
 
-/** Failures with the same `key` are one finding. */
+/** The cause of a failed run. Failures with the same `key` are grouped into one finding. */
 export interface FailureCause {
-  /** The display text. A journal gives all failures of a finding the text of the first. */
+  /** The display text. Within a journal, all failures of one finding get the text of its first failure. */
   readonly text: string;
   /** Whether this is a known issue of the release, which is counted but needs no bug report. */
   readonly isKnown: boolean;
-  /** It followed damage that no ordinary event causes. It is then counted like a known issue. */
+  /**
+   * True if the failure followed store damage that no ordinary event causes. Such a failure is counted like a known
+   * issue.
+   */
   readonly isArtificial?: true;
   /** The violated check, if the failure is a violation. */
   readonly check?: string;
-  /** Absent for known issues, and in folders of earlier versions. */
+  /**
+   * The identity of the failure. Absent for known issues, and in campaign folders written by earlier versions of
+   * Switchlab.
+   */
   readonly key?: CauseKey;
 }
 
-/** The cause of a schedule's failure, which is not held against the target once a store has had artificial damage. */
-export function causeAfter(actions: readonly Action[], scenario: ScenarioResult): FailureCause | null {
-  const cause = causeOf(scenario);
-  const isExcluded = actions.some((action) => action.kind === 'damage' && isArtificial(action.damages));
+/**
+ * Returns the cause of a schedule's failure. If the schedule damaged a store artificially, the cause is marked so that
+ * it does not count against the target.
+ */
+export function scheduleFailureCause(actions: readonly Action[], scenario: ScenarioResult): FailureCause | null {
+  const cause = scenarioFailureCause(scenario);
+  const isExcluded = actions.some((action) => action.kind === 'damage' && isUnrealisticDamage(action.damages));
   return cause !== null && isExcluded ? { text: cause.text, isKnown: true, isArtificial: true } : cause;
 }
 
-export function causeOf(scenario: ScenarioResult): FailureCause | null {
+export function scenarioFailureCause(scenario: ScenarioResult): FailureCause | null {
   const { verdict, deviation } = scenario;
   if (deviation !== null) return { text: deviation, isKnown: true };
   if (verdict !== 'fail') return null;
-  const failure = detailsOf(scenario);
+  const failure = failureDetailsOfResult(scenario);
   const violation = decisiveViolation(scenario);
   if (violation !== undefined) {
     const { check } = violation;
-    const { id } = violationsIn(failure).find((violation) => violation.check === check) ?? {};
-    // Findings are compared by text, and the losses of one check differ only in their id.
+    const { id } = violationsInFailure(failure).find((violation) => violation.check === check) ?? {};
+    // Append the id for a loss, because findings are compared by text, and different losses found by one check differ
+    // only in their id.
     const text = `${check}: ${fingerprint(violationParts(violation).summary)}${id !== undefined && isLoss({ check }) ? ` (${id})` : ''}`;
     return { text, isKnown: false, check, key: { kind: 'violation', check, ...(id === undefined ? {} : { id }) } };
   }
   const { kind, id, fields: { missing, ...fields } = {} } = failure;
   const text = [labelOf(failure), ...(missing === undefined ? [] : [missing])].map(fingerprint).join(' ');
-  // A wait or assertion without an id can be told from others only by its text.
+  // A wait or assertion without an id can be distinguished from others only by its text, so the text becomes part of
+  // the key.
   const masked = Object.entries(id === undefined ? { text } : fields).map(([name, value]) => [
     name,
     fingerprint(value),
@@ -65,14 +76,15 @@ export function causeOf(scenario: ScenarioResult): FailureCause | null {
 }
 
 function labelOf({ kind, wait, message }: FailureDetails): string {
-  if (wait === undefined) return withFullStop(capitalized(withoutData(message.split('\n')[0]!)[0]));
+  if (wait === undefined) return withFullStop(capitalized(splitMessageAndJson(message.split('\n')[0]!)[0]));
   if (kind === 'lapse') return `This was so for a while, and then no longer: ${wait.condition}.`;
   return `This did not happen within ${wait.deadlineMs / 1000} s: ${wait.condition}.`;
 }
 
 /**
- * The fingerprint of any message, also one of a server: its first sentence, with server names, times, addresses and
- * numbers masked. It looks for no particular words, and is only compared for equality.
+ * Returns the fingerprint of any error message, including a server's: its first sentence, with server names, times,
+ * addresses and numbers masked. The masking depends on no particular wording, and fingerprints are only compared for
+ * equality.
  */
 export function fingerprint(text: string): string {
   return text

@@ -1,18 +1,21 @@
-import { masterObservations, noSuccessor } from '../../lab/assertions/roles/lost-masters.ts';
+import { masterFailureObservations, noSuccessorValue } from '../../lab/assertions/roles/lost-masters.ts';
 import type { Observation } from '../report/types.ts';
-import { counted, secondsText } from '../../base/text/units.ts';
+import { countWithNoun, secondsText } from '../../base/text/units.ts';
 
 export interface FailoverCost {
-  /** The time until the next acknowledgement. Null if no replica took over until a server recovered. */
+  /**
+   * The time from the loss of the master until the next acknowledgement. Null if no replica took over until a server
+   * recovered.
+   */
   readonly awayMs: number | null;
   readonly lost: number;
 }
 
 export function failoverCostsIn(observations: readonly Observation[]): FailoverCost[] {
   const of = (name: string) => observations.filter(({ what }) => what === name).map(({ value }) => value);
-  const lost = of(masterObservations.lost);
-  return of(masterObservations.away).map((away, i) => ({
-    awayMs: away === noSuccessor ? null : Number(away),
+  const lost = of(masterFailureObservations.lost);
+  return of(masterFailureObservations.away).map((away, i) => ({
+    awayMs: away === noSuccessorValue ? null : Number(away),
     lost: Number(lost[i] ?? 0),
   }));
 }
@@ -30,7 +33,7 @@ export function failoverCostSummary(masters: readonly FailoverCost[]): string {
     away.length === 0 ? '' : `, ${secondsText(mean)} without a master on average, ${secondsText(most(away))} at worst`;
   const alone = masters.length - away.length;
   const rest = alone === 0 ? '' : ` ${alone} had no successor until a server recovered.`;
-  return `Of ${counted(masters.length, 'lost master')}: ${messages}${time}.${rest}`;
+  return `Of ${countWithNoun(masters.length, 'lost master')}: ${messages}${time}.${rest}`;
 }
 
 const most = (numbers: readonly number[]) => numbers.reduce((first, second) => Math.max(first, second), 0);

@@ -7,7 +7,7 @@ import { temporaryFolder } from '../../lab/machine/folders.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { beginMs, report, scenario, schedule } from './draft.fixture.ts';
 import { writeBugReportDraft } from './draft.ts';
-import type { Timed } from '../../lab/judge/history/events.ts';
+import type { TimedEvent } from '../../lab/judge/history/events.ts';
 
 test('a violation is written as a runnable scenario and a bug report, with secrets masked and Markdown escaped', async () => {
   await using run = await temporaryFolder();
@@ -20,7 +20,7 @@ test('a violation is written as a runnable scenario and a bug report, with secre
     syncStateSetEpoch: 2,
     inSync: ['broker-a-1'],
   };
-  const timeline: Timed[] = [
+  const timeline: TimedEvent[] = [
     { atMs: beginMs + 1_500, ...record, master: 'broker-a-0', masterEpoch: 1 },
     { kind: 'fault' as const, atMs: beginMs + 3_250, server: 'broker-a-0', fault: 'power-loss', what: 'begins' },
     { kind: 'process' as const, atMs: beginMs + 3_500, process: 'broker-a-0', what: 'SIGKILL' },

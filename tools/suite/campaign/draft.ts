@@ -12,12 +12,12 @@ import { type FailurePoint, failurePointOf } from '../report/failure.ts';
 import { logExcerpt } from './log-excerpt.ts';
 import { markdownCodeBlock, markdownCodeCell, markdownText } from '../report/text/markdown.ts';
 import { capitalized, withFullStop } from '../report/text/plain-failure.ts';
-import { type FailureReason, reasonFor } from '../report/text/reason.ts';
+import { type FailureReason, failureReasonOf } from '../report/text/reason.ts';
 import { replayCommand } from '../report/replay.ts';
 import { reportTitle } from '../report/text/report-name.ts';
 import type { RunReport, ScenarioResult } from '../report/types.ts';
-import { eventsOf } from './events.ts';
-import { type Schedule, scenarioOf } from './schedule.ts';
+import { listRunEvents } from './events.ts';
+import { type Schedule, scheduleAsScenario } from './schedule.ts';
 import { markdownTable } from '../../base/text/table.ts';
 
 /** A schedule that violates an invariant, and one run that reproduces it. */
@@ -32,16 +32,19 @@ export interface ReproducedViolation {
 }
 
 const featureFile = 'scenario.feature';
-/** Limits in characters, because a GitHub issue holds at most 65,536. */
-const logsMost = 40_000;
-const dataMost = 4_000;
+/**
+ * The maximum number of characters of logs and of failure data in a draft. A GitHub issue holds at most 65,536
+ * characters.
+ */
+const maxLogChars = 40_000;
+const maxDataChars = 4_000;
 
 /** Writes a scenario that reproduces a violation, and a draft bug report. Nothing is submitted. */
 export async function writeBugReportDraft(folder: string, violation: ReproducedViolation): Promise<void> {
   const { schedule, report, runFolder, scenario, shown, plays } = violation;
   const evidence = readEvidence(runFolder, scenario);
   const failure = failurePointOf(scenario, evidence);
-  const reason = reasonFor(scenario);
+  const reason = failureReasonOf(scenario);
   if (failure === null || reason === null) throw new Error(`${scenario.name}: this run shows no violation.`);
   const title = (reason.symptom ?? reason.text).replaceAll(/\s+/g, ' ');
   const settings = Object.entries(schedule.settings).map(([key, value]) => [key, maskedSettingValue(key, value)]);
@@ -49,7 +52,7 @@ export async function writeBugReportDraft(folder: string, violation: ReproducedV
     'Feature: Found by a campaign',
     `  ${reportTitle(report)} reproduced it in ${shown} of ${plays} runs.`,
     '',
-    `${scenarioOf({ ...schedule, settings: Object.fromEntries(settings) }, title)}\n`,
+    `${scheduleAsScenario({ ...schedule, settings: Object.fromEntries(settings) }, title)}\n`,
   ].join('\n');
   const versions = versionsIn(report, evidence);
   const former = schedule.from === undefined ? [] : [`${schedule.from} before the upgrade`];
@@ -65,7 +68,7 @@ export async function writeBugReportDraft(folder: string, violation: ReproducedV
     `Save this scenario as \`${featureFile}\` in a checkout of Switchlab. It starts the servers and does the rest.`,
     markdownCodeBlock(feature, 'gherkin'),
     markdownCodeBlock(commandOf(report, feature), 'sh'),
-    ...promiseParts(reason),
+    ...expectedAndActualParts(reason),
     '## Additional Context',
     ...timelineParts(scenario, evidence, failure),
     ...(evidence === null ? [] : evidenceParts(folder, evidence, failure)),
@@ -75,7 +78,7 @@ export async function writeBugReportDraft(folder: string, violation: ReproducedV
   writeFileSync(path.join(folder, 'report.md'), `${maskSecrets(parts.join('\n\n'))}\n`);
 }
 
-/** The replay command without `--prefix`, since the reader's checkout is in another folder. */
+/** Returns the replay command without `--prefix`, since the reader of the report has a checkout in another folder. */
 function commandOf(report: RunReport, feature: string): string {
   const line = feature.split('\n').findIndex((text) => text.startsWith('  Scenario:')) + 1;
   return replayCommand(report, { uri: featureFile, line }).replace(` --prefix ${shellQuoted(projectRoot)}`, '');
@@ -93,7 +96,10 @@ function versionsIn({ versions }: RunReport, evidence: ScenarioEvidence | null):
   return Object.fromEntries(Object.entries(versions).filter(tookPart));
 }
 
-/** The headings follow Apache RocketMQ's bug report template. */
+/**
+ * Returns the report's sections on the platform and versions. Their headings follow Apache RocketMQ's bug report
+ * template.
+ */
 function environmentParts(releases: readonly string[], java: string | null): string[] {
   return [
     '## Runtime platform environment',
@@ -115,18 +121,18 @@ function settingsParts({ profile }: RunReport, { asked }: ScenarioResult): strin
     : ['Settings that differ from the defaults:', table(['Of', 'Key', 'Value', 'Default'], rows)];
 }
 
-function promiseParts({ expected, seen, data }: FailureReason): string[] {
+function expectedAndActualParts({ expected, seen, data }: FailureReason): string[] {
   return [
     '## What Did You Expect to See?',
     withFullStop(capitalized(markdownText(expected ?? 'every step passes'))),
     '## What Did You See Instead?',
     withFullStop(capitalized(markdownText(seen))),
-    ...(data === null ? [] : [markdownCodeBlock(data.slice(0, dataMost))]),
+    ...(data === null ? [] : [markdownCodeBlock(data.slice(0, maxDataChars))]),
   ];
 }
 
 function timelineParts(scenario: ScenarioResult, evidence: ScenarioEvidence | null, failure: FailurePoint): string[] {
-  const all = eventsOf(scenario, evidence?.timeline ?? [], failure);
+  const all = listRunEvents(scenario, evidence?.timeline ?? [], failure);
   const beginMs = all[0]?.atMs ?? 0;
   const rows = all.map(({ atMs, text }) => [((atMs - beginMs) / 1000).toFixed(2), markdownCodeCell(text)]);
   const clock = new Date(beginMs).toISOString().slice(11, 23);
@@ -135,7 +141,7 @@ function timelineParts(scenario: ScenarioResult, evidence: ScenarioEvidence | nu
 
 /** The evidence folder, and as many log excerpts from the time of the failure as fit into an issue. */
 function evidenceParts(folder: string, evidence: ScenarioEvidence, { momentMs }: FailurePoint): string[] {
-  let left = logsMost;
+  let left = maxLogChars;
   const logs = evidence.logs.flatMap((file) => {
     const text = logExcerpt(evidence, file, momentMs).join('\n');
     left -= text.length;

@@ -1,20 +1,20 @@
-// The spaces of faults that are small enough to try completely. Each is a cross product, without regard to any known
-// bug.
-import { type Crossing, crossings } from '../../lab/actions/faults/hold-points.ts';
-import { isArtificial, storeDamages } from '../../lab/actions/faults/store-damage.ts';
-import { failpoints, locationsIn } from '../../lab/faults/failpoint.ts';
+// The names of the sets of fault cases that are small enough to run exhaustively. Each set is a cross product, built
+// without regard to any known bug.
+import { type EventDuringHold, eventsDuringHold } from '../../lab/actions/faults/hold-points.ts';
+import { isUnrealisticDamage, storeDamageCombinations } from '../../lab/actions/faults/store-damage.ts';
+import { failpoints, failpointLocationsInRelease } from '../../lab/faults/failpoint.ts';
 import { connectionFaultNames, type FaultName, faults } from '../../lab/faults/faults.ts';
 import { inheritedRelease, type Target } from '../../lab/targets/target.ts';
 import type { Shard } from '../report/types.ts';
 import {
   type Action,
-  burst,
-  faultOf,
-  forcedElection,
-  idle,
+  workloadBurstStep,
+  faultOperation,
+  forcedElectionStep,
+  idleWorkloadStep,
   type Operation,
-  plannedSwitch,
-  snapshotOf,
+  plannedSwitchStep,
+  storeSnapshotStep,
 } from './action.ts';
 import { lastingFaultsStep } from '../../lab/actions/faults/recovery-check.ts';
 import { offsetCopyMs } from '../../lab/judge/invariants/consumer-offsets.ts';
@@ -29,29 +29,40 @@ export const enumerationNames = [
 ] as const;
 type EnumerationName = (typeof enumerationNames)[number];
 
-/** A few actions on a healthy group, and the check after which it is healthy again. */
+/**
+ * One enumerated test case: a few actions on a healthy group, followed by a check that leaves the group healthy again.
+ */
 export interface FaultCase {
   readonly id: string;
   readonly enumeration: EnumerationName;
-  /** A case that has all triggers of a failed one is likely to fail in the same way. */
+  /**
+   * The conditions that this case combines. A case that includes all triggers of a failed case is likely to fail in the
+   * same way.
+   */
   readonly triggers: readonly string[];
-  /** It combines two other cases, which should run first. */
+  /** True if this case combines two other cases, which should run first. */
   readonly isPair?: boolean;
-  /** It runs on clusters of its own, whose failures are not counted against the target. */
+  /**
+   * True if this case causes artificial damage. Such cases run on separate clusters, whose failures are not counted
+   * against the target.
+   */
   readonly isArtificial?: boolean;
   readonly actions: readonly Action[];
 }
 
 const command = (text: string): Operation => ({ kind: 'command', command: text });
-const fault = (who: string, name: FaultName): Operation => faultOf([who], name);
+const fault = (who: string, name: FaultName): Operation => faultOperation([who], name);
 const wait = (seconds: number): Operation => ({ kind: 'wait', ms: seconds * 1000 });
 const check: Operation = { kind: 'check' };
-const election = command(plannedSwitch);
-const loads: Readonly<Record<string, readonly Operation[]>> = { busy: [], idle: [command(idle)] };
+const election = command(plannedSwitchStep);
+const loads: Readonly<Record<string, readonly Operation[]>> = { busy: [], idle: [command(idleWorkloadStep)] };
 const brokers = { master: 'the master', slave: 'a slave' };
 
-/** Longer than the brokers' periodic copies and retries, and shorter than the default limit for a lagging slave. */
-const lasting = [command(burst), wait(6)];
+/**
+ * Sends a burst and waits while a fault lasts. The wait is longer than the interval of the brokers' periodic copies and
+ * retries, and shorter than the default limit for a lagging slave.
+ */
+const burstAndWait = [command(workloadBurstStep), wait(6)];
 
 export function enumerateCases(target: Target, shard: Shard | null): FaultCase[] {
   const all = [
@@ -78,8 +89,10 @@ function caseOf(
 
 function storeCases(): FaultCase[] {
   return Object.entries(loads).flatMap(([load, begins]) =>
-    storeDamages.map((damages) => {
-      const snapshots = damages.filter(({ how }) => how === 'older').map(({ part }) => command(snapshotOf(part)));
+    storeDamageCombinations.map((damages) => {
+      const snapshots = damages
+        .filter(({ how }) => how === 'older')
+        .map(({ part }) => command(storeSnapshotStep(part)));
       // A slave does not use these parts, so their damage shows only once it is master.
       const isLatent = damages.some(({ part }) => part === 'timer state' || part === 'configuration');
       return caseOf(
@@ -94,7 +107,7 @@ function storeCases(): FaultCase[] {
           { kind: 'damage', who: 'a slave', damages },
           ...(isLatent ? [check, election] : []),
         ],
-        { isPair: damages.length > 1, isArtificial: isArtificial(damages) },
+        { isPair: damages.length > 1, isArtificial: isUnrealisticDamage(damages) },
       );
     }),
   );
@@ -103,11 +116,11 @@ function storeCases(): FaultCase[] {
 function holdCases(target: Target): FaultCase[] {
   const release = inheritedRelease(target);
   const points = failpoints.filter((point) =>
-    release === null ? target.isReference && point.reference : locationsIn(release, point).length > 0,
+    release === null ? target.isReference && point.reference : failpointLocationsInRelease(release, point).length > 0,
   );
   return points.flatMap(({ name: point, reachedBy }) =>
     reachedBy.flatMap((situation) =>
-      (Object.keys(crossings) as Crossing[]).map((crossing) =>
+      (Object.keys(eventsDuringHold) as EventDuringHold[]).map((crossing) =>
         caseOf('hold points', [point, situation, crossing], [{ kind: 'hold', situation, point, crossing }]),
       ),
     ),
@@ -115,16 +128,16 @@ function holdCases(target: Target): FaultCase[] {
 }
 
 function connectionCases(): FaultCase[] {
-  const sequels: Readonly<Record<Crossing | 'alone', readonly Operation[]>> = {
+  const sequels: Readonly<Record<EventDuringHold | 'alone', readonly Operation[]>> = {
     alone: [],
-    election: [command(forcedElection), wait(1)],
+    election: [command(forcedElectionStep), wait(1)],
     kill: [fault('the master', 'killed'), wait(1)],
     stop: [fault('the master', 'terminated'), wait(1)],
   };
   return connectionFaultNames.flatMap((name) =>
     Object.entries(brokers).flatMap(([role, who]) =>
       Object.entries(sequels).map(([sequel, then]) =>
-        caseOf('connections', [name, role, sequel], [fault(who, name), ...lasting, ...then]),
+        caseOf('connections', [name, role, sequel], [fault(who, name), ...burstAndWait, ...then]),
       ),
     ),
   );
@@ -133,7 +146,7 @@ function connectionCases(): FaultCase[] {
 function operationCases(): FaultCase[] {
   const ofBrokers = Object.entries(brokers).flatMap(([role, who]) =>
     (['killed', 'terminated', 'power-loss', 'full-disk', 'paused', 'disconnected'] as const).map(
-      (name) => [`${role} ${name}`, [fault(who, name)].concat(faults[name].endsProcess ? [] : lasting)] as const,
+      (name) => [`${role} ${name}`, [fault(who, name)].concat(faults[name].endsProcess ? [] : burstAndWait)] as const,
     ),
   );
   const restartsSlave = [fault('a slave', 'terminated'), check];
@@ -151,9 +164,12 @@ function operationCases(): FaultCase[] {
   );
 }
 
-/** The other cases end their faults within seconds, so a group that never fails over would pass them. */
+/**
+ * Returns cases whose faults last long enough to require a failover. The other cases end their faults within seconds,
+ * so a group that never fails over would pass them.
+ */
 function lastingCases(): FaultCase[] {
-  // After this wait, the successor must also have the consumers' offsets.
+  // Wait long enough for the slaves to copy the consumer offsets, so that the new master can be required to have them.
   const settles = wait(offsetCopyMs() / 1000 + 5);
   return Object.entries(brokers).flatMap(([role, who]) =>
     (['killed', 'paused', 'disconnected'] as const).map((name) =>
@@ -166,7 +182,10 @@ function lastingCases(): FaultCase[] {
   );
 }
 
-/** While the controllers count the slaves as dead, they elect none, so each keeps dialling the old address. */
+/**
+ * Returns cases in which a broker is killed and its address is taken over. In one variant the slaves are first cut off
+ * from the controllers, which then count them as dead and elect none, so every slave keeps dialling the old address.
+ */
 function addressCases(): FaultCase[] {
   const preludes: Readonly<Record<string, readonly Operation[]>> = {
     alone: [],
@@ -177,7 +196,7 @@ function addressCases(): FaultCase[] {
       caseOf(
         'addresses',
         [`${role} killed-address-taken`, prelude],
-        [...before, fault(who, 'killed-address-taken'), ...lasting],
+        [...before, fault(who, 'killed-address-taken'), ...burstAndWait],
       ),
     ),
   );

@@ -1,31 +1,35 @@
-import { faultNamed, faults } from '../../lab/faults/faults.ts';
+import { parseFaultName, faults } from '../../lab/faults/faults.ts';
 import type { FailurePoint } from '../report/failure.ts';
-import { lanesOf, spanOf } from '../report/lanes.ts';
+import { buildTimelineLanes, scenarioTimeSpan } from '../report/lanes.ts';
 import type { ScenarioResult } from '../report/types.ts';
-import type { Timed } from '../../lab/judge/history/events.ts';
+import type { TimedEvent } from '../../lab/judge/history/events.ts';
 
 export interface RunEvent {
   readonly atMs: number;
   readonly text: string;
 }
 
-/** Events that occur all the time are not informative. */
-const usual = ['starts', 'runs'];
+/**
+ * Kinds of server state that are too common to be informative. They are omitted if they began before the first action.
+ */
+const routineKinds = ['starts', 'runs'];
 
 /**
- * The actions on a cluster and their effects, in order. Starts at the first action, with the cluster's state at that
- * time.
+ * Returns the actions on a cluster and their effects, in time order. The list starts at the first action, with the
+ * cluster's state at that time.
  */
-export function eventsOf(
+export function listRunEvents(
   scenario: ScenarioResult,
-  timeline: readonly Timed[],
+  timeline: readonly TimedEvent[],
   { violation, momentMs }: FailurePoint,
 ): RunEvent[] {
-  const { fromMs, toMs } = spanOf(scenario);
+  const { fromMs, toMs } = scenarioTimeSpan(scenario);
   const first = scenario.steps.find(({ kind }) => kind === 'Action');
   const beginMs = first === undefined ? fromMs : first.endedMs - first.durationMs;
-  const rows = lanesOf(scenario, timeline).flatMap(({ bars, marks }) => {
-    const shown = bars.filter((bar) => bar.toMs > beginMs && (bar.fromMs >= beginMs || !usual.includes(bar.kind)));
+  const rows = buildTimelineLanes(scenario, timeline).flatMap(({ bars, marks }) => {
+    const shown = bars.filter(
+      (bar) => bar.toMs > beginMs && (bar.fromMs >= beginMs || !routineKinds.includes(bar.kind)),
+    );
     // Show the end of a partition too, because a returning replica then truncates the messages that the others lack.
     const over = shown.filter((bar) => bar.kind === 'cut' && bar.toMs < toMs);
     return shown
@@ -39,10 +43,10 @@ export function eventsOf(
 }
 
 /** Disk, clock and failpoint faults, which leave no signal or link event in the timeline. */
-function unseenFaults(timeline: readonly Timed[]): RunEvent[] {
+function unseenFaults(timeline: readonly TimedEvent[]): RunEvent[] {
   return timeline.flatMap((event) => {
     if (event.kind !== 'fault' || event.what !== 'begins') return [];
-    const { what, how, isInternal } = faults[faultNamed(event.fault)];
+    const { what, how, isInternal } = faults[parseFaultName(event.fault)];
     return isInternal ? { atMs: event.atMs, text: `${event.server} ${what}: ${how.split(';')[0]}` } : [];
   });
 }

@@ -8,7 +8,7 @@ import { examineFinding } from './examine.ts';
 import { type CampaignFinding, CampaignJournal } from './journal.ts';
 import type { ScheduleRun } from './run-schedules.ts';
 import type { Schedule } from './schedule.ts';
-import { writeMarker } from '../../lab/machine/results-marker.ts';
+import { writeResultsMarker } from '../../lab/machine/results-marker.ts';
 import { fault, recovery } from './action.fixture.ts';
 
 const schedule: Schedule = {
@@ -55,7 +55,7 @@ async function examined(
         const seen = shown === false ? null : { text: shown === true ? 'lost' : shown, isKnown: false };
         const evidence = `scenarios/${i}`;
         mkdirSync(path.join(runFolder, evidence), { recursive: true });
-        writeMarker(runFolder, null);
+        writeResultsMarker(runFolder, null);
         return { schedule: schedule, scenario: { evidence } as ScenarioResult, cause: seen, runFolder } as ScheduleRun;
       };
       return Promise.resolve(schedules.map(runOf));

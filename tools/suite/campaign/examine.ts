@@ -1,29 +1,32 @@
 import path from 'node:path';
 import type { writeBugReportDraft } from './draft.ts';
 import type { CampaignFinding, CampaignJournal } from './journal.ts';
-import { keepEvidence, type ScheduleRun } from './run-schedules.ts';
+import { deleteEvidenceExcept, type ScheduleRun } from './run-schedules.ts';
 import type { Schedule } from './schedule.ts';
-import { shrink, tailsOf } from './shrink.ts';
+import { shrinkSchedule, scheduleTails } from './shrink.ts';
 
-/** A smaller schedule replaces a larger one only if it reproduces the violation in most of this many runs. */
-const runsEach = 5;
-const enough = 3;
+/** A smaller schedule replaces a larger one only if it reproduces the violation in a majority of this many runs. */
+const maxRunsPerSchedule = 5;
+const requiredReproductions = 3;
 /** A schedule is rejected only after at least this many runs without the violation, since fewer could be chance. */
-const noneLeast = 2;
+const minRunsToReject = 2;
 
 interface Examination {
   readonly journal: CampaignJournal;
   readonly stop: AbortSignal;
   /** The number of runs that can execute in parallel. */
   readonly places: number;
-  /** Runs each entry once. A schedule may be listed several times. */
+  /** Runs each schedule in the list once. A schedule may be listed several times. */
   readonly run: (schedules: readonly Schedule[]) => Promise<readonly ScheduleRun[]>;
-  /** Records other violations that the runs show, and returns the runs whose evidence must be kept for them. */
+  /**
+   * Records any new, different violations in these runs, and returns the runs whose evidence must be kept for those
+   * violations.
+   */
   readonly noteNew: (runs: readonly ScheduleRun[]) => readonly ScheduleRun[];
   readonly write: typeof writeBugReportDraft;
 }
 
-interface Seen {
+interface RerunTally {
   readonly schedule: Schedule;
   readonly plays: number;
   readonly shown: readonly ScheduleRun[];
@@ -31,7 +34,7 @@ interface Seen {
 
 /** Schedules that were run in parallel. */
 interface Batch {
-  readonly seen: readonly Seen[];
+  readonly seen: readonly RerunTally[];
   readonly runs: readonly ScheduleRun[];
   /** Runs that showed a different, new violation. */
   readonly others: readonly ScheduleRun[];
@@ -44,11 +47,14 @@ interface Batch {
  */
 export async function examineFinding(finding: CampaignFinding, examination: Examination): Promise<void> {
   const { journal, stop, places, run, noteNew, write } = examination;
-  /** @param least the number of runs without the violation after which a schedule is rejected */
+  /**
+   * Reruns the schedules to count how often each reproduces the finding.
+   * @param least the number of runs without the violation after which a schedule is rejected
+   */
   const runBatch = async (schedules: readonly Schedule[], least: number): Promise<Batch> => {
     const runs: ScheduleRun[] = [];
     const seen = () =>
-      schedules.map((schedule): Seen => {
+      schedules.map((schedule): RerunTally => {
         const scheduleRuns = runs.filter((run) => run.schedule === schedule);
         return {
           schedule,
@@ -56,10 +62,13 @@ export async function examineFinding(finding: CampaignFinding, examination: Exam
           shown: scheduleRuns.filter(({ cause }) => cause?.text === finding.cause),
         };
       });
-    // Stop early for a schedule that always or never reproduces.
-    const lacking = ({ plays: count, shown: { length } }: Seen) => {
+    // Returns how many more runs a schedule needs. A schedule that always or never reproduces the finding needs fewer
+    // runs in total.
+    const lacking = ({ plays: count, shown: { length } }: RerunTally) => {
       if (count === 0) return least;
-      return length === 0 || length >= enough ? 0 : (length === count ? enough : runsEach) - count;
+      return length === 0 || length >= requiredReproductions
+        ? 0
+        : (length === count ? requiredReproductions : maxRunsPerSchedule) - count;
     };
     for (let isOver = false; !isOver; ) {
       const more = seen().flatMap((failure) => Array.from({ length: lacking(failure) }, () => failure.schedule));
@@ -70,10 +79,10 @@ export async function examineFinding(finding: CampaignFinding, examination: Exam
   };
   let former: Batch = { seen: [], runs: [], others: [] };
   /** Replaces the finding's schedule and evidence with those of this batch. */
-  const note = async (now: Batch, { schedule, plays, shown }: Seen, unsteady?: readonly Schedule[]) => {
+  const note = async (now: Batch, { schedule, plays, shown }: RerunTally, unsteady?: readonly Schedule[]) => {
     const [first] = shown;
-    keepEvidence(now.runs, [...(first === undefined ? [] : [first]), ...now.others]);
-    keepEvidence(former.runs, former.others);
+    deleteEvidenceExcept(now.runs, [...(first === undefined ? [] : [first]), ...now.others]);
+    deleteEvidenceExcept(former.runs, former.others);
     former = now;
     const folder = path.join(journal.folder, finding.folder);
     if (first !== undefined) await write(folder, { ...first, shown: shown.length, plays });
@@ -81,28 +90,31 @@ export async function examineFinding(finding: CampaignFinding, examination: Exam
     const state = unsteady === undefined ? { isExamined: false } : { isExamined: true, unsteady };
     journal.note({ ...same, schedule, shown: shown.length, plays, ...state });
   };
-  const isSteady = ({ shown }: Seen) => shown.length >= enough;
-  /** Most failures of a long schedule need only its last cases, which are much quicker to rerun. */
+  const isSteady = ({ shown }: RerunTally) => shown.length >= requiredReproductions;
+  /**
+   * Returns the shortest tail of a schedule that reproduces the finding, or else the whole schedule. Most failures of a
+   * long schedule need only its last cases, which are much quicker to rerun.
+   */
   const shortestTail = async (schedule: Schedule) => {
-    for (const tail of tailsOf(schedule)) {
+    for (const tail of scheduleTails(schedule)) {
       const runs = stop.aborted ? [] : await run([tail]);
-      keepEvidence(runs, noteNew(runs));
+      deleteEvidenceExcept(runs, noteNew(runs));
       if (runs[0]?.cause?.text === finding.cause) return tail;
     }
     return schedule;
   };
   const whole = journal.untried(finding) ?? finding.schedule;
-  const start = finding.shown < enough ? await shortestTail(whole) : whole;
+  const start = finding.shown < requiredReproductions ? await shortestTail(whole) : whole;
   if (stop.aborted) return;
   // Skip the rerun if the finding had already reproduced before the campaign was stopped.
-  if (finding.shown < enough) {
-    const again = await runBatch([start], enough);
-    if (stop.aborted) return keepEvidence(again.runs, again.others);
-    const [seen] = again.seen as [Seen];
+  if (finding.shown < requiredReproductions) {
+    const again = await runBatch([start], requiredReproductions);
+    if (stop.aborted) return deleteEvidenceExcept(again.runs, again.others);
+    const [seen] = again.seen as [RerunTally];
     if (!isSteady(seen)) {
       const unsteady = [...(finding.unsteady ?? []), whole];
       if (finding.plays === 0 || seen.shown.length > finding.shown) return await note(again, seen, unsteady);
-      keepEvidence(again.runs, again.others);
+      deleteEvidenceExcept(again.runs, again.others);
       return journal.note({ ...finding, unsteady });
     }
     await note(again, seen);
@@ -111,13 +123,13 @@ export async function examineFinding(finding: CampaignFinding, examination: Exam
     // A schedule without actions cannot reproduce anything.
     const some = schedules.filter(({ actions }) => actions.length > 0);
     if (stop.aborted || some.length === 0) return undefined;
-    const now = await runBatch(some, Math.min(enough, Math.max(noneLeast, places)));
+    const now = await runBatch(some, Math.min(requiredReproductions, Math.max(minRunsToReject, places)));
     const smaller = now.seen.find(isSteady);
-    if (smaller === undefined) keepEvidence(now.runs, now.others);
+    if (smaller === undefined) deleteEvidenceExcept(now.runs, now.others);
     else await note(now, smaller);
     return smaller?.schedule;
   };
-  await shrink(start, showing, { atOnce: Math.max(1, Math.floor(places / enough)) });
+  await shrinkSchedule(start, showing, { atOnce: Math.max(1, Math.floor(places / requiredReproductions)) });
   if (!stop.aborted)
     journal.note({ ...journal.findings.find(({ cause }) => cause === finding.cause)!, isExamined: true });
 }

@@ -1,8 +1,8 @@
 import type { Random } from '../../../reference-impl/base/random.ts';
 import type { FaultName } from '../../lab/faults/faults.ts';
-import { type Action, faultedServersPronoun, faultOf } from './action.ts';
+import { type Action, faultedServersPronoun, faultOperation } from './action.ts';
 
-/** Stands for any fault after which other servers take over. */
+/** A placeholder in a template for any fault after which other servers take over. */
 interface Loss {
   readonly kind: 'loss';
   readonly who: readonly string[];
@@ -10,7 +10,7 @@ interface Loss {
 }
 
 /**
- * A sequence of related faults. Data loss takes such sequences, and independent random choices would hardly ever
+ * A sequence of related faults. Losing data requires such sequences, and independent random choices would hardly ever
  * produce them.
  */
 export interface FaultTemplate {
@@ -54,27 +54,32 @@ export const faultTemplates: readonly FaultTemplate[] = [
       recovery(faultedServersPronoun, electing),
     ],
   },
-  // Simulates one machine that hosts both. The master may return before it can be replaced.
+  // Simulates the failure of one machine that hosts both the master and the leading controller. The master may return
+  // before it can be replaced.
   { replicas: 2, actions: [loss(['the master', 'the leading controller']), recovery(faultedServersPronoun)] },
-  // Two replicas continue without the one that the controllers still reach.
+  // Two replicas are cut off from the controllers and continue without the third replica, which the controllers still
+  // reach.
   {
     replicas: 3,
     actions: [
-      { ...faultOf(['a slave'], 'no-controllers'), at: null },
-      { ...faultOf(['the master'], 'no-controllers'), at: null },
+      { ...faultOperation(['a slave'], 'no-controllers'), at: null },
+      { ...faultOperation(['the master'], 'no-controllers'), at: null },
       recovery(faultedServersPronoun, elected),
     ],
   },
 ];
 
-/** Chooses a fault for each loss. One action in four skips its trigger, to cover actions that come too early. */
+/**
+ * Turns a template into actions, by choosing a concrete fault for each `Loss` placeholder. One action in four skips its
+ * trigger, to cover actions that come too early.
+ */
 export function instantiateTemplate(
   { actions }: FaultTemplate,
   pickLoss: (who: readonly string[]) => FaultName,
   random: Random,
 ): Action[] {
   return actions.map((action) => {
-    const operation = action.kind === 'loss' ? faultOf(action.who, pickLoss(action.who)) : action;
+    const operation = action.kind === 'loss' ? faultOperation(action.who, pickLoss(action.who)) : action;
     return Object.assign({}, operation, { at: random.int(4) === 0 ? null : action.at });
   });
 }

@@ -6,11 +6,11 @@ import { connectionFaultNames, faultNames, faults } from '../../lab/faults/fault
 import { generateSchedule } from './generate.ts';
 import type { Schedule } from './schedule.ts';
 import { isUpgrade } from './upgrade.ts';
-import { weighBy } from './weights.ts';
+import { traitWeightsFromHistory } from './weights.ts';
 import type { Action } from './action.ts';
 import { faultTemplates } from './fault-templates.ts';
 
-const evenly = weighBy([]);
+const evenly = traitWeightsFromHistory([]);
 const many = Array.from({ length: 500 }, (_, seed) => generateSchedule(seededRandom(seed), evenly));
 
 const isLasting = (action: Action) => action.kind === 'fault' && action.durationMs === null;
@@ -87,7 +87,7 @@ test('with an earlier release, every server is upgraded in the documented order,
 test('in a long campaign every fault occurs, and rare faults do not crowd out kills', () => {
   const history: { schedule: Schedule; cause: null }[] = [];
   for (let round = 0; round < 20; round++) {
-    const weigh = weighBy(history);
+    const weigh = traitWeightsFromHistory(history);
     const random = seededRandom(round);
     history.push(...Array.from({ length: 20 }, () => ({ schedule: generateSchedule(random, weigh), cause: null })));
   }
@@ -133,7 +133,7 @@ test('a given group and given settings are used unchanged', () => {
 test('the schedules generated from a fixed seed do not change', () => {
   const history: { schedule: Schedule; cause: { text: string } | null }[] = [];
   for (let round = 0; round < 15; round++) {
-    const weigh = weighBy(history);
+    const weigh = traitWeightsFromHistory(history);
     const random = seededRandom(1000 + round);
     for (let i = 0; i < 12; i++) {
       const cause = history.length % 7 === 0 ? { text: String(history.length % 3) } : null;

@@ -1,31 +1,31 @@
 import type { Random } from '../../../reference-impl/base/random.ts';
-import { campaignPendingSteps } from '../../lab/actions/clients/pending-messages.ts';
+import { faultTolerantPendingSteps } from '../../lab/actions/clients/pending-messages.ts';
 import { failpoints } from '../../lab/faults/failpoint.ts';
-import { connectionFaultNames, type FaultName, faultNamed, faultNames, faults } from '../../lab/faults/faults.ts';
+import { connectionFaultNames, type FaultName, parseFaultName, faultNames, faults } from '../../lab/faults/faults.ts';
 import {
   type Action,
   faultedServersPronoun,
-  faultOf,
+  faultOperation,
   killedControllers,
   type Operation,
-  plannedSwitch,
+  plannedSwitchStep,
 } from './action.ts';
 import { faultTemplates, instantiateTemplate } from './fault-templates.ts';
 import type { Schedule } from './schedule.ts';
-import { durationsMs, operationTrait, settingTrait, type Trait, trait } from './traits.ts';
+import { faultDurationsMs, operationTrait, settingTrait, type ScheduleTrait, traitOfKind } from './traits.ts';
 import { withUpgrade } from './upgrade.ts';
 
-export type TraitWeight = (trait: Trait) => number;
+export type TraitWeight = (traitOfKind: ScheduleTrait) => number;
 
 /** A weighted random choice. */
-type Pick = <T>(choices: readonly T[], traitOf: (choice: T) => Trait) => T;
+type Pick = <T>(choices: readonly T[], traitOf: (choice: T) => ScheduleTrait) => T;
 
 export type FixedScheduleParts = Partial<Omit<Schedule, 'actions' | 'pending'>>;
 
 interface Servers {
   readonly replicas: number;
   readonly controllers: number;
-  /** The controller is embedded in the only NameServer, so there are no routes while it is down. */
+  /** True if the controller is embedded in the only NameServer, so that there are no routes while it is down. */
   readonly isEmbedded?: true;
 }
 
@@ -37,7 +37,10 @@ const groups: Readonly<Record<string, Servers>> = {
   '3 replicas under three controllers': { replicas: 3, controllers: 3 },
 };
 
-/** Typical values of these keys. Repeating a value makes it more likely. */
+/**
+ * The typical values of these broker settings, from which schedules choose. Listing a value more than once makes it
+ * more likely.
+ */
 const usualValues: Readonly<Record<string, readonly string[]>> = {
   // Mostly `true`, because with `false` nearly every loss is allowed.
   allAckInSyncStateSet: ['true', 'true', 'true', 'false'],
@@ -52,9 +55,9 @@ const usualValues: Readonly<Record<string, readonly string[]>> = {
 /** The most common faults in production, which are generated more often than the others. */
 const usualFaults: readonly FaultName[] = ['killed', 'killed', 'terminated', 'paused', 'disconnected'];
 /** Faults after which another server takes over. */
-const losing: readonly FaultName[] = [...usualFaults, 'no-controllers', 'power-loss'];
+const failoverFaults: readonly FaultName[] = [...usualFaults, 'no-controllers', 'power-loss'];
 /** Faults of a whole machine, which can hit several servers at once. */
-const ofMachines: readonly FaultName[] = ['killed', 'terminated', 'paused', 'power-loss'];
+const machineFaults: readonly FaultName[] = ['killed', 'terminated', 'paused', 'power-loss'];
 
 const actionsMin = 2;
 const actionsMax = 8;
@@ -62,16 +65,22 @@ const messageCounts = ['50', '200', '800'];
 const quickOrders = [
   'topics are created and get a message each',
   'topics and consumer groups are created',
-  plannedSwitch,
+  plannedSwitchStep,
 ];
-/** The offset reset waits for slaves to copy offsets. Apache RocketMQ's slaves take 10 s for that, or never do. */
+/**
+ * All operator commands, including the offset reset. The reset is not in `quickOrders` because it waits for the slaves
+ * to copy offsets, which Apache RocketMQ's slaves do after 10 s or never.
+ */
 const orders = [...quickOrders, 'an operator sets a consumer group back'];
 
-/** One schedule in `template` starts from a template, and one fault in `together` hits two servers. */
+/**
+ * The odds of two random choices: one in `template` schedules starts from a template, and one in `together` faults hits
+ * two servers.
+ */
 const oneOf = { template: 2, together: 5 };
 
 /** The faults and commands that the target supports. */
-interface Possible {
+interface SupportedOperations {
   readonly faults: readonly FaultName[];
   /** Faults at the failpoints that a server in this role reaches often. */
   readonly atFailpoints: (role: Role) => readonly FaultName[];
@@ -84,8 +93,8 @@ interface Possible {
 type Role = 'master' | 'slave' | 'controller';
 
 /**
- * A past fault or restart. In steps, "it" is the server of the last one, and "the old master" that of the last one that
- * hit a master.
+ * A fault or restart that the schedule has already applied to a server. In step texts, "it" means the server of the
+ * last `Hit`, and "the old master" means the server of the last `Hit` on a master.
  */
 interface Hit {
   readonly role: Role;
@@ -105,8 +114,8 @@ const consequences = {
   slave: ['a replica leaves the SyncStateSet'],
   controller: [],
   return: ['NameServers list another slave', 'a slave is nearly in sync', 'a replica joins the SyncStateSet'],
-  // A replica that may lack messages has returned. Electing it would be a bug, and waiting for that gives it time to
-  // happen.
+  // The events to wait for after a replica that may lack messages has returned. Electing that replica would be a bug,
+  // and the wait gives the bug time to appear.
   stranger: ['another replica is elected'],
 } as const;
 
@@ -125,7 +134,7 @@ interface State extends Servers {
 const ofMasters = (hits: readonly Hit[]) => hits.filter(({ role }) => role === 'master');
 const openOnes = (hits: readonly Hit[]) => hits.filter(({ isOpen }) => isOpen);
 
-/** The faults that a recovery ends, by its subject. */
+/** For each phrase that a recovery step can use as its subject, selects the faults that the recovery ends. */
 const returns: Readonly<Record<string, (hits: readonly Hit[]) => readonly Hit[]>> = {
   [faultedServersPronoun]: openOnes,
   it: (hits) => hits.slice(-1),
@@ -154,11 +163,11 @@ export function generateSchedule(
     given.group ??
     pick(
       Object.keys(groups).filter((key) => fits(key, template?.replicas ?? 0)),
-      trait('group'),
+      traitOfKind('group'),
     );
   const count = actionsMin + random.int(actionsMax - actionsMin + 1);
   const pickLoss = (who: readonly string[]) =>
-    pick(who.length > 1 ? possible.lossesTogether : possible.losses, trait('fault'));
+    pick(who.length > 1 ? possible.lossesTogether : possible.losses, traitOfKind('fault'));
   const actions = template === null ? [] : instantiateTemplate(template, pickLoss, random);
   const soon = actions.length === 0 ? [] : consequences.return;
   let state: State = { ...groups[group]!, hits: [], leader: 'the master', soon };
@@ -173,7 +182,7 @@ export function generateSchedule(
     ...given,
     group,
     settings,
-    ...(hasPending ? { pending: pick(Object.keys(campaignPendingSteps), trait('pending')) } : {}),
+    ...(hasPending ? { pending: pick(Object.keys(faultTolerantPendingSteps), traitOfKind('pending')) } : {}),
     actions: given.from === undefined ? actions : withUpgrade(actions, random),
   };
 }
@@ -187,7 +196,7 @@ function keepsPending(
   return allAckInSyncStateSet === 'true' && flushDiskType === 'SYNC_FLUSH' && isOnTime;
 }
 
-function possibleOn(isOwn: boolean): Possible {
+function possibleOn(isOwn: boolean): SupportedOperations {
   // Stalled disks are excluded for Switchlab's own server, so that existing seeds keep generating the same schedules.
   const all = faultNames
     .filter((name) => !connectionFaultNames.includes(name))
@@ -197,9 +206,9 @@ function possibleOn(isOwn: boolean): Possible {
   return {
     faults: all,
     atFailpoints: (role) =>
-      pointsIn(role).flatMap(({ name }) => [faultNamed(`killed@${name}`), faultNamed(`held@${name}`)]),
-    losses: all.filter((fault) => losing.includes(fault)),
-    lossesTogether: all.filter((fault) => ofMachines.includes(fault)),
+      pointsIn(role).flatMap(({ name }) => [parseFaultName(`killed@${name}`), parseFaultName(`held@${name}`)]),
+    losses: all.filter((fault) => failoverFaults.includes(fault)),
+    lossesTogether: all.filter((fault) => machineFaults.includes(fault)),
     orders: isOwn ? orders : quickOrders,
   };
 }
@@ -210,11 +219,11 @@ function generateSettings(pick: Pick): Record<string, string> {
   );
 }
 
-/** Half of the actions have no trigger and follow at once. */
+/** Chooses the event that triggers the next action. Half of the actions have no trigger and follow immediately. */
 function generateTrigger({ soon, leader }: State, pick: Pick, random: Random): string | null {
   const counts = leader === null ? [] : messageCounts.map((count) => `${count} more messages are acknowledged`);
   const moments = [...soon, ...counts];
-  return random.int(2) === 0 || moments.length === 0 ? null : pick(moments, trait('trigger'));
+  return random.int(2) === 0 || moments.length === 0 ? null : pick(moments, traitOfKind('trigger'));
 }
 
 interface Generated {
@@ -222,44 +231,47 @@ interface Generated {
   readonly next: State;
 }
 
-function generateAction(state: State, pick: Pick, random: Random, possible: Possible): Generated {
+function generateAction(state: State, pick: Pick, random: Random, possible: SupportedOperations): Generated {
   const { hits, replicas, controllers, isEmbedded, leader } = state;
   const open = openOnes(hits);
-  const mustReturn = leader === null || (isEmbedded && leftOf(state).controllers === 0);
+  const mustReturn = leader === null || (isEmbedded && availableServers(state).controllers === 0);
   // The more servers are down, the less another fault reveals, so a recovery becomes more likely.
   if (mustReturn || random.int(replicas + controllers) < open.length) return generateRecovery(state, pick);
   if (open.length === 0 && random.int(4) === 0)
     return {
-      operation: { kind: 'command', command: pick(possible.orders, trait('command')) },
+      operation: { kind: 'command', command: pick(possible.orders, traitOfKind('command')) },
       next: { ...state, soon: [] },
     };
-  const whom = reachable(leader, leftOf(state));
-  const who = pick([...Object.keys(whom), leader], trait('server'));
+  const whom = reachable(leader, availableServers(state));
+  const who = pick([...Object.keys(whom), leader], traitOfKind('server'));
   const others = Object.keys(whom).filter((other) => other !== who);
   const isTogether = others.length > 0 && random.int(oneOf.together) === 0;
-  const servers = isTogether ? [who, pick(others, trait('server'))] : [who];
+  const servers = isTogether ? [who, pick(others, traitOfKind('server'))] : [who];
   const fault = pick(
     isTogether
       ? possible.lossesTogether
       : [...possible.faults, ...someOf(possible.atFailpoints(whom[who]!), random), ...usualFaults],
-    trait('fault'),
+    traitOfKind('fault'),
   );
-  const isLost = losing.includes(fault) || faults[fault].endsProcess === true;
+  const isLost = failoverFaults.includes(fault) || faults[fault].endsProcess === true;
   const roles = servers.map((server) => whom[server]!);
   const isOpen = random.int(2) === 0;
   const after = { ...state, hits: [...hits, ...roles.map((role) => ({ role, isLost, isOpen }))] };
   const hitsMaster = roles.includes('master');
   if (isOpen) {
-    const left = leftOf(after);
+    const left = availableServers(after);
     const successor = left.controllers > 0 && left.replicas > 0 ? 'the new master' : null;
     const soon = isLost ? [...new Set(roles.flatMap((role) => consequences[role]))] : [];
     return {
-      operation: faultOf(servers, fault),
+      operation: faultOperation(servers, fault),
       next: { ...after, leader: !hitsMaster ? leader : isLost ? successor : 'the master', soon },
     };
   }
   const restarts: Operation[] = isTogether ? [] : [{ kind: 'restart', who }];
-  const operation = pick([...restarts, faultOf(servers, fault, pick(durationsMs, trait('duration')))], operationTrait);
+  const operation = pick(
+    [...restarts, faultOperation(servers, fault, pick(faultDurationsMs, traitOfKind('duration')))],
+    operationTrait,
+  );
   const isBack = roles.some((role) => role !== 'controller') && (isLost || operation.kind === 'restart');
   return {
     operation,
@@ -268,7 +280,7 @@ function generateAction(state: State, pick: Pick, random: Random, possible: Poss
 }
 
 /** Counts the servers that are still available. Controllers count as 0 without a majority. */
-function leftOf({ hits, replicas, controllers }: State): Servers {
+function availableServers({ hits, replicas, controllers }: State): Servers {
   const lost = openOnes(hits).filter(({ isLost }) => isLost);
   const lostControllers = lost.filter(({ role }) => role === 'controller').length;
   return {
@@ -304,7 +316,7 @@ function reachable(leader: string, left: Servers): Readonly<Record<string, Role>
   };
 }
 
-/** A few of the many faults at failpoints, which would crowd out all others. */
+/** Picks a few of the many failpoint faults at random, so that they do not crowd out all other faults. */
 function someOf(all: readonly FaultName[], random: Random): FaultName[] {
   return all.filter(() => random.int(all.length) < 4);
 }

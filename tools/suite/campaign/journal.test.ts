@@ -6,11 +6,11 @@ import { pruneRuns } from '../conformance/prune-runs.ts';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
 import { campaignName, CampaignJournal } from './journal.ts';
 import type { ScheduleRun } from './run-schedules.ts';
-import { writeMarker } from '../../lab/machine/results-marker.ts';
+import { writeResultsMarker } from '../../lab/machine/results-marker.ts';
 import { timeoutFailure } from '../../base/waiting/failed-wait.fixture.ts';
 import { fault } from './action.fixture.ts';
 import { stepText } from './action.ts';
-import { causeOf } from './cause.ts';
+import { scenarioFailureCause } from './cause.ts';
 import { scenario } from './draft.fixture.ts';
 
 const schedule = { group: 'a group under one controller', settings: {}, actions: [] };
@@ -66,7 +66,7 @@ test('an unnamed campaign is not pruned by later runs', async () => {
   const campaign = campaignName(new Date(0));
   for (const name of [campaign, ...names]) {
     mkdirSync(path.join(folder.path, name));
-    writeMarker(path.join(folder.path, name), null);
+    writeResultsMarker(path.join(folder.path, name), null);
   }
   await pruneRuns(folder.path);
   assert.ok(existsSync(path.join(folder.path, campaign)));
@@ -111,7 +111,7 @@ test('a campaign folder of a released version resumes without reporting its find
   const fields = { missing: 'broker-a-0 is not in the SyncStateSet of broker-a' };
   const offline = await timeoutFailure('the group is online', false, () => ({ fields }));
   const failureDetails = { ...offline, wait: { ...offline.wait!, deadlineMs: 30_000 } };
-  const cause = causeOf({ ...scenario, broken: [], failureDetails });
+  const cause = scenarioFailureCause({ ...scenario, broken: [], failureDetails });
   const again = { ...run, schedule: journal.entries[0]!.schedule, cause };
   assert.deepEqual(journal.noteNew([again]), []);
   journal.add([again]);

@@ -6,7 +6,7 @@ import { lossOf, mayHaveLost } from '../report/loss.ts';
 import { originOf, type RunOrigin } from '../report/origin.ts';
 import type { ScenarioResult } from '../report/types.ts';
 import { severityRank } from '../report/text/reason.ts';
-import { type AllowedCounts, allowedCounts } from './allowed-losses.ts';
+import { type AllowedLossCounts, countAllowedLosses } from './allowed-losses.ts';
 import type { FailureCause, CauseKey } from './cause.ts';
 import { type FailoverCost, failoverCostsIn } from './cost.ts';
 import { inCurrentWording } from './former-causes.ts';
@@ -14,14 +14,17 @@ import type { TimedProgress } from './progress.ts';
 import type { ScheduleRun } from './run-schedules.ts';
 import type { Schedule } from './schedule.ts';
 import type { FaultSet } from './simulated/vocabulary.ts';
-import type { WriteStop } from './simulated/write-stops.ts';
-import { oldAction, oldFindingCheck } from '../report/old-formats.ts';
+import type { RoundWriteOutage } from './simulated/write-stops.ts';
+import { parseOldAction, oldFindingCheck } from '../report/old-formats.ts';
 import { type Action, stepText } from './action.ts';
 
-/** The most schedules to rerun for one flaky finding. A race in the servers reproduces reliably in none. */
-const unsteadyMost = 5;
+/**
+ * The maximum number of schedules to rerun for one flaky finding. A limit is needed because no schedule reliably
+ * reproduces a race in the servers.
+ */
+const maxFlakySchedules = 5;
 
-/** What a simulated search tested, so that it can be published. */
+/** The build and options that a simulated search tested, recorded so that its result can be published. */
 export interface SimulatedOrigin extends Pick<RunOrigin, 'target' | 'series' | 'seed' | 'hardware' | 'commit'> {
   readonly faults: FaultSet;
   /** The folder of `--conf`, relative to the project. */
@@ -36,33 +39,38 @@ export interface JournalEntry extends Partial<TimedProgress> {
   readonly cause: FailureCause | null;
   readonly masters: readonly FailoverCost[];
   readonly knownIssues?: readonly string[];
-  /** The folder of a failed schedule whose evidence was kept, relative to the campaign's. */
+  /** The evidence folder of a failed schedule, relative to the campaign's folder. Absent if no evidence was kept. */
   readonly evidence?: string;
   /** Whether protected messages were lost. `suspected`: some were missing, but may only have been late. */
   readonly loss?: 'yes' | 'suspected' | 'unknown' | 'no';
-  /** Messages were missing that no known issue explains. Old entries lack this field and the next three. */
+  /**
+   * True if messages were missing and no known issue explains that. Old entries lack this field, and also `failed`,
+   * `diverged` and `allowed`.
+   */
   readonly missing?: boolean;
   /** The checks that failed. */
   readonly failed?: readonly string[];
   readonly diverged?: boolean;
   /** The number of messages that were lost as the settings allow. */
   readonly allowed?: number;
-  /** The same messages, by the event that cost them. Old entries lack this field. */
-  readonly allowedAfter?: AllowedCounts;
+  /** The messages counted in `allowed`, by the kind of event that lost them. Old entries lack this field. */
+  readonly allowedAfter?: AllowedLossCounts;
   readonly origin?: RunOrigin;
   /**
-   * For a simulation: the digests of its build with its options, and of its history. Its schedule has a seed instead of
-   * actions.
+   * Present only for a simulated run. `build` is the digest of the build and its options, and `digest` is that of the
+   * run's history. The `schedule` of such an entry has a seed instead of actions.
    */
   readonly simulated?: {
     readonly build: string;
     readonly digest?: string;
-    /** The acknowledged messages that a failure left without a verdict. */
+    /** The number of acknowledged messages that could not be checked because of a failure. */
     readonly unchecked?: number;
-    /** The build was not found worse than its baseline with this schedule. */
+    /**
+     * True if this schedule was compared on both builds, and the tested build was not found worse than its baseline.
+     */
     readonly isInherited?: true;
     readonly origin?: SimulatedOrigin;
-    readonly stops?: readonly WriteStop[];
+    readonly stops?: readonly RoundWriteOutage[];
   };
   /** Why a simulation has no verdict. */
   readonly error?: string;
@@ -73,14 +81,15 @@ export interface Rerun
   extends Pick<JournalEntry, 'schedule' | 'verdict' | 'cause' | 'error'>,
     Pick<TimedProgress, 'startedMs' | 'endedMs'> {
   /**
-   * The folder of a finding, or `replay` for a test of the simulator's determinism. Older files also have `baseline`.
+   * What was rerun: the folder name of a finding, or `replay` for a test of the simulator's determinism. Older files
+   * also contain the value `baseline`.
    */
   readonly of: string;
   readonly isSame: boolean;
 }
 
 /** What the checks of a schedule found. */
-export function checkResults(
+export function journalCheckResults(
   scenario: ScenarioResult,
 ): Required<Pick<JournalEntry, 'loss' | 'missing' | 'failed' | 'diverged' | 'allowed' | 'allowedAfter'>> {
   return {
@@ -89,7 +98,7 @@ export function checkResults(
     failed: failedChecksOf(scenario),
     diverged: haveReplicasDiverged(scenario),
     allowed: scenario.messages?.allowed ?? 0,
-    allowedAfter: allowedCounts(scenario.messages?.allowances ?? []),
+    allowedAfter: countAllowedLosses(scenario.messages?.allowances ?? []),
   };
 }
 
@@ -111,11 +120,14 @@ export interface CampaignFinding {
   readonly plays: number;
   readonly isExamined: boolean;
   /**
-   * With `--fail-on new`: the counts of both builds, as printed. Such a finding is not shrunk, because that would
-   * forget the baseline.
+   * The symptom counts of both builds as printed, present only with `--fail-on new`. Such a finding is not shrunk,
+   * because shrinking takes no account of the baseline.
    */
   readonly comparison?: readonly string[];
-  /** For a flaky finding: the schedules that were rerun and did not reproduce it in most runs. */
+  /**
+   * The schedules that were rerun but failed to reproduce this finding in a majority of runs. Present only for a flaky
+   * finding.
+   */
   readonly unsteady?: readonly Schedule[];
   /** The evidence of the first run, relative to the campaign's folder. */
   readonly evidence: string;
@@ -152,7 +164,10 @@ export class CampaignJournal {
     this.findings = existsSync(this.#findingsFile) ? findingsIn(this.#findingsFile) : [];
   }
 
-  /** @param kept the runs whose evidence remains */
+  /**
+   * Appends an entry for each run.
+   * @param kept the runs whose evidence is kept
+   */
   add(runs: readonly ScheduleRun[], kept: readonly ScheduleRun[] = []): void {
     for (const run of runs) {
       const { schedule, cutShort, scenario, cause, progress, report } = run;
@@ -164,7 +179,7 @@ export class CampaignJournal {
         cause,
         masters: failoverCostsIn(observations),
         ...progress,
-        ...checkResults(scenario),
+        ...journalCheckResults(scenario),
         origin: originOf(report),
         ...(knownIssues && { knownIssues }),
         ...(kept.includes(run) && { evidence: this.#evidenceOf(run) }),
@@ -183,8 +198,8 @@ export class CampaignJournal {
   }
 
   /**
-   * Returns the runs with each cause relabelled with the first text recorded for its key. Findings are then compared by
-   * text.
+   * Returns the runs, with the text of each cause replaced by the first text that was recorded for the same key. This
+   * allows findings to be compared by text.
    */
   labelled(runs: readonly ScheduleRun[]): ScheduleRun[] {
     const known = [...this.entries, ...runs].flatMap(({ cause }) => cause ?? []);
@@ -204,9 +219,9 @@ export class CampaignJournal {
     return open.toSorted((a, b) => rank(a) - rank(b))[0];
   }
 
-  /** For a flaky finding: the shortest schedule that also showed it and has not been rerun yet. */
+  /** Returns the shortest schedule that also showed a flaky finding and has not been rerun yet, if there is one. */
   untried({ cause, unsteady }: CampaignFinding): Schedule | undefined {
-    if (unsteady === undefined || unsteady.length >= unsteadyMost) return undefined;
+    if (unsteady === undefined || unsteady.length >= maxFlakySchedules) return undefined;
     const isNew = (schedule: Schedule) => !unsteady.some((tried) => isDeepStrictEqual(tried, schedule));
     const showing = this.entries.filter((entry) => entry.cause?.text === cause).map(({ schedule }) => schedule);
     return showing.filter(isNew).toSorted((a, b) => a.actions.length - b.actions.length)[0];
@@ -253,7 +268,7 @@ export class CampaignJournal {
 /** An action as stored. `step` is its text, for human readers. Files of earlier versions have only `step` and `at`. */
 type StoredAction = (Action | { readonly kind?: undefined; readonly at: string | null }) & { readonly step: string };
 
-/** The files call the actions of a schedule `acts`. */
+/** A `JSON.stringify` replacer that converts a schedule to its stored form, in which the actions are called `acts`. */
 function toStored(_key: string, value: unknown): unknown {
   if (!hasList(value, 'actions')) return value;
   const { actions, ...rest } = value as Schedule;
@@ -264,7 +279,7 @@ function fromStored(_key: string, value: unknown): unknown {
   if (!hasList(value, 'acts')) return value;
   const { acts, ...rest } = value as { readonly acts: readonly StoredAction[] };
   const actionOf = ({ step, ...action }: StoredAction) =>
-    action.kind === undefined ? { ...oldAction(step), at: action.at } : action;
+    action.kind === undefined ? { ...parseOldAction(step), at: action.at } : action;
   return { ...rest, actions: acts.map(actionOf) };
 }
 

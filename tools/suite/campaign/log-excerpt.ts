@@ -1,17 +1,17 @@
 import path from 'node:path';
-import { textFrom } from '../../lab/machine/file-part.ts';
+import { readFileSlice } from '../../lab/machine/file-part.ts';
 import type { ScenarioEvidence } from '../report/evidence.ts';
 import { parseLog } from '../report/logs/parse-log.ts';
 import { logBytesMax, logStartOf } from '../report/logs/server-logs.ts';
 
-/** The lines before the failure explain it, and a few lines after it show the effect. */
+/** How many log lines to show before the failure, to explain it. `linesAfter` more lines show its effect. */
 const linesBefore = 28;
 const linesAfter = 6;
 const lineLengthMax = 260;
 
-/** The lines of a log around a time, for the draft of a bug report. Their times are in UTC. */
+/** Returns the lines of a log around a given time, for a draft bug report. Their timestamps are in UTC. */
 export function logExcerpt({ folder, timeline }: ScenarioEvidence, file: string, momentMs: number): string[] {
-  const text = textFrom(path.join(folder, file), 0, logBytesMax);
+  const text = readFileSlice(path.join(folder, file), 0, logBytesMax);
   const entries = parseLog(file, file, text, logStartOf(file, timeline) ?? momentMs);
   const later = entries.findIndex(({ atMs }) => atMs > momentMs);
   const middle = later === -1 ? entries.length : later;

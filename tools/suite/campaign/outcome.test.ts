@@ -3,10 +3,10 @@ import { test } from 'node:test';
 import { scenarioWith } from '../conformance/scenario.fixture.ts';
 import { failedStepWith } from '../report/fixture/failed.ts';
 import type { ScenarioResult } from '../report/types.ts';
-import { causeOf } from './cause.ts';
-import { type CampaignFinding, type CampaignJournal, checkResults, type JournalEntry } from './journal.ts';
+import { scenarioFailureCause } from './cause.ts';
+import { type CampaignFinding, type CampaignJournal, journalCheckResults, type JournalEntry } from './journal.ts';
 import { campaignExitCode, campaignSummary } from './outcome.ts';
-import { type CheckedEntry, searchFigures } from './search-record.ts';
+import { type CompleteJournalEntry, searchFigures } from './search-record.ts';
 
 const entries = (...verdicts: JournalEntry['verdict'][]) => verdicts.map((verdict) => ({ verdict }) as JournalEntry);
 
@@ -39,9 +39,9 @@ const entryOf = (scenario: ScenarioResult) =>
   ({
     ...progress,
     verdict: scenario.verdict,
-    cause: causeOf(scenario),
-    ...checkResults(scenario),
-  }) as unknown as CheckedEntry;
+    cause: scenarioFailureCause(scenario),
+    ...journalCheckResults(scenario),
+  }) as unknown as CompleteJournalEntry;
 const afterPass = (...others: JournalEntry[]) =>
   ({ entries: [entryOf(scenarioWith('x')), ...others], findings: [], folder: '.' }) as unknown as CampaignJournal;
 

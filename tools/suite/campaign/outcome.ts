@@ -1,21 +1,21 @@
 import path from 'node:path';
-import { userFolder } from '../../base/paths/user-folder.ts';
+import { userWorkingFolder } from '../../base/paths/user-folder.ts';
 import type { CommandResult, NextStep } from '../../base/text/result.ts';
-import { counted } from '../../base/text/units.ts';
+import { countWithNoun } from '../../base/text/units.ts';
 import { allowedLossLines } from './allowed-losses.ts';
 import type { FaultCase } from './enumerations.ts';
 import type { CampaignFinding, CampaignJournal, JournalEntry, Rerun } from './journal.ts';
 import { progressLines } from './progress.ts';
-import { isOrdinary } from './search-record.ts';
+import { hasNoArtificialDamage } from './search-record.ts';
 import { stepText } from './action.ts';
 
-/** The result of a campaign, without its next step. */
+/** Returns the summary of a campaign's results, without the suggested next step. */
 export function campaignSummary(
   { entries, findings, reruns, folder }: CampaignJournal,
   cases: readonly FaultCase[] = [],
 ): Omit<CommandResult, 'next'> {
   const undecided = entries.filter(({ verdict }) => verdict === 'inconclusive').length;
-  const place = (name: string) => path.relative(userFolder(), path.join(folder, name));
+  const place = (name: string) => path.relative(userWorkingFolder(), path.join(folder, name));
   const showing = ({ cause }: CampaignFinding) =>
     entries.filter((entry) => entry.cause?.text === cause && !entry.cause.isKnown);
   const found = findings.map(
@@ -25,13 +25,13 @@ export function campaignSummary(
     ...(listed.length === 0 ? [] : [title]),
     ...Array.from(
       Map.groupBy(listed, ({ cause }) => cause!.text),
-      ([text, same]) => `- ${text} (${counted(same.length, 'time')})${failedCasesText(same)}`,
+      ([text, same]) => `- ${text} (${countWithNoun(same.length, 'time')})${failedCasesText(same)}`,
     ),
   ];
   const known = entries.filter(({ cause }) => cause?.isKnown && !cause.isArtificial);
   const evidence = [
-    ...(known.length === 0 ? [] : [`Known issues, listed above, ended ${counted(known.length, 'schedule')}.`]),
-    ...missingLines(entries.filter(hasOpenLoss), place),
+    ...(known.length === 0 ? [] : [`Known issues, listed above, ended ${countWithNoun(known.length, 'schedule')}.`]),
+    ...missingLines(entries.filter(hasUnexplainedLoss), place),
     ...(undecided === 0
       ? []
       : [`${undecided} inconclusive, because the machine was too busy or a check could not be completed.`]),
@@ -46,26 +46,29 @@ export function campaignSummary(
     ),
     found,
   ].map((lines) => lines.join('\n'));
-  const verdict = `${counted(entries.length, 'schedule')} run: ${counted(findings.length, 'violation')} found.`;
+  const verdict = `${countWithNoun(entries.length, 'schedule')} run: ${countWithNoun(findings.length, 'violation')} found.`;
   return { details, verdict, evidence, notTested: ['the faults and timings that the search has not reached'] };
 }
 
-/** @param again the command that resumes the campaign */
+/**
+ * Returns the step to suggest to the user after a campaign.
+ * @param again the command that resumes the campaign
+ */
 export function campaignNextStep(hasFindings: boolean, again: string): NextStep {
   return [`${hasFindings ? 'Read the evidence of each violation' : 'Search for longer'}. To resume:`, again];
 }
 
 /** Whether messages were missing, and neither a known issue, a finding nor artificial damage accounts for them. */
-function hasOpenLoss(entry: JournalEntry): boolean {
+function hasUnexplainedLoss(entry: JournalEntry): boolean {
   const { cause, loss, missing = !cause && (loss === 'suspected' || loss === 'yes') } = entry;
-  return missing && cause?.isKnown !== false && isOrdinary(entry);
+  return missing && cause?.isKnown !== false && hasNoArtificialDamage(entry);
 }
 
 function missingLines(entries: readonly JournalEntry[], place: (name: string) => string): string[] {
   if (entries.length === 0) return [];
   const checks = [...new Set(entries.flatMap(({ failed = [] }) => failed))].join(', ');
   return [
-    `Messages were missing in ${counted(entries.length, 'schedule')}${checks && ` (${checks})`}, and no known issue explains that. They may be lost or only late: run a new campaign on an idle machine.`,
+    `Messages were missing in ${countWithNoun(entries.length, 'schedule')}${checks && ` (${checks})`}, and no known issue explains that. They may be lost or only late: run a new campaign on an idle machine.`,
     ...entries.flatMap(({ evidence }) => (evidence === undefined ? [] : `   Evidence: ${place(evidence)}`)),
   ];
 }
@@ -89,7 +92,7 @@ export function campaignExitCode({ entries, findings }: Pick<CampaignJournal, 'e
   if (findings.length > 0) return 1;
   const hasResult = ({ verdict, faults, cause }: JournalEntry) =>
     !['inconclusive', 'unsupported'].includes(verdict) && faults !== 0 && !cause?.isArtificial;
-  return entries.some(hasResult) && !entries.some(hasOpenLoss) ? 0 : 2;
+  return entries.some(hasResult) && !entries.some(hasUnexplainedLoss) ? 0 : 2;
 }
 
 function findingText(
@@ -98,7 +101,7 @@ function findingText(
   place: (name: string) => string,
 ): string {
   const { cause, schedule, shown, plays, evidence, folder } = finding;
-  const seen = `${cause} (${counted(entries.length, 'schedule')})${failedCasesText(entries)}`;
+  const seen = `${cause} (${countWithNoun(entries.length, 'schedule')})${failedCasesText(entries)}`;
   if (plays === 0) return `${seen}\n   Its reruns have not decided it yet. Evidence: ${place(evidence)}`;
   if (shown === 0)
     return `${seen}\n   Intermittent: ${plays} more runs did not reproduce it. Evidence: ${place(evidence)}`;

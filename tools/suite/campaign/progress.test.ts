@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { cutOffNote } from '../../lab/actions/faults/recovery-check.ts';
+import { cutOffObservation } from '../../lab/actions/faults/recovery-check.ts';
 import { parseOneTarget } from '../../lab/targets/targets.ts';
-import { type ScenarioResult, skippedStep, type StepResult } from '../report/types.ts';
+import { type ScenarioResult, skippedStepObservation, type StepResult } from '../report/types.ts';
 import { stepText } from './action.ts';
 import { enumerateCases } from './enumerations.ts';
-import { progressLines, progressOf } from './progress.ts';
-import { tailsOf } from './shrink.ts';
+import { progressLines, scheduleProgressOf } from './progress.ts';
+import { scheduleTails } from './shrink.ts';
 
 const all = enumerateCases(parseOneTarget('reference:new'), null);
 const cases = ['operations: master killed, busy', 'stores: log missing, busy', 'operations: slave killed, busy'].map(
@@ -27,9 +27,15 @@ function progress(
     status: i < failsAt ? 'PASSED' : i === failsAt ? 'FAILED' : 'SKIPPED',
     endedMs: i * 1000,
   })) as StepResult[];
-  const observations = skips.map((i) => ({ what: skippedStep, value: steps[i]!.text, text: '', atMs: i * 1000 }));
-  if (checksRun !== undefined) observations.push({ what: cutOffNote, value: String(checksRun), text: '', atMs: 0 });
-  const { cases: results, faults, actions } = progressOf(schedule, { steps, observations, verdict });
+  const observations = skips.map((i) => ({
+    what: skippedStepObservation,
+    value: steps[i]!.text,
+    text: '',
+    atMs: i * 1000,
+  }));
+  if (checksRun !== undefined)
+    observations.push({ what: cutOffObservation, value: String(checksRun), text: '', atMs: 0 });
+  const { cases: results, faults, actions } = scheduleProgressOf(schedule, { steps, observations, verdict });
   return [results.map(({ result }) => result).join(), faults, actions.length];
 }
 
@@ -70,7 +76,7 @@ test('the rate counts parallel clusters once, and leaves out breaks and old entr
 
 test('the tails of a schedule consist of whole cases', () => {
   assert.deepEqual(
-    tailsOf(schedule).map(({ actions }) => actions),
+    scheduleTails(schedule).map(({ actions }) => actions),
     [schedule.actions.slice(6), schedule.actions.slice(2)],
   );
 });
@@ -82,12 +88,15 @@ test('the kinds of the injected faults are listed by check, without skipped ones
     status: 'PASSED',
     endedMs: i,
   })) as StepResult[];
-  const observations = [{ what: skippedStep, value: steps[2]!.text, text: '', atMs: 2 }];
-  assert.deepEqual(progressOf(schedule, { steps, observations, verdict: 'pass' }).injected, [
+  const observations = [{ what: skippedStepObservation, value: steps[2]!.text, text: '', atMs: 2 }];
+  assert.deepEqual(scheduleProgressOf(schedule, { steps, observations, verdict: 'pass' }).injected, [
     ['killed'],
     ['damaged-store'],
     ['killed'],
   ]);
   const failed = steps.with(3, { ...steps[3]!, status: 'FAILED' });
-  assert.deepEqual(progressOf(schedule, { steps: failed, observations, verdict: 'fail' }).injected, [['killed'], []]);
+  assert.deepEqual(scheduleProgressOf(schedule, { steps: failed, observations, verdict: 'fail' }).injected, [
+    ['killed'],
+    [],
+  ]);
 });

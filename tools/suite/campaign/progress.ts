@@ -1,36 +1,42 @@
-// How far a schedule got, and how far a campaign has come.
-import { cutOffNote, recoveryCheckStep } from '../../lab/actions/faults/recovery-check.ts';
-import { counted } from '../../base/text/units.ts';
+// Tracks the progress of a single schedule and of a whole campaign.
+import { cutOffObservation, recoveryCheckStep } from '../../lab/actions/faults/recovery-check.ts';
+import { countWithNoun } from '../../base/text/units.ts';
 
-import { type ScenarioResult, skippedStep } from '../report/types.ts';
-import { type Action, byCase, caseIdsOf, faultKind, isFault } from './action.ts';
+import { type ScenarioResult, skippedStepObservation } from '../report/types.ts';
+import { type Action, splitActionsByCase, caseIdsOf, faultKind, isFault } from './action.ts';
 import { enumerationNames, type FaultCase } from './enumerations.ts';
 import type { Schedule } from './schedule.ts';
 
 export interface CaseResult {
   readonly id: string;
-  /** `skipped`: one of its actions could not be carried out, or its check was inconclusive. */
+  /**
+   * The result of the case. `skipped` means that one of its actions could not be carried out, or that its check was
+   * inconclusive.
+   */
   readonly result: 'passed' | 'failed' | 'skipped';
 }
 
 export interface ScheduleProgress {
   readonly cases: readonly CaseResult[];
-  /** The faults that were injected, and followed by a check with a verdict. */
+  /** The number of faults that were injected and then followed by a check that reached a verdict. */
   readonly faults: number;
-  /** The kinds of all injected faults, with one list for each check that they preceded. */
+  /** The kinds of all injected faults, grouped by the check that followed them. */
   readonly injected: readonly (readonly string[])[];
 }
 
-/** Also returns the actions up to the step that ended the schedule. */
-export function progressOf(
+/**
+ * Determines which cases and faults a schedule's run completed. Also returns the schedule's actions up to the step at
+ * which the run ended.
+ */
+export function scheduleProgressOf(
   schedule: Schedule,
   { steps, observations, verdict }: Pick<ScenarioResult, 'steps' | 'observations' | 'verdict'>,
 ): ScheduleProgress & { readonly actions: readonly Action[] } {
-  const checksRun = Number(observations.find(({ what }) => what === cutOffNote)?.value ?? Infinity);
+  const checksRun = Number(observations.find(({ what }) => what === cutOffObservation)?.value ?? Infinity);
   const checkEnds = schedule.actions.flatMap(({ kind }, i) => (kind === 'check' ? i + 1 : []));
   const actions = schedule.actions.slice(0, checkEnds[checksRun - 1]);
   const actionSteps = steps.filter(({ kind, text }) => kind === 'Action' || text === recoveryCheckStep);
-  const skips = observations.filter(({ what }) => what === skippedStep);
+  const skips = observations.filter(({ what }) => what === skippedStepObservation);
   const isDecided = verdict !== 'inconclusive' && verdict !== 'unsupported';
   const cases: CaseResult[] = [];
   let faults = 0;
@@ -39,7 +45,7 @@ export function progressOf(
   const kinds: string[][] = [[]];
   const injected = () => kinds.filter(({ length }) => length > 0);
   for (const [i, action] of actions.entries()) {
-    // A trigger has a step of its own.
+    // An action with a trigger has two steps, of which the first waits for the trigger.
     const { status = 'SKIPPED', text } = actionSteps.splice(0, action.at === null ? 1 : 2).at(-1) ?? {};
     if (status === 'SKIPPED') return { cases, faults, injected: injected(), actions: actions.slice(0, i) };
     const skip = skips.findIndex(({ value, atMs }) => value === text && atMs <= (actionSteps[0]?.endedMs ?? Infinity));
@@ -51,11 +57,13 @@ export function progressOf(
       kinds.at(-1)!.push(faultKind(action));
     }
     if (status !== 'PASSED') {
-      const rest = byCase(actions.slice(i))[0]!;
-      // If the fault before this check was skipped, an earlier one must not get the blame.
+      const rest = splitActionsByCase(actions.slice(i))[0]!;
+      // Keep the last list even if it is empty: if the fault before this check was skipped, the failure must not be
+      // attributed to an earlier fault.
       const untilFailure = kinds.filter(({ length }, at) => length > 0 || at === kinds.length - 1);
 
-      // A failure before the store was damaged says nothing about that damage.
+      // The case counts as failed only if its store damage has already been applied. An earlier failure says nothing
+      // about that damage.
       const hasRun = isDecided && rest.slice(1).every(({ kind }) => kind !== 'damage');
       for (const id of caseIdsOf(rest)) cases.push({ id, result: hasRun ? 'failed' : 'skipped' });
       return {
@@ -84,8 +92,8 @@ interface Period {
 }
 
 /**
- * The rate of checked faults, and the share of each enumeration that is done. Entries of earlier versions have no
- * progress.
+ * Returns summary lines with the number of checked faults per hour, and the completed share of each enumeration.
+ * Entries written by earlier versions have no progress data, and are ignored.
  */
 export function progressLines(
   entries: readonly Partial<TimedProgress>[],
@@ -95,7 +103,7 @@ export function progressLines(
   const timed = entries.filter((entry): entry is TimedProgress => entry.endedMs !== undefined);
   if (timed.length === 0) return [];
   const faults = timed.reduce((sum, entry) => sum + entry.faults, 0);
-  const minutes = busyMs([...timed, ...reruns]) / 60_000;
+  const minutes = totalRunningMs([...timed, ...reruns]) / 60_000;
   const results = Map.groupBy(
     timed.flatMap((entry) => entry.cases),
     ({ id }) => id,
@@ -110,13 +118,16 @@ export function progressLines(
       : `- ${name}: ${done} of ${ofEnumeration.length} (${Math.floor((100 * done) / ofEnumeration.length)} %)${rest}`;
   });
   return [
-    `${counted(faults, 'fault')} checked in ${minutes.toFixed(1)} min: ${Math.round((faults * 60) / minutes)} an hour${reruns.length === 0 ? '' : `, including the time of ${counted(reruns.length, 'rerun')}`}.`,
+    `${countWithNoun(faults, 'fault')} checked in ${minutes.toFixed(1)} min: ${Math.round((faults * 60) / minutes)} an hour${reruns.length === 0 ? '' : `, including the time of ${countWithNoun(reruns.length, 'rerun')}`}.`,
     ...shares,
   ];
 }
 
-/** The time during which any schedule ran, which leaves out the breaks of a resumed campaign. */
-export function busyMs(entries: readonly Period[]): number {
+/**
+ * Returns the total time during which at least one schedule was running. This excludes the pauses of a resumed
+ * campaign.
+ */
+export function totalRunningMs(entries: readonly Period[]): number {
   let totalMs = 0;
   let untilMs = 0;
   for (const { startedMs, endedMs } of entries.toSorted((a, b) => a.startedMs - b.startedMs)) {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { isArtificial, storeDamages } from '../../lab/actions/faults/store-damage.ts';
+import { isUnrealisticDamage, storeDamageCombinations } from '../../lab/actions/faults/store-damage.ts';
 import { scenarioWith } from '../conformance/scenario.fixture.ts';
 import { failedStepWith } from '../report/fixture/failed.ts';
 import { type JournalEntry, scheduleLoss } from './journal.ts';
@@ -66,7 +66,12 @@ test('a search records a setting against known issues only if every cluster had 
 });
 
 test('a schedule with artificial damage does not count', () => {
-  const damage = { kind: 'damage', who: 'a slave', damages: storeDamages.find(isArtificial)!, at: null } as const;
+  const damage = {
+    kind: 'damage',
+    who: 'a slave',
+    damages: storeDamageCombinations.find(isUnrealisticDamage)!,
+    at: null,
+  } as const;
   const { cleanRuns, losses } = searchOf({}, { loss: 'yes', schedule: { ...schedule, actions: [damage] } });
   assert.deepEqual([cleanRuns, losses], [[3], []]);
 });

@@ -3,13 +3,13 @@ import { tmpdir } from 'node:os';
 import type { TestContext } from 'node:test';
 import { runFolderOf } from '../conformance/finish.ts';
 import { logScreen } from '../conformance/output/screen.ts';
-import { watchedScratch } from '../../lab/machine/watcher.ts';
+import { useWatchedScratchFolder } from '../../lab/machine/watcher.ts';
 import { parseTargets } from '../../lab/targets/targets.ts';
 import { enumerateCases } from './enumerations.ts';
 import { CampaignJournal } from './journal.ts';
-import { keepEvidence, type ScheduleRun, runSchedules } from './run-schedules.ts';
+import { deleteEvidenceExcept, type ScheduleRun, runSchedules } from './run-schedules.ts';
 import type { Schedule } from './schedule.ts';
-import { holdCampaign } from '../../lab/machine/held-folder.ts';
+import { lockCampaignFolder } from '../../lab/machine/held-folder.ts';
 
 /** Runs one schedule, and records it in a campaign folder that is deleted after the test. */
 export async function runAndRecord(
@@ -19,7 +19,7 @@ export async function runAndRecord(
   cutOffMs?: number,
 ): Promise<{ run: ScheduleRun; journal: CampaignJournal }> {
   const outside = tmpdir();
-  const scratch = await watchedScratch();
+  const scratch = await useWatchedScratchFolder();
   // TMPDIR points to the scratch folder from now on, so it must last until the test ends.
   t.after(async () => {
     await scratch[Symbol.asyncDispose]();
@@ -27,7 +27,7 @@ export async function runAndRecord(
   });
   const campaign = `test-campaign-${process.pid}`;
   const journal = new CampaignJournal(runFolderOf(campaign));
-  await using _held = await holdCampaign(journal.folder);
+  await using _held = await lockCampaignFolder(journal.folder);
   t.after(() => rmSync(journal.folder, { recursive: true }));
   const stage = { target, profile: null, parallel: 1, seed: 1 };
   const runs = await runSchedules([schedule], {
@@ -38,7 +38,7 @@ export async function runAndRecord(
     screen: logScreen(() => undefined),
   });
   journal.add(runs);
-  keepEvidence(runs, journal.noteNew(runs));
+  deleteEvidenceExcept(runs, journal.noteNew(runs));
   return { run: runs[0]!, journal };
 }
 

@@ -7,9 +7,9 @@ import type { Screen } from '../conformance/output/screen.ts';
 import { AsyncDisposableStack } from '../../base/disposable-stack.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import type { RunReport, ScenarioResult } from '../report/types.ts';
-import { type FailureCause, causeAfter } from './cause.ts';
-import { progressOf, type TimedProgress } from './progress.ts';
-import { type Schedule, scenarioOf } from './schedule.ts';
+import { type FailureCause, scheduleFailureCause } from './cause.ts';
+import { scheduleProgressOf, type TimedProgress } from './progress.ts';
+import { type Schedule, scheduleAsScenario } from './schedule.ts';
 import { removeOwned, whyNotOwned } from '../../lab/machine/ownership.ts';
 
 export type CampaignSetup = Pick<ConformanceRequest, 'target' | 'profile' | 'parallel' | 'seed' | 'fixes'>;
@@ -27,7 +27,7 @@ export interface ScheduleRun {
   readonly schedule: Schedule;
   readonly scenario: ScenarioResult;
   readonly cause: FailureCause | null;
-  /** If the run ended early: the schedule up to that step. */
+  /** The schedule up to the step at which the run ended. Present only if the run ended early. */
   readonly cutShort?: Schedule;
   readonly progress: TimedProgress;
   /** The report and folder of the conformance run that included this schedule. */
@@ -37,7 +37,10 @@ export interface ScheduleRun {
 
 let lastRunNumber = 0;
 
-/** Runs that start in the same millisecond must not share a folder. */
+/**
+ * Returns a new run id based on the current time. Runs that start in the same millisecond get different ids, so that
+ * they do not share a folder.
+ */
 export function nextRunId(): string {
   lastRunNumber = Math.max(Date.now(), lastRunNumber + 1);
   return `run-${lastRunNumber.toString(36)}`;
@@ -52,22 +55,27 @@ export async function runSchedules(
   { must, ...options }: ScheduleRunOptions,
 ): Promise<readonly ScheduleRun[]> {
   const { report, runFolder, runId } = await runScenarios(
-    (id) => schedules.map((schedule, i) => scenarioOf(schedule, titleOf(i, id), must)),
+    (id) => schedules.map((schedule, i) => scheduleAsScenario(schedule, titleOf(i, id), must)),
     options,
   );
   return report.scenarios.flatMap((scenario) => {
     const schedule = schedules.find((_, i) => titleOf(i, runId) === scenario.name);
     if (schedule === undefined) return [];
-    const { actions, ...done } = progressOf(schedule, scenario);
+    const { actions, ...done } = scheduleProgressOf(schedule, scenario);
     const progress = { ...done, startedMs: report.startedMs, endedMs: report.startedMs + report.durationMs };
     const cutShort = actions.length < schedule.actions.length ? { ...schedule, actions } : undefined;
-    return [{ schedule, scenario, cause: causeAfter(actions, scenario), cutShort, progress, report, runFolder }];
+    return [
+      { schedule, scenario, cause: scheduleFailureCause(actions, scenario), cutShort, progress, report, runFolder },
+    ];
   });
 }
 
 const titleOf = (i: number, runId: string) => `schedule ${i + 1} of ${runId}`;
 
-/** Runs generated scenarios in a folder below the campaign's. Fixes must have been activated with `prepareRules`. */
+/**
+ * Runs generated scenarios in a folder below the campaign's. Fixes must have been activated with
+ * `preparePatchesAndRules`.
+ */
 export async function runScenarios(
   scenariosOf: (runId: string) => readonly string[],
   options: Omit<ScheduleRunOptions, 'must'> & Pick<ConformanceRequest, 'skipsEndings'>,
@@ -97,7 +105,7 @@ export async function runScenarios(
 }
 
 /** Deletes the files of `runs`, except the evidence of `kept` and folders to which the user has added files. */
-export function keepEvidence(runs: readonly ScheduleRun[], kept: readonly ScheduleRun[] = []): void {
+export function deleteEvidenceExcept(runs: readonly ScheduleRun[], kept: readonly ScheduleRun[] = []): void {
   const byRun = Map.groupBy(runs, ({ runFolder }) => runFolder);
   for (const [runFolder, folderRuns] of byRun) {
     const others = folderRuns.filter((run) => !kept.includes(run));

@@ -1,20 +1,20 @@
 import { type Random, seededRandom } from '../../../reference-impl/base/random.ts';
-import { counted } from '../../base/text/units.ts';
-import { dependOnClocks } from '../../lab/traffic/workload/kinds.ts';
+import { countWithNoun } from '../../base/text/units.ts';
+import { clockDependentParts } from '../../lab/traffic/workload/kinds.ts';
 import type { Shard } from '../report/types.ts';
 import { caseIdsOf, type Action } from './action.ts';
 import type { FaultCase } from './enumerations.ts';
 import { type FixedScheduleParts, generateSchedule } from './generate.ts';
 import type { JournalEntry } from './journal.ts';
 import type { Schedule } from './schedule.ts';
-import { avoidedParts, planSchedule, workaroundSettings } from './search-plan.ts';
-import { weighBy } from './weights.ts';
+import { workloadPartsToAvoid, planSchedule, workaroundSettings } from './search-plan.ts';
+import { traitWeightsFromHistory } from './weights.ts';
 import { lastingFaultsStep } from '../../lab/actions/faults/recovery-check.ts';
 
 export interface SearchSpace {
-  /** Without any, every schedule is a random sequence. */
+  /** The enumerated cases to run. If there are none, every schedule is a random sequence. */
   readonly cases: readonly FaultCase[];
-  /** The fixed parts of random sequences. Every sequence is run once with each. */
+  /** Variants of the fixed parts of a random sequence. Every sequence is run once with each variant. */
   readonly given: readonly FixedScheduleParts[];
   readonly shard: Shard | null;
   /** Whether the target has source patches. */
@@ -22,16 +22,19 @@ export interface SearchSpace {
 }
 
 /** Spaces out the seeds, so that campaigns with different seeds or shards share no schedule. */
-const apart = { seeds: 1_000_003, shards: 100_000_007 };
+const seedSpacing = { seeds: 1_000_003, shards: 100_000_007 };
 /**
  * Every nth schedule is a random sequence. The interval is longer while enumerated cases are untried, because those are
  * checked much faster.
  */
 const sequenceEvery = { whileUntried: 12, afterwards: 2 };
-/** Each check reads all messages that have not expired, and a finding is shrunk from the whole schedule. */
-const casesMost = 24;
+/**
+ * The maximum number of cases in one schedule. It is limited because each check reads all messages that have not
+ * expired, and because shrinking a finding starts from the whole schedule.
+ */
+const maxCasesPerSchedule = 24;
 
-/** Gives the workers of a campaign their schedules. No two get the same case at a time. */
+/** Supplies schedules to the workers of a campaign. No two workers run the same case at the same time. */
 export class ScheduleSource {
   readonly #space: SearchSpace;
   readonly #history: readonly JournalEntry[];
@@ -40,16 +43,19 @@ export class ScheduleSource {
   readonly #taken = new Set<string>();
   #count: number;
 
-  /** @param history grows while the campaign runs */
+  /** @param history the journal's entries; the array grows while the campaign runs */
   constructor(space: SearchSpace, history: readonly JournalEntry[], seed: number, isOwn: boolean) {
     this.#space = space;
     this.#history = history;
-    this.#seed = seed * apart.seeds + (space.shard?.index ?? 0) * apart.shards;
+    this.#seed = seed * seedSpacing.seeds + (space.shard?.index ?? 0) * seedSpacing.shards;
     this.#isOwn = isOwn;
     this.#count = history.length;
   }
 
-  /** Dispose of the result once its runs are in the history. */
+  /**
+   * Returns the next schedules to run, and reserves their cases. Dispose of the result once its runs are in the
+   * history.
+   */
   take(): { readonly schedules: readonly Schedule[]; readonly text: string } & Disposable {
     const random = seededRandom(this.#seed + this.#count++);
     const free = this.#space.cases.filter(({ id }) => !this.#taken.has(id));
@@ -61,12 +67,12 @@ export class ScheduleSource {
         text: 'a random sequence of faults',
         [Symbol.dispose]: () => undefined,
       };
-    const schedule = this.#withWorkarounds(planSchedule(random, free, this.#history, casesMost));
+    const schedule = this.#withWorkarounds(planSchedule(random, free, this.#history, maxCasesPerSchedule));
     const ids = caseIdsOf(schedule.actions);
     for (const id of ids) this.#taken.add(id);
     return {
       schedules: [schedule],
-      text: `${counted(ids.length, 'case')} on ${schedule.group}`,
+      text: `${countWithNoun(ids.length, 'case')} on ${schedule.group}`,
       [Symbol.dispose]: () => ids.forEach((id) => this.#taken.delete(id)),
     };
   }
@@ -75,14 +81,15 @@ export class ScheduleSource {
     const { given } = this.#space;
     const sequence = generateSchedule(
       random,
-      weighBy(this.#history.filter(({ schedule }) => !schedule.workload?.isAlone)),
+      traitWeightsFromHistory(this.#history.filter(({ schedule }) => !schedule.workload?.isAlone)),
       given[0],
       this.#isOwn,
     );
     const hasClockJump = sequence.actions.some((action) => action.kind === 'fault' && action.fault === 'clock-jump');
-    const avoided = [...avoidedParts(random, this.#history), ...(hasClockJump ? dependOnClocks : [])];
+    const avoided = [...workloadPartsToAvoid(random, this.#history), ...(hasClockJump ? clockDependentParts : [])];
     const without = [...new Set([...avoided, ...given.flatMap(({ workload }) => workload?.without ?? [])])];
-    // The others end their last faults at once, which meets the races of a server that returns during an election.
+    // Half of the sequences let their last faults persist. The other half end them immediately, which exposes the races
+    // of a server that returns during an election.
     const lasts: Action[] = random.int(2) === 0 ? [{ kind: 'command', command: lastingFaultsStep, at: null }] : [];
     const shared = { workload: { without }, actions: [...sequence.actions, ...lasts] };
     return given.map((schedule) => Object.assign({}, this.#withWorkarounds(sequence), schedule, shared));

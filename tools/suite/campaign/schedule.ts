@@ -1,22 +1,25 @@
-import { campaignPendingSteps } from '../../lab/actions/clients/pending-messages.ts';
+import { faultTolerantPendingSteps } from '../../lab/actions/clients/pending-messages.ts';
 import type { WorkloadPart } from '../../lab/traffic/workload/kinds.ts';
 import { type Action, stepText } from './action.ts';
 
 /** A generated test case: a cluster and a sequence of actions. Actions are triggered by events, not by the clock. */
 export interface Schedule {
-  /** A value of {group}: "a group under three controllers". */
+  /** The cluster, as the `{group}` parameter of a step, such as "a group under three controllers". */
   readonly group: string;
   /** The brokers' settings. */
   readonly settings: Readonly<Record<string, string>>;
   readonly controllers?: Readonly<Record<string, string>>;
   /** The target that servers run until an action upgrades them. If absent, they start on the target under test. */
   readonly from?: string;
-  /** Extra traffic of transactional, timer, POP or retried messages: a value of {pending}. */
+  /** Extra traffic of transactional, timer, POP or retried messages, as the `{pending}` parameter of a step. */
   readonly pending?: string;
-  /** Absent in the schedules of earlier versions. */
+  /** The production workload to run, and the parts to leave out of it. Absent in schedules from earlier versions. */
   readonly workload?: {
     readonly without: readonly WorkloadPart[];
-    /** There is no other traffic, and so no ending. The checks between the faults take their place. */
+    /**
+     * True if the workload is the only traffic. The scenario then has no final restarts, and relies on the checks
+     * between the faults instead.
+     */
     readonly isAlone?: true;
   };
   /** The replicas start on stores that the old release has written. */
@@ -38,12 +41,12 @@ export const finalAssertions: readonly string[] = [
 ];
 
 /**
- * Apache RocketMQ's slaves take up to 10 s to copy the topic, and one that is elected earlier has no route. That known
- * issue would mask all others.
+ * A step that waits for the topic to reach every replica. Apache RocketMQ's slaves take up to 10 s to copy a topic, and
+ * a slave that is elected before then has no route for it. That known issue would mask all others.
  */
-const settled = 'every replica has the topic of the producers';
+const topicCopiedStep = 'every replica has the topic of the producers';
 
-export function scenarioOf(schedule: Schedule, title: string, must = assertionsOf(schedule)): string {
+export function scheduleAsScenario(schedule: Schedule, title: string, must = assertionsOf(schedule)): string {
   const { group, settings, controllers = {}, from, pending, workload, hasOldStores, actions } = schedule;
   const keys = Object.entries(settings).map(([key, value]) => `      | ${key} | ${inCell(value)} |`);
   const given = keys.length === 0 ? [] : ['brokers with the settings', ...keys];
@@ -58,13 +61,13 @@ export function scenarioOf(schedule: Schedule, title: string, must = assertionsO
   const waiting = pending === undefined ? [] : [pending];
   const starts = workload?.isAlone
     ? [`${group}${hasOldStores ? ', with stores of the old release' : ''}`]
-    : [`${group}, with traffic`, settled];
+    : [`${group}, with traffic`, topicCopiedStep];
   const without = workload?.without.length ? ` without ${workload.without.join(', ')}` : '';
   const works = workload === undefined ? [] : [`the production workload runs${without}`];
   const all = [
     ...steps('Given', [...given, ...learner, ...ofControllers, ...begins, ...starts, ...works, ...waiting]),
     ...when,
-    ...steps('Then', [...must, ...waiting.map((words) => campaignPendingSteps[words]!)]),
+    ...steps('Then', [...must, ...waiting.map((words) => faultTolerantPendingSteps[words]!)]),
   ];
   const lines = all.map(({ keyword, text }, i) =>
     text.trimStart().startsWith('|') ? text : `    ${all[i - 1]?.keyword === keyword ? 'And' : keyword} ${text}`,

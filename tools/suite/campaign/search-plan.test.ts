@@ -8,7 +8,7 @@ import { enumerateCases } from './enumerations.ts';
 import type { CaseResult } from './progress.ts';
 import type { JournalEntry } from './journal.ts';
 import { ScheduleSource, type SearchSpace } from './schedule-source.ts';
-import { avoidedParts, planSchedule } from './search-plan.ts';
+import { workloadPartsToAvoid, planSchedule } from './search-plan.ts';
 
 const apache = parseOneTarget('apache:5.5.1');
 const cases = enumerateCases(apache, null);
@@ -66,8 +66,8 @@ test('cases with the trigger of a failure are postponed, but still run', () => {
 
 test('typed topics are mostly left out once their known issue has shown', () => {
   const avoiding = (...knownIssues: string[]) =>
-    Array.from({ length: 100 }, (_, seed) => avoidedParts(seededRandom(seed), [{ knownIssues }])).filter((parts) =>
-      parts.includes('typed-topics'),
+    Array.from({ length: 100 }, (_, seed) => workloadPartsToAvoid(seededRandom(seed), [{ knownIssues }])).filter(
+      (parts) => parts.includes('typed-topics'),
     ).length;
   assert.equal(avoiding('lone-master-acknowledges'), 0);
   const count = avoiding('topics-with-attributes-vanish-from-slaves');

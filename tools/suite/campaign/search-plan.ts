@@ -1,12 +1,12 @@
 // Chooses the cluster and the enumerated cases of the next schedule.
 import type { Random } from '../../../reference-impl/base/random.ts';
-import { everyHour } from '../../lab/assertions/replication/log-expiry.ts';
+import { deleteWhenEveryHour } from '../../lab/assertions/replication/log-expiry.ts';
 import type { WorkloadPart } from '../../lab/traffic/workload/kinds.ts';
 import { knownIssues } from '../../model/known-issues/known-issue.ts';
 import type { FaultCase } from './enumerations.ts';
 import type { JournalEntry } from './journal.ts';
 import type { Schedule } from './schedule.ts';
-import { unbatchedTransactions } from '../../lab/traffic/workload/kinds.ts';
+import { unbatchedTransactionSettings } from '../../lab/traffic/workload/kinds.ts';
 
 type History = readonly Pick<JournalEntry, 'cases' | 'knownIssues'>[];
 
@@ -14,23 +14,26 @@ type History = readonly Pick<JournalEntry, 'cases' | 'knownIssues'>[];
 const avoidance = 8;
 
 /**
- * Small files roll over and expire within the life of a cluster. Brokers also notice a full disk when they clean up.
+ * Broker settings that make files roll over and expire within the life of a cluster. The frequent cleanup is also when
+ * brokers notice a full disk.
  */
 const smallFiles = {
   mappedFileSizeCommitLog: '131072',
   mappedFileSizeConsumeQueue: '6000',
-  deleteWhen: everyHour,
+  deleteWhen: deleteWhenEveryHour,
   cleanResourceInterval: '1000',
 };
 
 /**
- * Profiles shorten these limits, but not the periods at which slaves copy metadata, so some races need the defaults.
+ * RocketMQ's default limits for a lagging slave. Some races need these defaults, because profiles shorten the limits
+ * but not the intervals at which slaves copy metadata.
  */
 const defaultLagLimits = { haMaxTimeSlaveNotCatchup: '15000', haHousekeepingInterval: '20000' };
 
 /**
- * Returns a schedule of up to `count` cases: those that have run least, and last those with the triggers of a failure.
- * @param cases at least one
+ * Returns a schedule of up to `count` cases. It prefers the cases that have run least often, and postpones cases that
+ * have the triggers of a failed case.
+ * @param cases must not be empty
  */
 export function planSchedule(random: Random, cases: readonly FaultCase[], history: History, count: number): Schedule {
   const results = Map.groupBy(
@@ -66,30 +69,30 @@ export function planSchedule(random: Random, cases: readonly FaultCase[], histor
       ...(oneIn(4) && { flushDiskType: 'SYNC_FLUSH' }),
       ...(!oneIn(4) && defaultLagLimits),
       ...smallFiles,
-      ...unbatchedTransactions,
-      // Each thread that redelivers POP messages delays a clean stop by up to 4 s.
+      ...unbatchedTransactionSettings,
+      // Use one POP revive thread, because each such thread delays a clean stop by up to 4 s.
       reviveQueueNum: '1',
     },
-    workload: { without: avoidedParts(random, history), isAlone: true },
+    workload: { without: workloadPartsToAvoid(random, history), isAlone: true },
     ...(oneIn(5) && { hasOldStores: true }),
     actions: chosen.flatMap(({ actions }) => actions),
   };
 }
 
 /**
- * The parts of the workload that trigger a known issue which the campaign has seen, and which would end most schedules
- * early.
+ * Returns the workload parts to leave out because they trigger a known issue that the campaign has already seen. Such
+ * an issue would end most schedules early.
  */
-export function avoidedParts(random: Random, history: History): WorkloadPart[] {
+export function workloadPartsToAvoid(random: Random, history: History): WorkloadPart[] {
   const seen = new Set(history.flatMap((entry) => entry.knownIssues ?? []));
   if (seen.size === 0 || random.int(avoidance) === 0) return [];
   return [...new Set(knownIssues().flatMap(({ id, usage }) => (seen.has(id) ? (usage?.id ?? []) : [])))];
 }
 
 /**
- * The broker settings that prevent the known issues which the campaign has seen. A patched build has all such settings
- * from the start, because its issues were left unpatched in favour of them, and several of its patches need
- * `allAckInSyncStateSet`.
+ * Returns the broker settings that prevent the known issues which the campaign has seen. A patched build gets all such
+ * settings from the start, because issues that a setting prevents were left unpatched. It also gets
+ * `allAckInSyncStateSet`, which several of its patches need.
  */
 export function workaroundSettings(history: History, isPatched: boolean): Schedule['settings'] {
   const seen = new Set(history.flatMap((entry) => entry.knownIssues ?? []));

@@ -1,23 +1,26 @@
 // Summarizes a campaign's journal for `matrix/searches.ndjson`.
-import { isArtificial } from '../../lab/actions/faults/store-damage.ts';
-import type { Search } from '../../model/known-issues/searches.ts';
+import { isUnrealisticDamage } from '../../lab/actions/faults/store-damage.ts';
+import type { RecordedSearch } from '../../model/known-issues/searches.ts';
 import type { JournalEntry } from './journal.ts';
-import { busyMs, type TimedProgress } from './progress.ts';
+import { totalRunningMs, type TimedProgress } from './progress.ts';
 import { workaroundSettings } from './search-plan.ts';
 
-export type CheckedEntry = JournalEntry & TimedProgress & Required<Pick<JournalEntry, 'loss'>>;
+export type CompleteJournalEntry = JournalEntry & TimedProgress & Required<Pick<JournalEntry, 'loss'>>;
 
-/** A schedule ends at its first failed check, so its loss, or the doubt about one, belongs to its last faults. */
+/**
+ * Computes the published figures of a search. A schedule ends at its first failed check, so a loss, or a suspected
+ * loss, is attributed to its last faults.
+ */
 export function searchFigures(
-  entries: readonly CheckedEntry[],
+  entries: readonly CompleteJournalEntry[],
 ): Pick<
-  Search,
+  RecordedSearch,
   'started' | 'minutes' | 'settings' | 'faults' | 'unchecked' | 'losses' | 'failures' | 'allowed' | 'cleanRuns'
 > {
   const faults: Record<string, number> = {};
-  const losses: Search['losses'] = [];
-  const failures: Search['failures'] = [];
-  const ordinary = entries.filter(isOrdinary);
+  const losses: RecordedSearch['losses'] = [];
+  const failures: RecordedSearch['failures'] = [];
+  const ordinary = entries.filter(hasNoArtificialDamage);
   const cleanRuns = [0];
   let unchecked = 0;
   for (const { injected, loss, verdict, knownIssues = [], cause, failed = [], diverged, missing } of ordinary) {
@@ -25,7 +28,8 @@ export function searchFigures(
     const clean = (loss === 'no' ? injected : injected.slice(0, -1)).flat();
     for (const kind of [...clean, ...(loss === 'yes' ? last : [])]) faults[kind] = (faults[kind] ?? 0) + 1;
     cleanRuns.push(cleanRuns.pop()! + clean.length);
-    // A check that fails before it reads the messages, as on unequal replicas, may have found the start of a loss.
+    // Count a failed check even without a confirmed loss. A check that fails before it reads the messages, for example
+    // on unequal replicas, may have found the start of a loss.
     const hasFailed = missing === true || loss === 'suspected' || verdict === 'fail' || verdict === 'deviates';
     const isDoubted = diverged === true || (hasFailed && loss !== 'no');
     if (loss !== 'yes' && (hasFailed || isDoubted))
@@ -49,14 +53,15 @@ export function searchFigures(
     .filter(([key, value]) => entries.every(({ schedule }) => schedule.settings[key] === value))
     .map(([key, value]) => `${key}=${value}`)
     .sort();
-  // Old journals name no checks and count no allowed losses, which must not read as none.
+  // Omit these figures for an old journal, which records neither failed checks nor allowed losses. Otherwise it would
+  // appear to have none.
   const details = ordinary.every(({ failed }) => failed !== undefined) && {
     failures,
     allowed: ordinary.reduce((sum, { allowed = 0 }) => sum + allowed, 0),
   };
   return {
     started,
-    minutes: Math.round(busyMs(entries) / 60_000),
+    minutes: Math.round(totalRunningMs(entries) / 60_000),
     settings,
     faults,
     unchecked,
@@ -66,7 +71,10 @@ export function searchFigures(
   };
 }
 
-/** Damage that no ordinary event causes counts neither for nor against a build. */
-export function isOrdinary({ schedule }: JournalEntry): boolean {
-  return schedule.actions.every((action) => action.kind !== 'damage' || !isArtificial(action.damages));
+/**
+ * Whether the entry's schedule is free of artificial store damage. Damage that no ordinary event causes counts neither
+ * for nor against a build.
+ */
+export function hasNoArtificialDamage({ schedule }: JournalEntry): boolean {
+  return schedule.actions.every((action) => action.kind !== 'damage' || !isUnrealisticDamage(action.damages));
 }

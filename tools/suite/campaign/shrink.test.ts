@@ -5,7 +5,7 @@ import { seededRandom } from '../../../reference-impl/base/random.ts';
 import type { Action } from './action.ts';
 import { action, command, fault, recovery, upgrade } from './action.fixture.ts';
 import type { Schedule } from './schedule.ts';
-import { runsMax, shrink } from './shrink.ts';
+import { maxShrinkCandidates, shrinkSchedule } from './shrink.ts';
 
 const killed = fault('the master', 'killed');
 const chance = 'an election begins';
@@ -50,13 +50,16 @@ test('shrinking keeps only the actions, triggers and settings that the violation
     const shows = needing(needed, { settings });
     const schedule = { group, settings: { minInSyncReplicas: '2', ...settings, inSyncReplicas: '2' }, actions };
     let plays = 0;
-    const smallest = await shrink(schedule, async (schedules) => {
+    const smallest = await shrinkSchedule(schedule, async (schedules) => {
       plays += schedules.length;
       return await firstOf(shows)(schedules);
     });
     assert.deepEqual(smallest, { group, settings, actions: needed }, `seed ${seed}`);
-    assert.ok(plays <= runsMax, `seed ${seed}: ${plays} plays`);
-    assert.deepEqual(await shrink(schedule, firstOf(shows), { atOnce: 2, most: 2 * runsMax }), smallest);
+    assert.ok(plays <= maxShrinkCandidates, `seed ${seed}: ${plays} plays`);
+    assert.deepEqual(
+      await shrinkSchedule(schedule, firstOf(shows), { atOnce: 2, most: 2 * maxShrinkCandidates }),
+      smallest,
+    );
   }
 });
 
@@ -69,7 +72,7 @@ test('trying two schedules in parallel takes fewer rounds', async () => {
       (candidate) =>
         candidate.actions.includes(actions[3]!) && candidate.actions.includes(actions[6]!) && 'c' in candidate.settings,
     );
-    await shrink(schedule, (schedules) => (count++, shows(schedules)), { atOnce });
+    await shrinkSchedule(schedule, (schedules) => (count++, shows(schedules)), { atOnce });
     return count;
   };
   assert.ok((await rounds(2)) < 0.85 * (await rounds(1)));
@@ -80,7 +83,7 @@ test('faults, affected servers and the group are simplified as long as the viola
   const controllers = { enableElectUncleanMaster: 'true' };
   const schedule = { group: 'a group under three controllers', settings: {}, controllers, actions };
   const shrunk = async (shows: (text: string) => boolean) =>
-    await shrink(
+    await shrinkSchedule(
       schedule,
       firstOf((smaller) => smaller.actions.length === 2 && shows(JSON.stringify(smaller))),
     );
@@ -104,7 +107,7 @@ test('pending messages and an upgrade are dropped unless the violation needs the
   const plain = { group: '2 replicas under an embedded controller', settings: {} };
   const extras = { from: 'apache:5.3.3', pending: 'a consumer that fails at times' };
   const shrunk = (shows: (smaller: Schedule) => boolean) =>
-    shrink({ ...plain, ...extras, actions: [upgraded, paused, upgrade('the master')] }, firstOf(shows));
+    shrinkSchedule({ ...plain, ...extras, actions: [upgraded, paused, upgrade('the master')] }, firstOf(shows));
   assert.deepEqual(
     await shrunk(({ actions }) =>
       actions.some((action) => action.kind === 'fault' && action.fault === 'paused' && action.who.includes('a slave')),
@@ -126,11 +129,11 @@ test('no schedule is run twice, and at the limit the smallest so far is the resu
     return schedule.actions.includes(actions[15]!) && schedule.actions.includes(actions[0]!);
   });
   const schedule = { group: 'a group under one controller', settings: {}, actions };
-  const early = await shrink(schedule, needsTheLast, { most: 8 });
+  const early = await shrinkSchedule(schedule, needsTheLast, { most: 8 });
   assert.equal(tried.length, 8);
   assert.ok(early.actions.length < 16 && early.actions.length > 2);
   assert.ok(tried.includes(early));
   tried.length = 0;
-  assert.deepEqual((await shrink(schedule, needsTheLast)).actions, [actions[0], actions[15]]);
+  assert.deepEqual((await shrinkSchedule(schedule, needsTheLast)).actions, [actions[0], actions[15]]);
   assert.equal(new Set(tried.map((candidate) => JSON.stringify(candidate))).size, tried.length);
 });

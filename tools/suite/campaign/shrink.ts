@@ -1,8 +1,8 @@
-import { type Action, byCase, type FaultOperation } from './action.ts';
+import { type Action, splitActionsByCase, type FaultOperation } from './action.ts';
 import type { Schedule } from './schedule.ts';
 import { isUpgrade } from './upgrade.ts';
 
-export const runsMax = 60;
+export const maxShrinkCandidates = 60;
 
 /** For each group, the groups with fewer servers, smallest first. Groups that are not listed cannot be shrunk. */
 export const smallerGroups: Readonly<Record<string, readonly string[]>> = {
@@ -18,13 +18,13 @@ export const smallerGroups: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** One way to shrink a schedule, by simplifying or removing a range of its parts. */
-interface Way {
+interface ShrinkStrategy {
   parts(schedule: Schedule): number;
   without(schedule: Schedule, from: number, count: number): Schedule;
 }
 
-/** Ordered by how much time each saves in later runs. */
-const ways: readonly Way[] = [
+/** The ways to shrink a schedule, ordered by how much time each saves in later runs. */
+const ways: readonly ShrinkStrategy[] = [
   {
     parts: ({ pending }) => (pending === undefined ? 0 : 1),
     without: ({ pending: _pending, ...plain }) => plain,
@@ -45,10 +45,10 @@ const ways: readonly Way[] = [
     without: ({ hasOldStores: _hasOldStores, ...fresh }) => fresh,
   },
   {
-    parts: ({ actions }) => byCase(actions).slice(1).length,
+    parts: ({ actions }) => splitActionsByCase(actions).slice(1).length,
     without: (schedule, from, count) => ({
       ...schedule,
-      actions: byCase(schedule.actions).toSpliced(from, count).flat(),
+      actions: splitActionsByCase(schedule.actions).toSpliced(from, count).flat(),
     }),
   },
   {
@@ -63,9 +63,12 @@ const ways: readonly Way[] = [
   ofFaults(() => ({ fault: 'killed' })),
 ];
 
-/** The schedules with only the last case, the last two and the last four, as far as they are shorter. */
-export function tailsOf(schedule: Schedule): Schedule[] {
-  const cases = byCase(schedule.actions);
+/**
+ * Returns copies of a schedule with only its last case, its last two cases and its last four. Only copies that are
+ * shorter than the schedule are included.
+ */
+export function scheduleTails(schedule: Schedule): Schedule[] {
+  const cases = splitActionsByCase(schedule.actions);
   return [1, 2, 4]
     .filter((count) => count < cases.length)
     .map((count) => Object.assign({}, schedule, { actions: cases.slice(-count).flat() }));
@@ -73,7 +76,7 @@ export function tailsOf(schedule: Schedule): Schedule[] {
 
 interface Limits {
   readonly atOnce?: number;
-  /** After this many schedules, the smallest so far is the result. */
+  /** The maximum number of schedules to try. After that, the smallest one so far is the result. */
   readonly most?: number;
 }
 
@@ -83,10 +86,10 @@ interface Limits {
  * @param showing runs schedules and returns the first that reproduces the violation; it never gets the same schedule
  * twice
  */
-export async function shrink(
+export async function shrinkSchedule(
   schedule: Schedule,
   showing: (schedules: readonly Schedule[]) => Promise<Schedule | undefined>,
-  { atOnce = 1, most = runsMax }: Limits = {},
+  { atOnce = 1, most = maxShrinkCandidates }: Limits = {},
 ): Promise<Schedule> {
   const known = new Set([JSON.stringify(schedule)]);
   let smallest = schedule;
@@ -121,7 +124,7 @@ export async function shrink(
   return smallest;
 }
 
-function ofSettings(of: 'settings' | 'controllers'): Way {
+function ofSettings(of: 'settings' | 'controllers'): ShrinkStrategy {
   return {
     parts: ({ [of]: settings = {} }) => Object.keys(settings).length,
     without: (schedule, from, count) => ({
@@ -131,8 +134,11 @@ function ofSettings(of: 'settings' | 'controllers'): Way {
   };
 }
 
-/** A way that applies `simpler` to actions. Actions that it would not change do not count as parts. */
-function ofActions(simpler: (action: Action) => Action): Way {
+/**
+ * Returns a way to shrink a schedule by applying `simpler` to its actions. Actions that `simpler` would not change do
+ * not count as parts.
+ */
+function ofActions(simpler: (action: Action) => Action): ShrinkStrategy {
   const canBe = (action: Action) => JSON.stringify(simpler(action)) !== JSON.stringify(action);
   return {
     parts: ({ actions }) => actions.filter(canBe).length,
@@ -146,6 +152,6 @@ function ofActions(simpler: (action: Action) => Action): Way {
   };
 }
 
-function ofFaults(simpler: (fault: FaultOperation) => Partial<FaultOperation>): Way {
+function ofFaults(simpler: (fault: FaultOperation) => Partial<FaultOperation>): ShrinkStrategy {
   return ofActions((action) => (action.kind === 'fault' ? { ...action, ...simpler(action) } : action));
 }

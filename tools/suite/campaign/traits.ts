@@ -3,52 +3,54 @@ import type { Schedule } from './schedule.ts';
 
 type Kind = 'group' | 'setting' | 'pending' | 'trigger' | 'command' | 'server' | 'fault' | 'duration' | 'operation';
 
-/** One choice of the generator, as a key by which past schedules are counted. */
-export type Trait = `${Kind}:${string}`;
+/** A key for one choice of the schedule generator. Past schedules are counted by these keys. */
+export type ScheduleTrait = `${Kind}:${string}`;
 
-export const trait =
+export const traitOfKind =
   (kind: Kind) =>
-  (value: string | number): Trait =>
+  (value: string | number): ScheduleTrait =>
     `${kind}:${value}`;
 
-export const settingTrait = (key: string, value: string): Trait => `setting:${key}=${value}`;
+export const settingTrait = (key: string, value: string): ScheduleTrait => `setting:${key}=${value}`;
 
-export function operationTrait(operation: Operation): Trait {
+export function operationTrait(operation: Operation): ScheduleTrait {
   if (operation.kind === 'command') return `command:${operation.command}`;
   const fault = operation.kind === 'fault' ? [operation.fault, operation.durationMs] : [];
   return `operation:${[operation.kind, 'who' in operation ? operation.who : '', ...fault].join()}`;
 }
 
-/** Traits that also count as another one. Changing this table changes the campaign that a seed generates. */
-const implied: Readonly<Partial<Record<Trait, Trait>>> = {
+/**
+ * Maps a trait to another trait that it also counts as. Changing this table changes the campaign that a seed generates.
+ */
+const implied: Readonly<Partial<Record<ScheduleTrait, ScheduleTrait>>> = {
   'server:the master before it': 'server:the master',
   'operation:recovery,the master before it': 'operation:recovery,it',
   'trigger:a slave is nearly in sync': 'server:a slave',
   'command:an operator elects a slave': 'server:a slave',
 };
 
-/** Durations of faults: long enough for some timeouts to expire, and for others not. */
-export const durationsMs = [300, 1500, 4000];
+/** The durations of generated faults. They are chosen so that some timeouts expire and others do not. */
+export const faultDurationsMs = [300, 1500, 4000];
 
-export function traitsOf({ group, settings, pending, actions }: Schedule): ReadonlySet<Trait> {
-  const direct: Trait[] = [
+export function traitsOf({ group, settings, pending, actions }: Schedule): ReadonlySet<ScheduleTrait> {
+  const direct: ScheduleTrait[] = [
     `group:${group}`,
-    ...(pending === undefined ? [] : [trait('pending')(pending)]),
+    ...(pending === undefined ? [] : [traitOfKind('pending')(pending)]),
     ...Object.entries(settings).map(([key, value]) => settingTrait(key, value)),
     // Released versions count a setting of 3000 as the duration 300. This is kept, so that seeds generate the same
     // campaigns.
-    ...durationsMs
+    ...faultDurationsMs
       .filter((ms) => Object.values(settings).some((value) => value.includes(String(ms))))
-      .map(trait('duration')),
+      .map(traitOfKind('duration')),
     ...actions.flatMap(actionTraits),
   ];
   return new Set([...direct, ...direct.flatMap((directTrait) => implied[directTrait] ?? [])]);
 }
 
-function actionTraits(action: Action): Trait[] {
-  const traits = [operationTrait(action), ...(action.at === null ? [] : [trait('trigger')(action.at)])];
+function actionTraits(action: Action): ScheduleTrait[] {
+  const traits = [operationTrait(action), ...(action.at === null ? [] : [traitOfKind('trigger')(action.at)])];
   if (!('who' in action)) return traits;
-  traits.push(...[action.who].flat().map(trait('server')));
+  traits.push(...[action.who].flat().map(traitOfKind('server')));
   if (action.kind !== 'fault') return traits;
   // A fault of several servers does not count as an occurrence of the single-server fault.
   if (action.who.length === 1) traits.push(`fault:${action.fault}`);

@@ -1,6 +1,6 @@
 import type { CampaignFinding, CampaignJournal } from './journal.ts';
 
-/** While a finding is examined, it gets this many runs for each new schedule. */
+/** While a finding is being examined, this many reruns are made for each new schedule that is run. */
 const examinedEach = 3;
 
 interface Work {
@@ -8,7 +8,9 @@ interface Work {
   readonly stop: AbortSignal;
   readonly inARound: number;
   readonly runRound: () => Promise<void>;
-  /** Must return early when stopped, and await `afterRuns` between its batches of runs. */
+  /**
+   * Reruns and shrinks a finding. It must return early when stopped, and await `afterRuns` between its batches of runs.
+   */
   readonly examine: (
     finding: CampaignFinding,
     stop: AbortSignal,

@@ -8,10 +8,10 @@ import {
 import { readDeployment } from '../../model/deployment/read/read-deployment.ts';
 import { SetupError } from '../../base/errors.ts';
 import { switchlabCommand } from '../../base/text/own-command.ts';
-import { samplePath, userFolder } from '../../base/paths/user-folder.ts';
-import { chooseParts } from '../../lab/traffic/workload/choose-parts.ts';
+import { samplePath, userWorkingFolder } from '../../base/paths/user-folder.ts';
+import { chooseWorkloadParts } from '../../lab/traffic/workload/choose-parts.ts';
 import { workloadParts } from '../../lab/traffic/workload/kinds.ts';
-import { differingSettings, scenarioCopy } from '../../lab/user-cluster/scenario-copy.ts';
+import { differingSettings, copySettingsForScenario } from '../../lab/user-cluster/scenario-copy.ts';
 import type { ConfFile } from '../../model/deployment/conf-file.ts';
 import type { Schedule } from './schedule.ts';
 
@@ -28,14 +28,19 @@ export function readUserConfig(typed: string): { readonly given: UserConfigParts
     );
   const broker = group.replicas.find((file) => !isLearner(file)) ?? group.replicas[0]!;
   // The built-in groups have DLedger controllers.
-  const copy = sharedCopy(group, broker, deployment.controllers, (key) => !/^(controllerType|jRaft)/.test(key));
-  // The size of a file decides how often a fault meets its end.
+  const copy = copySettingsPerRole(
+    group,
+    broker,
+    deployment.controllers,
+    (key) => !/^(controllerType|jRaft)/.test(key),
+  );
+  // Keep the user's file sizes, because they determine how often a fault coincides with the end of a file.
   const sizes = copy.differing.filter((key) => key.startsWith('mappedFileSize') && broker.given(key) !== undefined);
   const settings = { ...copy.settings, ...Object.fromEntries(sizes.map((key) => [key, broker.text(key)])) };
   const differing = copy.differing.filter((key) => !sizes.includes(key));
-  const { parts } = chooseParts({ release: 'new', versions: [], brokers: [settings], hasProxy: false }, []);
+  const { parts } = chooseWorkloadParts({ release: 'new', versions: [], brokers: [settings], hasProxy: false }, []);
   const without = workloadParts.filter((part) => !parts.includes(part));
-  const shape = shapeOf(group, deployment);
+  const shape = nearestBuiltInGroup(group, deployment);
   return {
     given: {
       group: shape,
@@ -61,10 +66,10 @@ interface SharedCopy extends Pick<UserConfigParts, 'settings' | 'controllers'> {
 }
 
 /**
- * A schedule has one set of settings for each role: those of `broker` and of the first controller, as far as it `takes`
- * them.
+ * Copies the user's settings for a schedule, which has only one set of settings for each role. They come from `broker`
+ * and from the first controller, and are filtered by `takes`.
  */
-export function sharedCopy(
+export function copySettingsPerRole(
   { replicas }: ConfiguredGroup,
   broker: ConfFile,
   controllerFiles: readonly ConfFile[],
@@ -72,8 +77,8 @@ export function sharedCopy(
 ): SharedCopy {
   const taken = (copy: Readonly<Record<string, string>>) =>
     Object.fromEntries(Object.entries(copy).filter(([key, value]) => takes(key, value)));
-  const settings = taken(scenarioCopy(broker, 'broker'));
-  const controllers = controllerFiles[0] ? taken(scenarioCopy(controllerFiles[0], 'controller')) : {};
+  const settings = taken(copySettingsForScenario(broker, 'broker'));
+  const controllers = controllerFiles[0] ? taken(copySettingsForScenario(controllerFiles[0], 'controller')) : {};
   const learner = replicas.length > 2 ? replicas.find(isLearner) : undefined;
   const hasFixedRoles = !inControllerMode(broker) && !broker.flag('enableDLegerCommitLog');
   const copyOf = (file: ConfFile) => ({
@@ -88,16 +93,16 @@ export function sharedCopy(
   return { settings, controllers, hasLearner: learner !== undefined, differing };
 }
 
-/** Throws `SetupError`. */
+/** Reads the user's configuration files at the path `typed`. Throws `SetupError`. */
 export function readUserDeployment(typed: string): Deployment {
   const sample = samplePath('production');
-  const request = { base: userFolder(), paths: [typed] };
+  const request = { base: userWorkingFolder(), paths: [typed] };
   const { deployment } = readDeployment({ ...request, sample: switchlabCommand('campaign', `--conf ${sample}`) });
   return deployment;
 }
 
 /** The built-in group that is most similar to the user's. */
-export function shapeOf({ replicas }: ConfiguredGroup, { controllers }: Deployment): string {
+export function nearestBuiltInGroup({ replicas }: ConfiguredGroup, { controllers }: Deployment): string {
   if (controllers.length > 1)
     return replicas.length > 2 ? '3 replicas under three controllers' : 'a group under three controllers';
   if (replicas.length > 2) return '3 replicas under an embedded controller';

@@ -6,7 +6,7 @@ import { after, test } from 'node:test';
 import { SetupError } from '../../base/errors.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import type { JournalEntry } from './journal.ts';
-import { compareVariants, variantsOf } from './variants.ts';
+import { compareVariants, readConfigVariants } from './variants.ts';
 import { fault } from './action.fixture.ts';
 
 const sample = path.join(projectRoot, 'configs/samples/production');
@@ -19,7 +19,7 @@ for (const file of readdirSync(sample)) {
 }
 
 test("a variant takes the group's shape and settings from the files, and names those that it cannot keep", () => {
-  const [first, other] = variantsOf([sample, lossy]);
+  const [first, other] = readConfigVariants([sample, lossy]);
   const shared = {
     autoCreateTopicEnable: 'false',
     fileReservedTime: '72',
@@ -34,12 +34,15 @@ test("a variant takes the group's shape and settings from the files, and names t
   });
   assert.deepEqual(other!.given.settings, { ...shared, haMaxTimeSlaveNotCatchup: '9000' });
   assert.match(first!.notes.at(-1)!, /leaves out: autoCreateSubscriptionGroup, deleteWhen, mappedFileSize\.$/);
-  assert.throws(() => variantsOf([sample, sample]), SetupError);
-  assert.throws(() => variantsOf([path.join(projectRoot, 'configs/samples/production-4.9')]), /controller mode/);
+  assert.throws(() => readConfigVariants([sample, sample]), SetupError);
+  assert.throws(
+    () => readConfigVariants([path.join(projectRoot, 'configs/samples/production-4.9')]),
+    /controller mode/,
+  );
 });
 
 test('the comparison shows the failover costs and throughput of each variant', () => {
-  const variants = variantsOf([sample, lossy]);
+  const variants = readConfigVariants([sample, lossy]);
   const entries = variants.map(({ given }, i): JournalEntry => {
     const schedule = { ...given, actions: [fault('the master', 'killed')] };
     return { schedule, verdict: 'pass', cause: null, masters: [{ awayMs: 11_000 + i, lost: 7 * i }] };
@@ -52,7 +55,7 @@ test('the comparison shows the failover costs and throughput of each variant', (
 
 test('the error for a missing folder suggests a command with the sample files', () => {
   assert.throws(
-    () => variantsOf(['nowhere']),
+    () => readConfigVariants(['nowhere']),
     /sample files: npm run campaign -- --conf configs\/samples\/production$/,
   );
 });

@@ -4,11 +4,11 @@ import { SetupError } from '../../base/errors.ts';
 import { failoverCostSummary } from './cost.ts';
 import type { JournalEntry } from './journal.ts';
 import { readUserConfig, type UserConfigParts } from './user-config.ts';
-import { keepEvidence, type ScheduleRunOptions, runSchedules } from './run-schedules.ts';
+import { deleteEvidenceExcept, type ScheduleRunOptions, runSchedules } from './run-schedules.ts';
 import type { Schedule } from './schedule.ts';
 
 /** One set of the user's configuration files that a campaign runs with. */
-export interface Variant {
+export interface ConfigVariant {
   /** The path as the user typed it. */
   readonly name: string;
   readonly given: UserConfigParts;
@@ -20,7 +20,7 @@ export interface Variant {
  * Reads one or two folders of configuration files. Throws `SetupError`, also if the two have the same relevant
  * settings.
  */
-export function variantsOf(typed: readonly string[]): Variant[] {
+export function readConfigVariants(typed: readonly string[]): ConfigVariant[] {
   const variants = typed.map((name) => Object.assign({ name }, readUserConfig(name)));
   const [first, second] = variants;
   if (first !== undefined && isDeepStrictEqual(first.given, second?.given))
@@ -35,13 +35,13 @@ const rounds = 2;
  * Measures each variant's sends per second, with nothing else running. Variants that could not be measured are omitted.
  */
 export async function measureVariants(
-  variants: readonly Variant[],
+  variants: readonly ConfigVariant[],
   options: ScheduleRunOptions,
-): Promise<ReadonlyMap<Variant, number>> {
+): Promise<ReadonlyMap<ConfigVariant, number>> {
   const once = (): Schedule[] => variants.map(({ given }) => ({ ...given, workload: undefined, actions: [] }));
   const schedules = Array.from({ length: rounds }, once).flat();
   const runs = await runSchedules(schedules, { ...options, parallel: 1, must: ['the speed of sending is measured'] });
-  keepEvidence(runs);
+  deleteEvidenceExcept(runs);
   const speeds = variants.map((variant, i) => {
     const variantRuns = runs.filter(({ schedule }) => schedules.indexOf(schedule) % variants.length === i);
     const seen = variantRuns.flatMap(({ scenario }) =>
@@ -60,9 +60,9 @@ const clusterOf = ({ group, settings, controllers, hasLearner }: Omit<Schedule, 
 ];
 
 export function compareVariants(
-  variants: readonly Variant[],
+  variants: readonly ConfigVariant[],
   entries: readonly JournalEntry[],
-  speeds: ReadonlyMap<Variant, number>,
+  speeds: ReadonlyMap<ConfigVariant, number>,
 ): string {
   const lines = variants.map((variant) => {
     const variantEntries = entries.filter(({ schedule }) =>

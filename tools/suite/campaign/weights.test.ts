@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { weighBy } from './weights.ts';
+import { traitWeightsFromHistory } from './weights.ts';
 import type { FaultName } from '../../lab/faults/faults.ts';
 import { fault } from './action.fixture.ts';
 
@@ -11,7 +11,7 @@ const schedule = (who: string, name: FaultName) => ({
 });
 
 test('rare traits and traits of findings weigh more, and each cause counts once', () => {
-  const weigh = weighBy([
+  const weigh = traitWeightsFromHistory([
     { schedule: schedule('the master', 'killed'), cause: { text: 'lost' } },
     { schedule: schedule('the master', 'killed'), cause: { text: 'lost' } },
     { schedule: schedule('the master', 'paused'), cause: null },

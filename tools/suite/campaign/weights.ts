@@ -1,6 +1,6 @@
 import type { TraitWeight } from './generate.ts';
 import type { Schedule } from './schedule.ts';
-import { type Trait, traitsOf } from './traits.ts';
+import { type ScheduleTrait, traitsOf } from './traits.ts';
 
 interface PastSchedule {
   readonly schedule: Schedule;
@@ -8,12 +8,12 @@ interface PastSchedule {
 }
 
 /**
- * Favours the traits of schedules that failed, and traits that were rare so far. A cause counts once, however often it
- * occurred.
+ * Returns a weight function that favours the traits of failed schedules, and traits that have been rare so far. Each
+ * cause of failure counts once, however often it occurred.
  */
-export function weighBy(history: readonly PastSchedule[]): TraitWeight {
+export function traitWeightsFromHistory(history: readonly PastSchedule[]): TraitWeight {
   const past = history.map(({ schedule, cause }) => ({ traits: traitsOf(schedule), cause: cause?.text ?? null }));
-  const known = new Map<Trait, number>();
+  const known = new Map<ScheduleTrait, number>();
   return (trait) => {
     const weight = known.get(trait) ?? weightOf(past.filter(({ traits }) => traits.has(trait)));
     known.set(trait, weight);

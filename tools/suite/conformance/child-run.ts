@@ -5,7 +5,10 @@ import { moduleExtension, projectRoot } from '../../base/paths/project-root.ts';
 import type { RunReport } from '../report/types.ts';
 
 const program = path.join(import.meta.dirname, `../../cli/conformance${moduleExtension}`);
-/** Otherwise GitHub would show the child run's expected failures as errors of the job. */
+/**
+ * Hides GitHub's environment variables from the child. Otherwise GitHub would show the child run's expected failures as
+ * errors of the job.
+ */
 const withoutAnnotations = { GITHUB_ACTIONS: undefined, GITHUB_STEP_SUMMARY: undefined };
 
 /** Runs `conformance` in a child process, without retries. Throws `SetupError` if it produces no report. */

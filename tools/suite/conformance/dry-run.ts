@@ -1,9 +1,10 @@
-// `conformance --dry-run`: finds the mistakes that need no server. It writes no file, and installs no release.
+// Implements `conformance --dry-run`, which finds the mistakes that can be detected without a server. It writes no file
+// and installs no release.
 import { PickleStepType } from '@cucumber/messages';
 import { ScenarioError, SetupError } from '../../base/errors.ts';
-import { displayPath, userFolder } from '../../base/paths/user-folder.ts';
+import { displayPath, userWorkingFolder } from '../../base/paths/user-folder.ts';
 import type { CommandResult } from '../../base/text/result.ts';
-import { counted } from '../../base/text/units.ts';
+import { countWithNoun } from '../../base/text/units.ts';
 import { readProfile } from '../../lab/settings/profile.ts';
 import { assertValidSettings } from '../../lab/settings/server-keys.ts';
 import type { StepTraits } from '../../lab/settings/step-traits.ts';
@@ -11,46 +12,51 @@ import { readTopology } from '../../lab/settings/topology.ts';
 import { parseTargets } from '../../lab/targets/targets.ts';
 import { readPlan } from '../../lab/upgrade/plan-file.ts';
 import { readCheckedCluster } from '../user-cluster/checked-cluster.ts';
-import { type DefinedScenario, pathsOf } from '../report/scenarios/scenario-ids.ts';
+import { type DefinedScenario, cucumberPathsOf } from '../report/scenarios/scenario-ids.ts';
 import type { ISupportCodeLibrary } from './runner/cucumber.ts';
-import { assertValidRequest, type ConformanceRequest, tagsOf } from './request.ts';
-import { type DescribedScenario, described } from './selection/describe.ts';
-import { misfitTexts, mistakeText } from './selection/scenario-mistakes.ts';
+import { assertValidRequest, type ConformanceRequest, effectiveTagExpression } from './request.ts';
+import { type DescribedScenario, describeScenarios } from './selection/describe.ts';
+import { misplacedStepErrors, stepErrorText } from './selection/scenario-mistakes.ts';
 import { planScenarios, selectScenarios } from './selection/select-scenarios.ts';
-import { stepTextsOf, traitsOf } from './runner/step-library.ts';
+import { stepDefinitionsById, stepsWithTraits } from './runner/step-library.ts';
 import { loadStepsWithoutRun } from './steps/step-list.ts';
-import { findUnmatchedSteps, placeText, renderUnmatchedStep } from './steps/wrong-steps.ts';
+import { findUnmatchedSteps, featureLocationText, renderUnmatchedStep } from './steps/wrong-steps.ts';
 
 export interface DryRun {
-  /** A generated scenario has no place. */
+  /**
+   * The scenarios that would run. `place` is the location in a feature file, and is absent for a generated scenario.
+   */
   readonly scenarios: readonly { readonly name: string; readonly place?: string }[];
   readonly notes: readonly string[];
 }
 
-/** Throws `SetupError` with every mistake in the selected scenarios and in the files that they name. */
+/**
+ * Checks the selected scenarios and the files that they name, without running them. Throws a `SetupError` that lists
+ * every mistake.
+ */
 export async function dryRun(request: ConformanceRequest): Promise<DryRun> {
   const targets = parseTargets(request.target, request.guest, request.roles);
   const profile = readProfile(request.profile ?? targets.defaultProfile);
-  const tags = tagsOf(request, targets);
+  const tags = effectiveTagExpression(request, targets);
   await assertValidRequest(request, targets, tags);
   const scenarios = planScenarios(await selectScenarios(request.features, tags), request.shard, profile.name);
   if (scenarios.length === 0) return { scenarios: [], notes: [] };
   const library = await loadStepsWithoutRun();
-  const unmatched = await findUnmatchedSteps({ paths: pathsOf(scenarios) }, library);
+  const unmatched = await findUnmatchedSteps({ paths: cucumberPathsOf(scenarios) }, library);
   const mistakes = unmatched.map(renderUnmatchedStep);
   const release = targets.of('broker', 'new').rocketmq;
-  const selection = described(
+  const selection = describeScenarios(
     scenarios,
-    scenarios.map((scenario) => traitsOf(scenario, library)),
+    scenarios.map((scenario) => stepsWithTraits(scenario, library)),
     profile,
   );
   for (const scenario of selection) mistakes.push(...(await mistakesInValues(scenario, release)));
-  mistakes.push(...misfitTexts(selection));
+  mistakes.push(...misplacedStepErrors(selection));
   if (mistakes.length > 0) throw new SetupError(mistakes.join('\n'));
   const ofUser = selection.filter(({ uri }) => !uri.startsWith('features/'));
   const unsupported = targets.of('broker', 'new').isReference ? [] : ofUser.flatMap(unsupportedSteps);
   return {
-    scenarios: scenarios.map((scenario) => ({ name: scenario.name, place: placeText(scenario) })),
+    scenarios: scenarios.map((scenario) => ({ name: scenario.name, place: featureLocationText(scenario) })),
     notes: [...unsupported, ...ofUser.flatMap((scenario) => actionsAfterThen(scenario, library))],
   };
 }
@@ -58,7 +64,7 @@ export async function dryRun(request: ConformanceRequest): Promise<DryRun> {
 export function dryRunResult({ scenarios, notes }: DryRun): CommandResult {
   return {
     details: [scenarios.map(({ name, place }) => (place === undefined ? name : `${place}  ${name}`)).join('\n')],
-    verdict: `${counted(scenarios.length, 'scenario')} would run. No server was started.`,
+    verdict: `${countWithNoun(scenarios.length, 'scenario')} would run. No server was started.`,
     evidence: notes,
     notTested: ['whether the servers start, and whether the steps pass'],
     next: [
@@ -76,7 +82,7 @@ async function mistakesInValues(scenario: DescribedScenario, release: string | n
       await checkValues(step, release);
     } catch (thrown) {
       if (!(thrown instanceof SetupError || thrown instanceof ScenarioError)) throw thrown;
-      mistakes.push(mistakeText(scenario, step, thrown.message));
+      mistakes.push(stepErrorText(scenario, step, thrown.message));
     }
   }
   return mistakes;
@@ -88,7 +94,13 @@ async function checkValues(traits: StepTraits, release: string | null): Promise<
   if (topology !== undefined) readTopology(...topology);
   if (plan !== undefined) readPlan(plan);
   if (clusterFiles !== undefined)
-    await readCheckedCluster({ base: userFolder(), path: displayPath(clusterFiles), sites: {}, hosts: [], release });
+    await readCheckedCluster({
+      base: userWorkingFolder(),
+      path: displayPath(clusterFiles),
+      sites: {},
+      hosts: [],
+      release,
+    });
   if (role !== undefined) assertValidSettings(role, settings);
 }
 
@@ -96,16 +108,16 @@ function unsupportedSteps(scenario: DescribedScenario): string[] {
   return scenario.traits.flatMap((step) =>
     step.whyOnlyOwn === undefined
       ? []
-      : mistakeText(scenario, step, `The result will be "unsupported". ${step.whyOnlyOwn}`),
+      : stepErrorText(scenario, step, `The result will be "unsupported". ${step.whyOnlyOwn}`),
   );
 }
 
 function actionsAfterThen(scenario: DefinedScenario, library: ISupportCodeLibrary): string[] {
-  const actions = [...stepTextsOf(library).values()].filter(({ keyword }) => keyword === 'When');
+  const actions = [...stepDefinitionsById(library).values()].filter(({ keyword }) => keyword === 'When');
   return scenario.steps
     .filter(({ type, text }) => type === PickleStepType.OUTCOME && actions.some(({ fits }) => fits(text)))
     .map(
       ({ text }) =>
-        `${placeText(scenario)}: "${text}" follows Then, but is an action that the lab carries out. Write When.`,
+        `${featureLocationText(scenario)}: "${text}" follows Then, but is an action that the lab carries out. Write When.`,
     );
 }

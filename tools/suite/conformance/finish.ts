@@ -1,12 +1,12 @@
 import { existsSync, globSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { SetupError } from '../../base/errors.ts';
-import { type HeldFolder, holdResults } from '../../lab/machine/held-folder.ts';
+import { type LockedResultFolder, lockResultFolder } from '../../lab/machine/held-folder.ts';
 import { resolveUserPath, resultsFolder } from '../../base/paths/user-folder.ts';
-import type { RunView } from '../report/outputs/console.ts';
+import type { ConsoleRunOptions } from '../report/outputs/console.ts';
 import type { RunReport } from '../report/types.ts';
 import { readOtherReports, reportToGitHub, writeReports } from '../report/outputs/write.ts';
-import { exitCodeOf } from './verdict/exit-code.ts';
+import { conformanceExitCode } from './verdict/exit-code.ts';
 import { knownFailingFile, knownFailingText } from './verdict/expected-failures.ts';
 import { switchlabCommand } from '../../base/text/own-command.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
@@ -28,9 +28,9 @@ export function runFolderOf(name: string): string {
  * the folder holds anything but results.
  * @param inputs the absolute paths that the command reads
  */
-export async function holdRunFolder(name: string, inputs: readonly string[] = []): Promise<HeldFolder> {
+export async function lockAndEmptyRunFolder(name: string, inputs: readonly string[] = []): Promise<LockedResultFolder> {
   await using resources = new AsyncDisposableStack();
-  const held = resources.use(await holdResults(runFolderOf(name), inputs));
+  const held = resources.use(await lockResultFolder(runFolderOf(name), inputs));
   held.empty();
   resources.move();
   return held;
@@ -67,7 +67,7 @@ function newestRuns(): string[] {
   return [...new Set(timed.sort(([, a], [, b]) => b - a).map(([name]) => name))];
 }
 
-interface Finish extends Pick<RunView, 'table' | 'isVerbose'> {
+interface Finish extends Pick<ConsoleRunOptions, 'table' | 'isVerbose'> {
   readonly output?: NodeJS.WriteStream;
 }
 
@@ -83,5 +83,5 @@ export function finishRun(
   if (report.buildIssues !== undefined) writeFileSync(path.join(runFolder, knownFailingFile), knownFailingText(report));
   reportToGitHub(report, process.env, print);
   print(`\n${resultText(conformanceResult(report, runFolder, { ...view, others }), output)}`);
-  return exitCodeOf(report);
+  return conformanceExitCode(report);
 }

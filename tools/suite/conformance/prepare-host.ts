@@ -7,7 +7,7 @@ import type { Targets } from '../../lab/targets/targets.ts';
 import type { ConformanceRequest } from './request.ts';
 import type { DescribedScenario } from './selection/describe.ts';
 
-interface Needs {
+interface HostRequirements {
   readonly targets: Targets;
   readonly scenarios: readonly Pick<DescribedScenario, 'topology'>[];
   readonly request: Pick<ConformanceRequest, 'isSimulated'>;
@@ -16,15 +16,22 @@ interface Needs {
 }
 
 /**
- * Installs the releases that the scenarios use, and meanwhile starts the link server. A simulated run has none. Throws
- * `SetupError`.
+ * Installs the releases that the scenarios use, and meanwhile starts the link server. For a simulated run, builds the
+ * simulator instead and returns null. Throws `SetupError`.
  */
-export async function prepareHost({ targets, scenarios, request, runFolder, stop }: Needs): Promise<LinkServer | null> {
+export async function prepareHost({
+  targets,
+  scenarios,
+  request,
+  runFolder,
+  stop,
+}: HostRequirements): Promise<LinkServer | null> {
   if (request.isSimulated) {
     await untilAborted(buildSimulator(targets.new), stop);
     return null;
   }
-  // Upgrades and clusters from a user's files have no topology before they run.
+  // Assume that a scenario with an unknown topology needs the old release. Upgrades and clusters from a user's files
+  // have no topology until they run.
   const mayUseOld = scenarios.some(({ topology }) => topology === undefined || hasOldRelease(topology));
   const [links, releases] = await Promise.allSettled([
     startLinkServer({ runFolder, stop }),

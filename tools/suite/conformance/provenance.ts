@@ -1,7 +1,7 @@
 import { availableParallelism, cpus, totalmem } from 'node:os';
 import { execaSync } from 'execa';
-import { isPackage, projectRoot } from '../../base/paths/project-root.ts';
-import { counted } from '../../base/text/units.ts';
+import { isInstalledPackage, projectRoot } from '../../base/paths/project-root.ts';
+import { countWithNoun } from '../../base/text/units.ts';
 
 /** Files that publishing a run changes. They do not affect how scenarios run. */
 const records = ['matrix/results', 'matrix/*.ndjson', 'matrix/violations/*.ndjson', '*.md'];
@@ -11,7 +11,7 @@ const records = ['matrix/results', 'matrix/*.ndjson', 'matrix/violations/*.ndjso
  * without git.
  */
 export function switchlabCommit(root = projectRoot): string | null {
-  if (isPackage) return null;
+  if (isInstalledPackage) return null;
   const git = (...args: string[]) => execaSync('git', ['--git-dir=.git', ...args], { cwd: root, reject: false });
   const head = git('rev-parse', '--short=8', 'HEAD');
   if (head.failed) return null;
@@ -19,9 +19,9 @@ export function switchlabCommit(root = projectRoot): string | null {
   return isDirty ? `${head.stdout}-dirty` : head.stdout;
 }
 
-/** For example `2 cores of AMD EPYC 7B13, 24 GiB, linux x64`. */
+/** Describes this machine, for example `2 cores of AMD EPYC 7B13, 24 GiB, linux x64`. */
 export function hardwareText(): string {
   const model = cpus()[0]?.model.replaceAll(/\s+/g, ' ').trim();
-  const cores = `${counted(availableParallelism(), 'core')}${model ? ` of ${model}` : ''}`;
+  const cores = `${countWithNoun(availableParallelism(), 'core')}${model ? ` of ${model}` : ''}`;
   return `${cores}, ${Math.round(totalmem() / 2 ** 30)} GiB, ${process.platform} ${process.arch}`;
 }

@@ -1,7 +1,7 @@
 import { readdirSync, statSync } from 'node:fs';
 import path from 'node:path';
-import { messagesFile } from '../report/messages.ts';
-import { processUsing } from '../../lab/machine/held-folder.ts';
+import { cucumberMessagesFile } from '../report/messages.ts';
+import { findProcessUsingFolder } from '../../lab/machine/held-folder.ts';
 import { removeOwned, whyNotOwned } from '../../lab/machine/ownership.ts';
 import { isResultFolder } from '../../lab/machine/results-contents.ts';
 
@@ -22,7 +22,7 @@ export async function pruneRuns(folder: string): Promise<void> {
 async function removeIfOurs(run: string): Promise<void> {
   try {
     const proof = { results: run };
-    if (isResultFolder(run) && whyNotOwned(run, proof) === null && (await processUsing(run)) === null)
+    if (isResultFolder(run) && whyNotOwned(run, proof) === null && (await findProcessUsingFolder(run)) === null)
       removeOwned(run, proof);
   } catch (thrown) {
     // The run belongs to another user, or another process is pruning it. Neither should fail the current run.
@@ -30,8 +30,11 @@ async function removeIfOurs(run: string): Promise<void> {
   }
 }
 
-/** Uses the messages file too: a run in progress keeps writing it, while the folder's mtime does not change. */
+/**
+ * Returns when a run was last written to. It also checks the messages file, which a run in progress keeps writing
+ * without changing the folder's mtime.
+ */
 function lastWrittenMs(run: string): number {
-  const places = [path.join(run, messagesFile), run];
+  const places = [path.join(run, cucumberMessagesFile), run];
   return Math.max(...places.map((place) => statSync(place, { throwIfNoEntry: false })?.mtimeMs ?? 0));
 }

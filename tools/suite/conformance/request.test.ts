@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { SetupError } from '../../base/errors.ts';
 import { parseTargets } from '../../lab/targets/targets.ts';
-import { assertValidRequest, type ConformanceRequest, tagsOf } from './request.ts';
+import { assertValidRequest, type ConformanceRequest, effectiveTagExpression } from './request.ts';
 
 const plain: ConformanceRequest = {
   features: ['features'],
@@ -24,7 +24,7 @@ const table = 'features/compatibility/table.feature';
 async function check(asked: Partial<ConformanceRequest>): Promise<void> {
   const request = { ...plain, ...asked };
   const targets = parseTargets(request.target, request.guest);
-  await assertValidRequest(request, targets, tagsOf(request, targets));
+  await assertValidRequest(request, targets, effectiveTagExpression(request, targets));
 }
 
 const refused: readonly (readonly [asked: Partial<ConformanceRequest>, said: RegExp])[] = [

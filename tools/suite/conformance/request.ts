@@ -3,13 +3,13 @@ import type { RoleTargets } from '../../lab/settings/role.ts';
 import { SetupError } from '../../base/errors.ts';
 import { canHaveDefect, isApacheDefect } from '../../lab/targets/lab-defects.ts';
 import type { Targets } from '../../lab/targets/targets.ts';
-import { userProgramOf } from '../../lab/stock-clients/program/user-program.ts';
-import type { KnownFailing } from '../../model/known-issues/known-failing.ts';
-import { tableFeatures } from '../report/compatibility.ts';
-import { withRegressionTags } from '../report/known-issues.ts';
+import { parseUserProgram } from '../../lab/stock-clients/program/user-program.ts';
+import type { KnownFailingList } from '../../model/known-issues/known-failing.ts';
+import { compatibilityFeatureFiles } from '../report/compatibility.ts';
+import { expandRegressionTag } from '../report/known-issues.ts';
 import type { Shard } from '../report/types.ts';
 import type { GateCondition } from '../report/verdicts.ts';
-import { leftOutOf } from '../report/scenarios/excluded-scenarios.ts';
+import { scenarioExclusionsFor } from '../report/scenarios/excluded-scenarios.ts';
 import { assertSelectsScenarios } from './selection/nothing-selected.ts';
 import { selectScenarios } from './selection/select-scenarios.ts';
 
@@ -31,19 +31,19 @@ export interface ConformanceRequest {
   readonly labDefect: string | null;
   /** The known issues whose fixes are applied. */
   readonly fixes?: readonly string[];
-  readonly knownFailing?: KnownFailing;
-  /** Run each failed scenario again, alone. */
+  readonly knownFailing?: KnownFailingList;
+  /** If true, each failed scenario is run again, alone. */
   readonly confirm: boolean;
   readonly isSimulated?: true;
   readonly skipsEndings?: boolean;
-  /** Replaces the planned ending of every scenario. */
+  /** The final restarts to use for every scenario, instead of the planned ones. */
   readonly ending?: EndingChoice;
   readonly failOn?: readonly GateCondition[];
   /** The absolute path of the run to compare with, or the name of a target. Default: the nearest published release. */
   readonly baseline?: string;
-  /** The features were generated for this run, and are in its folder. */
+  /** True if the feature files were generated for this run, and are in its folder. */
   readonly isGenerated?: true;
-  /** The expected duration of each scenario, for generated ones, which have no recording of their own. */
+  /** The expected duration of each scenario. It is given for generated scenarios, which have no recorded duration. */
   readonly secondsEach?: number;
 }
 
@@ -53,13 +53,13 @@ export function targetListsOf({ target, guest, roles }: ConformanceRequest): str
 }
 
 /** The user's tag expression, restricted to the scenarios that these targets can run. */
-export function tagsOf(request: ConformanceRequest, targets: Targets): string {
-  const expressions = [typedTags(request), ...leftOutOf(targets).map(({ tags }) => tags)];
+export function effectiveTagExpression(request: ConformanceRequest, targets: Targets): string {
+  const expressions = [typedTags(request), ...scenarioExclusionsFor(targets).map(({ tags }) => tags)];
   return expressions.flatMap((tags) => (tags === null ? [] : `(${tags})`)).join(' and ');
 }
 
 function typedTags({ tags }: ConformanceRequest): string | null {
-  return tags && withRegressionTags(tags);
+  return tags && expandRegressionTag(tags);
 }
 
 /** Throws `SetupError` if no scenario is selected, or if none would use the requested client, guest or defect. */
@@ -69,13 +69,17 @@ export async function assertValidRequest(request: ConformanceRequest, targets: T
     features,
     typed: request.tags,
     tags: typedTags(request),
-    leftOut: leftOutOf(targets),
+    leftOut: scenarioExclusionsFor(targets),
   });
   const isForTable =
-    client !== null && (userProgramOf(client) === null || features.every((feature) => feature.startsWith('features')));
-  if (isForTable && !(await selectScenarios(features, tags)).some(({ uri }) => tableFeatures().includes(uri)))
+    client !== null &&
+    (parseUserProgram(client) === null || features.every((feature) => feature.startsWith('features')));
+  if (
+    isForTable &&
+    !(await selectScenarios(features, tags)).some(({ uri }) => compatibilityFeatureFiles().includes(uri))
+  )
     throw new SetupError(
-      `${userProgramOf(client) === null ? `--client-target ${client}` : '--program'} is used only in ${tableFeatures().join(' and ')}, but no scenario there is selected.`,
+      `${parseUserProgram(client) === null ? `--client-target ${client}` : '--program'} is used only in ${compatibilityFeatureFiles().join(' and ')}, but no scenario there is selected.`,
     );
   if (guest !== null && (await selectScenarios(features, `(${tags}) and @mixed`)).length === 0)
     throw new SetupError(

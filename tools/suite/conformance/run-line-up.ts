@@ -16,8 +16,8 @@ interface RunOptions
 }
 
 /**
- * Runs scenarios on a line-up, in a separate conformance run. If stopped, resolves with the results so far. Throws
- * `SetupError` if the run cannot start.
+ * Runs scenarios on one line-up (a combination of targets for the servers and clients), in a separate conformance run.
+ * If stopped, resolves with the results so far. Throws `SetupError` if the run cannot start.
  */
 export async function runLineUp(lineUp: LineUp, options: RunOptions): Promise<readonly ScenarioResult[]> {
   const { run, stop, screen, ...asked } = options;
@@ -28,7 +28,7 @@ export async function runLineUp(lineUp: LineUp, options: RunOptions): Promise<re
     return (await runConformance(request, { stop, screen, verbose: true, held })).scenarios;
   } catch (thrown) {
     if (thrown instanceof SetupError || systemErrorText(thrown) !== null) throw thrown;
-    // Wrap it in a `SetupError`, so that the other line-ups still run.
+    // Wrap the error in a `SetupError`, so that the other line-ups still run.
     throw new SetupError(`${name}: ${String(thrown)}`, { cause: thrown });
   }
 }

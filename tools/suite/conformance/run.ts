@@ -1,67 +1,72 @@
 import { writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import path from 'node:path';
-import { prepareRules } from '../../lab/cluster/prepare-rules.ts';
+import { preparePatchesAndRules } from '../../lab/cluster/prepare-rules.ts';
 import { judgeVersion } from '../../lab/judge/version.ts';
 import { untilAborted } from '../../lab/machine/interrupts.ts';
 import { reapOrphans } from '../../lab/machine/process-registry.ts';
 import { SetupError } from '../../base/errors.ts';
 import { readProfile } from '../../lab/settings/profile.ts';
 import type { RunSettings } from '../../lab/settings/run-settings.ts';
-import { quotableCommand } from '../../lab/stock-clients/program-secrets.ts';
-import { absoluteTargets, parseTargets, type Targets, pathsOfTargets } from '../../lab/targets/targets.ts';
-import { messagesAgainFile, messagesFile, readScenarioResults } from '../report/messages.ts';
-import { withTitles } from '../report/text/report-name.ts';
-import { identityOf, type NamedScenario } from '../report/scenarios/scenario-names.ts';
-import { reportSchema, type RunReport, type ScenarioResult } from '../report/types.ts';
-import { counted } from '../../base/text/units.ts';
+import { maskSecretsInCommand } from '../../lab/stock-clients/program-secrets.ts';
+import { absoluteTargetList, parseTargets, type Targets, pathsOfTargets } from '../../lab/targets/targets.ts';
+import { rerunMessagesFile, cucumberMessagesFile, readScenarioResults } from '../report/messages.ts';
+import { targetDisplayNames } from '../report/text/report-name.ts';
+import { scenarioIdentity, type NamedScenario } from '../report/scenarios/scenario-names.ts';
+import { reportSchemaVersion, type RunReport, type ScenarioResult } from '../report/types.ts';
+import { countWithNoun } from '../../base/text/units.ts';
 import { stockClientVersions } from '../../lab/stock-clients/stock-client.ts';
 import { unmetPrerequisitesText } from './selection/prerequisites.ts';
 import { confirmFailures } from './verdict/confirm.ts';
-import { holdRunFolder, runFolderOf } from './finish.ts';
-import { assessorOf } from './verdict/assess-results.ts';
-import { type ExpectedScenario, RunProgress } from './output/progress.ts';
+import { lockAndEmptyRunFolder, runFolderOf } from './finish.ts';
+import { createResultAssessor } from './verdict/assess-results.ts';
+import { type ScenarioWithDuration, RunProgress } from './output/progress.ts';
 import { prepareHost } from './prepare-host.ts';
 import { hardwareText, switchlabCommit } from './provenance.ts';
 import { appendToJournal } from './resume/journal.ts';
 import { LiveReport } from './resume/live-report.ts';
 import { hashOfTargets, reopenRun } from './resume/resume.ts';
 import { RunResults } from './resume/run-results.ts';
-import { compared } from '../published/compare.ts';
+import { withBaselineComparison } from '../published/compare.ts';
 import { gateTag, plannedFaultsOf } from '../report/gate-faults.ts';
 import { lossOf } from '../report/loss.ts';
-import { described } from './selection/describe.ts';
-import { endingChoiceOf, locationKey } from '../../lab/settings/endings.ts';
-import { assertValidRequest, type ConformanceRequest, tagsOf, targetListsOf } from './request.ts';
-import { earlierSelection } from './resume/selection.ts';
-import { Runner } from './runner/runner.ts';
+import { describeScenarios } from './selection/describe.ts';
+import { endingChoiceOf, scenarioLocationKey } from '../../lab/settings/endings.ts';
+import { assertValidRequest, type ConformanceRequest, effectiveTagExpression, targetListsOf } from './request.ts';
+import { findResumedScenarios } from './resume/selection.ts';
+import { ScenarioRunnerProcess } from './runner/runner.ts';
 import type { Screen } from './output/screen.ts';
-import { chosenEndings, eligibleForEndings, planEndings } from './selection/ending-plan.ts';
+import { assignSameEnding, eligibleForEndings, planEndings } from './selection/ending-plan.ts';
 import { buildIssuesOf } from './verdict/expected-failures.ts';
-import { patchedIssues, seriesOf } from '../../lab/targets/build-issues.ts';
-import { expectedOn, expectedPace } from './output/expected-pace.ts';
-import { pathsOf } from '../report/scenarios/scenario-ids.ts';
-import { misfitTexts } from './selection/scenario-mistakes.ts';
-import { guideOpening, lineNumbers, planScenarios, selectScenarios } from './selection/select-scenarios.ts';
+import { patchedIssues, patchSeriesDigest } from '../../lab/targets/build-issues.ts';
+import { withDurationsForTarget, expectedPace } from './output/expected-pace.ts';
+import { cucumberPathsOf } from '../report/scenarios/scenario-ids.ts';
+import { misplacedStepErrors } from './selection/scenario-mistakes.ts';
+import {
+  guideScenariosToRunFirst,
+  lineSuffixPattern,
+  planScenarios,
+  selectScenarios,
+} from './selection/select-scenarios.ts';
 import { renderUnmatchedStep } from './steps/wrong-steps.ts';
 import type { AsyncDisposableStack } from '../../base/disposable-stack.ts';
-import { type HeldFolder, holdResults } from '../../lab/machine/held-folder.ts';
+import { type LockedResultFolder, lockResultFolder } from '../../lab/machine/held-folder.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { assertSimulatable } from '../../lab/host/simulated/build.ts';
-import { baselineResults, distributionDigest, isRun } from './verdict/named-baseline.ts';
-import { guideText } from '../report/outputs/console.ts';
+import { baselineResults, distributionDigest, isRunFolderBaseline } from './verdict/named-baseline.ts';
+import { guideVerdictText } from '../report/outputs/console.ts';
 
-interface Surroundings {
+interface ConformanceRunContext {
   readonly stop: AbortSignal;
   readonly screen: Screen;
   readonly verbose: boolean;
   /** Receives the lock on the run's folder, which the caller releases after writing the reports. */
   readonly held: AsyncDisposableStack;
   /** The run's folder, if the caller holds it already. */
-  readonly folder?: HeldFolder;
+  readonly folder?: LockedResultFolder;
   /**
-   * The caller has activated the request's rules. They apply to the whole process, so concurrent runs must not change
-   * them.
+   * True if the caller has already activated the request's Byteman rules. The rules apply to the whole process, so
+   * concurrent runs must not change them.
    */
   readonly hasRules?: boolean;
   readonly cutOffMs?: RunSettings['cutOffMs'];
@@ -73,10 +78,13 @@ interface Surroundings {
 
 /**
  * Tests a target with the selected features, and leaves their evidence in the run's folder. If the run is stopped, the
- * report has the results so far. The caller must have started `watchedScratch`, which provides the folder for temporary
- * files. Throws `SetupError` if the request cannot be carried out.
+ * report has the results so far. The caller must have started `useWatchedScratchFolder`, which provides the folder for
+ * temporary files. Throws `SetupError` if the request cannot be carried out.
  */
-export async function runConformance(request: ConformanceRequest, surroundings: Surroundings): Promise<RunReport> {
+export async function runConformance(
+  request: ConformanceRequest,
+  surroundings: ConformanceRunContext,
+): Promise<RunReport> {
   const { stop, screen, verbose, held, resumes = false, onProgress } = surroundings;
   const startedMs = Date.now();
   const { features, target, guest, roles, client, seed, shard, labDefect, fixes } = request;
@@ -84,26 +92,26 @@ export async function runConformance(request: ConformanceRequest, surroundings: 
   if (request.isSimulated) assertSimulatable(targets.new, fixes);
   const profile = request.profile ?? targets.defaultProfile;
   const intervals = new Set(Object.values(readProfile(profile).keys).flatMap((keys) => Object.keys(keys)));
-  const tags = tagsOf(request, targets);
+  const tags = effectiveTagExpression(request, targets);
   const run = runNameOf(request, targets, startedMs);
   const { features: paths, had } = resumes
-    ? await earlierSelection(surroundings.folder?.path ?? runFolderOf(run), features, tags)
+    ? await findResumedScenarios(surroundings.folder?.path ?? runFolderOf(run), features, tags)
     : { features, had: null };
   await assertValidRequest({ ...request, features: paths }, targets, tags);
   const selected = await selectScenarios(paths, tags);
-  const assess = assessorOf(targets, request);
+  const assess = createResultAssessor(targets, request);
   const patches = patchedIssues(targets.all, request);
   const buildIssues = buildIssuesOf(targets, request);
-  const series = seriesOf(targets.new, request);
+  const series = patchSeriesDigest(targets.new, request);
   const { distributionOf } = targets.new;
   const buildDigest = distributionDigest(targets.new);
   const baseline = baselineResults(request, targets);
   const targetHash = hashOfTargets(request, targets);
-  const inputs = inputsOf(request);
+  const inputs = inputPathsOfRun(request);
   const { parallel, computing } = parallelismOf(request, targets);
   const planned: RunSettings = {
-    target: absoluteTargets(target),
-    guest: guest === null ? null : absoluteTargets(guest),
+    target: absoluteTargetList(target),
+    guest: guest === null ? null : absoluteTargetList(guest),
     roles,
     client,
     profile,
@@ -116,24 +124,26 @@ export async function runConformance(request: ConformanceRequest, surroundings: 
     skipsEndings: request.skipsEndings,
     cutOffMs: surroundings.cutOffMs,
   };
-  await using runner = new Runner(planned, stop);
-  const selection = described(selected, await runner.traitsOf(selected), readProfile(profile));
-  const hashes = new Map(selection.map((scenario) => [locationKey(scenario), scenario.hash]));
-  const faults = new Map(selection.map((scenario) => [locationKey(scenario), plannedFaultsOf(scenario.traits)]));
-  // Before the shard is chosen, so that a scenario has the same ending however the run is split.
+  await using runner = new ScenarioRunnerProcess(planned, stop);
+  const selection = describeScenarios(selected, await runner.traitsOf(selected), readProfile(profile));
+  const hashes = new Map(selection.map((scenario) => [scenarioLocationKey(scenario), scenario.hash]));
+  const faults = new Map(
+    selection.map((scenario) => [scenarioLocationKey(scenario), plannedFaultsOf(scenario.traits)]),
+  );
+  // Plan the final restarts before choosing the shard, so that a scenario gets the same ones however the run is split.
   const endings = request.ending
-    ? chosenEndings(selection, request.ending)
+    ? assignSameEnding(selection, request.ending)
     : planEndings(eligibleForEndings(selection, request.tags), seed, intervals);
   // A resumed shard keeps its scenarios, even if the selection would now be split differently.
   const scenarios =
     shard !== null && had !== null
       ? planScenarios(selection.filter(had), null, profile)
       : planScenarios(selection, shard, profile);
-  const identities = scenarios.map(identityOf);
+  const identities = scenarios.map(scenarioIdentity);
   // A new run starts with an empty folder, so that results of the previous run are not mistaken for its own.
   const folder =
     surroundings.folder ??
-    held.use(await (resumes ? holdResults(runFolderOf(run), inputs) : holdRunFolder(run, inputs)));
+    held.use(await (resumes ? lockResultFolder(runFolderOf(run), inputs) : lockAndEmptyRunFolder(run, inputs)));
   const runFolder = folder.path;
   await reapOrphans();
   const earlier = resumes ? reopenRun(folder, targetHash, scenarios) : null;
@@ -169,11 +179,11 @@ export async function runConformance(request: ConformanceRequest, surroundings: 
   function reportSoFar(): RunReport {
     const left = unfinished().length;
     return {
-      schema: reportSchema,
+      schema: reportSchemaVersion,
       run,
       target,
       guest: planned.guest,
-      roles: { ...roles, ...(client === null ? {} : { client: quotableCommand(client) }) },
+      roles: { ...roles, ...(client === null ? {} : { client: maskSecretsInCommand(client) }) },
       ...(Object.keys(targets.titles).length === 0 ? {} : { titles: targets.titles }),
       ...(labDefect === null ? {} : { labDefect }),
       ...(fixes === undefined ? {} : { fixes }),
@@ -197,7 +207,7 @@ export async function runConformance(request: ConformanceRequest, surroundings: 
       durationMs: (earlier?.durationMs ?? 0) + Date.now() - startedMs,
       hardware: hardwareText(),
       versions,
-      scenarios: compared(results.all(), baseline, buildIssues).map((result) =>
+      scenarios: withBaselineComparison(results.all(), baseline, buildIssues).map((result) =>
         Object.assign({}, result, { loss: lossOf(result) }),
       ),
       ...(left === 0 ? {} : { left }),
@@ -205,12 +215,12 @@ export async function runConformance(request: ConformanceRequest, surroundings: 
   }
 
   async function runUnfinished(): Promise<void> {
-    if (!surroundings.hasRules) await untilAborted(prepareRules(targets.all, request), stop);
+    if (!surroundings.hasRules) await untilAborted(preparePatchesAndRules(targets.all, request), stop);
     if (fixes !== undefined) screen.say(`Applied fixes: ${fixes.join(', ')}.`);
     if (patches.length > 0) screen.say(`Patched in the source: ${patches.join(', ')}.`);
-    const { wrong, asked } = await runner.check({ paths: pathsOf(scenarios) });
+    const { wrong, asked } = await runner.check({ paths: cucumberPathsOf(scenarios) });
     if (wrong.length > 0) throw new SetupError(wrong.map(renderUnmatchedStep).join('\n'));
-    const misfits = misfitTexts(scenarios);
+    const misfits = misplacedStepErrors(scenarios);
     if (misfits.length > 0) throw new SetupError(misfits.join('\n'));
     const lacking = await unmetPrerequisitesText(asked, targets);
     if (lacking !== null) screen.say(lacking);
@@ -218,13 +228,13 @@ export async function runConformance(request: ConformanceRequest, surroundings: 
     screen.say(linkServer?.text ?? 'Servers, network, disks and time are simulated.');
     if (linkServer?.name) versions.links = linkServer.name;
     const settings: RunSettings = { ...planned, runFolder, endings, toxiproxyUrl: linkServer?.url ?? null };
-    const shown = { ...settings, client: client && quotableCommand(client) };
+    const shown = { ...settings, client: client && maskSecretsInCommand(client) };
     writeFileSync(path.join(runFolder, 'settings.json'), `${JSON.stringify(shown, null, 1)}\n`);
     if (unfinished().length > 0) {
-      await runBatch(settings, expectedOn(unfinished(), targets.defaultProfile, request));
+      await runBatch(settings, withDurationsForTarget(unfinished(), targets.defaultProfile, request));
       // A runner that fails early leaves scenarios that never ended. They are reported as inconclusive, and are not in
       // the journal, so a resumed run tries them again.
-      const all = readScenarioResults(path.join(runFolder, messagesFile));
+      const all = readScenarioResults(path.join(runFolder, cucumberMessagesFile));
       if (all.length === 0)
         throw new Error('The feature runner crashed before its first scenario; see its output above.');
       for (const result of all) if (!results.has(result)) results.add({ result, isRerun: false });
@@ -232,7 +242,7 @@ export async function runConformance(request: ConformanceRequest, surroundings: 
     if (!request.confirm) return;
     await confirmFailures(results.all(), {
       play: (some) => {
-        screen.say(`Rerunning failures one at a time: ${counted(some.length, 'scenario')}`);
+        screen.say(`Rerunning failures one at a time: ${countWithNoun(some.length, 'scenario')}`);
         const expected = some.map((scenario) => Object.assign({}, scenario, { seconds: scenario.durationMs / 1000 }));
         return runBatch({ ...settings, computing: 1, isRerun: true }, expected);
       },
@@ -243,7 +253,7 @@ export async function runConformance(request: ConformanceRequest, surroundings: 
   /** Runs scenarios, and records each result as it arrives. Reruns go one at a time, with the same seed. */
   async function runBatch(
     settings: RunSettings,
-    some: readonly (NamedScenario & ExpectedScenario)[],
+    some: readonly (NamedScenario & ScenarioWithDuration)[],
   ): Promise<ScenarioResult[]> {
     const isRerun = settings.isRerun ?? false;
     const places = isRerun ? 1 : parallel;
@@ -252,32 +262,32 @@ export async function runConformance(request: ConformanceRequest, surroundings: 
     using progress = new RunProgress(some, { screen, places, pace, verbose, isRerun });
     if (!isRerun) screen.say(progress.plan());
     const guideLeft = new Set(
-      guideOpening(scenarios)
+      guideScenariosToRunFirst(scenarios)
         .filter((scenario) => !results.has(scenario))
-        .map(locationKey),
+        .map(scenarioLocationKey),
     );
     if (guideLeft.size > 0)
-      screen.say(`The deployment guide comes first, with ${counted(guideLeft.size, 'scenario')}.`);
+      screen.say(`The deployment guide comes first, with ${countWithNoun(guideLeft.size, 'scenario')}.`);
     const order = {
-      selected: { paths: pathsOf(some), first: [...guideLeft] },
+      selected: { paths: cucumberPathsOf(some), first: [...guideLeft] },
       // Start no more threads than scenarios: each takes a second or two to load the steps.
       parallel: Math.min(places, some.length),
       settings: { ...settings, workerSeconds: progress.secondsLeft() },
-      messages: path.join(runFolder, isRerun ? messagesAgainFile : messagesFile),
+      messages: path.join(runFolder, isRerun ? rerunMessagesFile : cucumberMessagesFile),
     };
     await runner.run(order, (event) => {
       if (event.what !== 'ended') return progress.onEvent(event);
       const { what, scenario } = event;
-      // The interruption itself may have ended the scenario.
+      // Discard the result, because the interruption itself may have ended the scenario.
       if (stop.aborted) return;
       const entry = {
         result: {
           ...scenario,
           savesChecks: true as const,
           judge: judgeVersion,
-          ...(request.skipsEndings ? {} : { plannedEnding: endingChoiceOf(endings[locationKey(scenario)]) }),
-          ...(scenario.tags.includes(gateTag) ? { plannedFaults: faults.get(locationKey(scenario)) } : {}),
-          hash: hashes.get(locationKey(scenario)),
+          ...(request.skipsEndings ? {} : { plannedEnding: endingChoiceOf(endings[scenarioLocationKey(scenario)]) }),
+          ...(scenario.tags.includes(gateTag) ? { plannedFaults: faults.get(scenarioLocationKey(scenario)) } : {}),
+          hash: hashes.get(scenarioLocationKey(scenario)),
           ...(commit === null ? {} : { commit }),
         },
         isRerun,
@@ -285,8 +295,10 @@ export async function runConformance(request: ConformanceRequest, surroundings: 
       ended.push(results.add(entry));
       appendToJournal(runFolder, { ...entry, result: { ...entry.result, messages: ended.at(-1)!.messages } });
       progress.onEvent({ what, scenario: ended.at(-1)! });
-      if (guideLeft.delete(locationKey(scenario)) && guideLeft.size === 0)
-        screen.say(`\n${guideText(reportSoFar())}\nThe other scenarios follow, and can still change this verdict.\n`);
+      if (guideLeft.delete(scenarioLocationKey(scenario)) && guideLeft.size === 0)
+        screen.say(
+          `\n${guideVerdictText(reportSoFar())}\nThe other scenarios follow, and can still change this verdict.\n`,
+        );
       live.noteResult();
     });
     // A scenario that hung leaves its processes behind when its thread exits.
@@ -299,23 +311,23 @@ function resumingText(kept: number, outdated: number): string {
   const changed =
     outdated === 0
       ? ''
-      : ` Not kept, because the scenario or its files have changed since: ${counted(outdated, 'result')}.`;
-  return `Resuming with ${counted(kept, 'result')}.${changed}`;
+      : ` Not kept, because the scenario or its files have changed since: ${countWithNoun(outdated, 'result')}.`;
+  return `Resuming with ${countWithNoun(kept, 'result')}.${changed}`;
 }
 
-/** The absolute paths that a run reads, none of which may be in its folder. */
-export function inputsOf(request: ConformanceRequest): string[] {
+/** Returns the absolute paths that a run reads. None of them may be inside the run's folder. */
+export function inputPathsOfRun(request: ConformanceRequest): string[] {
   const features = request.isGenerated ? [] : request.features;
   return [
-    ...features.map((feature) => path.resolve(projectRoot, feature.replace(lineNumbers, ''))),
+    ...features.map((feature) => path.resolve(projectRoot, feature.replace(lineSuffixPattern, ''))),
     ...targetListsOf(request).flatMap(pathsOfTargets),
-    ...(isRun(request.baseline) ? [request.baseline] : []),
+    ...(isRunFolderBaseline(request.baseline) ? [request.baseline] : []),
     ...(request.knownFailing === undefined ? [] : [request.knownFailing.file]),
   ];
 }
 
 export function runNameOf({ name, target }: ConformanceRequest, { titles }: Targets, startedMs: number): string {
-  const title = withTitles(target, titles)
+  const title = targetDisplayNames(target, titles)
     .join(',')
     .replaceAll(/[^\w.-]+/g, '_');
   return name ?? `${new Date(startedMs).toISOString().replaceAll(/[:.]/g, '-')}-${title}`;

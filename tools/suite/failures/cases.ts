@@ -1,6 +1,6 @@
 // Derives the failures to test from a topology. Broker groups are independent, so each case runs one group with all
 // NameServers and controllers. Cases that differ only in the names of hosts and groups are run once.
-import { isOn, type Settings } from '../../base/input/settings-file.ts';
+import { isSettingTrue, type Settings } from '../../base/input/settings-file.ts';
 import { type PlacedProcess, placedProcesses } from '../../lab/settings/placement.ts';
 import type { Role } from '../../lab/settings/role.ts';
 import type { Topology, TopologyGroup } from '../../lab/settings/topology.ts';
@@ -10,7 +10,7 @@ export type FailureKind = 'killed' | 'paused' | 'disconnected' | 'lost' | 'isola
 type Roles = TopologyGroup['roles'];
 
 /** The numbers of servers in the failed part of the cluster, or in the rest. */
-export interface Side {
+export interface ServersOnSide {
   readonly namesrvs: number;
   readonly controllers: number;
   /** Learners do not count. */
@@ -20,18 +20,21 @@ export interface Side {
 export interface FailureCase {
   readonly title: string;
   readonly kind: FailureKind;
-  /** The failed host or site. Null if the case is about a role. */
+  /** The number of replicas, not counting learners. */
   readonly area: { readonly kind: 'host' | 'site'; readonly name: string } | null;
   /** The group that is run. */
   readonly group: string;
-  /** These two are absent in the plans of earlier versions, whose groups were all in controller mode. */
+  /**
+   * The group's replication mode. This field and `release` are absent in plans from earlier versions, whose groups were
+   * all in controller mode.
+   */
   readonly roles?: Roles;
   readonly release?: TopologyGroup['release'];
   /** The other hosts and groups that are equivalent, and are therefore covered by this case. */
   readonly alike: { readonly hosts: readonly string[]; readonly groups: readonly string[] };
   readonly hasMaster: boolean;
-  readonly failed: Side;
-  readonly rest: Side;
+  readonly failed: ServersOnSide;
+  readonly rest: ServersOnSide;
   /** The settings of the replica that is master before the failure. */
   readonly settings: Settings;
   /** The settings of the first replica and the first NameServer that do not fail. */
@@ -48,13 +51,13 @@ export interface FailureCase {
 interface Draft extends Pick<FailureCase, 'title' | 'kind' | 'area' | 'given' | 'repeated' | 'when'> {
   readonly master: PlacedProcess;
   readonly hit: readonly PlacedProcess[];
-  /** The roles of the other group's brokers that fail too. */
+  /** The roles of the neighbouring group's brokers that fail at the same time. */
   readonly alsoHit?: readonly string[];
 }
 
 export function failureCases(topology: Topology): FailureCase[] {
   const all = topology.brokers.flatMap(({ group, roles, release }) => {
-    const running = placedProcesses(topologyOfGroup(topology, group));
+    const running = placedProcesses(topologyForGroupTest(topology, group));
     const processes = running.filter((placed) => placed.group === null || placed.group === group);
     const neighbours = running.filter((placed) => !processes.includes(placed));
     const sites = Object.keys(topology.sites ?? {});
@@ -98,7 +101,7 @@ export function failureCases(topology: Topology): FailureCase[] {
 }
 
 /** The part of the topology that the cases of one group run. */
-export function topologyOfGroup(topology: Topology, name: string): Topology {
+export function topologyForGroupTest(topology: Topology, name: string): Topology {
   const tested = topology.brokers.find(({ group }) => group === name)!;
   const groupTopology = { ...topology, brokers: [tested, ...neighbourOf(topology, tested)] };
   if (topology.sites === undefined) return groupTopology;
@@ -110,9 +113,9 @@ export function topologyOfGroup(topology: Topology, name: string): Topology {
 }
 
 /**
- * A group with fixed roles relies on other groups while its master is down: producers turn to them, and an acting
- * master forwards messages to them. One of them is therefore run too, preferably with its master on another host. Its
- * slaves are left out, unless a host or site can fail with them.
+ * Returns the other group to run alongside a group with fixed roles, preferably one whose master is on another host. A
+ * group with fixed roles relies on other groups while its master is down: producers send to them, and an acting master
+ * forwards messages to them. The other group's slaves are left out, unless they can fail together with a host or site.
  */
 function neighbourOf(topology: Topology, tested: TopologyGroup): TopologyGroup[] {
   const others = topology.brokers.filter((broker) => broker !== tested && broker.roles === 'fixed');
@@ -120,8 +123,8 @@ function neighbourOf(topology: Topology, tested: TopologyGroup): TopologyGroup[]
   if (tested.roles !== 'fixed' || other === undefined) return [];
   const failing = placedProcesses({ ...topology, brokers: [tested] }).map(({ host }) => host);
   if (topology.sites !== undefined || other.hosts?.some((host) => failing.includes(host))) return [other];
-  // Without its slaves the master is made asynchronous, which must not cure one that waits for slaves that it never
-  // had.
+  // Without its slaves, the master must be made asynchronous. Keep the group unchanged if that would hide a
+  // misconfiguration in which the master waits for more slaves than it has.
   const { inSyncReplicas = 1 } = { ...other.config, ...other.configs?.[0] };
   if (other.replicas === 1 || Number(inSyncReplicas) > other.replicas) return [other];
   const alone = { brokerRole: 'ASYNC_MASTER', totalReplicas: 1, inSyncReplicas: 1, minInSyncReplicas: 1 };
@@ -131,9 +134,9 @@ function neighbourOf(topology: Topology, tested: TopologyGroup): TopologyGroup[]
 const withRole = (processes: readonly PlacedProcess[], role: Role) =>
   processes.filter(({ roles }) => roles.includes(role));
 const electable = (processes: readonly PlacedProcess[]) =>
-  withRole(processes, 'broker').filter(({ config }) => !isOn(config.asyncLearner));
+  withRole(processes, 'broker').filter(({ config }) => !isSettingTrue(config.asyncLearner));
 
-function sideOf(processes: readonly PlacedProcess[]): Side {
+function sideOf(processes: readonly PlacedProcess[]): ServersOnSide {
   return {
     namesrvs: withRole(processes, 'namesrv').length,
     controllers: withRole(processes, 'controller').length,
@@ -226,8 +229,8 @@ function siteCases(processes: readonly PlacedProcess[], roles: Roles, sites: rea
 }
 
 /**
- * Unless roles are fixed, any replica can be the master when the failure occurs, so one inside the failed area and one
- * outside are tried.
+ * Returns the replicas to try as the master. Unless roles are fixed, any replica can be the master when the failure
+ * occurs, so this returns one inside the failed area and one outside it.
  */
 function mastersFor(processes: readonly PlacedProcess[], roles: Roles, hit: readonly PlacedProcess[]): PlacedProcess[] {
   if (roles === 'fixed') return electable(processes).slice(0, 1);

@@ -1,17 +1,20 @@
 // Advice for groups without controllers: those with fixed roles, and DLedger groups.
-import { isOn } from '../../base/input/settings-file.ts';
-import { counted } from '../../base/text/units.ts';
+import { isSettingTrue } from '../../base/input/settings-file.ts';
+import { countWithNoun } from '../../base/text/units.ts';
 import type { ClientKind } from '../../lab/judge/invariants/client-kinds.ts';
 import { acknowledgesAlone } from '../../lab/settings/fixed-roles.ts';
 import type { FailureCase } from './cases.ts';
-import { type ClientCell, isHarmed } from './client-cells.ts';
-import { fromSource, provedBy } from '../../model/known-issues/advice-basis.ts';
+import { type ClientCell, isClientDisrupted } from './client-cells.ts';
+import { markAdviceFromSource, markAdviceAsProved } from '../../model/known-issues/advice-basis.ts';
 
-export function isClassic({ roles = 'elected' }: FailureCase): boolean {
+export function hasNoControllerMode({ roles = 'elected' }: FailureCase): boolean {
   return roles !== 'elected';
 }
 
-/** Why writes stop for as long as the failure lasts. Empty if the roles do not explain it. */
+/**
+ * Returns explanations of why writes stop for as long as the failure lasts. Empty if the group's replication mode does
+ * not explain that.
+ */
 export function classicWriteCauses({
   roles,
   release = 'new',
@@ -23,7 +26,7 @@ export function classicWriteCauses({
   settings,
 }: FailureCase): string[] {
   if (roles === 'dledger') {
-    const members = counted(failed.replicas + rest.replicas, 'member');
+    const members = countWithNoun(failed.replicas + rest.replicas, 'member');
     return rest.replicas > failed.replicas
       ? []
       : [
@@ -38,7 +41,7 @@ export function classicWriteCauses({
   const remedy =
     release === 'old'
       ? 'Add a second slave.'
-      : fromSource(
+      : markAdviceFromSource(
           'Add a slave, or accept fewer copies with enableSlaveActingMaster, enableAutoInSyncReplicas and minInSyncReplicas = 1.',
         );
   return [
@@ -54,35 +57,40 @@ export function classicPauseCause({ roles }: FailureCase): string {
 
 export function classicLossCause({ release }: FailureCase): string {
   const cause = 'Your settings allow this loss: the master acknowledges before a slave has a message.';
-  if (release === 'old') return `${cause} ${fromSource('Set brokerRole = SYNC_MASTER.')}`;
-  const waiting = provedBy(['sync-master', 'two-copies'], 'Set brokerRole = SYNC_MASTER and inSyncReplicas = 2.');
-  const counting = fromSource('With enableSlaveActingMaster, also set totalReplicas to the number of replicas.');
+  if (release === 'old') return `${cause} ${markAdviceFromSource('Set brokerRole = SYNC_MASTER.')}`;
+  const waiting = markAdviceAsProved(
+    ['sync-master', 'two-copies'],
+    'Set brokerRole = SYNC_MASTER and inSyncReplicas = 2.',
+  );
+  const counting = markAdviceFromSource(
+    'With enableSlaveActingMaster, also set totalReplicas to the number of replicas.',
+  );
   return `${cause} ${waiting} ${counting}`;
 }
 
-/** Explains the consumers that were seen to stop while a fixed master is down. */
-export function consumerCauses(
+/** Returns explanations for the consumers that were seen to stop while a master with a fixed role was down. */
+export function consumerOutageCauses(
   { roles, release, hasMaster, survivors: { broker, namesrv } = {} }: FailureCase,
   cells: readonly ClientCell[],
 ): string[] {
   if (roles !== 'fixed' || !hasMaster || broker === undefined) return [];
   const ifHarmed = (kinds: readonly ClientKind[], text: string) =>
-    cells.some((cell) => kinds.includes(cell.kind) && isHarmed(cell)) ? [text] : [];
+    cells.some((cell) => kinds.includes(cell.kind) && isClientDisrupted(cell)) ? [text] : [];
   const reading =
-    release === 'old' || isOn(broker.slaveReadEnable)
+    release === 'old' || isSettingTrue(broker.slaveReadEnable)
       ? []
-      : ifHarmed(['pull'], fromSource('A slave serves no messages without slaveReadEnable = true.'));
-  if (isOn(broker.enableSlaveActingMaster))
+      : ifHarmed(['pull'], markAdviceFromSource('A slave serves no messages without slaveReadEnable = true.'));
+  if (isSettingTrue(broker.enableSlaveActingMaster))
     return reading.concat(
-      isOn(namesrv?.supportActingMaster)
+      isSettingTrue(namesrv?.supportActingMaster)
         ? ifHarmed(
             ['timer', 'pop', 'grpc-consumer'],
-            fromSource(
+            markAdviceFromSource(
               'An acting master stores nothing itself. For timer messages and POP acknowledgements, it needs enableRemoteEscape = true and the master of another group. Without them, POP messages are delivered again, and due timer messages can be dropped.',
             ),
           )
         : [
-            fromSource(
+            markAdviceFromSource(
               'Clients find an acting master only with supportActingMaster = true on the NameServers. Set it, or add their file if they have it.',
             ),
           ],

@@ -4,12 +4,12 @@ import { projectRoot } from '../../base/paths/project-root.ts';
 import type { ClientOutage, Outage } from '../../lab/run/outage.ts';
 import { readTopology, type TopologyGroup } from '../../lab/settings/topology.ts';
 import { scenarioWith } from '../conformance/scenario.fixture.ts';
-import { failureCases, topologyOfGroup } from './cases.ts';
-import { featureOf } from './feature.ts';
+import { failureCases, topologyForGroupTest } from './cases.ts';
+import { failureCasesFeature } from './feature.ts';
 import { readInputCluster } from './input.ts';
-import { rowOf } from './rows.ts';
-import { viewOfFailures } from './table.ts';
-import { parseWithout, wantedTraffic } from './traffic.ts';
+import { buildFailureRow } from './rows.ts';
+import { failureTableView } from './table.ts';
+import { parseWithoutOption, wantedTraffic } from './traffic.ts';
 import { renderMarkdown } from './view.ts';
 import { resultText } from '../../base/text/result.ts';
 import { tableResult } from '../report/outputs/console-failure-table.ts';
@@ -33,14 +33,14 @@ const afterwards = { resumes: true, lost: 0, skipped: 0, repeated: 0 };
 const pull: ClientOutage = { kind: 'pull', state: 'works', stoppedMs: 1_100, afterwards };
 
 function viewOf(more: Partial<Outage>, kinds = more.stockClients!.map(({ kind }) => kind)) {
-  const rows = [rowOf(killed, scenarioWith('x'), { ...outage, ...more }, kinds)];
-  return viewOfFailures({ cluster: 'conf', server: 'x', rows, notes: [] });
+  const rows = [buildFailureRow(killed, scenarioWith('x'), { ...outage, ...more }, kinds)];
+  return failureTableView({ cluster: 'conf', server: 'x', rows, notes: [] });
 }
 
 test('a fixed master is never moved, and runs beside the master of one other group', () => {
-  assert.doesNotMatch(featureOf(cases), /controller|elects|knows only/);
+  assert.doesNotMatch(failureCasesFeature(cases), /controller|elects|knows only/);
   assert.equal(new Set(cases.filter(({ group }) => group === killed.group).flatMap(({ given }) => given)).size, 1);
-  assert.partialDeepStrictEqual(topologyOfGroup(topology, killed.group).brokers, [
+  assert.partialDeepStrictEqual(topologyForGroupTest(topology, killed.group).brokers, [
     { group: killed.group, replicas: 2 },
     { replicas: 1, configs: [{ brokerRole: 'ASYNC_MASTER' }] },
   ]);
@@ -50,7 +50,7 @@ test('a neighbour that waits for slaves that it does not have keeps its settings
   const [tested, other] = topology.brokers;
   const waiting: TopologyGroup = { ...other!, configs: [{ brokerRole: 'SYNC_MASTER', inSyncReplicas: 3 }, {}] };
   const brokers = [tested!, waiting];
-  assert.deepEqual(topologyOfGroup({ ...topology, brokers }, killed.group).brokers, brokers);
+  assert.deepEqual(topologyForGroupTest({ ...topology, brokers }, killed.group).brokers, brokers);
 });
 
 test('a host of a DLedger group is lost with the leader and without it', () => {
@@ -66,7 +66,7 @@ test('a host of a DLedger group is lost with the leader and without it', () => {
 test('an asynchronous fixed master can lose messages only with its machine', () => {
   const lost = cases.find(({ kind, hasMaster }) => kind === 'lost' && hasMaster)!;
   const rows = [killed, lost].map((failure) =>
-    rowOf(failure, scenarioWith('x'), { ...outage, acknowledgesEarly: true }),
+    buildFailureRow(failure, scenarioWith('x'), { ...outage, acknowledgesEarly: true }),
   );
   assert.deepEqual(
     rows.map(({ loss }) => loss),
@@ -81,14 +81,14 @@ test('the clients follow from the release, the Proxy and --without', () => {
     wantedTraffic(
       { ...topology, proxy: { config: {} } },
       { ...topology.brokers[0]!, release },
-      parseWithout(without),
+      parseWithoutOption(without),
       null,
     ).clients.join(' ');
   assert.equal(clientsOf('old'), 'producer pull ordered');
   assert.equal(clientsOf('new', 'proxy'), 'producer pull ordered pop timer');
   assert.equal(clientsOf('new', 'pop, timer', 'ordered'), 'producer pull grpc-producer grpc-consumer proxied');
   assert.equal(clientsOf('new', 'stock-clients'), '');
-  assert.throws(() => parseWithout(['timers']), /Did you mean.*timer/);
+  assert.throws(() => parseWithoutOption(['timers']), /Did you mean.*timer/);
 });
 
 test('each kind of client gets a cell, and one that stops is in the summary with its cause', () => {
@@ -128,7 +128,7 @@ test('crossed pairs are run whole, and a host names what it has of each', () => 
     ['h2', 'h1'],
   ].map((hosts, i) => Object.assign({}, topology.brokers[i]!, { hosts }));
   const crossed = { ...topology, brokers };
-  assert.deepEqual(topologyOfGroup(crossed, killed.group).brokers, brokers);
+  assert.deepEqual(topologyForGroupTest(crossed, killed.group).brokers, brokers);
   assert.deepEqual(
     failureCases(crossed)
       .map(({ title }) => title)
@@ -146,7 +146,7 @@ test('stopped consumers are explained by the settings of the slave and the NameS
   } as const;
   const kinds = ['pull', 'timer'] as const;
   const stockClients = kinds.map((kind) => Object.assign({}, pull, { kind, state: 'stopped' as const }));
-  const { remedies } = rowOf(
+  const { remedies } = buildFailureRow(
     failureCases({ ...topology, brokers: [group] })[0]!,
     scenarioWith('x'),
     { ...outage, stockClients },
@@ -158,7 +158,7 @@ test('stopped consumers are explained by the settings of the slave and the NameS
 
 test('the table shows every loss that the judge has counted, also after the outage was recorded', () => {
   const messages = { acknowledged: 900, found: 897, lost: 0, allowed: 3, deleted: 0, unchecked: 0, allowances: [] };
-  assert.partialDeepStrictEqual(rowOf(killed, { ...scenarioWith('x'), messages }, outage), {
+  assert.partialDeepStrictEqual(buildFailureRow(killed, { ...scenarioWith('x'), messages }, outage), {
     loss: 'yes',
     lostMessages: 3,
   });

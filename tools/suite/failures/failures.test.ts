@@ -2,20 +2,20 @@ import assert from 'node:assert/strict';
 import path from 'node:path';
 import { test } from 'node:test';
 import { projectRoot } from '../../base/paths/project-root.ts';
-import type { Sites } from '../../base/sites.ts';
+import type { HostsBySite } from '../../base/sites.ts';
 import type { Outage } from '../../lab/run/outage.ts';
 import { failedStepWith } from '../report/fixture/failed.ts';
 import { failureCases } from './cases.ts';
-import { featureOf } from './feature.ts';
+import { failureCasesFeature } from './feature.ts';
 import { readInputCluster } from './input.ts';
-import { rowOf } from './rows.ts';
-import { withoutSecrets } from './secrets.ts';
-import { type FailureTable, viewOfFailures } from './table.ts';
+import { buildFailureRow } from './rows.ts';
+import { maskClusterSecrets } from './secrets.ts';
+import { type FailureTable, failureTableView } from './table.ts';
 import { renderMarkdown } from './view.ts';
 
-const markdownOf = (table: FailureTable) => renderMarkdown(viewOfFailures(table));
+const markdownOf = (table: FailureTable) => renderMarkdown(failureTableView(table));
 
-const read = async (name: string, sites: Sites = {}) =>
+const read = async (name: string, sites: HostsBySite = {}) =>
   (await readInputCluster({ path: path.join(projectRoot, 'configs', name), sites, hosts: [] }, null)).topology;
 const production = await read('samples/production');
 const twoSites = failureCases(await read('samples/two-sites', { east: ['*.east.*'], west: ['*.west.*'] }));
@@ -67,14 +67,14 @@ test('each site is lost and isolated with the master on either side', async () =
 });
 
 test('only a disconnected master gets a client with an old route', () => {
-  const kept = twoSites.filter((site) => featureOf([site]).includes('knows only the master'));
+  const kept = twoSites.filter((site) => failureCasesFeature([site]).includes('knows only the master'));
   assert.deepEqual(kept, [caseOf('master disconnected')]);
 });
 
 test('a cell that was not measured is unknown', () => {
   const failure = caseOf('master killed');
-  const cells = (...given: [Parameters<typeof rowOf>[1], Outage | null]) => {
-    const { writesContinue, stoppedMs, loss } = rowOf(failure, ...given);
+  const cells = (...given: [Parameters<typeof buildFailureRow>[1], Outage | null]) => {
+    const { writesContinue, stoppedMs, loss } = buildFailureRow(failure, ...given);
     return [writesContinue, stoppedMs, loss];
   };
   assert.deepEqual(cells(passed, harmless), ['yes', 200, 'no']);
@@ -86,7 +86,7 @@ test('a cell that was not measured is unknown', () => {
   ]);
   assert.deepEqual(cells(passed, { ...harmless, wasOverloaded: true }), ['unknown', null, 'no']);
   assert.equal(
-    rowOf(caseOf('site west lost, master in west'), passed, { ...harmless, stranded: null }).loss,
+    buildFailureRow(caseOf('site west lost, master in west'), passed, { ...harmless, stranded: null }).loss,
     'unknown',
   );
 });
@@ -94,25 +94,25 @@ test('a cell that was not measured is unknown', () => {
 test('a loss that the settings allow is shown as a loss, with the setting that prevents it', () => {
   const failure = { ...caseOf('master disconnected'), settings: {} };
   const early = { ...harmless, failedOver: true, acknowledgesEarly: true };
-  const row = rowOf(failure, passed, { ...early, messages: { acknowledged: 900, lost: 240 } });
+  const row = buildFailureRow(failure, passed, { ...early, messages: { acknowledged: 900, lost: 240 } });
   assert.deepEqual([row.loss, row.lostMessages, row.verdict], ['yes', 240, 'pass']);
   assert.match(row.remedies.join(), /Set allAckInSyncStateSet = true/);
   assert.match(
     markdownOf({ cluster: 'conf', server: 'x', rows: [row], notes: [] }),
     /\| yes \| under 1 s \| YES: 240 \| 1 \|/,
   );
-  assert.equal(rowOf(failure, passed, early).loss, 'possible');
+  assert.equal(buildFailureRow(failure, passed, early).loss, 'possible');
 });
 
 test('the summary gives the worst result for each site, and never calls an unknown one survived', () => {
   const rows = [
-    rowOf(caseOf('site east lost, master in east'), passed, {
+    buildFailureRow(caseOf('site east lost, master in east'), passed, {
       ...harmless,
       clients: [stopped],
       acknowledgesEarly: true,
     }),
-    rowOf(caseOf('site east lost, master in west'), passed, harmless),
-    rowOf(caseOf('site west lost, master in west'), passed, { ...harmless, wasOverloaded: true }),
+    buildFailureRow(caseOf('site east lost, master in west'), passed, harmless),
+    buildFailureRow(caseOf('site west lost, master in west'), passed, { ...harmless, wasOverloaded: true }),
   ];
   const page = markdownOf({ cluster: 'conf', server: 'x', rows, notes: [] });
   assert.match(page, /^- Loss of site east: writes stop; acknowledged messages can be lost\.$/m);
@@ -120,13 +120,13 @@ test('the summary gives the worst result for each site, and never calls an unkno
 });
 
 test('writes that continue without a majority of controllers get a warning', () => {
-  assert.match(rowOf(caseOf('2 of 3 controllers lost'), passed, harmless).remedies.join(), /no majority/);
-  assert.deepEqual(rowOf(caseOf('leading controller killed'), passed, harmless).remedies, []);
+  assert.match(buildFailureRow(caseOf('2 of 3 controllers lost'), passed, harmless).remedies.join(), /no majority/);
+  assert.deepEqual(buildFailureRow(caseOf('leading controller killed'), passed, harmless).remedies, []);
 });
 
 test('a known issue of the release is named with its workaround', () => {
   const result = { ...passed, verdict: 'deviates', knownIssues: ['lone-master-acknowledges'] } as const;
-  const { remedies } = rowOf(caseOf('master disconnected'), result, harmless);
+  const { remedies } = buildFailureRow(caseOf('master disconnected'), result, harmless);
   assert.match(
     remedies.join('\n'),
     /^Known issue of this release: A master that loses its last slave .* minInSyncReplicas=2 [^\n]*$/,
@@ -135,12 +135,12 @@ test('a known issue of the release is named with its workaround', () => {
 
 test('stopped writes name the placement or setting that stops them', () => {
   const remedies = (failure: (typeof twoSites)[number]) =>
-    rowOf(failure, passed, { ...harmless, clients: [stopped] }).remedies.join('\n');
+    buildFailureRow(failure, passed, { ...harmless, clients: [stopped] }).remedies.join('\n');
   assert.match(remedies(caseOf('site east lost, master in west')), /Only 1 of 3 controllers remain.*three sites/);
   const strict = { ...caseOf('master killed'), settings: { allAckInSyncStateSet: true, minInSyncReplicas: 2 } };
   assert.match(remedies(strict), /^minInSyncReplicas = 2, but only 1 replica/);
   assert.match(remedies(caseOf('master killed')), /^Neither the settings nor the placement/);
-  const split = rowOf(caseOf('link between east and west cut, master in west'), passed, {
+  const split = buildFailureRow(caseOf('link between east and west cut, master in west'), passed, {
     ...harmless,
     clients: [...harmless.clients, stopped],
   });
@@ -150,14 +150,14 @@ test('stopped writes name the placement or setting that stops them', () => {
 test('messages that a slow machine could not read in time are not a certain loss', () => {
   const missing = [{ check: 'no-acknowledged-loss', dependsOnTiming: true }] as const;
   const result = { ...passed, verdict: 'inconclusive', steps: [failedStepWith(missing, 'Inconclusive')] } as const;
-  const row = rowOf(caseOf('master killed'), result, { ...harmless, messages: undefined });
+  const row = buildFailureRow(caseOf('master killed'), result, { ...harmless, messages: undefined });
   assert.equal(row.loss, 'unknown');
   assert.doesNotMatch(row.remedies.join(), /The server lost/);
 });
 
 test('the summary does not call a failure survived if its scenario failed', () => {
   const result = { ...passed, verdict: 'fail', steps: [failedStepWith([{ check: 'contents' }])] } as const;
-  const rows = [rowOf(caseOf('master killed'), result, harmless)];
+  const rows = [buildFailureRow(caseOf('master killed'), result, harmless)];
   assert.match(markdownOf({ cluster: 'conf', server: 'x', rows, notes: [] }), /failure: the server fails a check\./);
 });
 
@@ -166,7 +166,7 @@ test('the secrets of a topology reach neither the scenarios nor their plan', () 
   const user = '{"username":"admin","password":"EXAMPLE"}';
   const brokers = [{ ...group!, config: { initAuthenticationUser: user }, configs: [{ '+forkToken': 'EXAMPLE' }] }];
   const controllers = [{ guest: false, config: { '+password': 'EXAMPLE' } }];
-  const { topology, notes } = withoutSecrets({ topology: { ...production, brokers, controllers }, notes: [] });
+  const { topology, notes } = maskClusterSecrets({ topology: { ...production, brokers, controllers }, notes: [] });
   assert.doesNotMatch(JSON.stringify([topology, failureCases(topology)]), /EXAMPLE/);
   assert.match(notes.join(), /placeholders .*password.*initAuthenticationUser.*forkToken/);
 });

@@ -1,16 +1,22 @@
 import { workloadParts } from '../../lab/traffic/workload/kinds.ts';
 import type { FailureCase } from './cases.ts';
-import { clientsOf, type GroupTraffic } from './traffic.ts';
+import { stockClientsForFailure, type GroupTraffic } from './traffic.ts';
 
 export function topologyFile(group: string): string {
   return `topology-${group}.yaml`;
 }
 
-/** @param traffic by group */
-export function featureOf(cases: readonly FailureCase[], traffic: Readonly<Record<string, GroupTraffic>> = {}): string {
+/**
+ * Returns the text of a feature file with one scenario for each failure case.
+ * @param traffic the traffic to run, by group name
+ */
+export function failureCasesFeature(
+  cases: readonly FailureCase[],
+  traffic: Readonly<Record<string, GroupTraffic>> = {},
+): string {
   const scenarios = cases.map((failure) => {
     const { title, kind, hasMaster, group, roles, given, repeated = [], when } = failure;
-    const clients = clientsOf(failure, traffic[group]);
+    const clients = stockClientsForFailure(failure, traffic[group]);
     const without = workloadParts.filter((part) => traffic[group]?.workload.includes(part) === false);
     const withClients = (step: string) => (clients.length > 0 ? [step] : []);
     // Clients still reach a disconnected master, and lose what it acknowledges until they refresh their routes.

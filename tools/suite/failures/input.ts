@@ -1,11 +1,11 @@
 import { isMap, parseDocument } from 'yaml';
 import { SetupError } from '../../base/errors.ts';
 import { decodeText } from '../../base/input/decoded.ts';
-import { readInput } from '../../base/input/input-file.ts';
+import { readInputFile } from '../../base/input/input-file.ts';
 import { inputLimits } from '../../base/input/input-limits.ts';
-import { isOn, type Settings } from '../../base/input/settings-file.ts';
-import { resolveUserPath, userFolder } from '../../base/paths/user-folder.ts';
-import type { Sites } from '../../base/sites.ts';
+import { isSettingTrue, type Settings } from '../../base/input/settings-file.ts';
+import { resolveUserPath, userWorkingFolder } from '../../base/paths/user-folder.ts';
+import type { HostsBySite } from '../../base/sites.ts';
 import { placedProcesses } from '../../lab/settings/placement.ts';
 import type { Profile } from '../../lab/settings/profile.ts';
 import { readTopology, type Topology } from '../../lab/settings/topology.ts';
@@ -14,7 +14,7 @@ import { type CheckedCluster, readCheckedCluster } from '../user-cluster/checked
 /** The values of `--cluster`, `--site`, `--host` and `--hosts-by-folder`. */
 export interface ClusterInput {
   readonly path: string;
-  readonly sites: Sites;
+  readonly sites: HostsBySite;
   readonly hosts: readonly string[];
   readonly hostsByFolder?: boolean;
 }
@@ -22,7 +22,8 @@ export interface ClusterInput {
 /** Reads a topology or configuration files. Throws `SetupError` unless the cluster can run. */
 export async function readInputCluster(input: ClusterInput, release: string | null): Promise<CheckedCluster> {
   const { path, sites, hosts } = input;
-  if (!isTopologyFile(path)) return checked(path, await readCheckedCluster({ ...input, base: userFolder(), release }));
+  if (!isTopologyFile(path))
+    return checked(path, await readCheckedCluster({ ...input, base: userWorkingFolder(), release }));
   if (Object.keys(sites).length > 0 || hosts.length > 0 || input.hostsByFolder)
     throw new SetupError(`--site and --host are for configuration files. Write the hosts and sites into ${path}.`);
   return checked(path, { topology: readTopology(path), notes: [], fixFirst: [] });
@@ -32,7 +33,7 @@ export async function readInputCluster(input: ClusterInput, release: string | nu
  * Removes the cluster's own values of the keys that the profile sets. A mix of both sets of timeouts could time out a
  * healthy server.
  */
-export function withProfile(topology: Topology, { keys }: Profile): Topology {
+export function withProfileTimeouts(topology: Topology, { keys }: Profile): Topology {
   const without = (config: Settings, set: Settings) =>
     Object.fromEntries(Object.entries(config).filter(([key]) => !Object.hasOwn(set, key)));
   return {
@@ -50,12 +51,15 @@ export function withProfile(topology: Topology, { keys }: Profile): Topology {
   };
 }
 
-/** Compose files and manifests are YAML too, but have none of a topology's keys at the top level. */
+/**
+ * Whether a file is a Switchlab topology. Compose files and Kubernetes manifests are YAML too, but have none of a
+ * topology's keys at the top level.
+ */
 function isTopologyFile(path: string): boolean {
   if (!/\.ya?ml$/i.test(path)) return false;
-  const content = readInput(resolveUserPath(path), inputLimits.deploymentBytes);
+  const content = readInputFile(resolveUserPath(path), inputLimits.deploymentBytes);
   if (!Buffer.isBuffer(content)) return false;
-  // The parser tolerates syntax errors, which the reader of the topology then reports with their line.
+  // This parser tolerates syntax errors. They are reported later, with their line, when the topology is read.
   const { contents } = parseDocument(decodeText(content), { uniqueKeys: false });
   return isMap(contents) && (contents.has('namesrvs') || contents.has('brokers'));
 }
@@ -69,7 +73,7 @@ function checked(path: string, cluster: CheckedCluster): CheckedCluster {
   );
   if (lacking !== undefined) throw new SetupError(`${path} has no ${lacking}. Add one.`);
   const leaderless = brokers.find(({ group }) =>
-    processes.every((process) => process.group !== group || isOn(process.config.asyncLearner)),
+    processes.every((process) => process.group !== group || isSettingTrue(process.config.asyncLearner)),
   );
   if (leaderless !== undefined)
     throw new SetupError(`${path}: every replica of ${leaderless.group} has asyncLearner, so none can be master.`);

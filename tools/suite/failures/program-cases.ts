@@ -1,4 +1,4 @@
-// The failures that a user's program meets.
+// The failures against which a user's program is tested.
 import type { Topology } from '../../lab/settings/topology.ts';
 import { topologyFile } from './feature.ts';
 
@@ -17,7 +17,7 @@ export const programFailures: Readonly<Record<string, string>> = {
   'NameServer lost': 'the first NameServer is lost',
 };
 
-/** The smallest cluster that survives each of those failures without a loss. */
+/** The smallest cluster that survives each of the `programFailures` without losing messages. */
 export const programTopology: Topology = {
   namesrvs: [false, true].map((controller) => ({ release: 'new', controller, guest: false, config: {} })),
   controllers: [],
@@ -28,8 +28,8 @@ export const programTopology: Topology = {
       roles: 'elected',
       replicas: 2,
       guests: [],
-      // Profiles check transactions as often as every second. A producer still gets the default 450 s to find a new
-      // master.
+      // Raise the number of transaction checks, because profiles check as often as every second. A producer then still
+      // has the default 450 s to find a new master.
       config: { allAckInSyncStateSet: true, transactionCheckMax: 450, enablePropertyFilter: true },
     },
   ],

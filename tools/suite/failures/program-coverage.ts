@@ -1,10 +1,10 @@
 // Says what a run with `--program` has checked, and what it could not see.
 import { listText } from '../../base/text/list.ts';
-import { oneLine } from '../../base/text/one-line.ts';
+import { toPrintableLine } from '../../base/text/one-line.ts';
 import type { ProgramMessages, TopicResult } from '../../lab/judge/program/result.ts';
 
-/** The outcome of a run without findings. It claims no more than was observed. */
-export function harmlessOutcome(all: readonly ProgramMessages[]): string {
+/** Returns the summary of a run without findings. The text claims no more than was observed. */
+export function noFindingsSummary(all: readonly ProgramMessages[]): string {
   const topics = all.flatMap((counts) => counts.topics).filter(({ sent }) => sent > 0);
   const waits = all.some((counts) => counts.scheduled + counts.undecided + counts.uncommitted + counts.retrying > 0);
   if (topics.every(({ acknowledged }) => acknowledged === 0))
@@ -19,7 +19,7 @@ export function harmlessOutcome(all: readonly ProgramMessages[]): string {
 export function coverageNotes(all: readonly ProgramMessages[]): string[] {
   const topics = all.flatMap((counts) => counts.topics);
   const unreported = new Set(
-    topics.filter((topic) => isConsumed(topic) && !topic.reportsProcessing).map(({ topic }) => oneLine(topic)),
+    topics.filter((topic) => isConsumed(topic) && !topic.reportsProcessing).map(({ topic }) => toPrintableLine(topic)),
   );
   const unseen = [
     ...(all.some(({ reportsSends }) => !reportsSends) ? ['tells its caller of a failed send'] : []),
@@ -28,7 +28,7 @@ export function coverageNotes(all: readonly ProgramMessages[]): string[] {
   return [
     ...Array.from(
       Map.groupBy(topics, ({ topic }) => topic),
-      ([topic, topicResults]) => oneLine(`Topic ${topic}: ${topicText(topicResults)}.`),
+      ([topic, topicResults]) => toPrintableLine(`Topic ${topic}: ${topicText(topicResults)}.`),
     ),
     ...(unseen.length === 0
       ? []
@@ -38,7 +38,10 @@ export function coverageNotes(all: readonly ProgramMessages[]): string[] {
   ];
 }
 
-/** @param results the results of one topic in all failures */
+/**
+ * Summarizes how many messages of one topic were acknowledged and delivered.
+ * @param results the topic's results from all failures
+ */
 function topicText(results: readonly TopicResult[]): string {
   if (results.every(({ sent }) => sent === 0))
     return 'not tested, because nothing was sent to it. --feed sends messages';
@@ -50,10 +53,10 @@ function topicText(results: readonly TopicResult[]): string {
     ([group, groupResults]) =>
       `${groupResults.reduce((sum, { delivered }) => sum + delivered, 0)} delivered to ${group}`,
   );
-  return `${acknowledgedIn(results)} acknowledged, ${groups.join(', ') || 'no consumer'}`;
+  return `${countAcknowledgedInTopics(results)} acknowledged, ${groups.join(', ') || 'no consumer'}`;
 }
 
-export function acknowledgedIn(topics: readonly TopicResult[]): number {
+export function countAcknowledgedInTopics(topics: readonly TopicResult[]): number {
   return topics.reduce((sum, { acknowledged }) => sum + acknowledged, 0);
 }
 

@@ -3,11 +3,14 @@ import type { MessageCounts, ProgramMessages, ProgramResult } from '../../lab/ju
 import { doubtText } from '../../lab/judge/program/doubt-text.ts';
 import type { ScenarioResult } from '../report/types.ts';
 
-/** A finding without a clause is only a remark. */
-export type Finding = readonly [applies: boolean, clause: string | null, remedy: string];
+/**
+ * A possible finding about a user's program: whether it applies, a short clause that states it, and the advice. A
+ * finding whose clause is null is only a remark.
+ */
+export type ProgramFinding = readonly [applies: boolean, clause: string | null, remedy: string];
 
-export const unknown = 'some results are unknown';
-/** A delay of the client that is worth a remark. */
+export const unknownResultsClause = 'some results are unknown';
+/** A client that takes longer than this to find the new master gets a remark. */
 const noticeableMs = 5_000;
 const settingRemedies = {
   allAckInSyncStateSet: 'the master acknowledges before its slaves have a message. Set allAckInSyncStateSet = true.',
@@ -135,7 +138,7 @@ const ofCounts: readonly (readonly [keyof MessageCounts, clause: string | null, 
   ],
 ];
 
-export function messageFindings(messages: ProgramMessages, { broken }: ScenarioResult): Finding[] {
+export function messageFindings(messages: ProgramMessages, { broken }: ScenarioResult): ProgramFinding[] {
   const { lostByServer, allowedBy, unconfirmed, unreplicated, duplicates, storedTwice, resent } = messages;
   const isOverLimit = broken.some(({ check }) => check === 'program-duplicates');
   return [
@@ -151,7 +154,7 @@ export function messageFindings(messages: ProgramMessages, { broken }: ScenarioR
       'the program reports failed sends as acknowledged',
       `The program reported messages as acknowledged for which no broker answered SEND_OK. ${unreplicated > 0 ? 'Treat FLUSH_SLAVE_TIMEOUT and every other status as a failure' : 'Check the result of each send'}, and retry or report the error.`,
     ],
-    ...ofCounts.map(([count, clause, remedy]): Finding => [messages[count] > 0, clause, remedy]),
+    ...ofCounts.map(([count, clause, remedy]): ProgramFinding => [messages[count] > 0, clause, remedy]),
     [
       duplicates > 0 && resent === 0,
       isOverLimit ? 'more messages are processed twice than the limit allows' : null,
@@ -162,17 +165,17 @@ export function messageFindings(messages: ProgramMessages, { broken }: ScenarioR
       null,
       'Some sends failed. The lab cannot tell whether they were retried, because other messages have the same keys and body. Give each message a key of its own.',
     ],
-    ...messages.doubts.map((doubt): Finding => [true, unknown, doubtText(doubt)]),
+    ...messages.doubts.map((doubt): ProgramFinding => [true, unknownResultsClause, doubtText(doubt)]),
   ];
 }
 
 export function outageFindings(
   { sending, consuming, worstQueue = consuming, wasOverloaded, staleRouteMs = 0, language = '' }: ProgramResult,
   { broken, verdict }: ScenarioResult,
-): Finding[] {
-  const overload: Finding = [
+): ProgramFinding[] {
+  const overload: ProgramFinding = [
     wasOverloaded || (verdict === 'inconclusive' && broken.length > 0),
-    unknown,
+    unknownResultsClause,
     'This machine was overloaded during the measurement.',
   ];
   if (wasOverloaded) return [overload];
@@ -194,6 +197,6 @@ export function outageFindings(
       null,
       `The program first sent to the new master more than ${noticeableMs / 1000} s after its election.${routeRemedies[language] ?? ''}`,
     ],
-    ...outages.map(({ text }): Finding => [true, 'the program stops for too long', `In this failure, ${text}.`]),
+    ...outages.map(({ text }): ProgramFinding => [true, 'the program stops for too long', `In this failure, ${text}.`]),
   ];
 }

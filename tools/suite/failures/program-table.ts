@@ -1,28 +1,28 @@
-import { oneLine } from '../../base/text/one-line.ts';
-import { counted, secondsText } from '../../base/text/units.ts';
-import { gapMs } from '../../lab/judge/invariants/writes.ts';
+import { toPrintableLine } from '../../base/text/one-line.ts';
+import { countWithNoun, secondsText } from '../../base/text/units.ts';
+import { maxWriteGapMs } from '../../lab/judge/invariants/writes.ts';
 import {
-  consumerDoubts,
+  consumerDoubtKinds,
   type Doubt,
   type Interruption,
   type ProgramMessages,
   type ProgramResult,
 } from '../../lab/judge/program/result.ts';
-import { detailsOf } from '../report/failure-details.ts';
-import { type Check, isLoss } from '../../lab/judge/checks.ts';
-import type { ScenarioResult, TableView, Verdict } from '../report/types.ts';
-import { reasonOf } from '../report/verdict.ts';
-import { acknowledgedIn, coverageNotes, harmlessOutcome } from './program-coverage.ts';
-import { type Finding, messageFindings, outageFindings, unknown } from './program-findings.ts';
+import { failureDetailsOfResult } from '../report/failure-details.ts';
+import { type CheckName, isLoss } from '../../lab/judge/checks.ts';
+import type { ScenarioResult, FailureTableView, Verdict } from '../report/types.ts';
+import { verdictReasonText } from '../report/verdict.ts';
+import { countAcknowledgedInTopics, coverageNotes, noFindingsSummary } from './program-coverage.ts';
+import { type ProgramFinding, messageFindings, outageFindings, unknownResultsClause } from './program-findings.ts';
 import { knownIssueRemarks } from './rows.ts';
-import { withRemarks } from './view.ts';
+import { withNumberedRemarks } from './view.ts';
 import { checkDescriptions } from '../report/text/check-descriptions.ts';
 
 export interface ProgramRow {
   readonly failure: string;
-  /** Null if the scenario has not run. */
+  /** The scenario's verdict. Null if the scenario has not run. */
   readonly verdict: Verdict | null;
-  /** Null if the scenario did not get as far as measuring. */
+  /** The program's measurements. Null if the scenario did not get as far as measuring. */
   readonly result: ProgramResult | null;
   /** What was found, each as a clause. Empty if nothing went wrong. */
   readonly findings: readonly string[];
@@ -57,7 +57,7 @@ export function programRowOf(
     ...(result === null ? [] : outageFindings(result, scenario!)),
   ].filter(([applies]) => applies);
   if (scenario?.verdict === 'fail' && found.every(([, clause]) => clause === null))
-    found.push([true, 'a check of the cluster fails', oneLine(reasonOf(scenario))]);
+    found.push([true, 'a check of the cluster fails', toPrintableLine(verdictReasonText(scenario))]);
   return {
     failure,
     verdict: scenario?.verdict ?? null,
@@ -67,8 +67,10 @@ export function programRowOf(
   };
 }
 
-/** Besides losses, the checks whose violations `messageFindings` and `outageFindings` describe. */
-const ofMessages: ReadonlySet<string> = new Set<Check>([
+/**
+ * The checks, other than those for losses, whose violations `messageFindings` and `outageFindings` already describe.
+ */
+const ofMessages: ReadonlySet<string> = new Set<CheckName>([
   'contents',
   'one-value-per-place',
   'consumed-in-order',
@@ -79,35 +81,45 @@ const ofMessages: ReadonlySet<string> = new Set<Check>([
   'program-outage',
 ]);
 
-/** The table is all that `--program` prints, so it must also name a violation that no column shows. */
-function serverFinding({ check, summary, text }: ScenarioResult['broken'][number]): Finding[] {
+/**
+ * Returns a finding for a violation that no column of the table shows. `--program` prints only the table, so the
+ * violation would otherwise go unreported.
+ */
+function serverFinding({ check, summary, text }: ScenarioResult['broken'][number]): ProgramFinding[] {
   if (ofMessages.has(check) || isLoss({ check }) || !(check in checkDescriptions)) return [];
-  const [, symptom] = checkDescriptions[check as Check];
-  return [[true, symptom, `The server failed the check ${check}: ${oneLine(summary ?? text)}.`]];
+  const [, symptom] = checkDescriptions[check as CheckName];
+  return [[true, symptom, `The server failed the check ${check}: ${toPrintableLine(summary ?? text)}.`]];
 }
 
-function unfinished(scenario: ScenarioResult | undefined): Finding {
-  if (scenario === undefined) return [true, unknown, 'The scenario has not run.'];
-  const { kind, message, fields } = detailsOf(scenario);
+function unfinished(scenario: ScenarioResult | undefined): ProgramFinding {
+  if (scenario === undefined) return [true, unknownResultsClause, 'The scenario has not run.'];
+  const { kind, message, fields } = failureDetailsOfResult(scenario);
   const hasExited = kind === 'process-exit' && fields?.process === undefined;
-  const text = hasExited || kind === 'invalid-scenario' ? message : reasonOf(scenario);
-  return [true, hasExited ? 'the program exits' : unknown, text.split('\n').map(oneLine).join(' ')];
+  const text = hasExited || kind === 'invalid-scenario' ? message : verdictReasonText(scenario);
+  return [
+    true,
+    hasExited ? 'the program exits' : unknownResultsClause,
+    text.split('\n').map(toPrintableLine).join(' '),
+  ];
 }
 
-export function viewOfProgram({ program, server, rows, notes }: ProgramTable): TableView {
+export function programTableView({ program, server, rows, notes }: ProgramTable): FailureTableView {
   const findings = [...new Set(rows.flatMap((row) => row.findings))];
   const checked = rows.flatMap(({ result }) => result?.messages ?? []);
-  const outcome = findings.length === 0 ? harmlessOutcome(checked) : findings.join('; ');
+  const outcome = findings.length === 0 ? noFindingsSummary(checked) : findings.join('; ');
   const abandoned = checked.reduce((sum, counts) => sum + counts.abandoned, 0);
-  // A send that fails inside the client, without a route or a connection, never reaches the lab.
+  // The count is a lower bound, because the lab never sees a send that fails inside the client for lack of a route or a
+  // connection.
   const unsent =
-    abandoned === 0 ? '' : `; at least ${counted(abandoned, 'failed send was', 'failed sends were')} never sent again`;
+    abandoned === 0
+      ? ''
+      : `; at least ${countWithNoun(abandoned, 'failed send was', 'failed sends were')} never sent again`;
   return {
     title: `The program “${program}” while servers fail, on ${server}`,
-    summary: [`In ${counted(rows.length, 'scenario')}: ${outcome}${unsent}.`],
+    summary: [`In ${countWithNoun(rows.length, 'scenario')}: ${outcome}${unsent}.`],
     isHarmless: findings.length === 0 && checked.every((counts) => counts.abandoned === 0 || counts.reportsSends),
     heading,
-    ...withRemarks(
+    ...withNumberedRemarks(
       rows.map(({ failure, result, remedies }) => ({ cells: [failure, ...cellsOf(result)], remarks: remedies })),
     ),
     notes: [...coverageNotes(checked), ...notes],
@@ -120,7 +132,9 @@ function cellsOf(result: ProgramResult | null): string[] {
     if (wasOverloaded || interruption === undefined) return 'unknown';
     if (interruption === null) return 'not active';
     if (!interruption.hasResumed) return `over ${secondsText(Math.min(watchedMs, interruption.stoppedMs), 0)}`;
-    return interruption.stoppedMs < gapMs ? `under ${secondsText(gapMs, 0)}` : secondsText(interruption.stoppedMs, 0);
+    return interruption.stoppedMs < maxWriteGapMs
+      ? `under ${secondsText(maxWriteGapMs, 0)}`
+      : secondsText(interruption.stoppedMs, 0);
   };
   const overall = stopText(consuming);
   const worst = stopText(worstQueue);
@@ -134,9 +148,9 @@ function countCells(messages: ProgramMessages): string[] {
     Object.entries(counts)
       .flatMap(([what, count]) => (count > 0 ? `${count} ${what}` : []))
       .join(', ');
-  const isAboutLoss = ({ kind }: Doubt) => !consumerDoubts.some((doubt) => doubt === kind);
+  const isAboutLoss = ({ kind }: Doubt) => !consumerDoubtKinds.some((doubt) => doubt === kind);
   return [
-    acknowledgedIn(topics),
+    countAcknowledgedInTopics(topics),
     parts({
       'by the server': lostByServer + lostRetries,
       'by the program': unconfirmed + revoked,

@@ -10,18 +10,18 @@ import { consumingInterruptions } from '../../lab/judge/program/interruptions.ts
 import type { TappedDelivery } from '../../lab/judge/program/traffic.ts';
 import { judgeOutages } from '../../lab/judge/program/outages.ts';
 import { judgeProgram } from '../../lab/judge/program/program-verdict.ts';
-import { exitCodeOf } from '../conformance/verdict/exit-code.ts';
+import { conformanceExitCode } from '../conformance/verdict/exit-code.ts';
 import { readRecording, replay, restore } from '../conformance/fixture/recording.ts';
-import { programRowOf, viewOfProgram } from './program-table.ts';
+import { programRowOf, programTableView } from './program-table.ts';
 import { reportedViolation } from '../report/message-verdict.ts';
-import { readHistory, oldHistoryFile, HistoryWriter, historyFile } from '../../lab/run/history-file.ts';
+import { readHistory, oldHistoryFileName, HistoryWriter, historyFileName } from '../../lab/run/history-file.ts';
 
 async function replayed(name: string, change = (evidence: ProgramEvidence) => evidence) {
   await using folder = await temporaryFolder();
   const recording = readRecording(`program-${name}`);
   const place = restore(recording, folder.path);
   const evidence = change(readHistory(place).readings[0] as ProgramEvidence);
-  for (const file of [historyFile, oldHistoryFile]) rmSync(path.join(place, file), { force: true });
+  for (const file of [historyFileName, oldHistoryFileName]) rmSync(path.join(place, file), { force: true });
   new HistoryWriter(place).append(evidence);
   const { messages, violations } = judgeProgram(evidence);
   const result = replay(recording, folder.path);
@@ -30,7 +30,7 @@ async function replayed(name: string, change = (evidence: ProgramEvidence) => ev
   return {
     row,
     account: result.messages!,
-    verdict: [exitCodeOf({ scenarios: [result], failOn: ['loss'] }), ...new Set(row.findings)],
+    verdict: [conformanceExitCode({ scenarios: [result], failOn: ['loss'] }), ...new Set(row.findings)],
   };
 }
 
@@ -190,7 +190,7 @@ test('messages that wait before their deadline make the result unknown', async (
 test('the headline counts the failed sends that were never sent again', async () => {
   // The service logged six failed sends.
   const { row } = await replayed('invoices-swallows');
-  const { summary } = viewOfProgram({ program: '', server: '', rows: [row], notes: [] });
+  const { summary } = programTableView({ program: '', server: '', rows: [row], notes: [] });
   assert.match(summary[0]!, /; at least 6 failed sends were never sent again\.$/);
 });
 

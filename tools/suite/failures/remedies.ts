@@ -1,38 +1,38 @@
-// Advice on the setting or placement that causes a bad result in the failure table. It never changes the measured
-// results.
-import { isOn } from '../../base/input/settings-file.ts';
-import { counted } from '../../base/text/units.ts';
+// Explains which setting or placement of servers causes a bad result in the failure table. This advice never changes
+// the measured results.
+import { isSettingTrue } from '../../base/input/settings-file.ts';
+import { countWithNoun } from '../../base/text/units.ts';
 import type { Outage } from '../../lab/run/outage.ts';
-import { defaultsOf } from '../../lab/settings/overridden-settings.ts';
-import type { FailureCase, Side } from './cases.ts';
-import { classicLossCause, classicPauseCause, classicWriteCauses, isClassic } from './classic-remedies.ts';
-import { fromSource, provedBy } from '../../model/known-issues/advice-basis.ts';
+import { defaultSettingsOfRole } from '../../lab/settings/overridden-settings.ts';
+import type { FailureCase, ServersOnSide } from './cases.ts';
+import { classicLossCause, classicPauseCause, classicWriteCauses, hasNoControllerMode } from './classic-remedies.ts';
+import { markAdviceFromSource, markAdviceAsProved } from '../../model/known-issues/advice-basis.ts';
 
-/** An interruption of writes that is no longer than the send timeout of stock clients needs no remedy. */
+/** A write outage up to this long needs no advice, because it does not exceed the send timeout of stock clients. */
 const harmlessStopMs = 3_000;
 
-export function writeRemedies(failure: FailureCase, writes: 'no' | 'partly', isKnownIssue = false): string[] {
+export function adviceForStoppedWrites(failure: FailureCase, writes: 'no' | 'partly', isKnownIssue = false): string[] {
   const { kind, area, group, failed, rest, hasMaster } = failure;
   if (writes === 'partly')
     return [
       'A group has one master, which clients on the other side cannot reach. For them to write too, give the topic a further group with all its replicas in their site.',
     ];
   const controllers = failed.controllers + rest.controllers;
-  const hasMajority = (side: Side) => side.controllers * 2 > controllers;
+  const hasMajority = (side: ServersOnSide) => side.controllers * 2 > controllers;
   // After a partition, the side with the majority of controllers is the one that can go on.
   const [living, gone] = kind === 'isolated' && hasMajority(failed) ? [failed, rest] : [rest, failed];
   const outside = living === rest && area !== null ? ` outside ${area.kind} ${area.name}` : '';
   const [key, needed] = neededReplicas(failure);
   const found: string[] = [];
-  if (isClassic(failure)) found.push(...classicWriteCauses(failure));
+  if (hasNoControllerMode(failure)) found.push(...classicWriteCauses(failure));
   else if (living.replicas === 0) found.push(`No replica of ${group} is left to take over. Add one${outside}.`);
   else if (living.replicas < needed)
     found.push(
-      `${key} = ${needed}, but only ${counted(living.replicas, 'replica')} of ${group} can be reached. Add a replica${outside}, or lower ${key} and accept fewer copies.`,
+      `${key} = ${needed}, but only ${countWithNoun(living.replicas, 'replica')} of ${group} can be reached. Add a replica${outside}, or lower ${key} and accept fewer copies.`,
     );
-  if (!isClassic(failure) && !hasMajority(living) && (hasMaster || gone.replicas > 0))
+  if (!hasNoControllerMode(failure) && !hasMajority(living) && (hasMaster || gone.replicas > 0))
     found.push(
-      `Only ${living.controllers} of ${counted(controllers, 'controller')} remain, so no master is elected and no slave leaves the SyncStateSet. Spread the controllers over three ${area?.kind === 'site' ? 'sites' : 'hosts'}, none with half of them or more.`,
+      `Only ${living.controllers} of ${countWithNoun(controllers, 'controller')} remain, so no master is elected and no slave leaves the SyncStateSet. Spread the controllers over three ${area?.kind === 'site' ? 'sites' : 'hosts'}, none with half of them or more.`,
     );
   if (living.namesrvs === 0) found.push(`No NameServer is left to tell clients the route. Add one${outside}.`);
   return found.length > 0 || isKnownIssue
@@ -40,21 +40,21 @@ export function writeRemedies(failure: FailureCase, writes: 'no' | 'partly', isK
     : ['Neither the settings nor the placement explain why writes stopped. See the timeline in the report.'];
 }
 
-export function lostMajority(failure: FailureCase): string[] {
+export function lostControllerMajorityRemarks(failure: FailureCase): string[] {
   const { kind, failed, rest } = failure;
-  if (isClassic(failure) || kind === 'isolated' || failed.controllers < rest.controllers) return [];
+  if (hasNoControllerMode(failure) || kind === 'isolated' || failed.controllers < rest.controllers) return [];
   return [
     'The controllers have no majority. Until they are back, no master can be replaced and no slave can leave the SyncStateSet.',
   ];
 }
 
-export function stopRemedies(failure: FailureCase, stoppedMs: number | null, failedOver: boolean): string[] {
+export function adviceForLongOutage(failure: FailureCase, stoppedMs: number | null, failedOver: boolean): string[] {
   if (stoppedMs === null || stoppedMs <= harmlessStopMs) return [];
   const value = (key: string) => `${key} (${valueOf(failure, key)} ms)`;
   const { kind, failed, rest } = failure;
   if (!failedOver && failed.replicas === 0)
     return ['No replica failed, so no setting of the brokers explains the stop. See the timeline in the report.'];
-  if (isClassic(failure)) return [classicPauseCause(failure)];
+  if (hasNoControllerMode(failure)) return [classicPauseCause(failure)];
   if (!failedOver)
     return [
       `Sends wait until the slave leaves the SyncStateSet. To shorten that, lower ${value('haMaxTimeSlaveNotCatchup')} and ${value('checkSyncStateSetPeriod')}.`,
@@ -65,43 +65,45 @@ export function stopRemedies(failure: FailureCase, stoppedMs: number | null, fai
   return failed.controllers > 0 && rest.controllers > 0 ? [detection, polling] : [detection];
 }
 
-export function lossRemedies(failure: FailureCase, { acknowledgesEarly }: Outage): string[] {
+export function adviceForMessageLoss(failure: FailureCase, { acknowledgesEarly }: Outage): string[] {
   const { kind, area, group, rest, settings } = failure;
   const found: string[] = [];
   if (kind === 'lost' && area !== null && rest.replicas === 0)
     found.push(`Every copy of the messages of ${group} is in ${area.kind} ${area.name}. Add a replica outside it.`);
-  else if (acknowledgesEarly && isClassic(failure)) found.push(classicLossCause(failure));
-  else if (acknowledgesEarly && isOn(settings.allAckInSyncStateSet))
+  else if (acknowledgesEarly && hasNoControllerMode(failure)) found.push(classicLossCause(failure));
+  else if (acknowledgesEarly && isSettingTrue(settings.allAckInSyncStateSet))
     found.push(
-      fromSource(
+      markAdviceFromSource(
         'Your settings allow this loss: a replica that is out of sync can be elected. Set enableElectUncleanMaster = false.',
       ),
     );
   else if (acknowledgesEarly)
     found.push(
-      provedBy(
+      markAdviceAsProved(
         ['all-ack'],
         'Your settings allow this loss: the master acknowledges before its slaves have a message. Set allAckInSyncStateSet = true.',
       ),
     );
   else
     found.push(
-      fromSource(
+      markAdviceFromSource(
         'The master acknowledged messages while no surviving slave was in sync. Set minInSyncReplicas above the number of replicas that fail together.',
       ),
     );
   return found;
 }
 
-/** The key that demands the most in-sync replicas for a send, and its value. */
+/** Returns the setting that requires the most in-sync replicas for a send, and its value. */
 function neededReplicas(failure: FailureCase): [key: string, count: number] {
   const { allAckInSyncStateSet, enableAutoInSyncReplicas } = failure.settings;
   const least = Number(valueOf(failure, 'minInSyncReplicas'));
   const fixed =
-    isOn(allAckInSyncStateSet) || isOn(enableAutoInSyncReplicas) ? 1 : Number(valueOf(failure, 'inSyncReplicas'));
+    isSettingTrue(allAckInSyncStateSet) || isSettingTrue(enableAutoInSyncReplicas)
+      ? 1
+      : Number(valueOf(failure, 'inSyncReplicas'));
   return fixed > least ? ['inSyncReplicas', fixed] : ['minInSyncReplicas', least];
 }
 
 function valueOf({ settings }: FailureCase, key: string): string {
-  return String(settings[key] ?? defaultsOf('broker')[key]);
+  return String(settings[key] ?? defaultSettingsOfRole('broker')[key]);
 }

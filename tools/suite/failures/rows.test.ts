@@ -5,7 +5,7 @@ import type { Outage } from '../../lab/run/outage.ts';
 import { scenarioWith } from '../conformance/scenario.fixture.ts';
 import { failureCases } from './cases.ts';
 import { readInputCluster } from './input.ts';
-import { rowOf } from './rows.ts';
+import { buildFailureRow } from './rows.ts';
 
 const sites = { east: ['*.east.*'], west: ['*.west.*'] };
 const cases = failureCases(
@@ -21,7 +21,7 @@ const outage: Outage = {
   messages: { acknowledged: 900, lost: 0 },
 };
 const rowWhere = (isLost: boolean) =>
-  rowOf(cases.find(({ kind }) => (kind === 'lost') === isLost)!, scenarioWith('x'), outage);
+  buildFailureRow(cases.find(({ kind }) => (kind === 'lost') === isLost)!, scenarioWith('x'), outage);
 
 test('messages that only a failed machine has are stranded if the machine is lost, and safe otherwise', () => {
   assert.partialDeepStrictEqual(rowWhere(true), { loss: 'stranded', lostMessages: 7 });

@@ -1,12 +1,17 @@
 import type { ClientKind } from '../../lab/judge/invariants/client-kinds.ts';
-import type { KindCount, Outage } from '../../lab/run/outage.ts';
+import type { MessageKindCount, Outage } from '../../lab/run/outage.ts';
 import { knownIssues, workaroundText } from '../../model/known-issues/known-issue.ts';
 import { lossOf, mayHaveLost } from '../report/loss.ts';
 import type { ScenarioResult, Verdict } from '../report/types.ts';
 import type { FailureCase } from './cases.ts';
-import { consumerCauses } from './classic-remedies.ts';
+import { consumerOutageCauses } from './classic-remedies.ts';
 import { type ClientCell, clientCells } from './client-cells.ts';
-import { lossRemedies, lostMajority, stopRemedies, writeRemedies } from './remedies.ts';
+import {
+  adviceForMessageLoss,
+  lostControllerMajorityRemarks,
+  adviceForLongOutage,
+  adviceForStoppedWrites,
+} from './remedies.ts';
 
 export interface FailureRow {
   readonly failure: string;
@@ -14,20 +19,21 @@ export interface FailureRow {
   /** The site that is lost; null for any other failure. */
   readonly lostSite: string | null;
   readonly alike: FailureCase['alike'];
-  /** `partly`: only the clients of `writingSites` can write. */
+  /** Whether clients can still write during the failure. `partly` means that only the clients in `writingSites` can. */
   readonly writesContinue: 'yes' | 'partly' | 'no' | 'unknown';
   readonly writingSites: readonly string[];
   /** The longest time without an acknowledgement among the clients that can write. Null if there are none. */
   readonly stoppedMs: number | null;
   readonly watchedMs: number | null;
   /**
-   * `stranded`: some messages exist only on the failed servers. `possible`: the settings allow a loss, but none occurred.
+   * Whether acknowledged messages were lost. `stranded` means that some exist only on the failed servers. `possible`
+   * means that the settings allow a loss, but none occurred.
    */
   readonly loss: 'yes' | 'stranded' | 'possible' | 'no' | 'unknown';
   /** How many messages are lost or stranded, if they were counted. */
   readonly lostMessages: number | null;
-  /** The messages of the production workload. Empty if they were not counted. */
-  readonly workload: readonly KindCount[];
+  /** The message counts of the production workload, by kind. Empty if they were not counted. */
+  readonly workload: readonly MessageKindCount[];
   readonly clients: readonly ClientCell[];
   /** The scenario's verdict; null if it has not run. A loss that the settings allow does not fail the scenario. */
   readonly verdict: Verdict | null;
@@ -36,8 +42,11 @@ export interface FailureRow {
 
 type Result = Pick<ScenarioResult, 'verdict' | 'steps' | 'observations' | 'runs' | 'knownIssues' | 'messages'>;
 
-/** @param outage null if the scenario did not get as far as measuring it */
-export function rowOf(
+/**
+ * Builds the table row for one failure case.
+ * @param outage null if the scenario did not get as far as measuring the outage
+ */
+export function buildFailureRow(
   failure: FailureCase,
   result: Result | undefined,
   outage: Outage | null,
@@ -70,15 +79,15 @@ export function rowOf(
     verdict,
     remedies: [
       ...(writesContinue === 'no' || writesContinue === 'partly'
-        ? writeRemedies(failure, writesContinue, isExplained)
+        ? adviceForStoppedWrites(failure, writesContinue, isExplained)
         : []),
-      ...(writesContinue === 'yes' ? lostMajority(failure) : []),
+      ...(writesContinue === 'yes' ? lostControllerMajorityRemarks(failure) : []),
       ...(outage?.wasOverloaded ? [overload] : []),
-      ...stopRemedies(failure, stoppedMs, outage?.failedOver ?? false),
-      ...consumerCauses(failure, clients),
+      ...adviceForLongOutage(failure, stoppedMs, outage?.failedOver ?? false),
+      ...consumerOutageCauses(failure, clients),
       ...issues,
       ...(isServerLoss && !isExplained ? [serverLoss] : []),
-      ...(isServerLoss || loss === 'no' || loss === 'unknown' ? [] : lossRemedies(failure, outage!)),
+      ...(isServerLoss || loss === 'no' || loss === 'unknown' ? [] : adviceForMessageLoss(failure, outage!)),
       ...(isServerLoss || isExplained || verdict === 'pass'
         ? []
         : [verdict === null ? notRun : verdictRemarks[verdict]]),
@@ -112,7 +121,7 @@ function lossCell(failure: FailureCase, result: Result | undefined, outage: Outa
   if (result !== undefined && mayHaveLost(result)) return lossOf(result).answer;
   if (lostCount(result, outage) > 0) return 'yes';
   if (outage === null) return 'unknown';
-  // A killed or paused process keeps its disk, but a lost machine may never return.
+  // Only a lost machine counts as destroyed, because it may never return. A killed or paused process keeps its disk.
   const isDestroyed = failure.kind === 'lost';
   if (isDestroyed && (outage.stranded ?? 0) > 0) return 'stranded';
   // A fixed master is not replaced, so its messages are safe as long as its disk is.
@@ -123,7 +132,7 @@ function lossCell(failure: FailureCase, result: Result | undefined, outage: Outa
 
 function lostCount(result: Result | undefined, outage: Outage | null): number {
   if (result?.messages !== undefined) return result.messages.lost + result.messages.allowed;
-  // Older results lack the judge's account.
+  // Older results lack the judge's message counts, so add up the counts in the outage measurement.
   const { messages, workload = [], stockClients = [] } = outage ?? {};
   const counts = [messages, ...workload, ...stockClients.map(({ afterwards }) => afterwards)];
   return counts.reduce((sum, count) => sum + (count?.lost ?? 0), 0);

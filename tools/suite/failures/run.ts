@@ -1,4 +1,4 @@
-// The folder of a run with `--cluster` or `--program` also has:
+// In addition to the usual files, the folder of a run with `--cluster` or `--program` contains:
 //
 //   topology-<group>.yaml, failures.feature    what is run; both can be edited and run again
 //   failure-plan.json                          a `FailurePlan`, which lets a resumed run build the table
@@ -13,41 +13,41 @@ import { projectRoot } from '../../base/paths/project-root.ts';
 import { resolveUserPath } from '../../base/paths/user-folder.ts';
 import { listText } from '../../base/text/list.ts';
 import { didYouMean } from '../../base/text/nearest.ts';
-import { oneLine } from '../../base/text/one-line.ts';
-import type { HeldFolder } from '../../lab/machine/held-folder.ts';
+import { toPrintableLine } from '../../base/text/one-line.ts';
+import type { LockedResultFolder } from '../../lab/machine/held-folder.ts';
 import { readOutage } from '../../lab/run/outage.ts';
 import { readProgramResult } from '../../lab/run/program-result.ts';
 import type { ProgramResult } from '../../lab/judge/program/result.ts';
 import { readProfile } from '../../lab/settings/profile.ts';
 import type { Topology } from '../../lab/settings/topology.ts';
-import { quotableCommand } from '../../lab/stock-clients/program-secrets.ts';
+import { maskSecretsInCommand } from '../../lab/stock-clients/program-secrets.ts';
 import { judgeProgram } from '../../lab/judge/program/program-verdict.ts';
-import { userProgramOf } from '../../lab/stock-clients/program/user-program.ts';
-import { namedRelease, parseTargets, type Targets } from '../../lab/targets/targets.ts';
+import { parseUserProgram } from '../../lab/stock-clients/program/user-program.ts';
+import { releaseOfTargetList, parseTargets, type Targets } from '../../lab/targets/targets.ts';
 import { readWorkDurations } from '../../lab/targets/work-durations.ts';
-import { holdRunFolder } from '../conformance/finish.ts';
+import { lockAndEmptyRunFolder } from '../conformance/finish.ts';
 import type { ConformanceRequest } from '../conformance/request.ts';
-import { inputsOf, runNameOf } from '../conformance/run.ts';
+import { inputPathsOfRun, runNameOf } from '../conformance/run.ts';
 import { reportTitle } from '../report/text/report-name.ts';
-import type { RunReport, TableView } from '../report/types.ts';
-import { type FailureCase, failureCases, topologyOfGroup } from './cases.ts';
-import { isKnown } from './client-cells.ts';
-import { featureOf, topologyFile } from './feature.ts';
+import type { RunReport, FailureTableView } from '../report/types.ts';
+import { type FailureCase, failureCases, topologyForGroupTest } from './cases.ts';
+import { hasFinalClientResult } from './client-cells.ts';
+import { failureCasesFeature, topologyFile } from './feature.ts';
 import type { DryRun } from '../conformance/dry-run.ts';
-import { type ClusterInput, readInputCluster, withProfile } from './input.ts';
+import { type ClusterInput, readInputCluster, withProfileTimeouts } from './input.ts';
 import { programFailures, programFeature, type ProgramLimits, programTopology } from './program-cases.ts';
-import { programRowOf, viewOfProgram } from './program-table.ts';
-import { rowOf } from './rows.ts';
-import { withoutSecrets } from './secrets.ts';
-import { viewOfFailures } from './table.ts';
-import { clientsOf, type GroupTraffic, type LeftOut, prepareTraffic } from './traffic.ts';
+import { programRowOf, programTableView } from './program-table.ts';
+import { buildFailureRow } from './rows.ts';
+import { maskClusterSecrets } from './secrets.ts';
+import { failureTableView } from './table.ts';
+import { stockClientsForFailure, type GroupTraffic, type ExcludedTrafficPart, prepareTraffic } from './traffic.ts';
 import { renderMarkdown } from './view.ts';
 import { readHistory } from '../../lab/run/history-file.ts';
 
 type FailurePlan = {
   readonly notes: readonly string[];
   readonly caveat?: string;
-  /** The doctor's errors in the cluster's files. Old plans lack them. */
+  /** The errors that `doctor` found in the cluster's files. Absent in old plans. */
   readonly fixFirst?: readonly string[];
 } & (
   | {
@@ -59,12 +59,14 @@ type FailurePlan = {
 );
 
 export interface FailureOptions extends ProgramLimits {
-  /** Null if only `--program` was given. The program then runs against a default cluster. */
+  /**
+   * The user's cluster. Null if only `--program` was given, in which case the program runs against a default cluster.
+   */
   readonly cluster: ClusterInput | null;
   /** The titles of the rows to run. Empty for all. */
   readonly rows: readonly string[];
   /** The values of `--without`. */
-  readonly without: readonly LeftOut[];
+  readonly without: readonly ExcludedTrafficPart[];
 }
 
 interface Generated {
@@ -88,10 +90,10 @@ export async function prepareFailureRun(
   asked: ConformanceRequest,
   options: FailureOptions,
   held: AsyncDisposableStack,
-): Promise<{ readonly request: ConformanceRequest; readonly folder: HeldFolder }> {
+): Promise<{ readonly request: ConformanceRequest; readonly folder: LockedResultFolder }> {
   const { cluster: input } = options;
   const { targets, profile, topology, notes, fixFirst } = await clusterOf(asked, input);
-  const program = userProgramOf(asked.client);
+  const program = parseUserProgram(asked.client);
   const { plan, feature, groups } =
     program === null
       ? await ofCluster(topology, targets, input!.path, options)
@@ -111,13 +113,13 @@ export async function prepareFailureRun(
     isGenerated: true,
     secondsEach: readWorkDurations(targets.all)[input === null ? 'programRow' : 'clusterRow'],
   };
-  const inputs = [...inputsOf(request), ...(input === null ? [] : [resolveUserPath(input.path)])];
-  const folder = held.use(await holdRunFolder(request.name!, inputs));
+  const inputs = [...inputPathsOfRun(request), ...(input === null ? [] : [resolveUserPath(input.path)])];
+  const folder = held.use(await lockAndEmptyRunFolder(request.name!, inputs));
   const write = (name: string, text: string) => writeFileSync(path.join(folder.path, name), text);
-  // The verdict on a program reads one master, so its group gets no neighbour.
+  // For a program, start only the first broker group, because the checks of the program read only one master's log.
   const started = program === null ? topology : { ...topology, brokers: topology.brokers.slice(0, 1) };
   for (const group of groups)
-    write(topologyFile(group), stringify(topologyOfGroup(started, group), { aliasDuplicateObjects: false }));
+    write(topologyFile(group), stringify(topologyForGroupTest(started, group), { aliasDuplicateObjects: false }));
   write('failures.feature', feature);
   const timeouts =
     Object.keys(profile.keys.broker).length > 0
@@ -134,11 +136,14 @@ export async function prepareFailureRun(
   return { request: { ...request, features }, folder };
 }
 
-/** The rows that a run would measure, and how its cluster would differ from the user's files. */
-export async function dryFailureRun(asked: ConformanceRequest, options: FailureOptions): Promise<DryRun> {
+/**
+ * Returns the result of a dry run: the rows that would be measured, and how the test cluster would differ from the
+ * user's files.
+ */
+export async function dryRunFailureTable(asked: ConformanceRequest, options: FailureOptions): Promise<DryRun> {
   const { topology, notes, fixFirst } = await clusterOf(asked, options.cluster);
   const rows =
-    userProgramOf(asked.client) === null ? failureCases(topology).map(({ title }) => title) : programRows(topology);
+    parseUserProgram(asked.client) === null ? failureCases(topology).map(({ title }) => title) : programRows(topology);
   return { scenarios: selected(rows, options.rows).map((name) => ({ name })), notes: [...fixFirst, ...notes] };
 }
 
@@ -146,11 +151,11 @@ async function clusterOf(asked: ConformanceRequest, input: ClusterInput | null) 
   const targets = parseTargets(asked.target, null, asked.roles);
   const profile = readProfile(asked.profile ?? (input === null ? targets.defaultProfile : 'documented'));
   if (input === null)
-    return { targets, profile, topology: withProfile(programTopology, profile), notes: [], fixFirst: [] };
-  const release = targets.of('broker', namedRelease(asked.roles?.broker ?? asked.target)).rocketmq;
+    return { targets, profile, topology: withProfileTimeouts(programTopology, profile), notes: [], fixFirst: [] };
+  const release = targets.of('broker', releaseOfTargetList(asked.roles?.broker ?? asked.target)).rocketmq;
   const read = await readInputCluster(input, release);
-  const { topology, notes } = withoutSecrets(read);
-  return { targets, profile, topology: withProfile(topology, profile), notes, fixFirst: read.fixFirst };
+  const { topology, notes } = maskClusterSecrets(read);
+  return { targets, profile, topology: withProfileTimeouts(topology, profile), notes, fixFirst: read.fixFirst };
 }
 
 async function ofCluster(
@@ -180,8 +185,8 @@ async function ofCluster(
       : [`Not run, because a tested group has the same settings and placement: ${listText(others)}.`]),
   ];
   return {
-    plan: { cluster: oneLine(place), cases, traffic, notes },
-    feature: featureOf(cases, traffic),
+    plan: { cluster: toPrintableLine(place), cases, traffic, notes },
+    feature: failureCasesFeature(cases, traffic),
     groups: tested.map(({ group }) => group),
   };
 }
@@ -202,15 +207,15 @@ function ofProgram(topology: Topology, command: string, options: FailureOptions)
       : [
           `Only the first group, ${group}, was run. In your cluster, producers can turn to other groups that have the topic.`,
         ];
-  const program = oneLine(quotableCommand(command));
+  const program = toPrintableLine(maskSecretsInCommand(command));
   return { plan: { program, titles, notes }, feature: programFeature(titles, group, options), groups: [group] };
 }
 
 function selected(titles: readonly string[], wanted: readonly string[]): string[] {
-  const stranger = wanted.find((title) => !titles.includes(title));
-  if (stranger !== undefined)
+  const unknownTitle = wanted.find((title) => !titles.includes(title));
+  if (unknownTitle !== undefined)
     throw new SetupError(
-      `There is no row "${oneLine(stranger)}".${didYouMean(stranger, titles)} Rows:\n  ${titles.join('\n  ')}`,
+      `There is no row "${toPrintableLine(unknownTitle)}".${didYouMean(unknownTitle, titles)} Rows:\n  ${titles.join('\n  ')}`,
     );
   return titles.filter((title) => wanted.length === 0 || wanted.includes(title));
 }
@@ -219,7 +224,7 @@ function selected(titles: readonly string[], wanted: readonly string[]): string[
 export function writeFailureTable(
   report: RunReport,
   runFolder: string,
-): { readonly table: TableView; readonly isMeasured: boolean } {
+): { readonly table: FailureTableView; readonly isMeasured: boolean } {
   const {
     caveat,
     fixFirst = [],
@@ -259,21 +264,26 @@ function tableOf(plan: FailurePlan, report: RunReport, runFolder: string) {
     const rows = plan.titles.map((title) => programRowOf(title, ...found(title, judgedProgramResult)));
     const values = { program: plan.program, server, rows, notes };
     const isMeasured = rows.every(({ result }) => result?.messages?.doubts.length === 0 && !result.wasOverloaded);
-    return { values, view: viewOfProgram(values), isMeasured };
+    return { values, view: programTableView(values), isMeasured };
   }
   const rows = plan.cases.map((failure) =>
-    rowOf(failure, ...found(failure.title, readOutage), clientsOf(failure, plan.traffic?.[failure.group])),
+    buildFailureRow(
+      failure,
+      ...found(failure.title, readOutage),
+      stockClientsForFailure(failure, plan.traffic?.[failure.group]),
+    ),
   );
   const values = { cluster: plan.cluster, server, rows, notes };
   const isMeasured = rows.every(
-    ({ writesContinue, loss, clients }) => writesContinue !== 'unknown' && loss !== 'unknown' && clients.every(isKnown),
+    ({ writesContinue, loss, clients }) =>
+      writesContinue !== 'unknown' && loss !== 'unknown' && clients.every(hasFinalClientResult),
   );
-  return { values, view: viewOfFailures(values), isMeasured };
+  return { values, view: failureTableView(values), isMeasured };
 }
 
 /**
- * Counts the messages from the saved evidence, as the scenario's verdict does. Only a run without evidence keeps its
- * stored counts.
+ * Reads a program's result, and recounts its messages from the saved evidence, as the scenario's verdict does. The
+ * stored counts are used only if the run has no evidence.
  */
 function judgedProgramResult(folder: string): ProgramResult | null {
   const result = readProgramResult(folder);

@@ -4,7 +4,7 @@ import { listText } from '../../base/text/list.ts';
 import type { UserCluster } from '../../lab/user-cluster/read-cluster.ts';
 
 /** Replaces each secret of a topology by a placeholder, because the topology is written into the run's folder. */
-export function withoutSecrets({ topology, notes }: UserCluster): UserCluster {
+export function maskClusterSecrets({ topology, notes }: UserCluster): UserCluster {
   const replaced = new Set<string>();
   const maskedValue = (key: string, value: Settings[string]) => {
     const safe = typeof value === 'boolean' ? value : maskedSettingValue(key, String(value));

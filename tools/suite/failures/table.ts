@@ -1,11 +1,17 @@
 import { listText } from '../../base/text/list.ts';
-import { counted, secondsText } from '../../base/text/units.ts';
+import { countWithNoun, secondsText } from '../../base/text/units.ts';
 import { clientKinds } from '../../lab/judge/invariants/client-kinds.ts';
-import { gapMs } from '../../lab/judge/invariants/writes.ts';
-import type { TableView } from '../report/types.ts';
-import { cellText, isHarmed, isKnown, kindsIn, titlesOf } from './client-cells.ts';
+import { maxWriteGapMs } from '../../lab/judge/invariants/writes.ts';
+import type { FailureTableView } from '../report/types.ts';
+import {
+  cellText,
+  isClientDisrupted,
+  hasFinalClientResult,
+  clientKindsInCells,
+  clientTitlesText,
+} from './client-cells.ts';
 import type { FailureRow } from './rows.ts';
-import { withRemarks } from './view.ts';
+import { withNumberedRemarks } from './view.ts';
 
 export interface FailureTable {
   /** The path that the user gave. */
@@ -19,7 +25,7 @@ export interface FailureTable {
 const heading = ['Failure', 'Writes continue', 'Writes stop for', 'Acknowledged messages lost', 'See'];
 const harmless = 'writes continue, and no acknowledged message is lost';
 
-export function viewOfFailures(table: FailureTable): TableView {
+export function failureTableView(table: FailureTable): FailureTableView {
   const { cluster, server, rows, notes } = table;
   const laidOut = rows.map((row) => ({
     cells: [row.failure, writesText(row), stopText(row), lossText(row)],
@@ -33,7 +39,7 @@ export function viewOfFailures(table: FailureTable): TableView {
     summary: summaryOf(table),
     isHarmless: worstOf(rows) === harmless,
     heading,
-    ...withRemarks(
+    ...withNumberedRemarks(
       laidOut,
       rows.flatMap(({ remedies }) => remedies),
     ),
@@ -42,8 +48,8 @@ export function viewOfFailures(table: FailureTable): TableView {
   };
 }
 
-function clientsTable(rows: readonly FailureRow[]): Pick<TableView, 'clients'> {
-  const kinds = kindsIn(rows.flatMap(({ clients }) => clients));
+function clientsTable(rows: readonly FailureRow[]): Pick<FailureTableView, 'clients'> {
+  const kinds = clientKindsInCells(rows.flatMap(({ clients }) => clients));
   if (kinds.length === 0) return {};
   const cellsOf = ({ failure, clients }: FailureRow) => [
     failure,
@@ -64,7 +70,7 @@ function summaryOf({ rows }: FailureTable): string[] {
   const sites = [...bySite].flatMap(([site, siteRows]) =>
     site === null ? [] : [`Loss of site ${site}: ${worstOf(siteRows)}.`],
   );
-  return [`In the worst of ${counted(rows.length, 'failure')}: ${worstOf(rows)}.`, ...sites];
+  return [`In the worst of ${countWithNoun(rows.length, 'failure')}: ${worstOf(rows)}.`, ...sites];
 }
 
 function worstOf(rows: readonly FailureRow[]): string {
@@ -78,9 +84,13 @@ function worstOf(rows: readonly FailureRow[]): string {
     losses.has('yes') || losses.has('stranded')
       ? 'acknowledged messages are lost'
       : losses.has('possible') && 'acknowledged messages can be lost',
-    cells.some(isHarmed) && `clients stop or are impaired (${titlesOf(cells.filter(isHarmed))})`,
+    cells.some(isClientDisrupted) &&
+      `clients stop or are impaired (${clientTitlesText(cells.filter(isClientDisrupted))})`,
     (verdicts.has('fail') || verdicts.has('deviates')) && 'the server fails a check',
-    (writes.has('unknown') || losses.has('unknown') || verdicts.has('inconclusive') || !cells.every(isKnown)) &&
+    (writes.has('unknown') ||
+      losses.has('unknown') ||
+      verdicts.has('inconclusive') ||
+      !cells.every(hasFinalClientResult)) &&
       'some results are unknown',
   ].filter((harm) => harm !== false);
   return harms.length === 0 ? harmless : harms.join('; ');
@@ -93,7 +103,7 @@ function writesText({ writesContinue, writingSites }: FailureRow): string {
 function stopText({ writesContinue, stoppedMs, watchedMs }: FailureRow): string {
   if (writesContinue === 'no') return `all ${secondsText(watchedMs!, 0)} observed`;
   if (stoppedMs === null) return 'unknown';
-  return stoppedMs < gapMs ? `under ${secondsText(gapMs, 0)}` : secondsText(stoppedMs, 0);
+  return stoppedMs < maxWriteGapMs ? `under ${secondsText(maxWriteGapMs, 0)}` : secondsText(stoppedMs, 0);
 }
 
 function lossText({ loss, lostMessages }: FailureRow): string {

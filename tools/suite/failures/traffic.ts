@@ -1,18 +1,22 @@
 // Chooses the clients and messages with which a user's cluster is tested.
 import { Inconclusive, Unsupported } from '../../base/errors.ts';
-import { oneLine } from '../../base/text/one-line.ts';
+import { toPrintableLine } from '../../base/text/one-line.ts';
 import { allClientKinds, type ClientKind, proxyClientKinds } from '../../lab/judge/invariants/client-kinds.ts';
 import type { Topology, TopologyGroup } from '../../lab/settings/topology.ts';
 import { grpcVersion } from '../../lab/stock-clients/java-client.ts';
 import { prepareProbeProgram } from '../../lab/stock-clients/probes/probe-program.ts';
-import { assertNamespaces } from '../../lab/stock-clients/proxy/namespace.ts';
+import { assertNamespacesAvailable } from '../../lab/stock-clients/proxy/namespace.ts';
 import { inheritedRelease, type Target } from '../../lab/targets/target.ts';
-import { choiceNotes, chooseParts } from '../../lab/traffic/workload/choose-parts.ts';
-import { parseLeftOut, unbatchedTransactions, type WorkloadPart } from '../../lab/traffic/workload/kinds.ts';
+import { workloadChoiceNotes, chooseWorkloadParts } from '../../lab/traffic/workload/choose-parts.ts';
+import {
+  parseExcludedParts,
+  unbatchedTransactionSettings,
+  type WorkloadPart,
+} from '../../lab/traffic/workload/kinds.ts';
 import type { FailureCase } from './cases.ts';
 
 const clientParts = ['proxy', 'stock-clients'] as const;
-export type LeftOut = WorkloadPart | (typeof clientParts)[number];
+export type ExcludedTrafficPart = WorkloadPart | (typeof clientParts)[number];
 
 export interface GroupTraffic {
   readonly workload: readonly WorkloadPart[];
@@ -24,21 +28,27 @@ export interface GroupTraffic {
   readonly lacksClients?: boolean;
 }
 
-/** The stock clients belong to no site, so they cannot show what a partition between sites does. */
-export function clientsOf({ kind }: FailureCase, traffic: GroupTraffic | undefined): readonly ClientKind[] {
+/**
+ * Returns the stock clients to run for a failure case. A partition between sites gets none, because the stock clients
+ * belong to no site and so cannot show its effect.
+ */
+export function stockClientsForFailure(
+  { kind }: FailureCase,
+  traffic: GroupTraffic | undefined,
+): readonly ClientKind[] {
   return kind === 'isolated' ? [] : (traffic?.clients ?? []);
 }
 
 /** Parses the values of `--without`. Throws `SetupError`. */
-export function parseWithout(lists: readonly string[]): LeftOut[] {
-  return lists.flatMap((list) => parseLeftOut(list, clientParts));
+export function parseWithoutOption(lists: readonly string[]): ExcludedTrafficPart[] {
+  return lists.flatMap((list) => parseExcludedParts(list, clientParts));
 }
 
 /** The kinds of traffic that this group supports, except those that the user has left out. */
 export function wantedTraffic(
   { proxy, brokers }: Topology,
   { release, roles, config, configs = [{}] }: TopologyGroup,
-  without: readonly LeftOut[],
+  without: readonly ExcludedTrafficPart[],
   version: string | null,
 ): GroupTraffic {
   const hasProxy = proxy !== undefined && !without.includes('proxy');
@@ -48,13 +58,13 @@ export function wantedTraffic(
     brokers: configs.map((replicaSettings) => ({ ...config, ...replicaSettings })),
     hasProxy,
   };
-  const choice = chooseParts(cluster, without);
+  const choice = chooseWorkloadParts(cluster, without);
   const workload = choice.parts;
   const lacking: readonly ClientKind[] = [
     ...(['ordered', 'pop', 'timer'] as const).filter((kind) => !workload.includes(kind)),
     ...(without.includes('stock-clients') ? allClientKinds : []),
     ...(hasProxy && release === 'new' ? [] : proxyClientKinds),
-    ...(chooseParts(cluster, []).parts.includes('pop') ? [] : (['grpc-consumer'] as const)),
+    ...(chooseWorkloadParts(cluster, []).parts.includes('pop') ? [] : (['grpc-consumer'] as const)),
   ];
   const noProxy = hasProxy && release === 'old' ? ['The Proxy is not run, because it needs release 5.'] : [];
   const isAlone =
@@ -66,7 +76,7 @@ export function wantedTraffic(
     : [];
   return {
     workload,
-    notes: [...choiceNotes(choice), ...noProxy, ...alone],
+    notes: [...workloadChoiceNotes(choice), ...noProxy, ...alone],
     clients: allClientKinds.filter((kind) => !lacking.includes(kind)),
   };
 }
@@ -74,7 +84,7 @@ export function wantedTraffic(
 export async function prepareTraffic(
   topology: Topology,
   group: TopologyGroup,
-  without: readonly LeftOut[],
+  without: readonly ExcludedTrafficPart[],
   broker: Target,
 ): Promise<GroupTraffic> {
   const wanted = wantedTraffic(topology, group, without, inheritedRelease(broker));
@@ -86,8 +96,8 @@ export async function prepareTraffic(
     notes: [...wanted.notes, ...notes],
   };
   if (broker.isReference || group.release === 'old' || !wanted.workload.includes('transactional')) return traffic;
-  const note = `The lab sets ${Object.keys(unbatchedTransactions).join(' and ')}, because a broker whose transactions pause would keep a core busy.`;
-  return { ...traffic, settings: unbatchedTransactions, notes: [...traffic.notes, note] };
+  const note = `The lab sets ${Object.keys(unbatchedTransactionSettings).join(' and ')}, because a broker whose transactions pause would keep a core busy.`;
+  return { ...traffic, settings: unbatchedTransactionSettings, notes: [...traffic.notes, note] };
 }
 
 /** Fetches the stock clients. Those that this machine cannot run are left out, with a note. */
@@ -96,7 +106,7 @@ async function prepareClients(clients: readonly ClientKind[], broker: Target): P
   const direct = clients.filter((kind) => !proxyClientKinds.includes(kind));
   const hasProxy = direct.length < clients.length;
   try {
-    if (hasProxy) await assertNamespaces('The Proxy');
+    if (hasProxy) await assertNamespacesAvailable('The Proxy');
     const { version } = await prepareProbeProgram(broker, hasProxy);
     const grpc = hasProxy ? `, and its gRPC client ${grpcVersion} behind a Proxy that does not fail` : '';
     return {
@@ -108,7 +118,7 @@ async function prepareClients(clients: readonly ClientKind[], broker: Target): P
   } catch (thrown) {
     if (!(thrown instanceof Unsupported || thrown instanceof Inconclusive)) throw thrown;
     const rest = await prepareClients(hasProxy ? direct : [], broker);
-    const note = `Not measured: ${hasProxy ? 'the clients of the Proxy' : 'the stock clients'}. ${oneLine(thrown.message)}`;
+    const note = `Not measured: ${hasProxy ? 'the clients of the Proxy' : 'the stock clients'}. ${toPrintableLine(thrown.message)}`;
     return { ...rest, notes: [...rest.notes, note] };
   }
 }

@@ -1,9 +1,9 @@
 // Lays out the table of a run with `--cluster` or `--program`.
 import { markdownTable } from '../../base/text/table.ts';
 import { markdownText } from '../report/text/markdown.ts';
-import type { TableView } from '../report/types.ts';
+import type { FailureTableView } from '../report/types.ts';
 
-export function renderMarkdown({ title, summary, heading, rows, clients, remarks, notes }: TableView): string {
+export function renderMarkdown({ title, summary, heading, rows, clients, remarks, notes }: FailureTableView): string {
   const parts = [
     [`# ${markdownText(title)}`],
     summary.map((line) => `- ${markdownText(line)}`),
@@ -23,10 +23,10 @@ export function renderMarkdown({ title, summary, heading, rows, clients, remarks
  * Numbers the distinct remarks like footnotes, and appends to each row the numbers of its remarks.
  * @param first remarks that get the lowest numbers
  */
-export function withRemarks(
+export function withNumberedRemarks(
   rows: readonly { readonly cells: readonly string[]; readonly remarks: readonly string[] }[],
   first: readonly string[] = [],
-): Pick<TableView, 'rows' | 'remarks'> {
+): Pick<FailureTableView, 'rows' | 'remarks'> {
   const remarks = [...new Set([...first, ...rows.flatMap((row) => row.remarks)])];
   const numbers = (rowRemarks: readonly string[]) =>
     rowRemarks.map((text) => remarks.indexOf(text) + 1).sort((a, b) => a - b);

@@ -1,9 +1,9 @@
 import { observeCell } from '../report/compatibility.ts';
 import { scenarioAnchor } from '../report/html/text.ts';
 import { byFileAndLine } from '../report/scenarios/scenario-names.ts';
-import { reportSchema, type RunReport, type ScenarioResult } from '../report/types.ts';
-import { reasonOf } from '../report/verdict.ts';
-import { quotableCommand } from '../../lab/stock-clients/program-secrets.ts';
+import { reportSchemaVersion, type RunReport, type ScenarioResult } from '../report/types.ts';
+import { verdictReasonText } from '../report/verdict.ts';
+import { maskSecretsInCommand } from '../../lab/stock-clients/program-secrets.ts';
 import { stockClientVersions } from '../../lab/stock-clients/stock-client.ts';
 import type { CellResult } from './cache.ts';
 import type { MatrixCell, MatrixLineUp, CellSource } from './result.ts';
@@ -26,7 +26,7 @@ interface ReportedRun {
 }
 
 /** Builds a conformance report from all results of one line-up, including cached ones. */
-export function reportOf(planned: PlannedLineUp, progress: CellStates, run: ReportedRun): RunReport {
+export function lineUpRunReport(planned: PlannedLineUp, progress: CellStates, run: ReportedRun): RunReport {
   const scenarios = planned.work.flatMap(({ key }) => progress.get(key)?.tested?.result ?? []).sort(byFileAndLine);
   return reportOfScenarios(planned, scenarios, run);
 }
@@ -37,11 +37,11 @@ export function reportOfScenarios(
   { run, seed, feature }: ReportedRun,
 ): RunReport {
   return {
-    schema: reportSchema,
+    schema: reportSchemaVersion,
     run,
     target,
     guest: guest ?? null,
-    roles: { ...roles, ...(client === null ? {} : { client: quotableCommand(client) }) },
+    roles: { ...roles, ...(client === null ? {} : { client: maskSecretsInCommand(client) }) },
     titles: targets.titles,
     profile,
     seed,
@@ -55,10 +55,10 @@ export function reportOfScenarios(
 }
 
 /**
- * Builds one line-up of the matrix. @param reference the report of Switchlab's own server with the same client, for
- * comparison
+ * Builds the entry of one line-up in the matrix result.
+ * @param reference the report of Switchlab's own server with the same client, for comparison
  */
-export function lineUpOf(
+export function buildMatrixLineUp(
   planned: PlannedLineUp,
   progress: CellStates,
   report: RunReport,
@@ -86,7 +86,7 @@ export function lineUpOf(
       evidence: scenario === null ? null : `${folder}/report.html#${scenarioAnchor(scenario)}`,
     };
   };
-  // A rolling upgrade starts no server of 4.x.
+  // Omit the version of the default old release for a rolling upgrade, which starts no 4.x server.
   const versions = Object.entries(targets.versions).filter(
     ([name]) => guest === undefined || name !== targets.old.name,
   );
@@ -95,7 +95,7 @@ export function lineUpOf(
     target,
     ...(guest && { guest }),
     roles,
-    client: client && quotableCommand(client),
+    client: client && maskSecretsInCommand(client),
     titles: targets.titles,
     profile,
     versions: { ...Object.fromEntries(versions), ...stockClientVersions(client) },
@@ -105,5 +105,5 @@ export function lineUpOf(
 }
 
 function whyNot(scenario: ScenarioResult | null): string | null {
-  return scenario === null || scenario.verdict === 'pass' ? null : reasonOf(scenario);
+  return scenario === null || scenario.verdict === 'pass' ? null : verdictReasonText(scenario);
 }

@@ -3,7 +3,7 @@ import path from 'node:path';
 import type { ScenarioResult, Verdict } from '../report/types.ts';
 import { removeOwned } from '../../lab/machine/ownership.ts';
 
-/** The most cells that are cached. The least recently used are evicted first. */
+/** The maximum number of cached cells. The least recently used are evicted first. */
 const entriesMax = 800;
 /**
  * The verdicts that are cached, because a rerun would only repeat them. Failures are rerun so that their evidence is
@@ -34,7 +34,7 @@ export class CellCache {
     fs.mkdirSync(folder, { recursive: true });
   }
 
-  /** Returns null on a miss. A hit marks the entry as recently used. */
+  /** Looks up a cached cell, and marks it as recently used. Returns null on a miss. */
   find(key: string): CellResult | null {
     const folder = path.join(this.#folder, key);
     try {

@@ -10,10 +10,11 @@ export interface CellParticipant {
 }
 
 /**
- * The targets that actually run in a cell. For example, a cell with only old servers is the same for every new target.
- * @param named gives the target of a server
+ * Returns the targets that actually run in a cell. For example, a cell with only old servers is the same for every new
+ * target.
+ * @param named returns the name of the target for a role and release
  */
-export function participantsOf(
+export function cellParticipants(
   { nameservers, broker }: Pick<DocumentedCell, 'nameservers' | 'broker'>,
   named: (role: Role, release: Release | 'guest') => string,
 ): CellParticipant[] {

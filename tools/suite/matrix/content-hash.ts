@@ -3,16 +3,16 @@ import { type Dirent, globSync, lstatSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { execaSync } from 'execa';
 import { parse } from 'yaml';
-import { isPackage, moduleExtension, projectRoot } from '../../base/paths/project-root.ts';
-import { tableFeatures } from '../report/compatibility.ts';
-import { userProgramOf } from '../../lab/stock-clients/program/user-program.ts';
+import { isInstalledPackage, moduleExtension, projectRoot } from '../../base/paths/project-root.ts';
+import { compatibilityFeatureFiles } from '../report/compatibility.ts';
+import { parseUserProgram } from '../../lab/stock-clients/program/user-program.ts';
 
 /**
  * The files that affect a cell's result, apart from targets, features and stock clients. The choice of link server is
- * not hashed: both pass the same tests, and a cell whose fault had no effect is not cached.
+ * not hashed, because both link servers pass the same tests, and a cell whose fault had no effect is not cached.
  */
 const suiteFiles = [
-  isPackage ? 'package.json' : 'package-lock.json',
+  isInstalledPackage ? 'package.json' : 'package-lock.json',
   'configs/{topologies,profiles}/**',
   'matrix/known-issues/**',
   'matrix/{releases,since}.yaml',
@@ -32,11 +32,11 @@ let reference: string | null = null;
 let java: string | null = null;
 
 export function hashOfSuite(): string {
-  return hashOf([process.version, ...sourceContents([...tableFeatures(), ...suiteFiles])]);
+  return hashOf([process.version, ...sourceContents([...compatibilityFeatureFiles(), ...suiteFiles])]);
 }
 
 /**
- * Like `hashOfSuite` for any feature, and so includes stock clients and upgrade plans.
+ * Like `hashOfSuite`, but for any feature file. It therefore also covers stock clients and upgrade plans.
  * @param feature the file's path, relative to the project's root
  */
 export function hashOfFeature(feature: string): string {
@@ -53,13 +53,15 @@ export function hashOfFeature(feature: string): string {
  * Hashes all of the project's sources that take part in a run. It is not cached, so that it detects edits during a run.
  */
 export function hashOfSources(): string {
-  return hashOf(sourceContents([...tableFeatures(), ...suiteFiles, 'reference-impl/**', 'tools/lab/stock-clients/**']));
+  return hashOf(
+    sourceContents([...compatibilityFeatureFiles(), ...suiteFiles, 'reference-impl/**', 'tools/lab/stock-clients/**']),
+  );
 }
 
 /**
- * Hashes a target: the sources of Switchlab's own server; the version of a release, or the file names and sizes of a
- * distribution, each with the JDK; or the path and text of a target file with its templates. The programs that a target
- * file starts are not hashed.
+ * Hashes a target. For Switchlab's own server, the hash covers its sources. For a release, it covers the version and
+ * the JDK; for a distribution, the file names and sizes and the JDK. For a target file, it covers the file's path, text
+ * and templates, but not the programs that the file starts.
  * @param text one target in command-line syntax
  */
 export function hashOfTarget(text: string): string {
@@ -86,11 +88,14 @@ function templatesOf(file: string): string[] {
  */
 export function hashOfStockClient(name: string): string {
   // The files of a user's program are unknown, so its results are never reused.
-  if (userProgramOf(name) !== null) return hashOf([name, String(performance.timeOrigin)]);
+  if (parseUserProgram(name) !== null) return hashOf([name, String(performance.timeOrigin)]);
   return hashOf([name, name.startsWith('java:') ? javaHere() : '', ...sourceContents(['tools/lab/stock-clients/**'])]);
 }
 
-/** Each part is prefixed with its length, so that different lists with the same concatenation have different hashes. */
+/**
+ * Hashes a list of strings. Each string is prefixed with its length, so that different lists with the same
+ * concatenation have different hashes.
+ */
 export function hashOf(parts: readonly string[]): string {
   const hash = createHash('sha256');
   for (const part of parts) hash.update(`${Buffer.byteLength(part)}:`).update(part);

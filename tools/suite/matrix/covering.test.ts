@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { fc } from '../../../reference-impl/base/fast-check.fixture.ts';
-import { type CoverCandidate, coverWithin } from './covering.ts';
+import { type CoverCandidate, selectCoverageWithinBudget } from './covering.ts';
 
 const candidate = fc.record({
   seconds: fc.integer({ min: 1, max: 30 }),
@@ -11,7 +11,7 @@ const candidate = fc.record({
 test('the chosen candidates fit the budget, and every candidate is either chosen or left out', () => {
   fc.assert(
     fc.property(fc.array(candidate, { maxLength: 20 }), fc.integer({ min: 0, max: 200 }), (candidates, budget) => {
-      const { chosen, leftOut } = coverWithin(candidates, budget);
+      const { chosen, leftOut } = selectCoverageWithinBudget(candidates, budget);
       const spent = chosen.reduce((sum, { seconds }) => sum + seconds, 0);
       assert.ok(spent <= budget);
       assert.deepEqual(new Set([...chosen, ...leftOut]), new Set(candidates));
@@ -27,22 +27,25 @@ test('the candidate with the most new coverage per second is chosen first', () =
   const candidate: CoverCandidate = { seconds: 6, facets: ['a'] };
   const dear: CoverCandidate = { seconds: 20, facets: ['c'] };
   const cheapAgain: CoverCandidate = { seconds: 1, facets: ['a', 'b'] };
-  assert.deepEqual(coverWithin([candidate, both, dear], 30).chosen, [both, dear]);
-  assert.deepEqual(coverWithin([candidate, both, dear], 16), { chosen: [both, candidate], leftOut: [dear] });
-  assert.deepEqual(coverWithin([candidate, both, cheapAgain], 7).chosen, [cheapAgain, candidate]);
+  assert.deepEqual(selectCoverageWithinBudget([candidate, both, dear], 30).chosen, [both, dear]);
+  assert.deepEqual(selectCoverageWithinBudget([candidate, both, dear], 16), {
+    chosen: [both, candidate],
+    leftOut: [dear],
+  });
+  assert.deepEqual(selectCoverageWithinBudget([candidate, both, cheapAgain], 7).chosen, [cheapAgain, candidate]);
 });
 
 test('facets that are already covered add no value', () => {
   const shown: CoverCandidate = { seconds: 1, facets: ['a'] };
   const other: CoverCandidate = { seconds: 2, facets: ['b'] };
-  assert.deepEqual(coverWithin([shown, other], 2).chosen, [shown]);
-  assert.deepEqual(coverWithin([shown, other], 2, new Set(['a'])).chosen, [other]);
+  assert.deepEqual(selectCoverageWithinBudget([shown, other], 2).chosen, [shown]);
+  assert.deepEqual(selectCoverageWithinBudget([shown, other], 2, new Set(['a'])).chosen, [other]);
 });
 
 test('ties go to the earlier candidate', () => {
   const equal = Array.from({ length: 5 }, (_, i): CoverCandidate & { i: number } => ({ seconds: 2, facets: ['a'], i }));
   assert.deepEqual(
-    coverWithin(equal, 5).chosen.map(({ i }) => i),
+    selectCoverageWithinBudget(equal, 5).chosen.map(({ i }) => i),
     [0, 1],
   );
 });

@@ -1,11 +1,11 @@
 export interface CoverCandidate {
   readonly seconds: number;
-  /** The facets that it covers, such as `CTL-CMP-07` or `apache:5.3.3 as controller`. */
+  /** The coverage goals that this candidate meets, such as `CTL-CMP-07` or `apache:5.3.3 as controller`. */
   readonly facets: readonly string[];
 }
 
-export interface Covering<C> {
-  /** In the order in which they were chosen. */
+export interface CoverageSelection<C> {
+  /** The selected candidates, in the order in which they were chosen. */
   readonly chosen: readonly C[];
   readonly leftOut: readonly C[];
 }
@@ -15,11 +15,11 @@ export interface Covering<C> {
  * second and, once nothing new is left, the cheapest. Ties go to the earlier candidate.
  * @param shown facets that are covered already
  */
-export function coverWithin<C extends CoverCandidate>(
+export function selectCoverageWithinBudget<C extends CoverCandidate>(
   candidates: readonly C[],
   budgetSeconds: number,
   shown: ReadonlySet<string> = new Set(),
-): Covering<C> {
+): CoverageSelection<C> {
   const uncovered = new Set(candidates.flatMap(({ facets }) => facets).filter((facet) => !shown.has(facet)));
   const rest = new Set(candidates);
   const chosen: C[] = [];

@@ -1,7 +1,7 @@
 // The layout that the page and the terminal share: a column for each line-up, and a row for each combination of
 // servers.
-import { withTitles } from '../report/text/report-name.ts';
-import { tableOf } from './line-up.ts';
+import { targetDisplayNames } from '../report/text/report-name.ts';
+import { compatibilityTableFor } from './line-up.ts';
 import type { MatrixCell, MatrixLineUp } from './result.ts';
 import { allCells } from './summary.ts';
 
@@ -13,12 +13,12 @@ export interface GridSection {
 interface GridRow {
   readonly nameservers: string;
   readonly documented: string;
-  /** One for each line-up. Undefined if that runs the other table. */
+  /** One cell for each line-up. It is undefined if the line-up runs a different compatibility table. */
   readonly cells: readonly (MatrixCell | undefined)[];
 }
 
-export function gridOf(lineUps: readonly MatrixLineUp[]): GridSection[] {
-  return [...new Set(lineUps.map(tableOf))].flatMap((table) =>
+export function matrixGridSections(lineUps: readonly MatrixLineUp[]): GridSection[] {
+  return [...new Set(lineUps.map(compatibilityTableFor))].flatMap((table) =>
     Object.entries(table.brokers).map(([broker, brokers]) => ({
       brokers,
       rows: Object.entries(table.nameservers).map(([key, nameservers]) => {
@@ -32,9 +32,9 @@ export function gridOf(lineUps: readonly MatrixLineUp[]): GridSection[] {
 }
 
 /** The lines of a column's heading, such as `5.3.3 → 5.5.1` and `client go`. */
-export function headingOf({ target, guest, roles, client, titles }: MatrixLineUp): string[] {
+export function columnHeadingLines({ target, guest, roles, client, titles }: MatrixLineUp): string[] {
   const oldToNew = (list: string) =>
-    withTitles(list, titles)
+    targetDisplayNames(list, titles)
       .map((name) => name.replace(/^apache:/, ''))
       .toReversed()
       .join(' → ');
@@ -45,14 +45,14 @@ export function headingOf({ target, guest, roles, client, titles }: MatrixLineUp
   ];
 }
 
-/** The cells that have a result other than a pass, each with its servers in words. */
-export function differingCells(
+/** Returns the cells that have a result other than a pass, each with a description of its servers. */
+export function cellsNotPassed(
   lineUps: readonly MatrixLineUp[],
 ): { readonly lineUp: MatrixLineUp; readonly cell: MatrixCell; readonly servers: string }[] {
   return allCells({ lineUps })
     .filter(({ cell }) => cell.verdict !== null && cell.verdict !== 'pass')
     .map(({ lineUp, cell }) => {
-      const { brokers, nameservers } = tableOf(lineUp);
+      const { brokers, nameservers } = compatibilityTableFor(lineUp);
       return { lineUp, cell, servers: `${brokers[cell.broker]} with ${nameservers[cell.nameservers]}` };
     });
 }

@@ -1,22 +1,22 @@
-import { outcomeWords } from '../report/compatibility.ts';
+import { cellOutcomeText } from '../report/compatibility.ts';
 import { reportStyle } from '../report/html/style.ts';
 import { badge, factsList } from '../report/html/text.ts';
 import { durationText } from '../../base/text/units.ts';
 import { type Html, html, joinedHtml, noHtml, trustedHtml } from '../../base/text/html.ts';
 import type { Matrix, MatrixCell, MatrixLineUp } from './result.ts';
-import { differingCells, gridOf, headingOf } from './grid.ts';
-import { byPurpose } from './line-up.ts';
+import { cellsNotPassed, matrixGridSections, columnHeadingLines } from './grid.ts';
+import { splitNamedAndComparisons } from './line-up.ts';
 import {
   allCells,
   comparisonSummary,
-  countsOf,
-  overallOf,
+  cellSourceCountsText,
+  overallMatrixVerdict,
   matrixSummary,
-  sourceWords,
-  titleOf,
+  cellSourceLabels,
+  lineUpTitle,
   untestedText,
 } from './summary.ts';
-import { notTestedIn } from './text.ts';
+import { untestedAreasOfMatrix } from './text.ts';
 
 const gridStyle = `.top{margin:1rem 0}.top .verdict{margin-bottom:0}.mx{table-layout:auto}.mx thead td{width:auto}
 .mx th[scope=row]{font-weight:400;background:none}.mx th[scope=rowgroup]{background:var(--dim-bg)}
@@ -24,14 +24,14 @@ const gridStyle = `.top{margin:1rem 0}.top .verdict{margin-bottom:0}.mx{table-la
 
 /** Renders `matrix.html`, a self-contained page without scripts. Its links to the evidence are relative. */
 export function renderMatrixHtml(matrix: Matrix): string {
-  const { named, comparisons } = byPurpose(matrix.lineUps);
+  const { named, comparisons } = splitNamedAndComparisons(matrix.lineUps);
   // A known issue does not fail the matrix, but must not look green.
   const hasIssue = allCells({ lineUps: named }).some(({ cell }) => cell.verdict === 'deviates');
-  const color = hasIssue && overallOf(matrix) === 'pass' ? 'deviates' : overallOf(matrix);
+  const color = hasIssue && overallMatrixVerdict(matrix) === 'pass' ? 'deviates' : overallMatrixVerdict(matrix);
   const title = `${matrixSummary(matrix)} Compatibility matrix, Switchlab`;
   return html`<!doctype html>
 <html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1"><meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'"><title>${title}</title><style>${trustedHtml(reportStyle + gridStyle)}</style></head><body>
-<main><header class="top ${color}"><h1>Compatibility matrix</h1><p class="verdict">${matrixSummary(matrix)}</p><p class="rest">Not tested: ${notTestedIn(matrix).join('; ')}.</p></header>
+<main><header class="top ${color}"><h1>Compatibility matrix</h1><p class="verdict">${matrixSummary(matrix)}</p><p class="rest">Not tested: ${untestedAreasOfMatrix(matrix).join('; ')}.</p></header>
 ${renderGrid(named, 'The named releases')}<p class="legend">Columns are old → new. “Passed” means that the behaviour matches the documentation.</p>
 ${renderDiffering(named)}${renderComparisons({ ...matrix, lineUps: comparisons })}${renderLeftOut(matrix)}
 <h2>This run</h2>${renderFacts(matrix)}</main></body></html>
@@ -42,7 +42,7 @@ function renderFacts(matrix: Matrix): Html {
   const { run, seed, startedMs, durationMs, shard, budget, lineUps } = matrix;
   const distinct = (texts: readonly string[]) => [...new Set(texts)].join(', ');
   const facts: [string, string][] = [
-    ['combinations', countsOf(matrix)],
+    ['combinations', cellSourceCountsText(matrix)],
     ['seed', String(seed)],
     ['started', `${new Date(startedMs).toISOString().slice(0, 19).replace('T', ' ')} UTC`],
     ['took', durationText(durationMs)],
@@ -56,9 +56,9 @@ function renderFacts(matrix: Matrix): Html {
 }
 
 function renderDiffering(lineUps: readonly MatrixLineUp[]): Html {
-  const rows = differingCells(lineUps).map(
+  const rows = cellsNotPassed(lineUps).map(
     ({ lineUp, cell, servers }) =>
-      html`<tr><td>${badge(cell.verdict)}</td><td>${link(cell, servers)}</td><td>${titleOf(lineUp)}</td><td>${cell.reason ?? ''}</td></tr>`,
+      html`<tr><td>${badge(cell.verdict)}</td><td>${link(cell, servers)}</td><td>${lineUpTitle(lineUp)}</td><td>${cell.reason ?? ''}</td></tr>`,
   );
   if (rows.length === 0) return noHtml;
   return html`<h2>Not as documented, or inconclusive</h2><table class="rq"><thead><tr><th scope="col">result</th><th scope="col">combination</th><th scope="col">versions</th><th scope="col">reason</th></tr></thead><tbody>${rows}</tbody></table>`;
@@ -76,13 +76,13 @@ function renderLeftOut(matrix: Matrix): Html {
 }
 
 function renderGrid(lineUps: readonly MatrixLineUp[], label: string): Html {
-  const headings = lineUps.map((lineUp) => headingOf(lineUp));
+  const headings = lineUps.map((lineUp) => columnHeadingLines(lineUp));
   const head = lineUps.map(({ cells, folder }, i) => {
     const text = joinedHtml(headings[i]!, html`<br>`);
     const isTested = cells.some(({ verdict }) => verdict !== null);
     return html`<th scope="col">${isTested ? html`<a href="${folder}/report.html">${text}</a>` : text}</th>`;
   });
-  const sections = gridOf(lineUps).map(({ brokers, rows }) => {
+  const sections = matrixGridSections(lineUps).map(({ brokers, rows }) => {
     const lines = rows.map(({ nameservers, cells }) => {
       const found = cells.map(
         (cell, i) => html`<td data-h="${headings[i]!.join(', ')}">${cell ? renderCell(cell) : ''}</td>`,
@@ -96,17 +96,17 @@ function renderGrid(lineUps: readonly MatrixLineUp[], label: string): Html {
 
 function renderCell(cell: MatrixCell): Html {
   const { documented, reference, observed, source, verdict, recoveryMs } = cell;
-  if (verdict === null) return html`<small>${sourceWords[source]}</small>`;
+  if (verdict === null) return html`<small>${cellSourceLabels[source]}</small>`;
   const isAsDocumented = observed === documented;
   const facts = [
-    ...(isAsDocumented ? [] : [['documented', outcomeWords(documented)]]),
-    ...(reference === null || reference === observed ? [] : [['Switchlab’s own server', outcomeWords(reference)]]),
+    ...(isAsDocumented ? [] : [['documented', cellOutcomeText(documented)]]),
+    ...(reference === null || reference === observed ? [] : [['Switchlab’s own server', cellOutcomeText(reference)]]),
     ...(recoveryMs === null ? [] : [['client interrupted for', durationText(recoveryMs)]]),
   ];
   const rest = facts.map(([name, value]) => html`<dt>${name!}</dt><dd>${value!}</dd>`);
-  const seen = link(cell, outcomeWords(observed ?? 'no result'));
+  const seen = link(cell, cellOutcomeText(observed ?? 'no result'));
   const but = isAsDocumented && verdict !== 'pass' ? ', but another check did not pass' : '';
-  const cached = source === 'cache' ? html` <small>${sourceWords.cache}</small>` : '';
+  const cached = source === 'cache' ? html` <small>${cellSourceLabels.cache}</small>` : '';
   return html`<div${isAsDocumented ? '' : html` class="differs"`}>${seen}${but} ${badge(verdict)}${cached}</div>${rest.length === 0 ? '' : html`<dl>${rest}</dl>`}`;
 }
 

@@ -1,11 +1,11 @@
-import { quotableCommand } from '../../lab/stock-clients/program-secrets.ts';
+import { maskSecretsInCommand } from '../../lab/stock-clients/program-secrets.ts';
 import { SetupError } from '../../base/errors.ts';
 import { parseOneTarget } from '../../lab/targets/targets.ts';
 import type { RoleTargets } from '../../lab/settings/role.ts';
 import { whyNotInOneCluster } from '../../lab/targets/support.ts';
 import { type CompatibilityTable, readCompatibilityTable } from '../report/compatibility.ts';
 
-/** One combination of targets and client that runs a table. */
+/** One combination of targets and client, on which a compatibility table is run. It is one column of the matrix. */
 export interface LineUp {
   readonly name: string;
   /** The value of `--target`. */
@@ -23,7 +23,10 @@ export interface LineUpOptions {
   readonly news: readonly string[];
   /** Whether to compare the guide's table with that of Switchlab's own server. Default: true. */
   readonly reference?: boolean;
-  /** Whether that comparison includes clusters in which only the brokers, or all but the brokers, are Switchlab's. */
+  /**
+   * Whether the comparison with Switchlab's own server also includes clusters in which only the brokers, or all servers
+   * but the brokers, are Switchlab's.
+   */
   readonly mixed: boolean;
   readonly clients: readonly string[];
 }
@@ -31,17 +34,18 @@ export interface LineUpOptions {
 type Identified = Pick<LineUp, 'target' | 'guest' | 'client'> & { readonly roles: object };
 
 /**
- * The baseline with which other line-ups are compared. One with a stock client is compared with the reference plus that
- * client.
+ * The line-up of Switchlab's own server, with which the other line-ups are compared. A line-up with a stock client is
+ * compared with this one plus the same client.
  */
 export const referenceLineUp: LineUp = { name: 'reference', target: 'reference', roles: {}, client: null };
 
 /**
- * Builds the line-ups, in the order of `matrix.json`: the reference, and every old target with every new one. With
- * `mixed`, each pair for the guide's table is also split both ways between brokers and the other roles, with the
- * reference as the other half. Each unsplit line-up is repeated with every stock client. Throws `SetupError`.
+ * Builds the line-ups, in the order of `matrix.json`: first the reference server, and then every pair of an old and a
+ * new target. With `mixed`, each pair that runs the guide's table gets two more line-ups: one with the reference
+ * server's brokers, and one with its NameServers and controllers. Each unmixed line-up is also repeated with every
+ * stock client. Throws `SetupError`.
  */
-export function lineUpsOf({ olds, news, reference = true, mixed, clients }: LineUpOptions): LineUp[] {
+export function buildLineUps({ olds, news, reference = true, mixed, clients }: LineUpOptions): LineUp[] {
   for (const young of news) assertHasControllerMode(young);
   const pairs = olds.flatMap((old) => news.filter((young) => young !== old).map((young) => pairOf(old, young)));
   if (pairs.length === 0) throw new SetupError(`--old and --new are both ${olds[0]}. Name two different releases.`);
@@ -53,25 +57,31 @@ export function lineUpsOf({ olds, news, reference = true, mixed, clients }: Line
     lineUp(`reference, brokers of ${name}`, 'reference', { broker: target }),
   ]);
   const withClients = clients.flatMap((client) =>
-    whole.map((lineUp): LineUp => ({ ...lineUp, name: `${lineUp.name}, client ${quotableCommand(client)}`, client })),
+    whole.map(
+      (lineUp): LineUp => ({ ...lineUp, name: `${lineUp.name}, client ${maskSecretsInCommand(client)}`, client }),
+    ),
   );
   return [...whole, ...(mixed ? halves : []), ...withClients];
 }
 
-export function tableOf({ guest }: Pick<LineUp, 'guest'>): CompatibilityTable {
+export function compatibilityTableFor({ guest }: Pick<LineUp, 'guest'>): CompatibilityTable {
   return readCompatibilityTable(guest === undefined ? 'compatibility' : 'rolling');
 }
 
 /** The line-up that runs the same table and client on Switchlab's own server, if there is one. */
-export function referenceFor<L extends Identified>(lineUps: readonly L[], lineUp: Identified): L | undefined {
+export function findReferenceLineUp<L extends Identified>(lineUps: readonly L[], lineUp: Identified): L | undefined {
   return lineUps.find(
     (candidate) =>
-      isReference(candidate) && candidate.client === lineUp.client && tableOf(candidate) === tableOf(lineUp),
+      isReference(candidate) &&
+      candidate.client === lineUp.client &&
+      compatibilityTableFor(candidate) === compatibilityTableFor(lineUp),
   );
 }
 
 /** Separates the pairs that the user named from the comparisons with Switchlab's own server. */
-export function byPurpose<L extends Identified>(lineUps: readonly L[]): Record<'named' | 'comparisons', L[]> {
+export function splitNamedAndComparisons<L extends Identified>(
+  lineUps: readonly L[],
+): Record<'named' | 'comparisons', L[]> {
   const foreign = lineUps.filter((lineUp) => !isReference(lineUp) && !isSplit(lineUp));
   const named = foreign.length > 0 ? foreign : [...lineUps];
   return { named, comparisons: lineUps.filter((lineUp) => !named.includes(lineUp)) };

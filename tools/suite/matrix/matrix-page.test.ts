@@ -7,7 +7,7 @@ import type { Verdict } from '../report/types.ts';
 import { sample } from './fixture/sample.ts';
 import { renderMatrixHtml } from './html.ts';
 import type { Matrix } from './result.ts';
-import { matrixExitCode, overallOf, matrixSummary } from './summary.ts';
+import { matrixExitCode, overallMatrixVerdict, matrixSummary } from './summary.ts';
 import { matrixResult } from './text.ts';
 import { reportMatrixToGitHub } from './write.ts';
 import { resultText } from '../../base/text/result.ts';
@@ -77,10 +77,13 @@ test('the overall verdict is the worst verdict of any cell', () => {
       lineUps: [first!, { ...second!, cells: second!.cells.map((cell) => Object.assign({}, cell, { verdict })) }],
     };
   };
-  assert.equal(overallOf(matrix), 'fail');
-  assert.equal(overallOf(withVerdict(null)), 'inconclusive', 'interrupted');
-  assert.equal(overallOf(withVerdict('inconclusive')), 'inconclusive');
-  assert.equal(overallOf({ ...matrix, lineUps: withVerdict('unsupported').lineUps.slice(1) }), 'inconclusive');
+  assert.equal(overallMatrixVerdict(matrix), 'fail');
+  assert.equal(overallMatrixVerdict(withVerdict(null)), 'inconclusive', 'interrupted');
+  assert.equal(overallMatrixVerdict(withVerdict('inconclusive')), 'inconclusive');
+  assert.equal(
+    overallMatrixVerdict({ ...matrix, lineUps: withVerdict('unsupported').lineUps.slice(1) }),
+    'inconclusive',
+  );
 });
 
 test('a line-up that cannot start gives exit code 3, and a failed cell gives 1', () => {

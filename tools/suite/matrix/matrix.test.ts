@@ -8,16 +8,16 @@ import { projectRoot } from '../../base/paths/project-root.ts';
 import { CellCache, copyEvidence, type CellResult } from './cache.ts';
 import { sourceContents, hashOfFeature, hashOfSuite, hashOfTarget } from './content-hash.ts';
 import { pair, plan, scenarioResult } from './fixture/sample.ts';
-import { type LineUp, lineUpsOf, referenceFor, referenceLineUp } from './line-up.ts';
-import { gridOf } from './grid.ts';
+import { type LineUp, buildLineUps, findReferenceLineUp, referenceLineUp } from './line-up.ts';
+import { matrixGridSections } from './grid.ts';
 import { runMatrix } from './run-matrix.ts';
-import { startingPoint, stillFitting, uncoveredBy } from './starting-point.ts';
-import { planWork, type PlannedCell } from './work.ts';
+import { planCellsToRun, cellsFittingTimeLeft, uncoveredFacets } from './starting-point.ts';
+import { planLineUpCells, type PlannedCell } from './work.ts';
 
 const keys = (lineUp: LineUp) => new Map(plan(lineUp).work.map(({ key, cell }) => [cell.requirement, key]));
 
 const lineUps = (olds: string[], news: string[], clients: string[] = []) =>
-  lineUpsOf({ olds, news, mixed: true, clients });
+  buildLineUps({ olds, news, mixed: true, clients });
 
 test('every old target is paired with every new one, and each pair is also mixed with the reference', () => {
   const names = lineUps(['apache:4.9.7', 'reference:old'], ['apache:5.3.3', 'reference:new']).map(({ name }) => name);
@@ -46,7 +46,7 @@ test('each stock client adds a line-up for the reference and for every pair, and
     ],
   );
   assert.deepEqual(
-    all.map((lineUp) => referenceFor(all, lineUp)?.name),
+    all.map((lineUp) => findReferenceLineUp(all, lineUp)?.name),
     [...Array(4).fill('reference'), ...Array(2).fill(added[0]!.name), ...Array(2).fill(added[2]!.name)],
   );
   const [alone, withGo, withJava] = [referenceLineUp, added[0]!, added[2]!].map((lineUp) => plan(lineUp));
@@ -73,7 +73,7 @@ test('a key changes with the seed, the profile, and the suite', () => {
   assert.equal(key(referenceLineUp), usual);
   assert.notEqual(key(referenceLineUp, 'another suite'), usual);
   assert.notEqual(key(referenceLineUp, 'j', 2), usual);
-  const tuned = planWork(referenceLineUp, {
+  const tuned = planLineUpCells(referenceLineUp, {
     profile: 'tuned',
     seed: 1,
     suiteHash: 'j',
@@ -150,7 +150,7 @@ const nothing = () => null;
 test('shards together run every cell once, regardless of what each has cached', () => {
   const all = planned();
   const keysOf = (index: number, find: (key: string) => CellResult | null = nothing) => {
-    const { todo, progress } = startingPoint(all, find, { shard: { index, of: 3 }, budget: null });
+    const { todo, progress } = planCellsToRun(all, find, { shard: { index, of: 3 }, budget: null });
     for (const key of todo) assert.ok(!progress.has(key));
     return todo;
   };
@@ -170,35 +170,35 @@ test('shards together run every cell once, regardless of what each has cached', 
   // Keys depend on the machine's JDK, but the split into shards must not.
   const rekeyed = (cell: PlannedCell) => ({ ...cell, key: `${Number.parseInt(cell.key, 16) % 7}-${cell.key}` });
   const elsewhere = all.map((lineUp) => Object.assign({}, lineUp, { work: lineUp.work.map(rekeyed) }));
-  const there = startingPoint(elsewhere, nothing, { shard: { index: 1, of: 3 }, budget: null }).todo;
+  const there = planCellsToRun(elsewhere, nothing, { shard: { index: 1, of: 3 }, budget: null }).todo;
   assert.deepEqual(new Set([...there].map((key) => key.slice(2))), parts[0]);
 });
 
 test('on a slow machine, the remaining budget is spread over several line-ups', () => {
   const all = planned();
-  const { todo } = startingPoint(all, nothing, { shard: null, budget: 20 });
+  const { todo } = planCellsToRun(all, nothing, { shard: null, budget: 20 });
   const result = { result: scenarioResult('CTL-CMP-01', 'pass', []), folder: '.' };
   const first = all[0]!.work.filter(({ key }) => todo.has(key));
   const progress = new Map(first.map(({ key }) => [key, { source: 'played' as const, tested: result }]));
-  const fitting = stillFitting(all, progress, { todo, seconds: 3 });
+  const fitting = cellsFittingTimeLeft(all, progress, { todo, seconds: 3 });
   assert.equal(fitting.size, 3);
   for (const key of fitting) assert.ok(todo.has(key) && !progress.has(key));
-  assert.equal(stillFitting(all, progress, { todo, seconds: -1 }).size, 0);
+  assert.equal(cellsFittingTimeLeft(all, progress, { todo, seconds: -1 }).size, 0);
   const named = all.filter(({ work }) => work.some(({ key }) => fitting.has(key)));
   assert.ok(named.length > 1, 'they are not all of one line-up');
 });
 
 test('a budget leaves out cells, cached cells cost nothing, and uncovered facets are reported', () => {
   const all = planned();
-  const short = startingPoint(all, nothing, { shard: null, budget: 5 });
+  const short = planCellsToRun(all, nothing, { shard: null, budget: 5 });
   assert.equal(short.todo.size, 5);
   const left = [...short.progress.values()].filter(({ source }) => source === 'left out');
   assert.equal(left.length + short.todo.size, new Set(all.flatMap(({ work }) => work.map(({ key }) => key))).size);
   const found = () => ({ result: scenarioResult('CTL-CMP-01', 'pass', []), folder: '.' });
-  const cached = startingPoint(all, found, { shard: null, budget: 1 });
+  const cached = planCellsToRun(all, found, { shard: null, budget: 1 });
   assert.equal(cached.todo.size, 0);
-  assert.deepEqual(uncoveredBy(cached.progress, all), []);
-  const missing = uncoveredBy(short.progress, all);
+  assert.deepEqual(uncoveredFacets(cached.progress, all), []);
+  const missing = uncoveredFacets(short.progress, all);
   for (const facet of ['CTL-CMP-06', 'apache:5.5.0 as controller', 'reference'])
     assert.ok(missing.includes(facet), facet);
 });
@@ -210,8 +210,8 @@ test('a source pattern that matches no file is an error', () => {
 test('a budget that is too short for the named releases gives none to the reference', () => {
   const all = planned();
   const named = new Set(all.slice(1, 3).flatMap(({ work }) => work.map(({ key }) => key)));
-  assert.ok(named.isSupersetOf(startingPoint(all, nothing, { shard: null, budget: 20 }).todo));
-  assert.ok(named.isSubsetOf(startingPoint(all, nothing, { shard: null, budget: 30 }).todo));
+  assert.ok(named.isSupersetOf(planCellsToRun(all, nothing, { shard: null, budget: 20 }).todo));
+  assert.ok(named.isSubsetOf(planCellsToRun(all, nothing, { shard: null, budget: 30 }).todo));
 });
 
 test('two releases with controller mode meet in every pair of roles, and their cells have keys of their own', () => {
@@ -251,7 +251,7 @@ test('the named releases take their turn first, and both kinds of pairs share on
     turns.map((line) => line.includes('reference')),
     [false, false, true, true, true],
   );
-  const rows = gridOf(matrix.lineUps.slice(1, 3)).flatMap((section) => section.rows);
+  const rows = matrixGridSections(matrix.lineUps.slice(1, 3)).flatMap((section) => section.rows);
   assert.deepEqual(
     rows.map(({ cells }) => cells.findIndex(Boolean)),
     [...Array(12).fill(0), ...Array(12).fill(1)],

@@ -5,9 +5,9 @@ import { test } from 'node:test';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
 import { SetupError } from '../../base/errors.ts';
 import { type DocumentedCell, readCompatibilityTable } from '../report/compatibility.ts';
-import { reportSchema, type RunReport, type ScenarioResult } from '../report/types.ts';
+import { reportSchemaVersion, type RunReport, type ScenarioResult } from '../report/types.ts';
 import { readReport } from '../report/outputs/write.ts';
-import { mergeMatrices, writeMerged } from './merge.ts';
+import { mergeMatrices, writeMergedMatrix } from './merge.ts';
 import { type Matrix, type MatrixCell, matrixSchema } from './result.ts';
 import { readMatrix, writeMatrix } from './write.ts';
 
@@ -80,7 +80,7 @@ function reportOf(index: number): RunReport {
     asked: [],
   };
   return {
-    schema: reportSchema,
+    schema: reportSchemaVersion,
     run: `part-${index}/1-reference`,
     target: 'reference',
     guest: null,
@@ -148,7 +148,7 @@ test('the merged matrix has the evidence and the reports of all shards', async (
   const whole = path.join(folder.path, 'whole');
   mkdirSync(whole);
   const merged = mergeMatrices(found, 'whole');
-  writeMerged(merged, found, whole);
+  writeMergedMatrix(merged, found, whole);
   assert.deepEqual(readMatrix(whole), merged);
   const { report } = readReport(path.join(whole, '1-reference'));
   assert.deepEqual(

@@ -6,11 +6,11 @@ import { assertAllShards } from '../report/merge.ts';
 import { byFileAndLine } from '../report/scenarios/scenario-names.ts';
 import type { RunReport } from '../report/types.ts';
 import { readReport } from '../report/outputs/write.ts';
-import { referenceFor } from './line-up.ts';
+import { findReferenceLineUp } from './line-up.ts';
 import type { Matrix, MatrixLineUp } from './result.ts';
 import { writeLineUpReport, writeMatrix } from './write.ts';
 
-export interface FoundMatrix {
+export interface MatrixWithFolder {
   readonly matrix: Matrix;
   readonly folder: string;
 }
@@ -18,7 +18,7 @@ export interface FoundMatrix {
 const shared = ['seed', 'judge', 'lineUps'] as const;
 
 /** Merges the shards of a matrix. Throws `SetupError` unless every shard of the same matrix is given exactly once. */
-export function mergeMatrices(found: readonly FoundMatrix[], run: string): Matrix {
+export function mergeMatrices(found: readonly MatrixWithFolder[], run: string): Matrix {
   const matrices = found.map(({ matrix }) => matrix);
   const [first, ...others] = matrices;
   if (first === undefined) throw new SetupError('Specify the runs to merge.');
@@ -48,7 +48,7 @@ export function mergeMatrices(found: readonly FoundMatrix[], run: string): Matri
     durationMs: matrices.reduce((sum, { durationMs }) => sum + durationMs, 0),
     budget: mergedBudget(matrices),
     lineUps: lineUps.map((lineUp) => {
-      const beside = referenceFor(lineUps, lineUp)?.cells;
+      const beside = findReferenceLineUp(lineUps, lineUp)?.cells;
       const cells = lineUp.cells.map((cell, c) =>
         Object.assign({}, cell, { reference: beside?.[c]!.observed ?? null }),
       );
@@ -68,7 +68,7 @@ function mergeLineUp(reports: readonly RunReport[], run: string): RunReport {
 }
 
 /** Writes a merged matrix, with each line-up's report and the evidence copied from the shards' folders. */
-export function writeMerged(matrix: Matrix, found: readonly FoundMatrix[], folder: string): void {
+export function writeMergedMatrix(matrix: Matrix, found: readonly MatrixWithFolder[], folder: string): void {
   const reports = matrix.lineUps.map((lineUp) => {
     const lineUpFolder = path.join(folder, lineUp.folder);
     const parts = found
@@ -87,7 +87,7 @@ export function writeMerged(matrix: Matrix, found: readonly FoundMatrix[], folde
   });
   const { lineUps } = matrix;
   for (const [i, report] of reports.entries()) {
-    const reference = reports.find((_, r) => lineUps[r] === referenceFor(lineUps, lineUps[i]!));
+    const reference = reports.find((_, r) => lineUps[r] === findReferenceLineUp(lineUps, lineUps[i]!));
     if (report) writeLineUpReport(report, reference ?? report, path.join(folder, lineUps[i]!.folder));
   }
   writeMatrix(matrix, folder);
@@ -105,7 +105,7 @@ function identity({ seed, judge, lineUps }: Matrix): Record<(typeof shared)[numb
   return { seed: String(seed), judge, lineUps: JSON.stringify(parts) };
 }
 
-/** Sums the budgets. A facet is uncovered only if no shard covers it. */
+/** Sums the time budgets of the shards. A coverage goal counts as uncovered only if no shard covers it. */
 function mergedBudget(matrices: readonly Matrix[]): Matrix['budget'] {
   const budgets = matrices.flatMap(({ budget }) => budget ?? []);
   if (budgets.length === 0) return null;

@@ -1,14 +1,14 @@
 import type { Shard, Verdict } from '../report/types.ts';
 
-/** Where a cell's verdict came from. With the last four, the cell has no verdict. */
+/** Where a cell's verdict came from. The last four values mean that the cell has no verdict. */
 export const cellSources = ['played', 'cache', 'left out', 'other shard', 'interrupted', 'not startable'] as const;
 export type CellSource = (typeof cellSources)[number];
 
 export interface MatrixCell {
   readonly requirement: string;
-  /** Only in a rolling upgrade, whose cells share one requirement. */
+  /** The cell's scenario. Present only for a rolling upgrade, whose cells all share one requirement. */
   readonly scenario?: string;
-  /** `broker` and `nameservers` are keys of the line-up's table. */
+  /** The cell's broker setup. This field and `nameservers` are keys of the line-up's compatibility table. */
   readonly broker: string;
   readonly nameservers: string;
   readonly documented: string;
@@ -59,13 +59,13 @@ export interface Matrix {
   readonly durationMs: number;
   readonly shard: Shard | null;
   /** Null if there was no time limit. */
-  readonly budget: Budget | null;
+  readonly budget: MatrixTimeBudget | null;
   /** The reference line-up, if any, comes first, although it runs after the named pairs. */
   readonly lineUps: readonly MatrixLineUp[];
 }
 
-export interface Budget {
+export interface MatrixTimeBudget {
   readonly seconds: number;
-  /** The facets that no tested cell covers, such as `apache:5.5.0 as controller`. */
+  /** The coverage goals that no tested cell meets, such as `apache:5.5.0 as controller`. */
   readonly uncovered: readonly string[];
 }

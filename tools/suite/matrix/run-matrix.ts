@@ -1,27 +1,29 @@
 import path from 'node:path';
 import { SetupError } from '../../base/errors.ts';
-import { counted, durationText } from '../../base/text/units.ts';
+import { countWithNoun, durationText } from '../../base/text/units.ts';
 import { testsCell } from '../report/compatibility.ts';
-import { pathsOf } from '../report/scenarios/scenario-ids.ts';
+import { cucumberPathsOf } from '../report/scenarios/scenario-ids.ts';
 import type { Shard, ScenarioResult } from '../report/types.ts';
-import { lineUpOf, reportOf } from './assemble.ts';
+import { buildMatrixLineUp, lineUpRunReport } from './assemble.ts';
 import { type CellCache, copyEvidence } from './cache.ts';
 import { hashOfSources } from './content-hash.ts';
-import { byPurpose, referenceFor, tableOf } from './line-up.ts';
+import { splitNamedAndComparisons, findReferenceLineUp, compatibilityTableFor } from './line-up.ts';
 import { type Matrix, matrixSchema } from './result.ts';
-import { startingPoint, stillFitting, uncoveredBy } from './starting-point.ts';
+import { planCellsToRun, cellsFittingTimeLeft, uncoveredFacets } from './starting-point.ts';
 import { gridText } from './text.ts';
 import type { PlannedLineUp } from './work.ts';
 import { writeLineUpReport, writeMatrix } from './write.ts';
 
-export interface MatrixRun {
+export interface MatrixRunOptions {
   readonly run: string;
   /** The result folder, which the caller has locked. */
   readonly folder: string;
   readonly planned: readonly PlannedLineUp[];
   readonly startedMs: number;
   readonly seed: number;
-  /** `hashOfSuite` and `hashOfSources` when the work was planned. */
+  /**
+   * The value of `hashOfSuite` when the work was planned. `sourcesHash` is the value of `hashOfSources` at that time.
+   */
   readonly suiteHash: string;
   readonly sourcesHash: string;
   readonly shard: Shard | null;
@@ -42,9 +44,9 @@ export interface MatrixRun {
 /**
  * Runs the missing cells of every line-up, those of the named releases first, and writes the matrix after each line-up.
  */
-export async function runMatrix(options: MatrixRun): Promise<Matrix> {
+export async function runMatrix(options: MatrixRunOptions): Promise<Matrix> {
   const { run, folder, planned, startedMs, seed, shard, budget, cache, interrupted, say, warn } = options;
-  const start = startingPoint(planned, (key) => (options.readsCache ? cache.find(key) : null), { shard, budget });
+  const start = planCellsToRun(planned, (key) => (options.readsCache ? cache.find(key) : null), { shard, budget });
   const progress = new Map(start.progress);
   const timeIsUp = budget === null ? new AbortController().signal : AbortSignal.timeout(budget * 1000);
   const stop = AbortSignal.any([interrupted, timeIsUp]);
@@ -52,7 +54,7 @@ export async function runMatrix(options: MatrixRun): Promise<Matrix> {
   const refusals = new Map<string, string>();
   /** The expected seconds of each cell that was attempted, by key. */
   const tried = new Map<string, number>();
-  const { named, comparisons } = byPurpose(planned);
+  const { named, comparisons } = splitNamedAndComparisons(planned);
   say(totalText(planned, start.todo));
   for (const [turn, lineUp] of [...named, ...comparisons].entries()) {
     const i = planned.indexOf(lineUp);
@@ -61,12 +63,12 @@ export async function runMatrix(options: MatrixRun): Promise<Matrix> {
     say(`[${turn + 1}/${planned.length}] ${lineUp.name}: ${announce(lineUp, todo)}`);
     if (todo.length === 0 || stop.aborted) continue;
     for (const { key, seconds } of todo) tried.set(key, seconds);
-    const features = pathsOf(todo.map(({ scenario }) => scenario));
+    const features = cucumberPathsOf(todo.map(({ scenario }) => scenario));
     const results = await options
       .runLineUp(lineUp, { run: `${run}/${folderOf(lineUp, i)}`, features, stop })
       .catch((thrown: unknown) => {
         if (!(thrown instanceof SetupError)) throw thrown;
-        // The other line-ups can still run.
+        // Only warn, because the other line-ups can still run.
         warn(thrown.message);
         for (const { key } of todo) refusals.set(key, thrown.message);
         return [];
@@ -82,7 +84,7 @@ export async function runMatrix(options: MatrixRun): Promise<Matrix> {
       if (isAsPlanned) cache.keep(key, tested);
     }
     const soFar = write([lineUp]);
-    // The result shows the grid of a single line-up.
+    // Print this line-up's grid now, unless it is the only one: the final result shows the grid of a single line-up.
     if (planned.length > 1 && !stop.aborted) say(gridText([soFar.lineUps[i]!]));
   }
   cache.prune();
@@ -104,15 +106,20 @@ export async function runMatrix(options: MatrixRun): Promise<Matrix> {
     const expected = [...tried].reduce((sum, [key, seconds]) => (refusals.has(key) ? sum : sum + seconds), 0);
     const pace = expected === 0 ? 1 : elapsed / expected;
     const todo = new Set([...start.todo].filter((key) => !tried.has(key)));
-    return stillFitting(planned, progress, { todo, seconds: (budgetSeconds - elapsed) / pace });
+    return cellsFittingTimeLeft(planned, progress, { todo, seconds: (budgetSeconds - elapsed) / pace });
   }
 
   /** Writes the matrix as known so far, and the reports and evidence of the `finished` line-ups. */
   function write(finished: readonly PlannedLineUp[]): Matrix {
     const reports = planned.map((lineUp, i) =>
-      reportOf(lineUp, progress, { run: `${run}/${folderOf(lineUp, i)}`, seed, feature: tableOf(lineUp).feature }),
+      lineUpRunReport(lineUp, progress, {
+        run: `${run}/${folderOf(lineUp, i)}`,
+        seed,
+        feature: compatibilityTableFor(lineUp).feature,
+      }),
     );
-    const referenceOf = (lineUp: PlannedLineUp) => reports.find((_, i) => planned[i] === referenceFor(planned, lineUp));
+    const referenceOf = (lineUp: PlannedLineUp) =>
+      reports.find((_, i) => planned[i] === findReferenceLineUp(planned, lineUp));
     for (const lineUp of finished) {
       const i = planned.indexOf(lineUp);
       const lineUpFolder = path.join(folder, folderOf(lineUp, i));
@@ -127,9 +134,9 @@ export async function runMatrix(options: MatrixRun): Promise<Matrix> {
       startedMs,
       durationMs: Date.now() - startedMs,
       shard,
-      budget: budget === null ? null : { seconds: budget, uncovered: uncoveredBy(progress, planned) },
+      budget: budget === null ? null : { seconds: budget, uncovered: uncoveredFacets(progress, planned) },
       lineUps: planned.map((lineUp, i) =>
-        lineUpOf(lineUp, progress, reports[i]!, referenceOf(lineUp), folderOf(lineUp, i)),
+        buildMatrixLineUp(lineUp, progress, reports[i]!, referenceOf(lineUp), folderOf(lineUp, i)),
       ),
     };
     writeMatrix(filled, folder);
@@ -149,12 +156,15 @@ export async function runMatrix(options: MatrixRun): Promise<Matrix> {
   }
 }
 
-/** Line-ups can share a cell, which runs only once. */
+/**
+ * Returns a line with the number of cells to run and their expected duration. A cell that several line-ups share counts
+ * once, because it runs only once.
+ */
 function totalText(planned: readonly PlannedLineUp[], todo: ReadonlySet<string>): string {
   const cells = planned.flatMap(({ work }) => work).filter(({ key }) => todo.has(key));
   const secondsByKey = new Map(cells.map(({ key, seconds }) => [key, seconds]));
   const seconds = [...secondsByKey.values()].reduce((sum, cellSeconds) => sum + cellSeconds, 0);
-  return `In all: ${counted(secondsByKey.size, 'combination')} to run, about ${durationText(seconds * 1000)}.`;
+  return `In all: ${countWithNoun(secondsByKey.size, 'combination')} to run, about ${durationText(seconds * 1000)}.`;
 }
 
 function folderOf({ name }: PlannedLineUp, index: number): string {

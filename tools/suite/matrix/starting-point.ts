@@ -3,29 +3,32 @@ import { itemsOfShard } from '../report/scenarios/shards.ts';
 import type { Shard } from '../report/types.ts';
 import type { CellState, CellStates } from './assemble.ts';
 import type { CellResult } from './cache.ts';
-import { type Covering, coverWithin } from './covering.ts';
-import { byPurpose } from './line-up.ts';
+import { type CoverageSelection, selectCoverageWithinBudget } from './covering.ts';
+import { splitNamedAndComparisons } from './line-up.ts';
 import type { PlannedLineUp, PlannedCell } from './work.ts';
 
 export interface MatrixLimits {
-  /** Null runs the whole matrix. */
+  /** The shard to run. Null runs the whole matrix. */
   readonly shard: Shard | null;
   /** The time limit in seconds, or null. */
   readonly budget: number | null;
 }
 
-export interface StartingPoint {
+export interface InitialCellPlan {
   /** The cells that will not be run: those of other shards, cached ones, and those beyond the budget. */
   readonly progress: CellStates;
   readonly todo: ReadonlySet<string>;
 }
 
-/** Decides for each distinct cell whether to run it. @param find looks up a cached result */
-export function startingPoint(
+/**
+ * Decides for each distinct cell whether to run it.
+ * @param find looks up a cached result
+ */
+export function planCellsToRun(
   planned: readonly PlannedLineUp[],
   find: (key: string) => CellResult | null,
   { shard, budget }: MatrixLimits,
-): StartingPoint {
+): InitialCellPlan {
   const all = distinct(planned);
   // Split by durations and names only, so that every machine gets the same shards regardless of its JDK and cache.
   const mine = new Set(shard === null ? all : itemsOfShard(all, shard));
@@ -42,8 +45,11 @@ export function startingPoint(
   return { progress, todo: new Set(chosen.map(({ key }) => key)) };
 }
 
-/** The keys in `todo` that fit into `seconds`, preferring coverage that the results so far lack. */
-export function stillFitting(
+/**
+ * Returns the keys in `todo` whose cells fit into `seconds`. It prefers cells that cover something which the results so
+ * far do not.
+ */
+export function cellsFittingTimeLeft(
   planned: readonly PlannedLineUp[],
   progress: CellStates,
   { todo, seconds }: { readonly todo: ReadonlySet<string>; readonly seconds: number },
@@ -53,27 +59,30 @@ export function stillFitting(
   return new Set(chosen.map(({ key }) => key));
 }
 
-export function uncoveredBy(progress: CellStates, planned: readonly PlannedLineUp[]): string[] {
+export function uncoveredFacets(progress: CellStates, planned: readonly PlannedLineUp[]): string[] {
   const shown = shownBy(progress, planned);
   return [...new Set(distinct(planned).flatMap(({ facets }) => facets))].filter((facet) => !shown.has(facet));
 }
 
-/** Comparisons with Switchlab's own server get time only when every cell of the named releases fits. */
+/**
+ * Chooses the cells that fit into the time budget. Comparisons with Switchlab's own server get time only if every cell
+ * of the named releases fits.
+ */
 function coverNamedFirst(
   planned: readonly PlannedLineUp[],
   open: readonly PlannedCell[],
   seconds: number,
   shown: ReadonlySet<string>,
-): Covering<PlannedCell> {
-  const named = new Set(byPurpose(planned).named.flatMap(({ work }) => work.map(({ key }) => key)));
-  const first = coverWithin(
+): CoverageSelection<PlannedCell> {
+  const named = new Set(splitNamedAndComparisons(planned).named.flatMap(({ work }) => work.map(({ key }) => key)));
+  const first = selectCoverageWithinBudget(
     open.filter(({ key }) => named.has(key)),
     seconds,
     shown,
   );
   const left = first.leftOut.length > 0 ? 0 : first.chosen.reduce((rest, item) => rest - item.seconds, seconds);
   const covered = new Set([...shown, ...first.chosen.flatMap(({ facets }) => facets)]);
-  const last = coverWithin(
+  const last = selectCoverageWithinBudget(
     open.filter(({ key }) => !named.has(key)),
     left,
     covered,
@@ -86,7 +95,9 @@ function shownBy(progress: CellStates, planned: readonly PlannedLineUp[]): Reado
   return new Set(tested.flatMap(({ facets }) => facets));
 }
 
-/** The cells, deduplicated by key. Each has the facets of every line-up that shares it. */
+/**
+ * Returns the cells, deduplicated by key. Each cell gets the coverage goals (`facets`) of every line-up that shares it.
+ */
 function distinct(planned: readonly PlannedLineUp[]): (PlannedCell & { readonly name: string })[] {
   const named = planned.flatMap(({ name, work }) =>
     work.map((item) => Object.assign({}, item, { name: `${name} ${cellName(item.cell)}` })),

@@ -1,8 +1,8 @@
 import { reportTitle } from '../report/text/report-name.ts';
 import type { Verdict } from '../report/types.ts';
-import { counted } from '../../base/text/units.ts';
-import { participantsOf } from './cell-targets.ts';
-import { byPurpose, referenceLineUp } from './line-up.ts';
+import { countWithNoun } from '../../base/text/units.ts';
+import { cellParticipants } from './cell-targets.ts';
+import { splitNamedAndComparisons, referenceLineUp } from './line-up.ts';
 import { type Matrix, type MatrixCell, type MatrixLineUp, type CellSource, cellSources } from './result.ts';
 
 export function allCells({
@@ -12,10 +12,10 @@ export function allCells({
 }
 
 /**
- * The worst verdict of all cells. Cells that were not planned are ignored, but planned cells that did not run make it
- * inconclusive, as does a release that the time limit left out.
+ * Returns the worst verdict of all cells. Cells that were not planned are ignored. The result is inconclusive if a
+ * planned cell did not run, or if the time limit left out a whole release.
  */
-export function overallOf(matrix: Matrix): Verdict {
+export function overallMatrixVerdict(matrix: Matrix): Verdict {
   const cells = allCells(matrix).map(({ cell }) => cell);
   const has = (verdict: Verdict) => cells.some((cell) => cell.verdict === verdict);
   if (has('fail')) return 'fail';
@@ -41,25 +41,28 @@ function skippedTargets(matrix: Matrix): string[] {
   );
 }
 
-/** The targets that a cell starts. A list of two targets has the new one first. */
+/** Returns the targets that a cell starts. In a list of two targets, the new one comes first. */
 function targetsIn({ target, guest, roles }: MatrixLineUp, cell: MatrixCell): string[] {
-  return participantsOf(cell, (role, release) =>
+  return cellParticipants(cell, (role, release) =>
     release === 'guest' ? guest! : (roles[role] ?? target).split(',').at(release === 'old' ? -1 : 0)!,
   ).map((participant) => participant.target);
 }
 
 export function matrixExitCode(matrix: Matrix): number {
-  const overall = overallOf(matrix);
+  const overall = overallMatrixVerdict(matrix);
   const refused = allCells(matrix).some(({ cell }) => cell.source === 'not startable');
   if (overall !== 'fail' && refused) return 3;
   return { pass: 0, deviates: 0, unsupported: 0, fail: 1, inconclusive: 2 }[overall];
 }
 
-/** The result for the named releases. It mentions the comparisons only if they decide the exit code. */
+/**
+ * Returns the summary sentence for the releases that the user named. It mentions the comparisons with Switchlab's own
+ * server only if they decide the exit code.
+ */
 export function matrixSummary(matrix: Matrix): string {
-  const { named, comparisons } = byPurpose(matrix.lineUps);
+  const { named, comparisons } = splitNamedAndComparisons(matrix.lineUps);
   const namedMatrix = { ...matrix, lineUps: named };
-  if (overallOf(namedMatrix) === overallOf(matrix)) return summaryOf(namedMatrix);
+  if (overallMatrixVerdict(namedMatrix) === overallMatrixVerdict(matrix)) return summaryOf(namedMatrix);
   return `${summaryOf(namedMatrix)} ${comparisonSummary({ ...matrix, lineUps: comparisons })}`;
 }
 
@@ -69,13 +72,13 @@ export function comparisonSummary(comparisons: Matrix): string {
 
 function summaryOf(matrix: Matrix): string {
   const skipped = skippedTargets(matrix);
-  if (skipped.length === 0 || overallOf(matrix) === 'fail') return countsText(matrix);
+  if (skipped.length === 0 || overallMatrixVerdict(matrix) === 'fail') return countsText(matrix);
   const cells = allCells(matrix);
   const tested = cells.filter(({ cell }) => cell.verdict !== null).length;
-  return `No result for ${skipped.join(', ')}: the time ran out after ${tested} of ${counted(cells.length, 'combination')}. Raise --budget.`;
+  return `No result for ${skipped.join(', ')}: the time ran out after ${tested} of ${countWithNoun(cells.length, 'combination')}. Raise --budget.`;
 }
 
-/** For example, `2 of 24 combinations do not behave as documented.` */
+/** Summarizes the cells' verdicts, for example `2 of 24 combinations do not behave as documented.` */
 function countsText(matrix: Matrix): string {
   const cells = allCells(matrix).map(({ cell }) => cell);
   const count = (verdict: Verdict) => cells.filter((cell) => cell.verdict === verdict).length;
@@ -86,7 +89,7 @@ function countsText(matrix: Matrix): string {
   const tested = cells.filter(({ verdict }) => verdict !== null).length - unsupported;
   const rest = cells.length - tested - unsupported;
   const more = rest === 0 ? '' : ` ${rest} more ${rest === 1 ? 'was' : 'were'} not tested.`;
-  const of = counted(tested, 'combination');
+  const of = countWithNoun(tested, 'combination');
   if (tested === 0) return 'No combination was tested.';
   if (fail > 0) return `${fail} of ${of} ${fail === 1 ? 'does' : 'do'} not behave as documented.${more}`;
   if (open > 0) return `No difference from the documentation, but ${open} of ${of} could not be completed.${more}`;
@@ -97,7 +100,7 @@ function countsText(matrix: Matrix): string {
 }
 
 /** The display title of a line-up: `Apache RocketMQ 5.3.3 and 4.9.7, client go`. */
-export function titleOf({
+export function lineUpTitle({
   roles,
   client,
   ...tested
@@ -105,7 +108,7 @@ export function titleOf({
   return reportTitle({ ...tested, roles: client === null ? roles : { ...roles, client }, guest: tested.guest ?? null });
 }
 
-export const sourceWords: Readonly<Record<CellSource, string>> = {
+export const cellSourceLabels: Readonly<Record<CellSource, string>> = {
   played: 'tested now',
   cache: 'from an earlier run',
   'left out': 'skipped for lack of time',
@@ -114,16 +117,19 @@ export const sourceWords: Readonly<Record<CellSource, string>> = {
   'not startable': 'could not start',
 };
 
-export function countsOf(matrix: Matrix): string {
+export function cellSourceCountsText(matrix: Matrix): string {
   const cells = allCells(matrix);
   return cellSources
-    .map((source) => [cells.filter(({ cell }) => cell.source === source).length, sourceWords[source]] as const)
+    .map((source) => [cells.filter(({ cell }) => cell.source === source).length, cellSourceLabels[source]] as const)
     .filter(([count]) => count > 0)
     .map(([count, text]) => `${count} ${text}`)
     .join(', ');
 }
 
-/** For a run with a time limit: the targets and pairs of targets that no tested cell covers. */
+/**
+ * Returns a sentence that lists the targets, and pairs of targets, that no tested cell covers. It applies to a run with
+ * a time limit.
+ */
 export function untestedText({ budget }: Matrix): string {
   const uncovered = budget?.uncovered ?? [];
   if (uncovered.length === 0) return 'Every version was tested in each of its roles, and with every other one.';

@@ -1,18 +1,25 @@
 import path from 'node:path';
 import { styleText } from 'node:util';
-import { counted, durationText } from '../../base/text/units.ts';
-import { outcomeWords } from '../report/compatibility.ts';
+import { countWithNoun, durationText } from '../../base/text/units.ts';
+import { cellOutcomeText } from '../report/compatibility.ts';
 import { type Verdict, verdicts } from '../report/types.ts';
 import { verdictWords } from '../report/verdicts.ts';
 import type { CellSource, Matrix, MatrixCell, MatrixLineUp } from './result.ts';
-import { differingCells, gridOf, headingOf } from './grid.ts';
-import { byPurpose } from './line-up.ts';
-import { allCells, comparisonSummary, countsOf, matrixSummary, overallOf, titleOf } from './summary.ts';
+import { cellsNotPassed, matrixGridSections, columnHeadingLines } from './grid.ts';
+import { splitNamedAndComparisons } from './line-up.ts';
+import {
+  allCells,
+  comparisonSummary,
+  cellSourceCountsText,
+  matrixSummary,
+  overallMatrixVerdict,
+  lineUpTitle,
+} from './summary.ts';
 import { tableLines } from '../../base/text/table.ts';
 import { displayPath } from '../../base/paths/user-folder.ts';
 import { shellQuoted, switchlabCommand } from '../../base/text/own-command.ts';
 import type { CommandResult, NextStep } from '../../base/text/result.ts';
-import { isOwnServer } from '../report/text/run-scope.ts';
+import { usesOnlyReferenceServer } from '../report/text/run-scope.ts';
 
 const signs: Readonly<Record<Verdict, string>> = {
   pass: '✓',
@@ -34,39 +41,46 @@ const meanings: Readonly<Record<Verdict, string>> = {
   pass: 'as documented',
   fail: 'not as documented',
 };
-/** The most untested pairings that are named. `matrix.json` has all of them. */
+/** The maximum number of untested pairings that the output names. `matrix.json` has all of them. */
 const untestedMax = 4;
-/** A wider grid gets numbers as headings. */
+/** If the grid would be wider than this many characters, its columns get numbers as headings. */
 const widthMax = 120;
 
-/** @param folder the folder of the run, whose page the result names */
+/**
+ * Returns the final output of the `matrix` command.
+ * @param folder the run's folder, whose HTML page the output points to
+ */
 export function matrixResult(matrix: Matrix, folder?: string): CommandResult {
-  const { named, comparisons } = byPurpose(matrix.lineUps);
-  // The page has the cells of the comparison that neither affect the exit code nor show a known issue.
+  const { named, comparisons } = splitNamedAndComparisons(matrix.lineUps);
+  // Omit unsupported cells of the comparison with Switchlab's own server. They neither affect the exit code nor show a
+  // known issue, and the HTML page has them.
   const differing = [
-    ...differingCells(named),
-    ...differingCells(comparisons).filter(({ cell }) => cell.verdict !== 'unsupported'),
+    ...cellsNotPassed(named),
+    ...cellsNotPassed(comparisons).filter(({ cell }) => cell.verdict !== 'unsupported'),
   ];
-  const isCompared = comparisons.length > 0 && overallOf({ ...matrix, lineUps: named }) === overallOf(matrix);
+  const isCompared =
+    comparisons.length > 0 && overallMatrixVerdict({ ...matrix, lineUps: named }) === overallMatrixVerdict(matrix);
   return {
     details: [gridText(named), differing.map(renderDiffering).join('\n')],
     verdict: matrixSummary(matrix),
     evidence: [
-      `Combinations: ${countsOf(matrix)}; ${durationText(matrix.durationMs)}.`,
+      `Combinations: ${cellSourceCountsText(matrix)}; ${durationText(matrix.durationMs)}.`,
       ...(isCompared ? [comparisonSummary({ ...matrix, lineUps: comparisons })] : []),
     ],
-    notTested: notTestedIn(matrix),
+    notTested: untestedAreasOfMatrix(matrix),
     next: nextStep(matrix),
     files: folder === undefined ? {} : { Report: displayPath(path.join(folder, 'matrix.html')) },
   };
 }
 
-export function notTestedIn({ lineUps, budget }: Matrix): string[] {
+export function untestedAreasOfMatrix({ lineUps, budget }: Matrix): string[] {
   const uncovered = budget?.uncovered ?? [];
   return [
-    ...(lineUps.every(isOwnServer) ? ['Apache RocketMQ, because “reference” is Switchlab’s own server'] : []),
+    ...(lineUps.every(usesOnlyReferenceServer)
+      ? ['Apache RocketMQ, because “reference” is Switchlab’s own server']
+      : []),
     ...uncovered.slice(0, untestedMax),
-    ...(uncovered.length > untestedMax ? [counted(uncovered.length - untestedMax, 'more pairing')] : []),
+    ...(uncovered.length > untestedMax ? [countWithNoun(uncovered.length - untestedMax, 'more pairing')] : []),
     ...(lineUps.every(({ client }) => client === null) ? ['published clients'] : []),
     'your own configuration',
   ];
@@ -74,19 +88,19 @@ export function notTestedIn({ lineUps, budget }: Matrix): string[] {
 
 function nextStep(matrix: Matrix): NextStep {
   const has = (source: CellSource) => allCells(matrix).some(({ cell }) => cell.source === source);
-  if (overallOf(matrix) === 'fail')
+  if (overallMatrixVerdict(matrix) === 'fail')
     return ['Open the report, where each cell links to its steps, timeline and server logs.'];
   if (has('not startable')) return ['Fix what kept a release from starting, and run the same command again.'];
   if (has('left out'))
     return [`${matrix.budget?.seconds} s were not enough for all combinations. Run the same command to continue.`];
-  if (overallOf(matrix) === 'inconclusive')
+  if (overallMatrixVerdict(matrix) === 'inconclusive')
     return ['Run the same command again. It repeats only the combinations without a result.'];
   if (has('other shard'))
     return [
       'Merge this shard with the others:',
       switchlabCommand('report', `merge ${shellQuoted(matrix.run)} OTHER_SHARDS --name whole`),
     ];
-  if (matrix.lineUps.every(isOwnServer))
+  if (matrix.lineUps.every(usesOnlyReferenceServer))
     return ['Name releases of Apache RocketMQ:', switchlabCommand('matrix', '--old 4.9.7 --new apache:latest')];
   return [
     'Rehearse the upgrade with your configuration files:',
@@ -98,7 +112,7 @@ export function gridText(lineUps: readonly MatrixLineUp[]): string {
   return [...renderGrid(lineUps), legendOf(lineUps)].join('\n');
 }
 
-/** Explains only the signs that the grid has. */
+/** Returns the grid's legend, which explains only the symbols that appear in the grid. */
 function legendOf(lineUps: readonly MatrixLineUp[]): string {
   const present = new Set(allCells({ lineUps }).map(({ cell }) => cell.verdict));
   const known = verdicts
@@ -108,14 +122,14 @@ function legendOf(lineUps: readonly MatrixLineUp[]): string {
 }
 
 function renderGrid(lineUps: readonly MatrixLineUp[]): string[] {
-  const rows = gridOf(lineUps).flatMap(({ brokers, rows }) =>
+  const rows = matrixGridSections(lineUps).flatMap(({ brokers, rows }) =>
     [[brokers]].concat(
       rows.map(({ nameservers, documented, cells }) =>
-        [`  ${nameservers}`, outcomeWords(documented)].concat(cells.map(signOf)),
+        [`  ${nameservers}`, cellOutcomeText(documented)].concat(cells.map(signOf)),
       ),
     ),
   );
-  const headings = lineUps.map(headingOf);
+  const headings = lineUps.map(columnHeadingLines);
   const head = Array.from({ length: Math.max(...headings.map(({ length }) => length)) }, (_, line) =>
     ['', line === 0 ? 'documented' : ''].concat(headings.map((heading) => heading[line] ?? '')),
   );
@@ -128,18 +142,18 @@ function renderGrid(lineUps: readonly MatrixLineUp[]): string[] {
   ];
 }
 
-/** Coloured on a terminal only. */
+/** Returns the symbol for a cell's verdict. It is coloured only on a terminal. */
 function signOf(cell: MatrixCell | undefined): string {
   if (cell === undefined) return '';
   const { verdict } = cell;
   return verdict === null ? notTested : styleText(colours[verdict], signs[verdict], { stream: process.stdout });
 }
 
-function renderDiffering({ lineUp, cell, servers }: ReturnType<typeof differingCells>[number]): string {
+function renderDiffering({ lineUp, cell, servers }: ReturnType<typeof cellsNotPassed>[number]): string {
   const { verdict, documented, observed, reason } = cell;
   return [
-    `${verdictWords[verdict!].toUpperCase()}  ${servers} (${titleOf(lineUp)})`,
-    `  documented: ${outcomeWords(documented)}; seen: ${outcomeWords(observed ?? 'no result')}`,
+    `${verdictWords[verdict!].toUpperCase()}  ${servers} (${lineUpTitle(lineUp)})`,
+    `  documented: ${cellOutcomeText(documented)}; seen: ${cellOutcomeText(observed ?? 'no result')}`,
     ...(reason === null ? [] : [`  ${reason}`]),
   ].join('\n');
 }

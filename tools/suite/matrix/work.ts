@@ -1,12 +1,12 @@
 import { assert } from '../../../reference-impl/base/assert.ts';
-import { withAccessControlIf } from '../../lab/settings/profile.ts';
+import { profileNameWithAccessControl } from '../../lab/settings/profile.ts';
 import { isTargetFile, parseOneTarget, parseTargets, type Targets } from '../../lab/targets/targets.ts';
 import { cellName, type DocumentedCell, testsCell } from '../report/compatibility.ts';
 import { type DefinedScenario, scenariosOfFile } from '../report/scenarios/scenario-ids.ts';
-import { participantsOf, type CellParticipant } from './cell-targets.ts';
+import { cellParticipants, type CellParticipant } from './cell-targets.ts';
 import { hashOf, hashOfStockClient, hashOfTarget } from './content-hash.ts';
 import type { CoverCandidate } from './covering.ts';
-import { type LineUp, tableOf } from './line-up.ts';
+import { type LineUp, compatibilityTableFor } from './line-up.ts';
 
 /** The average time that a stock client adds to a cell, by starting two JVMs or waiting for a 30 s route refresh. */
 const stockClientSeconds = 10;
@@ -25,30 +25,30 @@ export interface PlannedLineUp extends LineUp {
   readonly work: readonly PlannedCell[];
 }
 
-export interface WorkOptions {
-  /** Null selects the targets' default profile. */
+export interface CellPlanningOptions {
+  /** The timing profile to use. Null selects the targets' default profile. */
   readonly profile: string | null;
   readonly accessControl?: boolean;
   readonly seed: number;
-  /** Hash of everything but the targets. */
+  /** The hash of everything that a result depends on, except the targets. */
   readonly suiteHash: string;
   /** Seconds that a cell takes with the timings of a profile. */
   readonly secondsOf: (scenario: DefinedScenario, profile: string) => number;
 }
 
-export function planWork(lineUp: LineUp, options: WorkOptions): PlannedLineUp {
+export function planLineUpCells(lineUp: LineUp, options: CellPlanningOptions): PlannedLineUp {
   const { seed, suiteHash, secondsOf } = options;
-  const { cells, feature } = tableOf(lineUp);
+  const { cells, feature } = compatibilityTableFor(lineUp);
   const scenarios = scenariosOfFile(feature);
   const targets = parseTargets(lineUp.target, lineUp.guest, lineUp.roles);
-  const profile = withAccessControlIf(options.profile ?? targets.defaultProfile, options.accessControl);
+  const profile = profileNameWithAccessControl(options.profile ?? targets.defaultProfile, options.accessControl);
   const hashes = hashesOf(lineUp, targets);
   const work = cells.map((cell): PlannedCell => {
     const scenario = scenarios.find(({ id, tags }) =>
       testsCell({ id, requirements: tags.map((tag) => tag.slice(1)) }, cell),
     );
     assert(scenario !== undefined, `${feature} has no scenario for ${cellName(cell)}`);
-    const cast = participantsOf(
+    const cast = cellParticipants(
       cell,
       (role, release) => (release === 'guest' ? targets.guest! : targets.of(role, release)).name,
     );
@@ -71,7 +71,10 @@ function hashesOf({ target, guest, roles, client }: LineUp, targets: Targets): M
   ]);
 }
 
-/** The facets that a cell covers: itself, its line-up, each target in its role, and each pairing with a broker. */
+/**
+ * Returns the coverage goals that a cell meets: the cell itself, its line-up, each target in its role, and each pairing
+ * of a target with a broker.
+ */
 function facetsOf(lineUp: string, cell: DocumentedCell, cast: readonly CellParticipant[]): string[] {
   const parts = cast.map(({ role, target }) => `${target} as ${role}`);
   const meetings = cast

@@ -8,14 +8,14 @@ import { installApache } from '../../lab/targets/apache-installation.ts';
 import { everyRole, javaRunserverScript, writeDistribution } from '../../lab/targets/dist.fixture.ts';
 import { runInChild } from '../conformance/child-run.ts';
 import { plantedDefects } from './planted-defect.ts';
-import { runPlanted } from './run-planted.ts';
+import { runPlantedDefect } from './run-planted.ts';
 
 const skip = await skipWithout('java', 'mvn');
 
 test('a regression that is planted in the controller of 5.5.1 is detected', { skip }, async ({ signal }) => {
   const [defect] = plantedDefects(['election-ignores-sync-state-set'], 'apache');
   const selection = { features: [], tags: null, seed: 1, parallel: null, skipsEndings: true };
-  const { outcome, reason } = await runPlanted(defect!, { ...selection, target: 'apache:5.5.1', stop: signal });
+  const { outcome, reason } = await runPlantedDefect(defect!, { ...selection, target: 'apache:5.5.1', stop: signal });
   assert.equal(outcome, 'noticed', reason ?? '');
 });
 

@@ -5,14 +5,14 @@ import path from 'node:path';
 import { after, before, describe, test } from 'node:test';
 import { execa } from 'execa';
 import { projectRoot } from '../../base/paths/project-root.ts';
-import { type Folder, temporaryFolder } from '../../lab/machine/folders.ts';
+import { type DisposableFolder, temporaryFolder } from '../../lab/machine/folders.ts';
 import { skipWithout } from '../../lab/machine/needs.fixture.ts';
-import { jarsOfArtifact } from '../../lab/targets/apache-library.ts';
+import { fetchArtifactJars } from '../../lab/targets/apache-library.ts';
 import { selectFixes } from '../../lab/targets/fixes.ts';
-import { patchesIn } from '../../lab/targets/patched-jars.ts';
+import { readPatchMarkers } from '../../lab/targets/patched-jars.ts';
 import { buildPatchedRelease } from '../../lab/targets/patched-release.ts';
 import { parseTargets } from '../../lab/targets/targets.ts';
-import { fixedRelease, type SourcePatch, seriesDigest, sourcePatches } from '../../model/known-issues/patches.ts';
+import { patchBaseRelease, type SourcePatch, seriesDigest, sourcePatches } from '../../model/known-issues/patches.ts';
 
 const classMs = 600_000;
 const passed = /^OK \(\d+ tests?\)/m;
@@ -33,7 +33,7 @@ export function standalonePatches(): SourcePatch[] {
 async function buildAlone(patch: SourcePatch, stock: string, parent: string): Promise<string> {
   const lib = path.join(parent, patch.name);
   await execa('sh', [path.join(projectRoot, 'matrix/fixes/patch.sh'), '--jars', stock, lib, String(patch.number)]);
-  assert.equal(patchesIn(lib).series, seriesDigest([patch]));
+  assert.equal(readPatchMarkers(lib).series, seriesDigest([patch]));
   return lib;
 }
 
@@ -46,21 +46,21 @@ export async function describePatchTests(module: string): Promise<void> {
 }
 
 function defineTests(sources: readonly string[]): void {
-  let folder: Folder;
+  let folder: DisposableFolder;
   let jars: Record<'junit' | 'stock' | 'patched', string>;
   const classPath = (lib: string) =>
     [folder.path, `${jars.junit}/*`, `${lib}/*`, `${jars.stock}/*`].join(path.delimiter);
 
   before(async () => {
     folder = await temporaryFolder();
-    const target = parseTargets(`apache:${fixedRelease}`).new;
+    const target = parseTargets(`apache:${patchBaseRelease}`).new;
     await target.prepare();
     jars = {
-      junit: await jarsOfArtifact({ group: 'junit', artifact: 'junit', version: '4.13.2' }),
+      junit: await fetchArtifactJars({ group: 'junit', artifact: 'junit', version: '4.13.2' }),
       stock: target.jars!,
       patched: path.join(await buildPatchedRelease(target, selectFixes('patches', [target])), 'lib'),
     };
-    assert.equal(patchesIn(jars.patched).series, seriesDigest());
+    assert.equal(readPatchMarkers(jars.patched).series, seriesDigest());
     const options = ['--release=8', '-proc:none', '-cp', classPath(jars.stock), '-d', folder.path];
     await execa('javac', [...options, ...sources], { cwd: projectRoot });
   });

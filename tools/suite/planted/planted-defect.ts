@@ -1,29 +1,29 @@
 // Each `matrix/planted/<name>.yaml` describes a small, realistic bug in Switchlab's own server, and the features that
-// must detect it. Those in `matrix/planted/apache` are bugs in Apache RocketMQ, and have their changes in `<name>.btm`.
-// `npm run conformance -- --planted` runs these mutation tests.
+// must detect it. The files in `matrix/planted/apache` describe bugs to plant in Apache RocketMQ, whose code changes
+// are Byteman rules in `<name>.btm`. `npm run conformance -- --planted` runs these mutation tests.
 import { globSync } from 'node:fs';
 import path from 'node:path';
 import { z } from 'zod';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { SetupError } from '../../base/errors.ts';
 import { didYouMean } from '../../base/text/nearest.ts';
-import { text } from '../../base/input/settings-file.ts';
+import { textSchema } from '../../base/input/settings-file.ts';
 import { readYaml } from '../../base/input/yaml-file.ts';
 import { apacheDefectsFolder } from '../../lab/targets/lab-defects.ts';
 import { sourceChange } from './source-changes.ts';
 
 const defectFile = z.strictObject({
   /** The effect of the bug on users. */
-  harm: text,
+  harm: textSchema,
   changes: z.array(sourceChange).min(1),
   /** Scenario ids, feature files or folders, one of which must fail. */
-  noticedBy: z.array(text).min(1),
+  noticedBy: z.array(textSchema).min(1),
   /** Text that the failure's reason must contain, so that it points to the cause. */
-  says: text.optional(),
-  /** Why no scenario detects the defect yet. If absent, one must. */
-  missed: text.optional(),
+  says: textSchema.optional(),
+  /** Why no scenario detects the defect yet. If this is absent, some scenario must detect it. */
+  missed: textSchema.optional(),
   /** The requirements whose scenarios detect the defect. */
-  proves: z.array(text).default([]),
+  proves: z.array(textSchema).default([]),
 });
 
 const apacheDefectFile = defectFile.extend({ changes: z.array(sourceChange).max(0).default([]) });
@@ -49,10 +49,10 @@ export function plantedDefects(
     .sort()
     .map((file) => Object.assign(readYaml(path.join(folder, file), schema), { name: path.parse(file).name }));
   const known = all.map(({ name }) => name);
-  const stranger = names.find((name) => !known.includes(name));
-  if (stranger !== undefined)
+  const unknownName = names.find((name) => !known.includes(name));
+  if (unknownName !== undefined)
     throw new SetupError(
-      `There is no planted defect "${stranger}" for ${title}.${didYouMean(stranger, known)} Available defects: ${known.join(', ')}.`,
+      `There is no planted defect "${unknownName}" for ${title}.${didYouMean(unknownName, known)} Available defects: ${known.join(', ')}.`,
     );
   return names.length === 0
     ? all.filter(({ missed }) => missed === undefined)

@@ -1,12 +1,12 @@
 import { availableParallelism } from 'node:os';
 import { rocketmqChecksVariable } from '../../lab/targets/capabilities.ts';
-import { programsVariable } from '../../lab/targets/reference-programs.ts';
-import { absoluteTargets, parseTargets } from '../../lab/targets/targets.ts';
+import { bundleFolderEnvVariable } from '../../lab/targets/reference-programs.ts';
+import { absoluteTargetList, parseTargets } from '../../lab/targets/targets.ts';
 import { runInChild } from '../conformance/child-run.ts';
 import { plantedRunPrefix } from '../report/origin.ts';
-import { reasonOf } from '../report/verdict.ts';
+import { verdictReasonText } from '../report/verdict.ts';
 import type { PlantedDefect, PlantedServer } from './planted-defect.ts';
-import { changedPrograms } from './source-changes.ts';
+import { buildChangedServer } from './source-changes.ts';
 
 export interface PlantedResult {
   readonly name: string;
@@ -18,7 +18,7 @@ export interface PlantedResult {
 }
 
 export interface PlantedOptions {
-  /** A target list. */
+  /** The targets to test, in the syntax of `--target`. */
   readonly target: string;
   readonly skipsEndings: boolean;
   /** If not empty, replaces the defect's own `noticedBy`. */
@@ -30,14 +30,17 @@ export interface PlantedOptions {
   readonly stop: AbortSignal;
 }
 
-/** Kept low, because several defects run at once and each thread takes seconds to start. */
+/**
+ * How many scenarios of one defect run in parallel. It is kept low, because several defects run at once and each thread
+ * takes seconds to start.
+ */
 const scenariosAtATime = 2;
 const referenceDefectsAtATime = 4;
 const requirementFailed = 1;
 const nothingProved = 2;
 
-/** The server whose defects are planted in a target list, and how many of them to run at once. */
-export function plantingIn(target: string): { readonly server: PlantedServer; readonly atATime: number } {
+/** Returns which server's planted defects apply to a target list, and how many defects to run at once. */
+export function plantedDefectSetup(target: string): { readonly server: PlantedServer; readonly atATime: number } {
   // Switchlab's own server mostly waits, whereas a cluster of JVMs needs a core.
   return parseTargets(target).new.isReference
     ? { server: 'reference', atATime: referenceDefectsAtATime }
@@ -45,10 +48,10 @@ export function plantingIn(target: string): { readonly server: PlantedServer; re
 }
 
 /**
- * Runs features on a server that has the defect, with the checks that an Apache release gets. Throws `SetupError` when
- * they could not be run.
+ * Runs features on a server that has the defect, with the same checks as for an Apache release. Throws `SetupError` if
+ * the features could not be run.
  */
-export async function runPlanted(defect: PlantedDefect, options: PlantedOptions): Promise<PlantedResult> {
+export async function runPlantedDefect(defect: PlantedDefect, options: PlantedOptions): Promise<PlantedResult> {
   const startedMs = Date.now();
   const server = await serverWith(defect, options);
   const selection = [...options.features, ...(options.tags === null ? [] : ['--tags', options.tags])];
@@ -61,7 +64,7 @@ export async function runPlanted(defect: PlantedDefect, options: PlantedOptions)
     ({ exitCode, scenarios } = await runFeatures(defect, server, [...open, '--parallel', '1'], options));
   const decisive =
     scenarios.find(({ verdict }) => verdict === 'fail') ?? scenarios.find(({ failure }) => failure !== null);
-  const reason = decisive === undefined ? null : reasonOf(decisive);
+  const reason = decisive === undefined ? null : verdictReasonText(decisive);
   const { name, harm, says } = defect;
   const seconds = Math.round((Date.now() - startedMs) / 1000);
   const isClear = says === undefined || (reason ?? '').includes(says);
@@ -70,7 +73,7 @@ export async function runPlanted(defect: PlantedDefect, options: PlantedOptions)
   return { name, harm, outcome: exitCode === requirementFailed ? noticed : otherwise, reason, seconds };
 }
 
-/** How a child run gets a server that has the defect. */
+/** The arguments, environment and parallelism with which a child run starts a server that has the defect. */
 interface ChangedServer {
   readonly args: readonly string[];
   readonly env: Readonly<Record<string, string>>;
@@ -78,9 +81,9 @@ interface ChangedServer {
 }
 
 async function serverWith(defect: PlantedDefect, { target }: PlantedOptions): Promise<ChangedServer> {
-  if (plantingIn(target).server === 'apache')
-    return { args: ['--target', absoluteTargets(target), '--lab-defect', defect.name], env: {}, parallel: 1 };
-  const env = { [programsVariable]: await changedPrograms(defect), [rocketmqChecksVariable]: '1' };
+  if (plantedDefectSetup(target).server === 'apache')
+    return { args: ['--target', absoluteTargetList(target), '--lab-defect', defect.name], env: {}, parallel: 1 };
+  const env = { [bundleFolderEnvVariable]: await buildChangedServer(defect), [rocketmqChecksVariable]: '1' };
   return { args: [], env, parallel: scenariosAtATime };
 }
 
@@ -102,7 +105,7 @@ const outcomeLabels: Readonly<Record<PlantedResult['outcome'], string>> = {
   MISSED: 'MISSED',
 };
 
-export function renderPlanted(results: readonly PlantedResult[]): string {
+export function renderPlantedResults(results: readonly PlantedResult[]): string {
   const rows = results.map(
     ({ name, harm, outcome, reason, seconds }) =>
       `${outcomeLabels[outcome]}  ${name} (${seconds} s)\n  planted: ${harm}\n  reported: ${reason ?? 'nothing: every scenario passed'}`,

@@ -3,16 +3,16 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { z } from 'zod';
 import { SetupError } from '../../base/errors.ts';
-import { text } from '../../base/input/settings-file.ts';
-import { isPackage, projectRoot } from '../../base/paths/project-root.ts';
+import { textSchema } from '../../base/input/settings-file.ts';
+import { isInstalledPackage, projectRoot } from '../../base/paths/project-root.ts';
 import { bundleWithChanges } from '../../lab/targets/bundle.ts';
-import { referenceCache } from '../../lab/targets/reference-programs.ts';
+import { referenceCacheFolder } from '../../lab/targets/reference-programs.ts';
 
 export const sourceChange = z.strictObject({
-  /** Relative to the project's root. */
-  file: text,
+  /** The file to change, relative to the project's root. */
+  file: textSchema,
   /** The text to replace. It must occur exactly once in the file. */
-  from: text,
+  from: textSchema,
   to: z.string(),
 });
 
@@ -25,7 +25,8 @@ interface ChangedSource {
 
 /** Returns the new text of each changed file. Throws `SetupError` if a change no longer applies. */
 export function changedFiles({ name, changes }: ChangedSource): Map<string, string> {
-  if (isPackage) throw new SetupError('Planted defects need the sources of the server: run this in a checkout.');
+  if (isInstalledPackage)
+    throw new SetupError('Planted defects need the sources of the server: run this in a checkout.');
   const files = new Map<string, string>();
   for (const { file, from, to } of changes) {
     const parts = (files.get(file) ?? sourceOf(name, file)).split(from);
@@ -47,7 +48,7 @@ function sourceOf(name: string, file: string): string {
 }
 
 /** Builds the changed server, and returns the folder of its programs. */
-export async function changedPrograms(source: ChangedSource): Promise<string> {
+export async function buildChangedServer(source: ChangedSource): Promise<string> {
   const files = changedFiles(source);
-  return await bundleWithChanges(referenceCache, (file, original) => files.get(file) ?? original);
+  return await bundleWithChanges(referenceCacheFolder, (file, original) => files.get(file) ?? original);
 }

@@ -10,12 +10,12 @@ import { bytemanScript } from '../../lab/host/real/byteman-script.ts';
 import { failpoints } from '../../lab/faults/failpoint.ts';
 import { bytemanJar } from '../../lab/host/real/install-failpoints.ts';
 import { assertRulesMatch } from '../../lab/faults/rule-files.ts';
-import { type Folder, temporaryFolder } from '../../lab/machine/folders.ts';
+import { type DisposableFolder, temporaryFolder } from '../../lab/machine/folders.ts';
 import { skipWithout } from '../../lab/machine/needs.fixture.ts';
 import { installApache } from '../../lab/targets/apache-installation.ts';
 import { everyRole, javaRunserverScript, writeDistribution } from '../../lab/targets/dist.fixture.ts';
 import { distTarget } from '../../lab/targets/dist.ts';
-import { fixFile, selectFixes } from '../../lab/targets/fixes.ts';
+import { bytemanFixFile, selectFixes } from '../../lab/targets/fixes.ts';
 import { seriesDigest, sourcePatches } from '../../model/known-issues/patches.ts';
 import { runInChild } from '../conformance/child-run.ts';
 
@@ -23,7 +23,7 @@ const skip = await skipWithout('java', 'javac', 'mvn');
 const patch = (...args: string[]) => execa('sh', [path.join(projectRoot, 'matrix/fixes/patch.sh'), ...args]);
 
 void describe('a patched distribution of 5.5.1', { skip }, () => {
-  let folder: Folder;
+  let folder: DisposableFolder;
   let stock: string;
   const at = (...names: string[]) => path.join(folder.path, ...names);
 
@@ -76,7 +76,7 @@ void describe('a patched distribution of 5.5.1', { skip }, () => {
 
   test('has every failpoint, and matches the rules of the other fixes', async () => {
     writeFileSync(at('failpoints.btm'), bytemanScript('5.5.1', folder.path, failpoints));
-    const files = [at('failpoints.btm'), ...selectFixes(true, [distTarget(at('patched'))]).map(fixFile)];
+    const files = [at('failpoints.btm'), ...selectFixes(true, [distTarget(at('patched'))]).map(bytemanFixFile)];
     await assertRulesMatch(files, { agent: await bytemanJar(), jars: at('patched/lib'), title: 'the patched jars' });
   });
 

@@ -6,7 +6,7 @@ import { plantedRunPrefix } from '../report/origin.ts';
 import { readReport } from '../report/outputs/write.ts';
 import { statementsOfRun } from '../report/statements/of-run.ts';
 import { plantedDefects } from './planted-defect.ts';
-import { runPlanted } from './run-planted.ts';
+import { runPlantedDefect } from './run-planted.ts';
 
 // In the last two cases, the failing scenario is also tagged with a statement that the defect leaves true.
 const cases = [
@@ -31,7 +31,7 @@ const cases = [
 
 for (const [name, failing, broken, passing, unrelated] of cases)
   test(`with the defect ${name}, only ${broken} does not hold, and ${unrelated} holds`, async (t) => {
-    await runPlanted(plantedDefects([name])[0]!, {
+    await runPlantedDefect(plantedDefects([name])[0]!, {
       target: 'reference',
       features: [failing, passing],
       skipsEndings: true,

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { test } from 'node:test';
 import { execaSync } from 'execa';
 import { projectRoot } from '../../base/paths/project-root.ts';
-import { recordFiles } from '../../model/known-issues/record-lines.ts';
+import { recordFilePatterns } from '../../model/known-issues/record-lines.ts';
 
 const git = (...args: string[]) => execaSync('git', args, { cwd: projectRoot, lines: true }).stdout;
 const skip = !existsSync(path.join(projectRoot, '.git')) && 'needs a git checkout';
@@ -19,9 +19,9 @@ function removedSince(commit: string, file: string): string[] {
 test('no committed record has been deleted or edited', { skip }, () => {
   // The rule holds from the commit that added this test.
   const first = git('log', '--follow', '--diff-filter=A', '--format=%H', '--', import.meta.filename).at(-1) ?? 'HEAD';
-  const commits = git('rev-list', `${first}..HEAD`, '--', ...recordFiles);
+  const commits = git('rev-list', `${first}..HEAD`, '--', ...recordFilePatterns);
   for (const commit of [first, ...commits])
-    for (const change of git('diff', '--numstat', '--no-renames', commit, '--', ...recordFiles)) {
+    for (const change of git('diff', '--numstat', '--no-renames', commit, '--', ...recordFilePatterns)) {
       const [, deleted, file] = change.split('\t');
       const remedy = `${file} lacks records of ${commit}. Restore them, and use publish.ts --retract or --correct.`;
       if (deleted !== '0') assert.deepEqual(removedSince(commit, file!), [], remedy);

@@ -2,8 +2,8 @@ import { inheritedRelease } from '../../lab/targets/target.ts';
 import type { Targets } from '../../lab/targets/targets.ts';
 import { nearestRelease } from '../../model/known-issues/apache-releases.ts';
 import type { RecordedResult } from '../../model/known-issues/recorded-results.ts';
-import { withoutPlace } from '../report/findings.ts';
-import { isLossAmong, type LossPart } from '../report/loss.ts';
+import { findingWithoutLocation } from '../report/findings.ts';
+import { matchesEarlierLoss, type LossPart } from '../report/loss.ts';
 import { withStableKeys } from '../report/scenarios/scenario-names.ts';
 import type { PublishedChange, RunReport, ScenarioResult } from '../report/types.ts';
 import { compactResult, compactRun } from './record.ts';
@@ -12,16 +12,19 @@ import {
   isDecided,
   type PublishedRelease,
   publishedReleases,
-  type Standing,
-  standingsOf,
+  type WorstPublishedResult,
+  worstResultsByScenario,
 } from './standing.ts';
 
 /**
- * How much timing can change a loss that a known issue or the settings explain. Published runs of one scenario differ
- * up to 90 times.
+ * The factor by which timing alone can change the size of a loss that a known issue or the settings explain. Published
+ * runs of one scenario differ by a factor of up to 90.
  */
 const timingFactor = 100;
-/** A baseline without an allowed loss counts as having this one, because such a loss needs messages in flight. */
+/**
+ * The baseline is assumed to have lost at least this many messages as the settings allow, because such a loss occurs
+ * only if messages happen to be in flight.
+ */
 const allowedLeast = 10;
 
 /** The results with which a run is compared. */
@@ -44,14 +47,14 @@ export function publishedBaseline(targets: Targets, published = publishedRelease
 
 export function baselineOfRun(report: RunReport): Baseline {
   const { target: release, run } = report;
-  return { release, run, standings: standingsOf([compactRun(report, { release, purpose: 'suite' })]) };
+  return { release, run, standings: worstResultsByScenario([compactRun(report, { release, purpose: 'suite' })]) };
 }
 
 /**
- * Adds to each result its comparison with the baseline. Published results are not compared with a user's own scenario.
+ * Adds to each result its comparison with the baseline. A user's own scenario is not compared with published results.
  * @param buildIssues the known issues that the tested build has, if that is known
  */
-export function compared(
+export function withBaselineComparison(
   results: readonly ScenarioResult[],
   baseline: Baseline | undefined,
   buildIssues?: readonly string[],
@@ -61,16 +64,17 @@ export function compared(
   return withStableKeys(results).map(([key, result]) => {
     if (run === undefined && (result.id === undefined || !result.uri.startsWith('features/'))) return result;
     const before = standings.get(key);
-    const change = changeOf(before, compactResult(result), buildIssues);
-    // The gate asks whether the baseline ever decided the scenario, also if its worst result is undecided.
+    const change = changeFromBaseline(before, compactResult(result), buildIssues);
+    // Prefer a baseline result that has a verdict, because the gate asks whether the baseline ever reached one, even if
+    // its worst result is undecided.
     const decided = before && ([before, ...before.results].find(isDecided) ?? before);
     const published = { release, ...(run === undefined ? {} : { run }), verdict: decided?.verdict ?? null, change };
     return Object.assign({}, result, { published });
   });
 }
 
-export function changeOf(
-  before: Standing | undefined,
+export function changeFromBaseline(
+  before: WorstPublishedResult | undefined,
   now: RecordedResult,
   buildIssues?: readonly string[],
 ): PublishedChange {
@@ -93,7 +97,8 @@ export function changeOf(
   const isOld = (finding: string) =>
     earlier.some(
       (earlierResult) =>
-        earlierResult.findings?.includes(finding) ?? oldFindings(earlierResult).includes(withoutPlace(finding)),
+        earlierResult.findings?.includes(finding) ??
+        oldFindings(earlierResult).includes(findingWithoutLocation(finding)),
     );
   if (now.verdict === 'fail' && (now.findings ?? oldFindings(now)).some((finding) => !isOld(finding)))
     return 'new-failure';
@@ -102,8 +107,8 @@ export function changeOf(
   // Ignore the known issues of the final audit, which vary with the ending and with timing. The audit's losses are
   // compared below.
   const isNew = issuesInSteps(now).some((id) => earlier.every(({ issues }) => !issues?.includes(id)));
-  // A bug that this build has fixed ended the baseline's steps, and so hid the known issues of later ones. Losses still
-  // count.
+  // Do not count a known issue as new if the baseline's steps always ended early at a bug that this build has fixed,
+  // which hid the issues of later steps. Losses still count.
   const wasHidden = earlier.every((earlierResult) =>
     issuesInSteps(earlierResult).some((id) => buildIssues?.includes(id) === false),
   );
@@ -123,16 +128,17 @@ function oldFindings({ verdict, failure = '' }: RecordedResult): string[] {
 function lossChanges(earlier: readonly RecordedResult[], now: RecordedResult): PublishedChange[] {
   if (now.loss === 'unknown' && now.losses === undefined && earlier.every(({ loss }) => loss === undefined))
     return ['not-compared'];
-  // An uncertain loss in the baseline accounts only for another uncertain one.
+  // An uncertain loss in the baseline can explain only an uncertain loss in this run.
   const losing = earlier.filter(({ loss, losses }) => loss === 'yes' || (now.loss !== 'yes' && losses !== undefined));
   if (now.losses === undefined) return now.loss === 'yes' && losing.length === 0 ? ['new-failure'] : [];
   const parts = losing.flatMap(({ losses = [] }) => losses) as LossPart[];
-  // Known issues account for every lost message of such a result, and the size of their losses depends on timing.
+  // If known issues that the baseline also had explain every lost message, allow a much larger loss, because the size
+  // of such losses depends on timing.
   const isKnown =
     now.verdict === 'deviates' && now.issues?.every((id) => losing.some(({ issues }) => issues?.includes(id)));
   return (now.losses as LossPart[]).map((part) => {
-    const isAmong = (some: readonly LossPart[]) => isLossAmong(part, some, isKnown ? timingFactor : undefined);
-    // A loss without a count cannot show that an unexplained one has not grown.
+    const isAmong = (some: readonly LossPart[]) => matchesEarlierLoss(part, some, isKnown ? timingFactor : undefined);
+    // A baseline loss without a count cannot show that an unexplained loss has not grown.
     const hasSize = isKnown || part.count === undefined || isAmong(parts.filter(({ count }) => count !== undefined));
     if (isAmong(parts)) return hasSize ? 'unchanged' : 'not-compared';
     // Old results do not say where a loss was, or how large.

@@ -1,12 +1,13 @@
-// What the records of runs, searches and failovers keep of a scenario's failures.
+// Extracts the details of a scenario's failures that the published records of runs, searches and failovers keep.
 import { isDivergence } from '../../lab/judge/checks.ts';
 import { failureParts } from '../../model/known-issues/signature.ts';
 import { failedSteps, isExplained } from '../report/decide.ts';
-import { detailsOfStep } from '../report/failure-details.ts';
+import { failureDetailsOfStep } from '../report/failure-details.ts';
 import { hadMissingMessages } from '../report/loss.ts';
 import type { ScenarioResult } from '../report/types.ts';
 
-const partsOf = ({ steps }: ScenarioResult) => failedSteps(steps).flatMap((step) => failureParts(detailsOfStep(step)));
+const partsOf = ({ steps }: ScenarioResult) =>
+  failedSteps(steps).flatMap((step) => failureParts(failureDetailsOfStep(step)));
 
 /** Each failed check or wait with its id, such as `replica-queues gap`, whether or not a known issue explains it. */
 export function failedChecksOf(scenario: ScenarioResult): string[] {

@@ -2,31 +2,34 @@
 import { markdownTable } from '../../base/text/table.ts';
 import {
   countFailovers,
-  eventNames,
-  type Failover,
+  failoverEventNames,
+  type FailoverRecord,
   hasDiverged,
-  hasLost,
+  hasLostMessages,
   hasLostTopics,
   mayHideLoss,
 } from '../../model/known-issues/failovers.ts';
 
-type Events = readonly Failover[];
+type Events = readonly FailoverRecord[];
 type Columns = Readonly<Record<string, (events: Events) => number | string>>;
-type Duration = (failover: Failover) => Failover['stopped'] | undefined;
+type Duration = (failover: FailoverRecord) => FailoverRecord['stopped'] | undefined;
 
 const noFigure = '-';
-const countOf = (test: (failover: Failover) => unknown) => (events: Events) => events.filter(test).length;
+const countOf = (test: (failover: FailoverRecord) => unknown) => (events: Events) => events.filter(test).length;
 const stop: Duration = ({ stopped }) => stopped;
 
-/** Overload that spoils the measurement of the stop also prolongs the fault and the recovery. */
+/**
+ * Returns how long the group had only one copy of its messages. This is unknown if the outage is unknown, because the
+ * overload that spoils that measurement also prolongs the fault and the recovery.
+ */
 const oneCopy: Duration = ({ stopped, longLived }) =>
   stopped === 'unknown' && longLived?.oneCopy !== 'unending' ? 'unknown' : longLived?.oneCopy;
 
-export const longestStop = (events: Events): number | string => secondsOf(events, stop).at(-1) ?? noFigure;
+export const longestOutageSeconds = (events: Events): number | string => secondsOf(events, stop).at(-1) ?? noFigure;
 
 const outcomes: Columns = {
   Failovers: ({ length }) => length,
-  'With loss': countOf((failover) => hasLost(failover) || hasLostTopics(failover)),
+  'With loss': countOf((failover) => hasLostMessages(failover) || hasLostTopics(failover)),
 };
 
 const details: Columns = {
@@ -42,7 +45,7 @@ const details: Columns = {
 
 const times: Columns = {
   'Median outage (s)': (events) => medianOf(secondsOf(events, stop)),
-  'Longest outage (s)': longestStop,
+  'Longest outage (s)': longestOutageSeconds,
   'Not resumed': countOf((failover) => stop(failover) === 'unending'),
   'Not timed': countOf((failover) => stop(failover) === 'unknown'),
   'One copy, median (s)': (events) => medianOf(secondsOf(events, oneCopy)),
@@ -50,15 +53,18 @@ const times: Columns = {
   'Left with one copy': countOf((failover) => oneCopy(failover) === 'unending'),
 };
 
-/** One row for each configuration, which is a build in one layout with one workload. */
+/**
+ * Returns a Markdown table with one row for each configuration. A configuration is a build in one layout with one
+ * workload.
+ */
 export function totalsTable(configurations: ReadonlyMap<string, Events>): string[] {
   const age = (events: Events) => Math.max(...events.map(({ longLived }) => longLived?.ordinal ?? 1));
   return tableOf('Configuration', [...configurations], { ...details, 'Most on one cluster': age });
 }
 
-/** One configuration, with a row for each event. */
-export function lineTable(line: Events): string[] {
-  const rows = eventNames.map((name) => [name, line.filter(({ failure }) => failure === name)] as const);
+/** Returns a Markdown table for one configuration, with a row for each kind of event. */
+export function failoversByEventTable(line: Events): string[] {
+  const rows = failoverEventNames.map((name) => [name, line.filter(({ failure }) => failure === name)] as const);
   return tableOf(
     'Event',
     rows.filter(([, events]) => events.length > 0),
@@ -66,7 +72,10 @@ export function lineTable(line: Events): string[] {
   );
 }
 
-/** @param optional columns that are left out if no row has anything to report in them */
+/**
+ * Returns a Markdown table with one row for each entry of `rows`.\n@param optional columns that are left out if no row
+ * has anything to report in them
+ */
 function tableOf(subject: string, rows: readonly (readonly [string, Events])[], optional: Columns): string[] {
   const used = Object.entries(optional).filter(([, cell]) =>
     rows.some(([, events]) => ![0, noFigure].includes(cell(events))),
@@ -78,14 +87,14 @@ function tableOf(subject: string, rows: readonly (readonly [string, Events])[], 
   );
 }
 
-function sumOf(counts: readonly (Failover['lost'] | undefined)[]): number | string {
+function sumOf(counts: readonly (FailoverRecord['lost'] | undefined)[]): number | string {
   const known = counts.filter((count) => typeof count === 'number');
   const sum = known.reduce((a, b) => a + b, 0);
   if (counts.includes('some')) return `over ${sum}`;
   return known.length === 0 ? noFigure : sum;
 }
 
-/** Rounded up, and sorted. */
+/** Returns the events' measured durations in seconds, rounded up and sorted. */
 function secondsOf(events: Events, duration: Duration): number[] {
   return events
     .map(duration)

@@ -4,8 +4,8 @@ import type { GateCondition } from '../report/verdicts.ts';
 import { isDecided } from './standing.ts';
 
 /**
- * The effect of one result on its run: it `fails` the run, leaves its outcome `open`, or `passes`. Compare it with the
- * baseline first.
+ * Returns the effect of one result on its run: it `fails` the run, leaves the outcome `open`, or `passes`. The result
+ * must already have been compared with the baseline.
  */
 export function gateEffect(result: ScenarioResult, failOn: readonly GateCondition[] = []): 'fails' | 'open' | 'passes' {
   const onNew = failOn.includes('new');

@@ -1,13 +1,13 @@
 import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import type { RecordedResult } from '../../model/known-issues/recorded-results.ts';
-import type { Standing } from './standing.ts';
-import { changeOf } from './compare.ts';
+import type { WorstPublishedResult } from './standing.ts';
+import { changeFromBaseline } from './compare.ts';
 import { simulatedIssuesOf } from '../../model/known-issues/simulated-issues.ts';
 
 const passed = { scenario: 's', hash: 'h', verdict: 'pass' } as RecordedResult;
 const change = (before: RecordedResult, now: RecordedResult) =>
-  changeOf({ results: [before] } as unknown as Standing, now);
+  changeFromBaseline({ results: [before] } as unknown as WorstPublishedResult, now);
 const losing = (more: Partial<RecordedResult>, count?: number): RecordedResult => ({
   ...passed,
   loss: 'yes',

@@ -3,12 +3,12 @@ import path from 'node:path';
 import { SetupError } from '../../base/errors.ts';
 import { selectFixes } from '../../lab/targets/fixes.ts';
 import { parseTargets } from '../../lab/targets/targets.ts';
-import { hasRules, isSuperseded } from '../../model/known-issues/builds.ts';
+import { hasBytemanRules, hasOutdatedPatches } from '../../model/known-issues/builds.ts';
 import {
-  type Failover,
-  type Layout,
-  layoutFile,
-  layouts,
+  type FailoverRecord,
+  type MeasuredLayout,
+  layoutTopologyFile,
+  measuredLayouts,
   measuredFailures,
 } from '../../model/known-issues/failovers.ts';
 import { type RecordedRun, referenceRelease } from '../../model/known-issues/recorded-results.ts';
@@ -20,11 +20,11 @@ import { publishedProfile, referenceProfile } from './standing.ts';
 
 export function publishableRun(report: RunReport, skippedEndings: boolean): RecordedRun {
   const { release } = report.target === referenceRelease ? testedReference(report) : testedBuild(report);
-  if (skippedEndings) throw refusal(report, 'it ran with --no-endings');
-  if (report.ending !== undefined) throw refusal(report, 'it ran with --ending');
+  if (skippedEndings) throw notPublishableError(report, 'it ran with --no-endings');
+  if (report.ending !== undefined) throw notPublishableError(report, 'it ran with --ending');
   const foreign = report.scenarios.find(({ id, uri }) => id === undefined || !uri.startsWith('features/'));
-  if (foreign !== undefined) throw refusal(report, `${foreign.uri} is not one of Switchlab's features`);
-  // The folder of a distribution means nothing to readers.
+  if (foreign !== undefined) throw notPublishableError(report, `${foreign.uri} is not one of Switchlab's features`);
+  // Replace a distribution's folder with its release, because the folder means nothing to readers.
   const target = report.target.replace(/^dist:[^,]+/, `dist:rocketmq-${release}`);
   return compactRun({ ...report, target, scenarios: endedScenarios(report) }, { release, purpose: 'suite' });
 }
@@ -32,10 +32,10 @@ export function publishableRun(report: RunReport, skippedEndings: boolean): Reco
 function testedReference(report: RunReport): Pick<RecordedRun, 'release'> {
   const { run, guest, roles = {}, labDefect, profile } = report;
   if (guest !== null || Object.keys(roles).length > 0)
-    throw refusal(report, 'it mixes the reference with other targets');
+    throw notPublishableError(report, 'it mixes the reference with other targets');
   if (labDefect !== undefined || run.startsWith(plantedRunPrefix))
-    throw refusal(report, 'its server had a defect on purpose');
-  if (profile !== referenceProfile) throw refusal(report, `it must use the profile ${referenceProfile}`);
+    throw notPublishableError(report, 'its server had a defect on purpose');
+  if (profile !== referenceProfile) throw notPublishableError(report, `it must use the profile ${referenceProfile}`);
   return { release: referenceRelease };
 }
 
@@ -52,12 +52,13 @@ export interface MeasuredTable {
 }
 
 /** The rows of a `--cluster` run that belong to the published table, except those in which nothing was measured. */
-export function publishableFailovers(report: RunReport, table: MeasuredTable): Failover[] {
+export function publishableFailovers(report: RunReport, table: MeasuredTable): FailoverRecord[] {
   const { startedMs, seed, hardware } = report;
   const { release, fixes, patches, series } = testedBuild(report, 'documented');
-  const names = Object.keys(layouts) as Layout[];
-  const layout = names.find((name) => layoutFile(name) === path.normalize(table.cluster ?? ''));
-  if (layout === undefined) throw refusal(report, `--cluster must be ${names.map(layoutFile).join(' or ')}`);
+  const names = Object.keys(measuredLayouts) as MeasuredLayout[];
+  const layout = names.find((name) => layoutTopologyFile(name) === path.normalize(table.cluster ?? ''));
+  if (layout === undefined)
+    throw notPublishableError(report, `--cluster must be ${names.map(layoutTopologyFile).join(' or ')}`);
   return endedScenarios(report).flatMap((scenario) => {
     const { name, verdict, knownIssues, commit, messages } = scenario;
     const row = table.rows.find(({ failure }) => failure === name);
@@ -92,9 +93,13 @@ type Tested = Named &
   RunOrigin &
   Partial<Pick<RunReport, 'guest' | 'roles' | 'labDefect' | 'knownFailing' | 'simulated'>>;
 
-export const refusal = ({ run }: Named, why: string) => new SetupError(`${run} cannot be published: ${why}.`);
+export const notPublishableError = ({ run }: Named, why: string) =>
+  new SetupError(`${run} cannot be published: ${why}.`);
 
-/** @param profile the profile that the run must have used */
+/**
+ * Returns the build that a run tested. Throws `SetupError` if such a run cannot be published.
+ * @param profile the profile that the run must have used
+ */
 export function testedBuild(
   report: Tested,
   profile = publishedProfile,
@@ -103,25 +108,34 @@ export function testedBuild(
   const [, source] = /^(apache:[\d.]+|dist:[^,]+)(,apache:[\d.]+)?$/.exec(target) ?? [];
   const release = source?.startsWith('apache:') ? parseTargets(target).new.rocketmq! : source && distributionOf;
   if (release === undefined || guest !== null || Object.keys(roles).length > 0)
-    throw refusal(report, 'it must test only Apache releases, from Maven or a distribution, named with --target');
-  if (labDefect !== undefined) throw refusal(report, 'it ran with --lab-defect');
-  if (report.simulated) throw refusal(report, 'it ran with --simulated');
-  if (report.knownFailing !== undefined) throw refusal(report, 'it ran with --known-failing');
+    throw notPublishableError(
+      report,
+      'it must test only Apache releases, from Maven or a distribution, named with --target',
+    );
+  if (labDefect !== undefined) throw notPublishableError(report, 'it ran with --lab-defect');
+  if (report.simulated) throw notPublishableError(report, 'it ran with --simulated');
+  if (report.knownFailing !== undefined) throw notPublishableError(report, 'it ran with --known-failing');
   const build = { release, fixes: fixes && [...fixes], patches: patches && [...patches], series };
-  if (isSuperseded(build)) throw refusal(report, 'its patches are not the whole current series');
+  if (hasOutdatedPatches(build)) throw notPublishableError(report, 'its patches are not the whole current series');
   const applied = [...(fixes ?? []), ...(patches ?? [])];
-  if (hasRules(build) && selectFixes(true, parseTargets(`apache:${release}`).all).some((id) => !applied.includes(id)))
-    throw refusal(report, 'it must run with all --fixes, with --fixes patches, or with none');
-  if (report.profile !== profile) throw refusal(report, `it must use the profile ${profile}`);
+  if (
+    hasBytemanRules(build) &&
+    selectFixes(true, parseTargets(`apache:${release}`).all).some((id) => !applied.includes(id))
+  )
+    throw notPublishableError(report, 'it must run with all --fixes, with --fixes patches, or with none');
+  if (report.profile !== profile) throw notPublishableError(report, `it must use the profile ${profile}`);
   return build;
 }
 
 export function assertCommitted(report: Named, commits: readonly (string | undefined)[]): void {
   if (commits.some((commit) => commit?.endsWith('-dirty')) || commits.every((commit) => commit === undefined))
-    throw refusal(report, 'it must run from a git checkout without uncommitted changes');
+    throw notPublishableError(report, 'it must run from a git checkout without uncommitted changes');
 }
 
-/** A scenario that never ended has no commit, and no result worth recording. */
+/**
+ * Returns the scenarios that ended, and asserts that they ran from committed sources. A scenario that never ended has
+ * no commit, and no result worth recording.
+ */
 function endedScenarios(report: RunReport): RunReport['scenarios'] {
   const ended = report.scenarios.filter(({ durationMs, verdict }) => durationMs > 0 || verdict !== 'inconclusive');
   assertCommitted(

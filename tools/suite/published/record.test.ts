@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { auditNotes } from '../../lab/audit/notes.ts';
-import { joined } from '../conformance/verdict/confirm.ts';
+import { mergeWithRerun } from '../conformance/verdict/confirm.ts';
 import { scenarioWith } from '../conformance/scenario.fixture.ts';
 import { failedStepWith } from '../report/fixture/failed.ts';
 import { fixtureReport } from '../report/fixture/run.ts';
 import type { RunReport } from '../report/types.ts';
 import { publishableRun } from './publishable.ts';
 import { compactResult } from './record.ts';
-import { publishedReleases, standingsOf } from './standing.ts';
+import { publishedReleases, worstResultsByScenario } from './standing.ts';
 
 const passed = { ...scenarioWith('x'), commit: 'abc' };
 const late = failedStepWith([{ check: 'routes' }]);
@@ -76,9 +76,9 @@ test('a recorded failure names each violated check once, in a fixed order', () =
 });
 
 test('one flaky run makes a published result depend on timing', () => {
-  const flaky = publish({ scenarios: [{ ...joined(scenarioWith('x', late), passed), commit: 'abc' }] });
-  assert.equal(standingsOf([publish({})]).get('x')!.dependsOnTiming, false);
-  assert.equal(standingsOf([publish({}), flaky]).get('x')!.dependsOnTiming, true);
+  const flaky = publish({ scenarios: [{ ...mergeWithRerun(scenarioWith('x', late), passed), commit: 'abc' }] });
+  assert.equal(worstResultsByScenario([publish({})]).get('x')!.dependsOnTiming, false);
+  assert.equal(worstResultsByScenario([publish({}), flaky]).get('x')!.dependsOnTiming, true);
 });
 
 test('only runs of the suite count as the results of a release', () => {

@@ -2,18 +2,21 @@
 import { auditNotes } from '../../lab/audit/notes.ts';
 import type { RecordedResult, RecordedRun } from '../../model/known-issues/recorded-results.ts';
 import { numberedSteps, verdictOfSteps } from '../report/decide.ts';
-import { findingsOf } from '../report/findings.ts';
-import { endingOf, lossOf } from '../report/loss.ts';
+import { unexplainedFailureKeys } from '../report/findings.ts';
+import { lastEndingBegun, lossOf } from '../report/loss.ts';
 import { withStableKeys } from '../report/scenarios/scenario-names.ts';
 import { stateOfStep } from '../report/statements/of-run.ts';
-import { shortened } from '../report/text/readable-json.ts';
+import { truncateWithEllipsis } from '../report/text/readable-json.ts';
 import type { RunReport, ScenarioResult } from '../report/types.ts';
-import { isFlaky, reasonOf } from '../report/verdict.ts';
+import { isFlaky, verdictReasonText } from '../report/verdict.ts';
 import { hasUnexplainedMissing } from './failed-checks.ts';
 
 const reasonLengthMax = 300;
 
-/** @param key the scenario's id, or a substitute key if it has none */
+/**
+ * Converts a scenario's result to its published form.
+ * @param key the scenario's id, or a substitute key if it has none
+ */
 export function compactResult(result: ScenarioResult, key = result.id ?? ''): RecordedResult {
   const { hash, releases, verdict, steps, knownIssues = [], observations, judge, commit } = result;
   const verbs = observations.find(({ what }) => what === auditNotes.verbs)?.value;
@@ -23,7 +26,7 @@ export function compactResult(result: ScenarioResult, key = result.id ?? ''): Re
     new Set(steps.flatMap(({ kind, credit }) => ((kind === 'Hook') === isAudit ? (credit?.issues ?? []) : [])));
   const inAudit = [...issuesOf(true).difference(issuesOf(false))];
   const { answer, parts } = lossOf(result);
-  const ending = endingOf(result);
+  const ending = lastEndingBegun(result);
   const isExplained = verdict === 'pass' || verdict === 'deviates';
   return {
     scenario: key,
@@ -41,8 +44,8 @@ export function compactResult(result: ScenarioResult, key = result.id ?? ''): Re
     ...(answer !== 'yes' && hasUnexplainedMissing(result) ? { missing: true } : {}),
     ...(result.messages?.allowed ? { allowed: result.messages.allowed } : {}),
     ...(isFlaky(result) ? { flaky: true } : {}),
-    ...(verdict === 'fail' ? { findings: findingsOf(result) } : {}),
-    ...(isExplained ? {} : { reason: shortened(reasonOf(result), reasonLengthMax) }),
+    ...(verdict === 'fail' ? { findings: unexplainedFailureKeys(result) } : {}),
+    ...(isExplained ? {} : { reason: truncateWithEllipsis(verdictReasonText(result), reasonLengthMax) }),
     ...(judge === undefined ? {} : { judge }),
     ...(verbs === undefined ? {} : { verbs: String(verbs) }),
     ...(commit === undefined ? {} : { commit }),

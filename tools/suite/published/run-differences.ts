@@ -2,14 +2,14 @@
 import { SetupError } from '../../base/errors.ts';
 import { auditNotes } from '../../lab/audit/notes.ts';
 import { isSameStep } from '../../lab/settings/former-steps.ts';
-import { isLossAmong, lossOf, lossText } from '../report/loss.ts';
+import { matchesEarlierLoss, lossOf, lossText } from '../report/loss.ts';
 import { failedStep } from '../report/text/reason.ts';
 import { withStableKeys } from '../report/scenarios/scenario-names.ts';
 import type { RunReport, ScenarioResult, Verdict } from '../report/types.ts';
-import { reasonOf } from '../report/verdict.ts';
-import { counted, secondsText } from '../../base/text/units.ts';
+import { verdictReasonText } from '../report/verdict.ts';
+import { countWithNoun, secondsText } from '../../base/text/units.ts';
 import { verdictWords } from '../report/verdicts.ts';
-import { baselineOfRun, compared } from './compare.ts';
+import { baselineOfRun, withBaselineComparison } from './compare.ts';
 import { gateEffect } from './gate.ts';
 import { resultText } from '../../base/text/result.ts';
 
@@ -19,9 +19,12 @@ export interface RunComparison {
   readonly durations: readonly RunDifference<number>[];
   /** Losses that the first run did not have, or had in another phase, or had much smaller. */
   readonly losses: readonly RunDifference<string>[];
-  /** Whether there is such a loss, a new failure, or a scenario that the second run lacks or did not decide. */
+  /**
+   * Whether the second run is worse: it has one of the `losses`, a new failure, or lacks a scenario or a verdict that
+   * the first run has.
+   */
   readonly worse: boolean;
-  /** The scenarios that make it so. */
+  /** The scenarios in which the second run is worse. */
   readonly worseIn: readonly string[];
 }
 
@@ -36,7 +39,7 @@ export interface RunDifference<T> {
   readonly reason?: string;
 }
 
-/** Smaller changes of duration are noise on a shared machine. */
+/** A change of duration is reported only if it exceeds this factor. Smaller changes are noise on a shared machine. */
 const durationFactor = 1.5;
 const durationLeastMs = 2_000;
 /**
@@ -66,10 +69,12 @@ export function compareRuns(a: RunReport, b: RunReport): RunComparison {
     .filter(({ from, to }) => from !== to);
   const losses = both.flatMap(({ name, from, to }) => lossChange(name, from, to));
   const changed = new Set([...verdicts, ...losses].map(({ scenario }) => scenario));
-  const judged = withStableKeys(compared(b.scenarios, baselineOfRun(a), b.buildIssues)).filter(([key, result]) => {
-    const effect = gateEffect(result, ['new']);
-    return effect === 'fails' || (effect === 'open' && before.has(key) && changed.has(nameOf(key)));
-  });
+  const judged = withStableKeys(withBaselineComparison(b.scenarios, baselineOfRun(a), b.buildIssues)).filter(
+    ([key, result]) => {
+      const effect = gateEffect(result, ['new']);
+      return effect === 'fails' || (effect === 'open' && before.has(key) && changed.has(nameOf(key)));
+    },
+  );
   const worseIn = [...judged.map(([key]) => key), ...[...before.keys()].filter((key) => !after.has(key))].map(nameOf);
   return {
     verdicts,
@@ -88,13 +93,13 @@ export function compareRuns(a: RunReport, b: RunReport): RunComparison {
 
 function verdictChange(scenario: string, a?: ScenarioResult, b?: ScenarioResult): RunDifference<Verdict | null> {
   const change = { scenario, what: 'verdict', from: a?.verdict ?? null, to: b?.verdict ?? null };
-  return b === undefined || b.verdict === 'pass' ? change : { ...change, reason: reasonOf(b) };
+  return b === undefined || b.verdict === 'pass' ? change : { ...change, reason: verdictReasonText(b) };
 }
 
 function lossChange(scenario: string, a: ScenarioResult, b: ScenarioResult): RunDifference<string>[] {
   const before = lossOf(a).parts;
   const after = lossOf(b).parts;
-  if (after.every((part) => isLossAmong(part, before))) return [];
+  if (after.every((part) => matchesEarlierLoss(part, before))) return [];
   return [{ scenario, what: 'lost', from: lossText(before) || 'none', to: lossText(after) }];
 }
 
@@ -141,7 +146,8 @@ export function renderComparison(
 }
 
 function answerOf(worse: number, changes: number): string {
-  if (worse > 0) return `The second run is worse: ${counted(worse, 'scenario')} got a worse result, or did not run.`;
+  if (worse > 0)
+    return `The second run is worse: ${countWithNoun(worse, 'scenario')} got a worse result, or did not run.`;
   return changes === 0 ? 'The runs do not differ.' : 'Nothing got worse in the second run.';
 }
 

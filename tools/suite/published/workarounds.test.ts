@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { isDefault } from '../../../reference-impl/config/key-table.ts';
-import { specOf } from '../../../reference-impl/config/keys-at.ts';
+import { isDefaultInAnyRelease } from '../../../reference-impl/config/key-table.ts';
+import { findKeySpec } from '../../../reference-impl/config/keys-at.ts';
 import { type SettingTrial, settingTrials } from '../../model/known-issues/advice-basis.ts';
 import { evidenceOf, isWorkaroundProven } from '../../model/known-issues/evidence.ts';
 import { type KnownIssue, knownIssues } from '../../model/known-issues/known-issue.ts';
 import {
-  isResultOf,
+  isResultOfRelease,
   type RecordedResult,
   recordedRuns,
   showsIssue,
@@ -31,7 +31,7 @@ function resultsOn(release: string, scenario: string): RecordedResult[] {
   return recordedRuns()
     .filter((run) => run.release === release && run.role === undefined)
     .flatMap(({ results }) => results)
-    .filter((result) => result.scenario === scenario && isResultOf(release, result));
+    .filter((result) => result.scenario === scenario && isResultOfRelease(release, result));
 }
 
 function passedOn(release: string, scenario: string): boolean {
@@ -68,7 +68,7 @@ function objectionsTo(issue: KnownIssue): string[] {
   const settings = Object.entries(avoid!.settings!);
   const provocation = scenariosWithId(proof!.scenario)[0]!.steps.filter(({ type }) => String(type) === 'Action');
   const keepsDefault = ([key, value]: [string, unknown]) =>
-    isDefault(specOf(role, key)!, String(value)) &&
+    isDefaultInAnyRelease(findKeySpec(role, key)!, String(value)) &&
     !textOf(trial).includes(key) &&
     !textOf(trial).includes(String(issue.hits.settings[key]));
   const withSettings = new Set(
@@ -113,7 +113,7 @@ test('naming two scenarios does not prove a setting', () => {
 });
 
 test('a workaround that names a setting has either a proof or the mark that it comes from the source', () => {
-  const isKey = (word: string) => roles.some((role) => specOf(role, word) !== undefined);
+  const isKey = (word: string) => roles.some((role) => findKeySpec(role, word) !== undefined);
   for (const { id, avoid } of knownIssues()) {
     if (avoid === null) continue;
     const namesSetting = avoid.settings !== undefined || (avoid.text.match(/\b[a-z]+[A-Z]\w+/g) ?? []).some(isKey);

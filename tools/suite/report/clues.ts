@@ -1,19 +1,24 @@
 // Says where to look for the cause of a failure. Clues never change a verdict.
 import { secondsText } from '../../base/text/units.ts';
-import { isLogged, type ProcessEvidence, settingsApply } from '../../lab/judge/credit/issue-evidence.ts';
+import { isIssueLineLogged, type ProcessEvidence, hasIssueSettings } from '../../lab/judge/credit/issue-evidence.ts';
 import { isLoss } from '../../lab/judge/checks.ts';
 import { type FaultName, faults } from '../../lab/faults/faults.ts';
 import type { KnownIssue } from '../../model/known-issues/known-issue.ts';
-import { type FailurePart, failureParts, matchesPart, matchesViolation } from '../../model/known-issues/signature.ts';
-import { creditsOf } from './credit.ts';
-import { detailsOf } from './failure-details.ts';
+import {
+  type FailurePart,
+  failureParts,
+  matchesFailurePart,
+  matchesViolation,
+} from '../../model/known-issues/signature.ts';
+import { explainingIssuesByStep } from './credit.ts';
+import { failureDetailsOfResult } from './failure-details.ts';
 import { failedStep } from './text/reason.ts';
 import type { ScenarioResult } from './types.ts';
-import { isProcessFault, type Timed } from '../../lab/judge/history/events.ts';
-import { namesScenario } from '../../lab/judge/credit/credit.ts';
+import { isProcessFault, type TimedEvent } from '../../lab/judge/history/events.ts';
+import { isScenarioInSymptom } from '../../lab/judge/credit/credit.ts';
 
 interface ClueSources {
-  readonly timeline: readonly Timed[];
+  readonly timeline: readonly TimedEvent[];
   readonly processes: readonly ProcessEvidence[];
   /** Issues that Apache has fixed, and that the tested build should not have. */
   readonly fixedIssues: readonly KnownIssue[];
@@ -24,37 +29,46 @@ interface InjectedFault {
   readonly text: string;
 }
 
-/** Sentences about the failure that decided the verdict. */
-export function cluesOf(result: ScenarioResult, { timeline, processes, fixedIssues }: ClueSources): string[] {
-  const parts = failureParts(detailsOf(result));
+/** Returns sentences that point to the likely cause of the failure that decided the verdict. */
+export function failureClues(result: ScenarioResult, { timeline, processes, fixedIssues }: ClueSources): string[] {
+  const parts = failureParts(failureDetailsOfResult(result));
   const similar = fixedIssues.filter((issue) => resembles(issue, result, parts, processes));
   return [...circumstances(result, parts, timeline), ...similar.map(resemblanceText)];
 }
 
-/** A loss is found long after its cause, so it is placed at the acknowledgement of the first lost message. */
-function circumstances(result: ScenarioResult, parts: readonly FailurePart[], timeline: readonly Timed[]): string[] {
+/**
+ * Describes the faults around the time of a failure. A loss is found long after its cause, so its time is taken to be
+ * the acknowledgement of the first lost message.
+ */
+function circumstances(
+  result: ScenarioResult,
+  parts: readonly FailurePart[],
+  timeline: readonly TimedEvent[],
+): string[] {
   const foundMs = failedStep(result)?.endedMs ?? result.startedMs + result.durationMs;
   const at = (ms: number) => `at ${secondsText(ms - result.startedMs)}`;
-  const told = (label: string, fault?: InjectedFault) => (fault ? [`${label}: ${fault.text}, ${at(fault.atMs)}.`] : []);
+  const faultSentence = (label: string, fault?: InjectedFault) =>
+    fault ? [`${label}: ${fault.text}, ${at(fault.atMs)}.`] : [];
   const past = timeline.filter(({ atMs }) => atMs <= foundMs);
   const injected = injectedFaults(past);
   const [origin] = parts
     .filter(isLoss)
     .flatMap(({ origins = [] }) => origins)
     .sort((a, b) => a.fromMs - b.fromMs);
-  if (origin === undefined) return [...told('Last fault before the failure', injected.at(-1)), ...lastRoles(past)];
+  if (origin === undefined)
+    return [...faultSentence('Last fault before the failure', injected.at(-1)), ...lastRoles(past)];
   const before = injected.findLast(({ atMs }) => atMs <= origin.fromMs);
   const [next, ...later] = injected.filter(({ atMs }) => atMs > origin.fromMs);
   return [
     `${origin.broker} acknowledged the first missing message ${at(origin.fromMs)}.`,
-    ...told('Last fault before that', before),
-    ...told('What the test did next', next),
-    ...told('Last fault before the loss was found', later.at(-1)),
+    ...faultSentence('Last fault before that', before),
+    ...faultSentence('What the test did next', next),
+    ...faultSentence('Last fault before the loss was found', later.at(-1)),
   ];
 }
 
-/** The faults of servers, and those faults of links that are not part of one. */
-function injectedFaults(timeline: readonly Timed[]): InjectedFault[] {
+/** Returns the faults of servers, and the faults of links that are not part of a server's fault. */
+function injectedFaults(timeline: readonly TimedEvent[]): InjectedFault[] {
   const cutOff = new Set<string>();
   return timeline.flatMap((event) => {
     const { atMs } = event;
@@ -68,7 +82,7 @@ function injectedFaults(timeline: readonly Timed[]): InjectedFault[] {
   });
 }
 
-function lastRoles(timeline: readonly Timed[]): string[] {
+function lastRoles(timeline: readonly TimedEvent[]): string[] {
   const records = new Map(timeline.filter((event) => event.kind === 'record').map((record) => [record.group, record]));
   return Array.from(
     records.values(),
@@ -77,7 +91,10 @@ function lastRoles(timeline: readonly Timed[]): string[] {
   );
 }
 
-/** In a scenario that the issue names, the kind of failure is enough, because another release may log other lines. */
+/**
+ * Whether a failure resembles a known issue. In a scenario that the issue names, a matching kind of failure is enough,
+ * because another release may log different lines.
+ */
 function resembles(
   issue: KnownIssue,
   result: ScenarioResult,
@@ -85,19 +102,21 @@ function resembles(
   processes: readonly ProcessEvidence[],
 ): boolean {
   const signatures = (issue.shows ?? [])
-    .filter((shown) => namesScenario(shown, result))
+    .filter((shown) => isScenarioInSymptom(shown, result))
     .flatMap(({ failure }) => failure);
-  if (parts.some((part) => signatures.some((signature) => matchesPart(signature, part)))) return true;
+  if (parts.some((part) => signatures.some((signature) => matchesFailurePart(signature, part)))) return true;
   const step = failedStep(result);
   if (step === null) return false;
   const isAuditFinding = (part: FailurePart) =>
     issue.audit?.findings?.some(
       (finding) =>
         matchesViolation(finding, part) &&
-        settingsApply(issue, part, processes) &&
-        (finding.log === undefined || isLogged(finding.log, part, processes)),
+        hasIssueSettings(issue, part, processes) &&
+        (finding.log === undefined || isIssueLineLogged(finding.log, part, processes)),
     );
-  return creditsOf(result, [issue], processes).has(step) || (step.kind === 'Hook' && parts.some(isAuditFinding));
+  return (
+    explainingIssuesByStep(result, [issue], processes).has(step) || (step.kind === 'Hook' && parts.some(isAuditFinding))
+  );
 }
 
 function resemblanceText({ id, title, fixed, references, source }: KnownIssue): string {

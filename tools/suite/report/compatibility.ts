@@ -1,12 +1,12 @@
 import path from 'node:path';
 import { readYaml } from '../../base/input/yaml-file.ts';
-import { compatibilityTable } from './tables.ts';
+import { compatibilityTableSchema } from './tables.ts';
 import type { RunReport, ScenarioResult, Verdict } from './types.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 
 export interface DocumentedCell {
   readonly requirement: string;
-  /** The id of its scenario, if other cells have the same requirement. */
+  /** The id of the cell's scenario. Present only if other cells have the same requirement. */
   readonly scenario?: string;
   readonly broker: string;
   readonly nameservers: string;
@@ -14,11 +14,17 @@ export interface DocumentedCell {
   readonly switches: boolean;
 }
 
-/** The guide's table of 4.x with 5.x, and the stages of a rolling upgrade within 5.x. Each is a file in `matrix`. */
-export const tableNames = ['compatibility', 'rolling'] as const;
-export type TableName = (typeof tableNames)[number];
+/**
+ * The two compatibility tables, each a file in `matrix`: the guide's table of 4.x with 5.x, and the stages of a rolling
+ * upgrade within 5.x.
+ */
+export const compatibilityTableNames = ['compatibility', 'rolling'] as const;
+export type TableName = (typeof compatibilityTableNames)[number];
 
-/** The keys of `nameservers` and `brokers` name files in `configs/topologies`. */
+/**
+ * A table of server combinations and their documented behaviour. The keys of `nameservers` and `brokers` name files in
+ * `configs/topologies`.
+ */
 export interface CompatibilityTable {
   readonly feature: string;
   readonly nameservers: Readonly<Record<string, string>>;
@@ -26,7 +32,10 @@ export interface CompatibilityTable {
   readonly cells: readonly DocumentedCell[];
 }
 
-/** `observed` is null if the run did not get far enough to observe it. */
+/**
+ * The documented and the observed outcome of one cell. `observed` is null if the run did not get far enough to observe
+ * it.
+ */
 export interface ObservedCell {
   readonly documented: string;
   readonly observed: string | null;
@@ -36,11 +45,11 @@ export interface ObservedCell {
 const tables: Partial<Record<TableName, CompatibilityTable>> = {};
 
 export function readCompatibilityTable(name: TableName = 'compatibility'): CompatibilityTable {
-  return (tables[name] ??= readYaml(path.join(projectRoot, `matrix/${name}.yaml`), compatibilityTable));
+  return (tables[name] ??= readYaml(path.join(projectRoot, `matrix/${name}.yaml`), compatibilityTableSchema));
 }
 
-export function tableFeatures(): string[] {
-  return tableNames.map((name) => readCompatibilityTable(name).feature);
+export function compatibilityFeatureFiles(): string[] {
+  return compatibilityTableNames.map((name) => readCompatibilityTable(name).feature);
 }
 
 export function cellName({ scenario, requirement }: Pick<DocumentedCell, 'scenario' | 'requirement'>): string {
@@ -87,12 +96,12 @@ const outcomes: Readonly<Record<string, string>> = {
   'works, no switch': 'works, no failover',
 };
 
-export function outcomeWords(outcome: string): string {
+export function cellOutcomeText(outcome: string): string {
   return outcomes[outcome] ?? outcome;
 }
 
-export function documentedWords({ online, switches }: DocumentedCell): string {
-  return outcomeWords(inWords(online, online, switches));
+export function documentedOutcomeText({ online, switches }: DocumentedCell): string {
+  return cellOutcomeText(inWords(online, online, switches));
 }
 
 export function testedRows(

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { joined } from '../conformance/verdict/confirm.ts';
+import { mergeWithRerun } from '../conformance/verdict/confirm.ts';
 import { scenarioWith } from '../conformance/scenario.fixture.ts';
 import { failedSteps, isProvenFailure, verdictOfSteps, worstVerdict } from './decide.ts';
 import { failedStepWith } from './fixture/failed.ts';
@@ -52,8 +52,8 @@ test("only a safety violation, a certain loss or a server's exit is a proven fai
 
 test('the failure of a rerun replaces a first result that proved less', () => {
   const first = scenarioWith('x', late);
-  assert.deepEqual(joined(first, scenarioWith('x', unsafe)).steps, [unsafe]);
-  assert.equal(joined({ ...first, verdict: 'deviates' }, first).verdict, 'fail');
+  assert.deepEqual(mergeWithRerun(first, scenarioWith('x', unsafe)).steps, [unsafe]);
+  assert.equal(mergeWithRerun({ ...first, verdict: 'deviates' }, first).verdict, 'fail');
   const missing = failedStepWith([{ check: 'timer-delivered' }], 'Inconclusive');
-  assert.equal(joined(scenarioWith('x', missing), first).verdict, 'fail');
+  assert.equal(mergeWithRerun(scenarioWith('x', missing), first).verdict, 'fail');
 });

@@ -1,9 +1,9 @@
 // Combines the failures of a scenario's steps and hooks into one verdict: `fail` outranks `inconclusive`, which
 // outranks `unsupported`.
-import { isLoss, isSafetyFailure, isWrongValue, violationsIn } from '../../lab/judge/checks.ts';
-import { detailsOf, detailsOfStep } from './failure-details.ts';
+import { isLoss, isSafetyFailure, isWrongValue, violationsInFailure } from '../../lab/judge/checks.ts';
+import { failureDetailsOfResult, failureDetailsOfStep } from './failure-details.ts';
 import type { ScenarioResult, StepResult, Verdict } from './types.ts';
-import { serverExitOf } from './verdict-of-error.ts';
+import { serverExitCause } from './verdict-of-error.ts';
 import { verdictRank } from './verdicts.ts';
 import type { FailureDetails } from '../../base/failure.ts';
 
@@ -15,8 +15,8 @@ type Failed = Pick<ScenarioResult, 'failure' | 'failureDetails'>;
  */
 export function failedSteps(steps: readonly StepResult[]): StepResult[] {
   const rank = (step: StepResult) => {
-    const details = detailsOfStep(step);
-    if (isSafetyFailure(details)) return violationsIn(details).some(isLoss) ? 0 : 1;
+    const details = failureDetailsOfStep(step);
+    if (isSafetyFailure(details)) return violationsInFailure(details).some(isLoss) ? 0 : 1;
     const byVerdict = 2 * verdictRank(step.verdict ?? 'fail');
     return byVerdict + (details.kind === 'process-exit' ? 2 : 3);
   };
@@ -60,24 +60,29 @@ export function verdictOfSteps({ verdict, steps }: Pick<ScenarioResult, 'verdict
  */
 export function isProvenFailure(run: Failed & Pick<ScenarioResult, 'verdict'>): boolean {
   if (run.verdict !== 'fail') return false;
-  const details = detailsOf(run);
-  const hasLoss = violationsIn(details).some((violation) => isLoss(violation) && violation.dependsOnTiming !== true);
+  const details = failureDetailsOfResult(run);
+  const hasLoss = violationsInFailure(details).some(
+    (violation) => isLoss(violation) && violation.dependsOnTiming !== true,
+  );
   // An old result has only a sentence, which does not say whether the failure was lateness.
   const isWrong = run.failureDetails !== undefined && isWrongValue(details);
-  return hasLoss || isSafetyFailure(details) || isWrong || serverExitOf(details) === 'by itself';
+  return hasLoss || isSafetyFailure(details) || isWrong || serverExitCause(details) === 'by itself';
 }
 
-/** A precondition changes nothing that a scenario does, so results with and without it can be compared. */
+/**
+ * Whether a step is a precondition. A precondition changes nothing that a scenario does, so results with and without it
+ * can be compared.
+ */
 export function isPrecondition({ text }: { readonly text: string }): boolean {
   return text.startsWith('provided that ');
 }
 
-/** The steps by whose position a failure is located. */
+/** Returns the steps that count when a failure is located by step number: all but hooks and preconditions. */
 export function numberedSteps(steps: readonly StepResult[]): StepResult[] {
   return steps.filter((step) => step.kind !== 'Hook' && !isPrecondition(step));
 }
 
-/** A step for a finding of the final audit that no hook threw. */
+/** Creates a step that represents the final audit, for reporting a finding that no Cucumber hook threw. */
 export function auditStep(endedMs: number): StepResult {
   return {
     kind: 'Hook',
@@ -90,6 +95,6 @@ export function auditStep(endedMs: number): StepResult {
   };
 }
 
-export function failedWith(step: StepResult, failureDetails: FailureDetails, verdict: Verdict): StepResult {
+export function markStepFailed(step: StepResult, failureDetails: FailureDetails, verdict: Verdict): StepResult {
   return { ...step, status: 'FAILED', message: failureDetails.message, failureDetails, verdict };
 }

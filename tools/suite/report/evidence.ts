@@ -2,14 +2,14 @@ import { existsSync, globSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { SendAttempt, Violation } from '../../lab/judge/history/ledger.ts';
 import type { OverriddenSetting } from '../../lab/settings/overridden-settings.ts';
-import { evidenceFolder } from '../../lab/run/evidence-folder.ts';
+import { scenarioEvidenceFolder } from '../../lab/run/evidence-folder.ts';
 import { type ClientRecovery, recoveryFile } from '../../lab/run/recovery.ts';
 import { parseStoredEvent } from '../../lab/run/timeline.ts';
 import { violationsFile } from '../../lab/run/violations.ts';
 import { withMessageVerdict, reportedViolation } from './message-verdict.ts';
-import { withOldExit } from './old-formats.ts';
+import { withExitFlag } from './old-formats.ts';
 import type { LedgerSummary, ScenarioResult } from './types.ts';
-import type { Timed } from '../../lab/judge/history/events.ts';
+import type { TimedEvent } from '../../lab/judge/history/events.ts';
 import { readHistory } from '../../lab/run/history-file.ts';
 
 /**
@@ -17,9 +17,9 @@ import { readHistory } from '../../lab/run/history-file.ts';
  * them.
  */
 export interface ScenarioEvidence {
-  /** Absolute path. */
+  /** The absolute path of the evidence folder. */
   readonly folder: string;
-  readonly timeline: readonly Timed[];
+  readonly timeline: readonly TimedEvent[];
   readonly attempts: readonly SendAttempt[];
   readonly violations: readonly Violation[];
   /** Names of the log files. */
@@ -32,14 +32,17 @@ export function readEvidence(runFolder: string, { evidence }: ScenarioResult): S
   if (!existsSync(folder)) return null;
   return {
     folder,
-    timeline: readLines<object>(path.join(folder, 'timeline.ndjson')).map(parseStoredEvent).map(withOldExit),
-    attempts: readLines<SendAttempt>(path.join(folder, 'attempts.jsonl')),
+    timeline: readJsonLines<object>(path.join(folder, 'timeline.ndjson')).map(parseStoredEvent).map(withExitFlag),
+    attempts: readJsonLines<SendAttempt>(path.join(folder, 'attempts.jsonl')),
     violations: (readJson(path.join(folder, violationsFile)) as Violation[] | null) ?? [],
     logs: logsIn(folder),
   };
 }
 
-/** The processes' output files, plus the server logs of a distribution, which prints little to its output. */
+/**
+ * Returns the names of a scenario's log files: the processes' output files, plus the server logs of a distribution,
+ * which prints little to its output.
+ */
 function logsIn(folder: string): string[] {
   const printed = readdirSync(folder).filter((file) => file.endsWith('.log'));
   const written = globSync('*-logs/**/{broker,store,controller,namesrv}.log', { cwd: folder });
@@ -47,7 +50,7 @@ function logsIn(folder: string): string[] {
 }
 
 export function withEvidence(result: ScenarioResult, runFolder: string, isRerun = false): ScenarioResult {
-  const evidence = evidenceFolder(result, isRerun);
+  const evidence = scenarioEvidenceFolder(result, isRerun);
   const found = readEvidence(runFolder, { ...result, evidence });
   const judged = result.savesChecks ? withMessageVerdict(result, readHistory(path.join(runFolder, evidence))) : result;
   if (found === null) return judged;
@@ -82,7 +85,7 @@ function ledgerSummary(attempts: readonly SendAttempt[], delivered: number): Led
   return { attempts: attempts.length, acknowledged, stored, refused, unknown, delivered };
 }
 
-export function readLines<T>(file: string): T[] {
+export function readJsonLines<T>(file: string): T[] {
   if (!existsSync(file)) return [];
   const lines = readFileSync(file, 'utf8').split('\n');
   // Drop the last element: it is empty, or a partial line left by a killed process.

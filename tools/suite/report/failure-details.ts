@@ -1,13 +1,13 @@
 import type { FailureDetails } from '../../base/failure.ts';
-import { oldFailure, oldViolation } from './old-formats.ts';
+import { parseOldFailure, parseOldViolation } from './old-formats.ts';
 import type { ScenarioResult, StepResult } from './types.ts';
 
-export function detailsOf(result: Pick<ScenarioResult, 'failure' | 'failureDetails'>): FailureDetails {
-  return result.failureDetails ?? oldFailure(result.failure ?? '');
+export function failureDetailsOfResult(result: Pick<ScenarioResult, 'failure' | 'failureDetails'>): FailureDetails {
+  return result.failureDetails ?? parseOldFailure(result.failure ?? '');
 }
 
-export function detailsOfStep({ message, failureDetails }: StepResult): FailureDetails {
-  return detailsOf({ failure: message, failureDetails });
+export function failureDetailsOfStep({ message, failureDetails }: StepResult): FailureDetails {
+  return failureDetailsOfResult({ failure: message, failureDetails });
 }
 
 export function violationParts({ text, summary, singular, examples = [] }: ScenarioResult['broken'][number]): {
@@ -15,5 +15,5 @@ export function violationParts({ text, summary, singular, examples = [] }: Scena
   readonly singular?: string;
   readonly examples: readonly string[];
 } {
-  return summary === undefined ? oldViolation(text) : { summary, singular, examples };
+  return summary === undefined ? parseOldViolation(text) : { summary, singular, examples };
 }

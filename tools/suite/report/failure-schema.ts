@@ -2,8 +2,8 @@
 import { z } from 'zod';
 import { failureKinds, lossTraitNames } from '../../base/failure.ts';
 
-export const count = z.int().min(0);
-export const ms = z.number().min(0);
+export const countSchema = z.int().min(0);
+export const millisecondsSchema = z.number().min(0);
 
 const fields = z.record(z.string(), z.string()).describe('Values that distinguish failures of the same check.');
 
@@ -21,8 +21,10 @@ const singleFailure = z.strictObject({
   wait: z
     .strictObject({
       condition: z.string(),
-      deadlineMs: ms.describe('The deadline on an idle machine. For a lapse, how long the condition had to hold.'),
-      waitedMs: ms.optional(),
+      deadlineMs: millisecondsSchema.describe(
+        'The deadline on an idle machine. For a lapse, how long the condition had to hold.',
+      ),
+      waitedMs: millisecondsSchema.optional(),
       last: z.string().describe('What the last poll returned or threw, possibly truncated.'),
       lastIsJson: z.boolean(),
     })
@@ -72,7 +74,7 @@ const singleFailure = z.strictObject({
           .tuple([z.number(), z.number()])
           .optional()
           .describe('For messages that were delivered too early: the first and the last delivery.'),
-        count: count.optional().describe('For a loss: how many messages or queues are affected.'),
+        count: countSchema.optional().describe('For a loss: how many messages or queues are affected.'),
         keys: z.array(z.string()).optional().describe('For a loss without origins: the messages or queues.'),
       }),
     )
@@ -87,7 +89,7 @@ const singleFailure = z.strictObject({
     .describe('The unexpected failover that is the failure, or preceded it.'),
 });
 
-export const failureDetails = singleFailure
+export const failureDetailsSchema = singleFailure
   .extend({
     consequence: singleFailure.optional().describe("The step's own failure, if an earlier violation is the cause."),
   })

@@ -5,9 +5,12 @@ import type { ScenarioResult, StepResult } from './types.ts';
 export interface FailurePoint {
   readonly step: StepResult | null;
   readonly violation: Violation | null;
-  /** Unix time in ms at which the first offending row was sent or seen, or else at which the step failed. */
+  /**
+   * The Unix time in ms at which the violation's first message was sent or seen. If there is none, the time at which
+   * the step failed.
+   */
   readonly momentMs: number;
-  /** The sends around that moment, in order. */
+  /** The sends around `momentMs`, in order. */
   readonly rows: readonly SendAttempt[];
   /** The keys of the offending messages. */
   readonly offending: ReadonlySet<string>;
@@ -15,7 +18,10 @@ export interface FailurePoint {
 
 const rowsEachSide = 6;
 
-/** Null for a scenario that passed. */
+/**
+ * Locates a scenario's failure: the failed step, the violation, its time, and the sends around that time. Returns null
+ * for a scenario that passed.
+ */
 export function failurePointOf(scenario: ScenarioResult, evidence: ScenarioEvidence | null): FailurePoint | null {
   if (scenario.verdict === 'pass') return null;
   const step = scenario.steps.find(({ status }) => status !== 'PASSED' && status !== 'SKIPPED') ?? null;
@@ -31,7 +37,10 @@ export function failurePointOf(scenario: ScenarioResult, evidence: ScenarioEvide
   return { step, violation, momentMs, rows, offending };
 }
 
-/** A violation's row refers to messages by `key`, or by `firstKey` and `laterKey` for two messages at one offset. */
+/**
+ * Returns the message keys in one row of a violation. A row has either `key`, or `firstKey` and `laterKey` for two
+ * messages at one offset.
+ */
 function keysOf(row: object): string[] {
   const { key, firstKey, laterKey } = row as { key?: unknown; firstKey?: unknown; laterKey?: unknown };
   return [key, firstKey, laterKey].filter((value) => typeof value === 'string');

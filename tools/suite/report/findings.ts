@@ -2,30 +2,33 @@ import type { FailureDetails } from '../../base/failure.ts';
 import { isLoss } from '../../lab/judge/checks.ts';
 import { failureParts } from '../../model/known-issues/signature.ts';
 import { failedSteps, isExplained, numberedSteps } from './decide.ts';
-import { detailsOf, detailsOfStep } from './failure-details.ts';
+import { failureDetailsOfResult, failureDetailsOfStep } from './failure-details.ts';
 import type { ScenarioResult } from './types.ts';
 
 /**
- * Every failure of a scenario that no known issue explains, in both of its runs. Equal failures have equal keys:
- * `violation contents @ step 5`. A loss has no place here, because losses are also compared by place and size.
+ * Returns a key for each failure of a scenario that no known issue explains, in both of its runs. Equal failures have
+ * equal keys, such as `violation contents @ step 5`. The key of a loss has no `@` part, because losses are compared
+ * separately by place and size.
  */
-export function findingsOf(result: ScenarioResult): string[] {
+export function unexplainedFailureKeys(result: ScenarioResult): string[] {
   const scenarioSteps = numberedSteps(result.steps);
   const unexplained = failedSteps(result.steps).filter(
     (step) => (step.verdict ?? 'fail') === 'fail' && !isExplained(step),
   );
-  // Whether a consumer reads a message before it is lost depends on timing, so a wait for it adds nothing to the loss.
-  const hasLoss = unexplained.some((step) => failureParts(detailsOfStep(step)).some(isLoss));
+  // If messages were lost, ignore a failed wait for their delivery. It adds nothing to the loss, and whether a consumer
+  // reads a message before it is lost depends on timing.
+  const hasLoss = unexplained.some((step) => failureParts(failureDetailsOfStep(step)).some(isLoss));
   const distinct = unexplained.filter(({ awaitedLost }) => !(hasLoss && awaitedLost));
   const ofSteps = distinct.flatMap((step) =>
-    keysAt(detailsOfStep(step), step.kind === 'Hook' ? 'audit' : `step ${scenarioSteps.indexOf(step) + 1}`),
+    keysAt(failureDetailsOfStep(step), step.kind === 'Hook' ? 'audit' : `step ${scenarioSteps.indexOf(step) + 1}`),
   );
-  const ofRun = result.verdict !== 'fail' ? [] : ofSteps.length > 0 ? ofSteps : keysAt(detailsOf(result), 'scenario');
+  const ofRun =
+    result.verdict !== 'fail' ? [] : ofSteps.length > 0 ? ofSteps : keysAt(failureDetailsOfResult(result), 'scenario');
   return [...new Set([...ofRun, ...(result.runs ?? []).flatMap(({ findings = [] }) => findings)])].sort();
 }
 
-/** A finding without its place, as old results record it. */
-export function withoutPlace(finding: string): string {
+/** Removes the `@ step` part from a finding's key, giving the form that old results record. */
+export function findingWithoutLocation(finding: string): string {
   return finding.split(' @ ')[0]!;
 }
 
@@ -35,19 +38,20 @@ export function stepOfFinding(finding: string): number | undefined {
   return step === undefined ? undefined : Number(step);
 }
 
-/** The violated check. Undefined for another kind of failure. */
+/** Returns the violated check that a finding's key names. Returns undefined for another kind of failure. */
 export function checkOfFinding(finding: string): string | undefined {
-  const [kind, check] = withoutPlace(finding).split(' ');
+  const [kind, check] = findingWithoutLocation(finding).split(' ');
   return kind === 'violation' ? check : undefined;
 }
 
 export function isLossFinding(finding: string): boolean {
-  const [, check, id] = withoutPlace(finding).split(' ');
+  const [, check, id] = findingWithoutLocation(finding).split(' ');
   return isLoss({ check, id });
 }
 
 function keysAt(details: FailureDetails, place: string): string[] {
-  // Most waits have no id, and the audit has many of them. Numbers are left out, because they name the replica.
+  // Identify a wait of the final audit by its condition, because the audit has many waits and most have no id. Numbers
+  // are removed, because they only name the replica.
   const wait =
     place === 'audit' && details.id === undefined ? details.wait?.condition.replaceAll(/\d+/g, '') : undefined;
   return failureParts(details).map((part) => {

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { auditNotes } from '../../lab/audit/notes.ts';
 import { faultNames } from '../../lab/faults/faults.ts';
 import { scenarioAt } from '../conformance/scenario.fixture.ts';
-import { gateFaults, leftOutOfGate } from './gate-faults.ts';
+import { gateFaults, omittedGateFaultLines } from './gate-faults.ts';
 import type { ScenarioResult, Verdict } from './types.ts';
 import { runRemarks } from './verdict.ts';
 
@@ -13,9 +13,9 @@ function result(id: string, verdict: Verdict, planned: readonly string[], inject
 }
 
 const complete = result('all', 'pass', gateFaults, gateFaults);
-const impossible = leftOutOfGate([complete], false);
+const impossible = omittedGateFaultLines([complete], false);
 const missing = (scenarios: readonly ScenarioResult[], isShard: boolean) =>
-  leftOutOfGate(scenarios, isShard).filter((line) => !impossible.includes(line));
+  omittedGateFaultLines(scenarios, isShard).filter((line) => !impossible.includes(line));
 
 test('each fault of a broker is required of the gate, or named as impossible', () => {
   for (const pair of faultNames.flatMap((fault) => [`master ${fault}`, `slave ${fault}`]))

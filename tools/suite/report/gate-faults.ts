@@ -1,4 +1,5 @@
-// The release gate has every kind of fault on every role. This file defines those pairs, and says which a run lacked.
+// The release gate injects every kind of fault into every role. This file defines those pairs of role and fault, and
+// reports which of them a run left out.
 import { auditNotes } from '../../lab/audit/notes.ts';
 import { connectionFaultNames, type FaultName, faultNames } from '../../lab/faults/faults.ts';
 import type { StepTraits } from '../../lab/settings/step-traits.ts';
@@ -28,14 +29,15 @@ const exclusions: readonly Exclusion[] = [
 ];
 
 /**
- * Pairs that are no faults of their own: a NameServer connects to nobody, and the kinds of connection are a broker's.
+ * Pairs of role and fault that make no sense: a NameServer opens no connections, and the connection faults apply only
+ * to brokers.
  */
 const meaningless: readonly Omit<Exclusion, 'why'>[] = [
   { roles: ['namesrv'], faults: ['no-controllers', 'no-answers', 'no-brokers'] },
   { roles: others, faults: connectionFaultNames },
 ];
 
-/** The pairs that the gate must inject, such as `master killed`. */
+/** The pairs of role and fault that the gate must inject, such as `master killed`. */
 export const gateFaults: readonly string[] = [
   ...new Set(pairsOf({ roles, faults: faultNames })).difference(
     new Set([...exclusions, ...meaningless].flatMap(pairsOf)),
@@ -51,10 +53,10 @@ export function plannedFaultsOf(traits: readonly StepTraits[]): string[] {
 type Result = Pick<ScenarioResult, 'id' | 'name' | 'verdict' | 'knownIssues' | 'observations' | 'plannedFaults'>;
 
 /**
- * One line for each reason why faults were left out. A fault counts only if the lab injected it in a scenario that
- * has a verdict. A finished shard answers only for the faults of its own scenarios.
+ * Returns one line for each reason why the gate left out faults. A fault counts as covered only if the lab injected it
+ * in a scenario that has a verdict. For a finished shard, only the faults of its own scenarios are considered.
  */
-export function leftOutOfGate(scenarios: readonly Result[], isFinishedShard: boolean): string[] {
+export function omittedGateFaultLines(scenarios: readonly Result[], isFinishedShard: boolean): string[] {
   const injected = new Set(scenarios.filter(hasVerdict).flatMap(injectedIn));
   const missing = gateFaults.flatMap((pair) => {
     const planned = scenarios.filter(({ plannedFaults }) => plannedFaults?.includes(pair));

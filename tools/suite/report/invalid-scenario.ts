@@ -1,5 +1,5 @@
 import type { ScenarioResult, ThrownError } from './types.ts';
-import { detailsOf } from './failure-details.ts';
+import { failureDetailsOfResult } from './failure-details.ts';
 
 /** Whether the error is a mistake in the scenario or in the user's program, which says nothing about the target. */
 export function isScenarioError({ type }: ThrownError): boolean {
@@ -12,5 +12,5 @@ export function describeScenarioError({ type, message = '' }: ThrownError): stri
 
 /** Whether a scenario failed with a `ScenarioError`, which makes the run exit with code 3. */
 export function isInvalidScenario(result: Pick<ScenarioResult, 'verdict' | 'failure' | 'failureDetails'>): boolean {
-  return result.verdict === 'inconclusive' && detailsOf(result).kind === 'invalid-scenario';
+  return result.verdict === 'inconclusive' && failureDetailsOfResult(result).kind === 'invalid-scenario';
 }

@@ -6,15 +6,15 @@ import {
   applicableIssues,
   type TargetRelease,
   type Regression,
-  regressions,
+  knownRegressions,
   renderRegressions,
-  withRegressionTags,
+  expandRegressionTag,
 } from './known-issues.ts';
 import type { ScenarioResult, StepResult, Verdict } from './types.ts';
 import { ConditionFailure, failureDetails, ProcessExit } from '../../base/errors.ts';
 import type { Settings } from '../../base/input/settings-file.ts';
 import { auditRemarks } from './text/audit-remarks.ts';
-import type { Signature } from '../../model/known-issues/signature.ts';
+import type { FailureSignature } from '../../model/known-issues/signature.ts';
 
 const issue: KnownIssue = {
   id: 'queues-vanish',
@@ -30,7 +30,7 @@ const issue: KnownIssue = {
   cause: 'Nobody keeps them.',
   references: ['https://github.com/apache/rocketmq/issues/9403', 'https://github.com/apache/rocketmq/pull/9404'],
 };
-const lost = { kind: 'assertion', id: ['queues-kept'] } satisfies Signature;
+const lost = { kind: 'assertion', id: ['queues-kept'] } satisfies FailureSignature;
 const shown = {
   scenarios: ['master-killed'],
   steps: ['no queue is lost'],
@@ -193,10 +193,10 @@ test('an issue that names the scenario takes precedence over one that matches by
 });
 
 test('the @regression tag expands to the tags of all regressions', () => {
-  const each = regressions().map(({ requirement }) => `@${requirement}`);
+  const each = knownRegressions().map(({ requirement }) => `@${requirement}`);
   assert.deepEqual(each.slice(0, 2), ['@CTL-REG-01', '@CTL-REG-02']);
-  assert.equal(withRegressionTags('@regression and not @slow'), `(${each.join(' or ')}) and not @slow`);
-  assert.equal(withRegressionTags('@regressions'), '@regressions');
+  assert.equal(expandRegressionTag('@regression and not @slow'), `(${each.join(' or ')}) and not @slow`);
+  assert.equal(expandRegressionTag('@regressions'), '@regressions');
 });
 
 test('the regression table shows the expected and the observed state of each regression', () => {

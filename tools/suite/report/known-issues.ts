@@ -2,26 +2,32 @@ import { lte, satisfies } from 'semver';
 import { type KnownIssue, knownIssues, releaseMayHaveIssue } from '../../model/known-issues/known-issue.ts';
 import type { ProcessEvidence } from '../../lab/judge/credit/issue-evidence.ts';
 import { auditNotes } from '../../lab/audit/notes.ts';
-import { creditsOf } from './credit.ts';
+import { explainingIssuesByStep } from './credit.ts';
 import { failedSteps, failureFieldsOf, isExplained, worstVerdict } from './decide.ts';
 import type { ScenarioResult } from './types.ts';
 import { tableLines } from '../../base/text/table.ts';
-import { namesScenario } from '../../lab/judge/credit/credit.ts';
+import { isScenarioInSymptom } from '../../lab/judge/credit/credit.ts';
 
 /** The release that runs one role. `original` is true for Apache's own release, and false for a custom build. */
 export interface TargetRelease {
   readonly role: string;
   readonly version: string;
   readonly original: boolean;
-  /** This release runs only DLedger groups beside the group under test, so only its DLedger issues apply. */
+  /**
+   * True if this release runs only DLedger groups alongside the group under test, so that only its DLedger issues
+   * apply.
+   */
   readonly isBeside?: boolean;
 }
 
 /** A known issue that affects a release of the run. */
 export type ApplicableIssue = KnownIssue & {
-  /** If true, a scenario that the issue always breaks must fail. If it passes, the issue's file is wrong. */
+  /** If true, a scenario that the issue always breaks must fail. If that scenario passes, the issue's file is wrong. */
   readonly mustShow: boolean;
-  /** The release is newer than all that were checked, or is a custom build, so the issue may have been fixed in it. */
+  /**
+   * True if the release is a custom build, or is newer than all releases that were checked, so that the issue may have
+   * been fixed in it.
+   */
   readonly isPresumed: boolean;
 };
 
@@ -47,9 +53,9 @@ function affectedRelease(issue: KnownIssue, tested: readonly TargetRelease[]): T
 }
 
 /**
- * A scenario whose failures are all explained by issues of its releases `deviates`. If some are not, those decide its
- * verdict.
- * @param processesOf the settings and logs of a scenario's servers
+ * Matches failed scenarios against known issues. A scenario whose failures are all explained by issues of its releases
+ * gets the verdict `deviates`. Otherwise the unexplained failures decide its verdict.
+ * @param processesOf returns the settings and logs of a scenario's servers
  */
 export function applyKnownIssues(
   results: readonly ScenarioResult[],
@@ -67,7 +73,7 @@ function credited(
   issues: readonly ApplicableIssue[],
   processes: readonly ProcessEvidence[],
 ): ScenarioResult {
-  const credits = creditsOf(result, issues, processes);
+  const credits = explainingIssuesByStep(result, issues, processes);
   const knownIssues = [...new Set([...credits.values()].flatMap((credit) => credit.issues))];
   if (knownIssues.length === 0) return result;
   const steps = result.steps.map((step) => (credits.has(step) ? { ...step, credit: credits.get(step)! } : step));
@@ -81,7 +87,10 @@ function deviationOf({ id, title, references }: KnownIssue) {
   return { verdict: 'deviates', deviation: `${title} (${references[0]})`, knownIssue: id } as const;
 }
 
-/** Earlier versions let a scenario pass if a known issue had lost messages in its final audit. */
+/**
+ * Changes a pass to `deviates` if the final audit noted that a known issue lost messages. Earlier versions of Switchlab
+ * stored such a scenario as passed.
+ */
 export function withNotedLoss(result: ScenarioResult): ScenarioResult {
   const noted = result.observations.find(({ what }) => what === auditNotes.knownLoss);
   const issue = result.verdict === 'pass' && noted && knownIssues().find(({ id }) => id === noted.value);
@@ -89,14 +98,14 @@ export function withNotedLoss(result: ScenarioResult): ScenarioResult {
 }
 
 /**
- * Checks a passed scenario against the issues that should have failed it. It fails if one must show, because that
- * issue's file is then wrong.
+ * Checks a passed scenario against the issues that should have made it fail. If such an issue has `mustShow`, the
+ * scenario fails, because that issue's file is then wrong.
  */
 function withAbsentIssues(result: ScenarioResult, issues: readonly ApplicableIssue[]): ScenarioResult {
   // Deadlines are extended on a starved machine, so an issue that causes a timeout may not have shown.
   if (result.observations.some(({ what }) => what === 'starved')) return result;
   const absent = issues.filter(({ shows = [] }) =>
-    shows.some((shown) => !shown.sometimes && namesScenario(shown, result)),
+    shows.some((shown) => !shown.sometimes && isScenarioInSymptom(shown, result)),
   );
   const wrong = absent.find(({ mustShow }) => mustShow);
   if (wrong !== undefined) {
@@ -107,14 +116,14 @@ function withAbsentIssues(result: ScenarioResult, issues: readonly ApplicableIss
   return absentIssues.length === 0 ? result : { ...result, absentIssues };
 }
 
-export function regressions(): Regression[] {
+export function knownRegressions(): Regression[] {
   return knownIssues()
     .filter((issue): issue is Regression => issue.requirement !== undefined)
     .sort((a, b) => a.requirement.localeCompare(b.requirement));
 }
 
-export function withRegressionTags(expression: string): string {
-  const each = regressions().map(({ requirement }) => `@${requirement}`);
+export function expandRegressionTag(expression: string): string {
+  const each = knownRegressions().map(({ requirement }) => `@${requirement}`);
   return expression.replaceAll(/@regression\b/g, `(${each.join(' or ')})`);
 }
 

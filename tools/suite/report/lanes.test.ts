@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { lanesOf, spanOf } from './lanes.ts';
-import { withOldExit } from './old-formats.ts';
+import { buildTimelineLanes, scenarioTimeSpan } from './lanes.ts';
+import { withExitFlag } from './old-formats.ts';
 import { sendDensity } from './send-density.ts';
 import type { ScenarioResult } from './types.ts';
-import type { Timed } from '../../lab/judge/history/events.ts';
+import type { TimedEvent } from '../../lab/judge/history/events.ts';
 
 const step = (text: string, endedMs: number, status = 'PASSED') => ({
   kind: 'Action',
@@ -21,10 +21,11 @@ const scenario = {
   steps: [step('one', 2000), step('two', 6000, 'FAILED'), step('three', 6000, 'SKIPPED')],
 } as unknown as ScenarioResult;
 
-const lanes = (timeline: readonly Timed[]) => new Map(lanesOf(scenario, timeline).map((lane) => [lane.label, lane]));
+const lanes = (timeline: readonly TimedEvent[]) =>
+  new Map(buildTimelineLanes(scenario, timeline).map((lane) => [lane.label, lane]));
 
 test('the time axis ends with the last executed step, before the cleanup', () => {
-  assert.deepEqual(spanOf(scenario), { fromMs: 1000, toMs: 6000 });
+  assert.deepEqual(scenarioTimeSpan(scenario), { fromMs: 1000, toMs: 6000 });
   const steps = lanes([]).get('steps')!;
   assert.deepEqual(
     steps.bars.map(({ label, kind }) => [label, kind]),
@@ -47,7 +48,7 @@ test('a process lane shows starting, running, paused and killed states, but not 
     ['started', 4000],
     ['SIGKILL', 7000],
   ] as const;
-  const lane = lanes(seen.map(([what, atMs]) => withOldExit({ kind: 'process', process, what, atMs }))).get(process)!;
+  const lane = lanes(seen.map(([what, atMs]) => withExitFlag({ kind: 'process', process, what, atMs }))).get(process)!;
   assert.deepEqual(
     lane.bars.map(({ kind, fromMs, toMs }) => [kind, fromMs, toMs]),
     [

@@ -1,5 +1,11 @@
 import type { ScenarioResult } from './types.ts';
-import type { Timed, RouteEvent, RecordEvent, LinkEvent, ProcessEvent } from '../../lab/judge/history/events.ts';
+import type {
+  TimedEvent,
+  RouteEvent,
+  ControllerRecordEvent,
+  LinkEvent,
+  ProcessEvent,
+} from '../../lab/judge/history/events.ts';
 
 /** A time range, as Unix time in ms. */
 export interface TimeSpan {
@@ -7,7 +13,7 @@ export interface TimeSpan {
   readonly toMs: number;
 }
 
-export interface Bar extends TimeSpan {
+export interface TimelineBar extends TimeSpan {
   /** The CSS class, such as `step`, `runs`, `frozen` or `cut`. */
   readonly kind: string;
   /** Shown on the bar if there is room. */
@@ -16,33 +22,40 @@ export interface Bar extends TimeSpan {
   readonly text: string;
 }
 
-export interface Mark {
+export interface TimelineMark {
   readonly atMs: number;
   readonly kind: string;
   readonly text: string;
 }
 
-export interface Lane {
+export interface TimelineLane {
   readonly label: string;
   /** The process that the lane is about. */
   readonly server?: string;
-  readonly bars: readonly Bar[];
-  readonly marks: readonly Mark[];
+  readonly bars: readonly TimelineBar[];
+  readonly marks: readonly TimelineMark[];
 }
 
-/** A scenario's timeline ends with its last step, which hides the kills of the cleanup. */
-export function spanOf({ startedMs, durationMs, steps }: ScenarioResult): TimeSpan {
+/**
+ * Returns the period that a scenario's timeline covers. It ends with the last step, so that it does not show the
+ * cleanup killing the servers.
+ */
+export function scenarioTimeSpan({ startedMs, durationMs, steps }: ScenarioResult): TimeSpan {
   const executed = steps.filter(({ kind, status }) => kind !== 'Hook' && status !== 'SKIPPED');
   const toMs = executed.at(-1)?.endedMs ?? startedMs + durationMs;
   return { fromMs: startedMs, toMs: Math.max(toMs, startedMs + 1) };
 }
 
-export function lanesOf(scenario: ScenarioResult, timeline: readonly Timed[], span = spanOf(scenario)): Lane[] {
+export function buildTimelineLanes(
+  scenario: ScenarioResult,
+  timeline: readonly TimedEvent[],
+  span = scenarioTimeSpan(scenario),
+): TimelineLane[] {
   const within = timeline.filter(({ atMs }) => atMs < span.toMs);
-  const processes = within.filter((event): event is Timed<ProcessEvent> => event.kind === 'process');
-  const links = within.filter((event): event is Timed<LinkEvent> => event.kind === 'link');
-  const routes = within.filter((event): event is Timed<RouteEvent> => event.kind === 'route');
-  const records = within.filter((event): event is Timed<RecordEvent> => event.kind === 'record');
+  const processes = within.filter((event): event is TimedEvent<ProcessEvent> => event.kind === 'process');
+  const links = within.filter((event): event is TimedEvent<LinkEvent> => event.kind === 'link');
+  const routes = within.filter((event): event is TimedEvent<RouteEvent> => event.kind === 'route');
+  const records = within.filter((event): event is TimedEvent<ControllerRecordEvent> => event.kind === 'record');
   const lanes = [
     stepLane(scenario),
     ...ofGroups(records, (events) => [masterLane(events, span), setLane(events, span)]),
@@ -57,11 +70,11 @@ export function lanesOf(scenario: ScenarioResult, timeline: readonly Timed[], sp
 
 function ofGroups<E extends { readonly group: string }>(
   events: readonly E[],
-  lanesOf: (laneEvents: E[]) => Lane[],
-): Lane[] {
+  buildTimelineLanes: (laneEvents: E[]) => TimelineLane[],
+): TimelineLane[] {
   const groups = byName(events, ({ group }) => group);
   return groups.flatMap(([group, laneEvents]) =>
-    lanesOf(laneEvents).map(({ label, bars, marks }) => ({
+    buildTimelineLanes(laneEvents).map(({ label, bars, marks }) => ({
       label: groups.length > 1 ? `${group}: ${label}` : label,
       bars,
       marks,
@@ -69,7 +82,7 @@ function ofGroups<E extends { readonly group: string }>(
   );
 }
 
-function stepLane({ steps }: ScenarioResult): Lane {
+function stepLane({ steps }: ScenarioResult): TimelineLane {
   const executed = steps.filter(({ kind, status }) => (kind === 'Hook' ? status === 'FAILED' : status !== 'SKIPPED'));
   const bars = executed.map(({ keyword, text, status, endedMs, durationMs }) => ({
     fromMs: endedMs - durationMs,
@@ -81,12 +94,12 @@ function stepLane({ steps }: ScenarioResult): Lane {
   return { label: 'steps', bars, marks: [] };
 }
 
-function masterLane(records: readonly Timed<RecordEvent>[], span: TimeSpan): Lane {
+function masterLane(records: readonly TimedEvent<ControllerRecordEvent>[], span: TimeSpan): TimelineLane {
   const bars = stretches(records, ({ master, masterEpoch }) => `${master} ${masterEpoch}`, span).map(
     ({ first: { master, masterEpoch, controller }, fromMs, toMs }) => ({
       fromMs,
       toMs,
-      kind: master === null ? 'nobody' : `replica r${replicaOf(master)}`,
+      kind: master === null ? 'nobody' : `replica r${replicaNumberInName(master)}`,
       label: `${master ?? 'none'} · epoch ${masterEpoch}`,
       text: `${controller}: master ${master ?? 'none'}, epoch ${masterEpoch}`,
     }),
@@ -94,35 +107,35 @@ function masterLane(records: readonly Timed<RecordEvent>[], span: TimeSpan): Lan
   return { label: 'master, epoch', bars, marks: [] };
 }
 
-function setLane(records: readonly Timed<RecordEvent>[], span: TimeSpan): Lane {
+function setLane(records: readonly TimedEvent<ControllerRecordEvent>[], span: TimeSpan): TimelineLane {
   const bars = stretches(records, ({ inSync, syncStateSetEpoch }) => `${inSync.join()} ${syncStateSetEpoch}`, span).map(
     ({ first: { inSync, syncStateSetEpoch }, fromMs, toMs }) => ({
       fromMs,
       toMs,
       kind: 'set',
-      label: inSync.map((name) => replicaOf(name)).join(', '),
+      label: inSync.map((name) => replicaNumberInName(name)).join(', '),
       text: `in sync: ${inSync.join(', ')}; epoch ${syncStateSetEpoch} of the SyncStateSet`,
     }),
   );
   return { label: 'SyncStateSet', bars, marks: [] };
 }
 
-function routeLane(namesrv: string, routes: readonly Timed<RouteEvent>[], span: TimeSpan): Lane {
+function routeLane(namesrv: string, routes: readonly TimedEvent<RouteEvent>[], span: TimeSpan): TimelineLane {
   const bars = stretches(routes, ({ master, slaves }) => `${master} ${slaves.join()}`, span).map(
     ({ first: { master, slaves }, fromMs, toMs }) => ({
       fromMs,
       toMs,
-      kind: master === null ? 'nobody' : `replica r${replicaOf(master)}`,
-      label: `${master ?? 'no master'}${slaves.length > 0 ? ` + ${slaves.map(replicaOf).join(', ')}` : ''}`,
+      kind: master === null ? 'nobody' : `replica r${replicaNumberInName(master)}`,
+      label: `${master ?? 'no master'}${slaves.length > 0 ? ` + ${slaves.map(replicaNumberInName).join(', ')}` : ''}`,
       text: `${namesrv} lists master ${master ?? 'none'}, slaves ${slaves.join(', ') || 'none'}`,
     }),
   );
   return { label: `route, ${namesrv}`, bars, marks: [] };
 }
 
-function processLane(name: string, events: readonly Timed<ProcessEvent>[], span: TimeSpan): Lane {
-  const bars: Bar[] = [];
-  const marks: Mark[] = [];
+function processLane(name: string, events: readonly TimedEvent<ProcessEvent>[], span: TimeSpan): TimelineLane {
+  const bars: TimelineBar[] = [];
+  const marks: TimelineMark[] = [];
   let state: { readonly kind: string; readonly sinceMs: number } | null = null;
   const enter = (kind: string | null, atMs: number) => {
     if (state !== null) bars.push(processBar(name, state.kind, state.sinceMs, atMs));
@@ -140,7 +153,7 @@ function processLane(name: string, events: readonly Timed<ProcessEvent>[], span:
   return { label: name, server: name, bars, marks };
 }
 
-function processBar(name: string, kind: string, fromMs: number, toMs: number): Bar {
+function processBar(name: string, kind: string, fromMs: number, toMs: number): TimelineBar {
   const label = kind === 'frozen' ? 'paused' : '';
   return { fromMs, toMs, kind, label, text: `${name} ${kind === 'frozen' ? 'is paused' : kind}` };
 }
@@ -152,7 +165,7 @@ const linkStates: Readonly<Record<string, { readonly label: string; readonly sen
 };
 
 /** The state of a link, as the label of a bar and as the end of a sentence. */
-export function linkWords(what: string): (typeof linkStates)[string] {
+export function linkStateTexts(what: string): (typeof linkStates)[string] {
   return linkStates[what] ?? { label: what, sentence: `is ${what}` };
 }
 
@@ -160,8 +173,8 @@ export function linkWords(what: string): (typeof linkStates)[string] {
 const togetherMs = 700;
 const cutLanesMax = 4;
 
-function cutLanes(links: readonly Timed<LinkEvent>[], span: TimeSpan): Lane[] {
-  const lanes: Bar[][] = [];
+function cutLanes(links: readonly TimedEvent<LinkEvent>[], span: TimeSpan): TimelineLane[] {
+  const lanes: TimelineBar[][] = [];
   for (const bar of cuts(links, span)) {
     const free =
       lanes.find((bars) => bars.at(-1)!.toMs <= bar.fromMs) ?? (lanes.length < cutLanesMax ? null : lanes[0]!);
@@ -171,7 +184,7 @@ function cutLanes(links: readonly Timed<LinkEvent>[], span: TimeSpan): Lane[] {
   return lanes.map((bars, i) => ({ label: i === 0 ? 'links' : '', bars, marks: [] }));
 }
 
-function cuts(links: readonly Timed<LinkEvent>[], span: TimeSpan): Bar[] {
+function cuts(links: readonly TimedEvent<LinkEvent>[], span: TimeSpan): TimelineBar[] {
   const open = new Map<string, { readonly fromMs: number; readonly what: string }>();
   const cut: { readonly path: string; readonly what: string; readonly fromMs: number; readonly toMs: number }[] = [];
   const close = (path: string, toMs: number) => {
@@ -195,8 +208,8 @@ function cuts(links: readonly Timed<LinkEvent>[], span: TimeSpan): Bar[] {
     fromMs: group[0]!.fromMs,
     toMs: Math.max(...group.map(({ toMs }) => toMs)),
     kind: 'cut',
-    label: `${group.length === 1 ? group[0]!.path : `${group.length} links`} ${linkWords(group[0]!.what).label}`,
-    text: `${linkWords(group[0]!.what).label}: ${group.map(({ path }) => path).join('; ')}`,
+    label: `${group.length === 1 ? group[0]!.path : `${group.length} links`} ${linkStateTexts(group[0]!.what).label}`,
+    text: `${linkStateTexts(group[0]!.what).label}: ${group.map(({ path }) => path).join('; ')}`,
   }));
 }
 
@@ -205,7 +218,7 @@ function near(a: TimeSpan, b: TimeSpan): boolean {
 }
 
 /** Merges consecutive events with the same state into periods. The last one lasts until the end of the span. */
-function stretches<E extends Timed>(events: readonly E[], stateOf: (event: E) => string, span: TimeSpan) {
+function stretches<E extends TimedEvent>(events: readonly E[], stateOf: (event: E) => string, span: TimeSpan) {
   const changes = events.filter((event, i) => i === 0 || stateOf(event) !== stateOf(events[i - 1]!));
   return changes.map((first, i) => ({ first, fromMs: first.atMs, toMs: changes[i + 1]?.atMs ?? span.toMs }));
 }
@@ -215,7 +228,7 @@ function byName<E>(events: readonly E[], nameOf: (event: E) => string): [string,
   return [...groups].sort(([a], [b]) => a.localeCompare(b));
 }
 
-/** `broker-a-1` is replica 1. */
-export function replicaOf(name: string): string {
+/** Returns the replica number in a broker's name. For example, `broker-a-1` is replica 1. */
+export function replicaNumberInName(name: string): string {
   return /\d+$/.exec(name)?.[0] ?? name;
 }

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { auditNotes } from '../../lab/audit/notes.ts';
-import { joined } from '../conformance/verdict/confirm.ts';
+import { mergeWithRerun } from '../conformance/verdict/confirm.ts';
 import { scenarioWith } from '../conformance/scenario.fixture.ts';
 import { failedStepWith } from './fixture/failed.ts';
-import { isLossAmong, lossOf, lossText } from './loss.ts';
+import { matchesEarlierLoss, lossOf, lossText } from './loss.ts';
 
 const missing = { check: 'timer-delivered' };
 const passed = scenarioWith('x');
@@ -21,8 +21,8 @@ test('missing messages are a loss only if timing cannot explain them', () => {
 });
 
 test('of two runs, the one with the more certain loss counts', () => {
-  assert.equal(lossOf({ ...uncertain, runs: joined(uncertain, certain).runs }).answer, 'yes');
-  assert.equal(lossOf({ ...passed, runs: joined(passed, uncertain).runs }).answer, 'unknown');
+  assert.equal(lossOf({ ...uncertain, runs: mergeWithRerun(uncertain, certain).runs }).answer, 'yes');
+  assert.equal(lossOf({ ...passed, runs: mergeWithRerun(passed, uncertain).runs }).answer, 'unknown');
 });
 
 test('a loss is located by its step, not counting hooks, and one in the audit matches any step', () => {
@@ -31,10 +31,10 @@ test('a loss is located by its step, not counting hooks, and one in the audit ma
   assert.equal(lossText(parts), 'timer messages in the final audit, 2 timer messages in step 1');
   const inAudit = parts[0]!;
   const inStep = parts[1]!;
-  assert.ok(isLossAmong(inAudit, [inStep]) && isLossAmong(inStep, [inAudit]));
-  assert.equal(isLossAmong({ ...inStep, count: 5000 }, parts), false);
+  assert.ok(matchesEarlierLoss(inAudit, [inStep]) && matchesEarlierLoss(inStep, [inAudit]));
+  assert.equal(matchesEarlierLoss({ ...inStep, count: 5000 }, parts), false);
   assert.deepEqual(
-    [16, 17].map((count) => isLossAmong({ ...inStep, count }, [inStep])),
+    [16, 17].map((count) => matchesEarlierLoss({ ...inStep, count }, [inStep])),
     [true, false],
   );
 });
@@ -45,6 +45,6 @@ test('a loss without a count is never merged into a count, in one run or in two'
   const countsOf = (result: typeof passed) => lossOf(result).parts.map(({ count }) => count);
   assert.deepEqual(countsOf(losing(undefined, undefined)), [undefined]);
   assert.deepEqual(countsOf(losing(2, undefined, 3)), [5, undefined]);
-  assert.deepEqual(countsOf({ ...losing(2), runs: joined(losing(2), losing(undefined)).runs }), [2, undefined]);
-  assert.deepEqual(countsOf({ ...losing(2), runs: joined(losing(2), losing(3)).runs }), [3]);
+  assert.deepEqual(countsOf({ ...losing(2), runs: mergeWithRerun(losing(2), losing(undefined)).runs }), [2, undefined]);
+  assert.deepEqual(countsOf({ ...losing(2), runs: mergeWithRerun(losing(2), losing(3)).runs }), [3]);
 });

@@ -1,12 +1,12 @@
 // Decides whether a scenario lost messages. Reports, retries, `--resume`, `--cluster`, comparisons and publishing all
 // use this module.
-import { deliveryWait } from '../../base/retry-rule.ts';
-import { counted } from '../../base/text/units.ts';
+import { deliveryWaitId } from '../../base/retry-rule.ts';
+import { countWithNoun } from '../../base/text/units.ts';
 import { auditNotes } from '../../lab/audit/notes.ts';
-import { isSafetyViolation, lossKindOf, violationsIn, isMissingMessage } from '../../lab/judge/checks.ts';
-import { type Ending, endingNames } from '../../lab/settings/endings.ts';
+import { isSafetyViolation, lossKindOf, violationsInFailure, isMissingMessage } from '../../lab/judge/checks.ts';
+import { type AuditEnding, endingNames } from '../../lab/settings/endings.ts';
 import { failedSteps, numberedSteps } from './decide.ts';
-import { detailsOfStep } from './failure-details.ts';
+import { failureDetailsOfStep } from './failure-details.ts';
 import type { Loss, ScenarioResult } from './types.ts';
 import { wasOverloaded } from './verdict-of-error.ts';
 
@@ -20,13 +20,16 @@ type Result = Pick<ScenarioResult, 'verdict' | 'steps' | 'observations' | 'runs'
 const growthFactor = 3;
 const growthMargin = 10;
 
-/** Groups the parts that can be merged. A part without a count stays apart, because any count could understate it. */
+/**
+ * Groups the parts of a loss that can be merged. A part without a count is kept separate, because any count could
+ * understate it.
+ */
 const mergeable = (parts: readonly LossPart[]) =>
   Map.groupBy(parts, ({ kind, step, ending, count }) => [kind, step, ending, count === undefined].join()).values();
 
 /**
- * The loss of messages that the settings protect. If the scenario ran twice, a loss in either run counts, and the
- * larger of two.
+ * Returns a scenario's loss of protected messages. If the scenario ran twice, a loss in either run counts, and of two
+ * equivalent losses the larger one is reported.
  */
 export function lossOf(result: Result): Loss {
   const all = [lossOfRun(result), ...(result.runs ?? []).flatMap(({ loss }) => loss ?? [])];
@@ -44,13 +47,16 @@ export function mayHaveLost(result: Result): boolean {
   return lossOf(result).parts.length > 0;
 }
 
-/** Like `mayHaveLost`, and also if the consumer did not get stored messages. No retry can clear such a result. */
+/**
+ * Like `mayHaveLost`, but also true if a consumer did not receive stored messages. A passing rerun does not cancel such
+ * a result.
+ */
 export function hadMissingMessages(result: Result): boolean {
   return (
     mayHaveLost(result) ||
     failedSteps(result.steps)
-      .map(detailsOfStep)
-      .some((details) => details.id === deliveryWait || violationsIn(details).some(isMissingMessage))
+      .map(failureDetailsOfStep)
+      .some((details) => details.id === deliveryWaitId || violationsInFailure(details).some(isMissingMessage))
   );
 }
 
@@ -58,11 +64,11 @@ function lossOfRun(result: Result): Loss {
   const { verdict, steps, observations } = result;
   const numbered = numberedSteps(steps);
   const inAuditAt = (endedMs: number) => {
-    const ending = endingOf({ observations: observations.filter(({ atMs }) => atMs <= endedMs) });
+    const ending = lastEndingBegun({ observations: observations.filter(({ atMs }) => atMs <= endedMs) });
     return ending === undefined ? {} : { ending };
   };
   const found = failedSteps(steps).flatMap((step) =>
-    violationsIn(detailsOfStep(step)).flatMap((violation) => {
+    violationsInFailure(failureDetailsOfStep(step)).flatMap((violation) => {
       const kind = lossKindOf(violation);
       if (kind === undefined) return [];
       const { count, dependsOnTiming } = violation;
@@ -74,7 +80,8 @@ function lossOfRun(result: Result): Loss {
   );
   if (observations.some(({ what }) => what === auditNotes.knownLoss))
     found.push({ part: { kind: 'scheduled', ...inAuditAt(Infinity) }, isCertain: true });
-  // Beside a certain loss, messages that may yet have arrived count as unchecked, as they do in `messages`.
+  // If any loss is certain, list only the certain ones. Messages that might still have arrived then count as unchecked,
+  // as they do in `messages`.
   const listed = found
     .filter(({ isCertain }) => isCertain || !found.some((stepLoss) => stepLoss.isCertain))
     .map(({ part }) => part);
@@ -90,14 +97,14 @@ function lossOfRun(result: Result): Loss {
   return { answer: parts.length > 0 || isUnchecked ? 'unknown' : 'no', parts };
 }
 
-/** The last ending that the final audit began. */
-export function endingOf({ observations }: Pick<ScenarioResult, 'observations'>): Ending | undefined {
+/** Returns the last kind of final restart that the final audit began, if any. */
+export function lastEndingBegun({ observations }: Pick<ScenarioResult, 'observations'>): AuditEnding | undefined {
   const begun = observations.findLast(({ what }) => what === auditNotes.ending);
   return endingNames.find((name) => name === begun?.value);
 }
 
 /** Whether an earlier loss was of the same kind, in the same phase, and not much smaller. */
-export function isLossAmong(
+export function matchesEarlierLoss(
   { kind, count = 0, step, ending }: LossPart,
   earlier: readonly LossPart[],
   factor = growthFactor,
@@ -110,7 +117,8 @@ export function isLossAmong(
       // kept that step from detecting it.
       (earlierPart.step === undefined || step === undefined || earlierPart.step === step),
   );
-  // An earlier loss without a count does not lift the limit that a counted one sets.
+  // If any earlier loss has a count, only the counted losses set the limit. An earlier loss without a count does not
+  // remove that limit.
   const limits = similar.flatMap((earlierPart) =>
     earlierPart.count === undefined ? [] : factor * earlierPart.count + growthMargin,
   );
@@ -129,12 +137,12 @@ const kindWords: Readonly<Record<LossPart['kind'], readonly [one: string, severa
   unconfirmed: ['unconfirmed message'],
 };
 
-/** For example `182 messages in step 6`, or `3 timer messages in the ending "killed"`. */
+/** Describes a loss, for example `182 messages in step 6`, or `3 timer messages in the ending "killed"`. */
 export function lossText(parts: readonly LossPart[]): string {
   const texts = parts.map(({ kind, count, step, ending }) => {
     const [singular, several = `${singular}s`] = kindWords[kind];
     const audit = ending === undefined ? 'the final audit' : `the ending "${ending}"`;
-    return `${count === undefined ? several : counted(count, singular, several)} in ${step === undefined ? audit : `step ${step}`}`;
+    return `${count === undefined ? several : countWithNoun(count, singular, several)} in ${step === undefined ? audit : `step ${step}`}`;
   });
   return texts.join(', ');
 }

@@ -1,11 +1,11 @@
 import { cpSync, existsSync } from 'node:fs';
 import path from 'node:path';
 import { SetupError } from '../../base/errors.ts';
-import { messagesAgainFile, messagesFile } from './messages.ts';
+import { rerunMessagesFile, cucumberMessagesFile } from './messages.ts';
 import { byFileAndLine } from './scenarios/scenario-names.ts';
 import type { RunReport } from './types.ts';
 
-export interface FoundRun {
+export interface ReportWithFolder {
   readonly report: RunReport;
   readonly folder: string;
 }
@@ -84,11 +84,11 @@ export function assertAllShards(reports: readonly Pick<RunReport, 'run' | 'shard
 }
 
 /** Copies the shards' evidence, messages and settings into the folder of the merged run. */
-export function joinEvidence(runs: readonly FoundRun[], runFolder: string): void {
+export function joinEvidence(runs: readonly ReportWithFolder[], runFolder: string): void {
   for (const { folder, report } of runs) {
     const evidence = path.join(folder, 'scenarios');
     if (existsSync(evidence)) cpSync(evidence, path.join(runFolder, 'scenarios'), { recursive: true });
-    for (const file of [messagesFile, messagesAgainFile, 'settings.json']) {
+    for (const file of [cucumberMessagesFile, rerunMessagesFile, 'settings.json']) {
       if (!existsSync(path.join(folder, file))) continue;
       const { name, ext } = path.parse(file);
       cpSync(path.join(folder, file), path.join(runFolder, `${name}-${report.shard!.index}${ext}`));

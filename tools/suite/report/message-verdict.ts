@@ -1,26 +1,29 @@
-// Applies the verdict on a history to the result of its scenario, so that the result does not depend on what the steps
-// threw.
+// Applies the judge's verdict on a scenario's history to the scenario's result, so that the result does not depend on
+// which errors the steps threw.
 import type { ViolatedInvariant, SingleFailure } from '../../base/failure.ts';
-import { isLoss, violationsIn, isSafetyViolation, isGrave } from '../../lab/judge/checks.ts';
+import { isLoss, violationsInFailure, isSafetyViolation, isSafetyViolationOrLoss } from '../../lab/judge/checks.ts';
 import { type Violation, exampleRows } from '../../lab/judge/history/ledger.ts';
 import { violationFailure } from '../../lab/run/violations.ts';
-import { addsUp, type MessageAccount } from '../../lab/judge/account.ts';
-import { failedSteps, failureFieldsOf, worstVerdict, failedWith, auditStep } from './decide.ts';
-import { detailsOfStep } from './failure-details.ts';
-import { accountText } from './text/message-account.ts';
+import { isAccountBalanced, type MessageAccount } from '../../lab/judge/account.ts';
+import { failedSteps, failureFieldsOf, worstVerdict, markStepFailed, auditStep } from './decide.ts';
+import { failureDetailsOfStep } from './failure-details.ts';
+import { messageCountsText } from './text/message-account.ts';
 import type { ScenarioResult, StepResult } from './types.ts';
-import { type HistoryVerdict, judgeHistory, type History, type Reading } from '../../lab/judge/judge.ts';
+import { type HistoryVerdict, judgeHistory, type History, type HistoryReading } from '../../lab/judge/judge.ts';
 import { auditNotes } from '../../lab/audit/notes.ts';
 import { knownIssues } from '../../model/known-issues/known-issue.ts';
 import { matchesViolation } from '../../model/known-issues/signature.ts';
 
-/** Cucumber times steps with a monotonic clock, which can drift from the time of day. */
+/**
+ * The tolerance for matching a finding to a step by time. Cucumber times steps with a monotonic clock, which can drift
+ * from the time of day.
+ */
 const clockSkewMs = 100;
 
 /**
- * Adds the account of the messages to a result. A violation that no step reported fails the step of its check. The
- * result is inconclusive if the counts do not add up, or if it would pass with unchecked messages or without evidence
- * for a required check.
+ * Adds the judge's message counts to a result. A violation that no step reported fails the step during which its check
+ * ran. The result is inconclusive if the counts do not add up, or if it would pass with unchecked messages or without
+ * evidence for a required check.
  */
 export function withMessageVerdict(result: ScenarioResult, history: History): ScenarioResult {
   if (history.acknowledged.size + history.readings.length === 0 && result.messages === undefined) return result;
@@ -37,7 +40,7 @@ export function withMessageVerdict(result: ScenarioResult, history: History): Sc
       ? steps
       : [
           ...steps,
-          failedWith(
+          markStepFailed(
             auditStep(Math.max(0, ...steps.map(({ endedMs }) => endedMs))),
             { kind: 'error', id: 'message-account', message: gap },
             'inconclusive',
@@ -48,7 +51,7 @@ export function withMessageVerdict(result: ScenarioResult, history: History): Sc
     ...judged,
     steps: withAwaitedLosses(all, fates),
     broken: findings
-      .filter(({ type, violation }) => isGrave(violation) || ofGroup.has(type))
+      .filter(({ type, violation }) => isSafetyViolationOrLoss(violation) || ofGroup.has(type))
       .map(({ violation }) => reportedViolation(violation)),
     verdict: worstVerdict(failed),
     ...failureFieldsOf(failed[0]!),
@@ -56,21 +59,23 @@ export function withMessageVerdict(result: ScenarioResult, history: History): Sc
 }
 
 /**
- * The readings about a group rather than its messages. Each covers the whole run so far, and so repeats earlier
- * violations.
+ * The types of reading that describe a broker group rather than its messages. Each such reading covers the whole run so
+ * far, and so repeats earlier violations.
  */
-const ofGroup: ReadonlySet<Reading['type']> = new Set(['timeline', 'tables', 'probe', 'replicas']);
+const ofGroup: ReadonlySet<HistoryReading['type']> = new Set(['timeline', 'tables', 'probe', 'replicas']);
 
 /**
- * Leaves out what is known of the group already: from a failed step, from a known issue that the audit noted, or from
- * another reading.
+ * Removes the findings about the broker group that are already reported: by a failed step, by a known issue that the
+ * audit noted, or by another reading.
  */
 function newFindings(
   { steps, observations }: ScenarioResult,
   findings: HistoryVerdict['findings'],
 ): HistoryVerdict['findings'] {
   const failed = failedSteps(steps);
-  const reported = new Set(failed.flatMap((step) => violationsIn(detailsOfStep(step))).map(({ check }) => check));
+  const reported = new Set(
+    failed.flatMap((step) => violationsInFailure(failureDetailsOfStep(step))).map(({ check }) => check),
+  );
   const noted = observations.filter(({ what }) => what === auditNotes.knownIssue).map(({ value }) => value);
   const isNoted = (violation: Violation) =>
     noted.length > 0 &&
@@ -81,7 +86,7 @@ function newFindings(
     if (!ofGroup.has(type)) return true;
     const isRepeated =
       reported.has(violation.check) || findings.findIndex((finding) => finding.violation.text === violation.text) < i;
-    return !isRepeated && (failed.length === 0 || isGrave(violation)) && !isNoted(violation);
+    return !isRepeated && (failed.length === 0 || isSafetyViolationOrLoss(violation)) && !isNoted(violation);
   });
 }
 
@@ -94,20 +99,23 @@ function withAwaitedLosses(steps: readonly StepResult[], fates: HistoryVerdict['
   });
 }
 
-/** Returns the same array if the history adds nothing. */
+/**
+ * Marks the steps as failed to which the history's findings belong. Returns the same array if the history adds nothing.
+ */
 function withFindings(steps: readonly StepResult[], findings: HistoryVerdict['findings']): readonly StepResult[] {
   const audit = auditStep(Math.max(0, ...steps.map(({ endedMs }) => endedMs)));
   const stepOf = ({ atMs, type, violation }: (typeof findings)[number]): StepResult | undefined => {
     const since = steps.filter(({ endedMs, status }) => endedMs >= atMs - clockSkewMs && status !== 'SKIPPED');
     const reporters = since.filter(
       (later) =>
-        later.status !== 'PASSED' && violationsIn(detailsOfStep(later)).some(({ check }) => check === violation.check),
+        later.status !== 'PASSED' &&
+        violationsInFailure(failureDetailsOfStep(later)).some(({ check }) => check === violation.check),
     );
     const [reporter] = reporters.sort((a, b) => Math.abs(a.endedMs - atMs) - Math.abs(b.endedMs - atMs));
     if (reporter !== undefined) return isLoss(violation) ? reporter : undefined;
     const step = since.find(({ endedMs }) => endedMs >= atMs) ?? audit;
     // The final audit drops liveness violations that are known issues, or consequences of a failed step.
-    if (step.kind === 'Hook' && !isGrave(violation) && !ofGroup.has(type)) return undefined;
+    if (step.kind === 'Hook' && !isSafetyViolationOrLoss(violation) && !ofGroup.has(type)) return undefined;
     return step.status === 'PASSED' ? step : audit;
   };
   const byStep = Map.groupBy(findings, stepOf);
@@ -117,19 +125,20 @@ function withFindings(steps: readonly StepResult[], findings: HistoryVerdict['fi
     const stepViolations = byStep.get(step)?.map(({ violation }) => violation);
     if (stepViolations === undefined) return step;
     return step.status === 'PASSED'
-      ? failedWith(step, violationFailure(stepViolations), 'fail')
+      ? markStepFailed(step, violationFailure(stepViolations), 'fail')
       : withJudgedLosses(step, stepViolations);
   });
 }
 
 /**
- * Replaces the losses that a step reported by those of the history, which are then all that known issues can be
- * credited with.
+ * Replaces the losses that a step reported with those found in the history. Known issues are then matched against the
+ * history's losses only.
  */
 function withJudgedLosses(step: StepResult, losses: readonly Violation[]): StepResult {
-  const details = detailsOfStep(step);
-  const surplus = (name: string) => lostCount(losses, name) - lostCount(violationsIn(details), name);
-  // A step that reports more has looked at something that the history lacks.
+  const details = failureDetailsOfStep(step);
+  const surplus = (name: string) => lostCount(losses, name) - lostCount(violationsInFailure(details), name);
+  // If the step reported more losses for a check than the history has, keep the step's, because it saw something that
+  // the history lacks.
   const judged = violationFailure(losses.filter(({ check }) => surplus(check) >= 0));
   const isOther = ({ check }: ViolatedInvariant) => judged.violations!.every((violation) => violation.check !== check);
   const hasGrown = losses.some(({ check }) => surplus(check) > 0);
@@ -157,23 +166,26 @@ function lostCount(violations: readonly ViolatedInvariant[], name: string): numb
   return violations.reduce((sum, { check, count = 0 }) => sum + (check === name ? count : 0), 0);
 }
 
-/** @param earlier the account when the scenario ended, if it is being judged again */
+/**
+ * Returns an error text if the message counts are inconsistent, or null.
+ * @param earlier the counts when the scenario ended, if it is being judged again
+ */
 function mismatchIn(messages: MessageAccount, earlier: MessageAccount = messages): string | null {
   if (earlier.acknowledged > messages.acknowledged)
-    return `Files of this scenario are missing. When it ended, it had ${accountText(earlier)}.`;
-  return addsUp(messages)
+    return `Files of this scenario are missing. When it ended, it had ${messageCountsText(earlier)}.`;
+  return isAccountBalanced(messages)
     ? null
-    : `The counts do not add up, which is an error of Switchlab: ${accountText(messages)}.`;
+    : `The counts do not add up, which is an error of Switchlab: ${messageCountsText(messages)}.`;
 }
 
 function gapIn({ account: messages, lacksAnswer, unproved }: HistoryVerdict): string | null {
   if (messages.unchecked + messages.lost > 0)
-    return `Not every acknowledged message could be checked: ${accountText(messages)}.`;
+    return `Not every acknowledged message could be checked: ${messageCountsText(messages)}.`;
   if (unproved.length > 0) return `Required checks had no evidence: ${unproved.join(', ')}.`;
   return lacksAnswer ? 'The log of an in-sync replica could not be read.' : null;
 }
 
-/** A violation as `report.json` has it. Evidence of earlier versions has no `summary`. */
+/** Converts a violation to its form in `report.json`. Evidence from earlier versions has no `summary`. */
 export function reportedViolation({
   check,
   text,

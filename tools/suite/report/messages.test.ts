@@ -3,8 +3,8 @@ import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
-import { MessageStream, readScenarioResults } from './messages.ts';
-import { observationMediaType, overloaded } from './types.ts';
+import { CucumberMessageCollector, readScenarioResults } from './messages.ts';
+import { observationMediaType, overloadedObservation } from './types.ts';
 
 test('a title may contain a Unicode line separator, and a partial last line is ignored', async () => {
   await using folder = await temporaryFolder();
@@ -37,10 +37,10 @@ test('a liveness failure on an overloaded machine is inconclusive', () => {
       { testStepFinished: { ...ids, timestamp, testStepResult: { status: 'FAILED', duration: timestamp, exception } } },
       { testCaseFinished: { ...ids, timestamp } },
     ];
-    const stream = new MessageStream();
-    for (const envelope of envelopes) stream.add(envelope as Parameters<MessageStream['add']>[0]);
+    const stream = new CucumberMessageCollector();
+    for (const envelope of envelopes) stream.add(envelope as Parameters<CucumberMessageCollector['add']>[0]);
     return stream.resultOf('r').verdict;
   };
   assert.equal(verdictBeside('starved'), 'fail');
-  assert.equal(verdictBeside(overloaded), 'inconclusive');
+  assert.equal(verdictBeside(overloadedObservation), 'inconclusive');
 });

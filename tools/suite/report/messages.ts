@@ -1,5 +1,5 @@
 import type { GherkinDocument } from '@cucumber/messages';
-import { readLines } from './evidence.ts';
+import { readJsonLines } from './evidence.ts';
 import {
   failureMediaType,
   type Observation,
@@ -9,7 +9,7 @@ import {
   type ThrownError,
   setAsideMediaType,
 } from './types.ts';
-import { failedSteps, failureFieldsOf, worstVerdict, auditStep, failedWith } from './decide.ts';
+import { failedSteps, failureFieldsOf, worstVerdict, auditStep, markStepFailed } from './decide.ts';
 import { scenarioId, scenarioTags } from './scenarios/scenario-ids.ts';
 import { verdictOfFailure, wasOverloaded } from './verdict-of-error.ts';
 import { describeScenarioError, isScenarioError } from './invalid-scenario.ts';
@@ -17,9 +17,9 @@ import type { FailureDetails } from '../../base/failure.ts';
 import type { SetAsideLoss } from '../../lab/audit/known-losses.ts';
 
 /** The file in a run's folder that holds its Cucumber messages, one JSON envelope per line. */
-export const messagesFile = 'messages.ndjson';
-/** The Cucumber messages of the reruns. */
-export const messagesAgainFile = 'messages-again.ndjson';
+export const cucumberMessagesFile = 'messages.ndjson';
+/** The file that holds the Cucumber messages of the reruns. */
+export const rerunMessagesFile = 'messages-again.ndjson';
 
 // The parts of Cucumber's message protocol (version 32) that verdicts need.
 interface Timestamp {
@@ -93,14 +93,14 @@ interface Place {
   readonly rule: string;
 }
 
-/** What the scenario at `uri` and `line` has begun to do. */
+/** The step that the scenario at `uri` and `line` has just started. */
 export interface StartedStep {
   readonly uri: string;
   readonly line: number;
   readonly text: string;
 }
 
-export class MessageStream {
+export class CucumberMessageCollector {
   readonly #places = new Map<string, Place>();
   readonly #documents = new Map<string | undefined, GherkinDocument>();
   readonly #keywords = new Map<string, string>();
@@ -111,7 +111,7 @@ export class MessageStream {
   readonly #steps = new Map<string, StepFinished[]>();
   readonly #observations = new Map<string, Observation[]>();
   readonly #setAside = new Map<string, SetAsideLoss[]>();
-  /** By `stepKey`. */
+  /** The details of each failed step, by `stepKey`. */
   readonly #failures = new Map<string, FailureDetails>();
   /** The error that stopped the runner early, if any. */
   #exception: string | null = null;
@@ -177,7 +177,7 @@ export class MessageStream {
     const isOverloaded = wasOverloaded({ observations });
     const steps = (this.#steps.get(started.id) ?? []).map((step) => this.#step(step, testCase, pickle, isOverloaded));
     for (const { atMs, details } of this.#setAside.get(started.id) ?? [])
-      steps.push(failedWith(auditStep(atMs), details, 'fail'));
+      steps.push(markStepFailed(auditStep(atMs), details, 'fail'));
     const failed = failedSteps(steps);
     const realStartMs = toMs(started.timestamp);
     // The first hook of a simulated scenario sets the clock back. Its evidence has simulated times, and only its
@@ -191,7 +191,10 @@ export class MessageStream {
     return { ...result, verdict: 'pass', failure: null };
   }
 
-  /** The result of a scenario that never started. `#result` builds on it for those that did. */
+  /**
+   * Returns the result of a scenario that never started. `#result` also uses it as the base for scenarios that did
+   * start.
+   */
   #notRun({ pickleId }: NonNullable<MessageEnvelope['testCase']>): ScenarioResult {
     const pickle = this.#pickles.get(pickleId)!;
     const place = this.#places.get(pickle.astNodeIds[0]!) ?? { feature: pickle.uri, rule: '' };
@@ -279,7 +282,7 @@ function push<T>(map: Map<string, T[]>, key: string, value: T): void {
  * last.
  */
 export function readScenarioResults(file: string): ScenarioResult[] {
-  const stream = new MessageStream();
-  for (const envelope of readLines<MessageEnvelope>(file)) stream.add(envelope);
+  const stream = new CucumberMessageCollector();
+  for (const envelope of readJsonLines<MessageEnvelope>(file)) stream.add(envelope);
   return stream.results();
 }

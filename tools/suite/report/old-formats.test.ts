@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { oldFailure, oldViolation, withOldExit } from './old-formats.ts';
-import { plainFailure } from './text/plain-failure.ts';
+import { parseOldFailure, parseOldViolation, withExitFlag } from './old-formats.ts';
+import { describeFailure } from './text/plain-failure.ts';
 
 // The texts are as released versions wrote them. Do not adapt them to today's messages.
 const stack = '\n    at until (until.ts:1:1)';
 
 test('an old timeout message is parsed into its wait, machine load, preceding failover and audit phase', () => {
-  const failure = oldFailure(
+  const failure = parseOldFailure(
     'ConditionFailure: a master is elected: not within 15 s, stretched to 21 s because the machine was busy: timers were 1.2 s late. ' +
       'Last seen: {"master":null}\nThat was after the last step, when all servers restart.\n' +
       `Before that came a master switch that no step asked for: b took over from a for epoch 2.${stack}`,
@@ -27,7 +27,7 @@ test('an old timeout message is parsed into its wait, machine load, preceding fa
     failover: { from: 'a', to: 'b', epoch: 2 },
   });
   assert.match(
-    plainFailure(failure).text,
+    describeFailure(failure).text,
     /^Expected that a master is elected within 15 s, but the last poll returned master none\./,
   );
 });
@@ -41,12 +41,12 @@ test('other old failure messages are classified by kind', () => {
     'The feature is wrong: no master was killed.': 'invalid-scenario',
     'TypeError: x is not a function': 'error',
   };
-  for (const [text, kind] of Object.entries(kinds)) assert.equal(oldFailure(text + stack).kind, kind, text);
-  assert.equal(oldFailure(`NotYet: No NameServer is running.${stack}`).message, 'No NameServer is running.');
+  for (const [text, kind] of Object.entries(kinds)) assert.equal(parseOldFailure(text + stack).kind, kind, text);
+  assert.equal(parseOldFailure(`NotYet: No NameServer is running.${stack}`).message, 'No NameServer is running.');
 });
 
 test('an old violation is split into its summary and its rows', () => {
-  assert.deepEqual(oldViolation('2 messages are lost: {"key":"1"}; {"key":"2"}'), {
+  assert.deepEqual(parseOldViolation('2 messages are lost: {"key":"1"}; {"key":"2"}'), {
     summary: '2 messages are lost',
     examples: ['{"key":"1"}', '{"key":"2"}'],
   });
@@ -60,13 +60,13 @@ test('an old violation with a count of one gets a singular form', () => {
     '12 are lost',
   ];
   assert.deepEqual(
-    texts.map((text) => oldViolation(text).singular),
+    texts.map((text) => parseOldViolation(text).singular),
     ['once a master sent a group back', 'messages are lost', undefined, undefined],
   );
 });
 
 test('an exit in an old timeline is marked as one', () => {
   const event = (what: string) => ({ kind: 'process', process: 'broker-a-0', what, atMs: 1 }) as const;
-  assert.deepEqual(withOldExit(event('ended, SIGKILL')), { ...event('ended, SIGKILL'), isExit: true });
-  assert.deepEqual(withOldExit(event('SIGKILL')), event('SIGKILL'));
+  assert.deepEqual(withExitFlag(event('ended, SIGKILL')), { ...event('ended, SIGKILL'), isExit: true });
+  assert.deepEqual(withExitFlag(event('SIGKILL')), event('SIGKILL'));
 });

@@ -1,8 +1,9 @@
-// Released versions stored some facts only as sentences. This file reads them back, and is the only one that matches
-// Switchlab's own wording. The patterns describe stored data, so they never change with today's messages.
-import { type FailureDetails, failoverText } from '../../base/failure.ts';
+// Earlier releases of Switchlab stored some facts only as sentences. This file parses them, and is the only file that
+// matches on Switchlab's own wording. Its patterns describe stored data, so they must not change when current messages
+// do.
+import { type FailureDetails, describeFailover } from '../../base/failure.ts';
 import type { FaultName } from '../../lab/faults/faults.ts';
-import type { Timed } from '../../lab/judge/history/events.ts';
+import type { TimedEvent } from '../../lab/judge/history/events.ts';
 
 const errorClass = /^([A-Z]\w*(?:Error|Failure|Exit)|Error|Inconclusive|Unsupported|NotYet): /;
 const stackFrames = /\n\s+at [^]*$/;
@@ -17,8 +18,11 @@ const kindsByClass: Readonly<Record<string, FailureDetails['kind']>> = {
   ProcessExit: 'process-exit',
 };
 
-/** @param failure `failure` of a scenario, or `message` of a step, that has no `failureDetails` */
-export function oldFailure(failure: string): FailureDetails {
+/**
+ * Reconstructs the details of a failure from its text.
+ * @param failure the `failure` of a scenario, or the `message` of a step, that has no `failureDetails`
+ */
+export function parseOldFailure(failure: string): FailureDetails {
   if (failure.startsWith('The feature is wrong: ')) return { kind: 'invalid-scenario', message: failure };
   const text = failure.replace(stackFrames, '').replace(errorClass, '');
   const message = text.replace(phase, '').split('\nBefore that came ')[0]!;
@@ -31,7 +35,7 @@ export function oldFailure(failure: string): FailureDetails {
     failover: to === undefined ? undefined : { to, from: from!, epoch: Number(epoch) },
   };
   if (!failover.test(message)) return { ...found, ...oldWait(message) };
-  return { ...found, kind: 'failover', message: message.replace(failover, () => failoverText(found.failover!)) };
+  return { ...found, kind: 'failover', message: message.replace(failover, () => describeFailover(found.failover!)) };
 }
 
 function oldWait(message: string): Partial<FailureDetails> {
@@ -46,8 +50,11 @@ function oldWait(message: string): Partial<FailureDetails> {
   return lapsed === undefined ? {} : { kind: 'lapse', wait: { condition: lapsed, deadlineMs: 0, ...lastPoll(seen!) } };
 }
 
-/** @param text of a violation without `summary`: `2 messages are lost: {"key":"1"}; {"key":"2"}` */
-export function oldViolation(text: string): { summary: string; singular?: string; examples: readonly string[] } {
+/**
+ * Splits the text of an old violation into its summary and examples.
+ * @param text the text of a violation without `summary`, such as `2 messages are lost: {"key":"1"}; {"key":"2"}`
+ */
+export function parseOldViolation(text: string): { summary: string; singular?: string; examples: readonly string[] } {
   const at = /:? (?=\{"|\[[[{"\d])/.exec(text);
   const summary = text.slice(0, at?.index);
   const examples = at === null ? [] : text.slice(at.index + at[0].length).split(/(?<=\}); (?=\{)/);
@@ -55,8 +62,8 @@ export function oldViolation(text: string): { summary: string; singular?: string
   return { summary, ...(singular === summary ? {} : { singular }), examples };
 }
 
-/** In old timelines, the exit of a process has no `isExit`: only `ended, SIGKILL`. */
-export function withOldExit(event: Timed): Timed {
+/** Adds `isExit` to a process exit from an old timeline, which has only a text such as `ended, SIGKILL`. */
+export function withExitFlag(event: TimedEvent): TimedEvent {
   return event.kind === 'process' && event.what.startsWith('ended') ? { ...event, isExit: true } : event;
 }
 
@@ -64,14 +71,17 @@ export function withOldExit(event: Timed): Timed {
  * Parses a deviation of version 0.1.0, such as `CTL-REG-01, >=5.3.2 <=5.3.3, fixed in 5.3.4 (#9403)`. Null for other
  * formats.
  */
-export function oldDeviation(deviation: string): { requirement: string; releases: string } | null {
+export function parseOldDeviation(deviation: string): { requirement: string; releases: string } | null {
   const [, requirement, rest] = /^(CTL-REG-\d+), ([^]*)$/.exec(deviation) ?? [];
   if (requirement === undefined) return null;
   const releases = rest!.replace(/>=([\d.]+) <=([\d.]+)/, '$1 to $2').replace(/>=([\d.]+)/, '$1 and later');
   return { requirement, releases };
 }
 
-/** The violated invariant of a campaign's finding without `check`; null if it is another kind of failure. */
+/**
+ * Extracts the violated check from the cause of an old campaign finding, which has no `check` field. Returns null for
+ * another kind of failure.
+ */
 export function oldFindingCheck(cause: string): string | null {
   return /^([a-z-]+): /.exec(cause)?.[1] ?? null;
 }
@@ -101,7 +111,7 @@ const faultStep = new RegExp(`^(.+?) (${Object.keys(faultsByText).join('|')})(?:
 /**
  * Parses the step text of a campaign action without `kind`. An unrecognized step becomes a command and is run verbatim.
  */
-export function oldAction(step: string) {
+export function parseOldAction(step: string) {
   const [, who, text, ms] = faultStep.exec(step) ?? [];
   if (who !== undefined) {
     const durationMs = ms === undefined ? null : Number(ms);

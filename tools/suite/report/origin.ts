@@ -1,6 +1,6 @@
 import type { RunReport } from './types.ts';
 
-/** What a campaign keeps of the report of each of its runs, so that its results can be published. */
+/** The parts of each run's report that a campaign keeps, so that its results can be published. */
 export type RunOrigin = Pick<
   RunReport,
   'target' | 'distributionOf' | 'fixes' | 'patches' | 'series' | 'profile' | 'seed' | 'hardware'
@@ -12,5 +12,5 @@ export function originOf(report: RunReport): RunOrigin {
   return { target, profile, seed, ...Object.fromEntries(Object.entries(optional).filter(([, value]) => value)) };
 }
 
-/** Begins the name of a run on a server with a planted defect. */
+/** The prefix of the name of a run on a server with a planted defect. */
 export const plantedRunPrefix = 'planted-';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { endingChoiceOf, endingChoices, locationKey } from '../../lab/settings/endings.ts';
-import { chosenEndings } from '../conformance/selection/ending-plan.ts';
+import { endingChoiceOf, endingChoices, scenarioLocationKey } from '../../lab/settings/endings.ts';
+import { assignSameEnding } from '../conformance/selection/ending-plan.ts';
 import { fixtureReport } from './fixture/run.ts';
 import { replayCommand, replayRunCommand } from './replay.ts';
 
@@ -11,7 +11,10 @@ const scenario = { id: 'a', uri: 'features/a.feature', line: 1 };
 test('a scenario runs again with the ending that it had, or with none', () => {
   for (const plannedEnding of endingChoices) {
     assert.ok(replayCommand(report, { ...scenario, plannedEnding }).includes(` --ending ${plannedEnding} `));
-    assert.equal(endingChoiceOf(chosenEndings([scenario], plannedEnding)[locationKey(scenario)]), plannedEnding);
+    assert.equal(
+      endingChoiceOf(assignSameEnding([scenario], plannedEnding)[scenarioLocationKey(scenario)]),
+      plannedEnding,
+    );
   }
   assert.match(replayCommand({ ...report, skipsEndings: true }, scenario), / --no-endings /);
 });

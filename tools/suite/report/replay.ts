@@ -1,9 +1,12 @@
 import { switchlabCommand, shellQuoted } from '../../base/text/own-command.ts';
-import { loadOptionsOf, userProgramOf } from '../../lab/stock-clients/program/user-program.ts';
+import { loadOptionsOf, parseUserProgram } from '../../lab/stock-clients/program/user-program.ts';
 import type { RunReport, ScenarioResult } from './types.ts';
 import { featureFileText } from './text/feature-file.ts';
 
-/** The command names the scenario's ending, because the plan of endings depends on what else is selected. */
+/**
+ * Returns the command that repeats one scenario. It names the scenario's final restarts with `--ending`, because the
+ * planned restarts depend on which other scenarios are selected.
+ */
 export function replayCommand(
   report: RunReport,
   scenario: Pick<ScenarioResult, 'id' | 'uri' | 'line' | 'plannedEnding'>,
@@ -28,7 +31,7 @@ export function replayRunCommand(report: RunReport): string {
   return switchlabCommand('conformance', `${options(report)}${gate}${compared}${tags}${part} ${features}`);
 }
 
-/** Runs the same selection on a target, with that target's defaults. */
+/** Returns the command that runs the same selection of scenarios on another target, with that target's defaults. */
 export function selectionCommand(
   { selection: { features, tags } }: Pick<RunReport, 'selection'>,
   target: string,
@@ -37,8 +40,8 @@ export function selectionCommand(
   return switchlabCommand('conformance', words.map(shellQuoted).join(' '));
 }
 
-/** Runs some scenarios of a simulated run on real processes. */
-export function realCommand(report: RunReport, scenarios: readonly ScenarioResult[]): string {
+/** Returns the command that runs some scenarios of a simulated run on real processes. */
+export function realProcessesCommand(report: RunReport, scenarios: readonly ScenarioResult[]): string {
   return switchlabCommand(
     'conformance',
     `${options({ ...report, simulated: undefined })} ${scenarios.map(argumentOf).join(' ')}`,
@@ -49,7 +52,7 @@ function options(report: RunReport): string {
   const { target, guest, roles, labDefect, fixes, knownFailing, skipsEndings, ending, profile, seed } = report;
   const beside = guest === null ? '' : ` --guest ${shellQuoted(guest)}`;
   const ofRoles = Object.entries(roles ?? {}).map(([role, list]) => {
-    const program = role === 'client' ? userProgramOf(list) : null;
+    const program = role === 'client' ? parseUserProgram(list) : null;
     if (program === null) return ` --${role}-target ${shellQuoted(list)}`;
     const load = loadOptionsOf(program).map(([option, value]) => ` ${option} ${shellQuoted(value)}`);
     return ` --program ${shellQuoted(program.command)}${load.join('')}${program.usesGrpc ? ' --grpc' : ''}`;

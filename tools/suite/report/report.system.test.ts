@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { after, before, test } from 'node:test';
 import { Ajv2020 } from 'ajv/dist/2020.js';
-import { type Folder, temporaryFolder } from '../../lab/machine/folders.ts';
+import { type DisposableFolder, temporaryFolder } from '../../lab/machine/folders.ts';
 import { observeCell, readCompatibilityTable } from './compatibility.ts';
 import { verboseRun } from './fixture/printed.ts';
 import { renderCompatibilityTable } from './outputs/console-table.ts';
@@ -14,13 +14,13 @@ import { readScenarioResults } from './messages.ts';
 import { replayRunCommand } from './replay.ts';
 import { reportName } from './text/report-name.ts';
 import { readRequirements } from './scenarios/requirements.ts';
-import { jsonSchema, schemaFile } from './json-schema.ts';
+import { reportJsonSchema, schemaFile } from './json-schema.ts';
 import { renderSarif } from './outputs/sarif.ts';
 import type { RunReport, ScenarioResult } from './types.ts';
 import { overallVerdict, runSummary } from './verdict.ts';
 import { reportToGitHub } from './outputs/write.ts';
 
-let folder: Folder;
+let folder: DisposableFolder;
 let results: ScenarioResult[];
 const report = fixtureReport;
 const cell = (requirement: string) => readCompatibilityTable().cells.find((c) => c.requirement === requirement)!;
@@ -129,7 +129,7 @@ test('report.json conforms to its schema', async () => {
 });
 
 test('the JSON schema in docs matches the one generated from the code', () => {
-  assert.deepEqual(readSchema(), jsonSchema(), 'node tools/dev/publish/write-schema.ts writes it anew');
+  assert.deepEqual(readSchema(), reportJsonSchema(), 'node tools/dev/publish/write-schema.ts writes it anew');
 });
 
 test("SARIF results carry the requirement, the feature file's line, and suppressions for known issues", () => {

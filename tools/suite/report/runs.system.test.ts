@@ -3,17 +3,17 @@ import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:
 import path from 'node:path';
 import { after, before, test } from 'node:test';
 import { withStatements } from './statements/of-run.ts';
-import { type Folder, temporaryFolder } from '../../lab/machine/folders.ts';
+import { type DisposableFolder, temporaryFolder } from '../../lab/machine/folders.ts';
 import { SetupError } from '../../base/errors.ts';
 import { compareRuns, renderComparison } from '../published/run-differences.ts';
 import { fixtureReport, runFixture, withFixtureEvidence } from './fixture/run.ts';
 import { joinEvidence, mergeReports } from './merge.ts';
-import { durationsOf, scenariosOfShard } from './scenarios/shards.ts';
+import { durationsForProfile, scenariosOfShard } from './scenarios/shards.ts';
 import type { RunReport, ScenarioResult } from './types.ts';
 import { readOtherReports, readReport, writeReports } from './outputs/write.ts';
 import { runInProcess } from '../../cli/testing/in-process.fixture.ts';
 
-let folder: Folder;
+let folder: DisposableFolder;
 let results: ScenarioResult[];
 before(async () => {
   folder = await temporaryFolder();
@@ -42,10 +42,10 @@ test('shards cover every scenario once, are balanced by duration, and are determ
 
 test('a scenario without a recorded duration for a profile is estimated from another profile', () => {
   const all = { compressed: { a: 1, b: 2, c: 5 }, tuned: { a: 3, b: 6 } };
-  assert.deepEqual(durationsOf('tuned', all), { a: 3, b: 6, c: 15 });
-  assert.deepEqual(durationsOf('compressed', all), all.compressed);
-  assert.deepEqual(durationsOf('mixed', all), { a: 3, b: 6, c: 15 });
-  assert.deepEqual(durationsOf('mixed', {}), {});
+  assert.deepEqual(durationsForProfile('tuned', all), { a: 3, b: 6, c: 15 });
+  assert.deepEqual(durationsForProfile('compressed', all), all.compressed);
+  assert.deepEqual(durationsForProfile('mixed', all), { a: 3, b: 6, c: 15 });
+  assert.deepEqual(durationsForProfile('mixed', {}), {});
 });
 
 test('the comparison table includes only complete runs of other targets, without planted defects', async () => {

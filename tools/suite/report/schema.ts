@@ -1,9 +1,9 @@
 import { z } from 'zod';
 import { lossEvents } from '../../lab/judge/account.ts';
-import { gateConditions, publishedChanges, reportSchema, verdicts } from './verdicts.ts';
+import { gateConditions, publishedChanges, reportSchemaVersion, verdicts } from './verdicts.ts';
 import { lossKinds } from '../../lab/judge/checks.ts';
 import { endingChoices, endingNames } from '../../lab/settings/endings.ts';
-import { count, failureDetails, ms } from './failure-schema.ts';
+import { countSchema, failureDetailsSchema, millisecondsSchema } from './failure-schema.ts';
 
 // The schema of `report.json`. The types in `types.ts` and `docs/report.schema.json` are derived from it.
 
@@ -17,30 +17,30 @@ const value = z.union([z.string(), z.number(), z.boolean()]);
 const failure = z.string().nullable().describe('Message of the step that decided the verdict.');
 const evidence = z.string().nullable().describe('Folder with its files, relative to the folder of the run.');
 
-export const step = z
+export const stepSchema = z
   .strictObject({
     kind: z.string().describe('Context, Action, Outcome, Hook; Unknown for a bare asterisk.'),
     keyword: z.string(),
     text: z.string(),
     status: z.enum(['PASSED', 'FAILED', 'SKIPPED', 'PENDING', 'UNDEFINED', 'AMBIGUOUS', 'UNKNOWN']),
     endedMs: z.number(),
-    durationMs: ms,
+    durationMs: millisecondsSchema,
     message: z.string().nullable(),
-    failureDetails,
+    failureDetails: failureDetailsSchema,
     verdict: verdict.optional(),
     awaitedLost: z.literal(true).optional().describe('The step waited for messages, all of which proved to be lost.'),
     credit: z
       .strictObject({
         issues: z.array(z.string()),
         isComplete: z.boolean().describe('The issues explain all of the failure that overload does not excuse.'),
-        unexplainedMessages: count.optional().describe('Lost messages that fit the mechanism of no issue.'),
+        unexplainedMessages: countSchema.optional().describe('Lost messages that fit the mechanism of no issue.'),
       })
       .optional()
       .describe('The known issues that explain this failure, or a part of it.'),
   })
   .meta({ id: 'step' });
 
-export const observation = z
+export const observationSchema = z
   .strictObject({
     what: z.string().describe('What was observed: online, traffic, switches, ledger, timing …'),
     value: z.union([z.boolean(), z.number(), z.string()]).describe('The observed value.'),
@@ -49,15 +49,15 @@ export const observation = z
   })
   .meta({ id: 'observation' });
 
-export const ledger = z.strictObject({
+export const ledgerSchema = z.strictObject({
   attempts: z.int().min(1),
-  acknowledged: count,
-  stored: count.describe(
+  acknowledged: countSchema,
+  stored: countSchema.describe(
     'Stored, but not flushed or replicated in time: FLUSH_DISK_TIMEOUT, FLUSH_SLAVE_TIMEOUT, SLAVE_NOT_AVAILABLE.',
   ),
-  refused: count,
-  unknown: count.describe('Timed out: the message may or may not be stored.'),
-  delivered: count,
+  refused: countSchema,
+  unknown: countSchema.describe('Timed out: the message may or may not be stored.'),
+  delivered: countSchema,
 });
 
 const asked = z.strictObject({
@@ -71,12 +71,12 @@ const recovery = z.strictObject({
   client: z.string().describe('java:5.3.3, go'),
   version: z.string(),
   fault: z.string().describe('What happened to the master: is killed'),
-  sendMs: ms.describe('Time until another broker first acknowledged a message.'),
-  deliveryMs: ms.describe('Time until a message from that broker was first delivered.'),
+  sendMs: millisecondsSchema.describe('Time until another broker first acknowledged a message.'),
+  deliveryMs: millisecondsSchema.describe('Time until a message from that broker was first delivered.'),
   routePollMs: z.number().optional().describe("How often the client polls routes. Absent for a user's program."),
 });
 
-export const loss = z
+export const lossSchema = z
   .strictObject({
     answer: z
       .enum(['yes', 'no', 'unknown'])
@@ -84,7 +84,7 @@ export const loss = z
     parts: z.array(
       z.strictObject({
         kind: z.enum(lossKinds),
-        count: count.optional().describe('Messages, or queues. Absent in old reports.'),
+        count: countSchema.optional().describe('Messages, or queues. Absent in old reports.'),
         step: z
           .int()
           .min(1)
@@ -98,20 +98,22 @@ export const loss = z
 
 const messages = z
   .strictObject({
-    acknowledged: count.describe('Messages of all kinds. It equals the sum of the next five counts.'),
-    found: count,
-    lost: count,
-    allowed: count.describe('Lost, as the settings allow after an observed event.'),
-    deleted: count.describe('Expired, recalled, rolled back, or lost on purpose by a harmful upgrade plan.'),
-    unchecked: count,
-    duplicated: count.optional().describe('How many were stored in their topic more than once. Absent if none was.'),
+    acknowledged: countSchema.describe('Messages of all kinds. It equals the sum of the next five counts.'),
+    found: countSchema,
+    lost: countSchema,
+    allowed: countSchema.describe('Lost, as the settings allow after an observed event.'),
+    deleted: countSchema.describe('Expired, recalled, rolled back, or lost on purpose by a harmful upgrade plan.'),
+    unchecked: countSchema,
+    duplicated: countSchema
+      .optional()
+      .describe('How many were stored in their topic more than once. Absent if none was.'),
     allowances: z
       .array(
         z.strictObject({
           event: z.enum(lossEvents),
           broker: z.string(),
           atMs: z.number(),
-          count,
+          count: countSchema,
           survivor: z.string().optional().describe('A replica that had these messages when the broker failed.'),
         }),
       )
@@ -122,15 +124,15 @@ const messages = z
     description: 'What became of the acknowledged messages. Absent if there were none, and in old reports.',
   });
 
-export const scenarioRun = z
+export const scenarioRunSchema = z
   .strictObject({
     verdict,
     startedMs: z.number(),
-    durationMs: ms,
+    durationMs: millisecondsSchema,
     failure,
-    failureDetails,
+    failureDetails: failureDetailsSchema,
     evidence,
-    loss: loss.optional(),
+    loss: lossSchema.optional(),
     findings: z
       .array(z.string())
       .optional()
@@ -138,7 +140,7 @@ export const scenarioRun = z
   })
   .meta({ id: 'run' });
 
-export const scenario = z
+export const scenarioSchema = z
   .strictObject({
     id: z
       .string()
@@ -154,7 +156,7 @@ export const scenario = z
       .array(z.string())
       .optional()
       .describe('The Apache releases of the servers that it started; for other servers, their targets.'),
-    loss: loss.optional(),
+    loss: lossSchema.optional(),
     messages: messages.optional(),
     plannedEnding: z
       .enum(endingChoices)
@@ -180,7 +182,7 @@ export const scenario = z
       .optional()
       .describe('Its evidence has the input of each message check. Absent in old reports.'),
     uri: z.string().describe("Feature file, relative to the project's folder."),
-    line: count,
+    line: countSchema,
     feature: z.string(),
     rule: z.string(),
     name: z.string(),
@@ -188,11 +190,11 @@ export const scenario = z
     tags: z.array(z.string().regex(/^@/)),
     verdict,
     startedMs: z.number(),
-    durationMs: ms,
-    steps: z.array(step),
-    observations: z.array(observation),
+    durationMs: millisecondsSchema,
+    steps: z.array(stepSchema),
+    observations: z.array(observationSchema),
     failure,
-    failureDetails,
+    failureDetails: failureDetailsSchema,
     deviation: z.string().nullable().describe('Reason and reference of the known issue.'),
     knownIssue: z.string().optional().describe('Id of that issue. Older reports do not have it.'),
     knownIssues: z
@@ -204,7 +206,9 @@ export const scenario = z
       .optional()
       .describe('Ids of issues that this build was presumed to have, and that would have failed the scenario.'),
     evidence,
-    ledger: ledger.nullable().describe('Sent messages by result, and deliveries to consumers. Null: nothing was sent.'),
+    ledger: ledgerSchema
+      .nullable()
+      .describe('Sent messages by result, and deliveries to consumers. Null: nothing was sent.'),
     broken: z
       .array(
         z.strictObject({
@@ -243,7 +247,7 @@ export const scenario = z
       .optional()
       .describe('The comparison with the baseline. Absent if there is none.'),
     runs: z
-      .array(scenarioRun)
+      .array(scenarioRunSchema)
       .optional()
       .describe(
         'Both runs of a scenario that ran again, alone. A safety violation, a loss or the exit of a server in either run makes it fail. If only the first run failed a liveness check, the scenario is flaky and its verdict inconclusive. The other fields of the scenario describe the run that decided.',
@@ -251,16 +255,16 @@ export const scenario = z
   })
   .meta({ id: 'scenario' });
 
-export const shard = z.strictObject({ index: z.int().min(1), of: z.int().min(1) });
+export const shardSchema = z.strictObject({ index: z.int().min(1), of: z.int().min(1) });
 
-export const selection = z.strictObject({
+export const selectionSchema = z.strictObject({
   features: z.array(z.string()),
   tags: z.string().nullable().describe('Cucumber tag expression.'),
 });
 
-export const report = z
+export const runReportSchema = z
   .strictObject({
-    schema: z.literal(reportSchema).describe('Version of this format. It changes when the structure changes.'),
+    schema: z.literal(reportSchemaVersion).describe('Version of this format. It changes when the structure changes.'),
     run: z.string().describe('Name of the folder in test-results.'),
     target: z.string().describe('As given: reference, apache:5.3.3,apache:4.9.7 …'),
     guest: z.string().nullable().describe('Second implementation in mixed groups.'),
@@ -322,8 +326,8 @@ export const report = z
     skipsEndings: z.literal(true).optional().describe('The run had no endings, as with --no-endings.'),
     profile: z.string(),
     seed: z.int().min(1),
-    selection: selection.describe('What the run was asked to test.'),
-    shard: shard.nullable().describe('Part of the selection that this run tested; null for all of it.'),
+    selection: selectionSchema.describe('What the run was asked to test.'),
+    shard: shardSchema.nullable().describe('Part of the selection that this run tested; null for all of it.'),
     selected: z
       .array(z.string())
       .optional()
@@ -333,7 +337,7 @@ export const report = z
     hardware: z.string().optional().describe('Processors, memory and platform. Older reports do not have it.'),
     versions: z.record(z.string(), z.string()).describe('Versions of the software that ran, by name.'),
     scenarios: z
-      .array(scenario)
+      .array(scenarioSchema)
       .describe('Sorted by feature file and line. Each row of an outline is a separate scenario.'),
     table: z
       .strictObject({
@@ -351,14 +355,14 @@ export const report = z
       })
       .optional()
       .describe('The table of a run with --cluster or --program, as text. failures.json has its values.'),
-    left: count
+    left: countSchema
       .optional()
       .describe(
         'For a run that is in progress or was interrupted, the number of unfinished scenarios. They are not listed in scenarios.',
       ),
   })
   .meta({
-    title: `report.json of Switchlab, schema ${reportSchema}`,
+    title: `report.json of Switchlab, schema ${reportSchemaVersion}`,
     description:
       'One conformance run, or its merged shards. Times are in ms since the epoch, and durations are in ms. A scenario that was not reached because the runner crashed is inconclusive, has no steps and begins at 0.',
   });

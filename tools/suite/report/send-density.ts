@@ -39,7 +39,7 @@ export function sendDensity(
   const totals = { acknowledged: 0, lost: 0, allowed: 0, warned: 0, refused: 0, unknown: 0 };
   for (const { key, outcome, answeredMs } of attempts) {
     const loss = outcome === 'SEND_OK' ? losses.get(key) : undefined;
-    // A lost message was acknowledged too.
+    // A lost message also counts as acknowledged.
     const ends = loss === undefined ? [endOf[outcome]] : [endOf[outcome], loss];
     const column = Math.floor(((answeredMs - fromMs) / (toMs - fromMs)) * columnCount);
     for (const end of ends) {

@@ -1,45 +1,53 @@
 import { z } from 'zod';
-import { number, optional, requirement, text } from '../../base/input/settings-file.ts';
+import { numberSchema, optionalWithDefault, requirementIdSchema, textSchema } from '../../base/input/settings-file.ts';
 
 /** The schema of `matrix/compatibility.yaml` and `matrix/rolling.yaml`. */
-export const compatibilityTable = z.strictObject({
-  feature: text,
-  nameservers: z.record(z.string(), text),
-  brokers: z.record(z.string(), text),
+export const compatibilityTableSchema = z.strictObject({
+  feature: textSchema,
+  nameservers: z.record(z.string(), textSchema),
+  brokers: z.record(z.string(), textSchema),
   cells: z.array(
     z.strictObject({
-      requirement,
-      scenario: text.optional(),
-      broker: text,
-      nameservers: text,
+      requirement: requirementIdSchema,
+      scenario: textSchema.optional(),
+      broker: textSchema,
+      nameservers: textSchema,
       online: z.boolean(),
       switches: z.boolean(),
     }),
   ),
 });
 
-export const requirementsTable = z.array(
+export const requirementsTableSchema = z.array(
   z.strictObject({
-    family: text,
-    about: text,
+    family: textSchema,
+    about: textSchema,
     requirements: z.array(
       z.strictObject({
-        id: requirement,
-        page: text,
-        text,
-        none: text.optional(),
+        id: requirementIdSchema,
+        page: textSchema,
+        text: textSchema,
+        none: textSchema.optional(),
         forbidsLoss: z.literal(true).optional(),
-        counterexample: z.strictObject({ scenario: text, when: text }).optional(),
+        counterexample: z.strictObject({ scenario: textSchema, when: textSchema }).optional(),
       }),
     ),
   }),
 );
 
 /** The schema of `matrix/guide.yaml`. */
-export const guideTable = z.array(z.strictObject({ title: text, original: text, statements: z.array(requirement) }));
+export const guideTableSchema = z.array(
+  z.strictObject({ title: textSchema, original: textSchema, statements: z.array(requirementIdSchema) }),
+);
 
 /** The schema of `matrix/statement-checks.yaml`. */
-export const checksTable = z.record(requirement, z.array(z.union([text, z.array(text).min(2)])).min(1));
+export const statementChecksSchema = z.record(
+  requirementIdSchema,
+  z.array(z.union([textSchema, z.array(textSchema).min(2)])).min(1),
+);
 
 /** The schema of `matrix/durations.yaml`: seconds by profile and scenario id. */
-export const durationsTable = optional(z.record(z.string(), optional(z.record(z.string(), number), {})), {});
+export const durationsTableSchema = optionalWithDefault(
+  z.record(z.string(), optionalWithDefault(z.record(z.string(), numberSchema), {})),
+  {},
+);

@@ -15,7 +15,7 @@ import {
   Unsupported,
 } from '../../base/errors.ts';
 import { tooEarlyFailure } from '../../base/waiting/too-early.ts';
-import { throughout, until } from '../../base/waiting/until.ts';
+import { assertHoldsThroughout, until } from '../../base/waiting/until.ts';
 import { verdictOfError, verdictOfFailure } from './verdict-of-error.ts';
 
 /** Converts an error to the form in which Cucumber reports it. */
@@ -74,12 +74,12 @@ test('overload excuses lateness, and neither a wrong value nor an early event', 
   const wrong = [
     new ConditionFailure('broker-a-0 has checkSyncStateSetPeriod=6000, not 5000.'),
     tooEarlyFailure('the slave took over at once', 600_000, Date.now()),
-    await errorOf(() => throughout('nobody takes over', never, Boolean, brief)),
+    await errorOf(() => assertHoldsThroughout('nobody takes over', never, Boolean, brief)),
   ];
   assert.deepEqual(wrong.map(overloaded), ['fail', 'fail', 'fail']);
   const late = [
     await errorOf(() => until('a slave takes over', never, Boolean, brief)),
-    await errorOf(() => throughout('no election', never, Boolean, { ...brief, needsHeartbeats: true })),
+    await errorOf(() => assertHoldsThroughout('no election', never, Boolean, { ...brief, needsHeartbeats: true })),
     new ConditionFailure('No send was answered at all.', { isLate: true }),
     new NotYet('no master'),
   ];

@@ -1,6 +1,6 @@
 import type { FailureDetails } from '../../base/failure.ts';
 import { isSafetyFailure, isWrongValue } from '../../lab/judge/checks.ts';
-import { overloaded, type ScenarioResult, type ThrownError, type Verdict } from './types.ts';
+import { overloadedObservation, type ScenarioResult, type ThrownError, type Verdict } from './types.ts';
 
 /**
  * The error classes that give a verdict about the target. Any other error, such as a `TypeError`, a full disk, a
@@ -23,7 +23,10 @@ const verdictsByClass: Readonly<Record<string, Verdict>> = {
 /** Matches Node's messages for a refused or reset connection, such as `connect ECONNREFUSED 127.0.0.1:9876`. */
 const ofConnection = /^(connect|read|write) E[A-Z]+/;
 
-/** The verdict that an error implies. @param error undefined if Cucumber found no step definition to run */
+/**
+ * Returns the verdict that an error implies.
+ * @param error undefined if Cucumber found no step definition to run
+ */
 export function verdictOfError(error: ThrownError | undefined): Verdict {
   if (error === undefined) return 'inconclusive';
   const { type, message = '' } = error;
@@ -31,8 +34,8 @@ export function verdictOfError(error: ThrownError | undefined): Verdict {
 }
 
 /**
- * The verdict of one failed step. Overload excuses only lateness: never a safety violation, a wrong value or the exit
- * of a server.
+ * Returns the verdict of one failed step. Machine overload makes a failure inconclusive only if something was late,
+ * never for a safety violation, a wrong value or the exit of a server.
  */
 export function verdictOfFailure(
   error: ThrownError | undefined,
@@ -40,23 +43,26 @@ export function verdictOfFailure(
   isOverloaded: boolean,
 ): Verdict {
   if (details !== undefined && isSafetyFailure(details)) return 'fail';
-  const exit = details && serverExitOf(details);
+  const exit = details && serverExitCause(details);
   if (exit !== undefined) return exit === 'by itself' ? 'fail' : 'inconclusive';
   const verdict = verdictOfError(error);
   const isExcused = isOverloaded && (details === undefined || !isWrongValue(details));
   return verdict === 'fail' && isExcused ? 'inconclusive' : verdict;
 }
 
-/** How the kernel's out-of-memory killer ends a process, and how a start script reports that. */
+/**
+ * The exit statuses of a process that the kernel's out-of-memory killer has ended: the signal itself, and the exit code
+ * that a start script reports for it.
+ */
 const killedBySystem: ReadonlySet<string | undefined> = new Set(['SIGKILL', 'exit code 137']);
 
 /** Why a server exited. Undefined for any other failure, including the exit of a client. */
-export function serverExitOf({ kind, fields }: FailureDetails): 'by itself' | 'by the system' | undefined {
+export function serverExitCause({ kind, fields }: FailureDetails): 'by itself' | 'by the system' | undefined {
   if (kind !== 'process-exit' || fields?.process === undefined) return undefined;
   return killedBySystem.has(fields.exit) ? 'by the system' : 'by itself';
 }
 
 /** Whether the machine was overloaded, which can cause client retries and leader changes without any fault. */
 export function wasOverloaded({ observations }: Pick<ScenarioResult, 'observations'>): boolean {
-  return observations.some(({ what }) => what === overloaded);
+  return observations.some(({ what }) => what === overloadedObservation);
 }

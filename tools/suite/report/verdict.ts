@@ -1,23 +1,23 @@
-import { counted } from '../../base/text/units.ts';
-import { missingFrom } from './scenarios/scenario-names.ts';
-import { accountRemarks } from './text/message-account.ts';
-import { shortened } from './text/readable-json.ts';
+import { countWithNoun } from '../../base/text/units.ts';
+import { identitiesWithoutScenario } from './scenarios/scenario-names.ts';
+import { messageTotalsSentences } from './text/message-account.ts';
+import { truncateWithEllipsis } from './text/readable-json.ts';
 import { auditRemarks } from './text/audit-remarks.ts';
 import { isProvenFailure } from './decide.ts';
-import { gateTag, leftOutOfGate } from './gate-faults.ts';
+import { gateTag, omittedGateFaultLines } from './gate-faults.ts';
 import { lossOf, lossText, mayHaveLost } from './loss.ts';
-import { failedStep, severityRank, reasonFor, stepsToFailure } from './text/reason.ts';
+import { failedStep, severityRank, failureReasonOf, stepsToFailure } from './text/reason.ts';
 import { type RunReport, type ScenarioResult, type Verdict, verdicts } from './types.ts';
 import { verdictWords } from './verdicts.ts';
-import { leftUncheckedText, outrankedStepText } from './text/left-unchecked.ts';
-import { realOnly, realOnlyText } from './text/real-only.ts';
+import { leftUncheckedText, earlierFailedStepText } from './text/left-unchecked.ts';
+import { scenariosNeedingRealProcesses, needsRealProcessesText } from './text/real-only.ts';
 
 type Results = Pick<RunReport, 'simulated' | 'scenarios' | 'left' | 'selected'>;
 type SelectedResults = Results & Partial<Pick<RunReport, 'skipsEndings' | 'ending' | 'table' | 'selection' | 'shard'>>;
 
 /** The number of selected scenarios that have no result. */
 export function countUnfinished({ scenarios, left = 0, selected = [] }: Results): number {
-  return Math.max(left, missingFrom(scenarios, selected).length);
+  return Math.max(left, identitiesWithoutScenario(scenarios, selected).length);
 }
 
 /** The verdict of a whole run, consistent with its exit code. */
@@ -38,7 +38,7 @@ export function runSummary(results: Results): string {
     ' ',
   );
   if (left === 0) return answer;
-  return `Incomplete: ${scenarios.length} of ${counted(scenarios.length + left, 'scenario')} finished. ${answer}`;
+  return `Incomplete: ${scenarios.length} of ${countWithNoun(scenarios.length + left, 'scenario')} finished. ${answer}`;
 }
 
 function answerOf(scenarios: readonly ScenarioResult[]): string {
@@ -47,9 +47,9 @@ function answerOf(scenarios: readonly ScenarioResult[]): string {
   const inconclusive = count('inconclusive');
   const unsupported = count('unsupported');
   const ran = scenarios.length - unsupported;
-  const of = counted(ran, 'scenario');
+  const of = countWithNoun(ran, 'scenario');
   if (scenarios.length === 0) return 'No scenario ran.';
-  if (ran === 0) return `Nothing was tested: ${counted(unsupported, 'scenario')} not supported here.`;
+  if (ran === 0) return `Nothing was tested: ${countWithNoun(unsupported, 'scenario')} not supported here.`;
   if (fail > 0) return `${ran === 1 ? 'The scenario' : `${fail} of ${of}`} failed${worstSymptom(scenarios)}.`;
   if (inconclusive > 0) return `No scenario failed, but ${inconclusive} of ${of} could not be completed.`;
   const known = count('deviates');
@@ -64,8 +64,8 @@ function lossesOf(scenarios: readonly ScenarioResult[]): string[] {
   const known = scenarios.filter((scenario) => scenario.verdict === 'deviates' && mayHaveLost(scenario)).length;
   const open = scenarios.filter((scenario) => scenario.verdict === 'inconclusive' && mayHaveLost(scenario)).length;
   return [
-    ...(known === 0 ? [] : [`${counted(known, 'scenario')} lost acknowledged messages through known issues.`]),
-    ...(open === 0 ? [] : [`Acknowledged messages were missing in ${counted(open, 'inconclusive scenario')}.`]),
+    ...(known === 0 ? [] : [`${countWithNoun(known, 'scenario')} lost acknowledged messages through known issues.`]),
+    ...(open === 0 ? [] : [`Acknowledged messages were missing in ${countWithNoun(open, 'inconclusive scenario')}.`]),
   ];
 }
 
@@ -74,7 +74,7 @@ function worstSymptom(scenarios: readonly ScenarioResult[]): string {
   const failed = scenarios
     .filter(({ verdict }) => verdict === 'fail')
     .sort((a, b) => severityRank(a) - severityRank(b));
-  const symptoms = new Set(failed.map((scenario) => reasonFor(scenario)?.symptom));
+  const symptoms = new Set(failed.map((scenario) => failureReasonOf(scenario)?.symptom));
   const [first] = symptoms;
   if (!first) return '';
   return `${symptoms.size === 1 ? ': ' : ', the most serious one because '}${first}`;
@@ -92,17 +92,17 @@ export function runRemarks(results: SelectedResults): string {
     (scenario) => scenario.verdict === 'deviates' && leftUncheckedText(scenario).length > 0,
   ).length;
   const flaky = scenarios.filter(isFlaky).length;
-  const unsimulated = realOnly(scenarios).length;
+  const unsimulated = scenariosNeedingRealProcesses(scenarios).length;
   const [inconclusive, unsupported = 0] = (['inconclusive', 'unsupported'] as const).map(counter(scenarios));
   return [
-    ...accountRemarks(scenarios),
+    ...messageTotalsSentences(scenarios),
     inconclusive === 0 ? '' : `${inconclusive} inconclusive: the test could not be carried out, so there is no result.`,
     flaky === 0 ? '' : `${flaky} of them flaky: failed once, but not when rerun alone.`,
-    unsimulated === 0 ? '' : realOnlyText(unsimulated),
+    unsimulated === 0 ? '' : needsRealProcessesText(unsimulated),
     unsupported === unsimulated
       ? ''
       : `${unsupported - unsimulated} not supported: the tested release or this machine lacks what they need.`,
-    cut === 0 ? '' : `Known issues left steps or the final audit unfinished in ${counted(cut, 'scenario')}.`,
+    cut === 0 ? '' : `Known issues left steps or the final audit unfinished in ${countWithNoun(cut, 'scenario')}.`,
     ...auditRemarks(scenarios),
     without === null ? '' : `Left out of the final audit: all restarts and failovers, because of ${without}.`,
     ofGate.length === 0 ? '' : `\nFaults that the gate left out:\n- ${ofGate.join('\n- ')}`,
@@ -113,7 +113,10 @@ export function runRemarks(results: SelectedResults): string {
     .trim();
 }
 
-/** The option that turned the endings off, or null. A table of failures never has endings. */
+/**
+ * Returns the option that turned off the final restarts, or null. `--no-endings` is not reported for a table of
+ * failures, which never has final restarts.
+ */
 export function optionWithoutEndings({ skipsEndings, ending, table }: SelectedResults): string | null {
   return skipsEndings && table === undefined ? '--no-endings' : ending === 'none' ? '--ending none' : null;
 }
@@ -121,21 +124,21 @@ export function optionWithoutEndings({ skipsEndings, ending, table }: SelectedRe
 export function faultsLeftOutOfGate({ scenarios, selection, shard = null, left = 0 }: SelectedResults): string[] {
   // Older reports do not record their faults.
   const isGate = scenarios.some(({ plannedFaults }) => plannedFaults) && selection?.tags?.includes(gateTag);
-  return isGate ? leftOutOfGate(scenarios, shard !== null && left === 0) : [];
+  return isGate ? omittedGateFaultLines(scenarios, shard !== null && left === 0) : [];
 }
 
 function counter(scenarios: readonly ScenarioResult[]): (verdict: string) => number {
   return (verdict) => scenarios.filter((scenario) => scenario.verdict === verdict).length;
 }
 
-export function countVerdicts(scenarios: readonly ScenarioResult[]): string {
+export function verdictCountsText(scenarios: readonly ScenarioResult[]): string {
   const count = counter(scenarios);
   const each = verdicts.filter((verdict) => count(verdict) > 0).map((verdict) => countOf(verdict, count(verdict)));
-  return [counted(scenarios.length, 'scenario'), each.join(', ')].filter((part) => part !== '').join(': ');
+  return [countWithNoun(scenarios.length, 'scenario'), each.join(', ')].filter((part) => part !== '').join(': ');
 }
 
 function countOf(verdict: Verdict, count: number): string {
-  return verdict === 'deviates' ? counted(count, 'known issue') : `${count} ${verdictWords[verdict]}`;
+  return verdict === 'deviates' ? countWithNoun(count, 'known issue') : `${count} ${verdictWords[verdict]}`;
 }
 
 export function isFlaky({ verdict, runs }: ScenarioResult): boolean {
@@ -156,15 +159,15 @@ export function verdictLabel(scenario: ScenarioResult): string {
 const reasonLengthMax = 600;
 
 /** Why a scenario did not pass. Empty if it passed. */
-export function reasonOf(scenario: ScenarioResult): string {
-  const found = reasonFor(scenario)?.text ?? '';
+export function verdictReasonText(scenario: ScenarioResult): string {
+  const found = failureReasonOf(scenario)?.text ?? '';
   const all = isFlaky(scenario) ? `It failed once, but not when rerun alone. The first time: ${found}` : found;
-  return shortened(all, reasonLengthMax) + creditText(scenario) + frequencyOf(scenario);
+  return truncateWithEllipsis(all, reasonLengthMax) + creditText(scenario) + frequencyOf(scenario);
 }
 
-/** The reason, followed by where to look. */
+/** Returns the reason why a scenario did not pass, followed by hints on where to look for the cause. */
 export function reasonWithClues(scenario: ScenarioResult): string {
-  return [reasonOf(scenario), ...remarksOn(scenario)].join(' ');
+  return [verdictReasonText(scenario), ...failureRemarks(scenario)].join(' ');
 }
 
 export const stepsHeading = 'Steps before the failure:';
@@ -180,9 +183,12 @@ export function reasonWithSteps(scenario: ScenarioResult): string {
   return [reasonWithClues(scenario), ...stepLines(scenario)].join('\n');
 }
 
-/** What follows the reason: another failed step, where to look, and what was left unchecked. */
-export function remarksOn(scenario: ScenarioResult): string[] {
-  return [...outrankedStepText(scenario), ...(scenario.clues ?? []), ...leftUncheckedText(scenario)];
+/**
+ * Returns the sentences that follow the reason for a failure: another failed step, hints on where to look, and what was
+ * left unchecked.
+ */
+export function failureRemarks(scenario: ScenarioResult): string[] {
+  return [...earlierFailedStepText(scenario), ...(scenario.clues ?? []), ...leftUncheckedText(scenario)];
 }
 
 /** How many messages known issues lost, or how many of a failure's lost messages they leave unexplained. */

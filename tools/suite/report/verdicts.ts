@@ -8,14 +8,14 @@ export function verdictRank(verdict: (typeof verdicts)[number]): number {
   return worstFirst.indexOf(verdict);
 }
 
-/** How a result compares with the published one. `schema.ts` documents each. */
+/** The ways in which a result can compare with the baseline's. `schema.ts` documents each. */
 export const publishedChanges = ['new-failure', 'fixed', 'passed-this-time', 'unchanged', 'not-compared'] as const;
 
 /** The values of `--fail-on`. */
 export const gateConditions = ['new', 'loss'] as const;
 export type GateCondition = (typeof gateConditions)[number];
 
-export const reportSchema = 2;
+export const reportSchemaVersion = 2;
 
 export const verdictWords: Readonly<Record<(typeof verdicts)[number], string>> = {
   pass: 'passed',

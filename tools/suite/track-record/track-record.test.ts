@@ -6,11 +6,11 @@ import { knownIssues } from '../../model/known-issues/known-issue.ts';
 import { selectPatches, seriesDigest } from '../../model/known-issues/patches.ts';
 import type { RecordedRun } from '../../model/known-issues/recorded-results.ts';
 import { scenariosWithId } from '../report/scenarios/scenario-ids.ts';
-import { fixesToProve, plannedFixRuns, plannedRuns } from './pairs.ts';
+import { fixesToProve, plannedFixRuns, planProofRuns } from './pairs.ts';
 import { isAsExpected } from './run.ts';
 
 const releasesOf = async (asked: string, ...missing: readonly string[]) =>
-  (await plannedRuns(asked, async (release) => !missing.includes(release))).map(({ release }) => release);
+  (await planProofRuns(asked, async (release) => !missing.includes(release))).map(({ release }) => release);
 
 test('an issue runs on the newest affected and the first fixed release that are available', async () => {
   assert.deepEqual(await releasesOf('messages-share-queue-offset'), ['5.1.4', '5.2.0']);

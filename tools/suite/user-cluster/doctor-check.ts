@@ -1,18 +1,22 @@
-// The lab gives its copy of a cluster working names, addresses, ports and folders. Results would therefore be too good
-// for files in which these are wrong.
+// Checks a user's files before they are copied. The lab gives its copy of a cluster working names, addresses, ports and
+// folders, so the results would be too good for files in which these are wrong.
 import { SetupError } from '../../base/errors.ts';
 import { readUserFiles, type UserClusterRequest } from '../../lab/user-cluster/read-cluster.ts';
-import { isAssigned } from '../../lab/user-cluster/scenario-copy.ts';
+import { isAssignedByLab } from '../../lab/user-cluster/scenario-copy.ts';
 import type { Deployment } from '../../model/deployment/deployment.ts';
 import { findingId } from '../../operate/doctor/accepted.ts';
-import { diagnose, type Finding, placesOf } from '../../operate/doctor/diagnose.ts';
-import { placeText } from '../../operate/doctor/place-text.ts';
+import { diagnose, type Finding, findingLocations } from '../../operate/doctor/diagnose.ts';
+import { locationText } from '../../operate/doctor/place-text.ts';
 
-/** The rules and cases about what the copy keeps, so that a run shows the effect. Any other error prevents a run. */
+/**
+ * The doctor's rules and cases about settings that the copy keeps, so that a run shows their effect. An error from any
+ * other rule prevents a run.
+ */
 const keptInCopy = new Set(['D17', 'D18', 'D19', 'D22', 'D61', 'D76', 'D81', 'D86', 'D93/alone']);
 
 /**
- * Returns the doctor's errors that leave the results valid. Throws `SetupError` with those that the copy would repair.
+ * Returns the doctor's errors that leave the test results valid. Throws a `SetupError` that lists the errors which the
+ * lab's copy would hide.
  */
 export function examineBeforeCopy(request: UserClusterRequest): string[] {
   const { deployment, clusters } = readUserFiles(request);
@@ -25,7 +29,8 @@ export function examineBeforeCopy(request: UserClusterRequest): string[] {
         ...fixFirstLines(repaired),
       ].join('\n'),
     );
-  // An error that rests on an assumption is only a warning, but the user must still learn of it.
+  // Select by the rule's own severity. An error that rests on an assumption is downgraded to a warning, but the user
+  // must still learn of it.
   const isError = ({ rule, caseName }: Finding) => rule.cases[caseName]!.severity === 'error';
   return fixFirstLines(findings.filter((finding) => isError(finding) && finding.severity !== 'note'));
 }
@@ -33,15 +38,15 @@ export function examineBeforeCopy(request: UserClusterRequest): string[] {
 function isRepaired(finding: Finding, deployment: Deployment): boolean {
   // The copy misreads a line just as RocketMQ does, unless the lab assigns that key.
   if (finding.about.harm === 'misled') return isAtAssignedKey(finding, deployment);
-  // Who may connect has no bearing on what a failure does.
+  // Errors in access control do not affect what a failure does.
   if (finding.about.harm === 'open') return false;
   return !keptInCopy.has(finding.rule.id) && !keptInCopy.has(findingId(finding));
 }
 
 function isAtAssignedKey(finding: Finding, { files }: Deployment): boolean {
-  const places = new Set(placesOf(finding).map(placeText));
+  const places = new Set(findingLocations(finding).map(locationText));
   return files.some((file) =>
-    file.facts.pairs.some(({ key }) => isAssigned(file, key) && places.has(placeText(file.place(key)))),
+    file.facts.pairs.some(({ key }) => isAssignedByLab(file, key) && places.has(locationText(file.place(key)))),
   );
 }
 
@@ -49,7 +54,7 @@ function isAtAssignedKey(finding: Finding, { files }: Deployment): boolean {
 function fixFirstLines(findings: readonly Finding[]): string[] {
   const causes = new Set(findings.map((finding) => finding.follows ?? finding));
   return Array.from(causes, (cause) => {
-    const place = placeText(placesOf(cause)[0]!);
+    const place = locationText(findingLocations(cause)[0]!);
     return `Fix first: ${place}: ${cause.rule.id}: ${cause.text}. ${cause.about.consequence} ${cause.about.remedy}`;
   });
 }

@@ -1,4 +1,7 @@
-/** Reads RocksDB's encodings: little-endian integers, varints and length-prefixed bytes. Throws past the end. */
+/**
+ * Reads RocksDB's encodings: little-endian integers, varints and length-prefixed bytes. Reading past the end of the
+ * buffer throws.
+ */
 export class ByteReader {
   readonly #bytes: Buffer;
   position: number;
@@ -48,13 +51,13 @@ export class ByteReader {
   }
 }
 
-export function varint(value: number): Buffer {
+export function encodeVarint(value: number): Buffer {
   const bytes: number[] = [];
   let rest = value;
   for (; rest >= 0x80; rest = Math.floor(rest / 128)) bytes.push((rest % 128) + 0x80);
   return Buffer.from([...bytes, rest]);
 }
 
-export function lengthPrefixed(bytes: Buffer): Buffer {
-  return Buffer.concat([varint(bytes.length), bytes]);
+export function encodeLengthPrefixed(bytes: Buffer): Buffer {
+  return Buffer.concat([encodeVarint(bytes.length), bytes]);
 }

@@ -4,7 +4,10 @@ const table = Uint32Array.from({ length: 256 }, (_, byte) => {
   return crc >>> 0;
 });
 
-/** CRC-32C with RocksDB's mask (rotate and add), which keeps it effective on data that embeds other checksums. */
+/**
+ * Returns the CRC-32C of `bytes` with RocksDB's mask applied (a rotation and an addition). The mask keeps the checksum
+ * effective on data that contains other checksums.
+ */
 export function maskedCrc32c(bytes: Uint8Array): number {
   let crc = 0xffffffff;
   for (const byte of bytes) crc = (crc >>> 8) ^ table[(crc ^ byte) & 0xff]!;

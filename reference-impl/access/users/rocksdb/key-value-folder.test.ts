@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { type Disk, systemDisk } from '../../../base/disk.ts';
 import { onlyInFullRun } from '../../../base/full-run.fixture.ts';
-import { KeyValueFolder } from './key-value-folder.ts';
+import { RocksDbFolder } from './key-value-folder.ts';
 
 function temporaryFolder(t: TestContext): string {
   const folder = mkdtempSync(join(tmpdir(), 'key-value-'));
@@ -14,7 +14,7 @@ function temporaryFolder(t: TestContext): string {
 }
 
 function entriesOf(path: string): [string, string][] {
-  const folder = new KeyValueFolder(path, systemDisk);
+  const folder = new RocksDbFolder(path, systemDisk);
   folder.close();
   return folder.entries();
 }
@@ -25,7 +25,7 @@ function logOf(path: string): string {
 
 test('written entries survive reopening, in bytewise key order', (t) => {
   const path = temporaryFolder(t);
-  const folder = new KeyValueFolder(path, systemDisk);
+  const folder = new RocksDbFolder(path, systemDisk);
   folder.write(new Map([['b', '1']]));
   folder.write(
     new Map([
@@ -53,7 +53,7 @@ test('written entries survive reopening, in bytewise key order', (t) => {
 
 test('a log of overwritten values is compacted', onlyInFullRun, (t) => {
   const path = temporaryFolder(t);
-  const folder = new KeyValueFolder(path, systemDisk);
+  const folder = new RocksDbFolder(path, systemDisk);
   for (let i = 0; i < 30; i++) folder.write(new Map([['key', `${i}`.padEnd(100_000)]]));
   folder.close();
   assert.ok(readFileSync(logOf(path)).length < 1_200_000);
@@ -63,7 +63,7 @@ test('a log of overwritten values is compacted', onlyInFullRun, (t) => {
 
 test('a torn write is discarded, and earlier writes are kept', (t) => {
   const path = temporaryFolder(t);
-  const folder = new KeyValueFolder(path, systemDisk);
+  const folder = new RocksDbFolder(path, systemDisk);
   folder.write(new Map([['first', '1']]));
   const { length } = readFileSync(logOf(path));
   folder.write(new Map([['second', '2']]));
@@ -75,7 +75,7 @@ test('a torn write is discarded, and earlier writes are kept', (t) => {
 
 test('a log that is corrupt in the middle is rejected and left unchanged', (t) => {
   const path = temporaryFolder(t);
-  const folder = new KeyValueFolder(path, systemDisk);
+  const folder = new RocksDbFolder(path, systemDisk);
   for (const key of ['first', 'second', 'third']) folder.write(new Map([[key, 'value']]));
   folder.close();
   const log = readFileSync(logOf(path));
@@ -118,7 +118,7 @@ test('completed writes survive a crash at any disk operation', onlyInFullRun, (t
   for (let last = 0; ; last++) {
     // Opening starts a new log, so this also covers crashes during file replacement.
     try {
-      const folder = new KeyValueFolder(path, dyingDisk(last));
+      const folder = new RocksDbFolder(path, dyingDisk(last));
       folder.write(new Map([['last', `${last}`]]));
       expected.set('last', `${last}`);
       folder.write(new Map([['more', `${last}`]]));

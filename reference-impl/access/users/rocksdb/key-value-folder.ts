@@ -1,19 +1,20 @@
 import { join } from 'node:path';
 import type { Disk, DiskFile } from '../../../base/disk.ts';
-import { makeFolderDurably, replaceDurably } from '../../../base/durable-file.ts';
-import { logRecord } from './log-records.ts';
-import { newManifest } from './manifest.ts';
-import { fileNumber, readFolder } from './read-folder.ts';
-import { writeBatch } from './write-batch.ts';
+import { makeFolderDurably, replaceFileDurably } from '../../../base/durable-file.ts';
+import { encodeLogRecord } from './log-records.ts';
+import { encodeManifest } from './manifest.ts';
+import { formatFileNumber, readRocksDbFolder } from './read-folder.ts';
+import { encodeWriteBatch } from './write-batch.ts';
 
 /** The log is compacted once it exceeds both this size in bytes and twice its initial size. */
-const logSizeMin = 1_048_576;
+const compactionThresholdBytes = 1_048_576;
 
 /**
- * A small RocksDB database of strings, held in memory. Reads what Apache RocketMQ wrote, and writes a folder that it
- * can open: a MANIFEST without SST files, and a log with all entries. The caller must hold the store's lock.
+ * A small RocksDB database of strings, held in memory. It reads a folder that Apache RocketMQ wrote, and writes a
+ * folder that Apache RocketMQ can open: a MANIFEST without SST files, and a log with all entries. The caller must hold
+ * the store's lock.
  */
-export class KeyValueFolder {
+export class RocksDbFolder {
   readonly #path: string;
   readonly #disk: Disk;
   readonly #values: Map<string, string>;
@@ -23,12 +24,15 @@ export class KeyValueFolder {
   #logSize = 0;
   #logSizeMax = 0;
 
-  /** Throws STORE_CORRUPT and I/O errors. */
+  /**
+   * Opens the database in the folder `path`, and creates the folder if it is missing. Throws STORE_CORRUPT and I/O
+   * errors.
+   */
   constructor(path: string, disk: Disk) {
     this.#path = path;
     this.#disk = disk;
     makeFolderDurably(disk, path);
-    const { values, sequence } = readFolder(disk, path);
+    const { values, sequence } = readRocksDbFolder(disk, path);
     this.#values = new Map(values);
     this.#sequence = sequence;
     this.#log = this.#beginLog();
@@ -50,7 +54,7 @@ export class KeyValueFolder {
       this.#log = this.#beginLog();
       former.close();
     }
-    const record = logRecord(writeBatch(this.#sequence + 1, changes), this.#logSize);
+    const record = encodeLogRecord(encodeWriteBatch(this.#sequence + 1, changes), this.#logSize);
     writeDurably(this.#log, record, this.#logSize);
     this.#logSize += record.length;
     this.#sequence += changes.size;
@@ -68,14 +72,14 @@ export class KeyValueFolder {
   #beginLog(): DiskFile {
     const former = this.#disk.list(this.#path).map(({ name }) => name);
     const number = 1 + Math.max(0, ...former.map((name) => Number(/\d{6,}/.exec(name)?.[0] ?? 0)));
-    const logPath = join(this.#path, `${fileNumber(number)}.log`);
-    const manifest = `MANIFEST-${fileNumber(number + 1)}`;
-    const record = logRecord(writeBatch(this.#sequence + 1, this.#values), 0);
+    const logPath = join(this.#path, `${formatFileNumber(number)}.log`);
+    const manifest = `MANIFEST-${formatFileNumber(number + 1)}`;
+    const record = encodeLogRecord(encodeWriteBatch(this.#sequence + 1, this.#values), 0);
     const log = this.#disk.open(logPath, 'w');
     try {
       writeDurably(log, record, 0);
-      this.#writeFile(manifest, newManifest(number, number + 2, this.#sequence));
-      replaceDurably(this.#disk, join(this.#path, 'CURRENT'), `${manifest}\n`);
+      this.#writeFile(manifest, encodeManifest(number, number + 2, this.#sequence));
+      replaceFileDurably(this.#disk, join(this.#path, 'CURRENT'), `${manifest}\n`);
     } catch (thrown) {
       log.close();
       this.#disk.remove(logPath); // Otherwise it would be replayed after the old log.
@@ -86,7 +90,7 @@ export class KeyValueFolder {
     }
     this.#sequence += this.#values.size;
     this.#logSize = record.length;
-    this.#logSizeMax = Math.max(logSizeMin, 2 * record.length);
+    this.#logSizeMax = Math.max(compactionThresholdBytes, 2 * record.length);
     return log;
   }
 

@@ -17,7 +17,7 @@ interface Part {
  * Reads a log's records. A torn record at the end is ignored, since it was never acknowledged. Throws if a valid record
  * follows a corrupt one.
  */
-export function readLog(log: Buffer): Buffer[] {
+export function readLogRecords(log: Buffer): Buffer[] {
   const records: Buffer[] = [];
   let parts: Buffer[] = [];
   let at = 0;
@@ -30,12 +30,12 @@ export function readLog(log: Buffer): Buffer[] {
     if (part.type === PartType.WHOLE || part.type === PartType.LAST) records.push(Buffer.concat(parts));
     at = part.end;
   }
-  if (goesOn(log, at)) throw new Error(`a damaged record at ${at}`);
+  if (hasValidRecordAfter(log, at)) throw new Error(`a damaged record at ${at}`);
   return records;
 }
 
 /** Encodes `record` for appending at `position`, splitting it at block boundaries. */
-export function logRecord(record: Buffer, position: number): Buffer {
+export function encodeLogRecord(record: Buffer, position: number): Buffer {
   const out: Buffer[] = [];
   let at = position;
   let from = 0;
@@ -81,7 +81,7 @@ function partAt(log: Buffer, at: number): Part | null {
 }
 
 /** Whether a valid record follows the corrupt one at `at`. */
-function goesOn(log: Buffer, at: number): boolean {
+function hasValidRecordAfter(log: Buffer, at: number): boolean {
   if (at + headerSize > log.length) return false;
   const next = pastPadding(at + headerSize + log.readUInt16LE(at + 4));
   const block = at + blockSize - (at % blockSize);

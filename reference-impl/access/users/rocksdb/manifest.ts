@@ -3,8 +3,8 @@
 //   6 deleted table: level, number
 //   103 new table: level, number, size, smallest and largest key and sequence, custom fields until tag 1
 //   200 the edit's column family | 201 add column family: name | 202 drop column family
-import { ByteReader, lengthPrefixed, varint } from './byte-reader.ts';
-import { logRecord, readLog } from './log-records.ts';
+import { ByteReader, encodeLengthPrefixed, encodeVarint } from './byte-reader.ts';
+import { encodeLogRecord, readLogRecords } from './log-records.ts';
 
 const Tag = {
   COMPARATOR: 1,
@@ -22,13 +22,13 @@ const Tag = {
   IN_ATOMIC_GROUP: 300,
 } as const;
 /** Unknown tags from this value upward can safely be skipped. */
-const ignorable = 8192;
+const firstIgnorableTag = 8192;
 
 /** The state of the default column family, according to the MANIFEST. */
 export interface Manifest {
   /** File numbers of the live SST files. */
   readonly tables: ReadonlySet<number>;
-  /** Logs with a lower number have been flushed to SST files. */
+  /** The number of the oldest live write-ahead log. Logs with a lower number have been flushed to SST files. */
   readonly logNumber: number;
   readonly lastSequence: number;
 }
@@ -36,20 +36,20 @@ export interface Manifest {
 export function readManifest(bytes: Buffer): Manifest {
   const tables = new Set<number>();
   const numbers = { logNumber: 0, lastSequence: 0 };
-  for (const record of readLog(bytes)) applyEdit(new ByteReader(record), tables, numbers);
+  for (const record of readLogRecords(bytes)) applyEdit(new ByteReader(record), tables, numbers);
   return { tables, ...numbers };
 }
 
 /** Encodes a MANIFEST without SST files, for a database whose entries are all in the log. */
-export function newManifest(logNumber: number, nextFileNumber: number, lastSequence: number): Buffer {
+export function encodeManifest(logNumber: number, nextFileNumber: number, lastSequence: number): Buffer {
   const fields = [
-    [Tag.COMPARATOR, lengthPrefixed(Buffer.from('leveldb.BytewiseComparator'))],
-    [Tag.LOG_NUMBER, varint(logNumber)],
-    [Tag.PREVIOUS_LOG_NUMBER, varint(0)],
-    [Tag.NEXT_FILE_NUMBER, varint(nextFileNumber)],
-    [Tag.LAST_SEQUENCE, varint(lastSequence)],
+    [Tag.COMPARATOR, encodeLengthPrefixed(Buffer.from('leveldb.BytewiseComparator'))],
+    [Tag.LOG_NUMBER, encodeVarint(logNumber)],
+    [Tag.PREVIOUS_LOG_NUMBER, encodeVarint(0)],
+    [Tag.NEXT_FILE_NUMBER, encodeVarint(nextFileNumber)],
+    [Tag.LAST_SEQUENCE, encodeVarint(lastSequence)],
   ] as const;
-  return logRecord(Buffer.concat(fields.flatMap(([tag, content]) => [varint(tag), content])), 0);
+  return encodeLogRecord(Buffer.concat(fields.flatMap(([tag, content]) => [encodeVarint(tag), content])), 0);
 }
 
 function applyEdit(
@@ -57,8 +57,8 @@ function applyEdit(
   tables: Set<number>,
   numbers: { logNumber: number; lastSequence: number },
 ): void {
-  const came: number[] = [];
-  const gone: number[] = [];
+  const addedTables: number[] = [];
+  const deletedTables: number[] = [];
   let logNumber: number | null = null;
   let family = 0;
   while (!reader.atEnd) {
@@ -66,13 +66,13 @@ function applyEdit(
     if (tag === Tag.LOG_NUMBER) logNumber = reader.varint();
     else if (tag === Tag.LAST_SEQUENCE) numbers.lastSequence = reader.varint();
     else if (tag === Tag.COLUMN_FAMILY) family = reader.varint();
-    else if (tag === Tag.DELETED_FILE) gone.push(fileNumber(reader));
-    else if (tag === Tag.NEW_FILE) came.push(newFile(reader));
+    else if (tag === Tag.DELETED_FILE) deletedTables.push(fileNumber(reader));
+    else if (tag === Tag.NEW_FILE) addedTables.push(newFile(reader));
     else skip(tag, reader);
   }
   if (family !== 0) return;
-  for (const number of gone) tables.delete(number);
-  for (const number of came) tables.add(number);
+  for (const number of deletedTables) tables.delete(number);
+  for (const number of addedTables) tables.add(number);
   numbers.logNumber = logNumber ?? numbers.logNumber;
 }
 
@@ -94,7 +94,7 @@ function newFile(reader: ByteReader): number {
 
 function skip(tag: number, reader: ByteReader): void {
   if (tag === Tag.COLUMN_FAMILY_DROP) return;
-  if (tag === Tag.COMPARATOR || tag === Tag.COLUMN_FAMILY_ADD || tag >= ignorable) reader.sized();
+  if (tag === Tag.COMPARATOR || tag === Tag.COLUMN_FAMILY_ADD || tag >= firstIgnorableTag) reader.sized();
   else if (numberTags.has(tag)) reader.varint();
   else throw new Error(`a field ${tag}`);
 }

@@ -2,18 +2,21 @@ import { join } from 'node:path';
 import type { Disk } from '../../../base/disk.ts';
 import { errorText, SwitchlabError } from '../../../base/errors.ts';
 import type { RocksDbEntry } from './entry.ts';
-import { readLog } from './log-records.ts';
+import { readLogRecords } from './log-records.ts';
 import { readManifest } from './manifest.ts';
-import { readTable } from './table.ts';
+import { readSstFile } from './table.ts';
 import { readWriteBatch } from './write-batch.ts';
 
-export interface FolderContent {
+export interface RocksDbContent {
   readonly values: ReadonlyMap<string, string>;
   readonly sequence: number;
 }
 
-/** Reads a database left by a stopped or killed broker. A missing one is empty. Throws STORE_CORRUPT. */
-export function readFolder(disk: Disk, folder: string): FolderContent {
+/**
+ * Reads the RocksDB database that a stopped or killed broker left in `folder`. A missing database is treated as empty.
+ * Throws STORE_CORRUPT.
+ */
+export function readRocksDbFolder(disk: Disk, folder: string): RocksDbContent {
   const newest = new Map<string, RocksDbEntry>();
   if (!disk.exists(join(folder, 'CURRENT'))) return { values: new Map(), sequence: 0 };
   const parse = <T>(file: string, parser: (bytes: Buffer) => T) => parseFile(disk, join(folder, file), parser);
@@ -24,8 +27,8 @@ export function readFolder(disk: Disk, folder: string): FolderContent {
     .filter((name) => /^\d+\.log$/.test(name) && Number.parseInt(name, 10) >= manifest.logNumber)
     .sort((a, b) => Number.parseInt(a, 10) - Number.parseInt(b, 10));
   const entries = [
-    ...[...manifest.tables].map((number) => parse(`${fileNumber(number)}.sst`, readTable)),
-    ...logs.map((log) => parse(log, (bytes) => readLog(bytes).flatMap(readWriteBatch))),
+    ...[...manifest.tables].map((number) => parse(`${formatFileNumber(number)}.sst`, readSstFile)),
+    ...logs.map((log) => parse(log, (bytes) => readLogRecords(bytes).flatMap(readWriteBatch))),
   ].flat();
   let sequence = manifest.lastSequence;
   for (const entry of entries) {
@@ -37,7 +40,7 @@ export function readFolder(disk: Disk, folder: string): FolderContent {
   return { values, sequence };
 }
 
-export function fileNumber(number: number): string {
+export function formatFileNumber(number: number): string {
   return String(number).padStart(6, '0');
 }
 

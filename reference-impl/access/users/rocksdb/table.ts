@@ -9,7 +9,7 @@ import { type RocksDbEntry, EntryType } from './entry.ts';
 
 const footerSize = 53;
 const magic = 0x88e241b785f4cff7n;
-/** The version that Apache RocketMQ configures. Other versions have a different index format. */
+/** The SST format version that Apache RocketMQ configures. Other versions have a different index format. */
 const formatVersion = 5;
 
 interface Place {
@@ -18,7 +18,7 @@ interface Place {
 }
 
 /** Reads all entries of an uncompressed SST file. Throws if it is corrupt or in another format. */
-export function readTable(table: Buffer): RocksDbEntry[] {
+export function readSstFile(table: Buffer): RocksDbEntry[] {
   const footer = table.subarray(-footerSize);
   if (footer.length < footerSize || footer.readBigUInt64LE(45) !== magic) throw new Error('not a table');
   const version = footer.readUInt32LE(41);

@@ -1,6 +1,6 @@
 // One record of the write-ahead log, little-endian:  0 sequence of its first entry i64 | 8 entries i32 | 12 entries
 //   type u8 [column family varint] key [value], each after its length
-import { ByteReader, lengthPrefixed } from './byte-reader.ts';
+import { ByteReader, encodeLengthPrefixed } from './byte-reader.ts';
 import { type RocksDbEntry, EntryType } from './entry.ts';
 
 /** Entry types for non-default column families. The family's id follows the type. */
@@ -8,7 +8,7 @@ const inFamily = { DELETION: 4, VALUE: 5, SINGLE_DELETION: 8 } as const;
 const LOG_DATA = 3;
 const NOOP = 13;
 
-/** Returns only the entries of the default column family. */
+/** Decodes a write batch, and returns only the entries of the default column family. */
 export function readWriteBatch(batch: Buffer): RocksDbEntry[] {
   const reader = new ByteReader(batch);
   const entries: RocksDbEntry[] = [];
@@ -35,15 +35,18 @@ export function readWriteBatch(batch: Buffer): RocksDbEntry[] {
   return entries;
 }
 
-/** @param changes values by key; null deletes the key */
-export function writeBatch(sequence: number, changes: ReadonlyMap<string, string | null>): Buffer {
+/**
+ * Encodes changes as one write batch, whose first entry gets the sequence number `sequence`.\n@param changes the new
+ * values by key; null deletes the key
+ */
+export function encodeWriteBatch(sequence: number, changes: ReadonlyMap<string, string | null>): Buffer {
   const head = Buffer.alloc(12);
   head.writeBigUInt64LE(BigInt(sequence), 0);
   head.writeUInt32LE(changes.size, 8);
   const entries = [...changes].map(([key, value]) =>
     value === null
-      ? [Buffer.of(EntryType.DELETION), lengthPrefixed(Buffer.from(key))]
-      : [Buffer.of(EntryType.VALUE), lengthPrefixed(Buffer.from(key)), lengthPrefixed(Buffer.from(value))],
+      ? [Buffer.of(EntryType.DELETION), encodeLengthPrefixed(Buffer.from(key))]
+      : [Buffer.of(EntryType.VALUE), encodeLengthPrefixed(Buffer.from(key)), encodeLengthPrefixed(Buffer.from(value))],
   );
   return Buffer.concat([head, ...entries.flat()]);
 }

@@ -1,5 +1,5 @@
-import { type AdminCommand, requiredValue, optionalValue } from '../../command.ts';
-import { option, requiredOption } from '../../options.ts';
+import { type AdminCommand, requiredOptionValue, optionValueOrNull } from '../../command.ts';
+import { valueOption, requiredOption } from '../../options.ts';
 import { splitCommaList } from './broker-selection.ts';
 
 /** Reads users from one broker (request 3004 or 3005), and creates or updates them on another (3001 or 3002). */
@@ -11,13 +11,13 @@ export const copyUser: AdminCommand = {
   options: () => [
     requiredOption('f', 'fromBroker', 'the source broker that the users copy from'),
     requiredOption('t', 'toBroker', 'the target broker that the users copy to'),
-    option('u', 'usernames', 'the username list of user to copy.'),
+    valueOption('u', 'usernames', 'the username list of user to copy.'),
   ],
   async run(context) {
     const { operator, print } = context;
-    const from = requiredValue(context, 'f');
-    const to = requiredValue(context, 't');
-    const names = splitCommaList(optionalValue(context, 'u') ?? '');
+    const from = requiredOptionValue(context, 'f');
+    const to = requiredOptionValue(context, 't');
+    const names = splitCommaList(optionValueOrNull(context, 'u') ?? '');
     const users = await (names.length === 0
       ? operator.users(from)
       : Promise.all(names.map((name) => operator.user(from, name))));
@@ -42,13 +42,13 @@ export const copyAcl: AdminCommand = {
   options: () => [
     requiredOption('f', 'fromBroker', 'the source broker that the acls copy from'),
     requiredOption('t', 'toBroker', 'the target broker that the acls copy to'),
-    option('s', 'subjects', 'the subject list of acl to copy.'),
+    valueOption('s', 'subjects', 'the subject list of acl to copy.'),
   ],
   async run(context) {
     const { operator, print } = context;
-    const from = requiredValue(context, 'f');
-    const to = requiredValue(context, 't');
-    const subjects = splitCommaList(optionalValue(context, 's') ?? '');
+    const from = requiredOptionValue(context, 'f');
+    const to = requiredOptionValue(context, 't');
+    const subjects = splitCommaList(optionValueOrNull(context, 's') ?? '');
     const acls = await (subjects.length === 0
       ? operator.acls(from)
       : Promise.all(subjects.map((subject) => operator.acl(from, subject))));

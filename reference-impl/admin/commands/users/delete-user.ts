@@ -1,8 +1,8 @@
-import { type AdminCommand, requiredValue } from '../../command.ts';
+import { type AdminCommand, requiredOptionValue } from '../../command.ts';
 import { requiredOption } from '../../options.ts';
 import { changeOnSelectedBrokers, clusterOrBrokerOptions } from './broker-selection.ts';
 
-/** Sends request 3003 to one broker, or to all brokers of a cluster. The user's ACL is deleted too. */
+/** Deletes a user (request 3003) on one broker, or on all brokers of a cluster. The user's ACL is deleted too. */
 export const deleteUser: AdminCommand = {
   name: 'deleteUser',
   description: 'Delete user from cluster.',
@@ -13,7 +13,7 @@ export const deleteUser: AdminCommand = {
     requiredOption('u', 'username', 'the username of user to delete.'),
   ],
   run(context) {
-    const username = requiredValue(context, 'u');
+    const username = requiredOptionValue(context, 'u');
     return changeOnSelectedBrokers(context, 'delete user', (address) => context.operator.deleteUser(address, username));
   },
 };

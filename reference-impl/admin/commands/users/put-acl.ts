@@ -1,9 +1,9 @@
 import type { AclInfo } from '../../../client/user-calls.ts';
-import { type AdminCommand, type AdminContext, requiredValue, optionalValue } from '../../command.ts';
-import { option, requiredOption } from '../../options.ts';
+import { type AdminCommand, type AdminContext, requiredOptionValue, optionValueOrNull } from '../../command.ts';
+import { valueOption, requiredOption } from '../../options.ts';
 import { changeOnSelectedBrokers, splitCommaList, clusterOrBrokerOptions } from './broker-selection.ts';
 
-/** Sends request 3006 to one broker, or to all brokers of a cluster. */
+/** Creates an ACL (request 3006) on one broker, or on all brokers of a cluster. */
 export const createAcl: AdminCommand = {
   name: 'createAcl',
   description: 'Create acl to cluster.',
@@ -16,7 +16,7 @@ export const createAcl: AdminCommand = {
   },
 };
 
-/** Sends request 3007 to one broker, or to all brokers of a cluster. */
+/** Updates an ACL (request 3007) on one broker, or on all brokers of a cluster. */
 export const updateAcl: AdminCommand = {
   name: 'updateAcl',
   description: 'Update acl to cluster.',
@@ -36,17 +36,17 @@ function aclOptions(verb: 'create' | 'update') {
     requiredOption('r', 'resources', `the resources of acl to ${verb}`),
     requiredOption('a', 'actions', `the actions of acl to ${verb}`),
     requiredOption('d', 'decision', `the decision of acl to ${verb}`),
-    option('i', 'sourceIp', `the sourceIps of acl to ${verb}`),
+    valueOption('i', 'sourceIp', `the sourceIps of acl to ${verb}`),
   ];
 }
 
 function aclOf(context: AdminContext): AclInfo {
-  const sources = optionalValue(context, 'i');
-  const entries = splitCommaList(requiredValue(context, 'r')).map((resource) => ({
+  const sources = optionValueOrNull(context, 'i');
+  const entries = splitCommaList(requiredOptionValue(context, 'r')).map((resource) => ({
     resource,
-    actions: splitCommaList(requiredValue(context, 'a')),
+    actions: splitCommaList(requiredOptionValue(context, 'a')),
     sourceIps: sources === null ? null : splitCommaList(sources),
-    decision: requiredValue(context, 'd'),
+    decision: requiredOptionValue(context, 'd'),
   }));
-  return { subject: requiredValue(context, 's'), policies: [{ entries }] };
+  return { subject: requiredOptionValue(context, 's'), policies: [{ entries }] };
 }

@@ -1,9 +1,9 @@
 import type { UserInfo } from '../../../client/user-calls.ts';
-import { type AdminCommand, type AdminContext, requiredValue, optionalValue } from '../../command.ts';
-import { option, requiredOption } from '../../options.ts';
+import { type AdminCommand, type AdminContext, requiredOptionValue, optionValueOrNull } from '../../command.ts';
+import { valueOption, requiredOption } from '../../options.ts';
 import { changeOnSelectedBrokers, clusterOrBrokerOptions } from './broker-selection.ts';
 
-/** Sends request 3001 to one broker, or to all brokers of a cluster. */
+/** Creates a user (request 3001) on one broker, or on all brokers of a cluster. */
 export const createUser: AdminCommand = {
   name: 'createUser',
   description: 'Create user to cluster.',
@@ -13,7 +13,7 @@ export const createUser: AdminCommand = {
     ...clusterOrBrokerOptions('create user to which cluster', 'create user to which broker'),
     requiredOption('u', 'username', 'the username of user to create.'),
     requiredOption('p', 'password', 'the password of user to create'),
-    option('t', 'userType', 'the userType of user to create'),
+    valueOption('t', 'userType', 'the userType of user to create'),
   ],
   run(context) {
     const user = userOf(context);
@@ -21,7 +21,7 @@ export const createUser: AdminCommand = {
   },
 };
 
-/** Sends request 3002 to one broker, or to all brokers of a cluster. Changes one field per call. */
+/** Changes one field of a user (request 3002) on one broker, or on all brokers of a cluster. */
 export const updateUser: AdminCommand = {
   name: 'updateUser',
   description: 'Update user to cluster.',
@@ -30,9 +30,9 @@ export const updateUser: AdminCommand = {
   options: () => [
     ...clusterOrBrokerOptions('update user to which cluster', 'update user to which broker'),
     requiredOption('u', 'username', 'the username of user to update.'),
-    { ...option('p', 'password', 'the password of user to update'), group: 'what' },
-    { ...option('t', 'userType', 'the userType of user to update'), group: 'what' },
-    { ...option('s', 'userStatus', 'the userStatus of user to update'), group: 'what' },
+    { ...valueOption('p', 'password', 'the password of user to update'), group: 'what' },
+    { ...valueOption('t', 'userType', 'the userType of user to update'), group: 'what' },
+    { ...valueOption('s', 'userStatus', 'the userStatus of user to update'), group: 'what' },
   ],
   run(context) {
     const user = userOf(context);
@@ -42,9 +42,9 @@ export const updateUser: AdminCommand = {
 
 function userOf(context: AdminContext): UserInfo {
   return {
-    username: requiredValue(context, 'u'),
-    password: optionalValue(context, 'p'),
-    userType: optionalValue(context, 't'),
-    userStatus: optionalValue(context, 's'),
+    username: requiredOptionValue(context, 'u'),
+    password: optionValueOrNull(context, 'p'),
+    userType: optionValueOrNull(context, 't'),
+    userStatus: optionValueOrNull(context, 's'),
   };
 }

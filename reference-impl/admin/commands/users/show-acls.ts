@@ -1,9 +1,9 @@
-import { type AdminCommand, optionalValue } from '../../command.ts';
-import { option } from '../../options.ts';
-import { aclsText } from './tables.ts';
+import { type AdminCommand, optionValueOrNull } from '../../command.ts';
+import { valueOption } from '../../options.ts';
+import { formatAclTable } from './tables.ts';
 import { brokersToQuery, clusterOrBrokerOptions } from './broker-selection.ts';
 
-/** Sends request 3009 to one broker, or to all masters of a cluster. */
+/** Prints a subject's ACL (request 3009) from one broker, or from all masters of a cluster. */
 export const getAcl: AdminCommand = {
   name: 'getAcl',
   description: 'Get acl from cluster.',
@@ -11,17 +11,17 @@ export const getAcl: AdminCommand = {
   releases: ['new'],
   options: () => [
     ...clusterOrBrokerOptions('get acl for specified cluster', 'get acl for which broker'),
-    option('s', 'subject', 'the subject of acl to get'),
+    valueOption('s', 'subject', 'the subject of acl to get'),
   ],
   async run(context) {
     for (const address of await brokersToQuery(context)) {
-      const acl = await context.operator.acl(address, optionalValue(context, 's') ?? '');
-      if (acl !== null) context.print(aclsText([acl]));
+      const acl = await context.operator.acl(address, optionValueOrNull(context, 's') ?? '');
+      if (acl !== null) context.print(formatAclTable([acl]));
     }
   },
 };
 
-/** Sends request 3010 to one broker, or to all masters of a cluster. */
+/** Lists the ACLs (request 3010) of one broker, or of all masters of a cluster. */
 export const listAcl: AdminCommand = {
   name: 'listAcl',
   description: 'List acl from cluster.',
@@ -29,13 +29,17 @@ export const listAcl: AdminCommand = {
   releases: ['new'],
   options: () => [
     ...clusterOrBrokerOptions('list acl for specified cluster.', 'list acl for which broker.'),
-    option('s', 'subject', 'the subject of acl to filter.'),
-    option('r', 'resource', 'the resource of acl to filter.'),
+    valueOption('s', 'subject', 'the subject of acl to filter.'),
+    valueOption('r', 'resource', 'the resource of acl to filter.'),
   ],
   async run(context) {
     for (const address of await brokersToQuery(context)) {
-      const acls = await context.operator.acls(address, optionalValue(context, 's'), optionalValue(context, 'r'));
-      if (acls.length > 0) context.print(aclsText(acls));
+      const acls = await context.operator.acls(
+        address,
+        optionValueOrNull(context, 's'),
+        optionValueOrNull(context, 'r'),
+      );
+      if (acls.length > 0) context.print(formatAclTable(acls));
     }
   },
 };

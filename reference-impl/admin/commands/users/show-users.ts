@@ -1,9 +1,9 @@
-import { type AdminCommand, optionalValue } from '../../command.ts';
-import { option } from '../../options.ts';
-import { usersText } from './tables.ts';
+import { type AdminCommand, optionValueOrNull } from '../../command.ts';
+import { valueOption } from '../../options.ts';
+import { formatUserTable } from './tables.ts';
 import { brokersToQuery, clusterOrBrokerOptions } from './broker-selection.ts';
 
-/** Sends request 3004 to one broker, or to a cluster's masters until one has the user. */
+/** Prints a user (request 3004). It asks one broker, or each master of a cluster in turn until it finds the user. */
 export const getUser: AdminCommand = {
   name: 'getUser',
   description: 'Get user from cluster.',
@@ -11,17 +11,20 @@ export const getUser: AdminCommand = {
   releases: ['new'],
   options: () => [
     ...clusterOrBrokerOptions('get user for specified cluster', 'get user for which broker'),
-    option('u', 'username', 'the username of user to get'),
+    valueOption('u', 'username', 'the username of user to get'),
   ],
   async run(context) {
     for (const address of await brokersToQuery(context)) {
-      const user = await context.operator.user(address, optionalValue(context, 'u') ?? '');
-      if (user !== null) return context.print(usersText([user]));
+      const user = await context.operator.user(address, optionValueOrNull(context, 'u') ?? '');
+      if (user !== null) return context.print(formatUserTable([user]));
     }
   },
 };
 
-/** Sends request 3005 to one broker, or to a cluster's masters until one has users. */
+/**
+ * Lists the users (request 3005). It asks one broker, or each master of a cluster in turn until a master returns any
+ * users.
+ */
 export const listUser: AdminCommand = {
   name: 'listUser',
   description: 'List user from cluster.',
@@ -29,14 +32,14 @@ export const listUser: AdminCommand = {
   releases: ['new'],
   options: () => [
     ...clusterOrBrokerOptions('list user for specified cluster', 'list user for which broker'),
-    option('f', 'filter', 'the filter to list users'),
+    valueOption('f', 'filter', 'the filter to list users'),
   ],
   async run(context) {
     for (const address of await brokersToQuery(context)) {
-      const users = await context.operator.users(address, optionalValue(context, 'f'));
+      const users = await context.operator.users(address, optionValueOrNull(context, 'f'));
       if (users.length === 0) continue;
-      context.print(usersText(users));
-      if (optionalValue(context, 'c') !== null) context.print(`get user from ${address} success.\n`);
+      context.print(formatUserTable(users));
+      if (optionValueOrNull(context, 'c') !== null) context.print(`get user from ${address} success.\n`);
       return;
     }
   },

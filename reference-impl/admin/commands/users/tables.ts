@@ -15,14 +15,14 @@ function text(value: Value): string {
 const userWidths = [16, 22, 22, 22];
 const aclWidths = [16, 10, 22, 20, 24, 10];
 
-export function usersText(users: readonly UserInfo[]): string {
+export function formatUserTable(users: readonly UserInfo[]): string {
   const rows = users.map((user) => [user.username, user.password, user.userType, user.userStatus]);
   return [['#UserName', '#Password', '#UserType', '#UserStatus'], ...rows]
     .map((values) => row(userWidths, values))
     .join('');
 }
 
-export function aclsText(acls: readonly AclInfo[]): string {
+export function formatAclTable(acls: readonly AclInfo[]): string {
   const rows = acls.flatMap(({ subject, policies = [] }) => {
     if (policies.length === 0) return [[subject, '', '', '', '', '']];
     return policies.flatMap(({ policyType, entries = [] }) =>

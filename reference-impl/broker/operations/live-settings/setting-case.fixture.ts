@@ -4,7 +4,7 @@ import { ManualClock } from '../../../base/manual-clock.fixture.ts';
 import { silentLog } from '../../../base/log.ts';
 import type { Release } from '../../../base/release.ts';
 import type { BrokerConfig } from '../../../config/broker.ts';
-import { directDial } from '../../../base/address.ts';
+import { directAddressBook } from '../../../base/address.ts';
 import { createRemotingClient } from '../../../remoting/client.ts';
 import { RequestCode } from '../../../remoting/codes.ts';
 import type { ExtFields } from '../../../remoting/types.ts';
@@ -122,7 +122,7 @@ export function groupClient(
   consumeType = 'CONSUME_PASSIVELY',
   clientID = 'client',
 ) {
-  const client = createRemotingClient({ release: 'new', log: silentLog, addressBook: directDial });
+  const client = createRemotingClient({ release: 'new', log: silentLog, addressBook: directAddressBook });
   const told: number[] = [];
   for (const code of [RequestCode.NOTIFY_CONSUMER_IDS_CHANGED, RequestCode.CHECK_TRANSACTION_STATE])
     client.handle(code, () => void told.push(code));

@@ -4,7 +4,7 @@ import type { MessageQueue } from '../../clients/queue-locks.ts';
 type Strategy = (queues: readonly MessageQueue[], clients: number, index: number) => readonly MessageQueue[];
 
 const strategies: Readonly<Record<string, Strategy>> = {
-  // Contiguous ranges of equal size. The first clients get the remainder, one each.
+  // Give each client a contiguous range of equal size. If queues remain, the first clients get one more each.
   AVG: (queues, clients, index) => {
     const size = Math.floor(queues.length / clients);
     const larger = queues.length % clients;
@@ -34,7 +34,7 @@ export function allocateQueues(
 
 /**
  * Returns the queues that a POP client reads. Queue id -1 means any queue of that broker.
- * @param popShareQueueNum the number of other clients whose queues it also reads; 0 or less means all
+ * @param popShareQueueNum the number of other clients whose queues this client also reads; 0 or less means all
  */
 export function allocateForPop(
   queues: readonly MessageQueue[],

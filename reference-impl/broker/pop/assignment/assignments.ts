@@ -12,8 +12,8 @@ import { decodeTopicRoute, getRouteinfoByTopic } from '../../../remoting/command
 import { encodeHeader } from '../../../remoting/header.ts';
 import type { ExtFields, RemotingCommand, ResponseInit } from '../../../remoting/types.ts';
 import { isLightQueue } from '../../../store/queues/light-queues.ts';
-import { jsonResponse, topicNotExist } from '../../answers.ts';
-import type { Broker, Handlers } from '../../broker.ts';
+import { jsonResponse, topicNotExistResponse } from '../../answers.ts';
+import type { Broker, RequestHandlersByCode } from '../../broker.ts';
 import type { MessageQueue } from '../../clients/queue-locks.ts';
 import { Perm } from '../../topics/topic-config.ts';
 import { RETRY_PREFIX } from '../../topics/topic-name.ts';
@@ -22,16 +22,19 @@ import { readRequestMode, type RequestMode } from './request-modes.ts';
 
 const routeTimeoutMs = 3000;
 
-/** Fields with which a slave's GET_ALL_MESSAGE_REQUEST_MODE also asks for the orderly POP state, for failover. */
-export const withOrderInfoFields: ExtFields = { withOrderInfo: 'true' };
+/**
+ * The ext fields that a slave adds to GET_ALL_MESSAGE_REQUEST_MODE to get the state of orderly POP consumers as well,
+ * which it needs after a failover.
+ */
+export const orderInfoRequestFields: ExtFields = { withOrderInfo: 'true' };
 
-export function assignmentHandlers(broker: Broker): Handlers {
+export function assignmentHandlers(broker: Broker): RequestHandlersByCode {
   const { requestModes, orders } = broker;
   return {
     [RequestCode.QUERY_ASSIGNMENT]: (request) => assign(broker, request),
     [RequestCode.SET_MESSAGE_REQUEST_MODE]: (request) => setMode(broker, request),
     [RequestCode.GET_ALL_MESSAGE_REQUEST_MODE]: ({ extFields }) => {
-      const asked = extFields?.withOrderInfo === withOrderInfoFields.withOrderInfo;
+      const asked = extFields?.withOrderInfo === orderInfoRequestFields.withOrderInfo;
       return jsonResponse({ ...(asked ? { consumerOrderInfo: orders.fields() } : {}), ...requestModes.fields() });
     },
   };
@@ -70,7 +73,10 @@ function share(
   return mode === 'POP' ? allocateForPop(queues, sharing, popShareQueueNum) : allocateQueues(queues, sharing);
 }
 
-/** Retry topics default to PULL, regardless of `defaultMessageRequestMode`. */
+/**
+ * Returns the request mode of a group for which none has been set. A retry topic defaults to PULL, regardless of
+ * `defaultMessageRequestMode`.
+ */
 function defaultMode({ config }: Broker, topic: string, consumerGroup: string): RequestMode {
   const mode = topic.startsWith(RETRY_PREFIX) ? 'PULL' : config.defaultMessageRequestMode;
   return { topic, consumerGroup, mode, popShareQueueNum: mode === 'POP' ? config.defaultPopShareQueueNum : 0 };
@@ -108,7 +114,7 @@ function setMode({ topics, groups, requestModes }: Broker, { body }: RemotingCom
   if (mode.topic.startsWith(RETRY_PREFIX)) {
     return { code: ResponseCode.NO_PERMISSION, remark: 'retry topic is not allowed to set mode' };
   }
-  if (topics.get(mode.topic) === undefined) return topicNotExist(mode.topic);
+  if (topics.get(mode.topic) === undefined) return topicNotExistResponse(mode.topic);
   if (groups.findOrCreate(mode.consumerGroup) === undefined) {
     return { code: ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST, remark: 'subscription group does not exist' };
   }

@@ -1,23 +1,23 @@
 // config/messageRequestMode.json and the response to request 402:
 //   {"messageRequestModeMap":{"<topic>":{"<group>":{"consumerGroup","mode":"PULL"|"POP","popShareQueueNum","topic"}}}}
 import { SwitchlabError } from '../../../base/errors.ts';
-import { enumField, type Fields, fieldsOf, numberField, textField } from '../../../remoting/bodies/fields.ts';
+import { enumField, type BodyFields, fieldsOf, numberField, textField } from '../../../remoting/bodies/fields.ts';
 import type { ConfigFile } from '../../../base/config-file.ts';
 import type { ConfigFolder } from '../../config-files/config-folder.ts';
-import { type FileValue, writePretty } from '../../config-files/pretty.ts';
+import { type ConfigFileValue, writePrettyJson } from '../../config-files/pretty.ts';
 
 const modes = ['PULL', 'POP'] as const;
 
 export interface RequestMode {
   readonly consumerGroup: string;
-  /** Null if an unknown mode was set, in which case the group pulls. */
+  /** Whether the group uses PULL or POP. Null if an unknown mode was set, in which case the group pulls. */
   readonly mode: (typeof modes)[number] | null;
   readonly popShareQueueNum: number;
   readonly topic: string;
 }
 
-/** Throws BODY_MALFORMED. */
-export function readRequestMode(fields: Fields): RequestMode {
+/** Decodes a message request mode from a request or from the stored table. Throws BODY_MALFORMED. */
+export function readRequestMode(fields: BodyFields): RequestMode {
   const topic = textField(fields, 'topic');
   const consumerGroup = textField(fields, 'consumerGroup');
   const mode = fields.mode === undefined ? 'PULL' : enumField(fields, 'mode', modes);
@@ -27,16 +27,16 @@ export function readRequestMode(fields: Fields): RequestMode {
   return { consumerGroup, mode, popShareQueueNum: numberField(fields, 'popShareQueueNum', 0), topic };
 }
 
-/** The modes that operators have set. */
+/** The message request modes (PULL or POP) that operators have set, by topic and group. */
 export class RequestModes {
   readonly #file: ConfigFile;
   #modes = new Map<string, Map<string, RequestMode>>();
 
-  /** Loads the file; throws STORE_CORRUPT, or BODY_MALFORMED. */
+  /** Loads the modes from `messageRequestMode.json`. Throws STORE_CORRUPT or BODY_MALFORMED. */
   constructor(folder: ConfigFolder) {
     this.#file = folder.file('messageRequestMode.json');
     const stored = this.#file.load();
-    if (stored !== null) this.#take(stored);
+    if (stored !== null) this.#replaceModes(stored);
   }
 
   get(topic: string, group: string): RequestMode | undefined {
@@ -55,14 +55,14 @@ export class RequestModes {
   }
 
   /** On a slave, replaces the table with the master's. Throws BODY_MALFORMED. */
-  replace(table: Fields): void {
+  replace(table: BodyFields): void {
     const wasEmpty = this.#modes.size === 0;
-    this.#take(table);
+    this.#replaceModes(table);
     // As in Apache RocketMQ, no file is created until a mode is set.
     if (!wasEmpty || this.#modes.size > 0) this.#persist();
   }
 
-  #take({ messageRequestModeMap }: Fields): void {
+  #replaceModes({ messageRequestModeMap }: BodyFields): void {
     const modes = new Map<string, Map<string, RequestMode>>();
     for (const [topic, groups] of Object.entries(fieldsOf(messageRequestModeMap, 'messageRequestModeMap'))) {
       const entries = Object.entries(fieldsOf(groups, topic));
@@ -72,6 +72,6 @@ export class RequestModes {
   }
 
   #persist(): void {
-    this.#file.save(writePretty(this.fields() as FileValue));
+    this.#file.save(writePrettyJson(this.fields() as ConfigFileValue));
   }
 }

@@ -1,4 +1,4 @@
-import { readInt64, viewOf, writeInt64 } from '../../../base/bytes.ts';
+import { readInt64, dataViewOf, writeInt64 } from '../../../base/bytes.ts';
 import type { Disk, DiskFile } from '../../../base/disk.ts';
 import type { DataVersion } from '../../../remoting/bodies/data-version.ts';
 import { readFully, writeFully } from '../../../base/file-io.ts';
@@ -34,13 +34,13 @@ export function encodeTimerCheckpoint(check: TimerCheckpoint): Buffer {
     timestamp,
     counter,
   ];
-  for (const [i, field] of fields.entries()) writeInt64(viewOf(bytes), 8 * i, field);
+  for (const [i, field] of fields.entries()) writeInt64(dataViewOf(bytes), 8 * i, field);
   return bytes;
 }
 
-/** Missing trailing fields are 0, since early releases write no version. */
+/** Decodes a timer checkpoint. Missing trailing fields are read as 0, because early releases write no version. */
 export function decodeTimerCheckpoint(bytes: Uint8Array): TimerCheckpoint {
-  const view = viewOf(bytes);
+  const view = dataViewOf(bytes);
   const field = (i: number) => (8 * i + 8 <= bytes.length ? readInt64(view, 8 * i) : 0);
   return {
     lastReadTimeMs: field(0),
@@ -63,8 +63,8 @@ export function readTimerCheckpoint(disk: Disk, path: string): TimerCheckpoint |
 }
 
 /**
- * Writes the checkpoint to a temporary file. Sync it, and then call `commitTimerCheckpoint`, so that a crash leaves
- * either the old checkpoint or the new one.
+ * Writes the checkpoint to a temporary file. The caller must sync that file and then call `commitTimerCheckpoint`, so
+ * that a crash leaves either the old checkpoint or the new one.
  */
 export function writeTimerCheckpoint(disk: Disk, path: string, check: TimerCheckpoint): DiskFile {
   const file = disk.open(`${path}.tmp`, 'w+');

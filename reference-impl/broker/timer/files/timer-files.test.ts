@@ -8,11 +8,11 @@ import { throughPowerFailures } from '../../../simulation/power-failure.fixture.
 import { ConfigFile } from '../../../base/config-file.ts';
 import { temporaryFolder } from '../../../store/store.fixture.ts';
 import { TimerFiles } from './timer-files.ts';
-import { type TimerUnit, UnitMagic, unitBytes } from './timer-unit.ts';
+import { type TimerUnit, UnitMagic, timerUnitBytes } from './timer-unit.ts';
 
 const slotMs = 1_800_000_000_000;
 const unitsInSegment = 10;
-const segmentSize = unitsInSegment * unitBytes + 16;
+const segmentSize = unitsInSegment * timerUnitBytes + 16;
 
 function open(storePathRootDir: string, disk = systemDisk, logEnd = Infinity): TimerFiles {
   const options = {
@@ -76,7 +76,7 @@ test('a slot that refers to units lost in a power failure keeps the surviving on
   const root = closed(t, 25);
   const last = join(root, 'timerlog', String(2 * segmentSize).padStart(20, '0'));
   // Leave one unit torn.
-  truncateSync(last, 2 * unitBytes + 36);
+  truncateSync(last, 2 * timerUnitBytes + 36);
   truncateSync(last, segmentSize);
   const files = open(root);
   assert.equal(files.isCut, true);

@@ -15,7 +15,10 @@ import { type TimerUnit, UnitMagic } from './timer-unit.ts';
 import { readTimerMetrics, type TimerMetrics } from './timer-metrics.ts';
 import { TimerWheel } from './timer-wheel.ts';
 
-/** A new master redelivers the slots of this many ms, since its checkpoint may be ahead of what is durable. */
+/**
+ * How far before its checkpoint a new master starts to deliver the slots again. This is needed because the checkpoint
+ * may be ahead of what is durable.
+ */
 export const lookBackMs = 10_000;
 
 export interface TimerFilesOptions {
@@ -35,7 +38,7 @@ export class TimerFiles {
   readonly metrics: TimerMetrics;
   /** The checkpoint found at startup, or null if there was none. */
   readonly check: TimerCheckpoint | null;
-  /** Whether the timer log was shorter than its checkpoint, which means that units were lost. */
+  /** Whether the timer log was shorter at startup than its checkpoint says, which means that units were lost. */
   readonly isCut: boolean;
   readonly #options: TimerFilesOptions;
   readonly #checkPath: string;
@@ -67,20 +70,21 @@ export class TimerFiles {
   }
 
   /**
-   * New units will take the positions of the lost ones, so neither the wheel nor the checkpoint may still cover those.
+   * Deletes the wheel file and resets the checkpoint's positions. New units will take the positions of the lost units,
+   * so neither file may still refer to those positions.
    */
   #forgetLostUnits(wheelPath: string): void {
     const { disk } = this.#options;
     this.units.syncNow();
     disk.remove(wheelPath);
     disk.syncDirectory(dirname(wheelPath));
-    const marks = writeTimerCheckpoint(disk, this.#checkPath, {
+    const checkpointFile = writeTimerCheckpoint(disk, this.#checkPath, {
       ...this.check!,
       lastTimerLogFlushPos: 0,
       lastTimerQueueOffset: 0,
     });
-    marks.sync();
-    commitTimerCheckpoint(disk, this.#checkPath, marks);
+    checkpointFile.sync();
+    commitTimerCheckpoint(disk, this.#checkPath, checkpointFile);
     disk.syncDirectory(dirname(this.#checkPath));
   }
 
@@ -102,8 +106,8 @@ export class TimerFiles {
   }
 
   /**
-   * Flushes the timer log, then the wheel that refers to it, then the checkpoint that covers both. This order keeps
-   * them consistent after a power failure.
+   * Flushes the timer log, then the wheel, which refers to the log, and then the checkpoint, which covers both. This
+   * order keeps the files consistent after a power failure.
    */
   async flush(check: Omit<TimerCheckpoint, 'lastTimerLogFlushPos'>): Promise<void> {
     if (!this.#changed || this.#flushing) return;
@@ -119,16 +123,16 @@ export class TimerFiles {
       if (wheel !== null) await datasync(wheel);
       if (this.#closed) return;
       makeFolderDurably(disk, dirname(this.#checkPath));
-      const marks = writeTimerCheckpoint(disk, this.#checkPath, { ...check, lastTimerLogFlushPos });
-      await datasync(marks);
-      if (this.#closed) marks.close();
-      else this.#place(marks);
+      const checkpointFile = writeTimerCheckpoint(disk, this.#checkPath, { ...check, lastTimerLogFlushPos });
+      await datasync(checkpointFile);
+      if (this.#closed) checkpointFile.close();
+      else this.#commitCheckpoint(checkpointFile);
     } catch (thrown) {
       this.#changed = true;
       this.#failed(thrown);
     } finally {
       this.#flushing = false;
-      this.#closeLate();
+      this.#closeIfIdle();
     }
   }
 
@@ -142,20 +146,26 @@ export class TimerFiles {
         this.units.syncNow();
         this.wheel.write(check.lastReadTimeMs - lookBackMs)?.sync();
         makeFolderDurably(disk, dirname(this.#checkPath));
-        const marks = writeTimerCheckpoint(disk, this.#checkPath, { ...check, lastTimerLogFlushPos: this.units.end });
-        marks.sync();
-        this.#place(marks);
+        const checkpointFile = writeTimerCheckpoint(disk, this.#checkPath, {
+          ...check,
+          lastTimerLogFlushPos: this.units.end,
+        });
+        checkpointFile.sync();
+        this.#commitCheckpoint(checkpointFile);
       }
     } catch (thrown) {
       this.#failed(thrown);
     }
-    this.#closeLate();
+    this.#closeIfIdle();
   }
 
-  /** @param marks the synced temporary checkpoint file */
-  #place(marks: DiskFile): void {
+  /**
+   * Replaces the checkpoint with the new one, and writes the metrics file.
+   * @param checkpointFile the temporary checkpoint file, already synced
+   */
+  #commitCheckpoint(checkpointFile: DiskFile): void {
     const { disk } = this.#options;
-    commitTimerCheckpoint(disk, this.#checkPath, marks);
+    commitTimerCheckpoint(disk, this.#checkPath, checkpointFile);
     disk.writeText(this.#metricsPath, this.metrics.text());
   }
 
@@ -164,7 +174,7 @@ export class TimerFiles {
   }
 
   /** Closes the files, unless a flush is still using them. */
-  #closeLate(): void {
+  #closeIfIdle(): void {
     if (!this.#closed || this.#flushing) return;
     this.units.close();
     this.wheel.close();

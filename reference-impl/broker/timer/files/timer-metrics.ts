@@ -12,7 +12,10 @@ interface Count {
   timeStamp: number;
 }
 
-/** Counts pending timer messages by topic. Informational only, since a recall of a nonexistent message skews it. */
+/**
+ * Counts the pending timer messages by topic. The counts are only informational, because recalling a message that does
+ * not exist makes them wrong.
+ */
 export class TimerMetrics {
   readonly version = new TableVersion();
   readonly #counts = new Map<string, Count>();

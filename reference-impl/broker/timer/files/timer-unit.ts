@@ -1,5 +1,5 @@
 import { readInt64, writeInt64 } from '../../../base/bytes.ts';
-import { recordSizeMin } from '../../../message/record.ts';
+import { minRecordBytes } from '../../../message/record.ts';
 
 // timerlog/<20 digits>: sparse segments of mappedFileSizeTimerLog bytes. Units of 52 bytes, big-endian:
 //    0 size i32 = 52         | 4 prevPos i64: previous unit of the slot, -1 = none | 12 magic i32: 1, +2 roll, +4
@@ -8,8 +8,8 @@ import { recordSizeMin } from '../../../message/record.ts';
 //   36 record size i32       | 40 Java hash of the real topic i32                  | 44 0 i64
 // A full segment ends with a marker:  0 bytes left i32 | 4 0 i64 | 12 blankMagic i32
 
-export const unitBytes = 52;
-export const markBytes = 16;
+export const timerUnitBytes = 52;
+export const endMarkBytes = 16;
 const blankMagic = 0xcbd43194 | 0;
 const magicMax = 15;
 export const UnitMagic = { MESSAGE: 1, ROLLS: 2, DROPS: 4 } as const;
@@ -25,8 +25,8 @@ export interface TimerUnit {
   readonly topicHash: number;
 }
 
-export function writeUnit(view: DataView, at: number, unit: TimerUnit): void {
-  view.setInt32(at, unitBytes);
+export function writeTimerUnit(view: DataView, at: number, unit: TimerUnit): void {
+  view.setInt32(at, timerUnitBytes);
   writeInt64(view, at + 4, unit.prevPos);
   view.setInt32(at + 12, unit.magic);
   writeInt64(view, at + 16, unit.writeMs);
@@ -37,11 +37,14 @@ export function writeUnit(view: DataView, at: number, unit: TimerUnit): void {
   writeInt64(view, at + 44, 0);
 }
 
-/** Returns null if no unit starts here, or if it is torn, in which case its tail is zeros. */
-export function unitAt(view: DataView, at: number): TimerUnit | null {
+/**
+ * Decodes the unit at `at`. Returns null if no unit starts there, or if the unit was only partly written, in which case
+ * its end is zeros.
+ */
+export function readTimerUnit(view: DataView, at: number): TimerUnit | null {
   const magic = view.getInt32(at + 12);
   const size = view.getInt32(at + 36);
-  if (view.getInt32(at) !== unitBytes || magic < 0 || magic > magicMax || size < recordSizeMin) return null;
+  if (view.getInt32(at) !== timerUnitBytes || magic < 0 || magic > magicMax || size < minRecordBytes) return null;
   const writeMs = readInt64(view, at + 16);
   return {
     prevPos: readInt64(view, at + 4),
@@ -54,7 +57,10 @@ export function unitAt(view: DataView, at: number): TimerUnit | null {
   };
 }
 
-/** @param left the bytes remaining in the segment */
+/**
+ * Writes the marker that ends a full segment.
+ * @param left the number of bytes remaining in the segment
+ */
 export function writeEndMark(view: DataView, at: number, left: number): void {
   for (let i = 0; i < left; i++) view.setUint8(at + i, 0);
   view.setInt32(at, left);

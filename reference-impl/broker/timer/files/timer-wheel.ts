@@ -1,8 +1,8 @@
-import { readInt64, viewOf, writeInt64 } from '../../../base/bytes.ts';
+import { readInt64, dataViewOf, writeInt64 } from '../../../base/bytes.ts';
 import type { Disk, DiskFile } from '../../../base/disk.ts';
 import { SwitchlabError } from '../../../base/errors.ts';
 import { readFully, writeFully } from '../../../base/file-io.ts';
-import { slotCount } from '../slots.ts';
+import { wheelSlotCount } from '../slots.ts';
 import type { TimerLog } from './timer-log.ts';
 import type { TimerUnit } from './timer-unit.ts';
 
@@ -11,7 +11,7 @@ import type { TimerUnit } from './timer-unit.ts';
 // Positions are in the timer log, and num counts messages minus recalls. A slot with another time is empty.
 
 const slotBytes = 32;
-const fileBytes = slotCount * slotBytes;
+const fileBytes = wheelSlotCount * slotBytes;
 const pageBytes = 4096;
 const slotsInPage = pageBytes / slotBytes;
 
@@ -32,12 +32,12 @@ export class TimerWheel {
   readonly #units: TimerLog;
   /** The end of the timer log at startup. Slots on disk that point beyond it are invalid. */
   readonly #knownEnd: number;
-  /** Undefined for a page that is not loaded yet, and null for one without used slots. */
+  /** The wheel's pages. An entry is undefined if the page is not loaded yet, and null if the page has no used slots. */
   readonly #pages: (Page | null | undefined)[];
   #file: DiskFile | null = null;
 
   /**
-   * Throws STORE_CORRUPT for a wrong file size.
+   * Opens the wheel file. Throws STORE_CORRUPT if it has the wrong size.
    * @param units the timer log, already recovered
    */
   constructor(disk: Disk, path: string, precisionMs: number, units: TimerLog) {
@@ -80,7 +80,10 @@ export class TimerWheel {
     return num;
   }
 
-  /** The first slot from `slotMs` onward that is not occupied by undelivered messages of another revolution. */
+  /**
+   * Returns the first slot from `slotMs` onward that does not hold undelivered messages from another revolution of the
+   * wheel.
+   */
   freeFrom(slotMs: number, readMs: number): number {
     for (let freeMs = slotMs; ; freeMs += this.#precisionMs) {
       const page = this.#pageOf(freeMs);
@@ -121,7 +124,7 @@ export class TimerWheel {
 
   /** The earliest used slot in `[fromMs, toMs)`, or `toMs`. */
   nextUsed(fromMs: number, toMs: number): number {
-    if (toMs - fromMs > slotCount * this.#precisionMs) return this.#earliest(fromMs, toMs);
+    if (toMs - fromMs > wheelSlotCount * this.#precisionMs) return this.#earliest(fromMs, toMs);
     for (let slotMs = fromMs; slotMs < toMs; slotMs += this.#precisionMs) {
       const page = this.#pageOf(slotMs);
       if (page === null) slotMs += (slotsInPage - 1 - (this.#index(slotMs) % slotsInPage)) * this.#precisionMs;
@@ -167,12 +170,15 @@ export class TimerWheel {
     // Most pages are empty.
     if (onDisk.equals(unused)) return null;
     const bytes = Buffer.from(onDisk);
-    const page = { bytes, view: viewOf(bytes), dirty: false };
+    const page = { bytes, view: dataViewOf(bytes), dirty: false };
     this.#repair(page);
     return page;
   }
 
-  /** After a power failure, a slot may point to lost units. Points it to its newest surviving unit instead. */
+  /**
+   * Repairs a page after a power failure. A slot that points to lost units is made to point to its newest surviving
+   * unit instead.
+   */
   #repair(page: Page): void {
     const broken = new Map<number, number>();
     let from = this.#knownEnd;
@@ -216,7 +222,7 @@ export class TimerWheel {
   }
 
   #index(slotMs: number): number {
-    return (slotMs / this.#precisionMs) % slotCount;
+    return (slotMs / this.#precisionMs) % wheelSlotCount;
   }
 
   /** Position of a slot in its page. */
@@ -235,7 +241,7 @@ export class TimerWheel {
 
   #makePage(slotMs: number): Page {
     const bytes = Buffer.alloc(pageBytes);
-    const page = { bytes, view: viewOf(bytes), dirty: false };
+    const page = { bytes, view: dataViewOf(bytes), dirty: false };
     this.#pages[Math.floor(this.#index(slotMs) / slotsInPage)] = page;
     return page;
   }

@@ -5,7 +5,7 @@
 import { RequestCode } from '../../codes.ts';
 import { defineCommand } from '../../header.ts';
 
-export const notification = defineCommand({
+export const popNotification = defineCommand({
   code: RequestCode.NOTIFICATION,
   request: {
     consumerGroup: 'string',

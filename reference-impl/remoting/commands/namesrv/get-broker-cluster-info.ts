@@ -3,7 +3,7 @@
 // Source: ClusterInfo, 4.9.7 and 5.3.3. Integer keys are always unquoted.
 import type { Release } from '../../../base/release.ts';
 import { type BrokerData, brokerDataFields, readBrokerData } from '../../bodies/broker-data.ts';
-import { parseFields, mapToRecord, readStringKeyedMap, textList } from '../../bodies/fields.ts';
+import { parseFields, mapToRecord, readStringKeyedMap, readStringList } from '../../bodies/fields.ts';
 import { RequestCode } from '../../codes.ts';
 import { writeFastjson } from '../../../base/fastjson-writer.ts';
 import { defineCommand } from '../../header.ts';
@@ -34,7 +34,7 @@ export function decodeClusterInfo(body: Uint8Array | null): ClusterInfo {
   return {
     brokerAddrTable: readStringKeyedMap(fields.brokerAddrTable, 'brokerAddrTable', readBrokerData),
     clusterAddrTable: readStringKeyedMap(fields.clusterAddrTable, 'clusterAddrTable', (names) =>
-      textList(names, 'names'),
+      readStringList(names, 'names'),
     ),
   };
 }

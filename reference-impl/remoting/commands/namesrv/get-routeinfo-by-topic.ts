@@ -15,7 +15,7 @@ import {
   mapToRecord,
   textField,
   readStringKeyedMap,
-  textList,
+  readStringList,
 } from '../../bodies/fields.ts';
 import { readMappingInfo, type TopicQueueMappingInfo } from '../../bodies/topic-queue-mapping-info.ts';
 import { SwitchlabError } from '../../../base/errors.ts';
@@ -63,7 +63,7 @@ export function decodeTopicRoute(body: Uint8Array | null): TopicRouteData {
     brokerDatas: list(fields.brokerDatas, 'brokerDatas').map(readBrokerData),
     queueDatas: list(fields.queueDatas, 'queueDatas').map(readQueueData),
     filterServerTable: readStringKeyedMap(fields.filterServerTable, 'filterServerTable', (servers) =>
-      textList(servers, 'list'),
+      readStringList(servers, 'list'),
     ),
     orderTopicConf: textField(fields, 'orderTopicConf'),
     topicQueueMappingByBroker:

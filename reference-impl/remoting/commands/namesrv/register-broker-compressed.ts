@@ -8,7 +8,7 @@ import { constants, deflateSync, inflateSync } from 'node:zlib';
 import { SwitchlabError, errorText } from '../../../base/errors.ts';
 import type { Release } from '../../../base/release.ts';
 import { dataVersionFields, readDataVersion } from '../../bodies/data-version.ts';
-import { textList } from '../../bodies/fields.ts';
+import { readStringList } from '../../bodies/fields.ts';
 import { parseTopicConfigLine, topicConfigLine } from '../../bodies/topic-config.ts';
 import { readMappingInfo } from '../../bodies/topic-queue-mapping-info.ts';
 import { parseFastjson } from '../../../base/fastjson.ts';
@@ -16,7 +16,10 @@ import { writeFastjson } from '../../../base/fastjson-writer.ts';
 import { noDataVersion, type RegisterBrokerBody } from './register-broker.ts';
 
 const mappingsSince = 413;
-/** Guards against decompression bombs. A table of a million topics still fits. */
+/**
+ * The maximum size of a decompressed body, which guards against decompression bombs. A table of a million topics still
+ * fits.
+ */
 const inflatedBytesMax = 256 * 1024 * 1024;
 
 export function encodeCompressedRegisterBroker(body: RegisterBrokerBody, release: Release): Buffer {
@@ -52,7 +55,7 @@ export function decodeCompressedRegisterBroker(
     const reader = new SectionReader(inflateSync(body, { maxOutputLength: inflatedBytesMax }));
     const dataVersion = readDataVersion(parseFastjson(reader.text()), release) ?? noDataVersion;
     const topics = reader.list().map((line) => parseTopicConfigLine(line, release));
-    const filterServerList = textList(parseFastjson(reader.text()), 'filterServerList');
+    const filterServerList = readStringList(parseFastjson(reader.text()), 'filterServerList');
     const mappings = release === 'new' && version >= mappingsSince ? reader.list() : [];
     const infos = mappings.map((json) => readMappingInfo(parseFastjson(json)));
     return {

@@ -10,7 +10,14 @@
 // Source: RegisterBrokerRequestHeader, RegisterBrokerBody, TopicConfigAndMappingSerializeWrapper, 4.9.7 and 5.3.3.
 import type { Release } from '../../../base/release.ts';
 import { type DataVersion, dataVersionFields, readDataVersion } from '../../bodies/data-version.ts';
-import { type Fields, fieldsOf, parseFields, mapToRecord, readStringKeyedMap, textList } from '../../bodies/fields.ts';
+import {
+  type BodyFields,
+  fieldsOf,
+  parseFields,
+  mapToRecord,
+  readStringKeyedMap,
+  readStringList,
+} from '../../bodies/fields.ts';
 import { readTopicConfig, type TopicConfig, topicTableJson } from '../../bodies/topic-config.ts';
 import { readMappingInfo, type TopicQueueMappingInfo } from '../../bodies/topic-queue-mapping-info.ts';
 import { RequestCode } from '../../codes.ts';
@@ -42,7 +49,10 @@ export interface RegisterBrokerBody {
   readonly topicQueueMappingInfoMap: ReadonlyMap<string, TopicQueueMappingInfo>;
 }
 
-/** Brokers with an older protocol version send only the wrapper as the body. */
+/**
+ * The protocol version from which the body is a `RegisterBrokerBody`. Older brokers send only its
+ * `topicConfigSerializeWrapper` part.
+ */
 const envelopeSince = 37;
 
 /** The data version assumed for an empty body. */
@@ -51,7 +61,7 @@ export const noDataVersion: DataVersion = { counter: 0, stateVersion: 0, timesta
 /** Encodes the uncompressed body. `dataVersion` is written as the version of both the topics and the mappings. */
 export function encodeRegisterBroker(body: RegisterBrokerBody, release: Release): Buffer {
   const dataVersion = dataVersionFields(body.dataVersion, release);
-  const topicConfigTable = written(body.topicConfigTable, release);
+  const topicConfigTable = cachedTopicTableJson(body.topicConfigTable, release);
   const topicQueueMappingInfoMap = mapToRecord(body.topicQueueMappingInfoMap, (info) => info);
   const topicConfigSerializeWrapper =
     release === 'old'
@@ -67,18 +77,21 @@ export function encodeRegisterBroker(body: RegisterBrokerBody, release: Release)
 }
 
 /** Caches the JSON of the last topic table, because a broker usually registers the same table every 30 s. */
-let last = {
+let lastEncodedTable = {
   table: new Map<string, TopicConfig>() as ReadonlyMap<string, TopicConfig>,
   release: 'new',
   json: new RawJson('{}'),
 };
 
-/** Returns the JSON of a topic table. `TopicConfig` objects are immutable, so identical objects mean identical JSON. */
-function written(table: ReadonlyMap<string, TopicConfig>, release: Release): RawJson {
-  if (last.release !== release || !isSame(last.table, table)) {
-    last = { table, release, json: topicTableJson(table, release) };
+/**
+ * Returns the JSON of a topic table, reusing the previous result if the table holds the same objects. `TopicConfig`
+ * objects are immutable, so identical objects mean identical JSON.
+ */
+function cachedTopicTableJson(table: ReadonlyMap<string, TopicConfig>, release: Release): RawJson {
+  if (lastEncodedTable.release !== release || !isSame(lastEncodedTable.table, table)) {
+    lastEncodedTable = { table, release, json: topicTableJson(table, release) };
   }
-  return last.json;
+  return lastEncodedTable.json;
 }
 
 function isSame(a: ReadonlyMap<string, TopicConfig>, b: ReadonlyMap<string, TopicConfig>): boolean {
@@ -99,10 +112,10 @@ export function decodeRegisterBroker(body: Uint8Array | null, version: number, r
   const fields = parseFields(body, 'RegisterBrokerBody');
   if (version < envelopeSince) return readWrapper(fields, [], release);
   const wrapper = fieldsOf(fields.topicConfigSerializeWrapper, 'topicConfigSerializeWrapper');
-  return readWrapper(wrapper, textList(fields.filterServerList, 'filterServerList'), release);
+  return readWrapper(wrapper, readStringList(fields.filterServerList, 'filterServerList'), release);
 }
 
-function readWrapper(wrapper: Fields, filterServerList: string[], release: Release): RegisterBrokerBody {
+function readWrapper(wrapper: BodyFields, filterServerList: string[], release: Release): RegisterBrokerBody {
   const topics = Object.entries(fieldsOf(wrapper.topicConfigTable, 'topicConfigTable'));
   const mappings = release === 'old' ? null : wrapper.topicQueueMappingInfoMap;
   return {

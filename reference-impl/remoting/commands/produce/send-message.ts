@@ -13,12 +13,12 @@ export interface SendMessageHeader {
   readonly producerGroup: string;
   readonly topic: string;
   readonly defaultTopic: string;
-  /** NaN if the request omits it. */
+  /** The number of queues for an automatically created topic. NaN if the request omits it. */
   readonly defaultTopicQueueNums: number;
-  /** A negative value lets the broker choose the queue. */
+  /** The queue to send to. A negative value lets the broker choose the queue. */
   readonly queueId: number;
   readonly sysFlag: number;
-  /** Milliseconds since the epoch. */
+  /** The time at which the producer created the message, in ms since the epoch. */
   readonly bornTimestamp: number;
   readonly flag: number;
   /** The encoded properties (`name 0x01 value 0x02 …`), or empty if absent. */
@@ -32,7 +32,10 @@ export interface SendMessageHeader {
 const intMax = 2147483647;
 const noFields: ExtFields = {};
 
-/** Placeholder for a header without a topic. The topic is checked first, so the other fields are not decoded. */
+/**
+ * The result of decoding a send header that has no topic. The broker checks the topic first, so the other fields need
+ * not be decoded.
+ */
 export const sendHeaderWithoutTopic: SendMessageHeader = {
   producerGroup: '',
   topic: '',

@@ -1,5 +1,5 @@
 import type { SimulatedProcess } from '../../virtual-time.ts';
-import { type MessageInit, sendRequest } from '../../../client/send-request.ts';
+import { type MessageInit, buildSendRequest } from '../../../client/send-request.ts';
 import { decodeProperties, PropertyName } from '../../../message/properties.ts';
 import { decodeRecord } from '../../../message/record.ts';
 import type { StoredMessage } from '../../../message/types.ts';
@@ -9,10 +9,10 @@ import type { RemotingCommand } from '../../../remoting/types.ts';
 import type { MessageStore } from '../../../store/types.ts';
 import { brokerName } from '../names.ts';
 import type { SimulatedReplica } from '../replica.ts';
-import type { ReplicaWorld } from '../world.ts';
+import type { ReplicaSimulationContext } from '../world.ts';
 
 /** A client workload that runs during a schedule and whose delivery guarantees are checked at the end. */
-export interface Application {
+export interface SimulatedApplication {
   /** Stops sending new messages. */
   end(): void;
   /** Describes a violated safety guarantee, or returns null. */
@@ -28,11 +28,11 @@ const timeoutMs = 400;
 export class ApplicationClient {
   readonly client: SimulatedClient;
   readonly endpoint: SimulatedEndpoint;
-  readonly world: ReplicaWorld;
+  readonly world: ReplicaSimulationContext;
   readonly #replicas: readonly SimulatedReplica[];
   #ended = false;
 
-  constructor(world: ReplicaWorld, number: number, replicas: readonly SimulatedReplica[]) {
+  constructor(world: ReplicaSimulationContext, number: number, replicas: readonly SimulatedReplica[]) {
     const process: SimulatedProcess = { alive: true, frozenUntilMs: 0 };
     this.world = world;
     this.#replicas = replicas;
@@ -65,21 +65,24 @@ export class ApplicationClient {
     return masters[this.world.random.int(masters.length)] ?? null;
   }
 
-  /** Sends a message once. Returns null unless it succeeds; the message may then be stored or not. */
+  /**
+   * Sends a message to a master, without retrying, and returns the successful response. Returns null on any failure, in
+   * which case the message may or may not have been stored.
+   */
   async send(topic: string, key: string, message: Omit<MessageInit, 'body'> = {}): Promise<RemotingCommand | null> {
     const { random, time } = this.world;
     const { master } = this;
     if (master === null) return null;
     const queue = { topic, brokerName, queueId: random.int(queueCount) };
     const context = { release: 'new', producerGroup: topic, bornTimestamp: time.nowMs, uniqKey: () => key } as const;
-    const request = sendRequest(queue, { ...message, keys: key, body: Buffer.from(key) }, context);
+    const request = buildSendRequest(queue, { ...message, keys: key, body: Buffer.from(key) }, context);
     const answer = await this.client.invoke(master, request, timeoutMs).catch(() => null);
     return answer?.code === ResponseCode.SUCCESS ? answer : null;
   }
 }
 
 /** Returns a topic's consumable messages, grouped by key. */
-export function messagesOf(log: MessageStore, topic: string): Map<string, StoredMessage[]> {
+export function messagesByKey(log: MessageStore, topic: string): Map<string, StoredMessage[]> {
   const found = new Map<string, StoredMessage[]>();
   for (let queueId = 0; queueId < queueCount; queueId++) {
     for (let offset = 0; offset < log.maxOffsetInQueue(topic, queueId); offset++) {

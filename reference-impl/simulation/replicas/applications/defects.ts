@@ -7,11 +7,17 @@ import type { AppendResult, MessageStore } from '../../../store/types.ts';
 import { type ReplicaDefect, withOverrides } from '../defect.ts';
 
 const clockAheadMs = 1500;
-/** A new master looks back, so a smaller lead skips no slot. */
+/**
+ * How far the SKIPS_SLOTS defect moves a slave's timer checkpoint ahead. A new master rescans the last `lookBackMs` of
+ * the timer wheel, so a smaller lead would not skip any slot.
+ */
 const marksAheadMs = BigInt(lookBackMs + 3000);
 
 export const applicationDefects = {
-  /** A new master does not check which timer messages its predecessor has delivered. */
+  /**
+   * Defect: a new master does not check which timer messages the previous master has delivered, so it delivers them
+   * again.
+   */
   DELIVERS_AGAIN: {
     served: (store) =>
       withOverrides(store, {
@@ -19,7 +25,10 @@ export const applicationDefects = {
       }),
   },
   DELIVERS_EARLY: { clock: (clock) => ({ ...clock, nowMs: () => clock.nowMs() + clockAheadMs }) },
-  /** A slave's timer checkpoint runs ahead, so it skips slots whose messages were never delivered. */
+  /**
+   * Defect: a slave's timer checkpoint runs ahead of the master's. After promotion, the slave skips timer slots whose
+   * messages were never delivered.
+   */
   SKIPS_SLOTS: {
     servedClient: (client) => ({
       ...client,
@@ -40,21 +49,21 @@ export const applicationDefects = {
       }),
   },
   NEVER_ASKS_PRODUCERS: { config: { transactionCheckInterval: 1_000_000 } },
-  /** A new master cannot tell which transactions are already resolved. */
+  /** Defect: a new master cannot tell which transactions are already committed or rolled back. */
   FORGETS_DECISIONS: {
     served: (store) =>
       withOverrides(
-        forgetting(store, ({ topic }) => topic === OP_HALF_TOPIC),
+        droppingMessages(store, ({ topic }) => topic === OP_HALF_TOPIC),
         { queryByKey: () => () => [] },
       ),
   },
-  /** POP checkpoints are dropped, so a message is lost if its consumer dies. */
-  FORGETS_CHECK_POINTS: { served: (store) => forgetting(store, (message) => tagOf(message) === 'ck') },
-  FORGETS_ACKNOWLEDGEMENTS: { served: (store) => forgetting(store, (message) => tagOf(message) === 'ack') },
+  /** Defect: POP checkpoints are not stored, so a message is lost if its consumer dies. */
+  FORGETS_CHECK_POINTS: { served: (store) => droppingMessages(store, (message) => tagOf(message) === 'ck') },
+  FORGETS_ACKNOWLEDGEMENTS: { served: (store) => droppingMessages(store, (message) => tagOf(message) === 'ack') },
 } as const satisfies Record<string, ReplicaDefect>;
 
 /** Wraps a store so that it reports success for matching messages without storing them. */
-function forgetting(store: MessageStore, isForgotten: (message: MessageToStore) => boolean): MessageStore {
+function droppingMessages(store: MessageStore, isForgotten: (message: MessageToStore) => boolean): MessageStore {
   const stored = (): AppendResult => {
     const { maxPhyOffset } = store;
     return { physicalOffset: maxPhyOffset, endOffset: maxPhyOffset, size: 0, queueOffset: 0, storeTimestamp: 1 };

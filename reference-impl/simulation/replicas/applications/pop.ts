@@ -1,7 +1,7 @@
 import { createPopCalls, type PopCalls, type PoppedMessage } from '../../../client/pop-calls.ts';
 import type { RemotingClient } from '../../../remoting/types.ts';
 import { brokerName } from '../names.ts';
-import type { ApplicationClient, Application } from './application.ts';
+import type { ApplicationClient, SimulatedApplication } from './application.ts';
 
 const topic = 'Popped';
 const consumerGroup = 'G_Popped';
@@ -10,7 +10,7 @@ const popMaxMs = 200;
 const invisibleTime = 900;
 const maxMsgNums = 4;
 
-interface Handed {
+interface InvisiblePeriod {
   readonly fromMs: number;
   readonly untilMs: number;
 }
@@ -19,13 +19,13 @@ interface Handed {
  * Sends messages and consumes them with POP. Checks that each is redelivered until acknowledged, but not while it is
  * invisible or after a timely acknowledgement.
  */
-export class PopApplication implements Application {
+export class PopApplication implements SimulatedApplication {
   readonly #access: ApplicationClient;
   readonly #calls: PopCalls;
   /** The keys sent, and whether the broker acknowledged each send. */
   readonly #sent = new Map<string, boolean>();
-  readonly #handed = new Map<string, Handed>();
-  /** The keys acknowledged in time, with the time of the broker's response. */
+  readonly #invisiblePeriods = new Map<string, InvisiblePeriod>();
+  /** The keys that the consumer acknowledged within the invisible time, each with the time of the broker's response. */
   readonly #done = new Map<string, number>();
   /** Keys whose acknowledgement was late or got no response. */
   readonly #perhapsDone = new Set<string>();
@@ -56,24 +56,24 @@ export class PopApplication implements Application {
     if (master === null) return;
     const request = { brokerName, consumerGroup, topic, maxMsgNums, invisibleTime, pollTime: 0 };
     for (const message of await this.#calls.pop(master, request)) {
-      this.#look(message);
+      this.#checkDelivery(message);
       // Skip some acknowledgements, to simulate slow or crashed consumers.
       if (this.#ended || world.random.int(5) > 0) void this.#acknowledge(master, message);
     }
   }
 
-  #look(popped: PoppedMessage): void {
+  #checkDelivery(popped: PoppedMessage): void {
     const { world } = this.#access;
     const key = popped.message.body.toString();
     const fromMs = popped.popTime;
-    const before = this.#handed.get(key);
+    const before = this.#invisiblePeriods.get(key);
     world.coverage.popped++;
     const twice = before !== undefined && fromMs > before.fromMs && fromMs < before.untilMs;
     if (twice) this.#broken ??= `${key} came at ${fromMs}, and was invisible until ${before.untilMs}`;
     const doneMs = this.#done.get(key) ?? Infinity;
     if (fromMs > doneMs) this.#broken ??= `${key} came at ${fromMs}, and was acknowledged at ${doneMs}`;
     if (before === undefined || fromMs > before.fromMs) {
-      this.#handed.set(key, { fromMs, untilMs: fromMs + popped.invisibleTime });
+      this.#invisiblePeriods.set(key, { fromMs, untilMs: fromMs + popped.invisibleTime });
     }
   }
 
@@ -84,7 +84,8 @@ export class PopApplication implements Application {
       () => true,
       () => false,
     );
-    // After the invisible time, the message may already be scheduled for redelivery.
+    // An acknowledgement counts only if it completes within the invisible time. After that, the message may already be
+    // scheduled for redelivery.
     const inTime = time.nowMs < popped.popTime + popped.invisibleTime;
     if (isAnswered && inTime && !this.#done.has(key)) this.#done.set(key, time.nowMs);
     else this.#perhapsDone.add(key);

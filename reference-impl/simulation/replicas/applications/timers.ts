@@ -1,19 +1,19 @@
 import type { MessageStore } from '../../../store/types.ts';
-import { type ApplicationClient, type Application, messagesOf } from './application.ts';
+import { type ApplicationClient, type SimulatedApplication, messagesByKey } from './application.ts';
 
 const topic = 'Timed';
 const sendMaxMs = 250;
 const delayMaxMs = 2500;
 
-interface Timed {
+interface SentTimerMessage {
   readonly dueMs: number;
   acknowledged: boolean;
 }
 
 /** Sends timer messages and checks that each is delivered exactly once and not early. */
-export class TimerApplication implements Application {
+export class TimerApplication implements SimulatedApplication {
   readonly #access: ApplicationClient;
-  readonly #sent = new Map<string, Timed>();
+  readonly #sent = new Map<string, SentTimerMessage>();
 
   constructor(access: ApplicationClient) {
     this.#access = access;
@@ -35,7 +35,7 @@ export class TimerApplication implements Application {
   }
 
   broken(log: MessageStore): string | null {
-    for (const [key, messages] of messagesOf(log, topic)) {
+    for (const [key, messages] of messagesByKey(log, topic)) {
       const { dueMs } = this.#sent.get(key)!;
       if (messages.length > 1) return `${key} came ${messages.length} times`;
       const early = dueMs - messages[0]!.storeTimestamp;
@@ -45,7 +45,7 @@ export class TimerApplication implements Application {
   }
 
   missing(log: MessageStore): string | null {
-    const there = messagesOf(log, topic);
+    const there = messagesByKey(log, topic);
     const left = [...this.#sent].find(([key, { acknowledged }]) => acknowledged && !there.has(key));
     return left === undefined ? null : `${left[0]} has not come`;
   }

@@ -1,5 +1,5 @@
 import { producerHeartbeat } from '../../../client/heartbeat.ts';
-import { requestOf } from '../../../client/call.ts';
+import { buildRequest } from '../../../client/call.ts';
 import { parseOffsetMsgId } from '../../../message/ids.ts';
 import { decodeRecord } from '../../../message/record.ts';
 import { checkTransactionState } from '../../../remoting/commands/produce/check-transaction-state.ts';
@@ -7,7 +7,7 @@ import { endTransaction } from '../../../remoting/commands/produce/end-transacti
 import { decodeHeader } from '../../../remoting/header.ts';
 import type { Connection, RemotingCommand } from '../../../remoting/types.ts';
 import type { MessageStore } from '../../../store/types.ts';
-import { type ApplicationClient, type Application, messagesOf } from './application.ts';
+import { type ApplicationClient, type SimulatedApplication, messagesByKey } from './application.ts';
 
 const topic = 'Decided';
 const sendMaxMs = 250;
@@ -15,10 +15,11 @@ const heartbeatMs = 300;
 const timeoutMs = 400;
 
 /**
- * Sends half messages, ends most transactions itself and leaves the rest to transaction checks. Checks that committed
- * messages are delivered exactly once and rolled-back ones never.
+ * A workload that sends half messages, commits or rolls back most transactions directly, and leaves the rest to the
+ * broker's transaction checks. It verifies that committed messages are delivered exactly once, and that rolled-back
+ * messages are never delivered.
  */
-export class TransactionApplication implements Application {
+export class TransactionApplication implements SimulatedApplication {
   readonly #access: ApplicationClient;
   /** The keys sent, and whether the broker acknowledged each half message. */
   readonly #sent = new Map<string, boolean>();
@@ -29,7 +30,7 @@ export class TransactionApplication implements Application {
       this.#answer(question, connection);
       return undefined;
     });
-    access.world.time.clockOf(access.endpoint.process).every(heartbeatMs, () => this.#beat());
+    access.world.time.clockOf(access.endpoint.process).every(heartbeatMs, () => this.#sendHeartbeats());
     access.often(sendMaxMs, () => this.#send());
   }
 
@@ -37,7 +38,7 @@ export class TransactionApplication implements Application {
     this.#access.end();
   }
 
-  #beat(): void {
+  #sendHeartbeats(): void {
     const { client, masters, endpoint } = this.#access;
     const beat = producerHeartbeat(endpoint.address, topic, 'new');
     for (const master of masters) client.invoke(master, beat, timeoutMs).catch(() => {}); // A failed heartbeat is covered by the next one.
@@ -64,7 +65,7 @@ export class TransactionApplication implements Application {
       msgId: key,
       transactionId: key,
     };
-    await client.invoke(master, requestOf(endTransaction, header), timeoutMs);
+    await client.invoke(master, buildRequest(endTransaction, header), timeoutMs);
   }
 
   /** Replies to a transaction check with a one-way request, like Apache's client. */
@@ -76,11 +77,11 @@ export class TransactionApplication implements Application {
       commitOrRollback: decisionOf(key),
       fromTransactionCheck: true,
     };
-    void this.#access.client.invokeOneway(connection.remoteAddress, requestOf(endTransaction, header), timeoutMs);
+    void this.#access.client.invokeOneway(connection.remoteAddress, buildRequest(endTransaction, header), timeoutMs);
   }
 
   broken(log: MessageStore): string | null {
-    for (const [key, messages] of messagesOf(log, topic)) {
+    for (const [key, messages] of messagesByKey(log, topic)) {
       if (!isCommitted(key)) return `${key} was rolled back, and came`;
       if (messages.length > 1) return `${key} came ${messages.length} times`;
     }
@@ -88,7 +89,7 @@ export class TransactionApplication implements Application {
   }
 
   missing(log: MessageStore): string | null {
-    const there = messagesOf(log, topic);
+    const there = messagesByKey(log, topic);
     const left = [...this.#sent].find(([key, isStored]) => isStored && isCommitted(key) && !there.has(key));
     return left === undefined ? null : `${left[0]} was committed, and has not come`;
   }

@@ -10,27 +10,33 @@ import {
   Unsupported,
   ignoreUnlessLabBug,
 } from '../../../base/errors.ts';
-import { throughout, until } from '../../../base/waiting/until.ts';
-import { transactionRoundMs } from '../../assertions/intervals.ts';
-import { groupEvidence, noLoss, bySettings } from '../../assertions/messages/message-evidence.ts';
+import { assertHoldsThroughout, until } from '../../../base/waiting/until.ts';
+import { transactionCheckDelayMs } from '../../assertions/intervals.ts';
+import { groupEvidence, noLossAllowed, lossAllowedBySettings } from '../../assertions/messages/message-evidence.ts';
 import { createSingleQueue, sendToSingleQueue, singleQueueTopic } from '../../assertions/replication/copied-queue.ts';
-import { logEnds } from '../../assertions/replication/log-files.ts';
-import { keyOf, tagOf } from '../../judge/history/contents.ts';
-import { type SendAttempt, type Violation, keysOf, type Served, type Send } from '../../judge/history/ledger.ts';
+import { fetchLogOffsetRange } from '../../assertions/replication/log-files.ts';
+import { messageLedgerKey, tagForKey } from '../../judge/history/contents.ts';
+import {
+  type SendAttempt,
+  type Violation,
+  keysOf,
+  type ServedMessage,
+  type SendRow,
+} from '../../judge/history/ledger.ts';
 import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import { assertNoViolations } from '../../run/violations.ts';
 import type { MessageSource } from '../../trial/message-source.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { noteAcknowledged } from '../../run/history-file.ts';
-import { type DirectKind, directKinds, type DirectMessage, orderOf } from './direct-kinds.ts';
+import { type DirectMessageKind, directMessageKinds, type DirectMessage, directSendRequest } from './direct-kinds.ts';
 import { levelDelayMs } from './level-delay.ts';
-import type { Tolerance } from '../../judge/history/reading.ts';
-import { servedOf } from '../../traffic/deliveries.ts';
+import type { LossTolerance } from '../../judge/history/reading.ts';
+import { keyAndAlteration } from '../../traffic/deliveries.ts';
 import { DirectSender } from '../../trial/direct-sender.ts';
 
 export interface MessageBatch {
   readonly count: number;
-  readonly kind: DirectKind;
+  readonly kind: DirectMessageKind;
   /** The delay of timer messages. Default: 5 s. */
   readonly dueInMs?: number;
 }
@@ -40,7 +46,7 @@ export interface ExpectedOutcome {
   readonly code?: number;
 }
 
-type Acknowledged = DirectMessage & { readonly send: Send };
+type Acknowledged = DirectMessage & { readonly send: SendRow };
 
 const singleAndBatch: Readonly<Record<string, MessageBatch>> = {
   'a single message': { count: 1, kind: 'ordinary' },
@@ -52,7 +58,8 @@ function endText({ kind, code, remark }: SendOutcome): string {
 }
 
 /**
- * Messages that a scenario sends to a broker of its choice, whatever the routes say. Their queue gets no other traffic.
+ * Sends messages directly to the broker that a scenario names, regardless of the routes, and checks their delivery.
+ * They go to a queue that gets no other traffic.
  */
 export class DirectMessages implements MessageSource {
   hasUnchecked = false;
@@ -68,7 +75,7 @@ export class DirectMessages implements MessageSource {
     this.#trial = trial;
   }
 
-  /** Throws `ConditionFailure` unless every send has the expected outcome. */
+  /** Sends messages to a broker. Throws `ConditionFailure` unless every send has the expected outcome. */
   async send(
     server: PlannedServer,
     batch: MessageBatch,
@@ -85,8 +92,8 @@ export class DirectMessages implements MessageSource {
   }
 
   /**
-   * Sends single messages, and then batches, until one of each has this outcome. An acknowledgement fails at once if
-   * the send should have timed out, because no delay explains it.
+   * Sends single messages until one has the wanted outcome, and then does the same with batches. If the wanted outcome
+   * is `FLUSH_SLAVE_TIMEOUT`, an acknowledgement fails the step at once, because no delay can explain it.
    */
   async awaitOutcome(server: PlannedServer, wanted: ExpectedOutcome['kind']): Promise<void> {
     for (const [what, batch] of Object.entries(singleAndBatch)) {
@@ -109,18 +116,18 @@ export class DirectMessages implements MessageSource {
   async #sendOnce(server: PlannedServer, messages: readonly DirectMessage[]): Promise<SendOutcome> {
     const { outcome, rows, end } = await this.#trial
       .with(DirectSender)
-      .send(server, { topic: singleQueueTopic, queueId: 0 }, orderOf(messages));
-    // A broker that misses or rejects the decision checks the transaction later.
+      .send(server, { topic: singleQueueTopic, queueId: 0 }, directSendRequest(messages));
+    // Send the commit, and ignore its failure: a broker that misses or rejects it checks the transaction later.
     if (messages[0]!.kind === 'transactional') await end?.().catch(ignoreUnlessLabBug);
     if (outcome.kind === 'SEND_OK') this.#record(messages, rows);
     return outcome;
   }
 
-  /** Has an idle broker store messages without waiting for its slaves. Such messages may be lost. */
+  /** Makes an idle broker store messages without waiting for its slaves. Such messages may be lost. */
   async storeAlone(server: PlannedServer, batch: MessageBatch): Promise<void> {
     const messages = await this.#prepare(server, batch);
-    const { maxOffset: offset } = await logEnds(this.#trial, server);
-    const { bodyBytes, properties } = orderOf(messages);
+    const { maxOffset: offset } = await fetchLogOffsetRange(this.#trial, server);
+    const { bodyBytes, properties } = directSendRequest(messages);
     for (const { key } of messages)
       await sendToSingleQueue(this.#trial, server, { keys: [key], bodyBytes, properties, waitStoreMsgOK: false });
     const { key } = messages[0]!;
@@ -129,7 +136,10 @@ export class DirectMessages implements MessageSource {
     this.#unreplicated = { key, offset };
   }
 
-  /** Waits until another message begins where `storeAlone` had put its first, which takes a truncation and a copy. */
+  /**
+   * Waits until the broker has a different message at the offset where `storeAlone` stored its first message. This
+   * means that the broker has truncated its log and copied the master's.
+   */
   async awaitOverwritten(server: PlannedServer): Promise<void> {
     if (this.#unreplicated === null) throw new ScenarioError('This step requires an earlier step with "alone stores".');
     const { key, offset } = this.#unreplicated;
@@ -141,7 +151,10 @@ export class DirectMessages implements MessageSource {
     );
   }
 
-  /** Throws `Inconclusive` if the latest timer messages are already due, because the steps before took too long. */
+  /**
+   * Waits until the latest timer messages are due. Throws `Inconclusive` if they are already due, which means that the
+   * earlier steps took too long.
+   */
   async awaitDue(): Promise<void> {
     if (this.#lastDueMs === null) throw new ScenarioError('No earlier step has sent a timer message to a broker.');
     const leftMs = this.#lastDueMs - Date.now();
@@ -152,7 +165,7 @@ export class DirectMessages implements MessageSource {
   /** Asserts that a consumer of this broker gets every acknowledged message. */
   async assertDeliveredBy(server: PlannedServer): Promise<void> {
     this.#assertSent(this.#acknowledged);
-    assertNoViolations(await this.#lossesAt([server], noLoss), this.#trial.options.evidenceFolder);
+    assertNoViolations(await this.#lossesAt([server], noLossAllowed), this.#trial.options.evidenceFolder);
     if (this.#acknowledged.some(({ kind }) => kind === 'ordered'))
       this.#assertOrder(server, await this.#readableKeys(server));
   }
@@ -183,7 +196,7 @@ export class DirectMessages implements MessageSource {
       });
       return this.#latest.filter(({ key }) => found.has(key));
     };
-    await throughout(
+    await assertHoldsThroughout(
       `${server.name} delivers none of the latest direct messages`,
       delivered,
       ({ length }) => length === 0,
@@ -192,10 +205,11 @@ export class DirectMessages implements MessageSource {
     );
   }
 
-  async checkRemaining(isHealthy: boolean, tolerance = bySettings): Promise<readonly Violation[]> {
+  async checkRemaining(isHealthy: boolean, tolerance = lossAllowedBySettings): Promise<readonly Violation[]> {
     if (!isHealthy) return [];
     const { cluster, group } = this.#trial;
-    // Other groups have the messages that were sent to them, and those that an acting master forwarded.
+    // Read the other broker groups too. They hold the messages that were sent to them, and those that an acting master
+    // forwarded.
     const others = cluster.running('broker').filter(({ member }) => member!.group.group !== group);
     return await this.#lossesAt([await this.#trial.master(), ...others], tolerance);
   }
@@ -210,7 +224,10 @@ export class DirectMessages implements MessageSource {
     if (length === 0) throw new ScenarioError('This step requires an earlier step with "is sent".');
   }
 
-  /** @param found in the order of the queue */
+  /**
+   * Asserts that the ordered messages were delivered in the order in which they were sent.
+   * @param found the delivered keys, in queue order
+   */
   #assertOrder({ name }: PlannedServer, found: ReadonlySet<string>): void {
     const sent = this.#acknowledged.filter(({ kind }) => kind === 'ordered').map(({ key }) => key);
     const read = [...found].filter((key) => sent.includes(key));
@@ -220,13 +237,13 @@ export class DirectMessages implements MessageSource {
       });
   }
 
-  async #lossesAt(servers: readonly PlannedServer[], tolerance: Tolerance): Promise<readonly Violation[]> {
+  async #lossesAt(servers: readonly PlannedServer[], tolerance: LossTolerance): Promise<readonly Violation[]> {
     this.hasUnchecked = false;
     await delay(Math.max(0, ...this.#acknowledged.map(({ dueMs }) => (dueMs ?? 0) - Date.now())));
     const sends = this.#acknowledged.map(({ send }) => send);
     const hasTransactions = sends.some(({ kind }) => kind === 'transactional');
     const deadline = this.#trial.within('switch');
-    const checkMs = transactionRoundMs(this.#trial);
+    const checkMs = transactionCheckDelayMs(this.#trial);
     const limit = {
       ...deadline,
       deadlineMs: deadline.deadlineMs + (hasTransactions ? checkMs : 0),
@@ -262,18 +279,21 @@ export class DirectMessages implements MessageSource {
     return this.#latest;
   }
 
-  /** A message's tag follows from its key, and some keys give none. */
-  #nextKey(kind: DirectKind): string {
+  /**
+   * Returns an unused message key. A message's tag is derived from its key, so for a tagged message, keys that give no
+   * tag are skipped.
+   */
+  #nextKey(kind: DirectMessageKind): string {
     const key = `direct-${this.#sent++}`;
-    return kind === 'tagged' && tagOf(key) === undefined ? this.#nextKey(kind) : key;
+    return kind === 'tagged' && tagForKey(key) === undefined ? this.#nextKey(kind) : key;
   }
 
   #delayMsAt(server: PlannedServer): number {
-    return levelDelayMs(this.#trial, server, Number(directKinds.delayed.properties.DELAY));
+    return levelDelayMs(this.#trial, server, Number(directMessageKinds.delayed.properties.DELAY));
   }
 
   async #keyAt(server: PlannedServer, offset: number): Promise<string> {
-    return keyOf(await this.#trial.operator.messageAt(this.#trial.cluster.addressOf(server), offset));
+    return messageLedgerKey(await this.#trial.operator.messageAt(this.#trial.cluster.addressOf(server), offset));
   }
 
   async #readableKeys(server: PlannedServer): Promise<Set<string>> {
@@ -281,42 +301,46 @@ export class DirectMessages implements MessageSource {
   }
 
   /**
-   * Pulls each offset separately, so that a damaged queue entry does not hide the messages after it.
-   * @param skipsUnanswered only for a caller that polls until the messages are there
+   * Returns the messages that a broker serves from the queue. Each offset is pulled separately, so that a damaged queue
+   * entry does not hide the messages after it.
+   * @param skipsUnanswered if true, an offset whose pull times out is skipped. Use it only if the caller polls until
+   * the messages are there
    */
-  async #served(server: PlannedServer, skipsUnanswered = false): Promise<Served[]> {
+  async #served(server: PlannedServer, skipsUnanswered = false): Promise<ServedMessage[]> {
     const { operator } = this.#trial;
     const queue = { consumerGroup: TOOLS_CONSUMER, topic: singleQueueTopic, queueId: 0 };
     const readEnd = () => operator.maxOffset(this.#trial.cluster.addressOf(server), queue.topic, queue.queueId);
     const end = await readEnd();
-    const served: Served[] = [];
+    const served: ServedMessage[] = [];
     for (let queueOffset = 0; queueOffset < end; queueOffset++) {
       const tagged = this.#acknowledged.find(
         (message) => message.kind === 'tagged' && message.send.queueOffset === queueOffset,
       );
-      const subscription = tagged === undefined ? '*' : tagOf(tagged.key);
+      const subscription = tagged === undefined ? '*' : tagForKey(tagged.key);
       const request = { ...queue, queueOffset, subscription, maxMsgNums: 1, suspendTimeoutMillis: 0 };
       const { messages } = await operator
         .pull(this.#trial.cluster.addressOf(server), request)
         .catch(async (thrown: unknown) => {
           if (!(skipsUnanswered && thrown instanceof SwitchlabError && thrown.code === 'REMOTING_TIMEOUT'))
             throw thrown;
-          // Apache's broker never answers a pull of an empty entry. One that is down fails this request too.
+          // Apache's broker never answers a pull of an empty queue entry. To tell that case from a broker that is down,
+          // send another request, which then fails too.
           await readEnd();
           return { messages: [] };
         });
-      // The pulls skip damaged entries, so the rows name each record in the log, but no place in the queue.
+      // Record each message's offset in the commit log, but not its queue offset, because the pulls skip damaged queue
+      // entries.
       for (const message of messages) {
         const { physicalOffset, storeTimestamp: storedMs } = message;
-        served.push({ ...servedOf(message), brokerName: server.member!.group.group, physicalOffset, storedMs });
+        served.push({ ...keyAndAlteration(message), brokerName: server.member!.group.group, physicalOffset, storedMs });
       }
     }
     return served;
   }
 }
 
-function sendOf({ kind, dueMs }: DirectMessage, row: SendAttempt): Send {
-  const { sentAs } = directKinds[kind];
+function sendOf({ kind, dueMs }: DirectMessage, row: SendAttempt): SendRow {
+  const { sentAs } = directMessageKinds[kind];
   return {
     ...row,
     kind: sentAs,

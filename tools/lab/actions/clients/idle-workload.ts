@@ -4,7 +4,10 @@ import type { Trial } from '../../trial/trial.ts';
 import { watchedGroup } from '../../assertions/group/group-check.ts';
 import { logEndOf } from '../../assertions/group/watched-group.ts';
 
-/** Begins an idle period, and waits until the messages that were held back have stopped growing the log. */
+/**
+ * Pauses the workload, and waits until the commit log stops growing. Messages that the broker holds back, such as
+ * timers, are still written for a while after the pause.
+ */
 export async function makeWorkloadIdle(trial: Trial): Promise<void> {
   await trial.with(WorkloadCheck).workload.pause();
   const { name } = await trial.listedMaster();

@@ -13,7 +13,7 @@ const window = 2_000;
  * A producer with a long send timeout, so that it receives responses that a fault has delayed. The ledger records its
  * sends.
  */
-export class PatientProducer {
+export class LongTimeoutProducer {
   readonly #trial: Trial;
   #producer: BackgroundProducer | null = null;
 
@@ -32,7 +32,7 @@ export class PatientProducer {
     );
   }
 
-  /** Waits until a send that was waiting at `atMs` is acknowledged. */
+  /** Waits for the acknowledgement of a send that was in flight at `atMs`. */
   async awaitAcknowledgedAfter(atMs: number): Promise<void> {
     if (this.#producer === null) throw new ScenarioError('No earlier step starts a patient producer.');
     const isAcknowledged = () =>
@@ -43,7 +43,7 @@ export class PatientProducer {
     await until('a waiting send is acknowledged', isAcknowledged, Boolean, this.#trial.within('switch'));
   }
 
-  /** Resolves when the sends in flight have ended. */
+  /** Stops sending, and resolves when the sends in flight have ended. */
   async stop(): Promise<void> {
     await this.#producer?.stop();
   }

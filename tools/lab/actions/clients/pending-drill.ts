@@ -3,20 +3,20 @@ import type { Release } from '../../../../reference-impl/base/release.ts';
 import type { BaseClientOptions, Operator } from '../../../../reference-impl/client/operator.ts';
 import type { Violation } from '../../judge/history/ledger.ts';
 import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
-import { bornDeliveryOf } from '../../traffic/deliveries.ts';
-import { drainAs, type DrainedBroker } from '../../traffic/drain.ts';
+import { deliveryWithBornTime } from '../../traffic/deliveries.ts';
+import { drainBrokerAs, type BrokerDrainOptions } from '../../traffic/drain.ts';
 import type { PendingTraffic } from '../../traffic/pending/pending-traffic.ts';
-import { redeliveryMs } from '../../judge/deadlines.ts';
+import { redeliveryDeadlineMs } from '../../judge/deadlines.ts';
 import { HistoryRecorder } from '../../run/history-recorder.ts';
 import { startBackgroundPop } from '../../traffic/pending/pop.ts';
 import { startBackgroundRetries } from '../../traffic/pending/retries.ts';
 import { startBackgroundTimers } from '../../traffic/pending/timers.ts';
 import { startBackgroundTransactions } from '../../traffic/pending/transactions.ts';
 
-export interface PendingDrillOptions {
+export interface PendingMessageDrillOptions {
   readonly client: BaseClientOptions;
   readonly operator: Operator;
-  readonly from: Omit<DrainedBroker, 'topic'>;
+  readonly from: Omit<BrokerDrainOptions, 'topic'>;
   readonly release: Release;
   readonly seed: number;
   readonly evidenceFolder: string;
@@ -24,30 +24,35 @@ export interface PendingDrillOptions {
 
 /** A low rate is enough: all that matters is that some messages are pending at each kill. */
 const perSecond = 20;
-const since4 = { Transactions: startBackgroundTransactions, Retries: startBackgroundRetries };
-const since5 = { Timers: startBackgroundTimers, Pop: startBackgroundPop };
+const trafficSinceRelease4 = { Transactions: startBackgroundTransactions, Retries: startBackgroundRetries };
+const trafficSinceRelease5 = { Timers: startBackgroundTimers, Pop: startBackgroundPop };
 
-/** Runs every kind of pending traffic that a release supports, while a broker is killed repeatedly. */
-export class PendingDrill implements AsyncDisposable {
-  readonly #options: PendingDrillOptions;
-  /** Keyed by topic. */
+/**
+ * Runs every kind of traffic that a broker holds back, such as transactions and timers, while the broker is killed
+ * repeatedly. Kinds that the release does not support are left out.
+ */
+export class PendingMessageDrill implements AsyncDisposable {
+  readonly #options: PendingMessageDrillOptions;
+  /** The running traffic, keyed by topic. */
   readonly #traffic: ReadonlyMap<string, PendingTraffic>;
 
-  private constructor(options: PendingDrillOptions, traffic: ReadonlyMap<string, PendingTraffic>) {
+  private constructor(options: PendingMessageDrillOptions, traffic: ReadonlyMap<string, PendingTraffic>) {
     this.#options = options;
     this.#traffic = traffic;
   }
 
-  static async start(options: PendingDrillOptions): Promise<PendingDrill> {
+  static async start(options: PendingMessageDrillOptions): Promise<PendingMessageDrill> {
     const { client, operator, from, release, seed, evidenceFolder } = options;
     const traffic = new Map<string, PendingTraffic>();
-    for (const [kind, start] of Object.entries(release === 'old' ? since4 : { ...since4, ...since5 })) {
+    for (const [kind, start] of Object.entries(
+      release === 'old' ? trafficSinceRelease4 : { ...trafficSinceRelease4, ...trafficSinceRelease5 },
+    )) {
       const topic = `CrashDrill${kind}`;
       await operator.createTopic(from.address, { topicName: topic, readQueueNums: 2, writeQueueNums: 2, perm: 6 });
       const file = path.join(evidenceFolder, `${topic}.jsonl`);
       traffic.set(topic, start({ client, topic, run: `${seed}-${kind}`, seed, perSecond, file }));
     }
-    return new PendingDrill(options, traffic);
+    return new PendingMessageDrill(options, traffic);
   }
 
   /** Stops sending, waits until no message is pending, and returns the violations. */
@@ -58,11 +63,11 @@ export class PendingDrill implements AsyncDisposable {
       await traffic.stopSending();
       const read = async () => {
         const readMs = Date.now();
-        const stored = await drainAs(bornDeliveryOf, operator, { ...from, topic });
+        const stored = await drainBrokerAs(deliveryWithBornTime, operator, { ...from, topic });
         return { type: 'messages', ...traffic.rows, stored, readMs } as const;
       };
       return await history.awaitMessages(`no message is pending in ${topic}`, read, {
-        deadlineMs: deadlineMs + redeliveryMs,
+        deadlineMs: deadlineMs + redeliveryDeadlineMs,
       });
     });
     return (await Promise.all(settling)).flat();

@@ -1,55 +1,64 @@
 import { checkPendingTraffic } from '../../assertions/messages/pending-check.ts';
 import { logFolder } from '../../assertions/replication/replica-logs.ts';
-import { isGrave } from '../../judge/checks.ts';
-import type { Violation, FollowUp } from '../../judge/history/ledger.ts';
-import { wantedTimers } from '../../judge/invariants/timers.ts';
+import { isSafetyViolationOrLoss } from '../../judge/checks.ts';
+import type { Violation, MessageFollowUp } from '../../judge/history/ledger.ts';
+import { requiredTimerKeys } from '../../judge/invariants/timers.ts';
 import { keysInCommitLog } from '../../traffic/commit-log.ts';
 import type { MessageSource } from '../../trial/message-source.ts';
-import { transactionRoundMs } from '../../assertions/intervals.ts';
+import { transactionCheckDelayMs } from '../../assertions/intervals.ts';
 import { RevocableResponses } from '../../assertions/messages/revocable-responses.ts';
-import { clientOptions } from '../../cluster/client-options.ts';
-import type { GroupView } from '../../cluster/observer.ts';
-import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
+import { labClientOptions } from '../../cluster/client-options.ts';
+import type { NamesrvGroupView } from '../../cluster/observer.ts';
+import { plannedAddress, type PlannedServer } from '../../cluster/plan-servers.ts';
 import { Inconclusive, ScenarioError, Unsupported } from '../../../base/errors.ts';
 import { until } from '../../../base/waiting/until.ts';
 import { assertNoViolations } from '../../run/violations.ts';
-import { isOn } from '../../../base/input/settings-file.ts';
+import { isSettingTrue } from '../../../base/input/settings-file.ts';
 import { startBackgroundPop } from '../../traffic/pending/pop.ts';
 import { retryTopicOf, startBackgroundRetries } from '../../traffic/pending/retries.ts';
 import { startBackgroundTimers, startBackgroundDelays } from '../../traffic/pending/timers.ts';
 import { startBackgroundTransactions } from '../../traffic/pending/transactions.ts';
-import type { PendingTraffic, PendingOptions } from '../../traffic/pending/pending-traffic.ts';
+import type { PendingTraffic, PendingTrafficOptions } from '../../traffic/pending/pending-traffic.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { repeatToNewMaster } from './repeated-requests.ts';
 import {
   sendFirstDelayedMessage,
   sendSingleTimerMessage,
   singleTimerSeconds,
-  startForgetfulPopConsumer,
+  startPopConsumerSkippingAck,
 } from './single-messages.ts';
-import type { Tolerance } from '../../judge/history/reading.ts';
+import type { LossTolerance } from '../../judge/history/reading.ts';
 import { isAcknowledged } from '../../judge/history/rows.ts';
 
-interface Begun {
+interface RunningTraffic {
   readonly traffic: PendingTraffic;
-  /** The numbers of completed and pending messages. `begin` also waits until `recalled` is not 0. */
+  /**
+   * Returns the numbers of completed, pending and recalled messages. `begin` waits for enough of the first two, and
+   * until `recalled` is not 0.
+   */
   readonly count: () => { readonly ended: number; readonly waiting: number; readonly recalled?: number | null };
-  /** @param found the number of acknowledged messages that arrived */
+  /**
+   * Returns a sentence about this traffic for the report.
+   * @param found the number of acknowledged messages that arrived
+   */
   readonly summary: (found: number) => string;
 }
 
-interface Kind {
+interface PendingTrafficKind {
   /** The texts of the `Given` step that starts this traffic, and of the `Then` step that checks it. */
   readonly begins: string;
   readonly ends: string;
   readonly topic: string;
-  /** The topic through which its messages are retried. */
+  /** Returns the retry topic through which the messages of `topic` are redelivered. */
   readonly comesAgainIn?: (topic: string) => string;
   /** The feature's name, if it needs release 5.0 or later. */
   readonly since5?: string;
-  /** How many messages must be completed and pending before the scenario continues. Default: `enough` of both. */
+  /**
+   * How many messages must be completed, and how many pending, before the scenario continues. Default:
+   * `messageCountMin` of each.
+   */
   readonly least?: { readonly ended: number; readonly waiting: number };
-  readonly start: (options: PendingOptions, trial: Trial) => Begun | Promise<Begun>;
+  readonly start: (options: PendingTrafficOptions, trial: Trial) => RunningTraffic | Promise<RunningTraffic>;
   /**
    * `waitMs`: the longest time until the last message completes. `quietMs`: how long to watch for duplicates
    * afterwards.
@@ -59,21 +68,22 @@ interface Kind {
 
 /** A low rate is enough: all that matters is that some messages are pending at any time. */
 const perSecond = 20;
-const enough = 5;
+const messageCountMin = 5;
 /**
- * A bug in truncating timer messages shows only for those that are still pending when the old master is elected again.
+ * The time allowed for two failovers. A bug in truncating timer messages shows only for messages that are still pending
+ * when the old master is elected again.
  */
 const twoFailoversMs = 8_000;
 
-/** A message is redelivered up to 7 s after its invisible time ends. */
+/** How long to wait for POP messages. A message is redelivered up to 7 s after its invisible time ends. */
 const popWaits = { waitMs: 20_000, quietMs: 2_000 };
 
-/** The number of sends, or of one kind of follow-up. */
-function numberOf({ rows }: PendingTraffic, what: 'sent' | FollowUp['what']): number {
+/** Returns the number of sends, or of one kind of follow-up event, such as `acknowledged`. */
+function numberOf({ rows }: PendingTraffic, what: 'sent' | MessageFollowUp['what']): number {
   return what === 'sent' ? rows.sends.length : rows.followUps.filter((followUp) => followUp.what === what).length;
 }
 
-const kinds: readonly Kind[] = [
+const kinds: readonly PendingTrafficKind[] = [
   {
     begins: 'transactions, some of them open',
     ends: 'every transaction ends once, as its producer decided',
@@ -91,8 +101,9 @@ const kinds: readonly Kind[] = [
       return { traffic, count, summary };
     },
     waits(trial) {
-      // A broker that forgot that a transaction ended checks it again in the next round.
-      const roundMs = transactionRoundMs(trial);
+      // Watch for a whole round of transaction checks, because a broker that forgot that a transaction ended checks it
+      // again in the next round.
+      const roundMs = transactionCheckDelayMs(trial);
       return { waitMs: 2 * roundMs, quietMs: roundMs + 500 };
     },
   },
@@ -107,7 +118,7 @@ const kinds: readonly Kind[] = [
         options,
         trial.with(RevocableResponses).arePossible ? twoFailoversMs : undefined,
       );
-      const mayRecall = replicas.every((replica) => isOn(cluster.configOf(replica).recallMessageEnable));
+      const mayRecall = replicas.every((replica) => isSettingTrue(cluster.configOf(replica).recallMessageEnable));
       const sent = () => traffic.rows.sends.filter(isAcknowledged);
       const recalls = () => traffic.rows.followUps.filter(({ outcome }) => outcome === 'SEND_OK');
       const count = () => {
@@ -160,7 +171,7 @@ const kinds: readonly Kind[] = [
     begins: 'delayed messages of two levels',
     ends: 'every delayed message is delivered once, not before its time',
     topic: 'SwitchlabLevels',
-    least: { ended: 0, waiting: enough },
+    least: { ended: 0, waiting: messageCountMin },
     start(options) {
       const traffic = startBackgroundDelays(options);
       const count = () => {
@@ -195,14 +206,14 @@ const kinds: readonly Kind[] = [
   ),
 ];
 
-function forgetfulPop(begins: string, topic: string, { awaitsFault = false } = {}): Kind {
+function forgetfulPop(begins: string, topic: string, { awaitsFault = false } = {}): PendingTrafficKind {
   return {
     begins,
     ends: 'every message is consumed once, and is redelivered only if it was not acknowledged',
     topic,
     since5: 'POP consumers',
     ...single(
-      (options, trial) => startForgetfulPopConsumer(options, trial, awaitsFault),
+      (options, trial) => startPopConsumerSkippingAck(options, trial, awaitsFault),
       'a message that was never acknowledged was redelivered',
     ),
     waits: () => ({ ...popWaits, quietMs: 500 }),
@@ -210,9 +221,9 @@ function forgetfulPop(begins: string, topic: string, { awaitsFault = false } = {
 }
 
 function single(
-  start: (options: PendingOptions, trial: Trial) => Promise<PendingTraffic>,
+  start: (options: PendingTrafficOptions, trial: Trial) => Promise<PendingTraffic>,
   summary: string,
-): Pick<Kind, 'least' | 'start'> {
+): Pick<PendingTrafficKind, 'least' | 'start'> {
   const singleSend = { ended: 0, waiting: 1 };
   return {
     least: singleSend,
@@ -228,15 +239,15 @@ function single(
  * The kinds of traffic that can continue through any fault: the text of each `Given` step, mapped to that of its `Then`
  * step.
  */
-export const campaignPendingSteps: Readonly<Record<string, string>> = Object.fromEntries(
+export const faultTolerantPendingSteps: Readonly<Record<string, string>> = Object.fromEntries(
   kinds.filter(({ least }) => least === undefined).map(({ begins, ends }) => [begins, ends]),
 );
 
 /**
- * The first `Given` step that has the same check as this `Given` or `Then` step. It names the prerequisite of that
- * check.
+ * Returns the text of the `Given` step that is the prerequisite of a check. `text` is a `Given` or `Then` step, and the
+ * result is the first `Given` step with the same check.
  */
-export function pendingPrerequisite(text: string): string {
+export function prerequisiteGivenStep(text: string): string {
   const check = kinds.find(({ begins, ends }) => begins === text || ends === text)!.ends;
   return kinds.find(({ ends }) => ends === check)!.begins;
 }
@@ -247,8 +258,8 @@ export const pendingThenSteps = [...new Set(kinds.map(({ ends }) => ends))];
 /** Traffic of messages that brokers hold back, such as transactions and timers. Each kind has its own topic. */
 export class PendingMessages implements MessageSource, AsyncDisposable {
   readonly #trial: Trial;
-  readonly #begun = new Map<Kind, Begun>();
-  readonly #checked = new Set<Kind>();
+  readonly #begun = new Map<PendingTrafficKind, RunningTraffic>();
+  readonly #checked = new Set<PendingTrafficKind>();
 
   constructor(trial: Trial) {
     this.#trial = trial;
@@ -259,8 +270,8 @@ export class PendingMessages implements MessageSource, AsyncDisposable {
     const kind = kinds.find(({ begins }) => begins === text)!;
     const begun = await kind.start(await this.#prepare(kind), this.#trial);
     this.#begun.set(kind, begun);
-    const { least = { ended: enough, waiting: enough } } = kind;
-    const isEnough = ({ ended, waiting, recalled }: ReturnType<Begun['count']>) =>
+    const { least = { ended: messageCountMin, waiting: messageCountMin } } = kind;
+    const isEnough = ({ ended, waiting, recalled }: ReturnType<RunningTraffic['count']>) =>
       ended >= least.ended && waiting >= least.waiting && recalled !== 0;
     await until(text, begun.count, isEnough, this.#trial.within('switch'));
     await this.#trial.with(RevocableResponses).settle();
@@ -276,7 +287,7 @@ export class PendingMessages implements MessageSource, AsyncDisposable {
    * `ConditionFailure` for violations, and writes their rows to the evidence folder.
    */
   async end(text: string): Promise<void> {
-    const isMeant = ({ ends }: Kind) => ends === text;
+    const isMeant = ({ ends }: PendingTrafficKind) => ends === text;
     const meant = [...this.#begun.keys()].filter(isMeant);
     if (meant.length === 0)
       throw new ScenarioError(`This step requires an earlier step: "Given ${kinds.find(isMeant)!.begins}".`);
@@ -302,10 +313,13 @@ export class PendingMessages implements MessageSource, AsyncDisposable {
     }
   }
 
-  /** Whether a broker's log lacks the delivery of some timer or delayed message. The broker may be down. */
+  /**
+   * Returns true if some timer or delayed message has not yet been delivered according to the broker's commit log. The
+   * log is read from disk, so the broker may be down.
+   */
   isTimerPendingAt(server: PlannedServer): boolean {
     return [...this.#begun].some(([{ topic }, { traffic }]) => {
-      const wanted = wantedTimers(traffic.rows);
+      const wanted = requiredTimerKeys(traffic.rows);
       return wanted.size > 0 && !wanted.isSubsetOf(keysInCommitLog(logFolder(this.#trial, server), topic));
     });
   }
@@ -314,7 +328,7 @@ export class PendingMessages implements MessageSource, AsyncDisposable {
     return this.#checked.size < this.#begun.size;
   }
 
-  async checkRemaining(isHealthy: boolean, tolerance?: Tolerance): Promise<readonly Violation[]> {
+  async checkRemaining(isHealthy: boolean, tolerance?: LossTolerance): Promise<readonly Violation[]> {
     await this.#stopSending();
     const checks = [...this.#begun]
       .filter(([kind]) => !this.#checked.has(kind))
@@ -323,10 +337,10 @@ export class PendingMessages implements MessageSource, AsyncDisposable {
         const waits = { text: kind.ends, ...kind.waits(this.#trial), quietMs: 0, mayBeUnhealthy: !isHealthy };
         return checkPendingTraffic(this.#trial, kind.topic, traffic, waits, tolerance);
       });
-    return (await Promise.all(checks)).flatMap(({ violations }) => violations.filter(isGrave));
+    return (await Promise.all(checks)).flatMap(({ violations }) => violations.filter(isSafetyViolationOrLoss));
   }
 
-  /** All kinds stop together, so that their last messages wait at the same time. */
+  /** Stops all kinds of traffic together, so that the waits for their last messages overlap. */
   async #stopSending(): Promise<void> {
     await Promise.all([...this.#begun.values()].map(({ traffic }) => traffic.stopSending()));
   }
@@ -335,7 +349,7 @@ export class PendingMessages implements MessageSource, AsyncDisposable {
    * Creates the topic. In controller mode it is created on every replica, because a slave may become master before it
    * has copied the topic. Throws `Unsupported` if the brokers lack the feature.
    */
-  async #prepare({ topic, since5, comesAgainIn }: Kind): Promise<PendingOptions> {
+  async #prepare({ topic, since5, comesAgainIn }: PendingTrafficKind): Promise<PendingTrafficOptions> {
     const { cluster, options, operator, isElected } = this.#trial;
     const master = await this.#trial.master();
     const { release, name } = master.target;
@@ -344,11 +358,11 @@ export class PendingMessages implements MessageSource, AsyncDisposable {
     const successors = isElected ? await this.#trial.slaves() : [];
     for (const topicName of [topic, ...(comesAgainIn === undefined ? [] : [comesAgainIn(topic)])])
       for (const server of [master, ...successors])
-        await operator.createTopic(addressOf(server), { topicName, readQueueNums: 2, writeQueueNums: 2, perm: 6 });
-    const isRouted = (routes: readonly GroupView[]) => routes.every((route) => route.master !== null);
+        await operator.createTopic(plannedAddress(server), { topicName, readQueueNums: 2, writeQueueNums: 2, perm: 6 });
+    const isRouted = (routes: readonly NamesrvGroupView[]) => routes.every((route) => route.master !== null);
     await until(`${topic} has a route`, () => this.#trial.routes(topic), isRouted, this.#trial.within('online'));
     return {
-      client: clientOptions(cluster, cluster.addresses('namesrv'), release),
+      client: labClientOptions(cluster, cluster.addresses('namesrv'), release),
       topic,
       run: `${options.seed}-${topic}`,
       seed: options.seed,

@@ -1,12 +1,12 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { addressBook } from '../../../../reference-impl/base/address.ts';
+import { createAddressBook } from '../../../../reference-impl/base/address.ts';
 import { RefusedError } from '../../../../reference-impl/client/refused.ts';
 import { masterTerms } from '../../judge/history/master-terms.ts';
 import type { SendAttempt } from '../../judge/history/ledger.ts';
-import { allEndWith, conclusiveStreak, sentSince } from '../../judge/invariants/sends.ts';
-import { clientOptions } from '../../cluster/client-options.ts';
+import { isOutcomeStreak, conclusiveStreak, sentAfterFault } from '../../judge/invariants/sends.ts';
+import { labClientOptions } from '../../cluster/client-options.ts';
 import type { PlannedServer } from '../../cluster/plan-servers.ts';
-import { addressOf } from '../../cluster/plan-servers.ts';
+import { plannedAddress } from '../../cluster/plan-servers.ts';
 import type { BackgroundProducer } from '../../traffic/background-producer.ts';
 import { drainBroker } from '../../traffic/drain.ts';
 import type { Trial } from '../../trial/trial.ts';
@@ -24,7 +24,7 @@ export class PinnedProducer implements AsyncDisposable {
   readonly #trial: Trial;
   #producer: BackgroundProducer | null = null;
   #server: PlannedServer | null = null;
-  /** The keys of messages contain it, so each producer needs its own. */
+  /** The producer's name. It is part of each message key, so every new producer needs a different name. */
   #name = 'pinned';
   #count = 0;
 
@@ -38,10 +38,12 @@ export class PinnedProducer implements AsyncDisposable {
     this.#server = server;
     if (this.#count++ > 0) this.#name = `pinned${this.#count}`;
     // Map every replica's address to the same server.
-    const onlyOne = cluster.replicas(group).map((replica) => [addressOf(replica), server.ports[0].listens] as const);
+    const onlyOne = cluster
+      .replicas(group)
+      .map((replica) => [plannedAddress(replica), server.ports[0].listens] as const);
     const client = {
-      ...clientOptions(cluster, cluster.addresses('namesrv'), 'new'),
-      addressBook: addressBook(Object.fromEntries(onlyOne)),
+      ...labClientOptions(cluster, cluster.addresses('namesrv'), 'new'),
+      addressBook: createAddressBook(Object.fromEntries(onlyOne)),
     };
     const producer = await traffic.startExtraProducer({ name: this.#name, client, rate: 50 });
     this.#producer = producer;
@@ -66,7 +68,12 @@ export class PinnedProducer implements AsyncDisposable {
     const rows = await until('it responds without an acknowledgement', answered, enough, deadline);
     this.nothingIsAcknowledged(sinceMs);
     const { operator, traffic, group } = this.#trial;
-    const from = { topic: traffic.topic, brokerName: group, address: addressOf(this.#server!), consumer: this.#name };
+    const from = {
+      topic: traffic.topic,
+      brokerName: group,
+      address: plannedAddress(this.#server!),
+      consumer: this.#name,
+    };
     const drained = drainBroker(operator, from).catch((thrown: unknown) => {
       // A broker that has fenced itself refuses pulls too.
       if (thrown instanceof RefusedError) return [];
@@ -82,7 +89,7 @@ export class PinnedProducer implements AsyncDisposable {
 
   async assertRefused(sinceMs: number): Promise<void> {
     const look = () => this.#since(sinceMs).slice(-conclusiveStreak);
-    const all = (rows: readonly SendAttempt[]) => allEndWith(rows, 'refused');
+    const all = (rows: readonly SendAttempt[]) => isOutcomeStreak(rows, 'refused');
     const [row] = await until('the old master refuses sends', look, all, this.#trial.within('switch'));
     this.nothingIsAcknowledged(sinceMs);
     this.#trial.observe('refused', row!.code ?? 0, `the old master refuses sends with ${row!.code}: ${row!.remark}`);
@@ -96,7 +103,7 @@ export class PinnedProducer implements AsyncDisposable {
       });
   }
 
-  /** Keeps sending for as long after the latest election as a stock client can keep its old route. */
+  /** Keeps sending until a stock client would have refreshed its route after the latest election, and then stops. */
   async stopAfterRouteRefresh(): Promise<void> {
     const { cluster, group } = this.#trial;
     const electedMs = masterTerms(cluster.observer.history, group).at(-1)?.seenMs ?? Date.now();
@@ -114,6 +121,8 @@ export class PinnedProducer implements AsyncDisposable {
   }
 
   #since(sinceMs: number): SendAttempt[] {
-    return sentSince(this.#trial.traffic.ledger.attempts, sinceMs).filter(({ producer }) => producer === this.#name);
+    return sentAfterFault(this.#trial.traffic.ledger.attempts, sinceMs).filter(
+      ({ producer }) => producer === this.#name,
+    );
   }
 }

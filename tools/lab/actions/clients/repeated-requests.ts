@@ -4,9 +4,9 @@ import { Inconclusive } from '../../../base/errors.ts';
 import { until } from '../../../base/waiting/until.ts';
 import type { RepeatableRequest } from '../../traffic/pending/pending-traffic.ts';
 import type { Trial } from '../../trial/trial.ts';
-import { serversOf } from '../../trial/who.ts';
+import { resolveServers } from '../../trial/who.ts';
 
-/** Refusals of a broker that is not master yet, or not any more. */
+/** The response codes of a broker that is not master yet, or no longer is. */
 const notMaster: readonly number[] = [ResponseCode.SLAVE_NOT_AVAILABLE, ResponseCode.SERVICE_NOT_AVAILABLE];
 
 /**
@@ -16,7 +16,7 @@ const notMaster: readonly number[] = [ResponseCode.SLAVE_NOT_AVAILABLE, Response
  */
 export async function repeatToNewMaster(trial: Trial, requests: readonly RepeatableRequest[]): Promise<void> {
   if (requests.length === 0) throw new Inconclusive('No request has succeeded so far, so none can be repeated.');
-  const [master] = await serversOf(trial, 'the new master');
+  const [master] = await resolveServers(trial, 'the new master');
   const address = trial.cluster.addressOf(master!);
   const isAccepted = (request: RepeatableRequest) =>
     request(address).then(

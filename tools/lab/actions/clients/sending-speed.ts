@@ -1,6 +1,6 @@
 import { SerializeType } from '../../../../reference-impl/remoting/types.ts';
-import { clientOptions } from '../../cluster/client-options.ts';
-import { addressOf } from '../../cluster/plan-servers.ts';
+import { labClientOptions } from '../../cluster/client-options.ts';
+import { plannedAddress } from '../../cluster/plan-servers.ts';
 import { until } from '../../../base/waiting/until.ts';
 import { measureSends } from '../../traffic/measured-sends.ts';
 import type { Trial } from '../../trial/trial.ts';
@@ -12,7 +12,7 @@ export const speedObservation = 'sends a second';
 
 export async function measureSpeed(trial: Trial): Promise<void> {
   const { cluster, operator, observe } = trial;
-  const master = addressOf(await trial.master());
+  const master = plannedAddress(await trial.master());
   await operator.createTopic(master, { topicName, readQueueNums: 4, writeQueueNums: 4, perm: 6 });
   const look = () => trial.routes(topicName);
   await until(
@@ -21,7 +21,7 @@ export async function measureSpeed(trial: Trial): Promise<void> {
     (views) => views.every((view) => view.master === master),
     trial.within('online'),
   );
-  const client = clientOptions(cluster, cluster.addresses('namesrv'), 'new');
+  const client = labClientOptions(cluster, cluster.addresses('namesrv'), 'new');
   const measured = await measureSends({ ...load, client, topic: topicName, serializeType: SerializeType.ROCKETMQ });
   const speed = Math.round(measured.acknowledgedPerSecond);
   observe(speedObservation, speed, `${speed} sends per second were acknowledged, with ${load.inFlight} in flight`);

@@ -5,22 +5,25 @@ import { ConditionFailure, ScenarioError } from '../../../base/errors.ts';
 import { subscriptionGroupDefaults } from '../../assertions/metadata/copied-tables.ts';
 import { singleQueueTopic } from '../../assertions/replication/copied-queue.ts';
 import type { Violation } from '../../judge/history/ledger.ts';
-import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
+import { plannedAddress, type PlannedServer } from '../../cluster/plan-servers.ts';
 import { assertNoViolations } from '../../run/violations.ts';
-import { provideTopic } from '../../traffic/provide-topic.ts';
+import { ensureTopicOnBroker } from '../../traffic/provide-topic.ts';
 import type { MessageSource } from '../../trial/message-source.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { noteAcknowledged } from '../../run/history-file.ts';
 import { levelDelayMs } from './level-delay.ts';
-import { servedOf, retryKeyOf } from '../../traffic/deliveries.ts';
-import { arrivalsOf } from '../../judge/history/messages-reading.ts';
+import { keyAndAlteration, retryKeyOf } from '../../traffic/deliveries.ts';
+import { arrivalEvidence } from '../../judge/history/messages-reading.ts';
 
 const consumerGroup = 'GID_switchlab_sent_back';
 const retryTopic = `%RETRY%${consumerGroup}`;
 /** The delay level of a first retry by Apache's consumers. */
 const firstRetryLevel = 3;
 
-/** A consumer that fails on the direct messages one by one, and sends each back to its broker for a retry. */
+/**
+ * Acts as a consumer that fails to process the direct messages one by one, and sends each back to its broker for a
+ * retry.
+ */
 export class SentBackMessages implements MessageSource {
   hasUnchecked = false;
   readonly #trial: Trial;
@@ -31,14 +34,17 @@ export class SentBackMessages implements MessageSource {
     this.#trial = trial;
   }
 
-  /** The broker may refuse the message or stay silent, because a consumer then keeps the message itself. */
+  /**
+   * Sends the next direct message back to the broker. A refusal or a timeout is not an error, because a real consumer
+   * would then keep the message itself.
+   */
   async sendBackNext(server: PlannedServer): Promise<void> {
     await this.#subscribe(server);
     const message = (await this.#read(server, singleQueueTopic))[this.#consumed++];
     if (message === undefined) throw new ScenarioError(`${server.name} has no further direct message to send back.`);
     const failed = { consumerGroup, physicalOffset: message.physicalOffset, delayLevel: firstRetryLevel };
     try {
-      await this.#trial.operator.sendBack(addressOf(server), failed);
+      await this.#trial.operator.sendBack(plannedAddress(server), failed);
     } catch (thrown) {
       const isTimeout = thrown instanceof SwitchlabError && thrown.code === 'REMOTING_TIMEOUT';
       if (isTimeout || thrown instanceof RefusedError) return;
@@ -65,9 +71,9 @@ export class SentBackMessages implements MessageSource {
     await this.#subscribe(server);
     const read = async () => {
       const served = (await this.#read(server, retryTopic)).map((message) =>
-        Object.assign(servedOf(message), { key: retryKeyOf(message) }),
+        Object.assign(keyAndAlteration(message), { key: retryKeyOf(message) }),
       );
-      return arrivalsOf(this.#accepted, served, 'retry');
+      return arrivalEvidence(this.#accepted, served, 'retry');
     };
     const deadline = this.#trial.within('switch');
     const deadlineMs = deadline.deadlineMs + levelDelayMs(this.#trial, server, firstRetryLevel);
@@ -75,12 +81,15 @@ export class SentBackMessages implements MessageSource {
     return await this.#trial.history.awaitMessages(condition, read, { ...deadline, deadlineMs });
   }
 
-  /** Creates what a consumer's heartbeat would, since a new master may not have copied it yet. */
+  /**
+   * Creates the retry topic and the subscription group, as a consumer's heartbeat would. A new master may not have
+   * copied them yet.
+   */
   async #subscribe(server: PlannedServer): Promise<void> {
     const { operator } = this.#trial;
     const config = { topicName: retryTopic, readQueueNums: 1, writeQueueNums: 1, perm: 6 };
-    await provideTopic(operator, addressOf(server), config, this.#trial.within('switch'));
-    await operator.createSubscriptionGroup(addressOf(server), {
+    await ensureTopicOnBroker(operator, plannedAddress(server), config, this.#trial.within('switch'));
+    await operator.createSubscriptionGroup(plannedAddress(server), {
       ...subscriptionGroupDefaults,
       groupName: consumerGroup,
     });
@@ -88,10 +97,10 @@ export class SentBackMessages implements MessageSource {
 
   async #read(server: PlannedServer, topic: string): Promise<StoredMessage[]> {
     const { operator } = this.#trial;
-    const toOffset = await operator.maxOffset(addressOf(server), topic, 0);
+    const toOffset = await operator.maxOffset(plannedAddress(server), topic, 0);
     const range = { topic, queueId: 0, fromOffset: 0, toOffset };
     const messages: StoredMessage[] = [];
-    for await (const batch of operator.readQueue(addressOf(server), range)) messages.push(...batch);
+    for await (const batch of operator.readQueue(plannedAddress(server), range)) messages.push(...batch);
     return messages;
   }
 }

@@ -3,33 +3,37 @@ import { awaitOffsetsOnSlaves } from '../../assertions/metadata/consumer-offsets
 import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
 import { ConditionFailure } from '../../../base/errors.ts';
 import { until } from '../../../base/waiting/until.ts';
-import { type PendingTraffic, pendingClients, type PendingOptions } from '../../traffic/pending/pending-traffic.ts';
-import { atFixedRate } from '../../traffic/loops.ts';
+import {
+  type PendingTraffic,
+  createPendingClients,
+  type PendingTrafficOptions,
+} from '../../traffic/pending/pending-traffic.ts';
+import { startFixedRateLoop } from '../../traffic/loops.ts';
 import type { Trial } from '../../trial/trial.ts';
-import { leaseOf } from '../../traffic/pending/pop.ts';
-import { popOnce } from '../../traffic/pop-consumer.ts';
-import { type SentRequest, type Hold, levelHold, timerHold } from '../../traffic/sender.ts';
+import { popLeaseEvent } from '../../traffic/pending/pop.ts';
+import { popFromEachMaster } from '../../traffic/pop-consumer.ts';
+import { type SendRequestResult, type DeliveryDelay, delayByLevel, delayByTimer } from '../../traffic/sender.ts';
 import type { ServingBroker } from '../../traffic/workload/served-queues.ts';
-import type { FollowUp } from '../../judge/history/ledger.ts';
-import { servedOf } from '../../traffic/deliveries.ts';
+import type { MessageFollowUp } from '../../judge/history/ledger.ts';
+import { keyAndAlteration } from '../../traffic/deliveries.ts';
 
-/** No other traffic uses level 2, so the broker has no offset for it yet. */
-export async function sendFirstDelayedMessage(options: PendingOptions): Promise<PendingTraffic> {
-  return await sendHeld(options, 'delayed', levelHold(2));
+/** Sends one message with delay level 2. No other traffic uses that level, so the broker has no offset for it yet. */
+export async function sendFirstDelayedMessage(options: PendingTrafficOptions): Promise<PendingTraffic> {
+  return await sendHeld(options, 'delayed', delayByLevel(2));
 }
 
 export const singleTimerSeconds = 8;
 
-export async function sendSingleTimerMessage(options: PendingOptions): Promise<PendingTraffic> {
-  return await sendHeld(options, 'timer', timerHold(Date.now() + singleTimerSeconds * 1000));
+export async function sendSingleTimerMessage(options: PendingTrafficOptions): Promise<PendingTraffic> {
+  return await sendHeld(options, 'timer', delayByTimer(Date.now() + singleTimerSeconds * 1000));
 }
 
 async function sendHeld(
-  options: PendingOptions,
+  options: PendingTrafficOptions,
   kind: 'delayed' | 'timer',
-  { dueMs, properties }: Hold,
+  { dueMs, properties }: DeliveryDelay,
 ): Promise<PendingTraffic> {
-  const { rows, resources, send } = pendingClients(options);
+  const { rows, resources, send } = createPendingClients(options);
   await using _clients = resources;
   assertAcknowledged(await send({ kind, dueMs, isProtected: true }, properties, 0));
   return {
@@ -44,18 +48,18 @@ const reviveGroup = 'CID_RMQ_SYS_REVIVE_GROUP';
 const invisibleTime = 2_000;
 
 /**
- * A POP consumer pops and acknowledges one message. Once the slaves have copied that progress, it pops a second one,
- * and acknowledges it only when it is redelivered.
- * @param awaitsFault the second message is popped only once the next fault has begun, and this function does not wait
- * for that
+ * Starts a POP consumer that pops and acknowledges one message. Once the slaves have copied that progress, it pops a
+ * second message, and acknowledges it only when it is redelivered.
+ * @param awaitsFault if true, the second message is popped only after the next fault has begun, and this function
+ * returns without waiting for that
  */
-export async function startForgetfulPopConsumer(
-  options: PendingOptions,
+export async function startPopConsumerSkippingAck(
+  options: PendingTrafficOptions,
   trial: Trial,
   awaitsFault: boolean,
 ): Promise<PendingTraffic> {
   const { topic, run } = options;
-  const { rows, resources, operator, note, received, send, begin } = pendingClients(options);
+  const { rows, resources, operator, note, received, send, begin } = createPendingClients(options);
   await using untilStarted = new AsyncDisposableStack();
   untilStarted.use(resources);
   const request = { consumerGroup: `CG_${topic}`, topic, maxMsgNums: 1, invisibleTime, pollTime: 200 };
@@ -64,19 +68,21 @@ export async function startForgetfulPopConsumer(
   let taken = Promise.resolve();
 
   async function consume(popped: PoppedMessage, { address }: ServingBroker): Promise<void> {
-    const given = leaseOf(popped);
+    const given = popLeaseEvent(popped);
     const isFirst = !has('given', given.key)();
-    received(servedOf(popped.message));
+    received(keyAndAlteration(popped.message));
     note(given);
     if (given.key === forgotten && isFirst) return;
     await operator.ack(address, request.consumerGroup, popped);
     note({ ...given, what: 'acknowledged', atMs: Date.now() });
   }
 
-  const has = (what: FollowUp['what'], key: string) => () =>
+  const has = (what: MessageFollowUp['what'], key: string) => () =>
     rows.followUps.some((followUp) => followUp.what === what && followUp.key === key);
   const sendProtected = async () => assertAcknowledged(await send({ kind: 'pop', isProtected: true }, undefined, 0));
-  const taking = atFixedRate(10, () => (isPaused() ? taken : (taken = popOnce(operator, request, consume))));
+  const taking = startFixedRateLoop(10, () =>
+    isPaused() ? taken : (taken = popFromEachMaster(operator, request, consume)),
+  );
   resources.defer(() => taking.stop());
   await sendProtected();
   await until(
@@ -100,7 +106,7 @@ export async function startForgetfulPopConsumer(
   return begin();
 }
 
-function assertAcknowledged({ outcome }: SentRequest): void {
+function assertAcknowledged({ outcome }: SendRequestResult): void {
   if (outcome.kind !== 'SEND_OK')
     throw new ConditionFailure(`A message ended with ${outcome.kind}: ${outcome.remark}`, { isLate: true });
 }

@@ -1,5 +1,5 @@
-import { addressBook } from '../../../../reference-impl/base/address.ts';
-import { clientOptions } from '../../cluster/client-options.ts';
+import { createAddressBook } from '../../../../reference-impl/base/address.ts';
+import { labClientOptions } from '../../cluster/client-options.ts';
 import { createLink } from '../../network/link.ts';
 import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
 import { ConditionFailure, Inconclusive } from '../../../base/errors.ts';
@@ -18,7 +18,10 @@ export async function sendInPieces(trial: Trial): Promise<void> {
   const { cluster, traffic } = trial;
   await using resources = new AsyncDisposableStack();
   const proxies = await openSlicingProxies(trial, resources);
-  const client = { ...clientOptions(cluster, cluster.addresses('namesrv'), 'new'), addressBook: addressBook(proxies) };
+  const client = {
+    ...labClientOptions(cluster, cluster.addresses('namesrv'), 'new'),
+    addressBook: createAddressBook(proxies),
+  };
   const producer = resources.use(await traffic.startExtraProducer({ name, client, rate: 200 }));
   const isDone = (acknowledged: number) => acknowledged >= sends || producer.failed > 0;
   await until(`${sends} sends are acknowledged`, () => producer.acknowledged, isDone, trial.within('switch'));
@@ -30,7 +33,10 @@ export async function sendInPieces(trial: Trial): Promise<void> {
     });
 }
 
-/** Returns the address of a proxy for the announced address of each NameServer and broker. */
+/**
+ * Opens a proxy that delivers data in small pieces for each NameServer and broker. Returns the proxies' addresses,
+ * keyed by the address that each server announces.
+ */
 async function openSlicingProxies(
   { cluster }: Trial,
   resources: AsyncDisposableStack,

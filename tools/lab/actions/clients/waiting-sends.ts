@@ -4,7 +4,7 @@ import { Inconclusive } from '../../../base/errors.ts';
 import type { BackgroundProducer } from '../../traffic/background-producer.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { UnreplicatedWrites } from '../faults/unreplicated-writes.ts';
-import { elect, MasterChanges } from '../master-changes.ts';
+import { electAndAwaitListing, MasterChanges } from '../master-changes.ts';
 import { Partition } from '../faults/partition.ts';
 
 /** The send timeout must outlast two failovers. */
@@ -37,7 +37,7 @@ export class WaitingSends {
   async failOverAndBack(): Promise<void> {
     const trial = this.#trial;
     const [slave] = (await trial.slaves()) as [PlannedServer];
-    await elect(trial, slave);
+    await electAndAwaitListing(trial, slave);
     await trial.with(Partition).heal();
     await awaitJoined(trial);
     await trial.with(UnreplicatedWrites).assertTruncated();

@@ -5,18 +5,18 @@ import type { Delivery, Violation } from '../../judge/history/ledger.ts';
 import { EvidenceRounds, checkRound } from '../../judge/invariants/rounds.ts';
 import { Cluster } from '../../cluster/cluster.ts';
 import type { ClusterOptions } from '../../cluster/cluster-setup.ts';
-import { clientOptions } from '../../cluster/client-options.ts';
-import { addressOf } from '../../cluster/plan-servers.ts';
+import { labClientOptions } from '../../cluster/client-options.ts';
+import { plannedAddress } from '../../cluster/plan-servers.ts';
 import { readTopology } from '../../settings/topology.ts';
 import { startBackgroundProducer } from '../../traffic/background-producer.ts';
 import { deliveryOf } from '../../traffic/deliveries.ts';
 import { createLedger } from '../../traffic/ledger-files.ts';
-import { isDuplicateCheck, PendingDrill } from '../clients/pending-drill.ts';
+import { isDuplicateCheck, PendingMessageDrill } from '../clients/pending-drill.ts';
 import { until } from '../../../base/waiting/until.ts';
 
 export interface CrashDrillOptions extends ClusterOptions {
   readonly release: Release;
-  /** How often the broker is killed. */
+  /** How many times the broker is killed. */
   readonly moments: number;
   /** Called with a line of text after each kill has been checked. */
   readonly onMoment: (text: string) => void;
@@ -37,7 +37,7 @@ const acknowledgedBetween = { least: 200, random: 3_000 };
  * every acknowledged message must be readable once, at its offset and in order. Transactions, timer messages and POP
  * consumers run too if the release supports them, and must all complete in the end.
  */
-export async function crashDrill(options: CrashDrillOptions): Promise<CrashDrillResult> {
+export async function runCrashDrill(options: CrashDrillOptions): Promise<CrashDrillResult> {
   const { release, moments, seed, profile, evidenceFolder, onMoment } = options;
   const parts = readTopology('nameservers/new-without-controller', 'brokers/fixed-role');
   const topology = { ...parts, brokers: [{ ...parts.brokers[0]!, release, replicas: 1 }] };
@@ -45,10 +45,10 @@ export async function crashDrill(options: CrashDrillOptions): Promise<CrashDrill
     ...options,
     config: { broker: { recallMessageEnable: true } },
   });
-  const client = clientOptions(cluster, cluster.addresses('namesrv'), release);
+  const client = labClientOptions(cluster, cluster.addresses('namesrv'), release);
   await using operator = createOperator(client);
   const [server] = cluster.replicas(topology.brokers[0]!.group);
-  const address = addressOf(server!);
+  const address = plannedAddress(server!);
   const isRouted = () =>
     until(
       'the broker has a route',
@@ -73,7 +73,7 @@ export async function crashDrill(options: CrashDrillOptions): Promise<CrashDrill
   });
   const { group } = topology.brokers[0]!;
   const from = { brokerName: group, address, consumer: 'drill' };
-  await using pending = await PendingDrill.start({ client, operator, from, release, seed, evidenceFolder });
+  await using pending = await PendingMessageDrill.start({ client, operator, from, release, seed, evidenceFolder });
   const random = seededRandom(seed);
   const reader = new TailReader(operator, address);
   const rounds = new EvidenceRounds();

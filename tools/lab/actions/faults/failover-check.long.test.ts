@@ -6,13 +6,13 @@ import path from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { ConditionFailure, failureDetails, ScenarioError } from '../../../base/errors.ts';
 import { until } from '../../../base/waiting/until.ts';
-import { OutageMeter, outageNote } from '../../assertions/messages/outage-meter.ts';
+import { OutageMeter, outageObservation } from '../../assertions/messages/outage-meter.ts';
 import { WorkloadCheck } from '../../assertions/messages/workload-check.ts';
 import { assertReplicasAgree } from '../../assertions/replication/replica-comparison.ts';
 import { awaitGroupOnline } from '../../assertions/roles/group.ts';
 import { startPair } from '../../trial/pair.fixture.ts';
 import { topic } from '../../trial/trial.ts';
-import { lostTopicsNote, measureOnTimeout } from './failover-check.ts';
+import { lostTopicsObservation, measureOutageOnTimeout } from './failover-check.ts';
 import { injectFault } from './faults.ts';
 import { recoverGroup } from './heal-everything.ts';
 import { assertLogsConverge } from '../../assertions/replication/replica-logs.ts';
@@ -72,19 +72,19 @@ test('after a timeout, the outage is measured and a lost topic is reported inste
   const { trial, observed, slave } = await measuredPair(t);
   const timeout = new ConditionFailure('The group did not recover.', { kind: 'timeout' });
   await injectFault(trial, slave, 'terminated');
-  await assert.rejects(measureOnTimeout(trial, Promise.reject(timeout)), (thrown) => thrown === timeout);
-  assert.ok(observed.has(outageNote));
-  assert.equal(observed.get(lostTopicsNote), 0);
+  await assert.rejects(measureOutageOnTimeout(trial, Promise.reject(timeout)), (thrown) => thrown === timeout);
+  assert.ok(observed.has(outageObservation));
+  assert.equal(observed.get(lostTopicsObservation), 0);
 
   const { workload } = trial.with(WorkloadCheck);
   // A send would create the topic again.
   await workload.pause();
   await trial.operator.deleteTopic((await trial.listedMaster()).address, workload.topics[0]!);
   await assert.rejects(
-    measureOnTimeout(trial, Promise.reject(timeout)),
+    measureOutageOnTimeout(trial, Promise.reject(timeout)),
     (thrown) => failureDetails(thrown).violations?.[0]?.check === 'replica-topics',
   );
-  assert.equal(observed.get(lostTopicsNote), 1);
+  assert.equal(observed.get(lostTopicsObservation), 1);
 });
 
 test('a wait for writes after a comparison has stopped the producers is a mistake of the scenario', async (t) => {

@@ -1,29 +1,29 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { ScenarioError } from '../../../base/errors.ts';
-import { ControllerRecord } from '../../assertions/controllers/controller-record.ts';
+import { ControllerRecordCheck } from '../../assertions/controllers/controller-record.ts';
 import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import { type FaultName, faults } from '../../faults/faults.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { injectFault } from './faults.ts';
 
-/** The prerequisite of the steps that wait for a failpoint. */
-export const armedFailpoint = 'from now on a slave is held before it appends copied bytes';
+/** The text of the step that arms a failpoint. It is the prerequisite of the steps that wait for a failpoint. */
+export const armFailpointStep = 'from now on a slave is held before it appends copied bytes';
 
 /**
  * Starts stopped servers with a failpoint armed, and resolves when they reach it, which can be before they are ready.
  * @param durationMs how long the fault lasts, or null if a later step clears it
  */
-export async function startIntoFailpoint(
+export async function startWithArmedFailpoint(
   trial: Trial,
   servers: readonly PlannedServer[],
   fault: FaultName,
   durationMs: number | null,
 ): Promise<void> {
-  await trial.with(ControllerRecord).rememberBeforeFault();
+  await trial.with(ControllerRecordCheck).rememberBeforeFault();
   const start = async (server: PlannedServer) => {
     trial.cluster.arm(server, fault);
-    // A server that is held or killed during startup never becomes ready. If it exits unexpectedly, the next step
-    // reports that.
+    // Do not wait for the start: a server that is held or killed during startup never becomes ready. If it exits
+    // unexpectedly, the next step reports that.
     trial.cluster.mend(server).catch(() => undefined);
     await injectFault(trial, server, fault, false);
     if (durationMs === null) return;
@@ -51,7 +51,7 @@ export class ArmedFaults {
     this.#armed.push({ servers, fault });
   }
 
-  /** Throws `Inconclusive` if the failpoint that was armed last is not reached. */
+  /** Waits until the most recently armed failpoint is reached. Throws `Inconclusive` if it is not. */
   async awaitLast(): Promise<void> {
     const { servers, fault } = this.#takeLast();
     await Promise.all(servers.map((server) => injectFault(this.#trial, server, fault)));
@@ -68,7 +68,10 @@ export class ArmedFaults {
     return last;
   }
 
-  /** A scenario that does not wait for its failpoint could pass without having reached it. */
+  /**
+   * Throws `ScenarioError` if no step waited for an armed failpoint, because the scenario could then pass without
+   * having reached it.
+   */
   assertAllAwaited(): void {
     const [left] = this.#armed;
     if (left !== undefined)

@@ -1,12 +1,12 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { ControllerRecord } from '../../assertions/controllers/controller-record.ts';
+import { ControllerRecordCheck } from '../../assertions/controllers/controller-record.ts';
 import { awaitTopicOnReplicas } from '../../assertions/replication/replica-logs.ts';
 import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import { type FaultName, faults } from '../../faults/faults.ts';
 import { ScenarioError } from '../../../base/errors.ts';
 import type { Trial } from '../../trial/trial.ts';
-import { areaOf, isArea } from '../../trial/areas.ts';
-import { meansCurrentMaster, serversOf } from '../../trial/who.ts';
+import { resolveHostOrSite, isHostOrSitePhrase } from '../../trial/areas.ts';
+import { meansCurrentMaster, resolveServers } from '../../trial/who.ts';
 
 export async function injectFault(
   trial: Trial,
@@ -28,25 +28,25 @@ export async function injectFaultIntoAll(
   words: readonly string[],
   fault: FaultName,
 ): Promise<readonly PlannedServer[]> {
-  await trial.with(ControllerRecord).rememberBeforeFault();
+  await trial.with(ControllerRecordCheck).rememberBeforeFault();
   // Topics are not in the DLedger log, so wait until the followers have copied them. Even a stopped follower can return
   // as leader.
   const hasDledgerTraffic = trial.hasTraffic && trial.options.topology.brokers[0]!.roles === 'dledger';
   if (hasDledgerTraffic && (trial.faults.all.length === 0 || words.some(meansCurrentMaster)))
     await awaitTopicOnReplicas(trial);
-  const areas = faults[fault].isOfLinks ? words.filter(isArea) : [];
+  const areas = faults[fault].isOfLinks ? words.filter(isHostOrSitePhrase) : [];
   const found = await Promise.all(
     words
       .filter((who) => !areas.includes(who))
       .map(async (who) => {
-        const living = (await serversOf(trial, who)).filter((server) => isAlive(trial, server));
+        const living = (await resolveServers(trial, who)).filter((server) => isAlive(trial, server));
         return living.map((server) => ({ server, wasMaster: meansCurrentMaster(who) || undefined }));
       }),
   );
-  const all = faults[fault].isOfLinks ? found.flat() : oncePerProcess(found.flat());
+  const all = faults[fault].isOfLinks ? found.flat() : uniqueByProcess(found.flat());
   if (all.length === 0 && areas.length === 0)
     throw new ScenarioError(`This step refers to ${words.join(' and ')}, but none of them is running.`);
-  const enclosed = areas.map((who) => areaOf(trial, who));
+  const enclosed = areas.map((who) => resolveHostOrSite(trial, who));
   await Promise.all([
     ...all.map(({ server, wasMaster }) => injectFault(trial, server, fault, wasMaster)),
     ...enclosed.map((area) => trial.cluster.hitBorder(area, fault)),
@@ -55,8 +55,11 @@ export async function injectFaultIntoAll(
   return [...all.map(({ server }) => server), ...enclosed.flatMap(({ servers }) => servers)];
 }
 
-/** A NameServer and its embedded controller share one process, which gets a fault only once. */
-export function oncePerProcess<T extends { readonly server: PlannedServer }>(all: readonly T[]): T[] {
+/**
+ * Keeps only the first entry for each process. A NameServer and its embedded controller share one process, which must
+ * get a fault only once.
+ */
+export function uniqueByProcess<T extends { readonly server: PlannedServer }>(all: readonly T[]): T[] {
   return [...Map.groupBy(all, ({ server }) => server.process).values()].map(([first]) => first!);
 }
 

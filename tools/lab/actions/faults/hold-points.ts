@@ -7,13 +7,13 @@ import { electMaster } from '../../assertions/roles/elect-master.ts';
 import { awaitListedAsMaster } from '../../assertions/roles/masters.ts';
 import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import type { Failpoint } from '../../faults/failpoint.ts';
-import { faultNamed } from '../../faults/faults.ts';
+import { parseFaultName } from '../../faults/faults.ts';
 import type { Trial } from '../../trial/trial.ts';
-import { leadingController, serversOf } from '../../trial/who.ts';
+import { leadingController, resolveServers } from '../../trial/who.ts';
 import { awaitEvent } from '../awaited-events.ts';
 import { injectFault } from './faults.ts';
 
-export type Situation = Failpoint['reachedBy'][number];
+export type FailpointSituation = Failpoint['reachedBy'][number];
 
 interface Roles {
   readonly master: PlannedServer;
@@ -22,18 +22,18 @@ interface Roles {
 }
 
 interface WayToFailpoint {
-  /** The subject of the step. */
+  /** The phrase that names the held server in the step's text. */
   readonly text: string;
   readonly held: keyof Roles;
-  /** The slave is killed before the failpoint is armed, and starts afterwards. */
+  /** If true, the slave is killed before the failpoint is armed, and restarted afterwards. */
   readonly restartsSlave?: true;
-  /** May never resolve while the server is held. */
+  /** Makes the server run into the failpoint. The returned promise may never resolve while the server is held. */
   readonly provoke?: (trial: Trial, roles: Roles) => Promise<unknown>;
 }
 
 const electSlave = (trial: Trial, { slave }: Roles) => electMaster(trial, slave);
 
-export const situations: Readonly<Record<Situation, WayToFailpoint>> = {
+export const failpointSituations: Readonly<Record<FailpointSituation, WayToFailpoint>> = {
   master: { text: 'a busy master', held: 'master' },
   slave: { text: 'a busy slave', held: 'slave' },
   promotion: { text: 'a slave that is being promoted', held: 'slave', provoke: electSlave },
@@ -43,32 +43,44 @@ export const situations: Readonly<Record<Situation, WayToFailpoint>> = {
   election: { text: 'an electing controller', held: 'controller', provoke: electSlave },
 };
 
-/** What happens while the server is held, with the end of the step's text. */
-export const crossings = {
+/** The events that can happen while a server is held at a failpoint, each with the phrase that ends the step's text. */
+export const eventsDuringHold = {
   election: 'during an election',
   kill: 'until it is killed',
   stop: 'while it shuts down',
 } as const;
-export type Crossing = keyof typeof crossings;
+export type EventDuringHold = keyof typeof eventsDuringHold;
 
-/** How long the hold outlasts the beginning of a role change or shutdown, which may itself wait for the held thread. */
-export const overlapMs = 1_500;
+/**
+ * How long a server stays held after a role change or shutdown has begun. The hold cannot last until the end, because
+ * the role change or shutdown may itself wait for the held thread.
+ */
+export const holdOverlapMs = 1_500;
 
-/** A server that was killed or stopped stays down. Throws if the failpoint is not reached. */
-export async function holdAt(trial: Trial, situation: Situation, point: Failpoint, crossing: Crossing): Promise<void> {
+/**
+ * Holds a server at a failpoint, causes a second event meanwhile, and then releases the server. A server that the event
+ * killed or stopped stays down. Throws if the failpoint is not reached.
+ */
+export async function holdAtFailpoint(
+  trial: Trial,
+  situation: FailpointSituation,
+  point: Failpoint,
+  crossing: EventDuringHold,
+): Promise<void> {
   const { cluster } = trial;
-  const { held, restartsSlave, provoke } = situations[situation];
-  const [slave] = await serversOf(trial, 'an electable slave');
+  const { held, restartsSlave, provoke } = failpointSituations[situation];
+  const [slave] = await resolveServers(trial, 'an electable slave');
   const roles = { master: await trial.master(), slave: slave!, controller: await leadingController(trial) };
   const server = roles[held];
-  const fault = faultNamed(`held@${point.name}`);
+  const fault = parseFaultName(`held@${point.name}`);
   if (restartsSlave) {
     const killedMs = Date.now();
     await injectFault(trial, roles.slave, 'killed');
     if (held === 'master') await awaitEvent(trial, 'a replica leaves the SyncStateSet', killedMs);
   }
   cluster.arm(server, fault);
-  // These fail if the held server is killed. A server that exits by itself is reported by the next step.
+  // Start the action that leads to the failpoint, and ignore its errors: it fails if the held server is killed. A
+  // server that exits by itself is reported by the next step.
   const provoked = (restartsSlave ? cluster.mend(roles.slave) : provoke?.(trial, roles))?.catch(() => undefined);
   try {
     const { internals } = cluster.prepared(server.name);
@@ -81,12 +93,13 @@ export async function holdAt(trial: Trial, situation: Situation, point: Failpoin
     if (crossing === 'kill') return await injectFault(trial, server, 'killed');
     const heldMs = Date.now();
     if (crossing === 'election') await causeElection(trial);
-    // What a former master's thread writes before the handshake is simply truncated, so the hold outlasts that too.
+    // Keep holding the former master until it has rejoined as a slave. Anything that its held thread wrote before the
+    // replication handshake would simply be truncated.
     if (crossing === 'election' && situation === 'master')
       await awaitEvent(trial, 'a replica joins the SyncStateSet', heldMs);
     await Promise.all([
       crossing === 'stop' ? injectFault(trial, server, 'terminated') : undefined,
-      delay(overlapMs).then(() => cluster.clear(server, fault)),
+      delay(holdOverlapMs).then(() => cluster.clear(server, fault)),
     ]);
   } finally {
     await cluster.clear(server, fault);
@@ -107,7 +120,8 @@ async function demoteWithTail(trial: Trial, { master, slave }: Roles): Promise<v
 }
 
 /**
- * An operator elects another member of the SyncStateSet. If there is none, the master misses its heartbeats instead.
+ * Causes an election by electing another member of the SyncStateSet, as an operator would. If there is no other member,
+ * or the request fails, it cuts the master off from the controllers until it has missed its heartbeats.
  */
 export async function causeElection(trial: Trial): Promise<void> {
   const { cluster, replicas } = trial;
@@ -119,6 +133,6 @@ export async function causeElection(trial: Trial): Promise<void> {
   const next = replicas.find((replica) => replica !== master && isMember(replica));
   if (next !== undefined && (await electMaster(trial, next).catch(ignoreUnlessLabBug)) !== null) return;
   await injectFault(trial, master, 'no-controllers');
-  await delay(deadDetectionRangeMs(trial)[1] + overlapMs);
+  await delay(deadDetectionRangeMs(trial)[1] + holdOverlapMs);
   await cluster.clear(master, 'no-controllers');
 }

@@ -1,13 +1,15 @@
 import { Inconclusive, ScenarioError } from '../../../base/errors.ts';
 import { until } from '../../../base/waiting/until.ts';
-import { historiesOf, logFolder } from '../../assertions/replication/replica-logs.ts';
+import { fetchEpochHistories, logFolder } from '../../assertions/replication/replica-logs.ts';
 import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import { zeroLastProperties } from '../../traffic/commit-log.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { taggedPropertyBytes } from '../clients/direct-kinds.ts';
 import { isAlive } from './faults.ts';
 
-/** Leaves the log of a killed broker as if it had died before it copied the properties of its last message. */
+/**
+ * Zeroes the properties of the last message in a killed broker's log, as if the broker had died before it copied them.
+ */
 export function interruptLastCopy(trial: Trial, server: PlannedServer): void {
   if (isAlive(trial, server)) throw new ScenarioError(`This step changes the log of ${server.name}: kill it first.`);
   const bytes = zeroLastProperties(logFolder(trial, server));
@@ -16,14 +18,14 @@ export function interruptLastCopy(trial: Trial, server: PlannedServer): void {
 }
 
 /**
- * Waits until a slave's log ends within the properties of a tagged direct message, which must be the master's last.
- * Throws `Inconclusive` if the slave has most of them by then, because it could copy the rest before the next step
- * takes effect.
+ * Waits until a slave's log ends within the properties of a tagged direct message, which must be the master's last
+ * message. Throws `Inconclusive` if the slave has already copied most of the properties, because it could copy the rest
+ * before the next step takes effect.
  */
 export async function awaitPartialCopy(trial: Trial, slave: PlannedServer): Promise<void> {
   const servers = [await trial.master(), slave];
   const lag = async () => {
-    const [ahead, behind] = await historiesOf(trial, servers);
+    const [ahead, behind] = await fetchEpochHistories(trial, servers);
     return ahead!.maxOffset - behind!.maxOffset;
   };
   const what = `${slave.name} has copied the body of the tagged message`;

@@ -7,7 +7,7 @@ import type { Trial } from '../../trial/trial.ts';
 import { injectFault } from './faults.ts';
 
 /** Delays the one connection on which a master proposes its next SyncStateSet. */
-export class LateProposal {
+export class DelayedSyncStateProposal {
   readonly #trial: Trial;
   readonly #delayed: { readonly link: Link; readonly connection: { readonly isHeld: boolean } }[] = [];
 
@@ -15,7 +15,10 @@ export class LateProposal {
     this.#trial = trial;
   }
 
-  /** Closes the broker's open connections to the controllers, so a running master would be replaced. */
+  /**
+   * Prepares to delay the broker's next proposal. This closes the broker's open connections to the controllers, so a
+   * running master would be replaced.
+   */
   async arm(broker: PlannedServer): Promise<void> {
     const { cluster } = this.#trial;
     cluster.host.requireReal('a late connection');
@@ -29,8 +32,8 @@ export class LateProposal {
   }
 
   /**
-   * Kills at once: the ordinary step first waits for the set to settle, and the master would repeat its proposal
-   * meanwhile.
+   * Kills the master as soon as its proposal is being delayed. The ordinary kill step would first wait for the
+   * SyncStateSet to settle, and the master would repeat its proposal meanwhile.
    */
   async killSender(master: PlannedServer): Promise<void> {
     const trial = this.#trial;

@@ -1,14 +1,14 @@
 import { assertStayOutsideSet, awaitListed } from '../../assertions/roles/sync-state-set.ts';
-import { ControllerRecord } from '../../assertions/controllers/controller-record.ts';
+import { ControllerRecordCheck } from '../../assertions/controllers/controller-record.ts';
 import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import type { Trial } from '../../trial/trial.ts';
 
 /**
- * Starts a broker whose first connections to the master carry nothing, so that it copies its first bytes on a later
- * one.
+ * Starts a broker while all its traffic to the master is dropped, and then heals the link. The broker therefore copies
+ * its first bytes on a later connection.
  */
 export async function startWithLostConnection(trial: Trial, broker: PlannedServer): Promise<void> {
-  await trial.with(ControllerRecord).rememberBeforeFault();
+  await trial.with(ControllerRecordCheck).rememberBeforeFault();
   const link = trial.cluster.link(broker.name, (await trial.master()).name);
   await link.blackhole();
   await trial.cluster.mend(broker);

@@ -6,17 +6,17 @@ import { until } from '../../../base/waiting/until.ts';
 import type { Trial } from '../../trial/trial.ts';
 
 /**
- * Must stay below 3 s, after which a master without responses closes its connection and the controllers count it as
- * dead.
+ * How long the master may go without responses from the controllers. It must stay below 3 s, after which the master
+ * closes its connection and the controllers count it as dead.
  */
-const unheardMs = 2_500;
+const blockedResponsesMs = 2_500;
 /**
  * The interval at which an Apache RocketMQ slave retries connecting to its master. Other implementations may retry
  * sooner.
  */
-const dialMs = 5_000;
-/** Retry n blocks the controllers' responses n times this long before the slave is expected to reconnect. */
-const earlierMs = 700;
+const reconnectIntervalMs = 5_000;
+/** On retry n, the controllers' responses are blocked n times this long before the slave is expected to reconnect. */
+const leadPerRetryMs = 700;
 const triesMax = 8;
 
 /**
@@ -33,7 +33,7 @@ export async function joinWithLostResponse(trial: Trial, slave: PlannedServer): 
   for (let tried = 0; tried < triesMax; tried++) {
     const apartMs = Date.now();
     await awaitOnlyInSync(trial, [master]);
-    if (tried > 0) await delay(untilNextDial(apartMs, tried * earlierMs));
+    if (tried > 0) await delay(untilNextDial(apartMs, tried * leadPerRetryMs));
     await cluster.hit(master, 'no-answers', true);
     await link.heal();
     if (await joins(trial, slave)) return await trial.traffic.awaitAcknowledged();
@@ -41,13 +41,13 @@ export async function joinWithLostResponse(trial: Trial, slave: PlannedServer): 
     await link.refuse();
   }
   throw new Inconclusive(
-    `${slave.name} did not reach its master within ${unheardMs} ms in any of ${triesMax} attempts.`,
+    `${slave.name} did not reach its master within ${blockedResponsesMs} ms in any of ${triesMax} attempts.`,
   );
 }
 
 async function joins(trial: Trial, slave: PlannedServer): Promise<boolean> {
   const isIn = (names: readonly string[]) => names.includes(slave.name);
-  const deadline = { deadlineMs: unheardMs };
+  const deadline = { deadlineMs: blockedResponsesMs };
   try {
     await until(`${slave.name} joins the SyncStateSet`, () => syncStateSetNames(trial), isIn, deadline);
     return true;
@@ -60,6 +60,6 @@ async function joins(trial: Trial, slave: PlannedServer): Promise<boolean> {
 
 /** Returns the delay that ends `leadMs` before a reconnection attempt of a slave that was disconnected at `apartMs`. */
 function untilNextDial(apartMs: number, leadMs: number): number {
-  const lateMs = (Date.now() - apartMs + leadMs) % dialMs;
-  return dialMs - lateMs;
+  const lateMs = (Date.now() - apartMs + leadMs) % reconnectIntervalMs;
+  return reconnectIntervalMs - lateMs;
 }

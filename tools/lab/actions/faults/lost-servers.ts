@@ -3,10 +3,10 @@ import type { Trial } from '../../trial/trial.ts';
 import { injectFault, injectFaultIntoAll } from './faults.ts';
 
 /**
- * Servers whose machine has failed. Unlike a killed process, a lost machine closes no connection, so that peers notice
- * only by their timeouts. The servers are therefore paused, and are killed just before they come back.
+ * Simulates the failure of a server's machine. Unlike a killed process, a failed machine closes no connections, so
+ * peers notice it only through timeouts. The servers are therefore paused, and are killed just before they come back.
  */
-export class LostServers {
+export class MachineFailures {
   readonly #trial: Trial;
   readonly #lost = new Set<PlannedServer>();
 

@@ -1,11 +1,12 @@
 import { until } from '../../../base/waiting/until.ts';
-import { historiesOf } from '../../assertions/replication/replica-logs.ts';
+import { fetchEpochHistories } from '../../assertions/replication/replica-logs.ts';
 import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import type { Trial } from '../../trial/trial.ts';
 
 /**
- * Waits until the log of a returned replica has grown. A replica that may lack messages can also wait for its peers
- * instead: it then responds, while the controllers keep recording no master and count it as dead.
+ * Waits until the log of a restarted replica has grown by `bytes`, or until the group has stayed without a master for
+ * the quiet period. The second outcome is valid because a replica that may lack messages can wait for its peers instead
+ * of leading. It then responds to requests, while the controllers record no master and count it as dead.
  */
 export async function awaitWritesOrNoMaster(trial: Trial, server: PlannedServer, bytes: number): Promise<void> {
   trial.traffic.assertProducing();
@@ -13,7 +14,7 @@ export async function awaitWritesOrNoMaster(trial: Trial, server: PlannedServer,
   let from: number | undefined;
   let waitsSinceMs = Infinity;
   const look = async () => {
-    const { maxOffset } = (await historiesOf(trial, [server]))[0]!;
+    const { maxOffset } = (await fetchEpochHistories(trial, [server]))[0]!;
     const { masterAddress, inSyncReplicas } = await trial.record();
     const waits = !masterAddress && !inSyncReplicas.some(({ alive }) => alive);
     waitsSinceMs = waits ? Math.min(waitsSinceMs, Date.now()) : Infinity;

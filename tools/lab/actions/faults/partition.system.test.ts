@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
 import { test } from 'node:test';
 import { parseAddress } from '../../../../reference-impl/base/address.ts';
-import { throughout, until } from '../../../base/waiting/until.ts';
+import { assertHoldsThroughout, until } from '../../../base/waiting/until.ts';
 import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import { reservePort } from '../../machine/ports.ts';
 import { onBothServers } from '../../network/both-servers.fixture.ts';
@@ -42,7 +42,7 @@ onBothServers('partitions', (url) => {
     assert.deepEqual(events, ['blackholed', 'blackholed']);
     for (const end of ends) end.write('anyone there?');
     const isSilent = () => ends.every((end) => end.bytesRead === 0 && !end.closed);
-    await throughout('neither end gets a byte or a close', isSilent, Boolean, { deadlineMs: 300 });
+    await assertHoldsThroughout('neither end gets a byte or a close', isSilent, Boolean, { deadlineMs: 300 });
 
     await partition.heal();
     await until('both ends close', () => ends.every((end) => end.closed), Boolean, { deadlineMs: 15_000 });

@@ -1,4 +1,4 @@
-import { ControllerRecord } from '../../assertions/controllers/controller-record.ts';
+import { ControllerRecordCheck } from '../../assertions/controllers/controller-record.ts';
 import { assertEpochsStayUnique } from '../../assertions/roles/masters.ts';
 import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import type { Link } from '../../network/link.ts';
@@ -6,13 +6,13 @@ import type { ProxyDirection } from '../../network/proxy.ts';
 import { ScenarioError } from '../../../base/errors.ts';
 import { siteArea } from '../../trial/areas.ts';
 import type { Trial } from '../../trial/trial.ts';
-import { serversOf } from '../../trial/who.ts';
+import { resolveServers } from '../../trial/who.ts';
 
 /**
- * The prerequisite of the step that restores the network. A fault of a server, such as "is disconnected", ends when it
- * comes back.
+ * The text of the step that cuts the network. It is the prerequisite of the step that restores the network. A fault of
+ * one server, such as "is disconnected", ends instead when that server comes back.
  */
-export const networkCut = 'the network from the master to the slave is cut';
+export const networkCutStep = 'the network from the master to the slave is cut';
 
 type Servers = readonly PlannedServer[];
 
@@ -42,14 +42,14 @@ export class Partition {
    * are slow to notice missing traffic from the controllers, so such a cut also waits for the profile's quiet period.
    */
   async cut(from: string, to: string): Promise<void> {
-    await this.#trial.with(ControllerRecord).rememberBeforeFault();
-    const senders = await serversOf(this.#trial, from);
-    await this.oneWay(senders, await serversOf(this.#trial, to));
+    await this.#trial.with(ControllerRecordCheck).rememberBeforeFault();
+    const senders = await resolveServers(this.#trial, from);
+    await this.oneWay(senders, await resolveServers(this.#trial, to));
     if (senders.some(({ role }) => role === 'controller')) await assertEpochsStayUnique(this.#trial);
   }
 
   async oneWay(from: Servers, to: Servers): Promise<void> {
-    for (const sender of from) for (const receiver of to) this.#hold(sender, receiver);
+    for (const sender of from) for (const receiver of to) this.#blockDirection(sender, receiver);
     await this.#inject();
   }
 
@@ -65,8 +65,8 @@ export class Partition {
     for (const [i, server] of servers.entries())
       for (const other of servers.slice(i + 1))
         if (!areJoined(i, servers.indexOf(other))) {
-          this.#hold(server, other);
-          this.#hold(other, server);
+          this.#blockDirection(server, other);
+          this.#blockDirection(other, server);
         }
     await this.#inject();
     await assertEpochsStayUnique(this.#trial);
@@ -80,7 +80,7 @@ export class Partition {
     const { cluster, observe } = this.#trial;
     if (first === second) throw new ScenarioError(`This step needs two different sites, but names "${first}" twice.`);
     const links = cluster.network.between(siteArea(this.#trial, first), siteArea(this.#trial, second));
-    await this.#trial.with(ControllerRecord).rememberBeforeFault();
+    await this.#trial.with(ControllerRecordCheck).rememberBeforeFault();
     await Promise.all(cluster.beforeFault.notify());
     for (const link of links) this.#betweenSites.add(link);
     await Promise.all(links.map((link) => (latencyMs === null ? link.blackhole() : link.slow(latencyMs))));
@@ -100,10 +100,10 @@ export class Partition {
   }
 
   /**
-   * Blocks one direction of traffic: upstream on the link that the sender opened, and downstream on the one that the
+   * Blocks one direction of traffic: upstream on the link that the sender opened, and downstream on the link that the
    * receiver opened.
    */
-  #hold(sender: PlannedServer, receiver: PlannedServer): void {
+  #blockDirection(sender: PlannedServer, receiver: PlannedServer): void {
     this.#add(sender, receiver, 'upstream');
     this.#add(receiver, sender, 'downstream');
   }
@@ -119,13 +119,13 @@ export class Partition {
   }
 
   async #inject(): Promise<void> {
-    await Promise.all([...this.#cut.values()].map(make));
+    await Promise.all([...this.#cut.values()].map(applyCut));
     const paths = [...this.#cut].map(([path, { streams }]) => `${path} ${[...streams].join(' and ')}`);
     this.#trial.observe('cut', paths.length, `${paths.length} links cut: ${paths.join(', ')}`);
   }
 }
 
-async function make(cut: Cut): Promise<void> {
+async function applyCut(cut: Cut): Promise<void> {
   if (cut.made === cut.streams.size) return;
   const isPartlyCut = cut.made > 0;
   cut.made = cut.streams.size;

@@ -2,7 +2,7 @@ import { appendFileSync } from 'node:fs';
 import { access, readdir } from 'node:fs/promises';
 import path from 'node:path';
 import { assert } from '../../../../reference-impl/base/assert.ts';
-import { ControllerRecord } from '../../assertions/controllers/controller-record.ts';
+import { ControllerRecordCheck } from '../../assertions/controllers/controller-record.ts';
 import { IdentityFile } from '../../assertions/controllers/identity-file.ts';
 import { watchedGroup } from '../../assertions/group/group-check.ts';
 import { existingLogFolders, replicasOf } from '../../assertions/group/watched-group.ts';
@@ -10,16 +10,16 @@ import { awaitListedAsMaster } from '../../assertions/roles/masters.ts';
 import { assertLogsConverge, logFolder } from '../../assertions/replication/replica-logs.ts';
 import { assertNoStaleRoutes } from '../../assertions/roles/stale-routes.ts';
 import { awaitJoined } from '../../assertions/roles/sync-state-set.ts';
-import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
+import { plannedAddress, type PlannedServer } from '../../cluster/plan-servers.ts';
 import { ConditionFailure, ScenarioError } from '../../../base/errors.ts';
-import { controllerMode, prerequisites, type StepTraits, subjects } from '../../settings/step-traits.ts';
-import { explainMissingMaster, masterAgain } from '../../trial/missing-master.ts';
+import { controllerModeOnly, prerequisites, type StepTraits, subjectKindSets } from '../../settings/step-traits.ts';
+import { explainMissingMaster, masterAgainFailureId } from '../../trial/missing-master.ts';
 import type { Trial } from '../../trial/trial.ts';
-import { followingControllers, returningServersOf, serversOf } from '../../trial/who.ts';
+import { followingControllers, resolveServersToRestore, resolveServers } from '../../trial/who.ts';
 import { addEmptyLogFile, addUnwrittenQueueFile, raiseTopicVersion } from './damaged-store.ts';
-import { injectFault, isAlive, oncePerProcess } from './faults.ts';
-import { LostServers } from './lost-servers.ts';
-import { UnreplicatedWrites, unreplicatedWrites } from './unreplicated-writes.ts';
+import { injectFault, isAlive, uniqueByProcess } from './faults.ts';
+import { MachineFailures } from './lost-servers.ts';
+import { UnreplicatedWrites, unreplicatedWritesStep } from './unreplicated-writes.ts';
 import { removeOwnedAsync } from '../../machine/ownership.ts';
 
 type OfServer = (trial: Trial, server: PlannedServer, sinceMs: number) => Promise<void> | void;
@@ -29,32 +29,35 @@ type OfServer = (trial: Trial, server: PlannedServer, sinceMs: number) => Promis
  * is ready.
  */
 export interface RecoveryVariant {
-  /** The name of this function is used as the step's fault trait when endings are planned. */
+  /**
+   * Changes the stopped server. The name of this function is used as the step's fault trait when the final restarts are
+   * planned.
+   */
   readonly change?: OfServer;
   readonly outcome?: OfServer;
   readonly traits?: StepTraits;
 }
 
-const ofBrokers: StepTraits = { subjects: subjects.broker };
+const ofBrokers: StepTraits = { subjects: subjectKindSets.broker };
 
-export const plainRecovery: RecoveryVariant = {};
+export const defaultRecoveryVariant: RecoveryVariant = {};
 
 /** The variations of "comes back" and "restarts", by their phrase in the step. */
 export const recoveryVariants: Readonly<Record<string, RecoveryVariant>> = {
-  '': plainRecovery,
+  '': defaultRecoveryVariant,
   ' as a slave': {
-    outcome: followsAnother,
-    traits: { subjects: subjects.oneReplica, asks: ['namesrv', 'controller'] },
+    outcome: assertRejoinsAsSlave,
+    traits: { subjects: subjectKindSets.oneReplica, asks: ['namesrv', 'controller'] },
   },
-  ' as master': { outcome: awaitListedAsMaster, traits: { subjects: subjects.oneReplica, asks: ['namesrv'] } },
+  ' as master': { outcome: awaitListedAsMaster, traits: { subjects: subjectKindSets.oneReplica, asks: ['namesrv'] } },
   ' and truncates its log to match the new master': {
     traits: {
-      modes: controllerMode,
-      subjects: subjects.oneReplica,
-      needs: [prerequisites.lostMaster, unreplicatedWrites],
+      modes: controllerModeOnly,
+      subjects: subjectKindSets.oneReplica,
+      needs: [prerequisites.lostMaster, unreplicatedWritesStep],
     },
     async outcome(trial, server, sinceMs) {
-      await followsAnother(trial, server, sinceMs);
+      await assertRejoinsAsSlave(trial, server, sinceMs);
       await trial.with(UnreplicatedWrites).assertTruncated();
       await assertLogsConverge(trial);
     },
@@ -64,10 +67,10 @@ export const recoveryVariants: Readonly<Record<string, RecoveryVariant>> = {
   ' without their data': { change: loseData },
   ' without its messages': { change: loseMessages, traits: ofBrokers },
   ' without its commit log': { change: loseLog, traits: { ...ofBrokers, modes: ['elected', 'fixed'] } },
-  ' without its identity files': { change: loseIdentity, traits: { ...ofBrokers, modes: controllerMode } },
+  ' without its identity files': { change: loseIdentity, traits: { ...ofBrokers, modes: controllerModeOnly } },
   ' with a peer missing in its file': {
     change: lackPeer,
-    traits: { subjects: subjects.controller, least: { controller: 3 } },
+    traits: { subjects: subjectKindSets.controller, least: { controller: 3 } },
   },
   ' without enableControllerInNamesrv in its file': { change: lackControllerSwitch },
   ' with diskMaxUsedSpaceRatio=90 added to its file': { change: addLine, traits: ofBrokers },
@@ -80,29 +83,29 @@ export const recoveryVariants: Readonly<Record<string, RecoveryVariant>> = {
 };
 
 export async function recoverServers(trial: Trial, who: string, way: RecoveryVariant): Promise<void> {
-  const servers = await returningServersOf(trial, who);
-  await trial.with(LostServers).end(servers);
-  if (way.change !== undefined) await end(trial, servers);
-  // Check first, because the restarted broker's registration would hide a stale entry.
+  const servers = await resolveServersToRestore(trial, who);
+  await trial.with(MachineFailures).end(servers);
+  if (way.change !== undefined) await killRunningServers(trial, servers);
+  // Check for stale routes before the restart, because the restarted broker's registration would hide a stale entry.
   if (!trial.hasShortDeadlines && servers.some((server) => server.role === 'broker' && !isAlive(trial, server)))
     await assertNoStaleRoutes(trial);
   await mendAll(trial, servers, way);
   // Wait until the old master can be elected again, in case the next step takes down the new one. Campaigns skip the
   // wait on purpose.
-  if (who === 'the old master' && way === plainRecovery && trial.isElected && !trial.hasShortDeadlines)
+  if (who === 'the old master' && way === defaultRecoveryVariant && trial.isElected && !trial.hasShortDeadlines)
     await awaitJoined(trial);
 }
 
 export async function restartServers(trial: Trial, who: string, way: RecoveryVariant): Promise<void> {
-  const servers = await serversOf(trial, who);
-  await end(trial, servers);
+  const servers = await resolveServers(trial, who);
+  await killRunningServers(trial, servers);
   await mendAll(trial, servers, way);
 }
 
-async function end(trial: Trial, servers: readonly PlannedServer[]): Promise<void> {
-  await trial.with(ControllerRecord).rememberBeforeFault();
+async function killRunningServers(trial: Trial, servers: readonly PlannedServer[]): Promise<void> {
+  await trial.with(ControllerRecordCheck).rememberBeforeFault();
   const living = servers.filter((server) => isAlive(trial, server)).map((server) => ({ server }));
-  await Promise.all(oncePerProcess(living).map(({ server }) => injectFault(trial, server, 'killed')));
+  await Promise.all(uniqueByProcess(living).map(({ server }) => injectFault(trial, server, 'killed')));
 }
 
 async function mendAll(
@@ -116,11 +119,15 @@ async function mendAll(
   for (const server of servers) await outcome?.(trial, server, sinceMs);
 }
 
-async function followsAnother(trial: Trial, server: PlannedServer, sinceMs: number): Promise<void> {
+async function assertRejoinsAsSlave(trial: Trial, server: PlannedServer, sinceMs: number): Promise<void> {
   await awaitJoined(trial);
   if ((await trial.master()) === server) {
     const text = `${server.name} should be a slave of the new master, but is master again.`;
-    throw explainMissingMaster(trial, 'failover', new ConditionFailure(text, { id: masterAgain, isLate: true }));
+    throw explainMissingMaster(
+      trial,
+      'failover',
+      new ConditionFailure(text, { id: masterAgainFailureId, isLate: true }),
+    );
   }
   const afterMs = Date.now() - sinceMs;
   trial.observe('returned', afterMs, `${server.name} is a slave of the new master after ${afterMs} ms`);
@@ -158,8 +165,8 @@ async function loseStore(trial: Trial, server: PlannedServer, kept: readonly str
 }
 
 /**
- * Throws if the step would delete the last copy of acknowledged messages, for whose loss the server would then be
- * blamed.
+ * Records that the scenario deletes a replica's commit log. Throws if that is the last copy of acknowledged messages,
+ * because the server would then be blamed for their loss.
  */
 function announceLossOfLog(trial: Trial, { name }: PlannedServer): void {
   const withLog = replicasOf(watchedGroup(trial)).filter((replica) => existingLogFolders(replica).length > 0);
@@ -176,7 +183,7 @@ async function lackPeer(trial: Trial, server: PlannedServer): Promise<void> {
   const other = (await followingControllers(trial)).find((follower) => follower !== server);
   const prepared = trial.cluster.prepared(server.name);
   const peers = String(prepared.config.controllerDLegerPeers).split(';');
-  const fewer = peers.filter((peer) => !peer.endsWith(`-${addressOf(other!)}`));
+  const fewer = peers.filter((peer) => !peer.endsWith(`-${plannedAddress(other!)}`));
   assert(fewer.length === peers.length - 1, 'a controller lists all the others as peers');
   prepared.reconfigure({ config: { ...prepared.config, controllerDLegerPeers: fewer.join(';') } });
 }

@@ -4,8 +4,8 @@ import type { Link } from '../../network/link.ts';
 import type { Trial } from '../../trial/trial.ts';
 
 /**
- * Brokers whose attempts to connect to a controller fail. A cut network differs: the lab's proxy still accepts the
- * connection.
+ * Makes the controllers refuse connections from brokers. This differs from a cut network, where the lab's proxy still
+ * accepts the connection.
  */
 export class RefusedConnections {
   readonly #trial: Trial;

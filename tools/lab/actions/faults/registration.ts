@@ -1,4 +1,4 @@
-import { knownIds, nextId } from '../../assertions/controllers/broker-ids.ts';
+import { registeredReplicaIds, fetchNextBrokerId } from '../../assertions/controllers/broker-ids.ts';
 import { IdentityFile } from '../../assertions/controllers/identity-file.ts';
 import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import type { Link } from '../../network/link.ts';
@@ -6,24 +6,33 @@ import { Inconclusive } from '../../../base/errors.ts';
 import { until } from '../../../base/waiting/until.ts';
 import type { Trial } from '../../trial/trial.ts';
 
-export const registrationMoments = [
+export const registrationStages = [
   'it reaches a controller',
   'its id is assigned',
   'it learns that its id is assigned',
   'it has registered',
   'it is in the SyncStateSet',
 ] as const;
-export type RegistrationMoment = (typeof registrationMoments)[number];
+export type RegistrationStage = (typeof registrationStages)[number];
 
-/** The latency added in each direction between broker and controller, which separates the stages in time. */
+/**
+ * The latency added in each direction between broker and controller, which makes the stages of registration far enough
+ * apart to kill the broker between them.
+ */
 const latencyMs = 250;
 const pollMs = 5;
 
-/** Starts a new replica on a slow link, and kills it between the given stage and the previous one. */
-export async function killBefore(trial: Trial, server: PlannedServer, moment: RegistrationMoment): Promise<void> {
+/**
+ * Starts a new replica on a slow link, and kills it between the given stage of its registration and the previous stage.
+ */
+export async function killBeforeRegistrationStage(
+  trial: Trial,
+  server: PlannedServer,
+  moment: RegistrationStage,
+): Promise<void> {
   const { cluster, observe } = trial;
   const links = linksToControllers(trial, server);
-  const isNear = await signOf(trial, moment, server);
+  const isNear = await stageIsNearPredicate(trial, moment, server);
   const unheard = moment === 'it reaches a controller';
   await Promise.all(links.map((link) => (unheard ? link.refuse() : link.slow(latencyMs))));
   await cluster.process(server.name).start();
@@ -33,7 +42,7 @@ export async function killBefore(trial: Trial, server: PlannedServer, moment: Re
   await cluster.hit(server, 'killed');
   await Promise.all(links.map((link) => link.heal()));
   const { appliedId, isFinal } = new IdentityFile(trial, server);
-  if (isFinal && registrationMoments.indexOf(moment) < registrationMoments.indexOf('it has registered'))
+  if (isFinal && registrationStages.indexOf(moment) < registrationStages.indexOf('it has registered'))
     throw new Inconclusive(
       `${server.name} was killed too late: it had its broker id already, and should have been killed before ${moment}.`,
     );
@@ -42,7 +51,7 @@ export async function killBefore(trial: Trial, server: PlannedServer, moment: Re
 }
 
 /** Starts new replicas simultaneously, and records whether they raced for the same broker id. */
-export async function startTogether(trial: Trial, servers: readonly PlannedServer[]): Promise<void> {
+export async function startReplicasTogether(trial: Trial, servers: readonly PlannedServer[]): Promise<void> {
   const links = servers.flatMap((server) => linksToControllers(trial, server));
   const files = servers.map((server) => new IdentityFile(trial, server));
   await Promise.all(links.map((link) => link.slow(latencyMs)));
@@ -59,24 +68,24 @@ export async function startTogether(trial: Trial, servers: readonly PlannedServe
   trial.observe('raced', raced, `the new brokers ${raced ? 'requested' : 'did not request'} the same id at once`);
 }
 
-/** Returns a predicate that becomes true just before the stage. */
-async function signOf(
+/** Returns a predicate that becomes true just before the broker reaches this stage of its registration. */
+async function stageIsNearPredicate(
   trial: Trial,
-  moment: RegistrationMoment,
+  moment: RegistrationStage,
   server: PlannedServer,
 ): Promise<() => boolean | Promise<boolean>> {
   const file = new IdentityFile(trial, server);
-  const next = await nextId(trial);
-  const signs: Record<RegistrationMoment, () => boolean | Promise<boolean>> = {
+  const next = await fetchNextBrokerId(trial);
+  const signs: Record<RegistrationStage, () => boolean | Promise<boolean>> = {
     'it reaches a controller': async () => {
       await trial.cluster.process(server.name).waitReady(trial.options.profile.deadlines.ready);
       return true;
     },
     'its id is assigned': () => file.appliedId !== null,
-    'it learns that its id is assigned': async () => (await nextId(trial)) > next,
+    'it learns that its id is assigned': async () => (await fetchNextBrokerId(trial)) > next,
     'it has registered': () => file.isFinal,
     'it is in the SyncStateSet': async () =>
-      (await knownIds(trial)).some(({ brokerId, alive }) => brokerId === next && alive),
+      (await registeredReplicaIds(trial)).some(({ brokerId, alive }) => brokerId === next && alive),
   };
   return signs[moment];
 }

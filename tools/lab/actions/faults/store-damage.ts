@@ -1,4 +1,4 @@
-// Lets a replica return with parts of its store missing, or as they were at an earlier time.
+// Restarts a replica with parts of its store missing, or rolled back to an earlier state.
 import { globSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { ScenarioError } from '../../../base/errors.ts';
@@ -10,8 +10,8 @@ import type { Trial } from '../../trial/trial.ts';
 import { injectFault, isAlive } from './faults.ts';
 import { Listeners } from '../../../base/listeners.ts';
 
-/** The files of each part, as patterns below the store's folder. */
-export const storePatterns = {
+/** The files that make up each part of a store, as glob patterns relative to the store's folder. */
+export const storePartPatterns = {
   log: ['commitlog'],
   queues: ['consumequeue'],
   'epoch file': ['epochFileCheckpoint*'],
@@ -20,8 +20,8 @@ export const storePatterns = {
   configuration: ['config/*.json', 'config/*.json.bak'],
 };
 
-export type StorePart = keyof typeof storePatterns;
-export const storeParts = Object.keys(storePatterns) as StorePart[];
+export type StorePart = keyof typeof storePartPatterns;
+export const storeParts = Object.keys(storePartPatterns) as StorePart[];
 
 export interface StoreDamage {
   readonly part: StorePart;
@@ -32,8 +32,8 @@ const singles = storeParts.flatMap((part) =>
   (['missing', 'older'] as const).map((how): StoreDamage => ({ part, how })),
 );
 
-/** Every damage of one part, and of two. */
-export const storeDamages: readonly (readonly StoreDamage[])[] = [
+/** Every way to damage one part of a store, or two different parts. */
+export const storeDamageCombinations: readonly (readonly StoreDamage[])[] = [
   ...singles.map((single) => [single]),
   ...singles.flatMap((single, i) =>
     singles
@@ -48,11 +48,12 @@ export function damageText(damages: readonly StoreDamage[]): string {
 }
 
 /**
- * Whether neither an ordinary event nor an operator would leave a store like this. An operator or a new disk can remove
- * any part, and a power loss or a snapshot can roll a part back, but no one event does both. Nor does one roll the
- * queues back behind the checkpoint that is written after them, or the epoch file behind the log of a later epoch.
+ * Returns true if neither an ordinary event nor an operator would cause these damages. An operator or a new disk can
+ * remove any part, and a power loss or a snapshot can roll a part back, but no single event does both. Nor does any
+ * event roll the queues back behind the checkpoint that is written after them, or the epoch file behind the log of a
+ * later epoch.
  */
-export function isArtificial(damages: readonly StoreDamage[]): boolean {
+export function isUnrealisticDamage(damages: readonly StoreDamage[]): boolean {
   const older = damages.filter(({ how }) => how === 'older').map(({ part }) => part);
   const isBehind = (part: StorePart, later: StorePart) => older.includes(part) && !older.includes(later);
   return (
@@ -62,7 +63,7 @@ export function isArtificial(damages: readonly StoreDamage[]): boolean {
   );
 }
 
-export class StoreDamages {
+export class StoreDamageInjector {
   readonly applied: StoreDamage[] = [];
   /** Called between the damage and the restart. */
   readonly onDamage = new Listeners<[server: PlannedServer, damages: readonly StoreDamage[]]>();
@@ -89,7 +90,10 @@ export class StoreDamages {
     this.#saved.add(part);
   }
 
-  /** An operator stops a broker before removing files, whereas files are rolled back by a crash. */
+  /**
+   * Restarts a broker with these damages. The broker is killed if files are to be rolled back, as by a crash. If files
+   * are only removed, it is shut down cleanly, as an operator would do.
+   */
   async restartWith(server: PlannedServer, damages: readonly StoreDamage[]): Promise<void> {
     const older = damages.filter(({ how }) => how === 'older');
     const unsaved = older.find(({ part }) => !this.#saved.has(part));
@@ -100,7 +104,7 @@ export class StoreDamages {
     if (isAlive(this.#trial, server))
       await injectFault(this.#trial, server, older.length > 0 ? 'killed' : 'terminated');
     const { store, snapshot } = this.#foldersOf(server);
-    const absent = damages.find(({ part }) => globSync(storePatterns[part], { cwd: store }).length === 0);
+    const absent = damages.find(({ part }) => globSync(storePartPatterns[part], { cwd: store }).length === 0);
     if (absent !== undefined) throw new ScenarioError(`The store of ${server.name} has no ${absent.part} to damage.`);
     for (const { part, how } of damages) await replace(part, store, how === 'older' ? snapshot : null);
     this.onDamage.notify(server, damages);
@@ -117,13 +121,13 @@ export class StoreDamages {
   }
 }
 
-/** Deletes a part in `target`, and copies that of `source` there. */
+/** Deletes a part of the store in `target`, and then copies that part from `source`, unless `source` is null. */
 async function replace(part: StorePart, target: string, source: string | null): Promise<void> {
-  for (const name of globSync(storePatterns[part], { cwd: target }))
+  for (const name of globSync(storePartPatterns[part], { cwd: target }))
     await removeOwnedAsync(path.join(target, name), 'private');
   if (source === null) return;
   const names = globSync(
-    storePatterns[part].flatMap((pattern) => [pattern, `${pattern}/**/*`]),
+    storePartPatterns[part].flatMap((pattern) => [pattern, `${pattern}/**/*`]),
     { cwd: source },
   );
   const files = names.filter((name) => statSync(path.join(source, name)).isFile()).sort();

@@ -1,5 +1,5 @@
 import type { EpochEntry } from '../../../../reference-impl/client/broker-calls.ts';
-import { historiesOf, logFolder, type ReplicaHistory } from '../../assertions/replication/replica-logs.ts';
+import { fetchEpochHistories, logFolder, type ReplicaHistory } from '../../assertions/replication/replica-logs.ts';
 import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import { Inconclusive } from '../../../base/errors.ts';
 import { until } from '../../../base/waiting/until.ts';
@@ -7,8 +7,11 @@ import { appendTornRecord } from '../../traffic/commit-log.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { injectFault } from './faults.ts';
 
-/** The prerequisite of the steps that expect a truncation. */
-export const unreplicatedWrites = 'the master writes 16 KiB';
+/**
+ * The text of the step that makes the master write unreplicated messages. It is the prerequisite of the steps that
+ * expect a truncation.
+ */
+export const unreplicatedWritesStep = 'the master writes 16 KiB';
 
 /** Tracks messages that only the master has, and their truncation after a failover. */
 export class UnreplicatedWrites {
@@ -23,7 +26,7 @@ export class UnreplicatedWrites {
   async grow(bytes: number): Promise<void> {
     if (this.#trial.uncheckedSources.length === 0) this.#trial.traffic.assertProducing();
     const master = await this.#trial.master();
-    const look = async () => (await historiesOf(this.#trial, [master]))[0]!;
+    const look = async () => (await fetchEpochHistories(this.#trial, [master]))[0]!;
     const { maxOffset: from } = await look();
     const hasGrown = ({ maxOffset }: ReplicaHistory) => maxOffset >= from + bytes;
     this.#note(
@@ -40,13 +43,16 @@ export class UnreplicatedWrites {
   async awaitMasterAhead(): Promise<void> {
     const servers = [await this.#trial.master(), ...(await this.#trial.slaves())];
     const isAhead = ([master, slave]: readonly ReplicaHistory[]) => master!.maxOffset > slave!.maxOffset;
-    const look = () => historiesOf(this.#trial, servers);
+    const look = () => fetchEpochHistories(this.#trial, servers);
     const what = 'the master has messages that its slave lacks';
     const [master] = await until(what, look, isAhead, this.#trial.within('switch'));
     this.#note(master!);
   }
 
-  /** Asserts that the next epoch starts before the old master's log end, so that it had to truncate its log. */
+  /**
+   * Asserts that the next epoch starts before the end of the old master's log, which means that the old master had to
+   * truncate its log.
+   */
   async assertTruncated(): Promise<void> {
     const { startOffset } = await this.#nextEpoch();
     const text = `the old master truncated its log from ${this.#end} to ${startOffset}`;
@@ -61,7 +67,7 @@ export class UnreplicatedWrites {
     const follows = ([history]: readonly ReplicaHistory[]) =>
       history!.epochList.some(({ epoch }) => epoch === next.epoch);
     const deadline = { ...this.#trial.within('online'), pollMs: 10 };
-    const look = () => historiesOf(this.#trial, [server]);
+    const look = () => fetchEpochHistories(this.#trial, [server]);
     await until(`${server.name} is a slave in epoch ${next.epoch}`, look, follows, deadline);
     await injectFault(this.#trial, server, 'killed');
     const text = `${server.name} truncated its log from ${this.#end} to ${next.startOffset}`;
@@ -78,7 +84,7 @@ export class UnreplicatedWrites {
    * The first epoch after the one with the unreplicated writes. Throws `Inconclusive` if there was nothing to truncate.
    */
   async #nextEpoch(): Promise<EpochEntry> {
-    const [{ epochList }] = (await historiesOf(this.#trial, [await this.#trial.master()])) as [ReplicaHistory];
+    const [{ epochList }] = (await fetchEpochHistories(this.#trial, [await this.#trial.master()])) as [ReplicaHistory];
     const next = epochList.find(({ epoch }) => epoch > this.#epoch);
     if (next === undefined || next.startOffset >= this.#end)
       throw new Inconclusive(
@@ -89,7 +95,7 @@ export class UnreplicatedWrites {
 }
 
 /** Appends half a message to the log of a killed replica. Throws `Inconclusive` if the file has no room for it. */
-export function tearLog(trial: Trial, server: PlannedServer): void {
+export function appendHalfMessage(trial: Trial, server: PlannedServer): void {
   const bytes = appendTornRecord(logFolder(trial, server));
   if (bytes === 0) throw new Inconclusive(`The last file of ${server.name} has no room for half a message.`);
   trial.observe('torn', bytes, `the log of ${server.name} ends with ${bytes} bytes of a message`);

@@ -6,9 +6,9 @@ import { controllerAlterSyncStateSet } from '../../../../reference-impl/remoting
 import { controllerApplyBrokerId } from '../../../../reference-impl/remoting/commands/controller/controller-apply-broker-id.ts';
 import { encodeHeader } from '../../../../reference-impl/remoting/header.ts';
 import type { RequestInit } from '../../../../reference-impl/remoting/types.ts';
-import { clusterNameOf, idsOf, nextId } from '../../assertions/controllers/broker-ids.ts';
-import { ControllerRecord } from '../../assertions/controllers/controller-record.ts';
-import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
+import { clusterNameOf, brokerIdsOfReplica, fetchNextBrokerId } from '../../assertions/controllers/broker-ids.ts';
+import { ControllerRecordCheck } from '../../assertions/controllers/controller-record.ts';
+import { plannedAddress, type PlannedServer } from '../../cluster/plan-servers.ts';
 import { ConditionFailure, ignoreUnlessLabBug, Inconclusive, ScenarioError } from '../../../base/errors.ts';
 import { until } from '../../../base/waiting/until.ts';
 import { raftLogOf } from '../../assertions/controllers/raft-logs.ts';
@@ -29,11 +29,11 @@ export const shrinkRequestSenders = {
 } as const;
 export type ShrinkRequestSender = keyof typeof shrinkRequestSenders;
 
-export const idRequests = [
+export const brokerIdRequests = [
   'is requested twice with the same check code',
   'that is already assigned is requested with another check code',
 ] as const;
-export type IdRequest = (typeof idRequests)[number];
+export type BrokerIdRequest = (typeof brokerIdRequests)[number];
 
 /** A check code in the broker's format, `ip:port;ms`, with an unused address. */
 const checkCode = (ms: number) => `127.0.0.1:1;${ms}`;
@@ -54,9 +54,9 @@ export class ControllerRequests {
   /** Sends `CONTROLLER_ALTER_SYNC_STATE_SET` (1001), asking that only the sender stay in the SyncStateSet. */
   async shrinkSet(sender: ShrinkRequestSender, controller: PlannedServer): Promise<void> {
     const isLeader = controller === (await leadingController(this.#trial));
-    const record = this.#trial.with(ControllerRecord);
+    const record = this.#trial.with(ControllerRecordCheck);
     await record.remember();
-    const { code } = await this.#trial.ask(controller, shrinking(this.#trial.group, sender, record.remembered));
+    const { code } = await this.#trial.ask(controller, shrinkSetRequest(this.#trial.group, sender, record.remembered));
     const due = isLeader ? shrinkRequestSenders[sender] : ResponseCode.CONTROLLER_NOT_LEADER;
     this.#note(`${sender} requested a smaller SyncStateSet of ${controller.name}`, code, due);
   }
@@ -64,9 +64,9 @@ export class ControllerRequests {
   /**
    * Requests a broker id like a broker that crashed before storing its granted id, or like one that lost a race for it.
    */
-  async apply(request: IdRequest): Promise<void> {
+  async apply(request: BrokerIdRequest): Promise<void> {
     const isNew = request === 'is requested twice with the same check code';
-    const next = await nextId(this.#trial);
+    const next = await fetchNextBrokerId(this.#trial);
     const id = isNew ? next : firstId;
     const registerCode = checkCode(Date.now());
     const codes = [await this.#apply(id, registerCode), await this.#apply(id, registerCode)];
@@ -76,13 +76,16 @@ export class ControllerRequests {
     this.#note(`id ${id} ${request}`, code, due);
   }
 
-  /** Kills the followers, and lets the leader log a request that can never be committed. Kills the leader too. */
+  /**
+   * Kills the following controllers, makes the leader log a request that can never be committed, and then kills the
+   * leader too.
+   */
   async leaveUncommittedEntry(): Promise<void> {
     const trial = this.#trial;
-    await trial.with(ControllerRecord).rememberBeforeFault();
+    await trial.with(ControllerRecordCheck).rememberBeforeFault();
     const leader = await leadingController(trial);
     const followers = await followingControllers(trial);
-    const request = await this.#applyRequest(await nextId(trial), checkCode(Date.now()));
+    const request = await this.#applyRequest(await fetchNextBrokerId(trial), checkCode(Date.now()));
     await Promise.all(followers.map((server) => injectFault(trial, server, 'killed')));
     const { length } = raftLogOf(trial.cluster.configOf(leader));
     // Without a majority, the request times out or is refused.
@@ -98,11 +101,11 @@ export class ControllerRequests {
 
   /** Removes a replica's oldest or current id from the controllers, with `cleanBrokerMetadata`. */
   async removeId(server: PlannedServer, which: 'old' | 'present'): Promise<void> {
-    const ids = await idsOf(this.#trial, server);
-    this.#nextIdBefore = await nextId(this.#trial);
+    const ids = await brokerIdsOfReplica(this.#trial, server);
+    this.#nextIdBefore = await fetchNextBrokerId(this.#trial);
     const { brokerId, alive } = ids.at(which === 'old' ? 0 : -1)!;
     const request = {
-      controllerAddress: addressOf(await leadingController(this.#trial)),
+      controllerAddress: plannedAddress(await leadingController(this.#trial)),
       clusterName: await clusterNameOf(this.#trial),
       brokerName: this.#trial.group,
       brokerControllerIdsToClean: String(brokerId),
@@ -128,7 +131,7 @@ export class ControllerRequests {
   }
 
   async assertNextIdAdvanced(by: number): Promise<void> {
-    const next = await nextId(this.#trial);
+    const next = await fetchNextBrokerId(this.#trial);
     if (next !== this.#nextIdBefore + by)
       throw new ConditionFailure(`The next broker id should be ${this.#nextIdBefore + by}, but is ${next}.`);
   }
@@ -157,7 +160,7 @@ function codeNamed(name: string): number {
   return ResponseCode[name as keyof typeof ResponseCode];
 }
 
-function shrinking(brokerName: string, sender: ShrinkRequestSender, info: ReplicasInfoResponse) {
+function shrinkSetRequest(brokerName: string, sender: ShrinkRequestSender, info: ReplicasInfoResponse) {
   const { masterBrokerId, masterEpoch, syncStateSetEpoch, inSyncReplicas } = info;
   const slave = inSyncReplicas.find(({ brokerId }) => brokerId !== masterBrokerId);
   if (masterBrokerId === null || slave === undefined)

@@ -1,24 +1,27 @@
 import { createServer, type Server } from 'node:net';
 import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
-import { call } from '../../../../reference-impl/client/call.ts';
+import { callCommand } from '../../../../reference-impl/client/call.ts';
 import { createRemotingClient } from '../../../../reference-impl/remoting/client.ts';
 import { brokerHeartbeat } from '../../../../reference-impl/remoting/commands/controller/broker-heartbeat.ts';
 import { controllerApplyBrokerId } from '../../../../reference-impl/remoting/commands/controller/controller-apply-broker-id.ts';
 import { controllerElectMaster } from '../../../../reference-impl/remoting/commands/controller/controller-elect-master.ts';
 import { controllerRegisterBroker } from '../../../../reference-impl/remoting/commands/controller/controller-register-broker.ts';
 import type { RemotingClient } from '../../../../reference-impl/remoting/types.ts';
-import { clientOptions } from '../../cluster/client-options.ts';
-import { addressOf } from '../../cluster/plan-servers.ts';
+import { labClientOptions } from '../../cluster/client-options.ts';
+import { plannedAddress } from '../../cluster/plan-servers.ts';
 import { ConditionFailure } from '../../../base/errors.ts';
 import { until } from '../../../base/waiting/until.ts';
-import { assertBrokerIds } from '../../targets/support.ts';
+import { assertBrokerIdsSupported } from '../../targets/support.ts';
 import type { Trial } from '../../trial/trial.ts';
 
 const clusterName = 'DefaultCluster';
 const brokerName = 'broker-reported';
 const gib = 1024 ** 3;
-/** The log ends by broker id. The slaves are between 2^31 and 2^32 bytes apart, which overflows a 32-bit comparison. */
+/**
+ * The log end that each fake broker reports, by broker id. The slaves are between 2^31 and 2^32 bytes apart, which
+ * overflows a 32-bit comparison.
+ */
 const maxOffsets: ReadonlyMap<number, number> = new Map([
   [1, 5 * gib],
   [2, 1 * gib],
@@ -45,34 +48,34 @@ export class FakeBrokerGroup implements AsyncDisposable {
 
   /** Registers all replicas, the first as master. Throws `Unsupported` for controllers that know brokers by address. */
   async begin(): Promise<void> {
-    assertBrokerIds(this.#trial.options.targets, 'This group');
+    assertBrokerIdsSupported(this.#trial.options.targets, 'This group');
     // Accept the controllers' role change notifications, without responding.
     this.#listener = createServer((socket) => socket.on('error', () => undefined).resume());
     await once(this.#listener.listen(0, '127.0.0.1'), 'listening');
     const brokerAddress = `127.0.0.1:${(this.#listener.address() as AddressInfo).port}`;
     const groupNames = { clusterName, brokerName };
     for (const brokerId of maxOffsets.keys()) {
-      const client = createRemotingClient(clientOptions(this.#trial.cluster, [], 'new'));
+      const client = createRemotingClient(labClientOptions(this.#trial.cluster, [], 'new'));
       this.#clients.set(brokerId, client);
       const registerCheckCode = `${brokerAddress};${brokerId}`;
-      await call(client, this.#controller, controllerApplyBrokerId, {
+      await callCommand(client, this.#controller, controllerApplyBrokerId, {
         ...groupNames,
         appliedBrokerId: brokerId,
         registerCheckCode,
       });
       const registration = { ...groupNames, brokerId, brokerAddress, invokeTime: Date.now() };
-      await call(client, this.#controller, controllerRegisterBroker, registration);
+      await callCommand(client, this.#controller, controllerRegisterBroker, registration);
       await this.#report(brokerId, brokerAddress);
       if (brokerId !== masterId) continue;
       const election = { ...groupNames, brokerId, designateElect: false, invokeTime: Date.now() };
-      await call(client, this.#controller, controllerElectMaster, election);
+      await callCommand(client, this.#controller, controllerElectMaster, election);
     }
     this.#timer = setInterval(() => {
       for (const brokerId of this.#clients.keys()) this.#report(brokerId, brokerAddress).catch(() => undefined);
     }, heartbeatMs);
   }
 
-  /** Closes the master's connection, which the controllers take as its failure. */
+  /** Closes the master's connection, so that the controllers consider it failed. */
   async loseMaster(): Promise<void> {
     const client = this.#clients.get(masterId);
     this.#clients.delete(masterId);
@@ -102,13 +105,13 @@ export class FakeBrokerGroup implements AsyncDisposable {
   }
 
   get #controller(): string {
-    return addressOf(this.#trial.controllers[0]!);
+    return plannedAddress(this.#trial.controllers[0]!);
   }
 
   async #report(brokerId: number, brokerAddr: string): Promise<void> {
     const maxOffset = maxOffsets.get(brokerId)!;
     const log = { epoch: 1, maxOffset, confirmOffset: maxOffset, electionPriority: 0 };
     const header = { clusterName, brokerName, brokerAddr, brokerId, heartbeatTimeoutMills, ...log };
-    await call(this.#clients.get(brokerId)!, this.#controller, brokerHeartbeat, header);
+    await callCommand(this.#clients.get(brokerId)!, this.#controller, brokerHeartbeat, header);
   }
 }

@@ -9,10 +9,10 @@ import { connect, type Socket } from 'node:net';
 import { once } from 'node:events';
 import { parseAddress } from '../../../../reference-impl/base/address.ts';
 import type { HaStatus } from '../../../../reference-impl/client/broker-calls.ts';
-import { confirmOffsetMonotone } from '../../judge/invariants/replicas.ts';
-import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
-import { segmentsUpTo } from '../../traffic/commit-log.ts';
-import { assertBrokerIds } from '../../targets/support.ts';
+import { checkConfirmOffsetMonotone } from '../../judge/invariants/replicas.ts';
+import { plannedAddress, type PlannedServer } from '../../cluster/plan-servers.ts';
+import { readSegmentsUpTo } from '../../traffic/commit-log.ts';
+import { assertBrokerIdsSupported } from '../../targets/support.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { ConditionFailure } from '../../../base/errors.ts';
 import { until } from '../../../base/waiting/until.ts';
@@ -23,7 +23,7 @@ interface EpochStart {
   readonly startOffset: number;
 }
 
-interface Introduction {
+interface HandshakeResponse {
   readonly maxOffset: number;
   readonly epoch: number;
   readonly epochs: readonly EpochStart[];
@@ -41,7 +41,10 @@ const transferState = 2;
 const handshakeHeaderBytes = 20;
 const transferHeaderBytes = 36;
 const epochBytes = 12;
-/** An unassigned id. That is safe, because a learner is never proposed for the SyncStateSet. */
+/**
+ * The broker id that the learner sends in its handshake. No controller has assigned it, which is safe because a learner
+ * is never proposed for the SyncStateSet.
+ */
 const brokerId = 99;
 
 /** A minimal learner that replicates from a trial's master, using only the documented frames. */
@@ -51,7 +54,7 @@ export class WireLearner implements AsyncDisposable {
   #endBefore = 0;
   #socket: Socket | null = null;
   #received: Buffer = Buffer.alloc(0);
-  #introduction: Introduction | null = null;
+  #introduction: HandshakeResponse | null = null;
   readonly #frames: Frame[] = [];
   /** The confirm offset of each frame, including frames without log data. */
   readonly #confirmed: number[] = [];
@@ -67,9 +70,9 @@ export class WireLearner implements AsyncDisposable {
    * handshake has an address in place of an id.
    */
   async handshake(): Promise<void> {
-    assertBrokerIds(this.#trial.options.targets, 'This learner');
+    assertBrokerIdsSupported(this.#trial.options.targets, 'This learner');
     this.#master = await this.#trial.master();
-    this.#endBefore = (await this.#trial.operator.brokerEpoch(addressOf(this.#master))).maxOffset;
+    this.#endBefore = (await this.#trial.operator.brokerEpoch(plannedAddress(this.#master))).maxOffset;
     const { host, port } = parseAddress(this.#master.ports[1]!.listens);
     const socket = connect({ host, port });
     this.#socket = socket;
@@ -86,22 +89,25 @@ export class WireLearner implements AsyncDisposable {
 
   async assertHandshakeResponse(): Promise<void> {
     const { maxOffset, epoch, epochs } = this.#introduction!;
-    const listed = await this.#trial.operator.brokerEpoch(addressOf(this.#master!));
-    const starts = withBytes(listed.epochList);
+    const listed = await this.#trial.operator.brokerEpoch(plannedAddress(this.#master!));
+    const starts = nonEmptyEpochs(listed.epochList);
     const text = `handshake: log end ${maxOffset}, epoch ${epoch}, epochs ${JSON.stringify(epochs)}`;
     this.#trial.observe('handshake', maxOffset, text);
     const isEnd = maxOffset > 0 && maxOffset >= this.#endBefore && maxOffset <= listed.maxOffset;
-    if (!isEnd || epoch !== starts.at(-1)?.epoch || JSON.stringify(withBytes(epochs)) !== JSON.stringify(starts))
+    if (!isEnd || epoch !== starts.at(-1)?.epoch || JSON.stringify(nonEmptyEpochs(epochs)) !== JSON.stringify(starts))
       throw new ConditionFailure(`${text}; the master lists ${JSON.stringify(starts)} up to ${listed.maxOffset}.`);
   }
 
-  /** Replicates the whole log from offset 0 without further reports. Producers keep sending at first. */
+  /**
+   * Copies the master's whole log, after reporting offset 0 once. The producers keep sending at first, and are then
+   * stopped so that the copy can finish.
+   */
   async copy(): Promise<void> {
     const { traffic, operator } = this.#trial;
     this.#report(0);
     await traffic.awaitAcknowledged();
     await traffic.stopProducing();
-    const { maxOffset } = await operator.brokerEpoch(addressOf(this.#master!));
+    const { maxOffset } = await operator.brokerEpoch(plannedAddress(this.#master!));
     const isAll = () => this.#end >= maxOffset && this.#confirmed.at(-1) === maxOffset;
     await this.#until(`the learner has ${maxOffset} bytes, all of them confirmed`, isAll);
   }
@@ -140,9 +146,9 @@ export class WireLearner implements AsyncDisposable {
       outside.map((confirmOffset) => ({ confirmOffset, logEnd: this.#end })),
     );
     const { epoch: masterEpoch } = this.#introduction!;
-    const address = addressOf(this.#master!);
+    const address = plannedAddress(this.#master!);
     const samples = this.#confirmed.map((confirmOffset) => ({ address, masterEpoch, confirmOffset }));
-    assertNoViolations(confirmOffsetMonotone(samples), this.#trial.options.evidenceFolder);
+    assertNoViolations(checkConfirmOffsetMonotone(samples), this.#trial.options.evidenceFolder);
   }
 
   assertEndConfirmed(): void {
@@ -159,7 +165,7 @@ export class WireLearner implements AsyncDisposable {
     const port = this.#socket!.localPort;
     const learnerConnection = ({ haConnectionInfo }: HaStatus) =>
       haConnectionInfo.find(({ addr }) => addr.endsWith(`:${port}`));
-    const look = () => this.#trial.operator.haStatus(addressOf(this.#master!));
+    const look = () => this.#trial.operator.haStatus(plannedAddress(this.#master!));
     const counted = (status: HaStatus) => learnerConnection(status)?.slaveAckOffset === end;
     const status = await until(
       'the master lists the learner with its log end',
@@ -189,7 +195,7 @@ export class WireLearner implements AsyncDisposable {
   #digestOfMaster(): string {
     const config = this.#trial.cluster.configOf(this.#master!);
     const hash = createHash('sha256');
-    for (const { bytes } of segmentsUpTo(String(config.storePathCommitLog), this.#end)) hash.update(bytes);
+    for (const { bytes } of readSegmentsUpTo(String(config.storePathCommitLog), this.#end)) hash.update(bytes);
     return hash.digest('hex');
   }
 
@@ -250,7 +256,7 @@ export class WireLearner implements AsyncDisposable {
 }
 
 /** Drops empty epochs, which start at the same offset as the next one. */
-function withBytes(epochs: readonly EpochStart[]): EpochStart[] {
+function nonEmptyEpochs(epochs: readonly EpochStart[]): EpochStart[] {
   return epochs
     .filter(({ startOffset }, i) => startOffset !== epochs[i + 1]?.startOffset)
     .map(({ epoch, startOffset }) => ({ epoch, startOffset }));

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { ControllerRecord } from './controller-record.ts';
+import { ControllerRecordCheck } from './controller-record.ts';
 import { assertElectionRefused, electMaster } from '../roles/elect-master.ts';
 import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import { parseTargets } from '../../targets/targets.ts';
@@ -13,8 +13,8 @@ test('steps that need broker ids are unsupported on releases that identify broke
   const trial = { options: { targets: parseTargets('apache:5.1.0') }, within } as unknown as Trial;
   const server = {} as PlannedServer;
   const attempts = {
-    record: () => new ControllerRecord(trial).remember(),
-    listing: () => new ControllerRecord(trial).everyControllerListsEveryReplica(),
+    record: () => new ControllerRecordCheck(trial).remember(),
+    listing: () => new ControllerRecordCheck(trial).everyControllerListsEveryReplica(),
     election: () => electMaster(trial, server),
     refusal: () => assertElectionRefused(trial, server),
     learner: () => new WireLearner(trial).handshake(),

@@ -2,31 +2,34 @@ import type { ReplicaIdentity } from '../../../../reference-impl/client/controll
 import { ResponseCode } from '../../../../reference-impl/remoting/codes.ts';
 import { controllerGetNextBrokerId } from '../../../../reference-impl/remoting/commands/controller/controller-get-next-broker-id.ts';
 import { decodeHeader, encodeHeader } from '../../../../reference-impl/remoting/header.ts';
-import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
+import { plannedAddress, type PlannedServer } from '../../cluster/plan-servers.ts';
 import { ConditionFailure, NotYet, ScenarioError } from '../../../base/errors.ts';
 import { until } from '../../../base/waiting/until.ts';
-import { withNames } from '../../trial/descriptions.ts';
+import { replaceAddressesWithNames } from '../../trial/descriptions.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { leadingController } from '../../trial/who.ts';
-import { ControllerRecord } from './controller-record.ts';
+import { ControllerRecordCheck } from './controller-record.ts';
 import { awaitJoined } from '../roles/sync-state-set.ts';
 import { TrialCondition } from '../trial-condition.ts';
 import { replicasAt, replicasIn } from '../../../model/cluster/conditions/record-conditions.ts';
 
 const masterRoleId = 0;
 
-export async function knownIds(trial: Trial): Promise<readonly ReplicaIdentity[]> {
+export async function registeredReplicaIds(trial: Trial): Promise<readonly ReplicaIdentity[]> {
   return replicasIn(await trial.record());
 }
 
-/** All ids at a replica's address. A replica that lost its identity files has two. */
-export async function idsOf(trial: Trial, server: PlannedServer): Promise<readonly ReplicaIdentity[]> {
+/**
+ * Returns all broker ids that the controllers record for a replica's address. A replica that lost its identity files
+ * has two.
+ */
+export async function brokerIdsOfReplica(trial: Trial, server: PlannedServer): Promise<readonly ReplicaIdentity[]> {
   const atAddress = replicasAt(await trial.record(), trial.cluster.addressOf(server));
   if (atAddress.length === 0) throw new NotYet(`The controllers have no broker id for ${server.name}.`);
   return atAddress;
 }
 
-export async function nextId(trial: Trial): Promise<number> {
+export async function fetchNextBrokerId(trial: Trial): Promise<number> {
   const { request, response, code } = controllerGetNextBrokerId;
   const header = { clusterName: await clusterNameOf(trial), brokerName: trial.group };
   const answer = await trial.ask(await leadingController(trial), { code, extFields: encodeHeader(request, header) });
@@ -41,8 +44,8 @@ export async function clusterNameOf({ operator }: Trial): Promise<string> {
 
 export async function assertIdsStartAtOne(trial: Trial): Promise<void> {
   await awaitJoined(trial);
-  const ids = (await knownIds(trial)).map(({ brokerId }) => brokerId);
-  const next = await nextId(trial);
+  const ids = (await registeredReplicaIds(trial)).map(({ brokerId }) => brokerId);
+  const next = await fetchNextBrokerId(trial);
   trial.observe('ids', ids.join(', '), `ids ${ids.join(', ')}, the next one is ${next}`);
   const wanted = trial.running.map((_, i) => i + 1);
   if (ids.join() !== wanted.join() || next !== wanted.length + 1)
@@ -53,8 +56,8 @@ export async function assertIdsStartAtOne(trial: Trial): Promise<void> {
 
 export async function assertIdsListed(trial: Trial): Promise<void> {
   await awaitJoined(trial);
-  const master = addressOf(await trial.master());
-  const entries = (await knownIds(trial)).map(({ brokerId, brokerAddress }) =>
+  const master = plannedAddress(await trial.master());
+  const entries = (await registeredReplicaIds(trial)).map(({ brokerId, brokerAddress }) =>
     brokerAddress === master ? `${masterRoleId} ${master}` : `${brokerId} ${brokerAddress}`,
   );
   const wanted = entries.sort().join(', ');
@@ -67,8 +70,8 @@ export async function assertIdsListed(trial: Trial): Promise<void> {
     `NameServers list ${wanted}`,
     poll,
     (listed) => listed === wanted,
-    { ...trial.within('switch'), expected: `NameServers list ${withNames(trial, wanted)}` },
-    (listed) => `they listed ${withNames(trial, listed) || 'no broker'}`,
+    { ...trial.within('switch'), expected: `NameServers list ${replaceAddressesWithNames(trial, wanted)}` },
+    (listed) => `they listed ${replaceAddressesWithNames(trial, listed) || 'no broker'}`,
   );
   trial.observe('listed', wanted, `NameServers list ${wanted}`);
 }
@@ -78,7 +81,7 @@ export async function assertIdsListed(trial: Trial): Promise<void> {
  */
 export async function assertKeptId(trial: Trial, server: PlannedServer): Promise<void> {
   const address = trial.cluster.addressOf(server);
-  if (address === addressOf(server))
+  if (address === plannedAddress(server))
     throw new ConditionFailure(`${server.name} should have a new address, but still has its first address.`);
   const brokerId = idBeforeMove(trial, server);
   await new TrialCondition(trial, 'same broker id', [server], { brokerId }).until(
@@ -96,10 +99,15 @@ export async function assertKeptId(trial: Trial, server: PlannedServer): Promise
   });
 }
 
-/** The record is saved before each fault. If a fault has followed the move, the id is at the new address already. */
+/**
+ * Returns the broker id that a replica had before it moved to another address. The controllers' record is saved before
+ * each fault, so if a fault has followed the move, the saved id is already under the new address.
+ */
 function idBeforeMove(trial: Trial, server: PlannedServer): number {
-  const { remembered } = trial.with(ControllerRecord);
-  const [before] = [addressOf(server), trial.cluster.addressOf(server)].flatMap((at) => replicasAt(remembered, at));
+  const { remembered } = trial.with(ControllerRecordCheck);
+  const [before] = [plannedAddress(server), trial.cluster.addressOf(server)].flatMap((at) =>
+    replicasAt(remembered, at),
+  );
   if (before === undefined)
     throw new ScenarioError(
       `This step compares with the broker id that ${server.name} had at its first address. Put it after the first move.`,
@@ -135,13 +143,18 @@ export class BrokerIdSnapshot {
   async assertUnchanged(): Promise<void> {
     await awaitJoined(this.#trial);
     const now = await this.#text();
-    const change = { before: withNames(this.#trial, this.#noted), after: withNames(this.#trial, now) };
+    const change = {
+      before: replaceAddressesWithNames(this.#trial, this.#noted),
+      after: replaceAddressesWithNames(this.#trial, now),
+    };
     this.#trial.history.assertProbe('same-ids', now === this.#noted ? [] : [change]);
   }
 
   async #text(): Promise<string> {
     const { masterBrokerId, masterEpoch } = await this.#trial.record();
-    const ids = (await knownIds(this.#trial)).map(({ brokerId, brokerAddress }) => `${brokerId} at ${brokerAddress}`);
-    return `${ids.join(', ')}, next ${await nextId(this.#trial)}, master ${masterBrokerId} for epoch ${masterEpoch}`;
+    const ids = (await registeredReplicaIds(this.#trial)).map(
+      ({ brokerId, brokerAddress }) => `${brokerId} at ${brokerAddress}`,
+    );
+    return `${ids.join(', ')}, next ${await fetchNextBrokerId(this.#trial)}, master ${masterBrokerId} for epoch ${masterEpoch}`;
   }
 }

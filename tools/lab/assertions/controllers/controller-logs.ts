@@ -2,7 +2,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import { ConditionFailure, Inconclusive } from '../../../base/errors.ts';
 import { until } from '../../../base/waiting/until.ts';
-import { type Violation, violationsOf } from '../../judge/history/ledger.ts';
+import { type Violation, violationsFromRows } from '../../judge/history/ledger.ts';
 import {
   controllersOf,
   currentSettings,
@@ -10,12 +10,12 @@ import {
   type WatchedGroup,
   type WatchedServer,
 } from '../group/watched-group.ts';
-import { committedLogOf, firstConflict, firstDifference, raftLogOf } from './raft-logs.ts';
-import { probeOf } from '../../judge/probes.ts';
+import { committedLogOf, firstConflictingIndex, firstDifferingIndex, raftLogOf } from './raft-logs.ts';
+import { createProbeResult } from '../../judge/probes.ts';
 
 /**
- * DLedger can rewrite a committed entry when it truncates after it, so a conflict counts only if a later read repeats
- * it.
+ * The delay before the logs are read a second time. DLedger can rewrite a committed entry when it truncates the log
+ * after that entry, so a conflict counts only if both reads show it.
  */
 const rereadMs = 200;
 
@@ -38,7 +38,7 @@ export async function divergentControllers(watched: WatchedGroup): Promise<Viola
       );
     seen = logs.flatMap(([first, ...others]) =>
       others.flatMap(({ name, log }) => {
-        const index = firstDifference(first!.log, log);
+        const index = firstDifferingIndex(first!.log, log);
         return index === null ? [] : [{ controllers: `${first!.name} and ${name}`, differAtIndex: index }];
       }),
     );
@@ -50,7 +50,7 @@ export async function divergentControllers(watched: WatchedGroup): Promise<Viola
       .conflicts;
   } catch (thrown) {
     if (!(thrown instanceof ConditionFailure)) throw thrown;
-    return violationsOf('controller-log', seen, 'pairs of running controllers do not converge on the same log');
+    return violationsFromRows('controller-log', seen, 'pairs of running controllers do not converge on the same log');
   }
 }
 
@@ -58,7 +58,7 @@ export async function divergentControllers(watched: WatchedGroup): Promise<Viola
  * Finds running controllers that have committed different entries at one index. No delay or partition can cause that.
  */
 export async function conflictingControllers(watched: WatchedGroup): Promise<Violation[]> {
-  // Raft's guarantee ends when a member loses its log.
+  // Skip the check if a controller's data was deleted, because Raft guarantees nothing once a member has lost its log.
   if (controllersOf(watched).some(({ isWiped }) => isWiped)) return [];
   const look = () => runningGroups(watched).flatMap((members) => conflictsIn(members));
   const first = look();
@@ -66,7 +66,7 @@ export async function conflictingControllers(watched: WatchedGroup): Promise<Vio
   const lasting =
     first.length === 0 ? [] : look().filter((row) => first.some((earlierRow) => isDeepStrictEqual(earlierRow, row)));
   const hasPair = runningGroups(watched).some(({ length }) => length > 1);
-  return [...watched.history.record(probeOf('raft-logs', hasPair, lasting)).violations];
+  return [...watched.history.record(createProbeResult('raft-logs', hasPair, lasting)).violations];
 }
 
 function conflictsIn(members: readonly WatchedServer[]): object[] {
@@ -74,7 +74,7 @@ function conflictsIn(members: readonly WatchedServer[]): object[] {
   const logs = members.map((server) => ({ name: server.name, log: committedLogOf(currentSettings(server)) }));
   return logs.flatMap((log, i) =>
     logs.slice(i + 1).flatMap((other) => {
-      const index = firstConflict(log.log, other.log);
+      const index = firstConflictingIndex(log.log, other.log);
       return index === null ? [] : [{ controllers: `${log.name} and ${other.name}`, differAtIndex: index }];
     }),
   );

@@ -4,7 +4,7 @@ import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import { reservePort } from '../../machine/ports.ts';
 import type { Trial } from '../../trial/trial.ts';
 
-export async function metricsSettings(): Promise<Settings> {
+export async function prometheusExporterSettings(): Promise<Settings> {
   return {
     metricsExporterType: 'PROM',
     metricsPromExporterHost: '127.0.0.1',

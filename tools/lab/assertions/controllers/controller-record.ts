@@ -1,10 +1,10 @@
 import type { BrokerEpochs } from '../../../../reference-impl/client/broker-calls.ts';
 import type { ElectedMaster, ReplicasInfoResponse } from '../../../../reference-impl/client/controller-calls.ts';
-import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
+import { plannedAddress, type PlannedServer } from '../../cluster/plan-servers.ts';
 import { ConditionFailure, Inconclusive, ScenarioError } from '../../../base/errors.ts';
 import { until } from '../../../base/waiting/until.ts';
-import { assertBrokerIds } from '../../targets/support.ts';
-import { describeControllerRecord, withNames } from '../../trial/descriptions.ts';
+import { assertBrokerIdsSupported } from '../../targets/support.ts';
+import { describeControllerRecord, replaceAddressesWithNames } from '../../trial/descriptions.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { electMaster } from '../roles/elect-master.ts';
 import { TrialCondition } from '../trial-condition.ts';
@@ -15,7 +15,7 @@ import { memberIds } from '../../../model/cluster/conditions/record-conditions.t
 const settlingMs = 2_000;
 
 /** Saves and checks the controllers' record of a trial's group: its master, epoch and SyncStateSet. */
-export class ControllerRecord {
+export class ControllerRecordCheck {
   readonly #trial: Trial;
   #before: ReplicasInfoResponse | null = null;
   #masterBefore: BrokerEpochs | null = null;
@@ -26,11 +26,11 @@ export class ControllerRecord {
   }
 
   /**
-   * Saves the record for later comparisons, once there is a master and `inSyncLeast` replicas are in sync. It waits
-   * because load can drop a replica from the set briefly.
+   * Waits until there is a master and `inSyncLeast` replicas are in sync, and saves the record for later comparisons.
+   * The wait is needed because load can briefly drop a replica from the SyncStateSet.
    */
   async remember(inSyncLeast = 2): Promise<void> {
-    assertBrokerIds(this.#trial.options.targets, 'The record');
+    assertBrokerIdsSupported(this.#trial.options.targets, 'The record');
     const isLed = ({ masterBrokerId, inSyncReplicas }: ReplicasInfoResponse) =>
       masterBrokerId !== null && inSyncReplicas.length >= inSyncLeast;
     const what = `a master leads ${inSyncLeast} in-sync replicas`;
@@ -124,23 +124,23 @@ export class ControllerRecord {
 
   /** Waits until every running controller reports exactly the group's replicas as in sync, including the master. */
   async everyControllerListsEveryReplica(): Promise<void> {
-    assertBrokerIds(this.#trial.options.targets, 'The record');
+    assertBrokerIdsSupported(this.#trial.options.targets, 'The record');
     const { cluster, group, operator, replicas } = this.#trial;
-    const wanted = replicas.map(addressOf).sort().join(', ');
+    const wanted = replicas.map(plannedAddress).sort().join(', ');
     const complete = (info: ReplicasInfoResponse | undefined) =>
       info?.inSyncReplicas
         .map(({ brokerAddress }) => brokerAddress)
         .sort()
         .join(', ') === wanted && info.inSyncReplicas.some(({ brokerId }) => brokerId === info.masterBrokerId);
     for (const controller of cluster.running('controller')) {
-      const poll = async () => (await operator.syncStateSet(addressOf(controller), [group])).get(group);
+      const poll = async () => (await operator.syncStateSet(plannedAddress(controller), [group])).get(group);
       await until(
         `${controller.name} reports ${wanted} as in sync`,
         poll,
         complete,
         {
           ...this.#trial.within('switch'),
-          expected: `${controller.name} reports ${withNames(this.#trial, wanted)} as in sync`,
+          expected: `${controller.name} reports ${replaceAddressesWithNames(this.#trial, wanted)} as in sync`,
         },
         describeControllerRecord(this.#trial),
       );
@@ -191,7 +191,7 @@ export class ControllerRecord {
   }
 
   get remembered(): ReplicasInfoResponse {
-    assertBrokerIds(this.#trial.options.targets, 'The record');
+    assertBrokerIdsSupported(this.#trial.options.targets, 'The record');
     return this.before;
   }
 

@@ -1,9 +1,9 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { ConditionFailure, Inconclusive } from '../../../base/errors.ts';
-import { throughout } from '../../../base/waiting/until.ts';
+import { assertHoldsThroughout } from '../../../base/waiting/until.ts';
 import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import { probeRequests } from '../../cluster/prepared-process.ts';
-import { probe } from '../../machine/probe.ts';
+import { probeTcpAddress } from '../../machine/probe.ts';
 import type { Trial } from '../../trial/trial.ts';
 
 export async function assertHasFilesInStorePath(trial: Trial, controller: PlannedServer): Promise<void> {
@@ -19,10 +19,14 @@ export async function assertRunsNoController(trial: Trial, namesrv: PlannedServe
   if (listed.length === 0)
     throw new Inconclusive(`Nothing was checked: the file of ${namesrv.name} lists no controller.`);
   const ask = async ({ ports }: PlannedServer) => {
-    const { outcome } = await probe({ address: ports[0].listens, question: probeRequests.controller, waitMs: 1_000 });
+    const { outcome } = await probeTcpAddress({
+      address: ports[0].listens,
+      question: probeRequests.controller,
+      waitMs: 1_000,
+    });
     return outcome;
   };
-  await throughout(
+  await assertHoldsThroughout(
     `${namesrv.name} runs no controller`,
     () => Promise.all(listed.map(ask)),
     (outcomes) => !outcomes.includes('answered'),

@@ -43,8 +43,8 @@ export async function assertRefusesToStart(
 }
 
 /**
- * Asserts that the group keeps its master while the controllers are down for the profile's quiet period, which is
- * longer than a heartbeat timeout plus a scan.
+ * Asserts that the group keeps its master while the controllers are down. It watches for the profile's quiet period,
+ * which is longer than a heartbeat timeout plus one scan for inactive brokers.
  */
 export async function assertMasterStaysWithoutControllers(trial: Trial): Promise<void> {
   const master = await trial.master();

@@ -35,7 +35,8 @@ export async function assertOneVotePerTerm(trial: Trial, server: PlannedServer):
       const { body } = await trial.ask(server, { code: DLedgerCode.VOTE, body: Buffer.from(JSON.stringify(request)) });
       return { term: request.term, ...(JSON.parse(String(body)) as { readonly voteResult: string }) };
     };
-    // Other results concern a different term, or a leader that the controller still knows.
+    // Keep polling on any other result, which means that the term has changed or that the controller still knows a
+    // leader.
     const isDecided = ({ voteResult }: { voteResult: string }) =>
       ['ACCEPT', 'REJECT_ALREADY_VOTED'].includes(voteResult);
     const { term, voteResult } = await until(
@@ -54,10 +55,11 @@ export async function assertOneVotePerTerm(trial: Trial, server: PlannedServer):
 }
 
 /**
- * Avoids the last leader. Its followers have voted for it, and may repeat that vote as long as they stay in its term.
+ * Picks a stopped controller to impersonate, if possible not the last leader. That leader's followers have voted for
+ * it, and may repeat their vote as long as they stay in its term.
  */
 function controllerToImpersonate({ cluster, controllers }: Trial): PlannedServer {
-  // A paused controller still has its port.
+  // Exclude paused controllers, because they still hold their port.
   const stopped = controllers.filter(({ name }) => !['running', 'paused'].includes(cluster.process(name).state));
   if (stopped.length === 0)
     throw new ScenarioError('This step needs a controller that is down: add "And 2 controllers are killed".');

@@ -7,7 +7,7 @@ import { isSafetyViolation } from '../../judge/checks.ts';
 import { HistoryRecorder } from '../../run/history-recorder.ts';
 import type { WatchedGroup } from '../group/watched-group.ts';
 import { conflictingControllers, divergentControllers } from './controller-logs.ts';
-import { firstDifference, type RaftEntry, readRaftLog } from './raft-logs.ts';
+import { firstDifferingIndex, type RaftEntry, readRaftLog } from './raft-logs.ts';
 
 async function logOf(terms: readonly number[], bodies: string): Promise<RaftEntry[]> {
   await using scratch = await temporaryFolder();
@@ -34,15 +34,15 @@ function writeLog(folder: string, terms: readonly number[], bodies: string): voi
 
 test('controller logs of equal length differ if a term or a body does', async () => {
   const log = await logOf([1, 1, 2], 'abc');
-  assert.equal(firstDifference(log, await logOf([1, 1, 2], 'abc')), null);
-  assert.equal(firstDifference(log, await logOf([1, 1, 2], 'axc')), 1);
-  assert.equal(firstDifference(log, await logOf([1, 1, 1], 'abc')), 2);
-  assert.equal(firstDifference(await logOf([1, 1], 'ab'), log), 2);
-  assert.equal(firstDifference(log, []), 0);
+  assert.equal(firstDifferingIndex(log, await logOf([1, 1, 2], 'abc')), null);
+  assert.equal(firstDifferingIndex(log, await logOf([1, 1, 2], 'axc')), 1);
+  assert.equal(firstDifferingIndex(log, await logOf([1, 1, 1], 'abc')), 2);
+  assert.equal(firstDifferingIndex(await logOf([1, 1], 'ab'), log), 2);
+  assert.equal(firstDifferingIndex(log, []), 0);
 });
 
 test('stale index units left by a truncation are not part of the log', async () => {
-  assert.equal(firstDifference(await logOf([1, 2], 'ab'), await logOf([1, 2, 1], 'abx')), null);
+  assert.equal(firstDifferingIndex(await logOf([1, 2], 'ab'), await logOf([1, 2, 1], 'abx')), null);
 });
 
 /** Writes one controller's files for each log. A letter is an entry, and a bar follows the committed ones. */

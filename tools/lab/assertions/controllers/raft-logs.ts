@@ -1,9 +1,10 @@
-// Unit of a DLedger index file, 32 bytes, big-endian: 0 magic = 1 i32 | 4 pos i64 | 12 size i32 | 16 index i64 | 24
-// term i64 The entry at `pos` in the data files has a header of 44 bytes, then the length of its body and the body.
+// A unit of a DLedger index file has 32 bytes, big-endian:
+//   0 magic = 1 i32 | 4 pos i64 | 12 size i32 | 16 index i64 | 24 term i64
+// The entry at `pos` in the data files has a header of 44 bytes, followed by the length of its body and the body.
 import { createHash } from 'node:crypto';
 import { closeSync, globSync, openSync, readFileSync, readSync } from 'node:fs';
 import path from 'node:path';
-import { readInt64, viewOf } from '../../../../reference-impl/base/bytes.ts';
+import { readInt64, dataViewOf } from '../../../../reference-impl/base/bytes.ts';
 import type { Settings } from '../../../base/input/settings-file.ts';
 import { type SegmentFile, segmentFiles } from '../../traffic/commit-log.ts';
 
@@ -20,8 +21,11 @@ export interface RaftEntry {
   readonly digest: string;
 }
 
-/** The first index at which two logs differ, or where the shorter one ends. One may begin later than the other. */
-export function firstDifference(first: readonly RaftEntry[], second: readonly RaftEntry[]): number | null {
+/**
+ * Returns the first index at which two Raft logs differ or the shorter one ends, or null if they are equal. Entries
+ * before the later of their two starts are ignored.
+ */
+export function firstDifferingIndex(first: readonly RaftEntry[], second: readonly RaftEntry[]): number | null {
   const begin = Math.max(first[0]?.index ?? 0, second[0]?.index ?? 0);
   const [a, b] = [first, second].map((log) => log.filter(({ index }) => index >= begin)) as [RaftEntry[], RaftEntry[]];
   const [shorter, longer] = a.length < b.length ? [a, b] : [b, a];
@@ -29,8 +33,8 @@ export function firstDifference(first: readonly RaftEntry[], second: readonly Ra
 }
 
 /** The first index at which both logs have an entry, and the entries differ. */
-export function firstConflict(first: readonly RaftEntry[], second: readonly RaftEntry[]): number | null {
-  const index = firstDifference(first, second);
+export function firstConflictingIndex(first: readonly RaftEntry[], second: readonly RaftEntry[]): number | null {
+  const index = firstDifferingIndex(first, second);
   return [first, second].every((log) => log.some((entry) => entry.index === index)) ? index : null;
 }
 
@@ -43,7 +47,8 @@ export function raftLogOf(controller: Settings): RaftEntry[] {
 export function committedLogOf(controller: Settings): RaftEntry[] {
   const folder = logFolderOf(controller);
   if (folder === undefined) return [];
-  // The checkpoint is read first, because a later one could cover an entry that has been replaced since it was read.
+  // Read the checkpoint before the log. A checkpoint read afterwards could cover an entry that was replaced after the
+  // log was read.
   const committedIndex = readCommittedIndex(folder);
   return readRaftLog(folder).filter(({ index }) => index <= committedIndex);
 }
@@ -68,7 +73,7 @@ export function readRaftLog(folder: string): RaftEntry[] {
   const data = filesIn('data');
   const entries: RaftEntry[] = [];
   for (const { position, size, index, term } of unitsIn(filesIn('index'))) {
-    // A truncation leaves stale units in the file, after those of a later term.
+    // Stop at a lower term: a truncation leaves stale index units in the file, after the units of a later term.
     if (term < (entries.at(-1)?.term ?? 0)) break;
     const file = data.findLast(({ startOffset }) => startOffset <= position);
     const bytes = file === undefined ? Buffer.alloc(0) : readAt(file, position - file.startOffset, size);
@@ -81,7 +86,7 @@ export function readRaftLog(folder: string): RaftEntry[] {
 function* unitsIn(files: readonly SegmentFile[]) {
   for (const file of files)
     for (let offset = 0; offset < file.size; offset += unitsRead * unitBytes) {
-      const view = viewOf(readAt(file, offset, unitsRead * unitBytes));
+      const view = dataViewOf(readAt(file, offset, unitsRead * unitBytes));
       for (let at = 0; at + unitBytes <= view.byteLength; at += unitBytes) {
         if (view.getInt32(at) !== unitMagic) return;
         const [position, index, term] = [4, 16, 24].map((field) => readInt64(view, at + field)) as [

@@ -1,24 +1,30 @@
 import { RequestCode } from '../../../../reference-impl/remoting/codes.ts';
 import { assertDuration } from '../../../base/waiting/duration.ts';
-import { throughout, until } from '../../../base/waiting/until.ts';
+import { assertHoldsThroughout, until } from '../../../base/waiting/until.ts';
 import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { leadingController } from '../../trial/who.ts';
 
-/** What a broker asks the controllers periodically, by its phrase in the step. */
-export const periodicQuestions = {
+/** The codes of the requests that a broker periodically sends to the controllers, keyed by their phrase in the step. */
+export const periodicControllerRequests = {
   'its role': RequestCode.CONTROLLER_GET_REPLICA_INFO,
   'their leader': RequestCode.CONTROLLER_GET_METADATA_INFO,
 } as const;
 
-/** The allowed error of a period, as a fraction. Halving or doubling it is far outside. */
+/**
+ * The fraction by which a measured period may differ from the expected one. A halved or doubled period is far outside
+ * this range.
+ */
 const tolerance = 0.2;
-/** Periods are measured for about this long, and at least once. Their median ignores a single extra request. */
+/**
+ * Roughly how long the requests are observed. At least one period is always measured. With several periods, the median
+ * ignores a single extra request.
+ */
 const measuredMs = 5_000;
 const periodsMax = 3;
 
 /** Asserts that each broker sends this request to the leading controller every `periodMs`. */
-export async function assertAsksEvery(
+export async function assertRequestPeriod(
   trial: Trial,
   brokers: readonly PlannedServer[],
   code: number,
@@ -62,14 +68,14 @@ export async function awaitHeartbeatsToAll(trial: Trial, broker: PlannedServer):
   );
 }
 
-/** The notifications that a broker has got since the master was lost. */
+/** Counts the role change notifications that a broker has received since the master was lost. */
 function countNotifications({ cluster, controllers, faults }: Trial, broker: PlannedServer): number {
   const code = RequestCode.NOTIFY_BROKER_ROLE_CHANGED;
   const { atMs } = faults.lostMaster;
   return controllers.flatMap(({ name }) => cluster.requests.timesOf(code, name, broker.name, atMs)).length;
 }
 
-export async function awaitNotified(trial: Trial, broker: PlannedServer): Promise<void> {
+export async function awaitRoleChangeNotification(trial: Trial, broker: PlannedServer): Promise<void> {
   await until(
     `${broker.name} is notified of the election`,
     () => countNotifications(trial, broker),
@@ -80,7 +86,7 @@ export async function awaitNotified(trial: Trial, broker: PlannedServer): Promis
 }
 
 export async function assertNotNotified(trial: Trial, brokers: readonly PlannedServer[]): Promise<void> {
-  await throughout(
+  await assertHoldsThroughout(
     'no broker is notified of the election',
     () => brokers.filter((broker) => countNotifications(trial, broker) > 0).map(({ name }) => name),
     (notified) => notified.length === 0,

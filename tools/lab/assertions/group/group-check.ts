@@ -1,4 +1,4 @@
-import { clientOptions } from '../../cluster/client-options.ts';
+import { labClientOptions } from '../../cluster/client-options.ts';
 import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import type { Target } from '../../targets/target.ts';
 import { LogExpiry } from '../replication/log-expiry.ts';
@@ -6,12 +6,12 @@ import type { Trial } from '../../trial/trial.ts';
 import type { WatchedGroup } from './watched-group.ts';
 import { WorkloadCheck } from '../messages/workload-check.ts';
 import { logFolder } from '../replication/replica-logs.ts';
-import { recoveredAfterMs } from '../messages/outage-times.ts';
+import { recoveryTimeLimitMs } from '../messages/outage-times.ts';
 import { dledgerFolderOf } from './dledger-folder.ts';
 import { TimelineCheck } from './timeline-check.ts';
 
-/** The check of the timeline of a trial's group. */
-export class GroupCheck extends TimelineCheck {
+/** Checks the elections, consumer offsets and progress of a trial's broker group. */
+export class GroupTimelineCheck extends TimelineCheck {
   constructor(trial: Trial) {
     const messages = trial.with(WorkloadCheck);
     const onAwaited = (subjects: readonly string[]) => {
@@ -47,17 +47,20 @@ export function watchedGroup(trial: Trial): WatchedGroup {
     isOnlyGroup: options.topology.brokers.length === 1,
     traffic: trial.hasTraffic ? trial.traffic : null,
     activities,
-    clientOptions: (release) => clientOptions(cluster, [], release),
+    clientOptions: (release) => labClientOptions(cluster, [], release),
     observe: trial.observe,
     deadlines: options.profile.deadlines,
-    failoverMs: trial.isElected && trial.controllers.length === 0 ? undefined : recoveredAfterMs(trial),
+    failoverMs: trial.isElected && trial.controllers.length === 0 ? undefined : recoveryTimeLimitMs(trial),
     epochsSinceMs,
     permittedSinceMs: trial.permittedSinceMs,
     expiredBelow: trial.with(LogExpiry).expiredBelow,
   };
 }
 
-/** The planned target of a server, and the one that it runs until it is upgraded. */
+/**
+ * Returns the targets that a server runs during the trial: its initial target, if it starts on an earlier release, and
+ * its planned one.
+ */
 function targetsOf({ options }: Trial, { target }: PlannedServer): Target[] {
   const { beginsOn = null } = options;
   return beginsOn !== null && target.release === 'new' ? [beginsOn, target] : [target];

@@ -2,18 +2,21 @@ import { setTimeout as delay } from 'node:timers/promises';
 import type { Violation } from '../../judge/history/ledger.ts';
 import { type WatchedGroup, progressDeadlineMs, timelineOf } from './watched-group.ts';
 import type { TimelineReading } from '../../judge/history/timeline-reading.ts';
-import { obligationsOf } from '../../judge/progress.ts';
+import { progressObligations } from '../../judge/progress.ts';
 
 const pollMs = 500;
 
 interface TimelineOptions {
-  /** The group owes no progress before this time. */
+  /** The group is not required to make progress before this time. */
   readonly sinceMs?: number;
-  /** Gets the topics and servers that have yet to make progress, so that a quiet topic can be sent a message. */
+  /**
+   * Called with the topics and servers that have yet to make progress, so that the caller can send a message to an idle
+   * topic.
+   */
   readonly onAwaited?: (subjects: readonly string[]) => void;
 }
 
-/** Takes the readings from which the judge decides a group's elections, consumer offsets and progress. */
+/** Collects the data from which the judge checks a group's elections, consumer offsets and progress. */
 export class TimelineCheck {
   readonly #watch: () => WatchedGroup;
   readonly #options: TimelineOptions;
@@ -38,15 +41,16 @@ export class TimelineCheck {
     return group.history.preview(this.#reading(group)).violations.length === 0 ? [] : this.timeline();
   }
 
-  /** Judges only the elections and epochs, as after a failure, which may have stopped the group. */
+  /** Judges only the elections and epochs. Use it after a failure, which may have stopped the group's progress. */
   elections(): readonly Violation[] {
     const group = this.#watch();
     return group.history.record(timelineOf(group, null)).violations;
   }
 
   /**
-   * Leaves the current faults in place until the group has made the progress that it owes, or has missed a deadline.
-   * The next call of `timeline` reports that. The result needs evidence for each kind of progress that was owed.
+   * Waits, with the current faults still in place, until the group has made the required progress or has missed a
+   * deadline. The next call of `timeline` reports the outcome. The scenario's result then needs evidence for each kind
+   * of progress that was required.
    */
   async outlastFaults(): Promise<void> {
     for (const startedMs = Date.now(); ; await delay(pollMs)) {
@@ -58,7 +62,7 @@ export class TimelineCheck {
         flows.some(({ topic }) => topic === name) && !group.activities.some(({ sending }) => sending.includes(name));
       if (violations.length > 0 || awaited.every(isIdle) || Date.now() > startedMs + 2 * rejoinMs * stretch) {
         const atMs = Date.now();
-        const owed = obligationsOf({ ...reading, atMs }).filter(
+        const owed = progressObligations({ ...reading, atMs }).filter(
           ({ period, subject }) => period.untilMs === atMs && !isIdle(subject),
         );
         const checks = owed.filter(({ state }) => state === 'open').map(({ check }) => check);
@@ -70,7 +74,10 @@ export class TimelineCheck {
     }
   }
 
-  /** A stall can have begun before the last reading, so the next one overlaps it. */
+  /**
+   * Reads the group's timeline since the last check. The period overlaps the previous reading, because a stall may have
+   * begun before that reading ended.
+   */
   #reading(group: WatchedGroup): Omit<TimelineReading, 'atMs'> {
     return timelineOf(group, Math.max(this.#options.sinceMs ?? 0, this.#judgedUntilMs - 2 * progressDeadlineMs(group)));
   }

@@ -5,16 +5,16 @@ import { until } from '../../../base/waiting/until.ts';
 import type { LabProcess } from '../../machine/processes.ts';
 import type { Target } from '../../targets/target.ts';
 import type { Traffic } from '../../traffic/traffic.ts';
-import type { Observe } from '../../trial/trial.ts';
-import { type Activity, flowsOf } from '../../traffic/activity.ts';
+import type { RecordObservation } from '../../trial/trial.ts';
+import { type TrafficActivity, topicFlowsSince } from '../../traffic/activity.ts';
 import type { HistoryRecorder } from '../../run/history-recorder.ts';
 import type { Observer } from '../../cluster/observer.ts';
 import type { Profile } from '../../settings/profile.ts';
-import { type Settings, isOn } from '../../../base/input/settings-file.ts';
+import { type Settings, isSettingTrue } from '../../../base/input/settings-file.ts';
 import { faultFreePeriods } from '../../judge/history/fault-free-periods.ts';
 import type { TimelineServer } from '../../judge/history/steady-periods.ts';
 import { allowsUncleanElections, replicasNeeded } from '../../judge/quorum.ts';
-import { starvation } from '../../../base/waiting/starvation.ts';
+import { starvationMonitor } from '../../../base/waiting/starvation.ts';
 import type { TimelineReading } from '../../judge/history/timeline-reading.ts';
 
 const readWrite = 6;
@@ -23,48 +23,53 @@ export interface WatchedServer extends Pick<TimelineServer, 'name' | 'process' |
   /** The announced `host:port`. */
   readonly address: string;
   readonly state: LabProcess['state'];
-  /** Its host has lost power, and so has closed no connection. */
+  /** True if the server's host has lost power, so that its connections were never closed. */
   readonly isPowerless?: boolean;
-  /** Every target that it runs at some time, before or after an upgrade. */
+  /** Every target that the server runs at some time, before or after an upgrade. */
   readonly targets: readonly Target[];
-  /** Those of its file, and then those after each change at run time. */
+  /**
+   * The server's settings over time: first those of its configuration file, then those after each change at run time.
+   */
   readonly settings: readonly Settings[];
   /** Where a broker keeps its commit log. */
   readonly logFolders: readonly string[];
-  /** In DLedger mode, the log continues there. */
+  /** In DLedger mode, the folder in which the commit log continues. */
   readonly dledgerFolder?: string;
-  /** The lab has deleted its data. */
+  /** True if the lab has deleted the server's data. */
   readonly isWiped?: boolean;
 }
 
 /**
- * A running broker group, as the checks that all runners share need it. It describes one moment, so create it for each
- * check.
+ * The view of a running broker group that the checks shared by all runners work on. It describes one moment, so create
+ * a new one for each check.
  */
 export interface WatchedGroup {
   readonly name: string;
   readonly roles: TimelineReading['roles'];
   readonly observer: Observer;
   readonly history: HistoryRecorder;
-  /** Its replicas, and every NameServer and controller. */
+  /** The group's replicas, and every NameServer and controller. */
   readonly servers: readonly WatchedServer[];
-  /** The links that have a fault, each from the server that connects. */
+  /** The links that have a fault. `from` is the server that opens the connection. */
   readonly brokenLinks: readonly { readonly from: string; readonly to: string }[];
   /** Whether the cluster has no other broker group. */
   readonly isOnlyGroup: boolean;
   /** The ordinary producers and consumers, if they have started. */
   readonly traffic: Pick<Traffic, 'topic' | 'ledger' | 'queueLocks'> | null;
-  readonly activities: readonly Activity[];
+  readonly activities: readonly TrafficActivity[];
   readonly clientOptions: (release: Release) => BaseClientOptions;
-  readonly observe: Observe;
+  readonly observe: RecordObservation;
   readonly deadlines: Profile['deadlines'];
-  /** How long its settings let a failover take, if that is known. */
+  /** The longest time that a failover may take under the group's settings, if that is known. */
   readonly failoverMs?: number;
-  /** When its controllers last lost all their data. */
+  /** When the group's controllers last lost all their data. */
   readonly epochsSinceMs?: number;
-  /** Before this time, an operator withheld a permission from its clients. */
+  /**
+   * The time at which an operator restored a permission that was withheld from the group's clients. No progress is
+   * required before it.
+   */
   readonly permittedSinceMs?: number;
-  /** Its brokers may have deleted the log files below this offset. */
+  /** The group's brokers may have deleted the log files below this offset. */
   readonly expiredBelow?: number;
 }
 
@@ -113,7 +118,10 @@ export function progressDeadlineMs({ deadlines, failoverMs = 0 }: WatchedGroup):
   return Math.max(deadlines.switch, failoverMs);
 }
 
-/** @param sinceMs the time from which the group owes progress. With null, only its elections and epochs are judged. */
+/**
+ * Builds the group's timeline for the judge.
+ * @param sinceMs the time from which the group must make progress. With null, only its elections and epochs are judged.
+ */
 export function timelineOf(group: WatchedGroup, sinceMs: number | null): Omit<TimelineReading, 'atMs'> {
   const { name, roles, observer, servers, epochsSinceMs = 0 } = group;
   return {
@@ -121,15 +129,16 @@ export function timelineOf(group: WatchedGroup, sinceMs: number | null): Omit<Ti
     group: name,
     roles,
     events: [...observer.history],
-    servers: servers.map(timelineServer),
+    servers: servers.map(toTimelineServer),
     epochsSinceMs,
     allowsUnclean: allowsUncleanElections(servers.flatMap(({ settings }) => settings)),
-    // Controllers that lost their data never elect a master of this group again.
+    // Require no progress if the controllers have lost their data, because they then never elect a master of this group
+    // again.
     ...(sinceMs !== null && epochsSinceMs === 0 && trafficOf(group, sinceMs)),
   };
 }
 
-export function timelineServer({
+export function toTimelineServer({
   name,
   process,
   role,
@@ -137,8 +146,8 @@ export function timelineServer({
   isWiped = false,
 }: WatchedServer): TimelineServer {
   const isFixedMaster =
-    role === 'broker' && !isOn(serverSettings.enableControllerMode) && serverSettings.brokerRole !== 'SLAVE';
-  return { name, process, role, isFixedMaster, isUnreliable: isWiped || isOn(serverSettings.asyncLearner) };
+    role === 'broker' && !isSettingTrue(serverSettings.enableControllerMode) && serverSettings.brokerRole !== 'SLAVE';
+  return { name, process, role, isFixedMaster, isUnreliable: isWiped || isSettingTrue(serverSettings.asyncLearner) };
 }
 
 function trafficOf(group: WatchedGroup, sinceMs: number): Pick<TimelineReading, 'progress' | 'offsets'> {
@@ -156,16 +165,19 @@ function trafficOf(group: WatchedGroup, sinceMs: number): Pick<TimelineReading, 
       sinceMs,
       deadlineMs: progressDeadlineMs(group),
       rejoinMs: Math.max(deadlines.online, progressDeadlineMs(group)),
-      stretch: starvation.stretchIn(Math.max(sinceMs, observer.history[0]?.atMs ?? 0), Date.now()),
+      stretch: starvationMonitor.stretchIn(Math.max(sinceMs, observer.history[0]?.atMs ?? 0), Date.now()),
       replicasNeeded: Math.max(
         ...replicas.flatMap(({ settings }) =>
           settings.map((replicaSettings) => replicasNeeded(replicaSettings, replicas.length)),
         ),
       ),
       flows:
-        servedSinceMs === Infinity ? [] : activities.flatMap((activity) => flowsOf(activity, others, servedSinceMs)),
+        servedSinceMs === Infinity
+          ? []
+          : activities.flatMap((activity) => topicFlowsSince(activity, others, servedSinceMs)),
     },
-    // With fixed roles, consumers also read from slaves, which promise them no offset.
+    // Check consumer offsets only with elected masters. With fixed roles, consumers also read from slaves, which give
+    // no guarantee about offsets.
     offsets:
       roles === 'elected' ? activities.flatMap(({ offsets }) => offsets).filter((row) => row.brokerName === name) : [],
   };

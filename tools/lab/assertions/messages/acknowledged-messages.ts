@@ -1,20 +1,20 @@
 import { ConditionFailure, Inconclusive } from '../../../base/errors.ts';
 import { assertNoViolations } from '../../run/violations.ts';
 import type { Trial } from '../../trial/trial.ts';
-import { Allowances, replicationLagMs } from '../../judge/allowance.ts';
+import { LossAllowances, replicationLagMs } from '../../judge/allowance.ts';
 import { LedgerCheck } from './ledger-check.ts';
-import { reportLostMasters } from '../roles/lost-masters.ts';
-import type { Tolerance } from '../../judge/history/reading.ts';
-import { groupEvidence, noLoss } from './message-evidence.ts';
+import { reportMasterFailureCosts } from '../roles/lost-masters.ts';
+import type { LossTolerance } from '../../judge/history/reading.ts';
+import { groupEvidence, noLossAllowed } from './message-evidence.ts';
 import { WorkloadCheck } from './workload-check.ts';
-import { allEnded } from '../../../base/waiting/all-ended.ts';
+import { awaitAllThenThrow } from '../../../base/waiting/all-ended.ts';
 
 /**
  * Asserts that no kind of traffic has lost a message.
  * @param isLastStep if false, the workload continues afterwards. Other traffic cannot continue after its check, and so
  * is left to its own steps and the final audit.
  */
-export async function assertNothingLost(trial: Trial, tolerance: Tolerance, isLastStep: boolean): Promise<void> {
+export async function assertNothingLost(trial: Trial, tolerance: LossTolerance, isLastStep: boolean): Promise<void> {
   const workload = trial.with(WorkloadCheck);
   const others = trial.uncheckedSources.filter((source) => source !== workload);
   const hasOwnTraffic = trial.hasTraffic || workload.isStarted;
@@ -22,9 +22,10 @@ export async function assertNothingLost(trial: Trial, tolerance: Tolerance, isLa
   if (trial.hasTraffic || (!workload.isStarted && others.length === 0)) await assertMessagesKept(trial, tolerance);
   if (workload.isStarted) await workload.assertAllKept(tolerance, !isLastStep);
   if (hasOwnTraffic && !isLastStep) return;
-  // Under the settings, each source knows which of its responses a failover may undo.
+  // If the tolerance is that of the settings, pass none: each source then decides for itself which of its responses a
+  // failover may undo.
   const stricter = tolerance.of === 'settings' ? undefined : tolerance;
-  const violations = await allEnded(others.map((source) => source.checkRemaining(true, stricter)));
+  const violations = await awaitAllThenThrow(others.map((source) => source.checkRemaining(true, stricter)));
   assertNoViolations(violations.flat(), trial.options.evidenceFolder);
 }
 
@@ -32,10 +33,10 @@ export async function assertNothingLost(trial: Trial, tolerance: Tolerance, isLa
  * Asserts that every acknowledged message of the trial's producers was delivered and is on every in-sync replica, once,
  * at its offset and in order.
  */
-export async function assertMessagesKept(trial: Trial, tolerance = noLoss): Promise<void> {
+export async function assertMessagesKept(trial: Trial, tolerance = noLossAllowed): Promise<void> {
   const { traffic } = trial;
   await traffic.stopProducing();
-  const mayMiss = new Allowances(groupEvidence(trial, tolerance)).periods.length > 0;
+  const mayMiss = new LossAllowances(groupEvidence(trial, tolerance)).periods.length > 0;
   const stoppedMs = Date.now();
   const undelivered = mayMiss
     ? undefined
@@ -43,13 +44,16 @@ export async function assertMessagesKept(trial: Trial, tolerance = noLoss): Prom
   const deliveredUntilMs = mayMiss || undelivered !== undefined ? undefined : stoppedMs;
   const { lost, text, violations, overload } = await trial.with(LedgerCheck).checkAll(tolerance, deliveredUntilMs);
   trial.observe('ledger', traffic.acknowledged, text);
-  reportLostMasters(trial, lost);
+  reportMasterFailureCosts(trial, lost);
   // Report a loss first: a lost message is also undelivered, and the loss is the cause.
   assertNoViolations(violations, trial.options.evidenceFolder, overload);
   if (undelivered !== undefined) throw undelivered;
 }
 
-/** Asserts that later masters lose nothing, even if the settings would allow it. */
+/**
+ * Asserts that only the first master loses messages. Later masters must lose nothing, even if the settings would allow
+ * it.
+ */
 export async function assertOnlyFirstMasterLoses(trial: Trial): Promise<void> {
   await assertMessagesKept(trial, { of: 'first-master' });
 }
@@ -76,7 +80,7 @@ export async function assertOnlyUnreplicatedLost(trial: Trial): Promise<void> {
 }
 
 async function countLost(trial: Trial, awayMs?: number): Promise<number> {
-  const tolerance: Tolerance = {
+  const tolerance: LossTolerance = {
     of: 'tail',
     awayMs,
     untilMs: trial.faults.lostMaster.doneMs,

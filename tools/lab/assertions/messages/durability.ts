@@ -1,11 +1,11 @@
 import type { Settings } from '../../../base/input/settings-file.ts';
 import type { PlannedServer } from '../../cluster/plan-servers.ts';
-import { durabilityKeys, type Durability } from '../../judge/history/reading.ts';
+import { durabilityKeys, type DurabilitySettings } from '../../judge/history/reading.ts';
 import { isReplicatedSafely } from '../../judge/replica-duties.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { syncRemovalRangeMs } from '../intervals.ts';
 
-export function durabilityOf(trial: Trial): Durability {
+export function groupDurabilitySettings(trial: Trial): DurabilitySettings {
   const { cluster, replicas, controllers, group } = trial;
   const settingsOf = (server: PlannedServer) => cluster.settingsOverTime(server).map(onlyDurability);
   return {
@@ -22,11 +22,14 @@ export function durabilityOf(trial: Trial): Durability {
 }
 
 /** Whether the settings let this master acknowledge a message that a possible successor lacks. */
-export function acknowledgesEarly(trial: Trial, master: string): boolean {
-  return !isReplicatedSafely(master, durabilityOf(trial));
+export function canAcknowledgeUnreplicated(trial: Trial, master: string): boolean {
+  return !isReplicatedSafely(master, groupDurabilitySettings(trial));
 }
 
-/** A `SYNC_MASTER` of release 4 has no `inSyncReplicas`, and waits for one slave. */
+/**
+ * Translates a broker's durability settings into those of release 5. A `SYNC_MASTER` of release 4 has no
+ * `inSyncReplicas`, and waits for one slave.
+ */
 function inTermsOfRelease5({ target }: PlannedServer, settings: Settings): Settings {
   const withRole = { brokerRole: 'ASYNC_MASTER', ...settings };
   return target.release === 'old'
@@ -34,7 +37,9 @@ function inTermsOfRelease5({ target }: PlannedServer, settings: Settings): Setti
     : withRole;
 }
 
-/** The history is saved, and other settings may be secret. */
+/**
+ * Keeps only the settings that affect durability. The result is saved in the history, and other settings may be secret.
+ */
 function onlyDurability(settings: Settings): Settings {
   return Object.fromEntries(Object.entries(settings).filter(([key]) => durabilityKeys.includes(key)));
 }

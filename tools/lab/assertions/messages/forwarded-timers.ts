@@ -1,20 +1,23 @@
 import { Inconclusive } from '../../../base/errors.ts';
 import { until } from '../../../base/waiting/until.ts';
-import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
+import { plannedAddress, type PlannedServer } from '../../cluster/plan-servers.ts';
 import { assertNoViolations } from '../../run/violations.ts';
-import { drainAs } from '../../traffic/drain.ts';
+import { drainBrokerAs } from '../../traffic/drain.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { noteAcknowledged } from '../../run/history-file.ts';
 import { createSingleQueue, sendAndReplicate, singleQueueTopic } from '../replication/copied-queue.ts';
-import { timerHold } from '../../traffic/sender.ts';
-import { arrivalsOf } from '../../judge/history/messages-reading.ts';
-import { timedDeliveryOf } from '../../traffic/deliveries.ts';
+import { delayByTimer } from '../../traffic/sender.ts';
+import { arrivalEvidence } from '../../judge/history/messages-reading.ts';
+import { deliveryWithStoreTime } from '../../traffic/deliveries.ts';
 
-/** More messages than a broker has threads for delivering timer messages. */
+/** The keys of the timer messages. There are more of them than a broker has threads for delivering timer messages. */
 const keys = Array.from({ length: 8 }, (_, i) => `timer-${i}`);
-/** Time for the slave to copy them, and for the next steps to stop the master. */
+/**
+ * The delay of the timer messages. It leaves time for the slave to copy them, and for the next steps to stop the
+ * master.
+ */
 const delayMs = 10_000;
-/** Longer than the retries that a broker makes for one message. */
+/** How long to wait after the messages are due. It is longer than the retries that a broker makes for one message. */
 const overdueMs = 3_000;
 
 /** Timer messages that become due while their group has no master, and that its slave must forward to another group. */
@@ -29,7 +32,7 @@ export class ForwardedTimers {
   async send(): Promise<void> {
     await createSingleQueue(this.#trial);
     this.#dueMs = Date.now() + delayMs;
-    await sendAndReplicate(this.#trial, keys, timerHold(this.#dueMs).properties);
+    await sendAndReplicate(this.#trial, keys, delayByTimer(this.#dueMs).properties);
     for (const key of keys) noteAcknowledged(this.#trial.options.evidenceFolder, key);
   }
 
@@ -45,11 +48,12 @@ export class ForwardedTimers {
     const from = {
       topic: singleQueueTopic,
       brokerName: other.member!.group.group,
-      address: addressOf(other),
+      address: plannedAddress(other),
       consumer: 'timers',
     };
     const sends = keys.map((key) => ({ key, dueMs: this.#dueMs }));
-    const read = async () => arrivalsOf(sends, await drainAs(timedDeliveryOf, operator, from), 'timer');
+    const read = async () =>
+      arrivalEvidence(sends, await drainBrokerAs(deliveryWithStoreTime, operator, from), 'timer');
     const deadline = { ...this.#trial.within('switch'), id: 'timers-forwarded' };
     assertNoViolations(
       await history.awaitMessages(`${other.name} has every timer message`, read, deadline),

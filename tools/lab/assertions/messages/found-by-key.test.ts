@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { directDial } from '../../../../reference-impl/base/address.ts';
+import { directAddressBook } from '../../../../reference-impl/base/address.ts';
 import { silentLog } from '../../../../reference-impl/base/log.ts';
 import { startTestBroker } from '../../../../reference-impl/broker/test-broker.fixture.ts';
 import { createOperator, type Operator } from '../../../../reference-impl/client/operator.ts';
@@ -8,18 +8,18 @@ import type { Delivery } from '../../judge/history/ledger.ts';
 import { drainBroker } from '../../traffic/drain.ts';
 import type { WatchedGroup } from '../group/watched-group.ts';
 import { checkLookupByKey } from './found-by-key.ts';
-import { contentsOf } from '../../traffic/lab-messages.ts';
+import { verifiableContents } from '../../traffic/lab-messages.ts';
 
 test('the key lookup check covers the newest message, and skips messages that were overwritten', async () => {
   await using broker = await startTestBroker('new');
-  const client = { namesrvAddrs: [], release: 'new' as const, log: silentLog, addressBook: directDial };
+  const client = { namesrvAddrs: [], release: 'new' as const, log: silentLog, addressBook: directAddressBook };
   await using operator = createOperator(client);
   const { address } = broker;
   const topic = 'T';
   const group = 'broker-a';
   await operator.createTopic(address, { topicName: topic, readQueueNums: 1, writeQueueNums: 1, perm: 6 });
   for (let i = 0; i < 5; i++)
-    await operator.send(address, 'PG', { topic, brokerName: group, queueId: 0 }, contentsOf(`7-new-${i}`));
+    await operator.send(address, 'PG', { topic, brokerName: group, queueId: 0 }, verifiableContents(`7-new-${i}`));
   const given = await drainBroker(operator, { topic, brokerName: group, address, consumer: 'c' });
   const unfound = async (deliveries: readonly Delivery[], client = operator) => {
     const master = { name: 'broker-a-0', role: 'broker', address, settings: [{}] };

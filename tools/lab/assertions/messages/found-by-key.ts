@@ -1,16 +1,16 @@
 import type { Operator } from '../../../../reference-impl/client/operator.ts';
 import { refusalCode } from '../../../../reference-impl/client/refused.ts';
 import { ResponseCode } from '../../../../reference-impl/remoting/codes.ts';
-import { keyOf } from '../../judge/history/contents.ts';
-import { type Delivery, type Violation, violationsOf } from '../../judge/history/ledger.ts';
+import { messageLedgerKey } from '../../judge/history/contents.ts';
+import { type Delivery, type Violation, violationsFromRows } from '../../judge/history/ledger.ts';
 import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import { assertNoViolations } from '../../run/violations.ts';
 import type { Trial } from '../../trial/trial.ts';
-import { isOn } from '../../../base/input/settings-file.ts';
+import { isSettingTrue } from '../../../base/input/settings-file.ts';
 import { watchedGroup } from '../group/group-check.ts';
 import { currentSettings, listedMasterOf, type WatchedGroup } from '../group/watched-group.ts';
 import { awaitListedAsMaster } from '../roles/masters.ts';
-import { contentsOf } from '../../traffic/lab-messages.ts';
+import { verifiableContents } from '../../traffic/lab-messages.ts';
 
 /** Maximum number of messages that are looked up besides the first. */
 const pollsMax = 40;
@@ -23,7 +23,7 @@ export async function checkLookupByKey(watched: WatchedGroup): Promise<Violation
   const { traffic, name: group } = watched;
   const { operator } = watched.observer;
   const master = await listedMasterOf(watched);
-  if (traffic === null || !isOn(currentSettings(master).messageIndexEnable ?? true)) return [];
+  if (traffic === null || !isSettingTrue(currentSettings(master).messageIndexEnable ?? true)) return [];
   const { address } = master;
   const queues = await operator.topicStats(address, traffic.topic);
   // Skip older messages that have been deleted.
@@ -32,16 +32,18 @@ export async function checkLookupByKey(watched: WatchedGroup): Promise<Violation
     queues.some(({ queue, minOffset }) => queue.queueId === queueId && minOffset <= queueOffset);
   const { deliveries } = traffic.ledger;
   const first = deliveries.find(isThere);
-  const others = spread(deliveries.filter(isThere));
-  // A query returns at most 64 messages, and deleted ones may count. So use the first message's shared key only if none
-  // were deleted.
+  const others = evenSample(deliveries.filter(isThere));
+  // Query by the key that the first message shares with others only if no message has been deleted. A query returns at
+  // most 64 messages, and deleted ones may count towards that limit.
   const isWhole = queues.every(({ minOffset }) => minOffset === 0);
   const queries = [
-    ...(first === undefined ? [] : isWhole ? contentsOf(first.key).keys.split(' ') : [first.key]).map((key) => ({
-      key,
-      message: first!,
-      endTimestamp: first!.readMs + 1,
-    })),
+    ...(first === undefined ? [] : isWhole ? verifiableContents(first.key).keys.split(' ') : [first.key]).map(
+      (key) => ({
+        key,
+        message: first!,
+        endTimestamp: first!.readMs + 1,
+      }),
+    ),
     ...others.map((message) => ({ key: message.key, message, endTimestamp: Number.MAX_SAFE_INTEGER })),
   ];
   const unfound: object[] = [];
@@ -52,14 +54,15 @@ export async function checkLookupByKey(watched: WatchedGroup): Promise<Violation
       // A release 4 broker with ACLs refuses queries from newer clients, because they sign a different string.
       return refusalCode(thrown) === ResponseCode.QUERY_NOT_FOUND ? [] : null;
     });
-    // The index has times in whole seconds, so a burst with a shared key can fill the response.
+    // A full response for a shared key proves nothing. The index has times in whole seconds, so other messages of the
+    // same burst can fill the response.
     const isCrowdedOut = key !== message.key && found?.length === range.maxNum;
-    const isMissed = !isCrowdedOut && found?.some((candidate) => keyOf(candidate) === message.key) === false;
-    // The broker may have deleted its file meanwhile.
-    if (isMissed && (await isReadable(operator, address, message)))
+    const isMissed = !isCrowdedOut && found?.some((candidate) => messageLedgerKey(candidate) === message.key) === false;
+    // Report a miss only if the message still exists, because the broker may have deleted its file meanwhile.
+    if (isMissed && (await isStillAtOffset(operator, address, message)))
       unfound.push({ key, message: message.key, address });
   }
-  return violationsOf('index', unfound, 'key lookups do not return their message', { id: 'key-lookup' });
+  return violationsFromRows('index', unfound, 'key lookups do not return their message', { id: 'key-lookup' });
 }
 
 export async function assertLookupByKey(trial: Trial, server: PlannedServer): Promise<void> {
@@ -68,16 +71,16 @@ export async function assertLookupByKey(trial: Trial, server: PlannedServer): Pr
 }
 
 /** An evenly spaced sample that includes the newest delivery. */
-function spread(all: readonly Delivery[]): Delivery[] {
+function evenSample(all: readonly Delivery[]): Delivery[] {
   const step = Math.ceil(all.length / pollsMax);
   return all.filter((_, i) => (all.length - 1 - i) % step === 0);
 }
 
 /** Whether the master still has this message at its offset. After a failover, the offset may hold another message. */
-export async function isReadable(operator: Operator, address: string, message: Delivery): Promise<boolean> {
+export async function isStillAtOffset(operator: Operator, address: string, message: Delivery): Promise<boolean> {
   const { topic, queueId, queueOffset } = message;
   const range = { topic, queueId, fromOffset: queueOffset, toOffset: queueOffset + 1 };
   for await (const [found] of operator.readQueue(address, range))
-    if (found !== undefined) return found.queueOffset === queueOffset && keyOf(found) === message.key;
+    if (found !== undefined) return found.queueOffset === queueOffset && messageLedgerKey(found) === message.key;
   return false;
 }

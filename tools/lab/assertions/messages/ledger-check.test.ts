@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { directDial } from '../../../../reference-impl/base/address.ts';
+import { directAddressBook } from '../../../../reference-impl/base/address.ts';
 import { silentLog } from '../../../../reference-impl/base/log.ts';
 import { startTestBroker } from '../../../../reference-impl/broker/test-broker.fixture.ts';
 import { createOperator } from '../../../../reference-impl/client/operator.ts';
@@ -10,11 +10,16 @@ import { readProfile } from '../../settings/profile.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { LedgerCheck } from './ledger-check.ts';
 import { HistoryRecorder } from '../../run/history-recorder.ts';
-import { noLoss } from './message-evidence.ts';
+import { noLossAllowed } from './message-evidence.ts';
 
 test('messages of a topic that the master lacks are reported as missing, not as the error of a later check', async (t) => {
   await using broker = await startTestBroker('new');
-  await using operator = createOperator({ namesrvAddrs: [], release: 'new', log: silentLog, addressBook: directDial });
+  await using operator = createOperator({
+    namesrvAddrs: [],
+    release: 'new',
+    log: silentLog,
+    addressBook: directAddressBook,
+  });
   const { address } = broker;
   const { attempts } = correctRun(1, 20);
   const traffic = {
@@ -45,7 +50,7 @@ test('messages of a topic that the master lacks are reported as missing, not as 
     within: () => ({ deadlineMs: 1 }),
   };
 
-  const { violations } = await new LedgerCheck(trial as unknown as Trial).checkAll(noLoss);
+  const { violations } = await new LedgerCheck(trial as unknown as Trial).checkAll(noLossAllowed);
   assert.deepEqual(
     violations.map(({ check, dependsOnTiming }) => [check, dependsOnTiming]),
     [['no-acknowledged-loss', true]],

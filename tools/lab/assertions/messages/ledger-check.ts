@@ -1,16 +1,22 @@
-import type { CheckResult } from '../../judge/invariants/checker.ts';
+import type { MessageCheckResult } from '../../judge/invariants/checker.ts';
 import type { Inconclusive } from '../../../base/errors.ts';
 import type { Trial } from '../../trial/trial.ts';
-import { fullEvidence, groupEvidence, type LedgerReading, ledgerReading, bySettings } from './message-evidence.ts';
+import {
+  withFullEvidence,
+  groupEvidence,
+  type LedgerReading,
+  ledgerReading,
+  lossAllowedBySettings,
+} from './message-evidence.ts';
 import { isMissingMessage } from '../../judge/checks.ts';
 import { keysOf } from '../../judge/history/ledger.ts';
-import type { Tolerance } from '../../judge/history/reading.ts';
-import { readMaster } from './master-read.ts';
-import { Allowances } from '../../judge/allowance.ts';
-import { overloadOf } from '../../run/violations.ts';
-import { tolerates } from '../../judge/history/messages-reading.ts';
+import type { LossTolerance } from '../../judge/history/reading.ts';
+import { readMessagesFromMaster } from './master-read.ts';
+import { LossAllowances } from '../../judge/allowance.ts';
+import { awaitIgnoringTimeout } from '../../run/violations.ts';
+import { isAnomalyTolerated } from '../../judge/history/messages-reading.ts';
 
-export interface LedgerResult extends CheckResult {
+export interface LedgerResult extends MessageCheckResult {
   readonly text: string;
   /** Present if the machine was too slow to wait for the missing messages. */
   readonly overload?: Inconclusive;
@@ -35,20 +41,23 @@ export class LedgerCheck {
   }
 
   /**
-   * When the master was last read, unless there have been sends since. A message that it had has survived all earlier
-   * events.
+   * When the master was last read, or -Infinity if there have been sends since. A message that the master had at that
+   * time has survived all earlier events.
    */
   get readMs(): number {
     return this.#lastRead.sends === this.#trial.traffic.ledger.attempts.length ? this.#lastRead.atMs : -Infinity;
   }
 
-  /** @param deliveredUntilMs consumers must have received what was acknowledged before this time */
-  async checkAll(tolerance: Tolerance, deliveredUntilMs?: number): Promise<LedgerResult> {
+  /**
+   * Stops the traffic, and runs all checks of its messages.
+   * @param deliveredUntilMs consumers must have received every message that was acknowledged before this time
+   */
+  async checkAll(tolerance: LossTolerance, deliveredUntilMs?: number): Promise<LedgerResult> {
     await this.#trial.traffic.stop();
     const { reading, overload, address } = await this.#read(tolerance, false);
     // If messages are missing, skip the other checks: their timeouts and errors must not mask that.
     const isIncomplete = this.#trial.history.preview(reading).violations.some(isMissingMessage);
-    const full = isIncomplete ? reading : await fullEvidence(this.#trial, reading, address);
+    const full = isIncomplete ? reading : await withFullEvidence(this.#trial, reading, address);
     return { ...this.evaluate({ ...full, deliveredUntilMs }), overload };
   }
 
@@ -59,16 +68,17 @@ export class LedgerCheck {
   async checkDelivered(): Promise<LedgerResult> {
     const { traffic } = this.#trial;
     await traffic.stopProducing();
-    if (new Allowances(groupEvidence(this.#trial)).periods.length > 0) return await this.checkAll(bySettings);
+    if (new LossAllowances(groupEvidence(this.#trial)).periods.length > 0)
+      return await this.checkAll(lossAllowedBySettings);
     const stoppedMs = Date.now();
-    const overload = await overloadOf(traffic.awaitDelivered({ unlessLost: true }));
-    const result = await this.checkAll(bySettings, overload === undefined ? stoppedMs : undefined);
+    const overload = await awaitIgnoringTimeout(traffic.awaitDelivered({ unlessLost: true }));
+    const result = await this.checkAll(lossAllowedBySettings, overload === undefined ? stoppedMs : undefined);
     if (overload !== undefined && result.violations.length === 0) throw overload;
     return result;
   }
 
   /** Checks only that the master serves the messages, except those that an earlier check has reported. */
-  async checkServed(tolerance: Tolerance): Promise<LedgerResult> {
+  async checkServed(tolerance: LossTolerance): Promise<LedgerResult> {
     const { reading, overload } = await this.#read(tolerance, true);
     return { ...this.evaluate(reading), overload };
   }
@@ -78,19 +88,24 @@ export class LedgerCheck {
     const { sends, stored, standing, logKeys } = reading;
     const { violations, settles } = history.record(reading);
     if (standing === 'confirmed') this.#lastRead = { atMs: Date.now(), sends: traffic.ledger.attempts.length };
-    // What was only found in the log must be served once the group is healthy.
-    if (standing !== 'replaced' && !(tolerates(reading, 'unserved') && logKeys !== undefined)) this.markChecked();
+    // Do not mark the ledger as checked if messages were only found in the commit log. A later check must see them
+    // served once the group is healthy.
+    if (standing !== 'replaced' && !(isAnomalyTolerated(reading, 'unserved') && logKeys !== undefined))
+      this.markChecked();
     const absent = new Set(settles).difference(keysOf(stored));
     const lost = sends.filter(({ key, outcome }) => outcome === 'SEND_OK' && absent.has(key));
     return { lost, violations, text: traffic.summary(stored) };
   }
 
-  /** A master serves only what is confirmed, so the last messages may become readable a moment later. */
-  async #read(tolerance: Tolerance, skipsReported: boolean) {
+  /**
+   * Polls the master until every acknowledged message is readable, or the deadline passes. A master serves only
+   * confirmed messages, so the last ones may become readable a moment later.
+   */
+  async #read(tolerance: LossTolerance, skipsReported: boolean) {
     const trial = this.#trial;
     let address = '';
     const read = async () => {
-      const master = await readMaster(trial);
+      const master = await readMessagesFromMaster(trial);
       address = master.address;
       return { ...ledgerReading(trial, master, tolerance), skipsReported };
     };
@@ -99,7 +114,8 @@ export class LedgerCheck {
       read,
       trial.within('switch'),
     );
-    // With slow queues no deadline decides a loss, so it does not matter how the wait ended.
+    // Record the wait as complete, however it ended. This reading tolerates `slow-queues`, so the judge never decides a
+    // loss by a deadline.
     return { reading: { ...reading, wait: 'full' } as const, overload, address };
   }
 

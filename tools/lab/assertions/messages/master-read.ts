@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { refusalCode } from '../../../../reference-impl/client/refused.ts';
 import { ResponseCode } from '../../../../reference-impl/remoting/codes.ts';
 import { ignoreUnlessLabBug, NotYet } from '../../../base/errors.ts';
-import { isOn } from '../../../base/input/settings-file.ts';
+import { isSettingTrue } from '../../../base/input/settings-file.ts';
 import { masterTerms } from '../../judge/history/master-terms.ts';
 import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import { keysInCommitLog } from '../../traffic/commit-log.ts';
@@ -12,18 +12,21 @@ import { logFolder } from '../replication/replica-logs.ts';
 import { keysOf, type Delivery } from '../../judge/history/ledger.ts';
 import type { MasterStanding } from '../../judge/history/reading.ts';
 
-export interface MasterAnswer {
+export interface MasterReadResult {
   readonly name: string;
   readonly address: string;
   readonly readable: readonly Delivery[];
   readonly standing: MasterStanding;
-  /** The keys in its commit log files. Null if nothing was missing, or if the files cannot tell. */
+  /**
+   * The message keys in the master's commit log files. Null if no message was missing, or if the files may be
+   * incomplete or cannot be parsed.
+   */
   readonly logKeys: ReadonlySet<string> | null;
 }
 
 /**
- * The master that the NameServers list or, if they still list a replaced one, its successor. Throws `NotYet` while
- * there is none, or it is not running.
+ * Returns the master that the NameServers list or, if they still list a replaced master, its successor. Throws `NotYet`
+ * if there is no master, or it is not running.
  */
 export async function newestMaster(trial: Trial): Promise<{ readonly name: string; readonly address: string }> {
   const { cluster, group } = trial;
@@ -37,7 +40,7 @@ export async function newestMaster(trial: Trial): Promise<{ readonly name: strin
  * Reads all messages of the traffic's topic from the master; none if it lacks the topic. Call it after the producers
  * have stopped.
  */
-export async function readMaster(trial: Trial): Promise<MasterAnswer> {
+export async function readMessagesFromMaster(trial: Trial): Promise<MasterReadResult> {
   const { cluster, operator, traffic, group } = trial;
   const { name, address } = await newestMaster(trial);
   const from = { topic: traffic.topic, brokerName: group, address, consumer: 'verdict' };
@@ -49,15 +52,15 @@ export async function readMaster(trial: Trial): Promise<MasterAnswer> {
     ...traffic.ledger.attempts.filter(({ outcome }) => outcome === 'SEND_OK'),
     ...traffic.given,
   ]);
-  const logKeys = expected.isSubsetOf(keysOf(readable)) ? null : storedKeys(trial, cluster.server(name));
-  return { name, address, readable, logKeys, standing: await standingOf(trial, name) };
+  const logKeys = expected.isSubsetOf(keysOf(readable)) ? null : keysInBrokerLog(trial, cluster.server(name));
+  return { name, address, readable, logKeys, standing: await checkMasterStanding(trial, name) };
 }
 
 /**
- * Whether a broker is still the master. A replaced one can lack its successor's messages, or have those that its
- * successor lost.
+ * Determines whether a broker is still the master. This matters because a replaced master can lack its successor's
+ * messages, or have messages that its successor lost.
  */
-export async function standingOf(trial: Trial, name: string): Promise<MasterStanding> {
+export async function checkMasterStanding(trial: Trial, name: string): Promise<MasterStanding> {
   const { cluster, group, controllers, isElected } = trial;
   if (!isElected) return 'confirmed';
   await cluster.observer.pollAll();
@@ -77,7 +80,7 @@ function lastElected({ cluster, group, isElected, epochsSinceMs }: Trial): strin
  * The message keys in a broker's commit log files. Null if the files may be incomplete (transient store pool) or are in
  * DLedger format.
  */
-export function storedKeys(
+export function keysInBrokerLog(
   trial: Trial,
   server: PlannedServer,
   fromOffset = 0,
@@ -85,6 +88,7 @@ export function storedKeys(
 ): Set<string> | null {
   const { transientStorePoolEnable, enableDLegerCommitLog } = trial.cluster.configOf(server);
   const folder = logFolder(trial, server);
-  if (isOn(transientStorePoolEnable) || isOn(enableDLegerCommitLog) || !existsSync(folder)) return null;
+  if (isSettingTrue(transientStorePoolEnable) || isSettingTrue(enableDLegerCommitLog) || !existsSync(folder))
+    return null;
   return keysInCommitLog(folder, topic, fromOffset);
 }

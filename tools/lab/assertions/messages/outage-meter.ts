@@ -1,15 +1,15 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { ignoreUnlessLabBug, ScenarioError } from '../../../base/errors.ts';
 import { secondsText } from '../../../base/text/units.ts';
-import { LoadAwareDeadline, severeStretch } from '../../../base/waiting/load-aware-deadline.ts';
-import { starvation } from '../../../base/waiting/starvation.ts';
-import { gapMs, steadyMs, writeRecord } from '../../judge/invariants/writes.ts';
-import { type ClientOutage, type Outage, spoiledMeasurement, writeOutage } from '../../run/outage.ts';
+import { LoadAwareDeadline, severeSlowdownFactor } from '../../../base/waiting/load-aware-deadline.ts';
+import { starvationMonitor } from '../../../base/waiting/starvation.ts';
+import { maxWriteGapMs, steadyWritesMs, computeWriteAvailability } from '../../judge/invariants/writes.ts';
+import { type ClientOutage, type Outage, overloadedMeasurementNote, writeOutage } from '../../run/outage.ts';
 import { assertNoViolations } from '../../run/violations.ts';
 import { acknowledgesAlone } from '../../settings/fixed-roles.ts';
 import { drainBroker } from '../../traffic/drain.ts';
-import { provideTopic } from '../../traffic/provide-topic.ts';
-import type { Pace } from '../../traffic/traffic.ts';
+import { ensureTopicOnBroker } from '../../traffic/provide-topic.ts';
+import type { ProducerPace } from '../../traffic/traffic.ts';
 import { siteArea } from '../../trial/areas.ts';
 import { trafficTopic, type Trial } from '../../trial/trial.ts';
 import { awaitTopicOnReplicas } from '../replication/replica-logs.ts';
@@ -17,25 +17,31 @@ import { awaitTraffic } from '../roles/group.ts';
 import { masterTerms } from '../../judge/history/master-terms.ts';
 import { clientsName } from '../../cluster/plan-links.ts';
 import { LedgerCheck } from './ledger-check.ts';
-import { storedKeys } from './master-read.ts';
-import { noticedAfterMs, recoveredAfterMs } from './outage-times.ts';
-import { lastFaultMs, sendsFrom } from './site-writes.ts';
+import { keysInBrokerLog } from './master-read.ts';
+import { faultDetectionTimeMs, recoveryTimeLimitMs } from './outage-times.ts';
+import { lastFaultMs, sendsFromSite } from './site-writes.ts';
 import { WorkloadCheck } from './workload-check.ts';
 import { keysOf } from '../../judge/history/ledger.ts';
-import { acknowledgesEarly } from './durability.ts';
-import { GroupCheck } from '../group/group-check.ts';
+import { canAcknowledgeUnreplicated } from './durability.ts';
+import { GroupTimelineCheck } from '../group/group-check.ts';
 
-/** `window` is large enough that sends waiting for an unresponsive master never fill it and block new sends. */
-const pace: Pace = { rate: 20, window: 128, pollNameServerInterval: 250, tickMs: 100 };
+/**
+ * The pace of the producers that measure an outage. `window` is so large that sends waiting for an unresponsive master
+ * never fill it and block new sends.
+ */
+const pace: ProducerPace = { rate: 20, window: 128, pollNameServerInterval: 250, tickMs: 100 };
 const pollMs = 500;
 /**
- * A rolling restart can outlast the deadline of its last fault. A single sample would then mistake a brief gap for a
- * lasting stop.
+ * The minimum time for which an outage is observed. A rolling restart can outlast the deadline of its last fault, and a
+ * single sample would then mistake a brief gap for a lasting stop.
  */
-const observedLeastMs = 5 * steadyMs;
+const observedLeastMs = 5 * steadyWritesMs;
 
-/** The observation for each site: how long its clients could not write, in ms, or false if they still cannot. */
-export const outageNote = 'outage';
+/**
+ * The name of the observation that records, for each site, how many ms its clients could not write, or false if they
+ * still cannot.
+ */
+export const outageObservation = 'outage';
 
 /** Measures what a failure does to writes and to acknowledged messages, and expects no particular result. */
 export class OutageMeter {
@@ -55,7 +61,7 @@ export class OutageMeter {
     await awaitTraffic(this.#trial);
     const { operator, cluster, isElected } = this.#trial;
     for (const slave of isElected ? [] : await this.#trial.slaves())
-      await provideTopic(operator, cluster.addressOf(slave), trafficTopic, this.#trial.within('online'));
+      await ensureTopicOnBroker(operator, cluster.addressOf(slave), trafficTopic, this.#trial.within('online'));
     await awaitTopicOnReplicas(this.#trial);
     this.isStarted = true;
   }
@@ -66,23 +72,25 @@ export class OutageMeter {
   }
 
   /**
-   * Measures the outage. The observation lasts from the last fault until `noticedAfterMs`, and gives up after
-   * `recoveredAfterMs`.
+   * Measures the outage. The observation lasts from the last fault until `faultDetectionTimeMs`, and gives up after
+   * `recoveryTimeLimitMs`.
    */
   async measure(): Promise<void> {
     const trial = this.#trial;
     const lastMs = lastFaultMs(trial);
     const faultMs = this.#seriesMs ?? lastMs;
     this.#seriesMs = null;
-    const endMs = Math.max(lastMs + recoveredAfterMs(trial), Date.now() + observedLeastMs);
+    const endMs = Math.max(lastMs + recoveryTimeLimitMs(trial), Date.now() + observedLeastMs);
     const deadline = new LoadAwareDeadline(endMs - Date.now());
     const sites = survivingSites(trial);
     const look = () =>
-      sites.map((site) => Object.assign({ site }, writeRecord(sendsFrom(trial, site), faultMs, Date.now())));
-    // Load does not extend the wait for clients that cannot reach the new master.
+      sites.map((site) =>
+        Object.assign({ site }, computeWriteAvailability(sendsFromSite(trial, site), faultMs, Date.now())),
+      );
+    // Clients that cannot reach the new master are observed only until `endMs`. Machine load does not extend that wait.
     const isDecided = ({ site, isWriting }: Outage['clients'][number]) =>
       isWriting || (Date.now() > endMs && isCutOffFromNewMaster(trial, site, faultMs));
-    const isOver = () => Date.now() > lastMs + noticedAfterMs(trial) && look().every(isDecided);
+    const isOver = () => Date.now() > lastMs + faultDetectionTimeMs(trial) && look().every(isDecided);
     while (!isOver() && deadline.leftMs() > 0) {
       trial.cluster.assertNoUnexpectedExit();
       await delay(pollMs);
@@ -94,14 +102,14 @@ export class OutageMeter {
       wasOverloaded: this.#noteOverloadSince(faultMs),
       clients,
       ...failoverSince(trial, faultMs),
-      stranded: await strandedCount(trial),
+      stranded: await countMessagesOnlyOnDownReplicas(trial),
     });
     for (const { site, isWriting, stoppedMs } of clients) {
-      const stop = stoppedMs > gapMs ? `could not write for ${secondsText(stoppedMs)}` : 'kept writing';
+      const stop = stoppedMs > maxWriteGapMs ? `could not write for ${secondsText(stoppedMs)}` : 'kept writing';
       const text = isWriting ? stop : `could not write at the end of ${secondsText(watchedMs)}`;
-      trial.observe(outageNote, isWriting && stoppedMs, `clients${site === null ? '' : ` in ${site}`} ${text}`);
+      trial.observe(outageObservation, isWriting && stoppedMs, `clients${site === null ? '' : ` in ${site}`} ${text}`);
     }
-    await trial.with(GroupCheck).outlastFaults();
+    await trial.with(GroupTimelineCheck).outlastFaults();
   }
 
   /** How long writes stopped before they resumed. Null if they did not. */
@@ -110,7 +118,10 @@ export class OutageMeter {
     return stops.length === 0 ? null : Math.max(...stops);
   }
 
-  /** @param timedSinceMs the start of the observation, if it ends now and overload would spoil it */
+  /**
+   * Adds the outages that Apache's clients saw to the measurement.
+   * @param timedSinceMs the start of their observation, if it ends now and machine overload would invalidate it
+   */
   addClients(stockClients: readonly ClientOutage[], timedSinceMs?: number): void {
     const wasOverloaded =
       this.#measured.wasOverloaded || (timedSinceMs !== undefined && this.#noteOverloadSince(timedSinceMs));
@@ -137,9 +148,9 @@ export class OutageMeter {
   }
 
   #noteOverloadSince(sinceMs: number): boolean {
-    const wasOverloaded = starvation.stretchIn(sinceMs, Date.now()) >= severeStretch;
+    const wasOverloaded = starvationMonitor.stretchIn(sinceMs, Date.now()) >= severeSlowdownFactor;
     if (wasOverloaded)
-      this.#trial.observe(spoiledMeasurement, true, 'the machine was overloaded while the outage was measured');
+      this.#trial.observe(overloadedMeasurementNote, true, 'the machine was overloaded while the outage was measured');
     return wasOverloaded;
   }
 
@@ -179,7 +190,7 @@ function failoverSince(trial: Trial, faultMs: number): Pick<Outage, 'failedOver'
   const master = terms.findLast(({ seenMs }) => seenMs <= faultMs)?.broker;
   const failedOver = terms.at(-1)?.broker !== master;
   const isGone = failedOver || running.every(({ name }) => name !== master);
-  return { failedOver, acknowledgesEarly: isGone && master !== undefined && acknowledgesEarly(trial, master) };
+  return { failedOver, acknowledgesEarly: isGone && master !== undefined && canAcknowledgeUnreplicated(trial, master) };
 }
 
 /**
@@ -198,14 +209,15 @@ function survivingSites(trial: Trial): readonly (string | null)[] {
   return left.length === 0 ? placement.sites : left;
 }
 
-async function strandedCount(trial: Trial): Promise<number | null> {
+async function countMessagesOnlyOnDownReplicas(trial: Trial): Promise<number | null> {
   const { replicas, running, traffic } = trial;
   if (running.length === replicas.length) return 0;
   const acknowledged = traffic.ledger.attempts.filter(({ outcome }) => outcome === 'SEND_OK');
-  const logs = running.map((server) => storedKeys(trial, server));
+  const logs = running.map((server) => keysInBrokerLog(trial, server));
   const lacking = (all: typeof logs) => acknowledged.filter(({ key }) => !all.some((keys) => keys?.has(key))).length;
   if (!logs.includes(null)) return lacking(logs);
-  // A replica may have more than it serves, so reading over the network can only prove that nothing is stranded.
+  // Some log files cannot be inspected, so read the replicas over the network. A replica may have more than it serves,
+  // so this can only prove that every acknowledged message is on a running replica.
   const from = { topic: traffic.topic, brokerName: trial.group, consumer: 'verdict' };
   await delay(pollMs);
   const reads = running.map((server) =>

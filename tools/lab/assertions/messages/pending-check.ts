@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { ignoreUnlessLabBug } from '../../../base/errors.ts';
-import { drainAs } from '../../traffic/drain.ts';
+import { drainBrokerAs } from '../../traffic/drain.ts';
 import type { PendingTraffic } from '../../traffic/pending/pending-traffic.ts';
 import type { Trial } from '../../trial/trial.ts';
 import type { Judgement } from '../../judge/account.ts';
@@ -8,16 +8,16 @@ import { brokerIntervalMs } from '../intervals.ts';
 import { newestMaster } from './master-read.ts';
 import { groupEvidence } from './message-evidence.ts';
 import { RevocableResponses } from './revocable-responses.ts';
-import { bornDeliveryOf } from '../../traffic/deliveries.ts';
-import type { Messages } from '../../judge/history/messages-reading.ts';
-import type { Tolerance } from '../../judge/history/reading.ts';
+import { deliveryWithBornTime } from '../../traffic/deliveries.ts';
+import type { MessageRows } from '../../judge/history/messages-reading.ts';
+import type { LossTolerance } from '../../judge/history/reading.ts';
 
 interface Waits {
   /** The condition, for the text of a timeout. */
   readonly text: string;
   readonly waitMs: number;
   readonly quietMs: number;
-  /** The group may be unable to deliver, so missing the deadline is no loss. */
+  /** If true, the group may be unable to deliver, so a message that misses the deadline does not count as lost. */
   readonly mayBeUnhealthy?: boolean;
 }
 
@@ -31,7 +31,7 @@ export async function checkPendingTraffic(
   topic: string,
   { rows }: PendingTraffic,
   waits: Waits,
-  tolerance?: Tolerance,
+  tolerance?: LossTolerance,
 ): Promise<Judgement & { readonly failure?: unknown }> {
   const { text, waitMs, quietMs, mayBeUnhealthy } = waits;
   const read = async () => ({
@@ -60,8 +60,8 @@ export async function checkPendingTraffic(
   }
 }
 
-async function readTopic(trial: Trial, topic: string): Promise<Pick<Messages, 'readMs' | 'stored'>> {
+async function readTopic(trial: Trial, topic: string): Promise<Pick<MessageRows, 'readMs' | 'stored'>> {
   const { address } = await newestMaster(trial);
   const from = { topic, brokerName: trial.group, address, consumer: 'verdict' };
-  return { readMs: Date.now(), stored: await drainAs(bornDeliveryOf, trial.operator, from) };
+  return { readMs: Date.now(), stored: await drainBrokerAs(deliveryWithBornTime, trial.operator, from) };
 }

@@ -1,16 +1,16 @@
-import { isOn } from '../../../base/input/settings-file.ts';
+import { isSettingTrue } from '../../../base/input/settings-file.ts';
 import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { awaitCaughtUp } from '../replication/replica-logs.ts';
-import type { Tolerance } from '../../judge/history/reading.ts';
+import type { LossTolerance } from '../../judge/history/reading.ts';
 
 /**
- * Decides which responses a failover may undo: those of a failed master without `allAckInSyncStateSet` that no other
- * replica is known to have.
+ * Decides which of a master's responses a failover may undo. These are the responses of a failed master without
+ * `allAckInSyncStateSet` whose effects no other replica is known to have.
  */
 export class RevocableResponses {
   readonly #trial: Trial;
-  /** Every replica has the effects of the responses before this time. */
+  /** Every replica has the effects of all responses that were sent before this time. */
   #replicatedMs = 0;
 
   constructor(trial: Trial) {
@@ -31,7 +31,7 @@ export class RevocableResponses {
     this.#replicatedMs = nowMs;
   }
 
-  get tolerance(): Tolerance {
+  get tolerance(): LossTolerance {
     const { faults, isElected } = this.#trial;
     const early = faults.ofMasters.filter(({ server }) => isElected && this.#respondsEarly(server));
     return {
@@ -42,6 +42,6 @@ export class RevocableResponses {
   }
 
   #respondsEarly(server: PlannedServer): boolean {
-    return !isOn(this.#trial.cluster.configOf(server).allAckInSyncStateSet);
+    return !isSettingTrue(this.#trial.cluster.configOf(server).allAckInSyncStateSet);
   }
 }

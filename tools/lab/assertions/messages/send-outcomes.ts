@@ -1,10 +1,10 @@
 import type { SendAttempt, OutcomeKind } from '../../judge/history/ledger.ts';
-import { allEndWith, conclusiveStreak, sentSince } from '../../judge/invariants/sends.ts';
-import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
+import { isOutcomeStreak, conclusiveStreak, sentAfterFault } from '../../judge/invariants/sends.ts';
+import { plannedAddress, type PlannedServer } from '../../cluster/plan-servers.ts';
 import { jitterMs } from '../../faults/faults.ts';
 import { ConditionFailure, Inconclusive, ScenarioError } from '../../../base/errors.ts';
 import { tooEarlyFailure } from '../../../base/waiting/too-early.ts';
-import { throughout, until } from '../../../base/waiting/until.ts';
+import { assertHoldsThroughout, until } from '../../../base/waiting/until.ts';
 import { describeKeys, describeSends } from '../../traffic/descriptions.ts';
 import { drainBroker } from '../../traffic/drain.ts';
 import type { Trial } from '../../trial/trial.ts';
@@ -16,22 +16,28 @@ import { tableCopyDeadline } from '../replication/replica-logs.ts';
 /** Tolerance for rounding: client and broker each measure in whole ms, with separate clocks. */
 const roundingMs = 5;
 
-/** The attempts sent after `sinceMs`, by default after the last broker fault, in the order of their responses. */
-function since({ traffic, faults }: Trial, sinceMs = faults.lastMs): SendAttempt[] {
-  return sentSince(traffic.ledger.attempts, sinceMs);
+/**
+ * Returns the send attempts made after `sinceMs`, which defaults to the last broker fault, in the order of their
+ * responses.
+ */
+function sendAttemptsSince({ traffic, faults }: Trial, sinceMs = faults.lastMs): SendAttempt[] {
+  return sentAfterFault(traffic.ledger.attempts, sinceMs);
 }
 
-/** Describes how the last sends ended, for a wait whose own value does not show that. */
+/**
+ * Returns a function that describes how the last sends ended. It is for the failure message of a wait whose polled
+ * value does not show that.
+ */
 function lastSends(trial: Trial, sinceMs?: number): () => string {
-  return () => describeSends(since(trial, sinceMs).slice(-conclusiveStreak));
+  return () => describeSends(sendAttemptsSince(trial, sinceMs).slice(-conclusiveStreak));
 }
 
 const describeSend = (row: SendAttempt | null) => describeSends(row === null ? [] : [row]);
 
 export async function awaitSendOutcome(trial: Trial, outcome: OutcomeKind): Promise<readonly SendAttempt[]> {
   trial.traffic.assertProducing();
-  const poll = () => since(trial).slice(-conclusiveStreak);
-  const all = (rows: readonly SendAttempt[]) => allEndWith(rows, outcome);
+  const poll = () => sendAttemptsSince(trial).slice(-conclusiveStreak);
+  const all = (rows: readonly SendAttempt[]) => isOutcomeStreak(rows, outcome);
   return await until(
     `sends end with ${outcome}`,
     poll,
@@ -50,16 +56,23 @@ export async function awaitSendOutcome(trial: Trial, outcome: OutcomeKind): Prom
 
 export async function assertSendOutcomeStays(trial: Trial, outcome: OutcomeKind): Promise<void> {
   const sinceMs = Date.now();
-  const strange = () => since(trial, sinceMs).find((row) => row.outcome !== outcome) ?? null;
+  const strange = () => sendAttemptsSince(trial, sinceMs).find((row) => row.outcome !== outcome) ?? null;
   const span = { ...trial.within('quiet'), needsHeartbeats: true };
-  await throughout(`sends end with ${outcome}`, strange, (row) => row === null, span, describeSend);
-  if (since(trial, sinceMs).length === 0) throw new ConditionFailure('No send was answered at all.', { isLate: true });
+  await assertHoldsThroughout(`sends end with ${outcome}`, strange, (row) => row === null, span, describeSend);
+  if (sendAttemptsSince(trial, sinceMs).length === 0)
+    throw new ConditionFailure('No send was answered at all.', { isLate: true });
 }
 
 export async function assertNoSendAcknowledged(trial: Trial): Promise<void> {
-  const acknowledged = () => since(trial).find((row) => row.outcome === 'SEND_OK') ?? null;
-  await throughout('no send is acknowledged', acknowledged, (row) => row === null, trial.within('quiet'), describeSend);
-  const tried = () => since(trial).length;
+  const acknowledged = () => sendAttemptsSince(trial).find((row) => row.outcome === 'SEND_OK') ?? null;
+  await assertHoldsThroughout(
+    'no send is acknowledged',
+    acknowledged,
+    (row) => row === null,
+    trial.within('quiet'),
+    describeSend,
+  );
+  const tried = () => sendAttemptsSince(trial).length;
   await until(
     'a send was answered',
     tried,
@@ -77,7 +90,7 @@ export async function assertSendsRefused(trial: Trial, code: number, text: strin
       `Sends should be refused with ${code} ${text}, but one was refused with ${other.code} ${other.remark}.`,
       { isLate: true },
     );
-  const first = since(trial).find((row) => row.outcome === 'refused')!;
+  const first = sendAttemptsSince(trial).find((row) => row.outcome === 'refused')!;
   const afterMs = first.answeredMs - trial.faults.lastMs;
   trial.observe('refuses', afterMs, `the first send was refused after ${afterMs} ms: ${first.remark}`);
 }
@@ -97,7 +110,7 @@ export async function assertReadableFrom(trial: Trial, server: PlannedServer): P
   const { operator, traffic, group } = trial;
   const acknowledged = traffic.ledger.attempts.filter(({ outcome }) => outcome === 'SEND_OK').map(({ key }) => key);
   if (acknowledged.length === 0) throw new Inconclusive('Nothing was compared: no message was acknowledged.');
-  const from = { topic: traffic.topic, brokerName: group, address: addressOf(server), consumer: server.name };
+  const from = { topic: traffic.topic, brokerName: group, address: plannedAddress(server), consumer: server.name };
   const missing = async () => {
     const readable = new Set((await drainBroker(operator, from)).map(({ key }) => key));
     return acknowledged.filter((key) => !readable.has(key));
@@ -116,7 +129,7 @@ export async function assertReadableFrom(trial: Trial, server: PlannedServer): P
 export async function assertSendsStallAsConfigured(trial: Trial): Promise<void> {
   const { server, atMs } = lastFault(trial);
   const [leastMs, mostMs] = syncRemovalRangeMs(trial);
-  const first = () => since(trial, atMs).find(({ outcome }) => outcome === 'SEND_OK') ?? null;
+  const first = () => sendAttemptsSince(trial, atMs).find(({ outcome }) => outcome === 'SEND_OK') ?? null;
   const deadlineMs = Math.max(1, atMs + mostMs - Date.now());
   const seen = await until(
     'a send is acknowledged again',
@@ -139,7 +152,7 @@ export async function assertSendsStallAsConfigured(trial: Trial): Promise<void> 
 /** Asserts that sends after a server's fault are acknowledged sooner than it could be removed from the SyncStateSet. */
 export async function assertSendsDoNotWaitFor(trial: Trial, server: PlannedServer): Promise<void> {
   const { atMs } = trial.faults.of(server);
-  const acknowledged = () => since(trial, atMs).filter(({ outcome }) => outcome === 'SEND_OK').length;
+  const acknowledged = () => sendAttemptsSince(trial, atMs).filter(({ outcome }) => outcome === 'SEND_OK').length;
   const deadlineMs = Math.max(1, atMs + syncRemovalRangeMs(trial)[0] - Date.now());
   const enough = (count: number) => count >= conclusiveStreak;
   await until(
@@ -192,18 +205,18 @@ export async function assertAckJitter(trial: Trial, server: PlannedServer): Prom
 
 function answerTimes(trial: Trial, server: PlannedServer): number[] {
   const { doneMs } = trial.faults.of(server);
-  const acknowledged = since(trial, doneMs).filter(({ outcome }) => outcome === 'SEND_OK');
+  const acknowledged = sendAttemptsSince(trial, doneMs).filter(({ outcome }) => outcome === 'SEND_OK');
   return acknowledged.map(({ sentMs, answeredMs }) => answeredMs - sentMs);
 }
 
 /** Asserts that consumers get no message sent since a replica's fault while that replica is in the SyncStateSet. */
-export async function assertUndeliveredWhileInSet(trial: Trial, server: PlannedServer): Promise<void> {
+export async function assertUndeliveredWhileSlaveInSync(trial: Trial, server: PlannedServer): Promise<void> {
   const { atMs } = trial.faults.of(server);
-  const stored = () => since(trial, atMs).filter(({ outcome }) => outcome === 'FLUSH_SLAVE_TIMEOUT');
+  const stored = () => sendAttemptsSince(trial, atMs).filter(({ outcome }) => outcome === 'FLUSH_SLAVE_TIMEOUT');
   const enough = (rows: readonly SendAttempt[]) => rows.length >= conclusiveStreak;
   const deadline = { ...trial.within('switch'), id: 'sends-wait-for-member' };
   await until(`sends wait for ${server.name}`, stored, enough, deadline, lastSends(trial, atMs));
-  const keys = new Set(since(trial, atMs).map(({ key }) => key));
+  const keys = new Set(sendAttemptsSince(trial, atMs).map(({ key }) => key));
   const seen = trial.traffic.given.find(({ key }) => keys.has(key));
   if (!(await syncStateSetNames(trial)).includes(server.name))
     throw new Inconclusive(`${server.name} left the SyncStateSet before sends could wait for it.`);
@@ -220,17 +233,24 @@ export async function assertUndeliveredWhileInSet(trial: Trial, server: PlannedS
 export async function assertUnreplicatedWithheld(trial: Trial, server: PlannedServer): Promise<void> {
   const { operator, traffic, group, faults } = trial;
   const others = trial.replicas.filter((replica) => replica !== server);
-  // The replica's own faults do not count: a leader that has stepped down and restarts still has its earlier messages.
+  // Look only at the faults of other replicas: a leader that has stepped down and restarts still has its earlier
+  // messages.
   const alone = faults.all.findLast((fault) => others.includes(fault.server));
   if (alone === undefined)
     throw new ScenarioError('This step needs slaves that are down: add "When 2 slaves are killed".');
-  const keys = new Set(since(trial, alone.doneMs).map(({ key }) => key));
+  const keys = new Set(sendAttemptsSince(trial, alone.doneMs).map(({ key }) => key));
   if (keys.size === 0) throw new Inconclusive(`Nothing was checked: no send has ended since ${server.name} is alone.`);
-  const from = { topic: traffic.topic, brokerName: group, address: addressOf(server), consumer: server.name };
+  const from = { topic: traffic.topic, brokerName: group, address: plannedAddress(server), consumer: server.name };
   const poll = async () => (await drainBroker(operator, from)).filter(({ key }) => keys.has(key)).map(({ key }) => key);
   const what = `${server.name} delivers no unreplicated message`;
   try {
-    await throughout(what, poll, (given) => given.length === 0, trial.within('quiet'), describeKeys('it returned'));
+    await assertHoldsThroughout(
+      what,
+      poll,
+      (given) => given.length === 0,
+      trial.within('quiet'),
+      describeKeys('it returned'),
+    );
   } catch (thrown) {
     const healthy = others.find((replica) => trial.running.includes(replica) && !faults.open.includes(replica));
     if (healthy === undefined || !(thrown instanceof ConditionFailure)) throw thrown;
@@ -242,7 +262,7 @@ export async function assertUnreplicatedWithheld(trial: Trial, server: PlannedSe
 }
 
 export async function assertDelivered(trial: Trial, outcome: OutcomeKind): Promise<void> {
-  const wanted = since(trial).filter((row) => row.outcome === outcome);
+  const wanted = sendAttemptsSince(trial).filter((row) => row.outcome === outcome);
   if (wanted.length === 0) throw new ConditionFailure(`No send ended with ${outcome}.`, { isLate: true });
   const missing = () => {
     const seen = new Set(trial.traffic.ledger.deliveries.map(({ key }) => key));

@@ -2,24 +2,24 @@ import path from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
 import { ScenarioError } from '../../../base/errors.ts';
-import { throughout, until } from '../../../base/waiting/until.ts';
+import { assertHoldsThroughout, until } from '../../../base/waiting/until.ts';
 import type { Violation } from '../../judge/history/ledger.ts';
 import { conclusiveStreak } from '../../judge/invariants/sends.ts';
-import { clientOptions } from '../../cluster/client-options.ts';
-import { addressOf } from '../../cluster/plan-servers.ts';
+import { labClientOptions } from '../../cluster/client-options.ts';
+import { plannedAddress } from '../../cluster/plan-servers.ts';
 import { startBackgroundConsumer } from '../../traffic/background-consumer.ts';
 import { startBackgroundProducer } from '../../traffic/background-producer.ts';
 import { describeKeys, describeSends } from '../../traffic/descriptions.ts';
 import { createLedger, type Ledger } from '../../traffic/ledger-files.ts';
 import type { MessageSource } from '../../trial/message-source.ts';
 import { trafficTopic, type Trial } from '../../trial/trial.ts';
-import { checkTopic } from './topic-check.ts';
-import type { Tolerance } from '../../judge/history/reading.ts';
+import { checkTopicMessages } from './topic-check.ts';
+import type { LossTolerance } from '../../judge/history/reading.ts';
 
 const topic = 'SwitchlabSharedTopic';
 /**
- * The window holds all sends that wait for a silent group until they time out, so those do not delay sends to other
- * groups.
+ * The pace of the producer. The window is large enough for all sends that wait for a silent group until they time out,
+ * so that they do not delay sends to other groups.
  */
 const pace = { rate: 20, window: 128 };
 
@@ -33,8 +33,8 @@ interface GroupRoles {
 }
 
 /**
- * Traffic on a topic that every group of a cluster in controller mode serves. The trial's own traffic reaches only its
- * group.
+ * Runs traffic on a topic that every broker group of a cluster in controller mode serves. The trial's main traffic
+ * reaches only the group under test.
  */
 export class SharedTopic implements MessageSource, AsyncDisposable {
   hasUnchecked = false;
@@ -57,7 +57,7 @@ export class SharedTopic implements MessageSource, AsyncDisposable {
     const groups = [this.#trial.group, ...this.#others];
     for (const group of groups) await this.#createTopic(group);
     const ledger = this.#clients.use(createLedger(path.join(options.evidenceFolder, 'shared-topic')));
-    const client = clientOptions(cluster, cluster.addresses('namesrv'), 'new');
+    const client = labClientOptions(cluster, cluster.addresses('namesrv'), 'new');
     const common = { client, ledger, topic, name: 'shared', pollNameServerInterval: 250 };
     this.#clients.use(await startBackgroundConsumer({ ...common, brokerId: 0, commitInterval: 500 }));
     this.#clients.use(
@@ -76,7 +76,7 @@ export class SharedTopic implements MessageSource, AsyncDisposable {
     if (this.#started === null)
       throw new ScenarioError('This step needs an earlier one: add "And traffic on a topic that every group serves".');
     const { ledger, roles } = this.#started;
-    await throughout(
+    await assertHoldsThroughout(
       'the other groups keep their masters and routes',
       () => this.#roles(),
       (now) => isDeepStrictEqual(now, roles),
@@ -86,10 +86,10 @@ export class SharedTopic implements MessageSource, AsyncDisposable {
     await Promise.all(this.#others.map((group) => this.#awaitFlow(ledger, group)));
   }
 
-  async checkRemaining(isHealthy: boolean, tolerance?: Tolerance): Promise<readonly Violation[]> {
+  async checkRemaining(isHealthy: boolean, tolerance?: LossTolerance): Promise<readonly Violation[]> {
     this.hasUnchecked = false;
     await this.#clients[Symbol.asyncDispose]();
-    return await checkTopic(this.#trial, topic, this.#started!.ledger.attempts, isHealthy, {
+    return await checkTopicMessages(this.#trial, topic, this.#started!.ledger.attempts, isHealthy, {
       hasLabContents: true,
       tolerance,
     });
@@ -146,7 +146,7 @@ export class SharedTopic implements MessageSource, AsyncDisposable {
   #describe(all: readonly GroupRoles[]): string {
     const { servers } = this.#trial.cluster.plan;
     const nameAt = (address: string | null) =>
-      servers.find((server) => addressOf(server) === address)?.name ?? address ?? 'no master';
+      servers.find((server) => plannedAddress(server) === address)?.name ?? address ?? 'no master';
     const textOf = ({ group, masterEpoch, syncStateSetEpoch, masters }: GroupRoles) =>
       `${group} had master epoch ${masterEpoch}, SyncStateSet epoch ${syncStateSetEpoch} and ${masters.map(nameAt).join(', ')} in the routes`;
     return all.map(textOf).join('; ');

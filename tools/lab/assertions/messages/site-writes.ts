@@ -1,6 +1,6 @@
 import { ConditionFailure, ScenarioError } from '../../../base/errors.ts';
 import { secondsText } from '../../../base/text/units.ts';
-import { throughout, until } from '../../../base/waiting/until.ts';
+import { assertHoldsThroughout, until } from '../../../base/waiting/until.ts';
 import type { SendAttempt } from '../../judge/history/ledger.ts';
 import { conclusiveStreak } from '../../judge/invariants/sends.ts';
 import { clientsName } from '../../cluster/plan-links.ts';
@@ -8,17 +8,17 @@ import { faults } from '../../faults/faults.ts';
 import { describeSends } from '../../traffic/descriptions.ts';
 import { siteArea } from '../../trial/areas.ts';
 import type { Trial } from '../../trial/trial.ts';
-import { isStoredElsewhere } from '../roles/masters.ts';
-import type { Timed } from '../../judge/history/events.ts';
+import { isAcknowledgedByOtherBroker } from '../roles/masters.ts';
+import type { TimedEvent } from '../../judge/history/events.ts';
 
 /** The sends of the clients in a site, or of all clients. */
-export function sendsFrom(trial: Trial, site: string | null): readonly SendAttempt[] {
+export function sendsFromSite(trial: Trial, site: string | null): readonly SendAttempt[] {
   return trial.traffic.attemptsOf(site === null ? null : clientsName(site));
 }
 
-/** When the latest fault of a server or link had been injected. */
+/** Returns the time at which the latest fault of a server or link was injected. */
 export function lastFaultMs({ cluster }: Trial): number {
-  const isFault = (event: Timed) =>
+  const isFault = (event: TimedEvent) =>
     event.kind === 'request' ||
     (event.kind === 'fault' && event.what === 'begins') ||
     (event.kind === 'link' && event.what !== 'healed');
@@ -46,7 +46,13 @@ export async function assertSiteCannotWrite(trial: Trial, site: string): Promise
   const describe = (all: readonly SendAttempt[]) => describeSends(all.slice(-conclusiveStreak));
   await until(`clients in ${site} try to write`, sends, ({ length }) => length > 0, trial.within('switch'), describe);
   const deadline = { ...trial.within('quiet'), id: 'site-cannot-write' };
-  await throughout(`clients in ${site} cannot write`, sends, (all) => !all.some(isAcknowledged), deadline, describe);
+  await assertHoldsThroughout(
+    `clients in ${site} cannot write`,
+    sends,
+    (all) => !all.some(isAcknowledged),
+    deadline,
+    describe,
+  );
   trial.observe('writes', false, `clients in ${site} cannot write`);
 }
 
@@ -54,7 +60,8 @@ export async function assertSiteCannotWrite(trial: Trial, site: string): Promise
 export async function assertFailoverWithin(trial: Trial, limitMs: number): Promise<void> {
   const { server, name, atMs } = trial.faults.lostMaster;
   const { attempts } = trial.traffic.ledger;
-  const first = () => attempts.find((row) => row.answeredMs >= atMs && isStoredElsewhere(row, server)) ?? null;
+  const first = () =>
+    attempts.find((row) => row.answeredMs >= atMs && isAcknowledgedByOtherBroker(row, server)) ?? null;
   const expected = `another replica accepts writes within ${limitMs / 1000} s`;
   // Wait beyond the objective, so that a failure says by how much it was missed.
   const deadline = { deadlineMs: limitMs + trial.within('switch').deadlineMs, id: 'recovery-objective', expected };
@@ -75,10 +82,10 @@ export async function assertFailoverWithin(trial: Trial, limitMs: number): Promi
 }
 
 function sendsSinceNow(trial: Trial, site: string): () => SendAttempt[] {
-  // Throws for a site that does not exist.
+  // Validate the site's name: this call throws if the site does not exist.
   siteArea(trial, site);
   const fromMs = Date.now();
-  return () => sendsFrom(trial, site).filter(({ sentMs }) => sentMs >= fromMs);
+  return () => sendsFromSite(trial, site).filter(({ sentMs }) => sentMs >= fromMs);
 }
 
 function isAcknowledged({ outcome }: SendAttempt): boolean {

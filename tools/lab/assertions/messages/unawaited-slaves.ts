@@ -1,14 +1,14 @@
 import { ConditionFailure, ScenarioError } from '../../../base/errors.ts';
-import { isOn } from '../../../base/input/settings-file.ts';
+import { isSettingTrue } from '../../../base/input/settings-file.ts';
 import type { OutcomeKind } from '../../judge/history/ledger.ts';
 import type { Trial } from '../../trial/trial.ts';
-import { durabilityOf } from './durability.ts';
+import { groupDurabilitySettings } from './durability.ts';
 
 /**
- * Runs a check which expects that a faulty slave holds up sends. If it fails although the settings tell the master to
- * wait for no slave, the scenario is wrong, and not the server.
+ * Runs a check that expects a faulty slave to hold up sends. If the check fails and the settings tell the master to
+ * wait for no slave, it throws `ScenarioError`, because the scenario is wrong and not the server.
  */
-export async function expectingAwaitedSlave(trial: Trial, check: () => Promise<unknown>): Promise<void> {
+export async function runCheckNeedingSyncSlave(trial: Trial, check: () => Promise<unknown>): Promise<void> {
   try {
     await check();
   } catch (thrown) {
@@ -23,14 +23,17 @@ export async function expectingAwaitedSlave(trial: Trial, check: () => Promise<u
   }
 }
 
-/** Like `expectingAwaitedSlave`, if only a slave can cause the outcome. */
-export async function expectingOutcome(
+/**
+ * Runs a check that expects a send outcome. If only a slave can cause that outcome, the check runs through
+ * `runCheckNeedingSyncSlave`.
+ */
+export async function runSendOutcomeCheck(
   trial: Trial,
   outcome: OutcomeKind,
   check: (trial: Trial, outcome: OutcomeKind) => Promise<unknown>,
 ): Promise<void> {
   const isOfSlave = outcome === 'FLUSH_SLAVE_TIMEOUT' || outcome === 'SLAVE_NOT_AVAILABLE';
-  await (isOfSlave ? expectingAwaitedSlave(trial, () => check(trial, outcome)) : check(trial, outcome));
+  await (isOfSlave ? runCheckNeedingSyncSlave(trial, () => check(trial, outcome)) : check(trial, outcome));
 }
 
 function hasOnlyFaultySlaves({ faults, replicas }: Trial, master: string): boolean {
@@ -41,7 +44,11 @@ function awaitsSlave(trial: Trial, master: string): boolean {
   if (trial.mode === 'dledger') return true;
   const server = trial.replicas.find(({ name }) => name === master)!;
   const { minInSyncReplicas = 1 } = trial.cluster.settingsOverTime(server).at(-1)!;
-  const { brokerRole, allAckInSyncStateSet, inSyncReplicas = 1 } = durabilityOf(trial).brokers.get(master)!.at(-1)!;
+  const {
+    brokerRole,
+    allAckInSyncStateSet,
+    inSyncReplicas = 1,
+  } = groupDurabilitySettings(trial).brokers.get(master)!.at(-1)!;
   if (trial.mode === 'fixed') return brokerRole === 'SYNC_MASTER' && Number(inSyncReplicas) > 1;
-  return isOn(allAckInSyncStateSet) || Number(inSyncReplicas) > 1 || Number(minInSyncReplicas) > 1;
+  return isSettingTrue(allAckInSyncStateSet) || Number(inSyncReplicas) > 1 || Number(minInSyncReplicas) > 1;
 }

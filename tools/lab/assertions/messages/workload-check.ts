@@ -2,25 +2,25 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { ignoreUnlessLabBug, type Inconclusive, NotYet, ScenarioError } from '../../../base/errors.ts';
 import type { FailureFields } from '../../../base/failure.ts';
 import { type Violation, keysOf, type SendAttempt } from '../../judge/history/ledger.ts';
-import { clientOptions } from '../../cluster/client-options.ts';
+import { labClientOptions } from '../../cluster/client-options.ts';
 import type { PlannedServer } from '../../cluster/plan-servers.ts';
-import type { KindCount } from '../../run/outage.ts';
+import type { MessageKindCount } from '../../run/outage.ts';
 import { assertNoViolations } from '../../run/violations.ts';
 import type { MessageSource } from '../../trial/message-source.ts';
 import type { Trial } from '../../trial/trial.ts';
-import { partsFor, type WorkloadPart } from '../../traffic/workload/kinds.ts';
+import { workloadPartsForRelease, type WorkloadPart } from '../../traffic/workload/kinds.ts';
 import { readQueues } from '../../traffic/workload/served-queues.ts';
 import { Workload, type WorkloadOptions } from '../../traffic/workload/workload.ts';
-import { transactionRoundMs } from '../intervals.ts';
+import { transactionCheckDelayMs } from '../intervals.ts';
 import { LogExpiry } from '../replication/log-expiry.ts';
-import { newestMaster, standingOf } from './master-read.ts';
+import { newestMaster, checkMasterStanding } from './master-read.ts';
 import { groupEvidence } from './message-evidence.ts';
-import { WrittenDeliveries } from './written-deliveries.ts';
+import { DueMessageWatcher } from './written-deliveries.ts';
 import type { ServedQueue } from '../../judge/invariants/replica-differences.ts';
-import { isGrave } from '../../judge/checks.ts';
+import { isSafetyViolationOrLoss } from '../../judge/checks.ts';
 import type { Judgement } from '../../judge/account.ts';
 import type { MessagesReading } from '../../judge/history/messages-reading.ts';
-import type { Tolerance } from '../../judge/history/reading.ts';
+import type { LossTolerance } from '../../judge/history/reading.ts';
 
 type WorkloadReading = Omit<MessagesReading, 'atMs' | 'wait'> & { readonly sends: readonly SendAttempt[] };
 
@@ -29,7 +29,7 @@ export class WorkloadCheck implements MessageSource, AsyncDisposable {
   /** What was sent to the stores before they were upgraded. */
   earlierSends: readonly SendAttempt[] = [];
   hasUnchecked = false;
-  /** Reads more evidence from the log files, for a reading in which something is missing. */
+  /** An optional hook that reads more evidence from the log files when a message is missing. */
   readLogs?: (master: PlannedServer, sends: readonly SendAttempt[]) => Partial<MessagesReading>;
   readonly #trial: Trial;
   #workload: Workload | null = null;
@@ -50,7 +50,7 @@ export class WorkloadCheck implements MessageSource, AsyncDisposable {
     return this.#workload;
   }
 
-  /** Resolves when a message of each kind has been acknowledged. */
+  /** Starts the workload, and resolves when a message of each kind has been acknowledged. */
   async start(without: readonly WorkloadPart[], create?: (options: WorkloadOptions) => Workload): Promise<void> {
     if (this.#workload !== null)
       throw new ScenarioError('An earlier step has started the production workload already.');
@@ -61,11 +61,11 @@ export class WorkloadCheck implements MessageSource, AsyncDisposable {
     } = this.#trial;
     const brokers = [await this.#trial.master(), ...(await this.#trial.slaves())];
     const release = brokers.some(({ target }) => target.release === 'old') ? 'old' : 'new';
-    const parts = partsFor(release, without);
+    const parts = workloadPartsForRelease(release, without);
     this.#startedMs = Date.now();
     const workload = await Workload.start(
       {
-        client: clientOptions(cluster, cluster.addresses('namesrv'), release),
+        client: labClientOptions(cluster, cluster.addresses('namesrv'), release),
         brokers: [...neighbours(this.#trial), ...brokers].map((server) => cluster.addressOf(server)),
         parts,
         seed,
@@ -80,7 +80,7 @@ export class WorkloadCheck implements MessageSource, AsyncDisposable {
     this.#trial.addClients(workload);
     this.#trial.history.require('nothing-invented', 'contents');
     cluster.beforeFault.add(() => workload.burst());
-    if (this.readLogs === undefined) this.#trial.with(WrittenDeliveries).watch();
+    if (this.readLogs === undefined) this.#trial.with(DueMessageWatcher).watch();
     observe('workload', parts.join(), `the production workload: ${parts.join(', ')}`);
     await workload.awaitAcknowledged(workload.kinds);
   }
@@ -92,10 +92,10 @@ export class WorkloadCheck implements MessageSource, AsyncDisposable {
   }
 
   /**
-   * Ends the sends, and asserts that every protected message is stored and has reached its consumer.
-   * @param goesOn afterwards, a workload that was not idle sends again
+   * Stops sending, and asserts that every protected message is stored and has reached its consumer.
+   * @param goesOn if true, the workload resumes afterwards, unless it was idle
    */
-  async assertAllKept(tolerance?: Tolerance, goesOn = false): Promise<void> {
+  async assertAllKept(tolerance?: LossTolerance, goesOn = false): Promise<void> {
     const { isIdle } = this.workload;
     const { violations, overload } = await this.#checkAll(tolerance);
     assertNoViolations(violations, this.#trial.options.evidenceFolder, overload);
@@ -105,7 +105,7 @@ export class WorkloadCheck implements MessageSource, AsyncDisposable {
   }
 
   /** Ends the sends, and counts the messages of each kind. The violations are the losses that the settings forbid. */
-  async count(): Promise<{ counts: KindCount[]; violations: readonly Violation[]; overload?: Inconclusive }> {
+  async count(): Promise<{ counts: MessageKindCount[]; violations: readonly Violation[]; overload?: Inconclusive }> {
     const { violations, overload } = await this.#checkAll();
     const counts = this.workload.kinds.map((kind) => {
       const keys = keysOf(this.workload.sends.filter((send) => send.kind === kind && send.outcome === 'SEND_OK'));
@@ -120,14 +120,14 @@ export class WorkloadCheck implements MessageSource, AsyncDisposable {
     await this.workload.pause();
     const reading = await this.#reader(Date.now())().catch(ignoreUnlessLabBug);
     if (reading === null) return [];
-    return this.#record({ ...reading, wait: 'none' }).violations.filter(isGrave);
+    return this.#record({ ...reading, wait: 'none' }).violations.filter(isSafetyViolationOrLoss);
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
     await this.#workload?.[Symbol.asyncDispose]();
   }
 
-  async #checkAll(tolerance?: Tolerance) {
+  async #checkAll(tolerance?: LossTolerance) {
     await this.workload.pause();
     await delay(this.workload.sends.reduce((most, { dueMs = 0 }) => Math.max(most, dueMs - Date.now()), 0));
     const result = await this.#check(Infinity, undefined, tolerance);
@@ -135,10 +135,10 @@ export class WorkloadCheck implements MessageSource, AsyncDisposable {
     return result;
   }
 
-  async #check(untilMs: number, fields?: FailureFields, tolerance?: Tolerance) {
+  async #check(untilMs: number, fields?: FailureFields, tolerance?: LossTolerance) {
     const { history, options } = this.#trial;
     const deadline = {
-      deadlineMs: options.profile.deadlines.switch + transactionRoundMs(this.#trial),
+      deadlineMs: options.profile.deadlines.switch + transactionCheckDelayMs(this.#trial),
       pollMs: 400,
       backsOff: true,
     };
@@ -162,8 +162,11 @@ export class WorkloadCheck implements MessageSource, AsyncDisposable {
     );
   }
 
-  /** The returned function reads everything from a master once, and then only its new messages. */
-  #reader(untilMs: number, fields?: FailureFields, tolerance?: Tolerance): () => Promise<WorkloadReading> {
+  /**
+   * Returns a function that reads the workload's messages from the master. Its first call reads everything, and later
+   * calls read only the new messages of the same master.
+   */
+  #reader(untilMs: number, fields?: FailureFields, tolerance?: LossTolerance): () => Promise<WorkloadReading> {
     const trial = this.#trial;
     const { workload } = this;
     let last: { readonly name: string; readonly queues: readonly ServedQueue[] } | undefined;
@@ -177,7 +180,8 @@ export class WorkloadCheck implements MessageSource, AsyncDisposable {
         workload.topics,
         last?.name === name ? last.queues : [],
       );
-      if ((await standingOf(trial, name)) !== 'confirmed') throw new NotYet(`${name} is not confirmed as master.`);
+      if ((await checkMasterStanding(trial, name)) !== 'confirmed')
+        throw new NotYet(`${name} is not confirmed as master.`);
       last = { name, queues };
       this.#lastMaster = name;
       const others = await Promise.all(
@@ -193,7 +197,8 @@ export class WorkloadCheck implements MessageSource, AsyncDisposable {
       return {
         type: 'messages',
         standing: 'confirmed',
-        // The brokers that upgraded a store have not saved all their progress.
+        // Always tolerate duplicates on upgraded stores, because the brokers that wrote them before the upgrade did not
+        // save all their progress.
         tolerates: ['revoked-deliveries', this.earlierSends.length > 0 ? 'repeats' : 'repeats-after-faults'],
         skipsReported: true,
         sends,
@@ -206,7 +211,7 @@ export class WorkloadCheck implements MessageSource, AsyncDisposable {
         failed: [...workload.failed.values()],
         stored: queues.concat(...others).flatMap(({ messages }) => messages),
         expiredBelow: trial.with(LogExpiry).expiredBelow,
-        truncated: trial.with(WrittenDeliveries).truncatedFor(trial.cluster.server(name)),
+        truncated: trial.with(DueMessageWatcher).truncatedFor(trial.cluster.server(name)),
         group: groupEvidence(trial, tolerance),
       };
     };

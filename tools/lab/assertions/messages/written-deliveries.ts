@@ -9,10 +9,11 @@ import { logFolder } from '../replication/replica-logs.ts';
 const topics = [messageKinds.timer.topic, messageKinds.delayed.topic];
 
 /**
- * Watches the replicas' log files during faults for due messages that were written to their topic. If such a message is
- * lost, the timer did its work and a truncation undid it, which is another bug than a timer that skips it.
+ * Watches the replicas' log files during faults for timer and delayed messages that were written to their real topic
+ * when due. If such a message is lost, the timer worked and a log truncation removed the message, which is a different
+ * bug from a timer that skips it.
  */
-export class WrittenDeliveries implements AsyncDisposable {
+export class DueMessageWatcher implements AsyncDisposable {
   readonly #keys = new Set<string>();
   /** The logs are known to be equal below this offset. */
   #fromOffset = 0;
@@ -36,18 +37,23 @@ export class WrittenDeliveries implements AsyncDisposable {
       try {
         for (const key of this.#keysOf(server)) this.#keys.add(key);
       } catch (thrown) {
-        // A step or the broker may be deleting the files.
+        // Ignore read errors, because a step or the broker may be deleting the files.
         ignoreUnlessLabBug(thrown);
       }
   }
 
-  /** From now on, nothing below this offset counts as an unreplicated tail. */
+  /**
+   * Records that all replicas have the log up to `logEnd`, so that nothing below it counts as unreplicated any more.
+   */
   noteReplicated(logEnd: number): void {
     this.#fromOffset = logEnd;
     this.#keys.clear();
   }
 
-  /** The keys that a replica has written since then, and that this master's log lacks. */
+  /**
+   * Returns the keys of due messages that some replica has written since the last `noteReplicated`, and that this
+   * master's log lacks.
+   */
   truncatedFor(master: PlannedServer): Set<string> {
     return this.#keys.size === 0 ? new Set() : this.#keys.difference(new Set(this.#keysOf(master)));
   }

@@ -1,6 +1,6 @@
 import type { ConsumerOffsets } from '../../../../reference-impl/client/offset-calls.ts';
 import { offsetCopyMs } from '../../judge/invariants/consumer-offsets.ts';
-import { addressOf } from '../../cluster/plan-servers.ts';
+import { plannedAddress } from '../../cluster/plan-servers.ts';
 import { listText } from '../../../base/text/list.ts';
 import { until } from '../../../base/waiting/until.ts';
 import type { Trial } from '../../trial/trial.ts';
@@ -11,7 +11,7 @@ export async function awaitOffsetsOnSlaves(
   accept: (offsets: ConsumerOffsets) => boolean,
 ): Promise<void> {
   const slaves = await trial.slaves();
-  const poll = () => Promise.all(slaves.map((slave) => trial.operator.consumerOffsets(addressOf(slave))));
+  const poll = () => Promise.all(slaves.map((slave) => trial.operator.consumerOffsets(plannedAddress(slave))));
   const deadlineMs = offsetCopyMs() + trial.within('switch').deadlineMs;
   const describe = (tables: readonly ConsumerOffsets[]) =>
     `the offsets of ${listText(slaves.filter((_, i) => !accept(tables[i]!)).map(({ name }) => name))} did not have it`;

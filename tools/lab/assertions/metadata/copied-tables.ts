@@ -1,6 +1,6 @@
 import type { SubscriptionGroup } from '../../../../reference-impl/client/subscription-group.ts';
 import { watchedGroup } from '../group/group-check.ts';
-import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
+import { plannedAddress, type PlannedServer } from '../../cluster/plan-servers.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { ConditionFailure } from '../../../base/errors.ts';
 import { listText } from '../../../base/text/list.ts';
@@ -8,7 +8,10 @@ import { until } from '../../../base/waiting/until.ts';
 import { brokerAccountKey, whyCopyIsRefused, explainRefusedCopy } from './copy-permission.ts';
 import { tableCopyDeadline } from '../replication/replica-logs.ts';
 
-/** Enough entries that a poll catches a table that is cleared and refilled. */
+/**
+ * The number of topics and of consumer groups to create. It is large enough for a poll to catch a table that is being
+ * cleared and refilled.
+ */
 const count = 40;
 const copiesWatched = 3;
 const topics = Array.from({ length: count }, (_, i) => `Copied-${i}`);
@@ -27,7 +30,7 @@ export const subscriptionGroupDefaults: Omit<SubscriptionGroup, 'groupName'> = {
 };
 
 /** Creates topics and consumer groups on a trial's master, and checks that replicas copy and keep them. */
-export class CopiedTables {
+export class MetadataCopyCheck {
   readonly #trial: Trial;
   readonly #missed: string[] = [];
 
@@ -36,7 +39,7 @@ export class CopiedTables {
   }
 
   async create(attributes?: string): Promise<void> {
-    const master = addressOf(await this.#trial.master());
+    const master = plannedAddress(await this.#trial.master());
     const { operator } = this.#trial;
     for (const topicName of topics)
       await operator.createTopic(master, { topicName, readQueueNums: 1, writeQueueNums: 1, perm: 6, attributes });
@@ -45,7 +48,10 @@ export class CopiedTables {
     this.#trial.observe('made', count, `${count} topics (${attributes ?? 'no attributes'}) and ${count} groups`);
   }
 
-  /** Waits until these replicas have all of them. A master copies from no one, so it is checked without waiting. */
+  /**
+   * Waits until these replicas have all the created topics and consumer groups. A master copies from no other replica,
+   * so it is checked without waiting.
+   */
   async assertOn(servers: readonly PlannedServer[]): Promise<void> {
     const poll = async () => (await Promise.all(servers.map((server) => this.#missingFrom(server)))).flat();
     const none = (missing: readonly string[]) => missing.length === 0;
@@ -75,7 +81,7 @@ export class CopiedTables {
    * meanwhile.
    */
   async growWhileWatched(): Promise<void> {
-    const master = addressOf(await this.#trial.master());
+    const master = plannedAddress(await this.#trial.master());
     const { operator } = this.#trial;
     let polls = 0;
     for (let copy = 1; copy <= copiesWatched; copy++) {
@@ -113,7 +119,8 @@ export class CopiedTables {
   }
 
   /**
-   * Asserts that the new master has none of them, and that the lab diagnoses the missing broker account as the cause.
+   * Asserts that the new master has none of the created topics and consumer groups, and that the lab diagnoses the
+   * missing broker account as the cause.
    */
   async assertMissingWithoutAccount(master: PlannedServer): Promise<void> {
     const missing = await this.#missingFrom(master);
@@ -130,8 +137,8 @@ export class CopiedTables {
 
   async #poll(server: PlannedServer): Promise<{ readonly missing: readonly string[]; readonly topics: Set<string> }> {
     const { operator } = this.#trial;
-    const hasTopics = await operator.topicConfigs(addressOf(server));
-    const hasGroups = await operator.subscriptionGroups(addressOf(server));
+    const hasTopics = await operator.topicConfigs(plannedAddress(server));
+    const hasGroups = await operator.subscriptionGroups(plannedAddress(server));
     const missing = [
       ...topics.filter((name) => hasTopics[name] === undefined),
       ...groups.filter((name) => hasGroups[name] === undefined),

@@ -1,6 +1,6 @@
 import { createRemotingClient } from '../../../../reference-impl/remoting/client.ts';
 import { RequestCode, ResponseCode } from '../../../../reference-impl/remoting/codes.ts';
-import { innerUser } from '../../access/account.ts';
+import { innerClientAccount } from '../../access/account.ts';
 import { watchedGroup } from '../group/group-check.ts';
 import {
   currentSettings,
@@ -14,8 +14,8 @@ import type { Trial } from '../../trial/trial.ts';
 
 const timeoutMs = 5_000;
 /**
- * The key of a broker's own credentials. Without it, a master with access control refuses to let its slaves copy its
- * tables.
+ * The configuration key for a broker's own credentials. Without it, a master with access control refuses to let its
+ * slaves copy its tables.
  */
 export const brokerAccountKey = 'innerClientAuthenticationCredentials';
 
@@ -48,7 +48,7 @@ export async function explainRefusedCopy(trial: Trial, thrown: unknown): Promise
 }
 
 async function refusalOf(group: WatchedGroup, master: WatchedServer, slave: WatchedServer): Promise<string | null> {
-  const account = innerUser(currentSettings(slave));
+  const account = innerClientAccount(currentSettings(slave));
   // Connect from the brokers' address, which may be on an allow list, not from that of the lab's clients.
   const client = createRemotingClient({
     ...group.clientOptions('new'),

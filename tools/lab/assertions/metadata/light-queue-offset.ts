@@ -1,18 +1,18 @@
 import { RequestCode } from '../../../../reference-impl/remoting/codes.ts';
 import { until } from '../../../base/waiting/until.ts';
-import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
+import { plannedAddress, type PlannedServer } from '../../cluster/plan-servers.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { tableCopyDeadline } from '../replication/replica-logs.ts';
 
 const committed = { topic: '%LMQ%queue', consumerGroup: '%LMQ%group', queueId: 0, offset: 7 };
 
-export async function commitLightOffset(trial: Trial): Promise<void> {
+export async function commitLightQueueOffset(trial: Trial): Promise<void> {
   const master = await trial.master();
-  await trial.operator.commitOffset(addressOf(master), committed);
-  await awaitLightOffset(trial, master);
+  await trial.operator.commitOffset(plannedAddress(master), committed);
+  await awaitLightQueueOffset(trial, master);
 }
 
-export async function awaitLightOffset(trial: Trial, server: PlannedServer): Promise<void> {
+export async function awaitLightQueueOffset(trial: Trial, server: PlannedServer): Promise<void> {
   const { topic, consumerGroup, queueId, offset } = committed;
   const request = {
     code: RequestCode.QUERY_CONSUMER_OFFSET,

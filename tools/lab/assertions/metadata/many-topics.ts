@@ -1,12 +1,12 @@
 import { until } from '../../../base/waiting/until.ts';
-import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
+import { plannedAddress, type PlannedServer } from '../../cluster/plan-servers.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { tableCopyDeadline } from '../replication/replica-logs.ts';
 
 const inFlight = 8;
 
 /** Creates more topics than fit into one page of a slave's table copy. */
-export class ManyTopics {
+export class ManyTopicsCopyCheck {
   readonly #trial: Trial;
   #names: readonly string[] = [];
 
@@ -15,7 +15,7 @@ export class ManyTopics {
   }
 
   async create(count: number): Promise<void> {
-    const master = addressOf(await this.#trial.master());
+    const master = plannedAddress(await this.#trial.master());
     this.#names = Array.from({ length: count }, (_, i) => `Many-${i}`);
     const remaining = this.#names.values();
     const createRemaining = async () => {
@@ -28,7 +28,7 @@ export class ManyTopics {
   async assertOn(server: PlannedServer): Promise<void> {
     const total = this.#names.length;
     const poll = async () => {
-      const topics = await this.#trial.operator.topicConfigs(addressOf(server));
+      const topics = await this.#trial.operator.topicConfigs(plannedAddress(server));
       return this.#names.filter((name) => name in topics).length;
     };
     await until(

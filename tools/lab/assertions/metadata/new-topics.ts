@@ -1,4 +1,4 @@
-import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
+import { plannedAddress, type PlannedServer } from '../../cluster/plan-servers.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { drainBroker } from '../../traffic/drain.ts';
 import { ConditionFailure } from '../../../base/errors.ts';
@@ -10,7 +10,7 @@ import { tableCopyDeadline } from '../replication/replica-logs.ts';
 const topics = Array.from({ length: 5 }, (_, i) => `New-${i}`);
 
 /** Topics created just before the master fails, each with one message. */
-export class NewTopics {
+export class NewTopicsFailoverCheck {
   readonly #trial: Trial;
   readonly #acknowledged: string[] = [];
 
@@ -19,7 +19,7 @@ export class NewTopics {
   }
 
   async fill(): Promise<void> {
-    const address = addressOf(await this.#trial.master());
+    const address = plannedAddress(await this.#trial.master());
     const { group: brokerName, operator } = this.#trial;
     for (const topic of topics) {
       await operator.createTopic(address, { topicName: topic, readQueueNums: 1, writeQueueNums: 1, perm: 6 });
@@ -37,7 +37,7 @@ export class NewTopics {
 
   async assertOn(servers: readonly PlannedServer[]): Promise<void> {
     const { operator } = this.#trial;
-    const addresses = servers.map(addressOf);
+    const addresses = servers.map(plannedAddress);
     const poll = () =>
       Promise.all(addresses.flatMap((address) => topics.map((topic) => operator.topicStats(address, topic))));
     try {
@@ -57,7 +57,7 @@ export class NewTopics {
    */
   async assertReadableFrom(server: PlannedServer): Promise<void> {
     const { group, operator } = this.#trial;
-    const address = addressOf(server);
+    const address = plannedAddress(server);
     const lacks = async (topic: string) => {
       const routed = (await this.#trial.routes(topic)).every(({ master }) => master === address);
       const from = { topic, brokerName: group, address, consumer: 'new-topics' };

@@ -1,4 +1,4 @@
-import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
+import { plannedAddress, type PlannedServer } from '../../cluster/plan-servers.ts';
 import { ConditionFailure } from '../../../base/errors.ts';
 import { until } from '../../../base/waiting/until.ts';
 import type { Trial } from '../../trial/trial.ts';
@@ -20,10 +20,13 @@ export class OffsetReset {
     this.#trial = trial;
   }
 
-  /** Rewinds one queue's offset, like `resetOffsetByTime`, and resolves when every slave has copied offsets since. */
+  /**
+   * Rewinds one queue's offset, like `resetOffsetByTime`, and resolves when every slave has copied the offsets after
+   * that.
+   */
   async reset(): Promise<void> {
     const { operator, traffic } = this.#trial;
-    const master = addressOf(await this.#trial.master());
+    const master = plannedAddress(await this.#trial.master());
     const poll = () => operator.maxOffset(master, traffic.topic, queueId);
     const enough = (messages: number) => messages >= readTo;
     await until(
@@ -45,13 +48,14 @@ export class OffsetReset {
     await commit(queueId, readTo);
     await isCopied(queueId);
     await commit(queueId, setTo);
-    // A marker in another queue: a slave that has it has copied after the reset.
+    // Commit a marker offset in another queue. A slave that has the marker must have copied the offsets after the
+    // reset.
     await commit(otherQueueId, readTo);
     await isCopied(otherQueueId);
   }
 
   async assertKeptBy(server: PlannedServer): Promise<void> {
-    const offset = (await this.#trial.operator.consumerOffsets(addressOf(server)))[this.#key]?.[queueId] ?? null;
+    const offset = (await this.#trial.operator.consumerOffsets(plannedAddress(server)))[this.#key]?.[queueId] ?? null;
     const text = `${server.name} starts the consumer group at offset ${offset}, but an operator had reset it to ${setTo}`;
     this.#trial.observe('set back', offset ?? 'nowhere', text);
     if (offset !== setTo) throw new ConditionFailure(`${text}.`, { id: 'offset-reset-kept' });

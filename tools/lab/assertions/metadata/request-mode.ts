@@ -11,7 +11,7 @@ interface RequestModes {
   readonly messageRequestModeMap: Partial<Record<string, Partial<Record<string, { readonly mode: string }>>>>;
 }
 
-/** Does what `mqadmin setConsumeMode` does on one broker. */
+/** Switches a consumer group to POP on one broker, as `mqadmin setConsumeMode` does. */
 export async function setPopMode(
   trial: Trial,
   server: PlannedServer,

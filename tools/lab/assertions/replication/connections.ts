@@ -1,13 +1,13 @@
 import type { HaStatus } from '../../../../reference-impl/client/broker-calls.ts';
 import type { SendOutcome } from '../../../../reference-impl/client/send-outcome.ts';
-import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
+import { plannedAddress, type PlannedServer } from '../../cluster/plan-servers.ts';
 import { ConditionFailure } from '../../../base/errors.ts';
 import { until } from '../../../base/waiting/until.ts';
 import type { Trial } from '../../trial/trial.ts';
 
 export async function assertOnlySlavesConnected(trial: Trial): Promise<void> {
   const slaves = (await trial.slaves()).length;
-  const master = addressOf(await trial.master());
+  const master = plannedAddress(await trial.master());
   const only = ({ haConnectionInfo }: HaStatus) => haConnectionInfo.length === slaves;
   const what = `the master counts ${slaves} replication connections, one for each slave`;
   await until(
@@ -36,6 +36,6 @@ export async function assertBrokersRefuseSends(trial: Trial, servers: readonly P
 export async function probeSend({ operator, group }: Trial, server: PlannedServer): Promise<SendOutcome> {
   // Every broker has this topic from the start, so a refusal cannot be due to a missing topic.
   const queue = { topic: 'BenchmarkTest', brokerName: group, queueId: 0 };
-  const { outcome } = await operator.send(addressOf(server), 'PG_stranger', queue, { body: Buffer.from('x') });
+  const { outcome } = await operator.send(plannedAddress(server), 'PG_stranger', queue, { body: Buffer.from('x') });
   return outcome;
 }

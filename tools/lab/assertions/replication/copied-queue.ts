@@ -1,11 +1,11 @@
 import { ConditionFailure } from '../../../base/errors.ts';
 import { until } from '../../../base/waiting/until.ts';
-import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
-import { provideTopic } from '../../traffic/provide-topic.ts';
-import type { SendOrder } from '../../traffic/sender.ts';
+import { plannedAddress, type PlannedServer } from '../../cluster/plan-servers.ts';
+import { ensureTopicOnBroker } from '../../traffic/provide-topic.ts';
+import type { SendSpec } from '../../traffic/sender.ts';
 import { DirectSender } from '../../trial/direct-sender.ts';
 import type { Trial } from '../../trial/trial.ts';
-import { logEnds } from './log-files.ts';
+import { fetchLogOffsetRange } from './log-files.ts';
 
 /** A topic with one queue, separate from the traffic's topic. */
 export const singleQueueTopic = 'SwitchlabSingleQueue';
@@ -14,15 +14,20 @@ const copiedMessages = 3;
 export async function createSingleQueue(trial: Trial, brokers = trial.cluster.running('broker')): Promise<void> {
   const config = { topicName: singleQueueTopic, readQueueNums: 1, writeQueueNums: 1, perm: 6 };
   await Promise.all(
-    brokers.map((broker) => provideTopic(trial.operator, addressOf(broker), config, trial.within('switch'))),
+    brokers.map((broker) =>
+      ensureTopicOnBroker(trial.operator, plannedAddress(broker), config, trial.within('switch')),
+    ),
   );
 }
 
-/** Resolves with the queue offset. Throws `ConditionFailure` unless the message is acknowledged. */
+/**
+ * Sends a message to the single-queue topic on a broker, and returns its queue offset. Throws `ConditionFailure` unless
+ * the message is acknowledged.
+ */
 export async function sendToSingleQueue(
   trial: Trial,
   server: PlannedServer,
-  order: Omit<SendOrder, 'to'> = { keys: ['single'] },
+  order: Omit<SendSpec, 'to'> = { keys: ['single'] },
 ): Promise<number> {
   const { outcome } = await trial
     .with(DirectSender)
@@ -37,15 +42,15 @@ export async function sendToSingleQueue(
 export async function sendAndReplicate(
   trial: Trial,
   keys: readonly string[],
-  properties?: SendOrder['properties'],
+  properties?: SendSpec['properties'],
 ): Promise<void> {
   const master = await trial.master();
   for (const key of keys) await sendToSingleQueue(trial, master, { keys: [key], properties });
-  const { maxOffset } = await logEnds(trial, master);
+  const { maxOffset } = await fetchLogOffsetRange(trial, master);
   for (const slave of await trial.slaves())
     await until(
       `${slave.name} has copied the messages`,
-      () => logEnds(trial, slave),
+      () => fetchLogOffsetRange(trial, slave),
       (ends) => ends.maxOffset >= maxOffset,
       trial.within('online'),
     );

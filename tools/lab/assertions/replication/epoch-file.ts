@@ -1,5 +1,5 @@
-// The epoch file of a broker: a line with the number of entries, one with their checksum, then `<epoch>-<start offset>`
-// for each.
+// A broker's epoch file has a line with the number of entries, a line with their checksum, and then one
+// `<epoch>-<start offset>` line for each entry.
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { until } from '../../../base/waiting/until.ts';

@@ -2,18 +2,21 @@ import { existsSync, utimesSync } from 'node:fs';
 import { segmentFiles } from '../../traffic/commit-log.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { logFolder } from './replica-logs.ts';
-import { longTimerMs } from '../../traffic/workload/draw.ts';
+import { longTimerIntervalMs } from '../../traffic/workload/draw.ts';
 
-/** With this `deleteWhen`, brokers delete expired files at any time of day. */
-export const everyHour = Array.from({ length: 24 }, (_, hour) => String(hour).padStart(2, '0')).join(';');
+/** A value of `deleteWhen` with which brokers delete expired files at any time of day. */
+export const deleteWhenEveryHour = Array.from({ length: 24 }, (_, hour) => String(hour).padStart(2, '0')).join(';');
 
-/** Longer than any message of the workload is held back. */
-const keptMs = 3 * longTimerMs;
+/**
+ * How long log files are kept after they were checked. This is longer than a broker holds back any message of the
+ * workload.
+ */
+const keptMs = 3 * longTimerIntervalMs;
 const longAgo = new Date('2020-01-01');
 
 /**
- * Lets commit log files expire within minutes, if the brokers delete files at any hour. `fileReservedTime` counts
- * hours, so the lab changes the files' times instead.
+ * Makes commit log files expire within minutes, if the brokers are set to delete files at any hour. `fileReservedTime`
+ * counts whole hours, so the lab backdates the files instead.
  */
 export class LogExpiry {
   /** The brokers may have deleted everything below this offset. */
@@ -26,12 +29,12 @@ export class LogExpiry {
   }
 
   /**
-   * Call this when the messages that were due at `atMs` have been checked, and every replica has the log up to
-   * `logEnd`.
+   * Records a passed check, and backdates the log files that are old enough to expire. Call it when the messages that
+   * were due at `atMs` have been checked, and every replica has the log up to `logEnd`.
    */
   noteChecked(atMs: number, logEnd: number): void {
     const { cluster, replicas } = this.#trial;
-    if (replicas.some((server) => cluster.configOf(server).deleteWhen !== everyHour)) return;
+    if (replicas.some((server) => cluster.configOf(server).deleteWhen !== deleteWhenEveryHour)) return;
     const files = replicas
       .map((server) => logFolder(this.#trial, server))
       .filter(existsSync)

@@ -1,9 +1,9 @@
-import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
+import { plannedAddress, type PlannedServer } from '../../cluster/plan-servers.ts';
 import { ConditionFailure } from '../../../base/errors.ts';
 import { until } from '../../../base/waiting/until.ts';
 import type { Trial } from '../../trial/trial.ts';
-import { ControllerRecord } from '../controllers/controller-record.ts';
-import { type Settings, isOn } from '../../../base/input/settings-file.ts';
+import { ControllerRecordCheck } from '../controllers/controller-record.ts';
+import { type Settings, isSettingTrue } from '../../../base/input/settings-file.ts';
 
 interface LogEnds {
   readonly minOffset: number;
@@ -19,13 +19,13 @@ export function logStartsMayDiffer({ cluster, replicas }: Trial): boolean {
 }
 
 export function mayLackLogStart({ fileReservedTime, syncFromLastFile }: Settings): boolean {
-  return String(fileReservedTime) === '0' || isOn(syncFromLastFile);
+  return String(fileReservedTime) === '0' || isSettingTrue(syncFromLastFile);
 }
 
 /** Asserts that a new replica's log starts at the master's first file, or at a file that was the master's last. */
 export async function assertLogBeginsAt(trial: Trial, server: PlannedServer, file: 'first' | 'last'): Promise<void> {
   const hasLog = ({ maxOffset }: LogEnds) => maxOffset > 0;
-  const poll = () => logEnds(trial, server);
+  const poll = () => fetchLogOffsetRange(trial, server);
   const { minOffset } = await until(
     `${server.name} has a log`,
     poll,
@@ -33,14 +33,15 @@ export async function assertLogBeginsAt(trial: Trial, server: PlannedServer, fil
     trial.within('online'),
     () => 'its commit log was empty',
   );
-  // Under traffic, the master may have started a new file before the replica requested its log.
-  const master = await answered(trial, await trial.master());
+  // Accept a range of files: under traffic, the master may have started a new file before the replica requested its
+  // log.
+  const master = await fetchLogOffsetRangeWithRetry(trial, await trial.master());
   const { mappedFileSizeCommitLog } = trial.cluster.configOf(server);
   const fileStart = (offset: number) => offset - (offset % Number(mappedFileSizeCommitLog));
   const [least, most] =
     file === 'first'
       ? [master.minOffset, master.minOffset]
-      : [fileStart(trial.with(ControllerRecord).masterBefore.maxOffset), fileStart(master.maxOffset)];
+      : [fileStart(trial.with(ControllerRecordCheck).masterBefore.maxOffset), fileStart(master.maxOffset)];
   const text = `the log of ${server.name} begins at ${minOffset}, the ${file} file of the master at ${least} to ${most}`;
   trial.observe('begins', minOffset, text);
   if (minOffset < least || minOffset > most) throw new ConditionFailure(text);
@@ -51,8 +52,8 @@ export async function assertLogBeginsAt(trial: Trial, server: PlannedServer, fil
  * gap.
  */
 export async function assertMasterCoversLogEnd(trial: Trial, server: PlannedServer): Promise<void> {
-  const { maxOffset } = await answered(trial, server);
-  const { minOffset } = await answered(trial, await trial.master());
+  const { maxOffset } = await fetchLogOffsetRangeWithRetry(trial, server);
+  const { minOffset } = await fetchLogOffsetRangeWithRetry(trial, await trial.master());
   const text = `the log of ${server.name} ends at ${maxOffset}, and the master's log begins at ${minOffset}`;
   trial.observe('goes on', minOffset <= maxOffset, text);
   if (minOffset > maxOffset) throw new ConditionFailure(text);
@@ -63,26 +64,26 @@ export async function assertMasterCoversLogEnd(trial: Trial, server: PlannedServ
  * mode.
  */
 export async function awaitCopiedLog(trial: Trial, server: PlannedServer): Promise<void> {
-  const { maxOffset: wanted } = await answered(trial, await trial.master());
+  const { maxOffset: wanted } = await fetchLogOffsetRangeWithRetry(trial, await trial.master());
   await until(
     `${server.name} has the ${wanted} bytes of the master's log`,
-    () => logEnds(trial, server),
+    () => fetchLogOffsetRange(trial, server),
     ({ maxOffset }) => maxOffset >= wanted,
     trial.within('online'),
     ({ maxOffset }) => `it had ${maxOffset}`,
   );
 }
 
-export async function logEnds({ operator }: Trial, server: PlannedServer): Promise<LogEnds> {
-  const info = await operator.brokerRuntimeInfo(addressOf(server));
+export async function fetchLogOffsetRange({ operator }: Trial, server: PlannedServer): Promise<LogEnds> {
+  const info = await operator.brokerRuntimeInfo(plannedAddress(server));
   return { minOffset: Number(info.commitLogMinOffset), maxOffset: Number(info.commitLogMaxOffset) };
 }
 
 /**
- * `logEnds` with retries. Release 5 scans its whole timer wheel for this request, so the first one can time out on a
- * busy machine.
+ * Calls `fetchLogOffsetRange` with retries. Release 5 scans its whole timer wheel for this request, so the first
+ * attempt can time out on a busy machine.
  */
-async function answered(trial: Trial, server: PlannedServer): Promise<LogEnds> {
-  const poll = () => logEnds(trial, server);
+async function fetchLogOffsetRangeWithRetry(trial: Trial, server: PlannedServer): Promise<LogEnds> {
+  const poll = () => fetchLogOffsetRange(trial, server);
   return await until(`${server.name} answers`, poll, () => true, trial.within('online'));
 }

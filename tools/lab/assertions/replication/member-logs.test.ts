@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { correctRun } from '../../judge/invariants/correct-run.fixture.ts';
 import type { ReplicaLog } from '../../judge/history/ledger.ts';
-import { firstPhysicalOffset, caughtUpLogs } from './member-logs.ts';
+import { firstPhysicalOffset, awaitCaughtUpLogs } from './member-logs.ts';
 
 test('caughtUpLogs waits until each replica has the acknowledged messages or has left the set', async () => {
   const { log } = correctRun(1, 30);
@@ -14,7 +14,7 @@ test('caughtUpLogs waits until each replica has the acknowledged messages or has
   const looks = [[replica(2, new Set()), behind], [replica(2, keys), behind], [replica(2, keys)]];
   const poll = () => Promise.resolve(looks.shift()!);
   const untold = (text: string) => assert.fail(text);
-  assert.deepEqual(await caughtUpLogs(log, poll, { deadlineMs: 10_000 }, untold), [replica(2, keys)]);
+  assert.deepEqual(await awaitCaughtUpLogs(log, poll, { deadlineMs: 10_000 }, untold), [replica(2, keys)]);
   assert.deepEqual(looks, []);
 });
 

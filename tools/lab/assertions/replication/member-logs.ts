@@ -3,17 +3,17 @@ import type { ReplicaIdentity } from '../../../../reference-impl/client/controll
 import { refusalCode } from '../../../../reference-impl/client/refused.ts';
 import { ResponseCode } from '../../../../reference-impl/remoting/codes.ts';
 import type { Delivery, ReplicaLog } from '../../judge/history/ledger.ts';
-import { acknowledgedInEverySyncReplica } from '../../judge/invariants/replicas.ts';
+import { checkAcknowledgedInSyncReplicas } from '../../judge/invariants/replicas.ts';
 import { ConditionFailure } from '../../../base/errors.ts';
 import { type Deadline, until } from '../../../base/waiting/until.ts';
-import { isOn } from '../../../base/input/settings-file.ts';
+import { isSettingTrue } from '../../../base/input/settings-file.ts';
 import { keysInCommitLog, segmentFiles } from '../../traffic/commit-log.ts';
 import { drainBroker } from '../../traffic/drain.ts';
 import type { Trial } from '../../trial/trial.ts';
 
 /**
- * Reads the logs of the replicas in a trial's SyncStateSet. Empty without a majority of controllers, and null if the
- * reads failed.
+ * Reads the logs of the replicas in a trial's SyncStateSet. Returns an empty list if no majority of controllers is
+ * running, and null if the reads failed.
  * @param confirmed the acknowledged messages that the master serves
  */
 export async function inSyncReplicaLogs(
@@ -24,35 +24,36 @@ export async function inSyncReplicaLogs(
   if (!trial.isElected || cluster.running('controller').length * 2 <= controllers.length) return [];
   const fromOffset = firstPhysicalOffset(confirmed);
   const poll = async () => {
-    // Controllers that lost their data know no member.
+    // The record is missing if the controllers have lost their data.
     const members = (await cluster.observer.record(trial.group))?.inSyncReplicas ?? [];
     return (await Promise.all(members.map((member) => logOf(trial, member, fromOffset)))).flat();
   };
   let wereRead = true;
-  const untold = (text: string) => {
+  const onUnreadable = (text: string) => {
     wereRead = false;
     options.observe('in sync', false, `the logs of in-sync replicas were not read: ${text}`);
   };
-  const logs = await caughtUpLogs(confirmed, poll, trial.within('switch'), untold);
+  const logs = await awaitCaughtUpLogs(confirmed, poll, trial.within('switch'), onUnreadable);
   return wereRead ? logs : null;
 }
 
 /**
  * Returns the logs of the in-sync replicas as soon as they have all `confirmed` messages, or as they are at the
  * deadline.
- * @param poll reads the logs. The replicas can change, because one that cannot catch up leaves the SyncStateSet.
- * @param untold receives the reason if no poll succeeded
+ * @param poll reads the logs. The set of replicas can change between polls, because a replica that cannot catch up
+ * leaves the SyncStateSet.
+ * @param onUnreadable called with the reason if no poll succeeded
  */
-export async function caughtUpLogs(
+export async function awaitCaughtUpLogs(
   confirmed: readonly Delivery[],
   poll: () => Promise<readonly ReplicaLog[]>,
   deadline: Deadline,
-  untold: (text: string) => void,
+  onUnreadable: (text: string) => void,
 ): Promise<readonly ReplicaLog[]> {
   const seen: { logs: readonly ReplicaLog[] | null } = { logs: null };
   const missing = async () => {
     seen.logs = await poll();
-    return acknowledgedInEverySyncReplica(confirmed, seen.logs).map(({ text }) => text);
+    return checkAcknowledgedInSyncReplicas(confirmed, seen.logs).map(({ text }) => text);
   };
   const none = (texts: readonly string[]) => texts.length === 0;
   try {
@@ -60,18 +61,19 @@ export async function caughtUpLogs(
   } catch (thrown) {
     // A timeout is not an error here: the checker reports what is missing.
     if (!(thrown instanceof ConditionFailure)) throw thrown;
-    if (seen.logs === null) untold(thrown.message);
+    if (seen.logs === null) onUnreadable(thrown.message);
   }
   return seen.logs ?? [];
 }
 
-/** The log before this offset need not be read. */
+/** Returns the lowest commit log offset of these messages. The log before that offset need not be read. */
 export function firstPhysicalOffset(confirmed: readonly Delivery[]): number {
   return confirmed.reduce((first, { physicalOffset }) => Math.min(first, physicalOffset), Infinity);
 }
 
 /**
- * The log of one member of the set. Empty if it cannot be read, or if the replica is down and need not have everything.
+ * Reads the log of one member of the SyncStateSet. Returns an empty list if the log cannot be read, or if the replica
+ * is down and is not required to have every message.
  */
 async function logOf(
   trial: Trial,
@@ -83,7 +85,7 @@ async function logOf(
   if (server === undefined) return [];
   const { allAckInSyncStateSet, storePathCommitLog } = cluster.configOf(server);
   // With `allAckInSyncStateSet`, every send waited for this replica, so its log counts even if it is down.
-  if (cluster.process(server.name).state !== 'running' && !isOn(allAckInSyncStateSet)) return [];
+  if (cluster.process(server.name).state !== 'running' && !isSettingTrue(allAckInSyncStateSet)) return [];
   const replica = { brokerName: group, brokerId, address: brokerAddress };
   const folder = String(storePathCommitLog);
   if (existsSync(folder)) {

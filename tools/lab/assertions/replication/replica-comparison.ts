@@ -1,10 +1,10 @@
 import { refusalCode } from '../../../../reference-impl/client/refused.ts';
 import { ResponseCode } from '../../../../reference-impl/remoting/codes.ts';
 import { Inconclusive, NotYet, ScenarioError } from '../../../base/errors.ts';
-import { isOn } from '../../../base/input/settings-file.ts';
+import { isSettingTrue } from '../../../base/input/settings-file.ts';
 import { until } from '../../../base/waiting/until.ts';
-import { assertNoViolations, overloadOf } from '../../run/violations.ts';
-import { segmentsUpTo } from '../../traffic/commit-log.ts';
+import { assertNoViolations, awaitIgnoringTimeout } from '../../run/violations.ts';
+import { readSegmentsUpTo } from '../../traffic/commit-log.ts';
 import type { Trial } from '../../trial/trial.ts';
 import {
   logDifference,
@@ -26,7 +26,7 @@ import {
   replicasOf,
 } from '../group/watched-group.ts';
 import { mayLackLogStart } from './log-files.ts';
-import { stateOf } from '../../cluster/group-state.ts';
+import { fetchGroupState } from '../../cluster/group-state.ts';
 import { watchedGroup } from '../group/group-check.ts';
 import type { EpochLists } from '../../judge/invariants/epochs.ts';
 
@@ -48,12 +48,13 @@ export async function assertReplicasAgree(trial: Trial, after: string): Promise<
   comparison.includesOutsiders = true;
   comparison.readsEpochs = false;
   const first = comparison.wait();
-  let overload = await overloadOf(first);
+  let overload = await awaitIgnoringTimeout(first);
   if (comparison.reading === null) {
-    // A slave has left the SyncStateSet again. If it stays out, that is the failure.
+    // No comparison was possible, because a slave has left the SyncStateSet again. Wait for it to rejoin; if it stays
+    // out, that is reported as the failure.
     await awaitGroupOnline(trial);
     const second = comparison.wait();
-    overload = await overloadOf(second);
+    overload = await awaitIgnoringTimeout(second);
     if (comparison.reading === null) await second;
   }
   const unreadable = comparison.reading!.slaves.find(({ isUnreadable }) => isUnreadable);
@@ -95,7 +96,7 @@ export async function compareReplicas(
   );
   comparison.readsEpochs = readsEpochs && group.roles === 'elected';
   comparison.includesOutsiders = group.roles !== 'elected';
-  const overload = await overloadOf(comparison.wait());
+  const overload = await awaitIgnoringTimeout(comparison.wait());
   return { violations: comparison.reading === null ? [] : history.record(comparison.reading).violations, overload };
 }
 
@@ -103,7 +104,7 @@ async function obstacleToComparing(group: WatchedGroup): Promise<string | null> 
   const replicas = replicasOf(group);
   if (replicas.some(({ settings }) => settings.some(mayLackLogStart))) return 'their logs may begin at different files';
   if (!isFaultFree(group)) return 'a fault lasts';
-  const { missing, syncStateSet, master, slaves } = await stateOf(group.observer, group.name);
+  const { missing, syncStateSet, master, slaves } = await fetchGroupState(group.observer, group.name);
   if (missing.length > 0 || master === null) return 'the group is not complete';
   const members = group.roles === 'elected' ? (syncStateSet ?? []) : [master, ...slaves];
   if (members.length < 2) return 'the master has no slave that is in sync';
@@ -113,22 +114,31 @@ async function obstacleToComparing(group: WatchedGroup): Promise<string | null> 
 }
 
 class ReplicaComparison {
-  /** Null if the last comparison could not be made. */
+  /** The data of the last comparison, or null if that comparison could not be made. */
   reading: Omit<ReplicasReading, 'atMs'> | null = null;
-  /** Also compares learners, and the slaves of a group that has no SyncStateSet. */
+  /** If true, learners are compared too, and so are the slaves of a group that has no SyncStateSet. */
   includesOutsiders = false;
-  /** A search leaves this to its final audit, so that it can see the damage that different epoch lists do later. */
+  /**
+   * Whether the epoch lists are compared. A campaign leaves that to its final audit, so that it can see the damage that
+   * different epoch lists cause later.
+   */
   readsEpochs = true;
   readonly #after: string;
   readonly #group: WatchedGroup;
   readonly #topics: readonly string[];
-  /** What the master had at first. Under traffic, a slave would never catch up with a new read. */
+  /**
+   * The master's log and queues at the first comparison. They are not read again, because under traffic a slave would
+   * never catch up with a fresh read.
+   */
   #wanted: { readonly term: string; readonly log: StoredLog; readonly queues: readonly ServedQueue[] } | null = null;
   readonly #queues = new Map<WatchedServer, readonly ServedQueue[]>();
   #confirmed = 0;
   #lastSeen = '';
   #hasLeft = false;
-  /** Nothing shows when a learner has found its new master, and until then it may keep the former one's messages. */
+  /**
+   * The learners, whose differences are not final. There is no way to see when a learner has found its new master, and
+   * until then it may keep the former master's messages.
+   */
   #learners: readonly string[] = [];
 
   constructor(group: WatchedGroup, topics: readonly string[], after: string) {
@@ -153,8 +163,8 @@ class ReplicaComparison {
       throw thrown;
     });
     const { violations } = judgeReplicas(this.reading);
-    // A slave that joins again with the same short log is not catching up, and may never stay in sync until the
-    // deadline.
+    // Stop if a slave has rejoined with the same short log as before. It is not catching up, and may never stay in sync
+    // long enough before the deadline.
     const seen = JSON.stringify(violations.filter(({ check }) => check === 'replica-log'));
     if (this.#hasLeft && seen !== '[]' && seen === this.#lastSeen) return true;
     this.#lastSeen = seen;
@@ -191,7 +201,8 @@ class ReplicaComparison {
         ...(difference === null && this.readsEpochs && { epochs: await this.#epochsBeside(slave, master) }),
       });
     }
-    // The master's own file may have been read before its last bytes were written.
+    // If bytes differ, read the master's log again next time: its file may have been read before its last bytes were
+    // written.
     if (
       read.some(
         (slaveReading) => logDifference(slaveReading.log, slaveReading.laterEnd, expiredBelow)?.id === 'differs',
@@ -204,7 +215,14 @@ class ReplicaComparison {
 
   async #roles() {
     const { observer, name: group, roles, servers } = this.#group;
-    const { master, slaves: listed, syncStateSet, masterEpoch, missing, lacks } = await stateOf(observer, group);
+    const {
+      master,
+      slaves: listed,
+      syncStateSet,
+      masterEpoch,
+      missing,
+      lacks,
+    } = await fetchGroupState(observer, group);
     this.#hasLeft ||= lacks === 'sync-state-set';
     if (missing.length > 0 || master === null || (roles === 'elected' && syncStateSet === null))
       throw new NotYet(missing[0] ?? 'The group has no elected master.');
@@ -217,7 +235,7 @@ class ReplicaComparison {
 
   async #logOf(server: WatchedServer): Promise<StoredLog> {
     const maxOffset = await logEndOf(this.#group, server.name);
-    const segments = existingLogFolders(server).flatMap((folder) => Array.from(segmentsUpTo(folder, maxOffset)));
+    const segments = existingLogFolders(server).flatMap((folder) => Array.from(readSegmentsUpTo(folder, maxOffset)));
     return { maxOffset, segments };
   }
 
@@ -226,7 +244,7 @@ class ReplicaComparison {
     master: WatchedServer,
   ): Promise<Pick<SlaveReading, 'queues' | 'isUnreadable'>> {
     const served = await this.#queuesOf(slave).catch((thrown: unknown) => {
-      if (isOn(slave.settings.at(-1)!.slaveReadEnable) || refusalCode(thrown) !== ResponseCode.SYSTEM_BUSY)
+      if (isSettingTrue(slave.settings.at(-1)!.slaveReadEnable) || refusalCode(thrown) !== ResponseCode.SYSTEM_BUSY)
         throw thrown;
       return null;
     });

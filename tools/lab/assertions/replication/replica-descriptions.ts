@@ -1,4 +1,4 @@
-// How the logs of replicas differ, as the clause after "Expected that …, but".
+// Describes how the logs of replicas differ. Each description is the clause that follows "Expected that …, but".
 import type { BrokerEpochs } from '../../../../reference-impl/client/broker-calls.ts';
 import { listText } from '../../../base/text/list.ts';
 
@@ -12,10 +12,12 @@ export function epochsText(epochs: Epochs): string {
   return epochs.map(({ epoch, startOffset }) => `epoch ${epoch} from ${startOffset}`).join(', ') || 'no epoch';
 }
 
-/** The epoch lists from the first entry in which they differ, and the log ends if those differ. */
-export function describeHistories(histories: readonly History[]): string {
+/**
+ * Describes the replicas' epoch lists from the first entry in which they differ, and their log ends if those differ.
+ */
+export function describeEpochDifferences(histories: readonly History[]): string {
   const ends = histories.map(({ maxOffset }) => maxOffset);
-  const endsText = describeEnds(histories.map(({ server }) => server))(ends);
+  const endsText = describeLogEnds(histories.map(({ server }) => server))(ends);
   const lengthMax = Math.max(...histories.map(({ epochList }) => epochList.length));
   const differs = (at: number) =>
     new Set(histories.map(({ epochList }) => epochsText(epochList.slice(at, at + 1)))).size > 1;
@@ -26,12 +28,17 @@ export function describeHistories(histories: readonly History[]): string {
   return new Set(ends).size === 1 ? epochs : `${epochs}, and ${endsText}`;
 }
 
-export function describeEnds(servers: readonly Named[]): (ends: readonly number[]) => string {
+export function describeLogEnds(servers: readonly Named[]): (ends: readonly number[]) => string {
   return (ends) => `the logs ended at ${servers.map(({ name }, i) => `${ends[i]} on ${name}`).join(', ')}`;
 }
 
-/** Compares the first replica with the first one that returns other messages. Each message is `queue/offset key`. */
-export function describePlaces(servers: readonly Named[]): (logs: readonly (readonly string[])[]) => string {
+/**
+ * Returns a function that describes how the first replica's messages differ from those of the first replica that
+ * disagrees with it. Each message is given as `queue/offset key`.
+ */
+export function describeMessageDifferences(
+  servers: readonly Named[],
+): (logs: readonly (readonly string[])[]) => string {
   return (logs) => {
     const other = logs.findIndex((log) => log.join() !== logs[0]!.join());
     const only = (replica: number, beside: number) => {

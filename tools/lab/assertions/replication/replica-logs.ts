@@ -4,15 +4,20 @@ import type { Violation } from '../../judge/history/ledger.ts';
 import { masterTerms } from '../../judge/history/master-terms.ts';
 import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import { ConditionFailure, Inconclusive } from '../../../base/errors.ts';
-import { type Deadline, throughout, until } from '../../../base/waiting/until.ts';
-import { segmentsUpTo, wholeRecordsEnd } from '../../traffic/commit-log.ts';
+import { type Deadline, assertHoldsThroughout, until } from '../../../base/waiting/until.ts';
+import { readSegmentsUpTo, completeRecordsEndOffset } from '../../traffic/commit-log.ts';
 import { drainBroker } from '../../traffic/drain.ts';
 import type { Trial } from '../../trial/trial.ts';
-import { ControllerRecord } from '../controllers/controller-record.ts';
+import { ControllerRecordCheck } from '../controllers/controller-record.ts';
 import { logStartsMayDiffer } from './log-files.ts';
 import { brokerIntervalMs } from '../intervals.ts';
-import { describeEnds, describeHistories, describePlaces, epochsText } from './replica-descriptions.ts';
-import { epochsEqual } from '../../judge/invariants/epochs.ts';
+import {
+  describeLogEnds,
+  describeEpochDifferences,
+  describeMessageDifferences,
+  epochsText,
+} from './replica-descriptions.ts';
+import { checkEpochsEqual } from '../../judge/invariants/epochs.ts';
 
 type Servers = readonly PlannedServer[];
 
@@ -20,13 +25,13 @@ const writtenMs = 500;
 /** Outside controller mode, a slave copies topics once a minute, in a task that runs every 10 s. */
 const classicCopyMs = 70_000;
 /** The number of heartbeat intervals to wait, so that at least one heartbeat reports the final log end. */
-const reports = 3;
+const heartbeatIntervalsToWait = 3;
 
 export interface ReplicaHistory extends BrokerEpochs {
   readonly server: PlannedServer;
 }
 
-export async function historiesOf({ cluster }: Trial, servers: Servers): Promise<ReplicaHistory[]> {
+export async function fetchEpochHistories({ cluster }: Trial, servers: Servers): Promise<ReplicaHistory[]> {
   return await Promise.all(
     servers.map(async (server) => ({ server, ...(await cluster.observer.epochs(server.name)) })),
   );
@@ -61,8 +66,8 @@ export async function assertLogsConverge(
   const running = trial.running.filter((server) => servers.includes(server));
   let histories: readonly ReplicaHistory[] = [];
   const violations = async () => {
-    histories = await historiesOf(trial, running);
-    return epochsEqual(
+    histories = await fetchEpochHistories(trial, running);
+    return checkEpochsEqual(
       histories.map((history) => ({
         address: history.server.name,
         epochs: history.epochList.filter((epoch) => counts(epoch, history)),
@@ -81,7 +86,7 @@ export async function assertLogsConverge(
       id: 'replica-logs-equal',
       expected: 'the replicas have the same epochs and the same log end',
     },
-    () => describeHistories(histories),
+    () => describeEpochDifferences(histories),
   );
   const [{ server: first, maxOffset, epochList }, ...others] = histories as [ReplicaHistory, ...ReplicaHistory[]];
   trial.observe('history', maxOffset, `logs of ${maxOffset} bytes, epochs ${JSON.stringify(epochList)}`);
@@ -100,7 +105,7 @@ export async function assertLogsConverge(
  * @param fromCommonStart ignores the oldest segments if only one of the logs has them
  */
 function firstDifference(first: string, second: string, maxOffset: number, fromCommonStart: boolean): number | null {
-  const logs = [first, second].map((folder) => Array.from(segmentsUpTo(folder, maxOffset)));
+  const logs = [first, second].map((folder) => Array.from(readSegmentsUpTo(folder, maxOffset)));
   const start = fromCommonStart ? Math.max(...logs.map((log) => log[0]?.startOffset ?? 0)) : 0;
   const [segments, others] = logs.map((log) => log.filter(({ startOffset }) => startOffset >= start));
   for (const [i, { startOffset, bytes }] of segments!.entries()) {
@@ -113,15 +118,15 @@ function firstDifference(first: string, second: string, maxOffset: number, fromC
 }
 
 /**
- * Waits until every running replica has reached the currently longest log, so that a failover loses none of it,
+ * Waits until every running replica's log is as long as the longest log is now, so that a failover loses none of it,
  * whatever the settings.
  */
 export async function awaitCaughtUp(trial: Trial): Promise<void> {
-  const poll = async () => (await historiesOf(trial, trial.running)).map(({ maxOffset }) => maxOffset);
+  const poll = async () => (await fetchEpochHistories(trial, trial.running)).map(({ maxOffset }) => maxOffset);
   const wanted = Math.max(...(await poll()));
   const all = (ends: readonly number[]) => ends.every((end) => end >= wanted);
   await until(`every replica has a log of ${wanted} bytes`, poll, all, trial.within('switch'), (ends) =>
-    describeEnds(trial.running)(ends),
+    describeLogEnds(trial.running)(ends),
   );
 }
 
@@ -131,21 +136,21 @@ export async function awaitCaughtUp(trial: Trial): Promise<void> {
 export async function assertSameLogEndReported(trial: Trial, servers: Servers): Promise<void> {
   await awaitTopicOnReplicas(trial);
   await assertLogsConverge(trial, servers);
-  const ends = async () => (await historiesOf(trial, servers)).map(({ maxOffset }) => maxOffset);
+  const ends = async () => (await fetchEpochHistories(trial, servers)).map(({ maxOffset }) => maxOffset);
   const equal = (offsets: readonly number[]) => new Set(offsets).size === 1;
-  const deadlineMs = reports * brokerIntervalMs(trial, 'brokerHeartbeatInterval');
-  await throughout(
+  const deadlineMs = heartbeatIntervalsToWait * brokerIntervalMs(trial, 'brokerHeartbeatInterval');
+  await assertHoldsThroughout(
     'every replica keeps the same log end',
     ends,
     equal,
     { deadlineMs, needsHeartbeats: true },
-    describeEnds(servers),
+    describeLogEnds(servers),
   );
 }
 
 export async function assertOnlyWholeMessages(trial: Trial, servers: Servers): Promise<void> {
-  for (const { server, maxOffset } of await historiesOf(trial, servers)) {
-    const end = wholeRecordsEnd(logFolder(trial, server), maxOffset);
+  for (const { server, maxOffset } of await fetchEpochHistories(trial, servers)) {
+    const end = completeRecordsEndOffset(logFolder(trial, server), maxOffset);
     if (end !== maxOffset)
       throw new ConditionFailure(`The log of ${server.name} should end with a whole message.`, {
         seen: `the log of ${server.name} ended at ${maxOffset}, and its last whole message at ${end}`,
@@ -158,10 +163,10 @@ export async function assertOnlyWholeMessages(trial: Trial, servers: Servers): P
  * ignored.
  */
 export async function assertEpochsKept(trial: Trial, servers: Servers): Promise<void> {
-  const before = trial.with(ControllerRecord).masterBefore.epochList;
+  const before = trial.with(ControllerRecordCheck).masterBefore.epochList;
   const starts = (epochs: readonly EpochEntry[]) =>
     JSON.stringify(epochs.map(({ epoch, startOffset }) => [epoch, startOffset]));
-  for (const { server, epochList } of await historiesOf(trial, servers)) {
+  for (const { server, epochList } of await fetchEpochHistories(trial, servers)) {
     if (starts(epochList.slice(0, before.length)) === starts(before)) continue;
     throw new ConditionFailure(
       `The epoch list of ${server.name} should begin with ${starts(before)}, but is ${starts(epochList)}.`,
@@ -176,7 +181,7 @@ export async function assertEpochsKept(trial: Trial, servers: Servers): Promise<
 export async function awaitCurrentEpoch(trial: Trial, servers: Servers): Promise<void> {
   const poll = async () => ({
     masterEpoch: (await trial.record()).masterEpoch,
-    last: (await historiesOf(trial, servers)).map(({ epochList }) => epochList.at(-1)?.epoch ?? null),
+    last: (await fetchEpochHistories(trial, servers)).map(({ epochList }) => epochList.at(-1)?.epoch ?? null),
   });
   const all = ({ masterEpoch, last }: Awaited<ReturnType<typeof poll>>) => last.every((epoch) => epoch === masterEpoch);
   await until(
@@ -200,9 +205,9 @@ export async function assertSameMessagesServed(trial: Trial, servers: Servers): 
     poll,
     equal,
     trial.within('switch'),
-    describePlaces(running),
+    describeMessageDifferences(running),
   ).catch((thrown: unknown) => {
-    // Replace the error, whose raw value would list every message of every replica.
+    // Replace the error, because the polled value in it would list every message of every replica.
     if (!(thrown instanceof ConditionFailure)) throw thrown;
     const { seen, wait } = thrown.details;
     if (wait?.lastIsJson === false)

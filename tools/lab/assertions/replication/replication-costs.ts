@@ -8,7 +8,10 @@ import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { createSingleQueue, sendToSingleQueue } from './copied-queue.ts';
 
-/** Enough that a thread for each cannot be mistaken for the growth of thread pools. */
+/**
+ * The number of connections to open. It is large enough that one leaked thread per connection cannot be mistaken for
+ * the growth of thread pools.
+ */
 const connections = 100;
 
 export async function assertNoHaThreadLeak(trial: Trial, master: PlannedServer): Promise<void> {
@@ -40,8 +43,8 @@ const recheckMs = 1_000;
 const sendsInRow = 3;
 
 /**
- * Asserts that sequential sends do not wait for `recheckMs`. One quick series is enough, so machine load only delays
- * the result.
+ * Asserts that sequential sends are not delayed by the master's one-second recheck. One quick series of sends is
+ * enough, so machine load can only delay the result.
  */
 export async function assertSingleSendsQuick(trial: Trial, master: PlannedServer): Promise<void> {
   await createSingleQueue(trial, [master]);

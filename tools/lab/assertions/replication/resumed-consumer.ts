@@ -1,6 +1,6 @@
 import { TOOLS_CONSUMER } from '../../../../reference-impl/client/pull.ts';
 import { ConditionFailure } from '../../../base/errors.ts';
-import { addressOf } from '../../cluster/plan-servers.ts';
+import { plannedAddress } from '../../cluster/plan-servers.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { singleQueueTopic as topic } from './copied-queue.ts';
 
@@ -14,7 +14,7 @@ export async function assertDeliversFrom(trial: Trial, queueOffset: number, coun
     maxMsgNums: 32,
     suspendTimeoutMillis: 0,
   };
-  const master = addressOf(await trial.master());
+  const master = plannedAddress(await trial.master());
   let found = 0;
   while (found <= count) {
     const { messages } = await trial.operator.pull(master, { ...request, queueOffset: queueOffset + found });

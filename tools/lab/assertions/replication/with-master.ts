@@ -1,21 +1,24 @@
-// The states that compare replicas. Each includes the master, so that no replica is compared only with itself or with
-// another that is just as wrong.
+// Helpers for the server states that compare replicas. Each comparison includes the master, so that no replica is
+// compared only with itself, or with another replica that is just as wrong.
 import { Inconclusive } from '../../../base/errors.ts';
 import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import { isTakenDown, takenDownError } from '../../trial/taken-down.ts';
 import type { Trial } from '../../trial/trial.ts';
-import { serverOf } from '../../trial/who.ts';
-import type { Holds } from '../server-state.ts';
+import { resolveOneServer } from '../../trial/who.ts';
+import type { ServerStateCheck } from '../server-state.ts';
 import { awaitCopiedLog } from './log-files.ts';
 import { assertLogsConverge } from './replica-logs.ts';
 
 type Servers = readonly PlannedServer[];
 
-/** Gives `compare` the running subjects and the master. Throws `Inconclusive` if that is a single replica. */
-export function withMaster(compare: Holds): Holds {
+/**
+ * Wraps `compare` so that it receives the master in addition to the running servers that the step names. The wrapper
+ * throws `Inconclusive` if that leaves fewer than two replicas.
+ */
+export function comparedWithMaster(compare: ServerStateCheck): ServerStateCheck {
   return async (trial, subjects) => {
     const namesAll = trial.running.every((replica) => subjects.includes(replica));
-    const wanted = namesAll ? subjects : [...subjects, await serverOf(trial, 'the master')];
+    const wanted = namesAll ? subjects : [...subjects, await resolveOneServer(trial, 'the master')];
     const compared = trial.running.filter((replica) => wanted.includes(replica));
     if (compared.length < 2)
       throw new Inconclusive(
@@ -25,16 +28,16 @@ export function withMaster(compare: Holds): Holds {
   };
 }
 
-/** Waits until the slaves among the subjects have as much log as the master has now. */
+/** Waits until the logs of the named slaves are as long as the master's log is now. */
 export async function awaitMastersLog(trial: Trial, subjects: Servers): Promise<void> {
-  const master = await serverOf(trial, 'the master');
+  const master = await resolveOneServer(trial, 'the master');
   if (isTakenDown(trial, master)) throw takenDownError(master);
   for (const slave of subjects) if (slave !== master) await awaitCopiedLog(trial, slave);
 }
 
 /**
- * Stops the producers, and waits for the subjects' logs. In controller mode, it compares those of all replicas that
- * have no fault.
+ * Stops the producers, and waits until the named replicas have the master's log. In controller mode, it also compares
+ * the logs of all replicas that have no fault.
  */
 export async function assertCaughtUp(trial: Trial, subjects: Servers): Promise<void> {
   if (!trial.isElected) {

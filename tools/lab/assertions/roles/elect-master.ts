@@ -1,10 +1,10 @@
 import type { ElectedMaster } from '../../../../reference-impl/client/controller-calls.ts';
 import { refusalCode } from '../../../../reference-impl/client/refused.ts';
 import { ResponseCode } from '../../../../reference-impl/remoting/codes.ts';
-import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
+import { plannedAddress, type PlannedServer } from '../../cluster/plan-servers.ts';
 import { ConditionFailure, NotYet } from '../../../base/errors.ts';
 import { until } from '../../../base/waiting/until.ts';
-import { assertBrokerIds } from '../../targets/support.ts';
+import { assertBrokerIdsSupported } from '../../targets/support.ts';
 import type { Trial } from '../../trial/trial.ts';
 
 /**
@@ -13,7 +13,7 @@ import type { Trial } from '../../trial/trial.ts';
  */
 export async function electMaster(trial: Trial, next: PlannedServer): Promise<ElectedMaster> {
   const { cluster, operator, group: brokerName, options } = trial;
-  assertBrokerIds(options.targets, 'electMaster');
+  assertBrokerIdsSupported(options.targets, 'electMaster');
   const { clusterName } = await cluster.observer.epochs(next.name);
   const { inSyncReplicas, notInSyncReplicas } = await trial.record();
   const known = [...inSyncReplicas, ...notInSyncReplicas];
@@ -22,7 +22,7 @@ export async function electMaster(trial: Trial, next: PlannedServer): Promise<El
   const [controller] = cluster.running('controller');
   if (controller === undefined) throw new NotYet('No controller is running.');
   cluster.timeline.note({ kind: 'request', operator: `electMaster ${next.name}`, group: brokerName });
-  const controllerAddress = addressOf(controller);
+  const controllerAddress = plannedAddress(controller);
   return await operator.electMaster({ controllerAddress, clusterName, brokerName, brokerId: replica.brokerId });
 }
 

@@ -2,14 +2,14 @@ import { createOperator } from '../../../../reference-impl/client/operator.ts';
 import { refusalCode } from '../../../../reference-impl/client/refused.ts';
 import { DLedgerCode } from '../../../../reference-impl/remoting/codes.ts';
 import type { TopicRouteData } from '../../../../reference-impl/remoting/commands/namesrv/get-routeinfo-by-topic.ts';
-import { clientOptions } from '../../cluster/client-options.ts';
+import { labClientOptions } from '../../cluster/client-options.ts';
 import type { GroupState } from '../../cluster/group-state.ts';
-import { addressOf, dledgerAddressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
+import { plannedAddress, dledgerAddressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
 import { ConditionFailure } from '../../../base/errors.ts';
 import { listText } from '../../../base/text/list.ts';
 import { until } from '../../../base/waiting/until.ts';
-import { writable } from '../../../model/cluster/snapshot.ts';
-import { describeViews, withNames } from '../../trial/descriptions.ts';
+import { writePermissionBit } from '../../../model/cluster/snapshot.ts';
+import { describeNamesrvViews, replaceAddressesWithNames } from '../../trial/descriptions.ts';
 import { topic, type Trial } from '../../trial/trial.ts';
 import { brokerIntervalMs } from '../intervals.ts';
 import { TrialCondition } from '../trial-condition.ts';
@@ -31,7 +31,7 @@ export async function awaitGroupOnline(trial: Trial): Promise<void> {
       isUp,
       { ...trial.within('online'), id: 'group-online' },
       ({ stopped, missing, lacks }) => ({
-        seen: withNames(
+        seen: replaceAddressesWithNames(
           trial,
           listText([...stopped.filter((name) => !isLate(name)).map((name) => `${name} is not running`), ...missing]),
         ),
@@ -47,8 +47,8 @@ export async function awaitGroupOnline(trial: Trial): Promise<void> {
 }
 
 /**
- * Waits until all members of a DLedger group follow one leader that the NameServers list as master. The first terms can
- * be short.
+ * Waits until all members of a DLedger group follow one leader, and the NameServers list that leader as master. This is
+ * needed because the first terms of a group can be short.
  */
 async function followOneLeader(trial: Trial): Promise<void> {
   const members = trial.replicas;
@@ -59,12 +59,12 @@ async function followOneLeader(trial: Trial): Promise<void> {
   const agreed = ({ leaders, masters }: Awaited<ReturnType<typeof poll>>) => {
     const leader = members.find((_, i) => `n${i}` === leaders[0]);
     const same = leaders.every((id) => id === leaders[0]);
-    return leader !== undefined && same && masters.every((master) => master === addressOf(leader));
+    return leader !== undefined && same && masters.every((master) => master === plannedAddress(leader));
   };
   const describe = ({ leaders, masters }: Awaited<ReturnType<typeof poll>>) => {
     const nameOf = (id: string | null) => members.find((_, i) => `n${i}` === id)?.name ?? 'no leader';
     const followed = members.map(({ name }, i) => `${name} followed ${nameOf(leaders[i]!)}`).join(', ');
-    return `${followed}, and NameServers listed as master ${withNames(trial, listText(masters.map((master) => master ?? 'none')))}`;
+    return `${followed}, and NameServers listed as master ${replaceAddressesWithNames(trial, listText(masters.map((master) => master ?? 'none')))}`;
   };
   await until('the DLedger group has one leader', poll, agreed, trial.within('online'), describe);
 }
@@ -108,7 +108,7 @@ export async function awaitNoWritableQueue(trial: Trial): Promise<void> {
 
 export async function awaitWritableRoutes(trial: Trial): Promise<void> {
   const isWritable = ({ queueDatas }: TopicRouteData) =>
-    queueDatas.some(({ brokerName, perm }) => brokerName === trial.group && (perm & writable) !== 0);
+    queueDatas.some(({ brokerName, perm }) => brokerName === trial.group && (perm & writePermissionBit) !== 0);
   await until(
     'every NameServer returns a route for producers',
     () => trial.cluster.observer.routesOf(topic),
@@ -126,7 +126,8 @@ export async function assertStaysUnwritable(trial: Trial): Promise<void> {
 }
 
 export async function awaitActingMaster(trial: Trial, server: PlannedServer): Promise<void> {
-  // The routes name the real master in the same way.
+  // Check that the broker is not the real master, because the routes list an acting master and a real one in the same
+  // way.
   if (Number(trial.cluster.settingsOverTime(server).at(-1)!.brokerId) === 0)
     throw new ConditionFailure(`${server.name} should stand in for the master, but is the master itself.`);
   await new TrialCondition(trial, 'routed as master', [server]).until(
@@ -147,7 +148,8 @@ export async function awaitTraffic(trial: Trial): Promise<void> {
 }
 
 /**
- * Waits until traffic flows, and some acknowledged messages are older than the default settings may lose in a failover.
+ * Waits until traffic flows, and some acknowledged messages are too old to be lost in a failover under the default
+ * settings.
  */
 export async function awaitTrafficOlderThanLag(trial: Trial): Promise<void> {
   await awaitTraffic(trial);
@@ -166,7 +168,7 @@ export async function assertNoRoute(trial: Trial): Promise<void> {
   const routed = (await trial.routes()).find(({ master, slaves }) => master !== null || slaves.length > 0);
   if (routed)
     throw new ConditionFailure(`${routed.namesrv} has a route of ${topic}: ${JSON.stringify(routed)}`, {
-      seen: describeViews(trial)([routed]),
+      seen: describeNamesrvViews(trial)([routed]),
     });
   await trial.startTraffic();
   const poll = () => trial.traffic.ledger.attempts.length;
@@ -193,7 +195,7 @@ export async function awaitSameRoutes(trial: Trial): Promise<void> {
 
 export async function assertControllersRefuseRoutes({ cluster, controllers, observe }: Trial): Promise<void> {
   for (const controller of controllers) {
-    await using operator = createOperator(clientOptions(cluster, [addressOf(controller)], 'new'));
+    await using operator = createOperator(labClientOptions(cluster, [plannedAddress(controller)], 'new'));
     const answer = await operator.topicRoute(topic).catch((thrown: unknown) => {
       if (refusalCode(thrown) === null) throw thrown;
       return refusalCode(thrown)!;

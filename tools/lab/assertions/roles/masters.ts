@@ -1,20 +1,20 @@
 import { groupBy } from '../../judge/history/ledger.ts';
 import type { SendAttempt, MasterObservation } from '../../judge/history/ledger.ts';
-import { masterEpochMonotone, oneMasterPerEpoch } from '../../judge/invariants/replicas.ts';
-import { hostText } from '../../../../reference-impl/message/host.ts';
+import { checkMasterEpochMonotone, checkOneMasterPerEpoch } from '../../judge/invariants/replicas.ts';
+import { formatHost } from '../../../../reference-impl/message/host.ts';
 import { parseOffsetMsgId } from '../../../../reference-impl/message/ids.ts';
 import { conclusiveStreak } from '../../judge/invariants/sends.ts';
-import { firstUnlisting } from '../../cluster/master-listing.ts';
-import type { GroupView } from '../../cluster/observer.ts';
-import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
+import { firstMasterUnlisting } from '../../cluster/master-listing.ts';
+import type { NamesrvGroupView } from '../../cluster/observer.ts';
+import { plannedAddress, type PlannedServer } from '../../cluster/plan-servers.ts';
 import { faults } from '../../faults/faults.ts';
 import { ConditionFailure } from '../../../base/errors.ts';
 import { listText } from '../../../base/text/list.ts';
 import { tooEarlyFailure } from '../../../base/waiting/too-early.ts';
-import { throughout, until } from '../../../base/waiting/until.ts';
+import { assertHoldsThroughout, until } from '../../../base/waiting/until.ts';
 import { assertNoViolations } from '../../run/violations.ts';
 import { describeSends } from '../../traffic/descriptions.ts';
-import { describeViews, nameAt } from '../../trial/descriptions.ts';
+import { describeNamesrvViews, serverNameAtAddress } from '../../trial/descriptions.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { scanIntervalMs, deadDetectionRangeMs } from '../intervals.ts';
 import { TrialCondition } from '../trial-condition.ts';
@@ -26,13 +26,16 @@ export async function awaitListedAsMaster(trial: Trial, server: PlannedServer): 
   });
 }
 
-/** Also covers the time since the latest fault, because a step such as a clean stop can outlast a gap in the routes. */
+/**
+ * Asserts that the NameServers keep listing this broker as master. The check also covers the time since the latest
+ * fault, because a gap in the routes can open and close during a long step, such as a clean stop.
+ */
 export async function assertStaysListedAsMaster(trial: Trial, server: PlannedServer): Promise<void> {
   await new TrialCondition(trial, 'listed as master', [server]).throughout(
     `the NameServers list ${server.name} as master`,
     { ...trial.within('quiet'), id: 'master-still-listed' },
   );
-  const gap = firstUnlisting(trial.cluster.observer.history, server.name, trial.faults.lastMs);
+  const gap = firstMasterUnlisting(trial.cluster.observer.history, server.name, trial.faults.lastMs);
   if (gap !== undefined)
     throw new ConditionFailure(`${gap.namesrv} listed ${gap.master ?? 'nobody'} as master for a while.`, {
       id: 'master-still-listed',
@@ -53,16 +56,17 @@ export async function awaitListedAsSlave(trial: Trial, server: PlannedServer): P
  */
 export async function awaitFailover(trial: Trial): Promise<number> {
   const { server, name, atMs } = trial.faults.lostMaster;
-  const isOther = ({ master }: GroupView) => master !== null && master !== trial.cluster.addressOf(server);
-  const all = (views: readonly GroupView[]) => views.every(isOther);
+  const isOther = ({ master }: NamesrvGroupView) => master !== null && master !== trial.cluster.addressOf(server);
+  const all = (views: readonly NamesrvGroupView[]) => views.every(isOther);
   try {
     const deadline = { ...trial.within('switch'), id: 'another-master' };
-    await until('another replica is master', () => trial.routes(), all, deadline, describeViews(trial));
+    await until('another replica is master', () => trial.routes(), all, deadline, describeNamesrvViews(trial));
     const routeMs = Date.now() - atMs;
     await trial.traffic.awaitAcknowledged();
     const { attempts } = trial.traffic.ledger;
     // Consider only responses after the fault, since the other replica may have been master earlier.
-    const first = () => attempts.find((row) => row.answeredMs >= atMs && isStoredElsewhere(row, server)) ?? null;
+    const first = () =>
+      attempts.find((row) => row.answeredMs >= atMs && isAcknowledgedByOtherBroker(row, server)) ?? null;
     const stored = await until(
       'the new master accepts writes',
       first,
@@ -81,8 +85,8 @@ export async function awaitFailover(trial: Trial): Promise<number> {
   }
 }
 
-export function isStoredElsewhere(attempt: SendAttempt, server: PlannedServer): boolean {
-  const address = storedAt(attempt);
+export function isAcknowledgedByOtherBroker(attempt: SendAttempt, server: PlannedServer): boolean {
+  const address = acknowledgingBrokerAddress(attempt);
   return address !== null && address !== server.ports[0].listens;
 }
 
@@ -90,9 +94,9 @@ export function isStoredElsewhere(attempt: SendAttempt, server: PlannedServer): 
  * The listening address of the broker that acknowledged an attempt, or null if it is unacknowledged or has no offset
  * message id.
  */
-export function storedAt({ outcome, offsetMsgId }: SendAttempt): string | null {
+export function acknowledgingBrokerAddress({ outcome, offsetMsgId }: SendAttempt): string | null {
   const id = outcome === 'SEND_OK' && offsetMsgId !== null ? parseOffsetMsgId(offsetMsgId) : null;
-  return id === null ? null : hostText(id.storeHost);
+  return id === null ? null : formatHost(id.storeHost);
 }
 
 export async function assertNoFailover(trial: Trial): Promise<void> {
@@ -103,15 +107,15 @@ export async function assertNoFailover(trial: Trial): Promise<void> {
     acknowledged: trial.traffic.ledger.attempts.find(isAcknowledged) ?? null,
   });
   const nobody = ({ masters, acknowledged }: Awaited<ReturnType<typeof poll>>) =>
-    acknowledged === null && masters.every((master) => master === null || master === addressOf(server));
+    acknowledged === null && masters.every((master) => master === null || master === plannedAddress(server));
   const describe = ({ masters, acknowledged }: Awaited<ReturnType<typeof poll>>) => {
-    const other = masters.find((master) => master !== null && master !== addressOf(server));
-    if (other) return `${nameAt(trial, other)} did`;
-    const broker = trial.replicas.find(({ ports }) => ports[0].listens === storedAt(acknowledged!));
+    const other = masters.find((master) => master !== null && master !== plannedAddress(server));
+    if (other) return `${serverNameAtAddress(trial, other)} did`;
+    const broker = trial.replicas.find(({ ports }) => ports[0].listens === acknowledgingBrokerAddress(acknowledged!));
     return `${broker?.name ?? 'a broker'} acknowledged a send after the loss of ${server.name}`;
   };
   try {
-    await throughout('no other replica becomes master', poll, nobody, trial.within('quiet'), describe);
+    await assertHoldsThroughout('no other replica becomes master', poll, nobody, trial.within('quiet'), describe);
   } catch (thrown) {
     if (thrown instanceof ConditionFailure) trial.observe('switches', true, thrown.message);
     throw thrown;
@@ -126,9 +130,9 @@ export async function assertElected(trial: Trial, winner: PlannedServer): Promis
     id: 'master-elected',
   });
   const master = records!.get(trial.group)!.masterAddress;
-  const text = `${trial.replicas.find((replica) => addressOf(replica) === master)?.name} was elected`;
+  const text = `${trial.replicas.find((replica) => plannedAddress(replica) === master)?.name} was elected`;
   trial.observe('elected', master!, text);
-  if (master !== addressOf(winner))
+  if (master !== plannedAddress(winner))
     throw new ConditionFailure(`${winner.name} should have been elected, but ${text}.`, { isLate: true });
   await awaitListedAsMaster(trial, winner);
 }
@@ -154,7 +158,7 @@ export async function assertReplacedInTime(trial: Trial): Promise<void> {
 export function assertOneMasterPerEpoch(trial: Trial): void {
   const observations = observationsOf(trial);
   assertNoViolations(
-    [...oneMasterPerEpoch(observations), ...masterEpochMonotone(observations)],
+    [...checkOneMasterPerEpoch(observations), ...checkMasterEpochMonotone(observations)],
     trial.options.evidenceFolder,
   );
   const epochs = groupBy(observations, ({ masterEpoch }) => String(masterEpoch));
@@ -172,7 +176,13 @@ export async function assertEpochsStayUnique(trial: Trial): Promise<void> {
   const { observer } = trial.cluster;
   const poll = async () => {
     await observer.pollAll();
-    return oneMasterPerEpoch(observer.observations(trial.group)).map(({ text }) => text);
+    return checkOneMasterPerEpoch(observer.observations(trial.group)).map(({ text }) => text);
   };
-  await throughout('no epoch has two masters', poll, (found) => found.length === 0, trial.within('quiet'), listText);
+  await assertHoldsThroughout(
+    'no epoch has two masters',
+    poll,
+    (found) => found.length === 0,
+    trial.within('quiet'),
+    listText,
+  );
 }

@@ -3,26 +3,27 @@ import { Inconclusive } from '../../../base/errors.ts';
 import { assertDuration } from '../../../base/waiting/duration.ts';
 import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import type { Trial } from '../../trial/trial.ts';
-import { brokerIntervalMs, earliestPart } from '../intervals.ts';
+import { brokerIntervalMs, earliestRemovalFraction } from '../intervals.ts';
 import { TrialCondition } from '../trial-condition.ts';
 import { syncStateSetNames } from './sync-state-set.ts';
 
-/** For the proposal to reach the controllers, and the lab's next poll to see it. */
+/** The time allowed for the master's proposal to reach the controllers, and for the lab's next poll to see it. */
 const reportMs = 600;
 
-/** Asserts that a slave leaves at the first check after it has been behind for `limitMs`. */
+/** Asserts that a slave leaves the SyncStateSet at the master's first check after it has been behind for `limitMs`. */
 export async function assertLeavesAfter(trial: Trial, slave: PlannedServer, limitMs: number): Promise<void> {
   const { atMs } = trial.faults.of(slave);
   const mostMs = limitMs + brokerIntervalMs(trial, 'checkSyncStateSetPeriod') + reportMs;
   const ms = (await leftAtMs(trial, slave, atMs + mostMs)) - atMs;
   const text = `${slave.name} left the SyncStateSet after ${ms} ms`;
   trial.observe('removed', ms, text);
-  assertDuration({ text, ms, sinceMs: atMs - limitMs }, Math.round(limitMs * earliestPart), mostMs);
+  assertDuration({ text, ms, sinceMs: atMs - limitMs }, Math.round(limitMs * earliestRemovalFraction), mostMs);
 }
 
 /**
- * Pauses one slave, and the other as soon as the first has left. Each leaves at a check, so the time between them is
- * one period if haMaxTimeSlaveNotCatchup is less than that.
+ * Asserts that the master checks its SyncStateSet every `periodMs`. It pauses one slave, and pauses the other as soon
+ * as the first has left the set. Each slave leaves at a check, so the two leave one period apart, provided that
+ * haMaxTimeSlaveNotCatchup is shorter than the period.
  */
 export async function assertLeaveOnePeriodApart(
   trial: Trial,

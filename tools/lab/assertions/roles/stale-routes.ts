@@ -1,5 +1,5 @@
 import type { Violation } from '../../judge/history/ledger.ts';
-import { type ExpectedBroker, staleEntries } from '../../judge/invariants/routes.ts';
+import { type ExpectedBroker, staleRouteEntries } from '../../judge/invariants/routes.ts';
 import { watchedGroup } from '../group/group-check.ts';
 import {
   currentSettings,
@@ -11,7 +11,7 @@ import {
 import { ConditionFailure } from '../../../base/errors.ts';
 import { until } from '../../../base/waiting/until.ts';
 import { assertNoViolations } from '../../run/violations.ts';
-import { isOn } from '../../../base/input/settings-file.ts';
+import { isSettingTrue } from '../../../base/input/settings-file.ts';
 import { topic as defaultTopic, type Trial } from '../../trial/trial.ts';
 
 /**
@@ -57,13 +57,14 @@ async function staleNow(watched: WatchedGroup, deletedTopics: readonly string[])
       isInCluster: [...clusterAddrTable.values()].some((names) => [...names].includes(group)),
       topics,
     };
-    return staleEntries(listed, { group, brokers, ownTopics, deletedTopics });
+    return staleRouteEntries(listed, { group, brokers, ownTopics, deletedTopics });
   });
 }
 
 /**
- * Over a broken link a NameServer learns neither of a new id nor of a closed connection, and a host without power
- * closes none.
+ * Returns what a NameServer should know about a broker. If their link is broken, the NameServer learns neither of a new
+ * id nor of a closed connection. A host without power closes no connections, so its broker need not be gone from the
+ * routes.
  */
 function expectedOf(group: WatchedGroup, server: WatchedServer, namesrv: string, id: number | null): ExpectedBroker {
   const { name, address, state, isPowerless = false } = server;
@@ -72,9 +73,12 @@ function expectedOf(group: WatchedGroup, server: WatchedServer, namesrv: string,
   return { name, address, isGone: isLinked && !isAlive && !isPowerless, brokerId: isLinked ? id : null };
 }
 
-/** Only a broker in controller mode reports its id, and only once it has a role. */
+/**
+ * Returns the id that a broker reports, or null. Only a broker in controller mode reports its id, and only once it has
+ * a role.
+ */
 async function brokerIdOf({ observer }: WatchedGroup, server: WatchedServer): Promise<number | null> {
-  if (!isRunning(server) || !isOn(currentSettings(server).enableControllerMode)) return null;
+  if (!isRunning(server) || !isSettingTrue(currentSettings(server).enableControllerMode)) return null;
   const epochs = await observer.epochs(server.name).catch(() => null);
   return epochs === null || epochs.brokerId < 0 ? null : epochs.brokerId;
 }

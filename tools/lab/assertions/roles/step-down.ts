@@ -5,7 +5,8 @@ import type { Trial } from '../../trial/trial.ts';
 import { probeSend } from '../replication/connections.ts';
 
 /**
- * This many round trips to the controller and the broker take longer than the broker's notification of its new role.
+ * The number of round trips to the controller and the broker that are made before the check. Together they take longer
+ * than notifying the broker of its new role.
  */
 const roundTrips = 3;
 

@@ -3,9 +3,9 @@ import type { FaultStart } from '../../cluster/fault-list.ts';
 import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import { ConditionFailure } from '../../../base/errors.ts';
 import { tooEarlyFailure } from '../../../base/waiting/too-early.ts';
-import { throughout, until } from '../../../base/waiting/until.ts';
+import { assertHoldsThroughout, until } from '../../../base/waiting/until.ts';
 import type { Trial } from '../../trial/trial.ts';
-import { ControllerRecord } from '../controllers/controller-record.ts';
+import { ControllerRecordCheck } from '../controllers/controller-record.ts';
 import { syncRemovalRangeMs, scanIntervalMs, deadDetectionRangeMs } from '../intervals.ts';
 import { TrialCondition } from '../trial-condition.ts';
 
@@ -35,16 +35,16 @@ export async function awaitInSync(trial: Trial, members: Servers): Promise<void>
 }
 
 /**
- * Waits until replicas have their place in the group, in any mode: all are listed, and those that belong in the
- * SyncStateSet are in it. By default, these are all that have been started and have no fault.
+ * Waits until replicas have joined the group, in any mode: the NameServers list all of them, and those that belong in
+ * the SyncStateSet are in it. By default it waits for all replicas that have been started and have no fault.
  */
-export async function awaitJoined(trial: Trial, replicas: Servers = unharmed(trial)): Promise<void> {
+export async function awaitJoined(trial: Trial, replicas: Servers = startedReplicasWithoutFault(trial)): Promise<void> {
   const members = trial.isElected ? trial.electable.filter((electable) => replicas.includes(electable)) : [];
   if (members.length > 0) await awaitInSync(trial, members);
   if (members.length < replicas.length) await awaitListed(trial, replicas);
 }
 
-function unharmed({ replicas, cluster, faults }: Trial): Servers {
+function startedReplicasWithoutFault({ replicas, cluster, faults }: Trial): Servers {
   return replicas.filter(
     (replica) => cluster.process(replica.name).state !== 'ready to start' && !faults.open.includes(replica),
   );
@@ -108,11 +108,11 @@ export async function assertStayOutsideSet(trial: Trial, servers: Servers): Prom
 }
 
 /**
- * A short absence can fall between two polls, so any change of the set counts, unless only other replicas were seen to
- * leave it.
+ * Asserts that these replicas have left the SyncStateSet since the last fault. A short absence can fall between two
+ * polls, so any change of the set counts, unless only other replicas were seen to leave it.
  */
 export async function assertLeftSetMeanwhile(trial: Trial, servers: Servers): Promise<void> {
-  const earlierRecord = trial.with(ControllerRecord).before;
+  const earlierRecord = trial.with(ControllerRecordCheck).before;
   await new TrialCondition(trial, 'SyncStateSet changed', [], { earlierRecord }).until(
     'the SyncStateSet changes',
     trial.within('switch'),
@@ -134,7 +134,7 @@ export async function assertLeftSetMeanwhile(trial: Trial, servers: Servers): Pr
 }
 
 export async function assertSetUnchanged(trial: Trial): Promise<void> {
-  const before = trial.with(ControllerRecord).before.syncStateSetEpoch;
+  const before = trial.with(ControllerRecordCheck).before.syncStateSetEpoch;
   const { syncStateSetEpoch } = await trial.record();
   if (syncStateSetEpoch !== before)
     throw new ConditionFailure(
@@ -148,7 +148,7 @@ export async function assertSetStaysTheSame(trial: Trial, durationMs: number | n
   const poll = async () => (await trial.record()).syncStateSetEpoch;
   const before = await poll();
   const span = { deadlineMs: durationMs ?? trial.within('quiet').deadlineMs, needsHeartbeats: true };
-  await throughout(
+  await assertHoldsThroughout(
     'the SyncStateSet stays the same',
     poll,
     (epoch) => epoch === before,

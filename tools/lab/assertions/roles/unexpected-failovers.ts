@@ -1,9 +1,9 @@
 import { isSafetyFailure } from '../../judge/checks.ts';
 import { type MasterSwitch, unexpectedFailovers } from '../../cluster/master-switches.ts';
 import { ConditionFailure, Inconclusive, NotYet } from '../../../base/errors.ts';
-import { starvation } from '../../../base/waiting/starvation.ts';
+import { starvationMonitor } from '../../../base/waiting/starvation.ts';
 import type { Trial } from '../../trial/trial.ts';
-import { failoverText } from '../../../base/failure.ts';
+import { describeFailover } from '../../../base/failure.ts';
 
 /**
  * CPU starvation this long before a failover may have caused it through missed heartbeats, even with the slowest
@@ -23,7 +23,7 @@ export function attributeToFailover(thrown: unknown, trial: Trial): unknown {
   return first === undefined ? thrown : failoverFailure(first, thrown);
 }
 
-/** Throws if the master changed without a request, unless machine load explains it. */
+/** Throws if the master changed although nothing caused or requested that, unless machine load explains it. */
 export function assertNoUnexpectedFailover({ cluster, group }: Trial): void {
   for (const unasked of unexpectedFailovers(cluster.observer.history, group)) {
     const failure = failoverFailure(unasked);
@@ -40,8 +40,8 @@ export function failoverFailure(
   later?: ConditionFailure | NotYet,
 ): ConditionFailure | Inconclusive {
   const failover = { from, to, epoch: masterEpoch };
-  const busy = starvation.since(atMs - causeMs, atMs)?.text;
-  const text = `${failoverText(failover)}${busy === undefined ? '' : `, while ${busy}`}.`;
+  const busy = starvationMonitor.since(atMs - causeMs, atMs)?.text;
+  const text = `${describeFailover(failover)}${busy === undefined ? '' : `, while ${busy}`}.`;
   const Failure = busy === undefined ? ConditionFailure : Inconclusive;
   if (later === undefined) return new Failure(`There was ${text}`, { kind: 'failover', failover, busy });
   const { details } = later;

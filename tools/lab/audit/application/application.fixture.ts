@@ -1,4 +1,4 @@
-import { directDial } from '../../../../reference-impl/base/address.ts';
+import { directAddressBook } from '../../../../reference-impl/base/address.ts';
 import { silentLog } from '../../../../reference-impl/base/log.ts';
 import type { Release } from '../../../../reference-impl/base/release.ts';
 import { startTestBroker } from '../../../../reference-impl/broker/test-broker.fixture.ts';
@@ -49,7 +49,7 @@ export async function startApplicationServers(release: Release = 'new'): Promise
     release,
     topic: 'Application',
     consumerGroup: 'GID_Application',
-    connect: () => createRemotingClient({ release, log: silentLog, addressBook: directDial }),
+    connect: () => createRemotingClient({ release, log: silentLog, addressBook: directAddressBook }),
     [Symbol.asyncDispose]: () => started.disposeAsync(),
   };
 }

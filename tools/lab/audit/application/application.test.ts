@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { RequestCode, ResponseCode } from '../../../../reference-impl/remoting/codes.ts';
 import type { RemotingClient, RemotingCommand, RequestInit } from '../../../../reference-impl/remoting/types.ts';
 import { ordinaryRequests, startApplicationServers } from './application.fixture.ts';
-import { runApplication } from './application.ts';
+import { runAuditApplication } from './application.ts';
 import type { ApplicationServers } from './servers.ts';
 
 function kindOf({ code, extFields }: RequestInit): string {
@@ -51,7 +51,7 @@ for (const release of ['old', 'new'] as const)
   test(`the application makes every request of Apache's clients, and a correct ${release} broker satisfies it`, async () => {
     await using servers = await startApplicationServers(release);
     const requests = new Set<string>();
-    await runApplication({ ...servers, connect: () => recording(servers.connect(), requests) });
+    await runAuditApplication({ ...servers, connect: () => recording(servers.connect(), requests) });
     assert.deepEqual(ordinaryRequests.difference(requests), new Set());
   });
 
@@ -68,6 +68,6 @@ test('each wrong response is named by the expectation that it breaks', async () 
   await using servers = await startApplicationServers();
   for (const [id, code, change] of wrongResponses) {
     const names = { topic: `Application-${id}`, consumerGroup: `GID_${id}` };
-    await assert.rejects(runApplication(answering({ ...servers, ...names }, code, change)), { id });
+    await assert.rejects(runAuditApplication(answering({ ...servers, ...names }, code, change)), { id });
   }
 });

@@ -1,31 +1,31 @@
-// The life of an application on one master. It has its own topic and consumer group, so it knows the right response to
-// each request.
+// Plays the requests of a typical application against one master. The application has its own topic and consumer group,
+// so it knows the correct response to each request.
 import type { StoredMessage } from '../../../../reference-impl/message/types.ts';
 import { parseDelayLevels } from '../../../../reference-impl/store/queues/delay-levels.ts';
 import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
-import { isOn } from '../../../base/input/settings-file.ts';
+import { isSettingTrue } from '../../../base/input/settings-file.ts';
 import { ApplicationConsumer, subscribedTags } from './consumer.ts';
 import { awaitEqual, expectEqual } from './expectations.ts';
-import { fieldsOf, type MessageFields } from './messages.ts';
+import { comparableMessageFields, type MessageFields } from './messages.ts';
 import { ApplicationProducer } from './producer.ts';
 import type { ApplicationServers } from './servers.ts';
 import { ApplicationTopics } from './topics.ts';
 
 const allQueues = [0, 1, 2, 3];
-/** The shares of two consumers, as Apache's default strategy assigns them. */
+/** The queues of the first and of the second consumer, as Apache's default strategy assigns them. */
 const firstShare = [0, 1];
 const secondShare = [2, 3];
 /** Only a delayed message is sent to this queue, and no consumer reads it. */
 const delayedQueue = 4;
 const queueCount = 5;
-/** By default, this level is 10 s, which outlasts the application. */
+/** The delay level of the delayed message. By default it is 10 s, which is longer than the application runs. */
 const delayLevel = 3;
 const largeBytes = 200_000;
-/** A retry that is due later than this is not waited for. */
+/** The application does not wait for a retry whose delay is longer than this. */
 const retryDelayMaxMs = 5_000;
 
-/** Throws `WrongResponse`, or the error of a request or a wait that failed. */
-export async function runApplication(servers: ApplicationServers): Promise<void> {
+/** Runs the application against a master. Throws `WrongResponse`, or the error of a request or a wait that failed. */
+export async function runAuditApplication(servers: ApplicationServers): Promise<void> {
   await using resources = new AsyncDisposableStack();
   await new Application(servers, resources).run();
 }
@@ -56,7 +56,8 @@ class Application {
     await this.#sendEachWay();
     const [failed, postponed, hopeless] = await this.#consume(first, allQueues);
     await first.sendBack(failed!, { delayLevel: 1 });
-    // The broker chooses a delay that is too long to wait for, but the message must not become a dead letter.
+    // Send this message back without a delay level. The broker chooses a delay that is too long to wait for, but the
+    // message must not become a dead letter.
     await first.sendBack(postponed!);
     await first.sendBack(hopeless!, { maxReconsumeTimes: 0 });
     await this.#waitForMessage(first);
@@ -109,7 +110,7 @@ class Application {
     for (const queueId of allQueues) await this.#producer.send(queueId, 'Shipped');
   }
 
-  /** Continues in each queue where the broker says that the group has stopped, reads to its end, and commits. */
+  /** Reads each queue from the group's committed offset to its end, checks the messages, and commits the new offset. */
   async #consume(consumer: ApplicationConsumer, queueIds: readonly number[]): Promise<StoredMessage[]> {
     const received: StoredMessage[] = [];
     for (const queueId of queueIds) {
@@ -127,7 +128,7 @@ class Application {
     return received;
   }
 
-  /** A broker may return fewer messages than it has. */
+  /** Pulls repeatedly until `end`, because a broker may return fewer messages than it has. */
   async #read(consumer: ApplicationConsumer, queueId: number, from: number, end: number) {
     const messages: StoredMessage[] = [];
     let nextBeginOffset = from;
@@ -155,15 +156,15 @@ class Application {
   #expectMessages(queueId: number, from: number, messages: readonly StoredMessage[]): void {
     const sent = this.#producer.sentTo(queueId).slice(from);
     const wanted = sent.filter(({ tags }) => subscribedTags.includes(tags!));
-    const received = messages.map(fieldsOf);
+    const received = messages.map(comparableMessageFields);
     const keysOf = (all: readonly MessageFields[]) => all.map(({ keys }) => keys);
     expectEqual('delivery', `the messages of queue ${queueId}`, keysOf(received), keysOf(wanted));
     for (const [i, message] of wanted.entries()) expectFields(received[i]!, message);
   }
 
   /**
-   * A busy consumer commits with its pulls, not with its periodic commits. The last pull then waits for the next
-   * message.
+   * Checks that a pull commits its offset, and then waits for the next message. A busy consumer commits in this way,
+   * and not through its periodic commits.
    */
   async #waitForMessage(consumer: ApplicationConsumer): Promise<void> {
     const queueId = 0;
@@ -173,18 +174,18 @@ class Application {
     this.#expectMessages(queueId, from, (await this.#read(consumer, queueId, from, end)).messages);
 
     const waiting = consumer.pull(this.#servers.topic, queueId, end);
-    // If a wait below fails, the connection closes under this pull.
+    // Prevent an unhandled rejection: if a wait below fails, the connection is closed while this pull is pending.
     waiting.catch(() => undefined);
     await this.#awaitCommitted(consumer, queueId, end);
     await this.#producer.send(queueId, 'Shipped');
-    // A broker may end the wait without the message, which is then the next pull's.
+    // A broker may end the long poll without the message, which the next pull then returns.
     const { messages } = await waiting;
     if (messages.length > 0) this.#expectMessages(queueId, end, messages);
   }
 
   /**
-   * Makes a change of the group's members, and waits until the broker has told `observer`, which then divides the
-   * queues again.
+   * Changes the members of the consumer group, and waits until the broker has notified `observer`. A real consumer
+   * would then rebalance its queues.
    */
   async #changeMembers<Result>(observer: ApplicationConsumer, change: () => Promise<Result>): Promise<Result> {
     const before = observer.notifications;
@@ -197,7 +198,7 @@ class Application {
 
   async #divideLocks(first: ApplicationConsumer, second: ApplicationConsumer): Promise<void> {
     // In strict mode a lock needs a majority of the replicas, which may not be running.
-    if (isOn(this.#servers.masterSettings.lockInStrictMode)) return;
+    if (isSettingTrue(this.#servers.masterSettings.lockInStrictMode)) return;
     expectEqual('lock', 'the free queues that a consumer could lock', await first.lock(allQueues), allQueues);
     expectEqual('lock', 'the locked queues that another consumer could lock', await second.lock(secondShare), []);
     await first.unlock(secondShare);
@@ -216,21 +217,21 @@ class Application {
   }
 
   async #receiveRetry(consumer: ApplicationConsumer, failed: StoredMessage, reconsumeTimes: number) {
-    const sent = fieldsOf(failed);
+    const sent = comparableMessageFields(failed);
     const copies = async () => {
       if ((await this.#topics.endOf(consumer.retryTopic, 0)) < reconsumeTimes) return [];
       const { messages } = await consumer.pull(consumer.retryTopic, 0, 0);
-      return messages.filter((message) => fieldsOf(message).keys === sent.keys);
+      return messages.filter((message) => comparableMessageFields(message).keys === sent.keys);
     };
     const count = async () => (await copies()).length;
     await awaitEqual('retry', 'the number of retries of a failed message', count, reconsumeTimes, this.#delayMs(1));
     const retried = (await copies()).at(-1)!;
     const place = { queueId: 0, queueOffset: retried.queueOffset, physicalOffset: undefined };
-    expectFields(fieldsOf(retried), { ...sent, ...place, reconsumeTimes });
+    expectFields(comparableMessageFields(retried), { ...sent, ...place, reconsumeTimes });
     return retried;
   }
 
-  /** A consumer in broadcasting mode belongs to another group, and reads a queue from its start. */
+  /** Checks a consumer in broadcasting mode. It belongs to another group, and reads a queue from its start. */
   async #broadcast(): Promise<void> {
     const consumerGroup = `${this.#servers.consumerGroup}_broadcast`;
     await this.#topics.createGroup(consumerGroup);
@@ -253,7 +254,7 @@ class Application {
     if (!isDue) expectEqual('delay', 'the number of delayed messages that arrived early', end, 0);
   }
 
-  /** A level above the highest one counts as the highest. */
+  /** Returns the delay of a delay level. A level above the highest one counts as the highest. */
   #delayMs(level: number): number {
     const delaysMs = parseDelayLevels(String(this.#servers.masterSettings.messageDelayLevel ?? '1s 5s 10s'));
     return delaysMs[level - 1] ?? delaysMs.at(-1)!;
@@ -265,11 +266,11 @@ class Application {
   }
 
   #isOn(keyOnByDefault: string): boolean {
-    return isOn(this.#servers.masterSettings[keyOnByDefault] ?? true);
+    return isSettingTrue(this.#servers.masterSettings[keyOnByDefault] ?? true);
   }
 }
 
-/** Compares the fields that the producer knows. */
+/** Compares a received message with the sent one, in the fields that the producer knows. */
 function expectFields(received: MessageFields, sent: MessageFields): void {
   for (const field of Object.keys(sent) as (keyof MessageFields)[])
     if (sent[field] !== undefined)

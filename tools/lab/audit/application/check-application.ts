@@ -2,35 +2,36 @@ import { errorText } from '../../../../reference-impl/base/errors.ts';
 import { createRemotingClient } from '../../../../reference-impl/remoting/client.ts';
 import { ConditionFailure, Inconclusive, isLabBug } from '../../../base/errors.ts';
 import { clientReleaseOf, type WatchedGroup, type WatchedServer } from '../../assertions/group/watched-group.ts';
-import { type Probe, probeOf } from '../../judge/probes.ts';
-import { runApplication } from './application.ts';
+import { type SafetyProbeResult, createProbeResult } from '../../judge/probes.ts';
+import { runAuditApplication } from './application.ts';
 import { WrongResponse } from './expectations.ts';
 
 /**
- * Runs the application on the group's master. A wrong response counts at once. A refusal or a delay can be a passing
- * state, so it counts only if a second run meets one too.
+ * Runs the application on the group's master. A wrong response is a violation at once. A refusal or a delay can be
+ * temporary, so it counts only if a second run fails too.
  * @param nextName returns a name that no topic or consumer group has yet
  */
 export async function checkApplication(
   group: WatchedGroup,
   master: WatchedServer,
   nextName: () => string,
-): Promise<Probe[]> {
+): Promise<SafetyProbeResult[]> {
   const first = await failureOf(group, master, nextName());
   const isDecided = first === null || first instanceof WrongResponse;
   const failure = isDecided ? first : await failureOf(group, master, nextName());
   if (failure instanceof Inconclusive) throw failure;
-  if (failure === null) return [probeOf('application-responses', true), probeOf('application-waits', true)];
+  if (failure === null)
+    return [createProbeResult('application-responses', true), createProbeResult('application-waits', true)];
   const rows = [{ broker: master.name, failure: errorText(failure) }];
-  if (failure instanceof WrongResponse) return [probeOf('application-responses', true, rows, failure.id)];
+  if (failure instanceof WrongResponse) return [createProbeResult('application-responses', true, rows, failure.id)];
   const id = failure instanceof ConditionFailure ? failure.details.id : 'request';
-  return [probeOf('application-waits', true, rows, id)];
+  return [createProbeResult('application-waits', true, rows, id)];
 }
 
 async function failureOf(group: WatchedGroup, master: WatchedServer, name: string): Promise<unknown> {
   const release = clientReleaseOf(group);
   try {
-    await runApplication({
+    await runAuditApplication({
       namesrvAddresses: group.observer.running('namesrv').map(({ address }) => address),
       masterAddress: master.address,
       masterSettings: master.settings.at(-1)!,

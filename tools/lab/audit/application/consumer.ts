@@ -1,7 +1,7 @@
-import { call, callTimeoutMs, jsonBody, requestOf } from '../../../../reference-impl/client/call.ts';
+import { callCommand, callTimeoutMs, parseJsonBody, buildRequest } from '../../../../reference-impl/client/call.ts';
 import { createGroupCalls } from '../../../../reference-impl/client/group-calls.ts';
 import { pushConsumerHeartbeat } from '../../../../reference-impl/client/heartbeat.ts';
-import { pull, type PullResult } from '../../../../reference-impl/client/pull.ts';
+import { pullMessages, type PullResult } from '../../../../reference-impl/client/pull.ts';
 import { expectSuccess, refusalCode } from '../../../../reference-impl/client/refused.ts';
 import type { StoredMessage } from '../../../../reference-impl/message/types.ts';
 import { RequestCode, ResponseCode } from '../../../../reference-impl/remoting/codes.ts';
@@ -14,16 +14,16 @@ import type { RemotingClient, RequestInit } from '../../../../reference-impl/rem
 import type { ApplicationServers } from './servers.ts';
 
 export const subscribedTags = ['Paid', 'Shipped'];
-/** As in Apache's push consumer. */
+/** The long-poll timeout of Apache's push consumer. */
 const suspendTimeoutMillis = 15_000;
 
 /**
- * Makes the requests of one process with Apache's `DefaultMQPushConsumer`. Disposal is a crash: it only closes the
- * connections.
+ * Sends the requests that one process with Apache's `DefaultMQPushConsumer` would send. Disposing of it simulates a
+ * crash: it only closes the connections.
  */
 export class ApplicationConsumer implements AsyncDisposable {
   readonly clientId: string;
-  /** How often the broker has said that the group's members have changed. */
+  /** How many times the broker has notified this consumer that the group's members have changed. */
   notifications = 0;
   readonly #servers: ApplicationServers;
   readonly #client: RemotingClient;
@@ -52,20 +52,20 @@ export class ApplicationConsumer implements AsyncDisposable {
   async members(): Promise<string[]> {
     const { masterAddress, consumerGroup } = this.#servers;
     try {
-      const { body } = await call(this.#client, masterAddress, getConsumerListByGroup, { consumerGroup });
-      return (jsonBody(body) as { consumerIdList: string[] }).consumerIdList.toSorted();
+      const { body } = await callCommand(this.#client, masterAddress, getConsumerListByGroup, { consumerGroup });
+      return (parseJsonBody(body) as { consumerIdList: string[] }).consumerIdList.toSorted();
     } catch (thrown) {
-      // This is the response for a group without members.
+      // The broker responds with `SYSTEM_ERROR` for a group without members.
       if (refusalCode(thrown) === ResponseCode.SYSTEM_ERROR) return [];
       throw thrown;
     }
   }
 
-  /** Null if the broker has no offset of the group for this queue. */
+  /** Returns the group's committed offset for a queue, or null if the broker has none. */
   async committedOffset(queueId: number): Promise<number | null> {
     const { masterAddress, consumerGroup, topic } = this.#servers;
     try {
-      const { header } = await call(this.#client, masterAddress, queryConsumerOffset, {
+      const { header } = await callCommand(this.#client, masterAddress, queryConsumerOffset, {
         consumerGroup,
         topic,
         queueId,
@@ -78,13 +78,13 @@ export class ApplicationConsumer implements AsyncDisposable {
   }
 
   /**
-   * Waits for messages, with the subscription of the heartbeat. Like Apache's consumer, it commits the offset at which
-   * it reads.
+   * Pulls with long polling, using the subscription from the heartbeat. Like Apache's consumer, it commits the offset
+   * from which it reads.
    */
   async pull(topic: string, queueId: number, queueOffset: number): Promise<PullResult> {
     const { masterAddress, consumerGroup } = this.#servers;
     const place = { consumerGroup, topic, queueId, queueOffset, commitOffset: queueOffset };
-    return await pull(this.#client, masterAddress, {
+    return await pullMessages(this.#client, masterAddress, {
       ...place,
       maxMsgNums: 32,
       suspendTimeoutMillis,
@@ -92,10 +92,10 @@ export class ApplicationConsumer implements AsyncDisposable {
     });
   }
 
-  /** The periodic commit, to which the broker does not respond. */
+  /** Commits an offset with a one-way request, as the periodic commit of Apache's consumer does. */
   async commit(queueId: number, commitOffset: number): Promise<void> {
     const { masterAddress, consumerGroup, topic } = this.#servers;
-    const request = requestOf(updateConsumerOffset, { consumerGroup, topic, queueId, commitOffset });
+    const request = buildRequest(updateConsumerOffset, { consumerGroup, topic, queueId, commitOffset });
     await this.#client.invokeOneway(masterAddress, request, callTimeoutMs);
   }
 
@@ -107,10 +107,10 @@ export class ApplicationConsumer implements AsyncDisposable {
     const { physicalOffset, topic } = message;
     const { masterAddress, consumerGroup } = this.#servers;
     const failed = { group: consumerGroup, offset: physicalOffset, originTopic: topic, unitMode: false };
-    await call(this.#client, masterAddress, consumerSendMsgBack, { ...failed, delayLevel, maxReconsumeTimes });
+    await callCommand(this.#client, masterAddress, consumerSendMsgBack, { ...failed, delayLevel, maxReconsumeTimes });
   }
 
-  /** Returns the queues that this consumer now holds for orderly consumption, in order. */
+  /** Tries to lock queues for orderly consumption. Returns the sorted ids of those that this consumer now holds. */
   async lock(queueIds: readonly number[]): Promise<number[]> {
     const { masterAddress, consumerGroup, release } = this.#servers;
     const wanted = { consumerGroup, clientId: this.clientId, queues: this.#queues(queueIds) };
@@ -125,7 +125,7 @@ export class ApplicationConsumer implements AsyncDisposable {
 
   async leave(): Promise<void> {
     const { masterAddress, consumerGroup } = this.#servers;
-    await call(this.#client, masterAddress, unregisterClient, { clientID: this.clientId, consumerGroup });
+    await callCommand(this.#client, masterAddress, unregisterClient, { clientID: this.clientId, consumerGroup });
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

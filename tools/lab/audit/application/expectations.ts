@@ -1,10 +1,13 @@
 import { isDeepStrictEqual } from 'node:util';
 import { until } from '../../../base/waiting/until.ts';
 
-/** The application runs only on a group that has just delivered a message, so nothing that it waits for takes long. */
+/**
+ * The deadline for the application's waits. It is short because the application runs only on a group that has just
+ * delivered a message.
+ */
 const deadlineMs = 6_000;
 
-/** A server has told the application something that is not true. No delay can cause that. */
+/** Thrown when a server gives the application an incorrect response. No delay can cause that. */
 export class WrongResponse extends Error {
   /** The name by which known issues refer to the expectation. */
   readonly id: string;
@@ -15,13 +18,16 @@ export class WrongResponse extends Error {
   }
 }
 
-/** @param what a noun phrase: `the offset of queue 2` */
+/**
+ * Throws `WrongResponse` unless `seen` equals `expected`.\n@param what a noun phrase for the value, such as
+ * `the offset of queue 2`
+ */
 export function expectEqual<Value>(id: string, what: string, seen: Value, expected: Value): void {
   if (isDeepStrictEqual(seen, expected)) return;
   throw new WrongResponse(id, `${what}: ${JSON.stringify(seen)}, not ${JSON.stringify(expected)}`);
 }
 
-/** Throws like `until` if the value does not become the expected one. */
+/** Polls until the value equals `expected`. At the deadline, it throws the same errors as `until`. */
 export async function awaitEqual<Value>(
   id: string,
   what: string,

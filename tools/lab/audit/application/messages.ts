@@ -1,9 +1,9 @@
-// What a producer knows of a message, in a form that can be compared with what a consumer gets.
+// The fields of a message that its producer knows, in a form that can be compared with what a consumer receives.
 import { createHash } from 'node:crypto';
 import { decodeProperties, PropertyName } from '../../../../reference-impl/message/properties.ts';
 import { type StoredMessage, SysFlag } from '../../../../reference-impl/message/types.ts';
 
-export const userProperty = 'customer';
+export const userPropertyName = 'customer';
 
 export interface MessageFields {
   readonly topic: string;
@@ -17,9 +17,12 @@ export interface MessageFields {
   readonly bodyHash: string;
   readonly isCompressed: boolean;
   readonly reconsumeTimes: number;
-  /** Release 5 gives all messages of a batch the batch's id, so their producer does not know it. */
+  /**
+   * Absent for a message sent in a batch. Release 5 gives all messages of a batch the batch's id, so their producer
+   * does not know it.
+   */
   readonly msgId?: string;
-  /** Known from the response to the send, which a one-way send lacks. */
+  /** Taken from the response to the send. Absent for a one-way send, which has no response. */
   readonly physicalOffset?: number;
 }
 
@@ -27,7 +30,7 @@ export function hashOfBody(body: Uint8Array): string {
   return createHash('sha256').update(body).digest('hex').slice(0, 12);
 }
 
-export function fieldsOf(message: StoredMessage): Required<MessageFields> {
+export function comparableMessageFields(message: StoredMessage): Required<MessageFields> {
   const properties = decodeProperties(message.properties);
   return {
     // Apache's consumers restore the topic of a retried message from this property.
@@ -36,7 +39,7 @@ export function fieldsOf(message: StoredMessage): Required<MessageFields> {
     queueOffset: message.queueOffset,
     keys: properties.get(PropertyName.KEYS),
     tags: properties.get(PropertyName.TAGS),
-    customer: properties.get(userProperty),
+    customer: properties.get(userPropertyName),
     flag: message.flag,
     bornTimestamp: message.bornTimestamp,
     bodyHash: hashOfBody(message.body),

@@ -1,15 +1,19 @@
 import { deflateSync } from 'node:zlib';
-import { call, callTimeoutMs } from '../../../../reference-impl/client/call.ts';
+import { callCommand, callTimeoutMs } from '../../../../reference-impl/client/call.ts';
 import { producerHeartbeat } from '../../../../reference-impl/client/heartbeat.ts';
 import { expectSuccess } from '../../../../reference-impl/client/refused.ts';
-import { sendBatchRequest, type SendContext, sendRequest } from '../../../../reference-impl/client/send-request.ts';
+import {
+  buildSendBatchRequest,
+  type SendContext,
+  buildSendRequest,
+} from '../../../../reference-impl/client/send-request.ts';
 import { parseOffsetMsgId } from '../../../../reference-impl/message/ids.ts';
 import { PropertyName } from '../../../../reference-impl/message/properties.ts';
 import { SysFlag } from '../../../../reference-impl/message/types.ts';
 import { unregisterClient } from '../../../../reference-impl/remoting/commands/consume/unregister-client.ts';
 import type { RemotingClient, RequestInit } from '../../../../reference-impl/remoting/types.ts';
 import { expectEqual } from './expectations.ts';
-import { hashOfBody, type MessageFields, userProperty } from './messages.ts';
+import { hashOfBody, type MessageFields, userPropertyName } from './messages.ts';
 import type { ApplicationServers } from './servers.ts';
 
 const clientID = 'switchlab@producer';
@@ -19,7 +23,7 @@ const compressedBytes = 8_192;
 
 interface Draft {
   readonly fields: MessageFields;
-  readonly message: Parameters<typeof sendRequest>[1];
+  readonly message: Parameters<typeof buildSendRequest>[1];
 }
 
 /**
@@ -57,13 +61,13 @@ export class ApplicationProducer implements AsyncDisposable {
     await this.#store({ ...request, extFields }, [{ ...draft.fields, isCompressed: true }]);
   }
 
-  /** Stands for a body that stays large after compression, such as a picture. */
+  /** Sends an uncompressed large body, like one that stays large after compression, such as a picture. */
   async sendLarge(queueId: number, tags: string, bodyBytes: number): Promise<void> {
     const draft = this.#draft(queueId, tags, Buffer.alloc(bodyBytes, 'picture '));
     await this.#store(this.#request(draft), [draft.fields]);
   }
 
-  /** The result names a place in the broker's schedule topic, so it is not checked. */
+  /** Sends a delayed message. The send result is not checked, because it refers to the broker's schedule topic. */
   async sendDelayed(queueId: number, delayLevel: number): Promise<void> {
     const { fields, message } = this.#draft(queueId, 'Reminder');
     const properties = { [PropertyName.DELAY]: String(delayLevel) };
@@ -74,14 +78,17 @@ export class ApplicationProducer implements AsyncDisposable {
     const nowMs = Date.now();
     const drafts = tags.map((tag, position) => this.#draft(queueId, tag, undefined, position, nowMs));
     const messages = drafts.map(({ message }) => message);
-    const request = sendBatchRequest(this.#queue(queueId), messages, this.#context);
+    const request = buildSendBatchRequest(this.#queue(queueId), messages, this.#context);
     await this.#store(
       request,
       drafts.map(({ fields }) => Object.assign({}, fields, { msgId: undefined })),
     );
   }
 
-  /** Wait until the message is stored before the next send to its queue, which could overtake it. */
+  /**
+   * Sends a message one-way. The caller must wait until it is stored before the next send to its queue, which could
+   * otherwise overtake it.
+   */
   async sendOneway(queueId: number, tags: string): Promise<void> {
     const draft = this.#draft(queueId, tags);
     await this.#client.invokeOneway(this.#servers.masterAddress, this.#request(draft), callTimeoutMs);
@@ -89,14 +96,17 @@ export class ApplicationProducer implements AsyncDisposable {
   }
 
   async shutDown(): Promise<void> {
-    await call(this.#client, this.#servers.masterAddress, unregisterClient, { clientID, producerGroup });
+    await callCommand(this.#client, this.#servers.masterAddress, unregisterClient, { clientID, producerGroup });
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
     await this.#client.close();
   }
 
-  /** @param position in its batch */
+  /**
+   * Builds a message, together with the fields that it should have once it is stored.
+   * @param position the message's index in its batch
+   */
   #draft(queueId: number, tags: string, largeBody?: Uint8Array, position = 0, bornTimestamp = Date.now()): Draft {
     const { topic } = this.#servers;
     const queueOffset = this.sentTo(queueId).length + position;
@@ -106,13 +116,13 @@ export class ApplicationProducer implements AsyncDisposable {
     const common = { keys, tags, flag: queueOffset + 1, bornTimestamp, msgId: `id-${keys}` };
     const stored = { topic, queueId, queueOffset, isCompressed: false, reconsumeTimes: 0 };
     return {
-      message: { ...common, body, properties: { [userProperty]: customer } },
+      message: { ...common, body, properties: { [userPropertyName]: customer } },
       fields: { ...common, ...stored, customer, bodyHash: hashOfBody(body) },
     };
   }
 
   #request({ fields, message }: Draft): RequestInit {
-    return sendRequest(this.#queue(fields.queueId), message, this.#context);
+    return buildSendRequest(this.#queue(fields.queueId), message, this.#context);
   }
 
   #queue(queueId: number) {

@@ -2,7 +2,7 @@ import type { Release } from '../../../../reference-impl/base/release.ts';
 import type { RemotingClient } from '../../../../reference-impl/remoting/types.ts';
 import type { Settings } from '../../../base/input/settings-file.ts';
 
-/** The servers that the audit's application uses, and the names under which it does. */
+/** The servers that the audit's application uses, and the names of its topic and consumer group. */
 export interface ApplicationServers {
   readonly namesrvAddresses: readonly string[];
   readonly masterAddress: string;

@@ -10,7 +10,10 @@ import type { ApplicationServers } from './servers.ts';
 const readWrite = 6;
 const inherit = 1;
 
-/** Creates the application's topic and consumer group, and makes the requests about them that need no membership. */
+/**
+ * Creates the application's topic and consumer group, and makes those requests about them that do not require being a
+ * member of the group.
+ */
 export class ApplicationTopics implements AsyncDisposable {
   readonly #servers: ApplicationServers;
   readonly #client: RemotingClient;
@@ -33,13 +36,17 @@ export class ApplicationTopics implements AsyncDisposable {
     await createGroupCalls(this.#client, release).createSubscriptionGroup(masterAddress, group);
   }
 
-  /** Whether the master has the template from which a send creates its topic. */
+  /**
+   * Returns true if the master has the template topic `TBW102`, from which a send can create its topic automatically.
+   */
   async hasTemplate(): Promise<boolean> {
     const { TBW102: template } = await createBrokerCalls(this.#client).topicConfigs(this.#servers.masterAddress);
     return template !== undefined && (template.perm & inherit) !== 0;
   }
 
-  /** Waits until every NameServer leads producers and consumers to all queues of the topic on the master. */
+  /**
+   * Waits until every NameServer returns a route with the master and all queues of the topic, readable and writable.
+   */
   async awaitRoute(topic: string, queues: number): Promise<void> {
     const { namesrvAddresses, masterAddress, brokerName } = this.#servers;
     const expected = { master: masterAddress, readQueueNums: queues, writeQueueNums: queues, perm: readWrite };
@@ -59,12 +66,14 @@ export class ApplicationTopics implements AsyncDisposable {
     }
   }
 
-  /** Where a new consumer group begins with CONSUME_FROM_LAST_OFFSET. */
+  /** Returns the end offset of a queue, which is where a new consumer group begins with CONSUME_FROM_LAST_OFFSET. */
   async endOf(topic: string, queueId: number): Promise<number> {
     return await createBrokerCalls(this.#client).maxOffset(this.#servers.masterAddress, topic, queueId);
   }
 
-  /** Where a new consumer group begins with CONSUME_FROM_TIMESTAMP. */
+  /**
+   * Returns a queue's offset at a timestamp, which is where a new consumer group begins with CONSUME_FROM_TIMESTAMP.
+   */
   async offsetAt(queueId: number, timestamp: number): Promise<number> {
     const { masterAddress, topic } = this.#servers;
     return await createOffsetCalls(this.#client).searchOffset(masterAddress, topic, queueId, timestamp);

@@ -1,12 +1,12 @@
 import type { Operator } from '../../../../reference-impl/client/operator.ts';
 import { subscriptionGroupDefaults } from '../../assertions/metadata/copied-tables.ts';
 
-export const changedTopic = 'SwitchlabChanged';
+export const changedTopicName = 'SwitchlabChanged';
 const changedGroup = 'GID_switchlab_changed';
 /** Deliberately a suffix of `changedGroup`, to catch a broker that deletes the data of both groups. */
 const deletedGroup = 'switchlab_changed';
 export const deletedTopic = 'SwitchlabDeleted';
-export const typedTopic = 'SwitchlabTyped';
+export const typedTopicName = 'SwitchlabTyped';
 
 interface Entry {
   readonly what: string;
@@ -16,7 +16,7 @@ interface Entry {
 const offsetOf =
   (groupName: string): Entry['read'] =>
   async (operator, address) => {
-    const { queues } = await operator.consumeStats(address, groupName, changedTopic);
+    const { queues } = await operator.consumeStats(address, groupName, changedTopicName);
     return String(queues.find(({ queue }) => queue.queueId === 0)?.consumerOffset ?? 'none');
   };
 
@@ -33,8 +33,8 @@ const topicEntry = (topicName: string): Entry => ({
 });
 
 export const metadataEntries = {
-  topic: topicEntry(changedTopic),
-  typedTopic: topicEntry(typedTopic),
+  topic: topicEntry(changedTopicName),
+  typedTopic: topicEntry(typedTopicName),
   group: {
     what: `the consumer group ${changedGroup}`,
     async read(operator, address) {
@@ -45,8 +45,8 @@ export const metadataEntries = {
     },
   },
   permission: {
-    what: `the permission of ${changedGroup} to read ${changedTopic}`,
-    read: async (operator, address) => `readable=${await operator.mayRead(address, changedGroup, changedTopic)}`,
+    what: `the permission of ${changedGroup} to read ${changedTopicName}`,
+    read: async (operator, address) => `readable=${await operator.mayRead(address, changedGroup, changedTopicName)}`,
   },
   offset: { what: `the offset of the consumer group ${changedGroup}`, read: offsetOf(changedGroup) },
   deleted: {
@@ -62,10 +62,10 @@ export const metadataEntries = {
   },
 } satisfies Record<string, Entry>;
 
-export type EntryName = keyof typeof metadataEntries;
+export type MetadataEntryName = keyof typeof metadataEntries;
 
 export interface OperatorAction {
-  readonly entry: EntryName;
+  readonly entry: MetadataEntryName;
   readonly make: (operator: Operator, address: string) => Promise<void>;
   /** Runs for each NameServer once the master has made the change. */
   readonly inNamesrv?: (operator: Operator, address: string) => Promise<void>;
@@ -75,7 +75,7 @@ export interface OperatorAction {
   readonly needsRelease5?: true;
 }
 
-const topic = (queues: number, attributes?: string, topicName = changedTopic): OperatorAction['make'] => {
+const topic = (queues: number, attributes?: string, topicName = changedTopicName): OperatorAction['make'] => {
   const config = { topicName, readQueueNums: queues, writeQueueNums: queues, perm: 6, order: true };
   return (operator, address) => operator.createTopic(address, { ...config, attributes });
 };
@@ -87,26 +87,29 @@ const group = (retryMaxTimes: number): OperatorAction['make'] => {
 const offset =
   (value: number, consumerGroup = changedGroup): OperatorAction['make'] =>
   (operator, address) =>
-    operator.commitOffset(address, { topic: changedTopic, consumerGroup, queueId: 0, offset: value });
+    operator.commitOffset(address, { topic: changedTopicName, consumerGroup, queueId: 0, offset: value });
 
-/** Made just before all servers stop: a broker must persist it during a clean shutdown. */
+/** The change that is made just before all servers stop. A broker must persist it during a clean shutdown. */
 export const changeBeforeRestart: OperatorAction = { entry: 'offset', make: offset(3), expected: () => '3' };
 
 const withFiveQueues = (before: string) => before.replace('writeQueueNums=2', 'writeQueueNums=5');
 
-/** A topic keeps its message type when a later change does not mention it. */
-export const messageTypeScript: readonly OperatorAction[] = [
-  { entry: 'typedTopic', make: topic(2, '+message.type=FIFO', typedTopic), needsRelease5: true },
-  { entry: 'typedTopic', make: topic(5, undefined, typedTopic), expected: withFiveQueues, needsRelease5: true },
+/** The changes that check that a topic keeps its message type when a later update does not mention it. */
+export const messageTypeActions: readonly OperatorAction[] = [
+  { entry: 'typedTopic', make: topic(2, '+message.type=FIFO', typedTopicName), needsRelease5: true },
+  { entry: 'typedTopic', make: topic(5, undefined, typedTopicName), expected: withFiveQueues, needsRelease5: true },
 ];
 
-/** Creates entries and then changes them. The offset is rewound twice, because slaves may copy a forward move late. */
-export const operatorScript: readonly OperatorAction[] = [
+/**
+ * The metadata changes that the audit makes: it creates entries and then changes them. The offset is rewound twice,
+ * because slaves may copy a forward move late.
+ */
+export const operatorChangeActions: readonly OperatorAction[] = [
   { entry: 'topic', make: topic(2) },
   { entry: 'group', make: group(3) },
   {
     entry: 'permission',
-    make: async (operator, address) => void (await operator.mayRead(address, changedGroup, changedTopic, false)),
+    make: async (operator, address) => void (await operator.mayRead(address, changedGroup, changedTopicName, false)),
     expected: () => 'readable=false',
     needsRelease5: true,
   },

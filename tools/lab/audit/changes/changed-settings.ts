@@ -1,12 +1,12 @@
-import { type Violation, violationsOf } from '../../judge/history/ledger.ts';
+import { type Violation, violationsFromRows } from '../../judge/history/ledger.ts';
 import type { Trial } from '../../trial/trial.ts';
 
 /** Keys that no scenario depends on, with harmless values. */
 const settings = { consumerFallbehindThreshold: '17179869183', diskSpaceWarningLevelRatio: '89' };
 
-type Said = ReadonlyMap<string, readonly (string | undefined)[]>;
+type SettingsByBroker = ReadonlyMap<string, readonly (string | undefined)[]>;
 
-async function settingsOfBrokers({ cluster, operator }: Trial): Promise<Said> {
+async function settingsOfBrokers({ cluster, operator }: Trial): Promise<SettingsByBroker> {
   const said = cluster.running('broker').map(async (server) => {
     const config = await operator.config('broker', cluster.addressOf(server));
     return [server.name, Object.keys(settings).map((key) => config.get(key))] as const;
@@ -15,9 +15,9 @@ async function settingsOfBrokers({ cluster, operator }: Trial): Promise<Said> {
 }
 
 /** Changes settings on a group's master one key at a time, and checks that the changes last. */
-export class ChangedSettings {
+export class SettingChangeCheck {
   readonly #trial: Trial;
-  #before: Said = new Map();
+  #before: SettingsByBroker = new Map();
 
   constructor(trial: Trial) {
     this.#trial = trial;
@@ -32,7 +32,7 @@ export class ChangedSettings {
     const said = this.#before.get(name) ?? [];
     const undone = Object.entries(settings).filter(([, value], i) => said[i] !== undefined && said[i] !== value);
     const rows = undone.map(([key, value]) => ({ broker: name, key, value }));
-    return violationsOf('settings', rows, "settings were reverted by an operator's next change");
+    return violationsFromRows('settings', rows, "settings were reverted by an operator's next change");
   }
 
   /** Returns a violation if a broker has lost the changed settings, as in a restart. */
@@ -42,6 +42,6 @@ export class ChangedSettings {
       const after = now.get(broker) ?? before;
       return String(after) === String(before) ? [] : [{ broker, before, after }];
     });
-    return violationsOf('settings', lost, "brokers lost an operator's settings when they restarted");
+    return violationsFromRows('settings', lost, "brokers lost an operator's settings when they restarted");
   }
 }

@@ -3,7 +3,7 @@ import { whyCopyIsRefused } from '../../assertions/metadata/copy-permission.ts';
 import { ConditionFailure } from '../../../base/errors.ts';
 import { until } from '../../../base/waiting/until.ts';
 import type { WatchedGroup } from '../../assertions/group/watched-group.ts';
-import type { KnownFindings } from '../known-findings.ts';
+import type { KnownIssueFilter } from '../known-findings.ts';
 import type { OperatorChanges } from './operator-changes.ts';
 
 const pollMs = 250;
@@ -13,10 +13,10 @@ const pollMs = 250;
  * still lack. Slaves with fixed roles are not waited for: they never take over, and those of release 4 copy only once a
  * minute.
  */
-export async function uncopiedChanges(
+export async function awaitChangesCopiedToSlaves(
   group: WatchedGroup,
   changes: OperatorChanges,
-  known: KnownFindings,
+  known: KnownIssueFilter,
 ): Promise<Violation[]> {
   if (group.roles === 'fixed') return [];
   let missing = await changes.compareSlaves();

@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { directDial } from '../../../../reference-impl/base/address.ts';
+import { directAddressBook } from '../../../../reference-impl/base/address.ts';
 import { silentLog } from '../../../../reference-impl/base/log.ts';
 import { startTestBroker } from '../../../../reference-impl/broker/test-broker.fixture.ts';
 import { createOperator, type Operator } from '../../../../reference-impl/client/operator.ts';
 import { RefusedError } from '../../../../reference-impl/client/refused.ts';
 import type { Observer } from '../../cluster/observer.ts';
-import { judgeTables } from '../../judge/tables.ts';
-import { changedTopic, deletedTopic } from './changed-entries.ts';
+import { judgeMetadataTables } from '../../judge/tables.ts';
+import { changedTopicName, deletedTopic } from './changed-entries.ts';
 import { OperatorChanges } from './operator-changes.ts';
 
 const closed = () => Promise.reject(new Error('The connection is closed.'));
@@ -18,7 +18,7 @@ async function changesUntil(failing: (real: Operator) => Partial<Operator>) {
   const resources = new AsyncDisposableStack();
   const { address } = resources.use(await startTestBroker('new'));
   const real = resources.use(
-    createOperator({ namesrvAddrs: [], release: 'new', log: silentLog, addressBook: directDial }),
+    createOperator({ namesrvAddrs: [], release: 'new', log: silentLog, addressBook: directAddressBook }),
   );
   const master = { name: 'broker-a-0', group: 'broker-a', address };
   const servers = { master: () => Promise.resolve(master), running: () => [master] };
@@ -29,7 +29,7 @@ async function changesUntil(failing: (real: Operator) => Partial<Operator>) {
   return Object.assign(resources, {
     failureReason: changes.failureReason,
     deleteTopic: (topic: string) => real.deleteTopic(address, topic),
-    lostEntries: async () => judgeTables(await changes.read()).violations.map(({ fields }) => fields?.entry),
+    lostEntries: async () => judgeMetadataTables(await changes.read()).violations.map(({ fields }) => fields?.entry),
   });
 }
 
@@ -56,10 +56,10 @@ test('a topic must stay although its last change got no response', async () => {
   await using broker = await changesUntil((real) => ({
     async createTopic(address, config) {
       await real.createTopic(address, config);
-      if (config.topicName === changedTopic && config.writeQueueNums === 5) await closed();
+      if (config.topicName === changedTopicName && config.writeQueueNums === 5) await closed();
     },
   }));
   assert.deepEqual([broker.failureReason !== null, await broker.lostEntries()], [true, []]);
-  await broker.deleteTopic(changedTopic);
+  await broker.deleteTopic(changedTopicName);
   assert.ok((await broker.lostEntries()).includes('topic'));
 });

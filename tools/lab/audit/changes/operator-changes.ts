@@ -5,21 +5,21 @@ import { RefusedError } from '../../../../reference-impl/client/refused.ts';
 import {
   type OperatorAction,
   metadataEntries,
-  type EntryName,
+  type MetadataEntryName,
   changeBeforeRestart,
-  messageTypeScript,
-  operatorScript,
+  messageTypeActions,
+  operatorChangeActions,
 } from './changed-entries.ts';
-import type { Timed, RecordEvent } from '../../judge/history/events.ts';
+import type { TimedEvent, ControllerRecordEvent } from '../../judge/history/events.ts';
 import {
   type MetadataChange,
   type TableValue,
   type TablesReading,
-  allowedValues,
-  lostChange,
+  allowedMetadataValues,
+  lostChangeViolation,
 } from '../../judge/tables.ts';
 
-export interface ChangedGroup {
+export interface OperatorChangeOptions {
   readonly observer: Observer;
   readonly group: string;
   /** How long the master waits for in-sync slaves to copy a change before it responds. Null if it responds at once. */
@@ -34,12 +34,12 @@ export interface ChangedGroup {
 
 /** Makes metadata changes on a group's master, as an operator would, and checks that later masters keep them. */
 export class OperatorChanges {
-  readonly #group: ChangedGroup;
-  #changes: MetadataChange<EntryName>[] = [];
+  readonly #group: OperatorChangeOptions;
+  #changes: MetadataChange<MetadataEntryName>[] = [];
   #making: Promise<void> | null = null;
   #unmade: string | null = null;
 
-  constructor(group: ChangedGroup) {
+  constructor(group: OperatorChangeOptions) {
     this.#group = group;
   }
 
@@ -47,9 +47,14 @@ export class OperatorChanges {
     return this.#group.group;
   }
 
-  /** Makes the changes, once. A change whose request fails because of a fault is not required of any broker. */
+  /**
+   * Makes the changes; later calls do not repeat them. If a request fails because of a fault, no broker is required to
+   * have that change.
+   */
   async begin(): Promise<void> {
-    const acts = this.#group.postponesMessageTypes ? operatorScript : [...messageTypeScript, ...operatorScript];
+    const acts = this.#group.postponesMessageTypes
+      ? operatorChangeActions
+      : [...messageTypeActions, ...operatorChangeActions];
     this.#making ??= this.#make(acts).catch((thrown: unknown) => void (this.#unmade = errorText(thrown)));
     await this.#making;
   }
@@ -72,7 +77,7 @@ export class OperatorChanges {
   /**
    * Returns the changes that running slaves lack. From here on, a slave must keep each change that it was seen to have.
    */
-  async compareSlaves(only?: EntryName): Promise<Violation[]> {
+  async compareSlaves(only?: MetadataEntryName): Promise<Violation[]> {
     const { observer, group } = this.#group;
     const { name: master } = await observer.master(group);
     const slaves = this.#running.filter(({ name }) => name !== master);
@@ -82,7 +87,7 @@ export class OperatorChanges {
       const knownTo = [master];
       for (const [i, { name }] of slaves.entries()) {
         if (values[i] === change.value) knownTo.push(name);
-        else found.push(lostChange(tableValue(name, change.entry, values[i]!), 'slave', [change]));
+        else found.push(lostChangeViolation(tableValue(name, change.entry, values[i]!), 'slave', [change]));
       }
       const isNews = master !== change.master || knownTo.some((name) => !change.knownTo.includes(name));
       if (isNews) this.#changes.push({ ...change, master, answeredMs: Date.now(), knownTo });
@@ -94,13 +99,13 @@ export class OperatorChanges {
   async changeMessageTypes(): Promise<Violation[]> {
     const { observer, group, postponesMessageTypes, hasRelease4 } = this.#group;
     if (!postponesMessageTypes || hasRelease4 || this.#unmade !== null) return [];
-    await this.#make(messageTypeScript);
+    await this.#make(messageTypeActions);
     const change = this.#changes.at(-1)!;
     const { name, address } = await observer.master(group);
     const value = await this.#read(change.entry, address);
     return name !== change.master || value === change.value
       ? []
-      : [lostChange(tableValue(name, change.entry, value), 'master', [change])];
+      : [lostChangeViolation(tableValue(name, change.entry, value), 'master', [change])];
   }
 
   /**
@@ -126,7 +131,7 @@ export class OperatorChanges {
     const values: TableValue[] = [];
     for (const [entry, made] of Map.groupBy(changes, (change) => change.entry))
       for (const { name, address } of this.#running)
-        if (allowedValues(made, name, observer.history, group, readMs, offsetFlushMs) !== null)
+        if (allowedMetadataValues(made, name, observer.history, group, readMs, offsetFlushMs) !== null)
           values.push(tableValue(name, entry, await this.#read(entry, address)));
     return { type: 'tables', group, events: [...observer.history], changes, master, values, readMs, offsetFlushMs };
   }
@@ -136,15 +141,15 @@ export class OperatorChanges {
     return observer.running('broker').filter((broker) => broker.group === group);
   }
 
-  get #answered(): MetadataChange<EntryName>[] {
+  get #answered(): MetadataChange<MetadataEntryName>[] {
     return this.#changes.filter(({ isUnanswered }) => !isUnanswered);
   }
 
-  get #latest(): MetadataChange<EntryName>[] {
+  get #latest(): MetadataChange<MetadataEntryName>[] {
     return [...new Map(this.#answered.map((change) => [change.entry, change])).values()];
   }
 
-  #read(entry: EntryName, address: string): Promise<string> {
+  #read(entry: MetadataEntryName, address: string): Promise<string> {
     return metadataEntries[entry].read(this.#group.observer.operator, address);
   }
 
@@ -164,7 +169,7 @@ export class OperatorChanges {
       const { name: master, address } = await observer.master(group);
       const before = this.#electable;
       const last = this.#answered.findLast((change) => change.entry === entry);
-      // A different master may lack the previous change, so its new value cannot be predicted.
+      // Predict the new value only if this master is known to have the previous change. A different master may lack it.
       const predicted = last === undefined || last.knownTo.includes(master) ? expected?.(last?.value ?? '') : undefined;
       const sentMs = Date.now();
       await make(operator, address).catch((thrown: unknown) => {
@@ -182,13 +187,14 @@ export class OperatorChanges {
   }
 }
 
-function tableValue(broker: string, entry: EntryName, value: string): TableValue {
+function tableValue(broker: string, entry: MetadataEntryName, value: string): TableValue {
   return { broker, entry, what: metadataEntries[entry].what, value };
 }
 
-function membersOf(history: readonly Timed[], group: string): readonly string[] {
+function membersOf(history: readonly TimedEvent[], group: string): readonly string[] {
   const last = history.findLast(
-    (event): event is Timed<RecordEvent> => event.kind === 'record' && event.group === group && event.master !== null,
+    (event): event is TimedEvent<ControllerRecordEvent> =>
+      event.kind === 'record' && event.group === group && event.master !== null,
   );
   return last?.inSync ?? [];
 }

@@ -10,21 +10,24 @@ import { Unsupported } from '../../../base/errors.ts';
 import type { Failpoint } from '../../faults/failpoint.ts';
 import { failpointDelayMs, type FailpointOrder, failpointOrders } from '../../faults/internals.ts';
 
-/** The environment names the folders where the lab leaves fault files and failpoint orders. */
+/**
+ * A real server process. Its environment variables name the folders in which the lab writes fault files and failpoint
+ * orders.
+ */
 export interface RealServer {
   readonly name: string;
   readonly env: Readonly<Record<string, string>>;
 }
 
-/** The environment variable that tells a server its folder of failpoint orders. */
-export const failpointsVariable = 'SWITCHLAB_FAILPOINTS';
+/** The environment variable that gives a server the path of its folder of failpoint orders. */
+export const failpointFolderEnvVariable = 'SWITCHLAB_FAILPOINTS';
 
-export const orderFile = (folder: string, point: string, order: FailpointOrder): string =>
+export const failpointOrderFile = (folder: string, point: string, order: FailpointOrder): string =>
   path.join(folder, point, order);
-export const activeFile = (folder: string, point: string): string => path.join(folder, `${point}.active`);
-export const reachedFile = (folder: string, point: string): string => path.join(folder, `${point}.reached`);
+export const failpointActiveFile = (folder: string, point: string): string => path.join(folder, `${point}.active`);
+export const failpointReachedFile = (folder: string, point: string): string => path.join(folder, `${point}.reached`);
 
-export function declarePoints(folder: string, points: readonly Failpoint[]): void {
+export function createFailpointFolders(folder: string, points: readonly Failpoint[]): void {
   mkdirSync(folder, { recursive: true });
   for (const { name } of points) mkdirSync(path.join(folder, name), { recursive: true });
 }
@@ -34,24 +37,26 @@ export function declarePoints(folder: string, points: readonly Failpoint[]): voi
  * failpoint.
  */
 export function giveOrder(server: RealServer, point: Failpoint, order: FailpointOrder): void {
-  const folder = server.env[failpointsVariable];
+  const folder = server.env[failpointFolderEnvVariable];
   if (folder === undefined)
     throw new Unsupported(
       `${server.name} runs without failpoints: use \`cluster up --failpoints\`, or \`failpoints: true\` in the API.`,
     );
   if (!existsSync(path.join(folder, point.name)))
     throw new Unsupported(`${server.name} has no failpoint "${point.text}".`);
-  const file = orderFile(folder, point.name, order);
+  const file = failpointOrderFile(folder, point.name, order);
   if (existsSync(file)) return;
-  rmSync(reachedFile(folder, point.name), { force: true });
+  rmSync(failpointReachedFile(folder, point.name), { force: true });
   writeFileSync(file, String(failpointDelayMs));
-  writeFileSync(activeFile(folder, point.name), '');
+  writeFileSync(failpointActiveFile(folder, point.name), '');
 }
 
 export function withdrawOrder({ env }: RealServer, point: string, order: FailpointOrder): void {
-  const folder = env[failpointsVariable];
+  const folder = env[failpointFolderEnvVariable];
   if (folder === undefined) return;
-  const hasOthers = failpointOrders.some((other) => other !== order && existsSync(orderFile(folder, point, other)));
-  if (!hasOthers) rmSync(activeFile(folder, point), { force: true });
-  rmSync(orderFile(folder, point, order), { force: true });
+  const hasOthers = failpointOrders.some(
+    (other) => other !== order && existsSync(failpointOrderFile(folder, point, other)),
+  );
+  if (!hasOthers) rmSync(failpointActiveFile(folder, point), { force: true });
+  rmSync(failpointOrderFile(folder, point, order), { force: true });
 }

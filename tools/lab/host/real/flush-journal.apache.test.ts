@@ -7,9 +7,9 @@ import { temporaryFolder } from '../../machine/folders.ts';
 import { skipWithout } from '../../machine/needs.fixture.ts';
 import { installApache } from '../../targets/apache-installation.ts';
 import { failpoints } from '../../faults/failpoint.ts';
-import { discardUnflushed, journalRules } from './flush-journal.ts';
+import { discardUnflushed, flushJournalRules } from './flush-journal.ts';
 import { bytemanJar } from './install-failpoints.ts';
-import { syncRewrites } from './rewrite-journal.ts';
+import { markRewritesSynced } from './rewrite-journal.ts';
 
 const skip = await skipWithout('java', 'javac', 'mvn');
 const log = '0'.repeat(20);
@@ -25,7 +25,7 @@ async function run(folder: string, statements: string): Promise<string> {
   const agent = await bytemanJar();
   const program = `public class Writes { public static void main(String[] args) throws Exception { ${statements} } }`;
   writeFileSync(path.join(folder, 'Writes.java'), program);
-  writeFileSync(path.join(folder, 'journal.btm'), journalRules('5.5.1', folder, failpoints).join('\n'));
+  writeFileSync(path.join(folder, 'journal.btm'), flushJournalRules('5.5.1', folder, failpoints).join('\n'));
   const options = [`-javaagent:${agent}=script:journal.btm`, `-Duser.home=${folder}`];
   return (await execa('java', [...options, '-cp', path.join(lib, '*'), 'Writes.java'], { cwd: folder })).stdout;
 }
@@ -40,7 +40,7 @@ test('a power loss keeps the setup, and a file that was created again and flushe
   await using folder = await temporaryFolder();
   const fill = `${openLog} file.appendMessage("abcd".getBytes()); file.flush(0);`;
   await run(folder.path, `{ ${fill} file.destroy(0); } ${fill} ${write('1', 'identity')}`);
-  syncRewrites(folder.path);
+  markRewritesSynced(folder.path);
   discardUnflushed(folder.path, Date.now());
   assert.equal(contents(folder.path, log), 'abcd');
   assert.equal(contents(folder.path, 'identity'), '1');

@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
 import { temporaryFolder } from '../../machine/folders.ts';
-import { discardUnflushed, journalIn } from './flush-journal.ts';
+import { discardUnflushed, flushJournalPath } from './flush-journal.ts';
 
 test('a power loss keeps what was flushed last, and the size of each file', async () => {
   await using folder = await temporaryFolder();
@@ -13,7 +13,7 @@ test('a power loss keeps what was flushed last, and the size of each file', asyn
   for (const file of [log!, index!]) writeFileSync(file, 'abcdef');
   // The kill cut off the last line.
   writeFileSync(
-    journalIn(folder.path),
+    flushJournalPath(folder.path),
     `${[log, index, deleted].map((file) => `dirty 1 0 ${file}\n`).join('')}0 ${log}\n5 ${log}\n2 ${log}\n0 ${index}\n0 ${deleted}\n6 ${log}`,
   );
   discardUnflushed(folder.path, 2);
@@ -27,7 +27,7 @@ test('a power loss keeps the durable bytes after a truncation point, and undoes 
   writeFileSync(`${log}.truncated`, 'abcde');
   const after = (journal: string) => {
     writeFileSync(log, 'abXYefg');
-    writeFileSync(journalIn(folder.path), journal);
+    writeFileSync(flushJournalPath(folder.path), journal);
     discardUnflushed(folder.path, 2);
     return readFileSync(log, 'latin1');
   };
@@ -46,7 +46,7 @@ for (const [what, lines, stoppedMs, expected] of [
     await using folder = await temporaryFolder();
     const queue = path.join(folder.path, '0'.repeat(20));
     writeFileSync(queue, 'abcd');
-    writeFileSync(journalIn(folder.path), lines.map((line) => `${line} ${queue}\n`).join(''));
+    writeFileSync(flushJournalPath(folder.path), lines.map((line) => `${line} ${queue}\n`).join(''));
     discardUnflushed(folder.path, stoppedMs);
     assert.equal(readFileSync(queue, 'latin1'), expected);
   });

@@ -9,24 +9,24 @@
 import { closeSync, existsSync, openSync, readFileSync, statSync, truncateSync, writeSync } from 'node:fs';
 import path from 'node:path';
 import { gte } from 'semver';
-import { type Failpoint, locationsIn } from '../../faults/failpoint.ts';
-import { rewriteRules, undoRewrites } from './rewrite-journal.ts';
-import { flushPoints } from '../../faults/internals.ts';
+import { type Failpoint, failpointLocationsInRelease } from '../../faults/failpoint.ts';
+import { rewriteJournalRules, undoUnsyncedRewrites } from './rewrite-journal.ts';
+import { flushFailpointNames } from '../../faults/internals.ts';
 
-export const journalIn = (folder: string): string => path.join(folder, 'flushed.log');
+export const flushJournalPath = (folder: string): string => path.join(folder, 'flushed.log');
 
 const copySuffix = '.truncated';
 
 /** Linux writes data back once it is this old (the default of `vm.dirty_expire_centisecs`). */
 const writeBackMs = 30_000;
 
-export function journalRules(release: string, folder: string, points: readonly Failpoint[]): string[] {
+export function flushJournalRules(release: string, folder: string, points: readonly Failpoint[]): string[] {
   const classes = points
-    .filter(({ name }) => flushPoints.includes(name))
-    .flatMap((point) => locationsIn(release, point).map((location) => location.class));
+    .filter(({ name }) => flushFailpointNames.includes(name))
+    .flatMap((point) => failpointLocationsInRelease(release, point).map((location) => location.class));
   const rule = (className: string, method: string, at: string, condition: string, line: string, first = '') =>
     `RULE journal ${className} ${method}${first && ' with action'}\nCLASS ${className}\nMETHOD ${method}\nAT ${at}\nIF ${condition}
-DO ${first}openTrace("flushed", ${JSON.stringify(journalIn(folder))}); traceln("flushed", ${line})\nENDRULE\n`;
+DO ${first}openTrace("flushed", ${JSON.stringify(flushJournalPath(folder))}); traceln("flushed", ${line})\nENDRULE\n`;
   const hasChanged = (position: string) =>
     `!("" + ${position}).equals(link("flushed", $0.getFileName(), "" + ${position}))`;
   const copy = `${JSON.stringify(`${folder}${path.sep}`)} + $0.getFile().getName() + "${copySuffix}"`;
@@ -43,7 +43,8 @@ DO ${first}openTrace("flushed", ${JSON.stringify(journalIn(folder))}); traceln("
       'ENTRY',
       '!(new java.io.File($1)).exists()',
       '"0 " + $1 + "\\ncreated " + $1',
-      // The last position of a deleted file with that name must not suppress the same position of the new one.
+      // Forget the last recorded position of any deleted file with this name. Otherwise the same position of the new
+      // file would be taken for a repeat and not recorded.
       'unlink("flushed", $1); unlink("dirty", $1); ',
     ),
     rule(className, 'flush', 'EXIT', hasChanged('$!'), '"" + $! + " " + $0.getFileName()'),
@@ -58,10 +59,13 @@ DO ${first}openTrace("flushed", ${JSON.stringify(journalIn(folder))}); traceln("
       rule(className, method, 'ENTRY', isNewSecond, dirty),
     ),
   );
-  return [...truncations, ...positions, ...appends, ...rewriteRules(folder)];
+  return [...truncations, ...positions, ...appends, ...rewriteJournalRules(folder)];
 }
 
-/** Logs and queues are named by their first offset. Key indexes are mapped too, but are forced without `flush`. */
+/**
+ * Matches the names of log and consume queue files, which are their first offsets. Key index files are also
+ * memory-mapped, but are forced to disk without a call of `flush`.
+ */
 const segmentName = /^\d{20}$/;
 
 /**
@@ -71,8 +75,8 @@ const segmentName = /^\d{20}$/;
  * @param stoppedMs when the disk stopped writing
  */
 export function discardUnflushed(folder: string, stoppedMs: number): void {
-  undoRewrites(folder, stoppedMs - writeBackMs);
-  const journal = readFileSync(journalIn(folder), 'utf8');
+  undoUnsyncedRewrites(folder, stoppedMs - writeBackMs);
+  const journal = readFileSync(flushJournalPath(folder), 'utf8');
   for (const [file, position] of durableEnds(journal, stoppedMs - writeBackMs)) {
     if (!segmentName.test(path.basename(file)) || !existsSync(file)) continue;
     const { size } = statSync(file);
@@ -95,7 +99,8 @@ function durableEnds(journal: string, writtenBackMs: number): [string, number][]
     const file = line[3]!;
     if (line[2] === undefined) stale.delete(file);
     else if (atMs === undefined) {
-      // A queue's truncation begins at position 0, and leaves the flushed entries on disk.
+      // A consume queue's truncation first resets the flushed position to 0, but leaves the flushed entries on disk.
+      // Remember how far they reach.
       if (position === 0 && path.basename(path.dirname(file)) !== 'commitlog')
         stale.set(file, Math.max(stale.get(file) ?? 0, flushed.get(file) ?? 0));
       flushed.set(file, position);

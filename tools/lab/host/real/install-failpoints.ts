@@ -2,12 +2,12 @@ import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { SetupError, Unsupported } from '../../../base/errors.ts';
 import type { Role } from '../../settings/role.ts';
-import { jarsOfArtifact } from '../../targets/apache-library.ts';
+import { fetchArtifactJars } from '../../targets/apache-library.ts';
 import { inheritedRelease, type Target } from '../../targets/target.ts';
 import { bytemanScript } from './byteman-script.ts';
-import { declarePoints, failpointsVariable } from './failpoint-orders.ts';
-import { failpoints, locationsIn } from '../../faults/failpoint.ts';
-import { runRules } from '../../faults/rule-files.ts';
+import { createFailpointFolders, failpointFolderEnvVariable } from './failpoint-orders.ts';
+import { failpoints, failpointLocationsInRelease } from '../../faults/failpoint.ts';
+import { activeBytemanRules } from '../../faults/rule-files.ts';
 
 const byteman = { group: 'org.jboss.byteman', artifact: 'byteman', version: '4.0.26' };
 
@@ -19,13 +19,16 @@ export interface FailpointSupport {
   readonly agent: string | null;
 }
 
-/** Fetches Byteman once. Throws `SetupError`. */
+/** Returns the path of Byteman's jar, downloading it on first use. Throws `SetupError`. */
 export async function bytemanJar(): Promise<string> {
-  return path.join(await jarsOfArtifact(byteman), `${byteman.artifact}-${byteman.version}.jar`);
+  return path.join(await fetchArtifactJars(byteman), `${byteman.artifact}-${byteman.version}.jar`);
 }
 
-/** Throws `Unsupported` if Byteman is needed and cannot be fetched. */
-export async function failpointSupport(targets: readonly Target[]): Promise<FailpointSupport> {
+/**
+ * Fetches what the targets need for failpoints, which is Byteman if any of them runs RocketMQ's classes. Throws
+ * `Unsupported` if Byteman is needed and cannot be fetched.
+ */
+export async function prepareFailpointSupport(targets: readonly Target[]): Promise<FailpointSupport> {
   if (targets.every((target) => inheritedRelease(target) === null)) return { agent: null };
   try {
     return { agent: await bytemanJar() };
@@ -47,19 +50,22 @@ export function instrumentProcess(
   roles: readonly Role[],
   folder: string,
 ): Record<string, string> {
-  const rules = runRules();
+  const rules = activeBytemanRules();
   const scripts = new Set([
     ...roles.flatMap((role) => rules?.files[target.name]?.[role] ?? []),
     ...(support === undefined ? [] : writeFailpoints(support, target, roles, folder)),
   ]);
-  const env: Record<string, string> = support === undefined ? {} : { [failpointsVariable]: folder };
+  const env: Record<string, string> = support === undefined ? {} : { [failpointFolderEnvVariable]: folder };
   if (scripts.size === 0) return env;
   const options = [...Array.from(scripts, (script) => `script:${script}`), 'listener:false', exactClassesOnly];
   const agent = `"-javaagent:${rules?.agent ?? support?.agent}=${options.join(',')}"`;
   return { ...env, JAVA_TOOL_OPTIONS: `${process.env.JAVA_TOOL_OPTIONS ?? ''} ${agent}`.trim() };
 }
 
-/** Returns the path of the Byteman script, if the process needs one. */
+/**
+ * Creates the process's failpoint folders, and writes its Byteman script if it needs one. Returns a list with the
+ * script's path, or an empty list.
+ */
 function writeFailpoints(
   { agent }: FailpointSupport,
   target: Target,
@@ -70,9 +76,11 @@ function writeFailpoints(
   const points = failpoints.filter(
     (point) =>
       roles.includes(point.role) &&
-      (release === null ? target.isReference && point.reference : locationsIn(release, point).length > 0),
+      (release === null
+        ? target.isReference && point.reference
+        : failpointLocationsInRelease(release, point).length > 0),
   );
-  declarePoints(folder, points);
+  createFailpointFolders(folder, points);
   if (release === null || points.length === 0) return [];
   const script = path.join(folder, 'rules.btm');
   writeFileSync(script, bytemanScript(release, folder, points));

@@ -1,34 +1,34 @@
-// Switchlab's own server reacts to files in its folder (`reference-impl/base/lab-faults.ts`), and a JVM to failpoint
-// orders.
+// Controls the failpoints, disk and clock of a real process. Switchlab's own server reacts to files in its folder (see
+// `reference-impl/base/lab-faults.ts`). A JVM reacts to failpoint orders.
 import { existsSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { Unsupported } from '../../../base/errors.ts';
-import { awaitReached } from '../../faults/failpoint-faults.ts';
+import { awaitFailpointReached } from '../../faults/failpoint-faults.ts';
 import { type Failpoint, failpoints } from '../../faults/failpoint.ts';
 import type { FaultyProcess } from '../../faults/faulty-server.ts';
-import { flushPoints, type Internals } from '../../faults/internals.ts';
+import { flushFailpointNames, type ProcessInternals } from '../../faults/internals.ts';
 import {
-  failpointsVariable,
+  failpointFolderEnvVariable,
   giveOrder,
-  orderFile,
-  reachedFile,
+  failpointOrderFile,
+  failpointReachedFile,
   type RealServer,
   withdrawOrder,
 } from './failpoint-orders.ts';
-import { discardUnflushed, journalIn } from './flush-journal.ts';
-import { losePower } from './power-loss.ts';
-import { syncRewrites } from './rewrite-journal.ts';
+import { discardUnflushed, flushJournalPath } from './flush-journal.ts';
+import { loseReferenceServerPower } from './power-loss.ts';
+import { markRewritesSynced } from './rewrite-journal.ts';
 
-const ownVariable = 'SWITCHLAB_FAULTS';
+const faultsFolderEnvVariable = 'SWITCHLAB_FAULTS';
 
-export function realInternals(server: RealServer): Internals {
+export function realInternals(server: RealServer): ProcessInternals {
   const { name, env } = server;
-  const faultsFolder = env[ownVariable];
-  const orders = env[failpointsVariable];
-  const internals: Internals = {
+  const faultsFolder = env[faultsFolderEnvVariable];
+  const orders = env[failpointFolderEnvVariable];
+  const internals: ProcessInternals = {
     giveOrder: (point, order) => giveOrder(server, point, order),
     withdrawOrder: (point, order) => withdrawOrder(server, point.name, order),
-    hasReached: (point) => existsSync(reachedFile(orders!, point.name)),
+    hasReached: (point) => existsSync(failpointReachedFile(orders!, point.name)),
     async begin({ own: { file, value }, java, firstNoticedMs, whyOnlyOwn }) {
       if (faultsFolder !== undefined) return writeFileSync(path.join(faultsFolder, file), String(value));
       if (java === undefined)
@@ -37,37 +37,39 @@ export function realInternals(server: RealServer): Internals {
         );
       const points = pointsOf(server, java.points);
       for (const point of points) giveOrder(server, point, java.order);
-      if (firstNoticedMs !== undefined) await awaitReached({ name, internals }, points[0]!, java.order);
+      if (firstNoticedMs !== undefined) await awaitFailpointReached({ name, internals }, points[0]!, java.order);
     },
     end({ own: { file }, java }) {
       if (faultsFolder !== undefined) rmSync(path.join(faultsFolder, file), { force: true });
       else if (java !== undefined) for (const point of java.points) withdrawOrder(server, point, java.order);
     },
     losePower: (process) =>
-      faultsFolder === undefined ? loseJvmPower(server, process) : losePower(process, faultsFolder),
+      faultsFolder === undefined ? loseJvmPower(server, process) : loseReferenceServerPower(process, faultsFolder),
     syncSetup() {
-      if (orders !== undefined) syncRewrites(orders);
+      if (orders !== undefined) markRewritesSynced(orders);
     },
   };
   return internals;
 }
 
 async function loseJvmPower(server: RealServer, process: Pick<FaultyProcess, 'silence'>): Promise<void> {
-  pointsOf(server, flushPoints);
-  const folder = server.env[failpointsVariable]!;
-  // The kernel cannot write back to a stalled disk.
-  const stalls = flushPoints.map((point) => statSync(orderFile(folder, point, 'hold'), { throwIfNoEntry: false }));
+  pointsOf(server, flushFailpointNames);
+  const folder = server.env[failpointFolderEnvVariable]!;
+  // Find out whether and when the disk stalled. The kernel cannot have written anything back since then.
+  const stalls = flushFailpointNames.map((point) =>
+    statSync(failpointOrderFile(folder, point, 'hold'), { throwIfNoEntry: false }),
+  );
   await process.silence();
   discardUnflushed(folder, Math.min(...stalls.map((stall) => stall?.mtimeMs ?? Date.now())));
 }
 
 /** The named failpoints that a JVM has. Throws `Unsupported` if the lab cannot control its disk. */
 function pointsOf({ name, env }: RealServer, names: readonly string[]): Failpoint[] {
-  const folder = env[failpointsVariable];
+  const folder = env[failpointFolderEnvVariable];
   if (folder === undefined) throw new Unsupported(`${name} runs without failpoints, which disk faults need.`);
   const points = failpoints.filter((point) => names.includes(point.name) && existsSync(path.join(folder, point.name)));
   if (points.length === 0) throw new Unsupported(`${name} does not support this disk fault.`);
-  if (!existsSync(journalIn(folder)))
+  if (!existsSync(flushJournalPath(folder)))
     throw new Unsupported(
       `${name} has written no file through RocketMQ's classes, so the lab cannot control its disk.`,
     );

@@ -12,7 +12,7 @@ const lastMomentMs = 500;
  * every write that it had not flushed.
  * @param folder the server's data, and the place for its fault files
  */
-export async function losePower(process: Pick<FaultyProcess, 'silence'>, folder: string): Promise<void> {
+export async function loseReferenceServerPower(process: Pick<FaultyProcess, 'silence'>, folder: string): Promise<void> {
   const stall = path.join(folder, 'stalled-disk');
   writeFileSync(stall, '2');
   await delay(lastMomentMs);

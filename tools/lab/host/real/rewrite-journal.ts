@@ -12,7 +12,7 @@ const versionsIn = (folder: string) => path.join(folder, 'versions', path.sep);
 /** The classes whose `string2File` replaces a file and its backup. */
 const writers = ['org.apache.rocketmq.common.MixAll', 'io.openmessaging.storage.dledger.utils.IOUtils'];
 
-export function rewriteRules(folder: string): string[] {
+export function rewriteJournalRules(folder: string): string[] {
   return writers.flatMap((writer) => ['', '.bak'].flatMap((suffix) => rulesFor(folder, writer, suffix)));
 }
 
@@ -22,7 +22,8 @@ function rulesFor(folder: string, writer: string, suffix: string): string[] {
 BIND file:java.io.File = new java.io.File($2 + "${suffix}")`;
   const trace = (line: string) =>
     `openTrace("rewritten", ${JSON.stringify(journalIn(folder))}); traceln("rewritten", ${line} + " " + file.getAbsolutePath())`;
-  // The rename keeps a kill from truncating a version that an earlier line names.
+  // Write the old contents to a draft file and then rename it, so that a kill cannot truncate a saved version that an
+  // earlier journal line refers to.
   const before = `${head('ENTRY')};
   text:String = file.exists() ? ${writer}.file2String(file) : "";
   hash:String = text == null ? "" : java.util.UUID.nameUUIDFromBytes(text.getBytes("UTF-8")).toString();
@@ -35,25 +36,31 @@ DO ${writer}.string2FileNotSafe(text, draft.getPath());
   return [before, after].map((rule) => `${rule}\nENDRULE\n`);
 }
 
-/** Makes the writes so far survive a power loss. */
-export function syncRewrites(folder: string): void {
+/** Marks all file replacements so far as being on disk, so that they survive a power loss. */
+export function markRewritesSynced(folder: string): void {
   appendFileSync(journalIn(folder), 'synced\n');
 }
 
 interface Rewrites {
-  /** The file's mtime after the last write. Any other shows a writer that may have forced it. */
+  /**
+   * The file's mtime after the last journaled write. A different mtime means that other code has written the file
+   * since, and may have forced it to disk.
+   */
   mtimeMs?: number;
   /** The hash of the contents before the last write; null if the file was absent. */
   previous: string | null;
-  /** The same before the first write that is not on disk, if there is one. */
+  /**
+   * The hash of the contents before the first write that has not reached the disk, or null if the file was absent then.
+   * Undefined if all writes are on disk.
+   */
   onDisk?: string | null;
 }
 
 /**
- * Returns each file to its contents at `writtenBackMs`. It leaves no file empty or half written, although a real disk
- * can.
+ * Restores each replaced file to the contents that it had at `writtenBackMs`. No file is left empty or half written,
+ * although that can happen on a real disk.
  */
-export function undoRewrites(folder: string, writtenBackMs: number): void {
+export function undoUnsyncedRewrites(folder: string, writtenBackMs: number): void {
   if (!existsSync(journalIn(folder))) return;
   const journal = readFileSync(journalIn(folder), 'utf8')
     .split(/^synced\n/m)

@@ -5,7 +5,7 @@ import path from 'node:path';
 import { execa } from 'execa';
 import { SetupError } from '../../../base/errors.ts';
 import { projectRoot } from '../../../base/paths/project-root.ts';
-import { failpoints, locationsIn } from '../../faults/failpoint.ts';
+import { failpoints, failpointLocationsInRelease } from '../../faults/failpoint.ts';
 import { cacheFolder } from '../../machine/folders.ts';
 import { withLock } from '../../machine/lock.ts';
 import { removeOwned } from '../../machine/ownership.ts';
@@ -21,13 +21,15 @@ export interface SimulatorBuild {
   readonly options: readonly string[];
   /** The failpoints that this build has. */
   readonly failpoints: readonly string[];
-  /** Identifies the jars, the simulator's Java code and the JDK. */
+  /** A hash that identifies the RocketMQ jars, the simulator's Java code and the JDK. */
   readonly digest: string;
-  /** Like `digest`, but without the jars. */
+  /** A hash that identifies the simulator's Java code and the JDK, but not the RocketMQ jars. */
   readonly simulatorDigest: string;
-  /** The file for `readInventory`. */
+  /**
+   * The path of the file that lists the build's classes and methods with their fingerprints. `readInventory` parses it.
+   */
   readonly inventory: string;
-  /** What the build lacks, although it can be simulated. */
+  /** Warnings for the user about things that the build lacks, such as failpoints, which do not prevent simulation. */
   readonly notes: readonly string[];
 }
 
@@ -59,7 +61,10 @@ export function assertSimulatable(target: Target, fixes: readonly string[] = [])
     );
 }
 
-/** Throws `SetupError` if the build lacks something that the simulator needs. */
+/**
+ * Compiles the simulator for a target and rewrites the target's classes, or takes the result from the cache. Throws
+ * `SetupError` if the target lacks something that the simulator needs.
+ */
 export async function buildSimulator(target: Target): Promise<SimulatorBuild> {
   assertSimulatable(target);
   const jdk = findJdk();
@@ -108,10 +113,10 @@ export async function buildSimulator(target: Target): Promise<SimulatorBuild> {
 }
 
 /**
- * Adds classes that use the engine. They are not rewritten, so they must not have monitors, mutable static fields or
- * the clocks of `System`.
+ * Compiles additional Java classes that use the simulator's engine, and returns a build that includes them. These
+ * classes are not rewritten, so they must not use monitors, mutable static fields or the clocks of `System`.
  */
-export async function withProgram(build: SimulatorBuild, sources: readonly string[]): Promise<SimulatorBuild> {
+export async function addProgramToBuild(build: SimulatorBuild, sources: readonly string[]): Promise<SimulatorBuild> {
   const jdk = findJdk();
   const digest = digestOf(sources, build.digest);
   const base = await buildBase(jdk);
@@ -123,7 +128,7 @@ export async function withProgram(build: SimulatorBuild, sources: readonly strin
   return { ...build, digest, options: [...build.options, '-cp', pathOf(classPath, folder)] };
 }
 
-/** The part that depends only on the JDK. */
+/** Builds the parts of the simulator that depend only on the JDK, and returns their folder. */
 async function buildBase(jdk: string): Promise<string> {
   const kernel = javaSources('kernel');
   const rewriter = javaSources('rewriter');
@@ -156,10 +161,13 @@ function pathOf(...entries: string[]): string {
   return entries.join(path.delimiter);
 }
 
-/** Leaves out the locations with a condition, which only Byteman can evaluate. */
+/**
+ * Returns the release's failpoint locations as an argument for the class rewriter. Locations with a condition are
+ * omitted, because only Byteman can evaluate conditions.
+ */
 function failpointLocations(release: string): string {
   const lines = failpoints.flatMap((point) =>
-    locationsIn(release, point)
+    failpointLocationsInRelease(release, point)
       .filter((place) => place.if === 'true')
       .map(
         (place) => `${point.name},${place.class}.${place.method},${/^INVOKE (\S+)/.exec(place.at ?? '')?.[1] ?? ''}`,

@@ -1,29 +1,29 @@
 import promises from 'node:timers/promises';
-import { replace } from './replace.ts';
+import { replaceProperties } from './replace.ts';
 
 /** The wall clock at the start of every simulation. It is in the past, so that real files count as new. */
 export const epochMs = Date.UTC(2025, 0, 1);
 
 /**
- * A timer expires at the next multiple of what this returns for its delay, so that many timers share a step of the
- * simulator.
+ * Returns the rounding step, in ms, for a timer with this delay. The timer expires at the next multiple of that step,
+ * so that many timers expire in the same step of the simulator.
  */
-export type TimerGrid = (delayMs: number) => number;
+export type TimerRounding = (delayMs: number) => number;
 
-const fineGrid: TimerGrid = (delayMs) => [50, 25, 10, 5].find((ms) => ms <= delayMs) ?? 1;
+const fineGrid: TimerRounding = (delayMs) => [50, 25, 10, 5].find((ms) => ms <= delayMs) ?? 1;
 
 /** The clock and the timers of the lab's thread during a simulation. */
 export class SimulatedClock {
-  /** Since the simulation began. */
+  /** The simulated time since the simulation began. */
   elapsedMs = 0;
   readonly timers = new Set<SimulatedTimer>();
-  readonly #grid: TimerGrid;
+  readonly #grid: TimerRounding;
 
   constructor(grid = fineGrid) {
     this.#grid = grid;
   }
 
-  /** Unlike a timer, it ends exactly on time. */
+  /** Waits for exactly `ms` of simulated time. Unlike an ordinary timer's, the expiry time is not rounded. */
   sleep(ms: number): Promise<void> {
     return new Promise((resolve) => void new SimulatedTimer(this, resolve, { delayMs: ms, gridMs: 1, repeats: false }));
   }
@@ -38,7 +38,10 @@ export class SimulatedClock {
     for (const timer of this.timers) if (timer.dueMs <= this.elapsedMs) timer.expire();
   }
 
-  /** Returns the functions that restore real time. Timers that are pending then never expire. */
+  /**
+   * Replaces this thread's timers and clocks with simulated ones, and returns the functions that restore real time.
+   * Simulated timers that are still pending after the restore never expire.
+   */
   install(): (() => void)[] {
     const { clearTimeout: clearReal } = globalThis;
     const setter =
@@ -48,15 +51,15 @@ export class SimulatedClock {
     const clear = (timer: SimulatedTimer | NodeJS.Timeout) =>
       timer instanceof SimulatedTimer ? this.timers.delete(timer) : clearReal(timer);
     return [
-      replace(globalThis, {
+      replaceProperties(globalThis, {
         setTimeout: setter(false),
         setInterval: setter(true),
         clearTimeout: clear,
         clearInterval: clear,
       }),
-      replace(promises, { setTimeout: delay }),
-      replace(Date, { now: () => epochMs + this.elapsedMs }),
-      replace(performance, { now: () => this.elapsedMs }),
+      replaceProperties(promises, { setTimeout: delay }),
+      replaceProperties(Date, { now: () => epochMs + this.elapsedMs }),
+      replaceProperties(performance, { now: () => this.elapsedMs }),
     ];
   }
 }
@@ -69,7 +72,7 @@ interface Timing {
 
 class SimulatedTimer {
   dueMs = 0;
-  /** Before rounding, so that an interval keeps its rate. */
+  /** The expiry time before rounding. An interval is rescheduled from this time, so that it keeps its rate. */
   #exactMs = 0;
   readonly #clock: SimulatedClock;
   readonly #action: () => void;

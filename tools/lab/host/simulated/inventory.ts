@@ -23,18 +23,18 @@ export function readInventory(file: string): InventoryRow[] {
     });
 }
 
-/** What a run leaves behind to compare it with another. */
-export interface RunTrace {
-  /** Of the history. */
+/** The data that is kept from a simulation run in order to compare it with another run. */
+export interface SimulationRunTrace {
+  /** A hash of the run's history. */
   readonly digest: string;
-  /** Compressed, for `executionCounts`. Empty if no server ran. */
+  /** How often each method was executed, compressed. `executionCounts` decodes it. Empty if no server ran. */
   readonly executed: string;
 }
 
 /**
- * For each row, how often the run entered the method, up to 15. A class that the JVM had loaded counts once, and so
- * does a method that it had run for a class initializer, even in an earlier run.
+ * Returns, for each row of the inventory, how often the run entered that method, capped at 15. A class that the JVM had
+ * loaded has a count of 1. So has a method that the JVM had run for a class initializer, even in an earlier run.
  */
-export function executionCounts({ executed }: RunTrace): Uint8Array {
+export function executionCounts({ executed }: SimulationRunTrace): Uint8Array {
   return executed === '' ? new Uint8Array() : inflateSync(Buffer.from(executed, 'base64'));
 }

@@ -3,7 +3,10 @@ import { homedir } from 'node:os';
 import path from 'node:path';
 import { SetupError } from '../../../base/errors.ts';
 
-/** The simulator replaces internals of the JDK, which change between feature releases. */
+/**
+ * The JDK feature release that the simulator requires. The simulator replaces internals of the JDK, which change
+ * between feature releases.
+ */
 const major = 25;
 const variable = 'SWITCHLAB_JDK';
 
@@ -24,7 +27,10 @@ export function findJdk(environment = process.env, places = usualPlaces): string
   );
 }
 
-/** GitHub's runners name their JDKs in variables such as JAVA_HOME_25_X64. */
+/**
+ * Returns the JDK homes found through `JAVA_HOME*` variables and the `PATH`. GitHub's runners name their JDKs in
+ * variables such as `JAVA_HOME_25_X64`.
+ */
 function homesIn(environment: NodeJS.ProcessEnv): string[] {
   const named = Object.entries(environment).flatMap(([name, home]) => (name.startsWith('JAVA_HOME') && home) || []);
   const compilers = (environment.PATH ?? '').split(path.delimiter).map((folder) => path.join(folder, 'javac'));

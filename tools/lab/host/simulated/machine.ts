@@ -1,8 +1,13 @@
 import path from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { type Failpoint, locationsIn } from '../../faults/failpoint.ts';
+import { type Failpoint, failpointLocationsInRelease } from '../../faults/failpoint.ts';
 import type { FaultyProcess } from '../../faults/faulty-server.ts';
-import { failpointDelayMs, type FailpointOrder, type Internals, type Malfunction } from '../../faults/internals.ts';
+import {
+  failpointDelayMs,
+  type FailpointOrder,
+  type ProcessInternals,
+  type DiskOrClockFault,
+} from '../../faults/internals.ts';
 import type { StartedServer } from '../../machine/spawn.ts';
 import type { SpawnRequest } from '../../machine/spawner.ts';
 import { Unsupported } from '../../../base/errors.ts';
@@ -18,9 +23,12 @@ interface MachineOptions {
   readonly requireReal: (what: string) => never;
 }
 
-/** A real JVM takes about this long before a server does anything. */
+/**
+ * The start delay of a simulated server: `least` plus a random time of up to `more`. A real JVM takes about this long
+ * before a server does anything.
+ */
 const bootMs = { least: 1_000, more: 2_000 };
-/** Above every real pid, so that no real process is mistaken for a simulated one. */
+/** Simulated pids start above every real pid, so that no real process is mistaken for a simulated one. */
 const firstPid = 100_000_000;
 const killedStatus = 137;
 
@@ -31,13 +39,16 @@ const signals: Partial<Record<NodeJS.Signals, ServerCommand>> = {
   SIGCONT: { do: 'pause', isPaused: false },
 };
 
-/** The simulated machine of one process, with all that outlasts a restart. */
-export class SimulatedMachine implements Internals {
+/**
+ * The simulated machine on which one process runs. It holds the state that survives a restart, such as active
+ * failpoints and disk faults.
+ */
+export class SimulatedMachine implements ProcessInternals {
   readonly #name: string;
   readonly #options: MachineOptions;
   readonly #orders = new Set<string>();
   readonly #reached = new Set<string>();
-  readonly #malfunctions = new Set<Malfunction>();
+  readonly #malfunctions = new Set<DiskOrClockFault>();
   #exit = Promise.withResolvers<number>();
   #pid = firstPid;
   #spawnedMs = 0;
@@ -72,9 +83,10 @@ export class SimulatedMachine implements Internals {
 
   giveOrder(point: Failpoint, order: FailpointOrder): void {
     const { build, requireReal } = this.#options;
-    const [place] = locationsIn(build.release, point);
+    const [place] = failpointLocationsInRelease(build.release, point);
     if (place === undefined) throw new Unsupported(`${this.#name} has no failpoint "${point.text}".`);
-    // Byteman's exceptions bypass the handlers of their method, and the simulator's do so only at its entry.
+    // The simulator can throw only at a method's entry. Byteman's exceptions bypass the method's `catch` blocks, and
+    // the simulator's exceptions behave the same way only at the entry.
     if (!build.failpoints.includes(point.name) || (order === 'fail' && place.at !== 'ENTRY'))
       requireReal('this use of a failpoint');
     if (this.#orders.has(`${order} ${point.name}`)) return;
@@ -91,7 +103,7 @@ export class SimulatedMachine implements Internals {
     return this.#reached.has(name);
   }
 
-  async begin(malfunction: Malfunction): Promise<void> {
+  async begin(malfunction: DiskOrClockFault): Promise<void> {
     if (malfunction.simulated === undefined) throw new Unsupported(malfunction.whyOnlyOwn);
     this.#malfunctions.add(malfunction);
     this.#tellMalfunctions();
@@ -99,7 +111,7 @@ export class SimulatedMachine implements Internals {
     if (firstNoticedMs !== undefined) await delay(Math.max(0, this.#spawnedMs + firstNoticedMs - Date.now()));
   }
 
-  end(malfunction: Malfunction): void {
+  end(malfunction: DiskOrClockFault): void {
     if (this.#malfunctions.delete(malfunction)) this.#tellMalfunctions();
   }
 
@@ -117,7 +129,7 @@ export class SimulatedMachine implements Internals {
 
   #tellOrders(point: Failpoint): void {
     const has = (order: FailpointOrder) => this.#orders.has(`${order} ${point.name}`);
-    const throws = has('fail') ? locationsIn(this.#options.build.release, point)[0]!.throws : null;
+    const throws = has('fail') ? failpointLocationsInRelease(this.#options.build.release, point)[0]!.throws : null;
     this.tell({
       do: 'failpoint',
       name: point.name,

@@ -1,21 +1,25 @@
-// The lab and the simulator's JVM take turns: a `Step` on standard input, then a `StepResult` on standard output, each
-// one line of JSON. Simulated time passes only during a step. `java/engine/Engine.java` is the other side.
+// The lab and the simulator's JVM take turns: the lab writes a `SimulatorStep` to the JVM's standard input, and reads a
+// `SimulatorStepResult` from its standard output. Each is one line of JSON. Simulated time passes only during a step.
+// `java/engine/Engine.java` is the other side.
 import type { OutcomeKind, TransactionDecision } from '../../judge/history/ledger.ts';
 
-export interface Step {
-  readonly commands: readonly Command[];
-  /** Since the simulation began. An urgent event ends the step earlier. */
+export interface SimulatorStep {
+  readonly commands: readonly SimulatorCommand[];
+  /**
+   * The simulated time at which the step ends, counted from the start of the simulation. An urgent event ends the step
+   * earlier.
+   */
   readonly untilMs: number;
-  /** Asks for `executed`. */
+  /** True for the last step, whose result must include `executed`. */
   readonly isLast?: boolean;
 }
 
-export interface StepResult {
+export interface SimulatorStepResult {
   readonly nowMs: number;
   /** The number of scheduling decisions so far. */
   readonly eventCount: number;
   readonly events: readonly SimulatorEvent[];
-  /** The methods that the simulation has executed, as in `RunTrace`. */
+  /** The methods that the simulation has executed, in the format of `SimulationRunTrace.executed`. */
   readonly executed?: string;
 }
 
@@ -23,13 +27,13 @@ export interface StepResult {
  * Selects the traffic from one machine to another. `port` is the listening port, at either end. An absent field matches
  * all.
  */
-export interface Links {
+export interface LinkSelector {
   readonly from?: string;
   readonly to?: string;
   readonly port?: number;
 }
 
-/** Only `refuses` and `holdsOpen` affect the opening of a connection. */
+/** The effects of a fault on a simulated link. Only `refuses` and `holdsOpen` affect the opening of a connection. */
 export interface LinkEffect {
   readonly refuses?: true;
   readonly dropsData?: true;
@@ -38,12 +42,15 @@ export interface LinkEffect {
   readonly holdsClose?: true;
   readonly delayMs?: number;
   readonly jitterMs?: number;
-  /** The link carries pieces of random sizes, at `bytesPerSecond`. */
+  /**
+   * If set, the link splits data into pieces of random sizes up to this many bytes, and carries them at
+   * `bytesPerSecond`.
+   */
   readonly pieceBytesMax?: number;
   readonly bytesPerSecond?: number;
 }
 
-export type LinkRule = Links & LinkEffect;
+export type LinkRule = LinkSelector & LinkEffect;
 
 export type ServerCommand =
   | { readonly do: 'start'; readonly main: string; readonly args: readonly string[]; readonly afterMs?: number }
@@ -66,28 +73,28 @@ export type ServerCommand =
   | { readonly do: 'note'; readonly text: string }
   | { readonly do: 'log-to'; readonly file: string };
 
-/** For the lab's own sockets. Data is in Base64. */
+/** A command for one of the lab's own simulated sockets. Data is encoded in Base64. */
 type SocketCommand =
   | { readonly do: 'dial'; readonly from: string; readonly port: number }
   | { readonly do: 'write'; readonly data: string }
   | { readonly do: 'throttle'; readonly isFull: boolean }
   | { readonly do: 'finish' | 'close' };
 
-export interface Send {
+export interface SendCommand {
   readonly do: 'send';
   readonly topic: string;
   readonly brokerName: string;
   readonly queueId: number;
   readonly timeoutMs: number;
-  /** Several make a batch. Bodies are Latin-1. */
+  /** The messages to send. More than one are sent as a batch. Bodies are Latin-1 strings. */
   readonly messages: readonly {
     readonly body: string;
     readonly properties: Readonly<Record<string, string | undefined>>;
   }[];
-  /** The client never compresses a batch. */
+  /** Whether the client compresses the body. It never compresses a batch. */
   readonly isCompressed: boolean;
   readonly decision?: TransactionDecision;
-  /** The producer keeps its decision until the broker asks. */
+  /** If true, the producer withholds its commit or rollback until the broker checks the transaction. */
   readonly awaitsCheck?: boolean;
 }
 
@@ -95,11 +102,11 @@ interface Consume {
   readonly do: 'consume';
   readonly group: string;
   readonly topics: readonly string[];
-  /** It fails one first delivery in this many, or none for 0. */
+  /** The consumer fails one in this many first deliveries. With 0, it fails none. */
   readonly failsEvery: number;
 }
 
-export type Command =
+export type SimulatorCommand =
   | { readonly do: 'begin'; readonly seed: number; readonly epochMs: number }
   | { readonly do: 'end' }
   | { readonly do: 'connect'; readonly namesrv: string }
@@ -107,9 +114,9 @@ export type Command =
   | { readonly do: 'limit-buffers'; readonly between: readonly string[]; readonly bytes: number }
   | { readonly do: 'listen'; readonly port: number; readonly isOpen: boolean }
   | (SocketCommand & { readonly socket: number })
-  | ({ readonly do: 'cut' } & Links)
+  | ({ readonly do: 'cut' } & LinkSelector)
   | (ServerCommand & { readonly server: string })
-  | (Send & { readonly id: number })
+  | (SendCommand & { readonly id: number })
   | Consume
   | (Consume & {
       readonly isPop: true;
@@ -120,11 +127,11 @@ export type Command =
 
 interface Events {
   exit: { server: string; status: number };
-  /** `place` is a failpoint, or `Class.method`. */
+  /** A thread of the server is being held. `place` is the name of a failpoint, or `Class.method`. */
   held: { server: string; place: string };
   /** The server is about to truncate its commit log. */
   truncates: { server: string };
-  /** An accepted socket has a negative number. */
+  /** A connection of the lab was established. The socket's number is negative if the lab accepted the connection. */
   connected: { socket: number; localPort: number; remotePort: number };
   received: { socket: number; data: string };
   closed: { socket: number };

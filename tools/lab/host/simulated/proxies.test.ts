@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Inconclusive, Unsupported } from '../../../base/errors.ts';
 import { createLink, type Link } from '../../network/link.ts';
-import type { Command, LinkEffect, LinkRule } from './protocol.ts';
+import type { SimulatorCommand, LinkEffect, LinkRule } from './protocol.ts';
 import { SimulatedProxies } from './proxies.ts';
 import type { Simulation } from './simulation.ts';
 
@@ -15,8 +15,8 @@ const bothWays = (port: number, effect: LinkEffect) =>
 const everywhere = (effect: LinkEffect) => Object.values(ports).flatMap((port) => bothWays(port, effect));
 
 function slaveToMaster() {
-  const commands: Command[] = [];
-  const simulation = { tell: (command: Command) => void commands.push(command) } as Simulation;
+  const commands: SimulatorCommand[] = [];
+  const simulation = { tell: (command: SimulatorCommand) => void commands.push(command) } as Simulation;
   const network = new SimulatedProxies(simulation, 1000);
   const proxies = (['metadata', 'replication'] as const).map((kind) => ({
     kind,

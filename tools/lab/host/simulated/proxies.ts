@@ -1,11 +1,11 @@
-// Gives Toxiproxy's toxics their meaning on the simulated network, so that `network/link.ts` defines each fault for
-// both hosts.
+// Implements Toxiproxy's toxics on the simulated network, so that `network/link.ts` can define each fault once for both
+// the real and the simulated host.
 import type { Bandwidth, Latency, Slicer, ToxicAttributeTypes, ToxicType } from 'toxiproxy-node-client';
 import { parseAddress } from '../../../../reference-impl/base/address.ts';
 import { assert } from '../../../../reference-impl/base/assert.ts';
 import type { Proxy, ProxyDirection } from '../../network/proxy.ts';
 import type { ProxyEnds } from '../host.ts';
-import type { LinkEffect, LinkRule, Links } from './protocol.ts';
+import type { LinkEffect, LinkRule, LinkSelector } from './protocol.ts';
 import type { Simulation } from './simulation.ts';
 
 /** The machine from which a connection leaves, and the port that it reaches. */
@@ -15,8 +15,8 @@ interface Route {
 }
 
 /**
- * No simulated proxy carries bytes: servers connect directly, and each toxic is a rule for the traffic that its proxy
- * would carry.
+ * The proxies of the simulated host. They carry no bytes: servers connect directly, and each toxic becomes a rule for
+ * the traffic that its proxy would carry.
  */
 export class SimulatedProxies {
   readonly #simulation: Simulation;
@@ -29,16 +29,19 @@ export class SimulatedProxies {
     this.#slicedBytesPerSecond = slicedBytesPerSecond;
   }
 
-  /** The lab's connection to a proxy has the faults of that proxy's link. */
+  /**
+   * Returns the source and destination to use when the lab connects to a port. A connection to a proxy's port takes
+   * that proxy's route, and so has the faults of its link.
+   */
   routeOf(port: number): Route {
     return this.#routes.get(port) ?? { from: 'lab', port };
   }
 
   create({ from, listen, upstream }: ProxyEnds): Proxy {
     const { port } = parseAddress(upstream);
-    const senders: Record<ProxyDirection, Links> = { upstream: { from, port }, downstream: { to: from, port } };
+    const senders: Record<ProxyDirection, LinkSelector> = { upstream: { from, port }, downstream: { to: from, port } };
     const keyOf = (name: string) => `${listen} ${name}`;
-    const cut = (links: Links) => this.#simulation.tell({ ...links, do: 'cut' });
+    const cut = (links: LinkSelector) => this.#simulation.tell({ ...links, do: 'cut' });
     this.#routes.set(parseAddress(listen).port, { from, port });
     return {
       listen,
@@ -52,7 +55,7 @@ export class SimulatedProxies {
       disableToxic: async (name) => this.setRule(keyOf(name), null),
       removeToxic: async (name) => {
         const rule = this.#rules.get(keyOf(name));
-        // A stream that has lost bytes cannot continue.
+        // Close the connections if the toxic dropped data, because a stream that has lost bytes cannot continue.
         if (rule?.dropsData) cut(rule);
         this.setRule(keyOf(name), null);
       },

@@ -4,7 +4,7 @@ import { syncBuiltinESMExports } from 'node:module';
  * Replaces properties of a global object or of one of Node's modules, in this thread. Returns the function that
  * restores them.
  */
-export function replace<Owner extends object>(
+export function replaceProperties<Owner extends object>(
   owner: Owner,
   properties: { [Key in keyof Owner]?: unknown },
 ): () => void {

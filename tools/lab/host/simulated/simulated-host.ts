@@ -1,38 +1,41 @@
 import childProcess from 'node:child_process';
 import workerThreads from 'node:worker_threads';
 import { Inconclusive, Unsupported } from '../../../base/errors.ts';
-import type { Folder } from '../../machine/folders.ts';
+import type { DisposableFolder } from '../../machine/folders.ts';
 import type { PortSource } from '../../machine/ports.ts';
 import { createProcess } from '../../machine/processes.ts';
 import type { Proxy } from '../../network/proxy.ts';
 import type { Targets } from '../../targets/targets.ts';
-import { type Host, type Launcher, needsRealProcesses, type ProxyEnds } from '../host.ts';
+import { type Host, type ProcessLauncher, needsRealProcessesErrorId, type ProxyEnds } from '../host.ts';
 import { SimulatedMachine } from './machine.ts';
 import { SimulatedProxies } from './proxies.ts';
-import { replace } from './replace.ts';
+import { replaceProperties } from './replace.ts';
 import { Simulation } from './simulation.ts';
 import type { Simulator } from './simulator.ts';
 import { installSockets } from './sockets.ts';
 import { simulatedTargets } from './targets.ts';
-import type { TimerGrid } from './clock.ts';
+import type { TimerRounding } from './clock.ts';
 
-/** The defaults are like the real host. A search chooses values that vary more, and cost less. */
-export interface Hardware {
+/**
+ * Parameters of the simulated disks, network and timers. The defaults resemble the real host. A search chooses values
+ * that vary more and are cheaper to simulate.
+ */
+export interface SimulatedHardware {
   /**
    * A kernel may write a file back early, so one changed file in this many survives a power loss. With 0, none does.
    */
   readonly survivesOneIn?: number;
   /** The rate of a link that splits packets. */
   readonly slicedBytesPerSecond?: number;
-  readonly timerGrid?: TimerGrid;
+  readonly timerGrid?: TimerRounding;
 }
 
-/** A broker needs four consecutive ports. */
+/** Simulated ports are assigned ten apart, because a broker needs four consecutive ports. */
 const ports = { first: 10_000, apart: 10 };
 
 /**
- * Runs one cluster in a simulator. A thread can have one at a time, because it replaces the thread's clock and sockets
- * until disposal.
+ * A host that runs one cluster in a simulator. Each thread can have only one such host at a time, because the host
+ * replaces the thread's clock and sockets until it is disposed.
  */
 export class SimulatedHost implements Host, AsyncDisposable {
   readonly simulation: Simulation;
@@ -47,14 +50,15 @@ export class SimulatedHost implements Host, AsyncDisposable {
   constructor(
     simulator: Simulator,
     seed: number,
-    { survivesOneIn = 0, slicedBytesPerSecond = 1_000_000, timerGrid }: Hardware = {},
+    { survivesOneIn = 0, slicedBytesPerSecond = 1_000_000, timerGrid }: SimulatedHardware = {},
   ) {
     this.#simulator = simulator;
     this.#survivesOneIn = survivesOneIn;
     this.simulation = new Simulation(simulator, seed, timerGrid);
     this.proxies = new SimulatedProxies(this.simulation, slicedBytesPerSecond);
     const { requireReal } = this;
-    // Another process or thread would run in real time, and would connect to the real ports with the simulated numbers.
+    // Refuse to start other processes or threads. They would run in real time, and would connect to real ports that
+    // have the simulated ports' numbers.
     function refuse(): never {
       return requireReal('an external program');
     }
@@ -65,13 +69,16 @@ export class SimulatedHost implements Host, AsyncDisposable {
         () => this.#freePort(),
         () => requireReal('a lock or port of this machine'),
       ),
-      replace(childProcess, { spawn: refuse, fork: refuse }),
-      replace(workerThreads, { Worker: refuse }),
-      replace(globalThis, { fetch: refuse }),
+      replaceProperties(childProcess, { spawn: refuse, fork: refuse }),
+      replaceProperties(workerThreads, { Worker: refuse }),
+      replaceProperties(globalThis, { fetch: refuse }),
     ];
   }
 
-  /** Why nothing since can be blamed on the servers, even if the lab's code caught this error. */
+  /**
+   * The error, if the simulator has failed or something has required real processes. Nothing after that error can be
+   * blamed on the servers, even if the lab's code caught it.
+   */
   get failure(): Inconclusive | Unsupported | undefined {
     const { failure } = this.simulation;
     return failure === undefined ? this.#refusal : new Inconclusive(failure.message);
@@ -79,7 +86,7 @@ export class SimulatedHost implements Host, AsyncDisposable {
 
   readonly requireReal = (what: string): never => {
     this.#refusal ??= new Unsupported(`It needs real processes for ${what}.`, {
-      id: needsRealProcesses,
+      id: needsRealProcessesErrorId,
       fields: { what },
     });
     throw this.#refusal;
@@ -87,8 +94,8 @@ export class SimulatedHost implements Host, AsyncDisposable {
 
   readonly createProxy = async (ends: ProxyEnds): Promise<Proxy> => this.proxies.create(ends);
 
-  /** The next simulation empties the folder. */
-  async createFolder(): Promise<Folder> {
+  /** Returns the simulator's working folder. Disposal does nothing, because the next simulation empties the folder. */
+  async createFolder(): Promise<DisposableFolder> {
     if (this.#machines.size > 0) this.requireReal('a second cluster');
     return { path: this.simulation.folder, [Symbol.asyncDispose]: () => Promise.resolve() };
   }
@@ -102,7 +109,7 @@ export class SimulatedHost implements Host, AsyncDisposable {
     return simulatedTargets(targets, this.requireReal);
   }
 
-  async launcher(_targets: Targets, hasFailpoints: boolean): Promise<Launcher> {
+  async launcher(_targets: Targets, hasFailpoints: boolean): Promise<ProcessLauncher> {
     return {
       instrument: () => ({}),
       createProcess: (spec) => {

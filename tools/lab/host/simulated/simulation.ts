@@ -1,28 +1,34 @@
 import { createHash } from 'node:crypto';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { seededRandom } from '../../../../reference-impl/base/random.ts';
-import { starvation } from '../../../base/waiting/starvation.ts';
-import { epochMs, SimulatedClock, type TimerGrid } from './clock.ts';
-import type { Command, SimulatorEvent } from './protocol.ts';
-import { replace } from './replace.ts';
+import { starvationMonitor } from '../../../base/waiting/starvation.ts';
+import { epochMs, SimulatedClock, type TimerRounding } from './clock.ts';
+import type { SimulatorCommand, SimulatorEvent } from './protocol.ts';
+import { replaceProperties } from './replace.ts';
 import { type Simulator, SimulatorError } from './simulator.ts';
 
-/** Nothing takes this long, unless the lab waits without a deadline. */
+/** The limit on a simulation's simulated time. It is reached only if the lab waits without a deadline. */
 const longestMs = 4 * 3_600_000;
 const longestStepMs = 1_000;
-/** Node's names for the work of the lab that takes real time. */
+/**
+ * Matches Node's names for pending operations of the lab that take real time, such as file I/O. Simulated time does not
+ * advance while any is pending.
+ */
 const unfinishedWork = /^(Immediate|FSReq|CloseReq)/;
 
 /**
- * One run of a simulator from a seed. Until disposal, it owns the clock and the random numbers of this thread. Time
- * passes only when all of the lab's code waits, so a seed gives the same history on any machine.
+ * One run of a simulator from a seed. Until it is disposed, it controls this thread's clock and random numbers. Time
+ * passes only when all of the lab's code is waiting, so a seed gives the same history on any machine.
  */
 export class Simulation implements AsyncDisposable {
-  /** Once it is set, time passes without any server, so that the lab's waits still end. */
+  /**
+   * The error with which the simulator failed, if any. After a failure, simulated time continues to pass without any
+   * server running, so that the lab's waits still end.
+   */
   failure: SimulatorError | undefined;
   readonly clock: SimulatedClock;
   readonly #simulator: Simulator;
-  readonly #commands: Command[];
+  readonly #commands: SimulatorCommand[];
   readonly #hash = createHash('sha1');
   readonly #listeners = new Map<string, ((event: never) => void)[]>();
   readonly #failed = Promise.withResolvers<void>();
@@ -30,13 +36,17 @@ export class Simulation implements AsyncDisposable {
   readonly #running: Promise<void>;
   #isOver = false;
 
-  constructor(simulator: Simulator, seed: number, grid?: TimerGrid) {
+  constructor(simulator: Simulator, seed: number, grid?: TimerRounding) {
     this.clock = new SimulatedClock(grid);
     const random = seededRandom(seed);
     simulator.clear();
     this.#simulator = simulator;
     this.#commands = [{ do: 'begin', seed, epochMs }];
-    this.#restorers = [...this.clock.install(), replace(Math, { random: () => random.next() }), starvation.suspend()];
+    this.#restorers = [
+      ...this.clock.install(),
+      replaceProperties(Math, { random: () => random.next() }),
+      starvationMonitor.suspend(),
+    ];
     this.#running = this.#run();
   }
 
@@ -45,8 +55,8 @@ export class Simulation implements AsyncDisposable {
   }
 
   /**
-   * Covers the scheduling and every event so far, except the bytes on the lab's sockets, which contain its pid and
-   * paths.
+   * A hash of the scheduling and of every event so far. It excludes the bytes on the lab's sockets, which contain the
+   * lab's pid and paths.
    */
   get digest(): string {
     return this.#hash.copy().digest('hex').slice(0, 16);
@@ -56,8 +66,8 @@ export class Simulation implements AsyncDisposable {
     return this.#failed.promise;
   }
 
-  /** Takes effect before the clock advances. */
-  tell(command: Command): void {
+  /** Queues a command for the simulator. The command takes effect before the clock advances. */
+  tell(command: SimulatorCommand): void {
     this.#commands.push(command);
   }
 

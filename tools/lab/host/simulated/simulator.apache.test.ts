@@ -4,7 +4,7 @@ import path from 'node:path';
 import { after, before, describe, test } from 'node:test';
 import { execa } from 'execa';
 import { formatJava } from './fixture/format-java.ts';
-import { type Folder, temporaryFolder } from '../../machine/folders.ts';
+import { type DisposableFolder, temporaryFolder } from '../../machine/folders.ts';
 import { parseOneTarget } from '../../targets/targets.ts';
 import { buildSimulator, javaSources, type SimulatorBuild } from './build.ts';
 import { findJdk } from './jdk.ts';
@@ -41,7 +41,7 @@ async function run<T>(
 }
 
 describe('the simulator', { skip: await skipWithoutSimulator() }, () => {
-  let folder: Folder;
+  let folder: DisposableFolder;
   let build: SimulatorBuild;
   let simulator: Simulator;
 

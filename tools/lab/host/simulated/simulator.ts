@@ -3,16 +3,16 @@ import { existsSync, realpathSync, statfsSync, writeFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import path from 'node:path';
 import { createInterface } from 'node:readline';
-import { type Folder, temporaryFolder } from '../../machine/folders.ts';
+import { type DisposableFolder, temporaryFolder } from '../../machine/folders.ts';
 import { emptyOwned } from '../../machine/ownership.ts';
 import type { SimulatorBuild } from './build.ts';
-import type { RunTrace } from './inventory.ts';
-import type { Step, StepResult } from './protocol.ts';
+import type { SimulationRunTrace } from './inventory.ts';
+import type { SimulatorStep, SimulatorStepResult } from './protocol.ts';
 
 /** The simulator failed, so the simulation says nothing about the servers. */
 export class SimulatorError extends Error {}
 
-/** The watchdog needs real time, also during a simulation. */
+/** The real `setTimeout`, saved because the watchdog needs real time even during a simulation. */
 const { setTimeout } = globalThis;
 const hostsFile = 'hosts';
 const optimizedFromSeconds = 300;
@@ -21,7 +21,8 @@ const jvmOptions = [
   '-XX:+UnlockDiagnosticVMOptions',
   '-XX:+UnlockExperimentalVMOptions',
   '-XX:-BytecodeVerificationRemote',
-  // Equal identity hashes make the order of a hash table independent of what ran before.
+  // Give all objects the same identity hash, so that the iteration order of a hash table does not depend on what ran
+  // before.
   '-XX:hashCode=2',
   // The C2 compiler costs more than it gains in the first minutes.
   '-XX:TieredStopAtLevel=1',
@@ -35,7 +36,7 @@ const jvmOptions = [
   '-Xmn350m',
   '-Xmx2g',
   '-XX:-UsePerfData',
-  // Standard output belongs to the protocol.
+  // Keep the JVM's messages off standard output, which carries the simulator's protocol.
   '-XX:+DisplayVMOutputToStderr',
   '-Xlog:disable',
   '--finalization=disabled',
@@ -65,12 +66,15 @@ const jvmOptions = [
 /**
  * Adds the C2 compiler if the simulator will run long enough to gain from it. Histories do not depend on the compiler.
  */
-export function tunedFor(seconds: number, build: SimulatorBuild): SimulatorBuild {
+export function tuneBuildForDuration(seconds: number, build: SimulatorBuild): SimulatorBuild {
   const optimizing = ['-XX:TieredStopAtLevel=4', '-XX:Tier3DelayOn=1', '-XX:CICompilerCount=2'];
   return seconds < optimizedFromSeconds ? build : { ...build, options: [...build.options, ...optimizing] };
 }
 
-/** Servers rewrite small files all the time, which is faster in memory. Containers often have too little there. */
+/**
+ * Points `TMPDIR` at `/dev/shm`, unless it is already set. Servers constantly rewrite small files, which is faster in
+ * memory. This is done only if more than 1 GB is free there, which is often not the case in containers.
+ */
 export function preferMemoryForScratch(): void {
   const memory = '/dev/shm';
   if (process.env.TMPDIR !== undefined || !existsSync(memory)) return;
@@ -79,17 +83,17 @@ export function preferMemoryForScratch(): void {
 }
 
 /**
- * A thread that runs both schedules and scenarios puts its simulator here, because Cucumber passes only data to the
- * steps.
+ * The current thread's simulator, for a thread that runs both fault schedules and scenarios. It is stored here because
+ * Cucumber can pass only plain data to step definitions.
  */
-export const ofThread: { simulator?: Simulator; failure?: SimulatorError } = {};
+export const threadSimulatorState: { simulator?: Simulator; failure?: SimulatorError } = {};
 
 /** A JVM that runs one simulation after another. It cannot be used after an error. */
 export class Simulator implements AsyncDisposable {
   readonly build: SimulatorBuild;
-  /** Of the last simulation that ended without an error. */
-  lastTrace: RunTrace | undefined;
-  readonly #folder: Folder;
+  /** The trace of the last simulation that ended without an error. */
+  lastTrace: SimulationRunTrace | undefined;
+  readonly #folder: DisposableFolder;
   readonly #child;
   readonly #closed: Promise<void>;
   readonly #stepMs: number;
@@ -97,7 +101,7 @@ export class Simulator implements AsyncDisposable {
   #failure: SimulatorError | undefined;
   #output = '';
 
-  private constructor(build: SimulatorBuild, folder: Folder, stepMs: number) {
+  private constructor(build: SimulatorBuild, folder: DisposableFolder, stepMs: number) {
     const { java, options } = build;
     this.build = build;
     this.#folder = folder;
@@ -122,7 +126,10 @@ export class Simulator implements AsyncDisposable {
     });
   }
 
-  /** @param stepMs the real time after which a step counts as hung. A step usually takes a millisecond. */
+  /**
+   * Starts the simulator's JVM.
+   * @param stepMs the real time after which a step counts as hung. A step usually takes a millisecond.
+   */
   static async start(build: SimulatorBuild, stepMs = 60_000): Promise<Simulator> {
     return new Simulator(build, await temporaryFolder(), stepMs);
   }
@@ -132,13 +139,13 @@ export class Simulator implements AsyncDisposable {
     return realpathSync(this.#folder.path);
   }
 
-  /** Throws `SimulatorError`. */
-  async step(step: Step): Promise<StepResult> {
+  /** Runs one step in the JVM and returns its result. Throws `SimulatorError`. */
+  async step(step: SimulatorStep): Promise<SimulatorStepResult> {
     if (this.#failure !== undefined) throw this.#failure;
     this.#waiting = Promise.withResolvers();
     using _watchdog = setTimeout(() => this.#fail(`made no progress for ${this.#stepMs / 1000} s`), this.#stepMs);
     this.#child.stdin.write(`${JSON.stringify(step)}\n`);
-    return JSON.parse(await this.#waiting.promise) as StepResult;
+    return JSON.parse(await this.#waiting.promise) as SimulatorStepResult;
   }
 
   /** Deletes the files of the last simulation. */

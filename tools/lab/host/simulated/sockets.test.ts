@@ -4,7 +4,7 @@ import { EventEmitter, once } from 'node:events';
 import net from 'node:net';
 import { buffer } from 'node:stream/consumers';
 import { test, type TestContext } from 'node:test';
-import type { Command } from './protocol.ts';
+import type { SimulatorCommand } from './protocol.ts';
 import { SimulatedProxies } from './proxies.ts';
 import type { Simulation } from './simulation.ts';
 import { installSockets } from './sockets.ts';
@@ -16,7 +16,7 @@ const host = '127.0.0.1';
 function simulatedNetwork(): Network {
   const engine = new EventEmitter();
   const isOpen = new Map<number, boolean>();
-  function carryOut(command: Command): void {
+  function carryOut(command: SimulatorCommand): void {
     if (command.do === 'listen') isOpen.set(command.port, command.isOpen);
     if (command.do === 'write') engine.emit('received', { socket: -command.socket, data: command.data });
     if (command.do === 'finish' || command.do === 'close') engine.emit('closed', { socket: -command.socket });
@@ -26,7 +26,7 @@ function simulatedNetwork(): Network {
     engine.emit('connected', { socket: -socket, localPort: port, remotePort: 50_000 });
     engine.emit('connected', { socket, localPort: 50_000, remotePort: port });
   }
-  const tell = (command: Command) => setImmediate(carryOut, command);
+  const tell = (command: SimulatorCommand) => setImmediate(carryOut, command);
   const simulation = Object.assign(engine, { tell }) as unknown as Simulation;
   const refuse = () => assert.fail('needs real processes');
   const restore = installSockets(simulation, new SimulatedProxies(simulation, 0), () => 9000, refuse);

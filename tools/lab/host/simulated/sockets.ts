@@ -3,7 +3,7 @@ import { EventEmitter } from 'node:events';
 import net from 'node:net';
 import { Duplex } from 'node:stream';
 import type { SimulatedProxies } from './proxies.ts';
-import { replace } from './replace.ts';
+import { replaceProperties } from './replace.ts';
 import type { Simulation } from './simulation.ts';
 
 type Place = number | { readonly port: number };
@@ -72,7 +72,7 @@ export function installSockets(
   });
   simulation.on('received', ({ socket, data }) => sockets.get(socket)?.receive(Buffer.from(data, 'base64')));
   simulation.on('closed', ({ socket }) => sockets.get(socket)?.receiveEnd());
-  return replace(net, { connect, createConnection: connect, createServer });
+  return replaceProperties(net, { connect, createConnection: connect, createServer });
 }
 
 class SimulatedSocket extends Duplex {
@@ -109,7 +109,7 @@ class SimulatedSocket extends Duplex {
     if (this.readyState === 'opening')
       return void this.destroy(Object.assign(new Error('connect ECONNREFUSED'), { code: 'ECONNREFUSED' }));
     this.push(null);
-    // A socket that nobody reads must end too.
+    // Trigger the `end` event even if nobody is reading the socket.
     this.read(0);
   }
 

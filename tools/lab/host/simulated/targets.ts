@@ -1,11 +1,14 @@
 import { propertiesText } from '../../../base/text/properties-text.ts';
-import { mainClass } from '../../targets/apache.ts';
+import { mainClassByRole } from '../../targets/apache.ts';
 import { readyOnResponse, type Target } from '../../targets/target.ts';
 import type { Targets } from '../../targets/targets.ts';
 
 export const simulatorCommand = 'simulated';
 
-/** The settings that need native code, real sockets or files of a real home folder, by what they enable. */
+/**
+ * Patterns for the settings that cannot be simulated, keyed by the feature that they enable. These features need native
+ * code, real sockets or files in a real home folder.
+ */
 const unsimulated: Readonly<Record<string, RegExp>> = {
   RocksDB: /^(storeType=.*rocksdb|configManagerVersion=v2|\w*(rocksdb\w*enable|enable\w*rocksdb|KVService)\w*=true)/i,
   jRaft: /^controllerType=jRaft$/i,
@@ -14,28 +17,31 @@ const unsimulated: Readonly<Record<string, RegExp>> = {
   epoll: /^useEpollNativeSelector=true$/i,
 };
 
-/** What a setting enables that cannot be simulated, or undefined. */
-export function unsimulatedPart(key: string, value: unknown): string | undefined {
+/** If a setting enables a feature that cannot be simulated, returns the feature's name. Otherwise returns undefined. */
+export function unsimulatableFeature(key: string, value: unknown): string | undefined {
   return Object.keys(unsimulated).find((part) => unsimulated[part]!.test(`${key}=${String(value)}`));
 }
 
-/** The simulator holds one build: the run's new release. Preparing a process of another target calls `requireReal`. */
+/**
+ * Adapts the targets to run in the simulator. The simulator holds only one build, the run's new release, so preparing a
+ * process of any other target calls `requireReal`.
+ */
 export function simulatedTargets(targets: Targets, requireReal: (what: string) => never): Targets {
   const adapt = (target: Target): Target => ({
     ...target,
-    // Simulated servers connect to the announced addresses, like those with an address book.
+    // Simulated servers connect to the announced addresses without rewriting, like servers that have an address book.
     dialling: 'address-book',
     configText(_role, config) {
       if (target !== targets.new) requireReal('a second build or release');
-      // Simulated servers share a working directory.
+      // A relative store path cannot be simulated, because all simulated servers share one working directory.
       if (Object.entries(config).some(([key, value]) => /storePath/i.test(key) && /^[^/]/.test(String(value))))
         requireReal('a relative store path');
-      const [part] = Object.entries(config).flatMap(([key, value]) => unsimulatedPart(key, value) ?? []);
+      const [part] = Object.entries(config).flatMap(([key, value]) => unsimulatableFeature(key, value) ?? []);
       return part === undefined ? propertiesText(config) : requireReal(part);
     },
     launch: ({ role, configFile }) => ({
       command: simulatorCommand,
-      args: [mainClass[role], '-c', configFile],
+      args: [mainClassByRole[role], '-c', configFile],
       env: {},
       files: {},
       logFolder: null,

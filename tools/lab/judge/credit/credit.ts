@@ -3,10 +3,15 @@
 import { valid } from 'semver';
 import type { FailureDetails } from '../../../base/failure.ts';
 import { type IssueSymptom, type KnownIssue, releaseMayHaveIssue } from '../../../model/known-issues/known-issue.ts';
-import { failureParts, matchesPart, type FailurePart, refersTo } from '../../../model/known-issues/signature.ts';
+import {
+  failureParts,
+  matchesFailurePart,
+  type FailurePart,
+  selectsScenario,
+} from '../../../model/known-issues/signature.ts';
 import { isSafetyViolation, isLoss } from '../checks.ts';
-import { type ProcessEvidence, settingsApply, isLogged } from './issue-evidence.ts';
-import { wasDeliveredIn, lostMessagesOf, lostThrough, type LostMessage } from './lost-messages.ts';
+import { type ProcessEvidence, hasIssueSettings, isIssueLineLogged } from './issue-evidence.ts';
+import { wasDeliveredInLogPeriod, lostMessagesOf, messagesLostByMechanism, type LostMessage } from './lost-messages.ts';
 
 interface Candidate {
   readonly issue: KnownIssue;
@@ -14,7 +19,7 @@ interface Candidate {
 }
 
 export interface FailedStep {
-  /** Its text, its former texts and the steps that replace it. Empty for the final audit. */
+  /** The step's text, its former texts, and the texts of the steps that replace it. Empty for the final audit. */
   readonly texts: readonly string[];
   readonly details: FailureDetails;
 }
@@ -25,18 +30,18 @@ interface FailedScenario {
   readonly wasOverloaded?: boolean;
 }
 
-export interface Credit {
+export interface IssueAttribution {
   readonly issues: readonly string[];
   readonly isComplete: boolean;
   readonly unexplainedMessages?: number;
 }
 
 /** For each failed step, the known issues that explain all or part of its failure. */
-export function creditFailures(
+export function attributeFailuresToIssues(
   scenario: FailedScenario,
   issues: readonly KnownIssue[],
   processes: readonly ProcessEvidence[],
-): Credit[] {
+): IssueAttribution[] {
   const symptoms = issues.flatMap((issue) => (issue.shows ?? []).map((shown) => ({ issue, shown })));
   const namedFirst = symptoms.sort((a, b) => Number(!a.shown.scenarios) - Number(!b.shown.scenarios));
   const candidatesFor = (part: FailurePart, step: FailedStep) =>
@@ -72,34 +77,40 @@ function matches(
 ): boolean {
   const hits = { ...issue.hits, settings: shown.settings ?? issue.hits.settings };
   return (
-    shown.failure.some((signature) => matchesPart(signature, part)) &&
-    (shown.scenarios === undefined || namesScenario(shown, scenario)) &&
+    shown.failure.some((signature) => matchesFailurePart(signature, part)) &&
+    (shown.scenarios === undefined || isScenarioInSymptom(shown, scenario)) &&
     (shown.steps === undefined || shown.steps.some((words) => step.texts.some((text) => text.includes(words)))) &&
-    settingsApply({ ...issue, hits }, part, processes) &&
-    (shown.delivered === undefined || wasDeliveredIn(shown.delivered, part, processes)) &&
-    (shown.log === undefined || isLogged(shown.log, part, processes))
+    hasIssueSettings({ ...issue, hits }, part, processes) &&
+    (shown.delivered === undefined || wasDeliveredInLogPeriod(shown.delivered, part, processes)) &&
+    (shown.log === undefined || isIssueLineLogged(shown.log, part, processes))
   );
 }
 
-/** Credits each lost message to the first issue whose mechanism it fits. */
+/**
+ * Attributes each lost message to the first known issue whose loss mechanism fits it. Returns those issues, and the
+ * number of messages that none explains.
+ */
 function creditLoss(
   part: FailurePart,
   candidates: readonly Candidate[],
   processes: readonly ProcessEvidence[],
 ): { readonly issues: readonly string[]; readonly unexplained: number } {
-  const left = new Set(lostMessagesOf(part));
-  const unidentified = Math.max(0, (part.count ?? 1) - left.size);
+  const unexplainedLosses = new Set(lostMessagesOf(part));
+  const unidentified = Math.max(0, (part.count ?? 1) - unexplainedLosses.size);
   const issues: string[] = [];
   for (const { issue, shown } of candidates) {
-    const exposed = [...left].filter((message) => wasExposedTo(issue, message));
-    const lostByIssue = shown.loses === undefined ? [] : lostThrough(shown.loses, exposed, processes);
-    for (const message of lostByIssue) left.delete(message);
+    const exposed = [...unexplainedLosses].filter((message) => wasExposedTo(issue, message));
+    const lostByIssue = shown.loses === undefined ? [] : messagesLostByMechanism(shown.loses, exposed, processes);
+    for (const message of lostByIssue) unexplainedLosses.delete(message);
     if (lostByIssue.length > 0) issues.push(issue.id);
   }
-  return { issues, unexplained: left.size + unidentified };
+  return { issues, unexplained: unexplainedLosses.size + unidentified };
 }
 
-/** In an upgrade or a mixed group, the broker that stored a message may have run a release without the issue. */
+/**
+ * Whether the broker that stored a message may have had the issue. In an upgrade or a mixed group, that broker may have
+ * run a release without it.
+ */
 function wasExposedTo(issue: KnownIssue, { send }: LostMessage): boolean {
   const release = valid(send?.origin.release);
   return issue.role !== 'broker' || release === null || releaseMayHaveIssue(release, issue);
@@ -109,6 +120,6 @@ function isLiveness({ check, dependsOnTiming }: FailurePart): boolean {
   return check !== undefined && !isSafetyViolation({ check, dependsOnTiming });
 }
 
-export function namesScenario({ scenarios = [] }: IssueSymptom, { id }: Pick<FailedScenario, 'id'>): boolean {
-  return scenarios.some((reference) => refersTo(reference, id));
+export function isScenarioInSymptom({ scenarios = [] }: IssueSymptom, { id }: Pick<FailedScenario, 'id'>): boolean {
+  return scenarios.some((reference) => selectsScenario(reference, id));
 }

@@ -1,4 +1,4 @@
-// The times of lines in a server's log.
+// Extracts the timestamps of lines in a server's log.
 
 /**
  * Bounds on the time at which a line was logged, in ms since the epoch. They differ if the log has only whole seconds.
@@ -20,7 +20,7 @@ const timeOfLine = /^(?:\d{3,4}-\d\d-\d\d[ T])?\d\d:(\d\d):(\d\d)(?:[.,](\d{3}))
  * of the log.
  * @param nearMs a time within seven minutes of the lines, used to infer their time zone
  */
-export function timesOfLines(pattern: string, log: string, nearMs: number): LineTime[] {
+export function matchingLineTimes(pattern: string, log: string, nearMs: number): LineTime[] {
   return [...log.matchAll(new RegExp(pattern, 'g'))].flatMap(({ index }) => {
     if (index === log.length) return [{ earliestMs: Infinity, latestMs: Infinity }];
     const time = timeOfLine.exec(log.slice(log.lastIndexOf('\n', index) + 1, index + 40));

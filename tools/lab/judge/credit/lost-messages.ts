@@ -1,7 +1,7 @@
 // Decides whether the mechanism of a known issue can have lost a message, or delivered it too early.
 import type { MessageOrigin, ViolatedInvariant, LossTrait } from '../../../base/failure.ts';
 import type { ProcessEvidence } from './issue-evidence.ts';
-import { type LineTime, timesOfLines } from './log-times.ts';
+import { type LineTime, matchingLineTimes } from './log-times.ts';
 import type { LogPeriod, LossMechanism } from '../../../model/known-issues/signature.ts';
 
 /** A lost message or queue. It is identified by a key, by its broker and the times of its send, or by both. */
@@ -20,7 +20,7 @@ const lagMs = 100;
 export function lostMessagesOf({ origins, keys = [] }: Pick<ViolatedInvariant, 'origins' | 'keys'>): LostMessage[] {
   if (origins === undefined) return keys.map((key) => ({ key }));
   return origins.flatMap((origin) => {
-    // Old results have only the first and the last acknowledgement.
+    // Results saved in an older format have only the times of the first and the last acknowledgement.
     const { fromMs, untilMs, sends = [[fromMs, fromMs] as const, [untilMs, untilMs] as const] } = origin;
     return sends.map(([sentMs, answeredMs], i) => ({
       key: origin.keys?.[i],
@@ -29,15 +29,16 @@ export function lostMessagesOf({ origins, keys = [] }: Pick<ViolatedInvariant, '
   });
 }
 
-/** The messages that meet every condition of the mechanism. */
-export function lostThrough(
+/** Returns the lost messages that meet every condition of a known issue's loss mechanism. */
+export function messagesLostByMechanism(
   { namedBy, key: pattern, traits = [], atMost, emptiesQueues, ...timing }: LossMechanism,
   messages: readonly LostMessage[],
   processes: readonly ProcessEvidence[],
 ): LostMessage[] {
   const has = ({ send }: LostMessage, trait: LossTrait) => send?.origin.traits?.includes(trait) === true;
   const isTimed = Object.keys(timing).length > 0;
-  // Results from before histories were saved have no traits, and keep the credit that their times gave them.
+  // Results saved in an older format, without a history, have no traits. Their messages are matched by their times
+  // alone.
   const hasTraits = (message: LostMessage) =>
     (isTimed && message.send?.origin.traits === undefined) || traits.every((trait) => has(message, trait));
   const fitting = messages
@@ -77,8 +78,11 @@ function hasTiming(
   };
 }
 
-/** Whether all deliveries of a violation lie in one period of the broker that stored the messages. */
-export function wasDeliveredIn(
+/**
+ * Whether all deliveries of a violation fall within a single period, whose start and end are marked by lines in the log
+ * of the broker that stored the messages.
+ */
+export function wasDeliveredInLogPeriod(
   period: LogPeriod,
   { origins, deliveredMs }: Pick<ViolatedInvariant, 'origins' | 'deliveredMs'>,
   processes: readonly ProcessEvidence[],
@@ -93,7 +97,7 @@ function lineTimesOf({ broker, fromMs, successorId }: MessageOrigin, processes: 
   const ownLogs = processes.filter(({ name }) => name === broker).flatMap(({ logs }) => logs());
   return (line) => {
     const pattern = line.replaceAll('{successor}', String(successorId ?? String.raw`\d+`));
-    const times = ownLogs.flatMap((log) => timesOfLines(pattern, log, fromMs));
+    const times = ownLogs.flatMap((log) => matchingLineTimes(pattern, log, fromMs));
     return times.sort((a, b) => a.earliestMs - b.earliestMs);
   };
 }

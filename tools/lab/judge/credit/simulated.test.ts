@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { knownIssues } from '../../../model/known-issues/known-issue.ts';
 import { simulatedIssues } from '../../../model/known-issues/simulated-issues.ts';
-import { type Check, checkClasses } from '../checks.ts';
+import { type CheckName, checkClasses } from '../checks.ts';
 import type { Violation } from '../history/ledger.ts';
-import { creditSimulated, passedCheckLine } from './simulated.ts';
+import { attributeSimulatedViolations, passedCheckLine } from './simulated.ts';
 import type { SimulatedSign } from '../../../model/known-issues/signature.ts';
 
 const server = (name: string, log: string) => ({
@@ -25,7 +25,7 @@ test('a sign explains a violation only if all its conditions hold, for every los
   const processes = [server('a', `dropped k-1\n${passedCheckLine}\nlater`), server('b', 'other')];
   const explains = (overrides: Partial<SimulatedSign>) => {
     const sign = { failure: [{ check: [loss.check] }], log: ['dropped'], loses: { atMost: 2 }, ...overrides };
-    return creditSimulated([loss], [{ id: 'one', signs: [sign] }], processes).unexplained.length === 0;
+    return attributeSimulatedViolations([loss], [{ id: 'one', signs: [sign] }], processes).unexplained.length === 0;
   };
   for (const overrides of [{}, { checksBack: 2 }, { settings: { flushDiskType: 'SYNC_FLUSH' } }])
     assert.ok(explains(overrides));
@@ -51,7 +51,7 @@ test('each simulated issue is known or unconfirmed, names real checks, and needs
     for (const { failure, log } of signs) {
       for (const { check } of failure)
         assert.ok(
-          check?.every((name) => checkClasses[name as Check]),
+          check?.every((name) => checkClasses[name as CheckName]),
           id,
         );
       assert.ok(
@@ -67,5 +67,8 @@ test('a log that is too long for a sign leaves the violation unexplained', () =>
   const log = 'x'.repeat(40e6);
   assert.throws(() => new RegExp(pattern).test(log), RangeError);
   const sign = { failure: [{ check: [loss.check] }], log: [pattern], loses: { atMost: 2 } };
-  assert.deepEqual(creditSimulated([loss], [{ id: 'one', signs: [sign] }], [server('a', log)]).unexplained, [loss]);
+  assert.deepEqual(
+    attributeSimulatedViolations([loss], [{ id: 'one', signs: [sign] }], [server('a', log)]).unexplained,
+    [loss],
+  );
 });

@@ -1,26 +1,26 @@
-// Attributes the violations of a simulation to issues. No scenario has arranged their triggers, so each needs proof
-// from a log.
+// Attributes the violations of a simulation to known issues. Unlike a scenario, a simulation does not trigger a
+// particular issue on purpose, so each attribution needs proof from a log.
 import { matchesViolation, type SimulatedSign } from '../../../model/known-issues/signature.ts';
 import type { SimulatedIssue } from '../../../model/known-issues/simulated-issues.ts';
 import { isLoss } from '../checks.ts';
 import type { Violation } from '../history/ledger.ts';
 import type { ProcessEvidence } from './issue-evidence.ts';
-import { lostMessagesOf, lostThrough } from './lost-messages.ts';
+import { lostMessagesOf, messagesLostByMechanism } from './lost-messages.ts';
 
-/** The simulator writes this line to every log. */
+/** The line that the simulator writes to every server's log when a check has passed. */
 export const passedCheckLine = 'The check has passed.';
 
-export interface SimulatedCredit {
+export interface SimulatedIssueAttribution {
   readonly issues: readonly string[];
-  /** The violations that no issue explains, or only for some of their messages. */
+  /** The violations that no issue explains, or that are explained for only some of their messages. */
   readonly unexplained: readonly Violation[];
 }
 
-export function creditSimulated(
+export function attributeSimulatedViolations(
   violations: readonly Violation[],
   issues: readonly Pick<SimulatedIssue, 'id' | 'signs'>[],
   processes: readonly ProcessEvidence[],
-): SimulatedCredit {
+): SimulatedIssueAttribution {
   const signs = issues.flatMap(({ id, signs: issueSigns }) => issueSigns.map((sign) => ({ id, sign })));
   const credited = new Set<string>();
   const isExplained = (violation: Violation) => {
@@ -32,7 +32,7 @@ export function creditSimulated(
     const left = new Set(isLoss(violation) ? lostMessagesOf(violation) : [{}]);
     const all = [...left];
     for (const { id, sign } of fitting) {
-      const explained = isLoss(violation) ? lostThrough(sign.loses, all, processes) : all;
+      const explained = isLoss(violation) ? messagesLostByMechanism(sign.loses, all, processes) : all;
       for (const message of explained) left.delete(message);
       if (explained.length > 0) credited.add(id);
     }
@@ -55,7 +55,10 @@ function shows(
   return log.every((pattern) => matches(pattern, lines));
 }
 
-/** A log of many megabytes can exhaust the stack of a regular expression. The sign then explains nothing. */
+/**
+ * Tests a pattern against log text. Returns false if the regular expression overflows the stack, which can happen on a
+ * log of many megabytes.
+ */
 function matches(pattern: string, lines: string): boolean {
   try {
     return new RegExp(pattern).test(lines);

@@ -1,20 +1,20 @@
 import { javaHashCode } from '../../../../reference-impl/base/bytes.ts';
-import { PropertyName, propertyOf, propertyPattern } from '../../../../reference-impl/message/properties.ts';
+import { PropertyName, findProperty, propertyPattern } from '../../../../reference-impl/message/properties.ts';
 import type { StoredMessage } from '../../../../reference-impl/message/types.ts';
 import {
-  type Alteration,
+  type MessageAlteration,
   groupBy,
-  type Send,
+  type SendRow,
   type SendKind,
-  type Served,
+  type ServedMessage,
   type Violation,
-  violationsOf,
+  violationsFromRows,
 } from './ledger.ts';
 
 // The contents of a lab message are derived from its key and its `length` and `born` properties. Any reader can
 // therefore verify a message without a copy of what was sent.
 
-export interface Contents {
+export interface MessageContents {
   readonly body: Buffer;
   /** The message's unique key, followed by a key that it shares with other messages. */
   readonly keys: string;
@@ -35,43 +35,43 @@ const patterns = {
   rank: propertyPattern(ownProperty.rank),
 };
 const tags = ['TagA', 'TagB', undefined] as const;
-/** Includes characters of two and three bytes in UTF-8. */
+/** The values of the `colour` property. One of them has characters of two and three bytes in UTF-8. */
 const colours = ['red', 'grün 绿', undefined] as const;
 const ranks = 10;
 const orders = 50;
 /** The default body length is at least `least` bytes and less than `least + more`. */
 const lengths = { least: 64, more: 128 };
 
-/** Stands for the born timestamp of a message whose client sets that itself. */
-export const bornInClient = -1;
+/** A placeholder for the born timestamp of a message whose client library sets the timestamp itself. */
+export const clientSetBornTimestamp = -1;
 
-export function derivedContents(key: string, bornTimestamp: number, length?: number): Contents {
+export function derivedContents(key: string, bornTimestamp: number, length?: number): MessageContents {
   const number = numberOf(key);
   const bytes = Math.max(length ?? lengths.least + (number % lengths.more), key.length);
-  const colour = colourOf(key);
+  const colour = colourForKey(key);
   return {
     body: bodyOf(key, bytes),
     keys: keysOf(key, number),
-    tags: tagOf(key),
+    tags: tagForKey(key),
     properties: {
       [ownProperty.length]: String(bytes),
       [ownProperty.born]: String(bornTimestamp),
-      [ownProperty.rank]: String(rankOf(key)),
+      [ownProperty.rank]: String(rankForKey(key)),
       ...(colour === undefined ? {} : { [ownProperty.colour]: colour }),
     },
     bornTimestamp,
   };
 }
 
-export function tagOf(key: string): string | undefined {
+export function tagForKey(key: string): string | undefined {
   return tags[numberOf(key) % tags.length];
 }
 
-export function colourOf(key: string): string | undefined {
+export function colourForKey(key: string): string | undefined {
   return colours[(numberOf(key) >>> 8) % colours.length];
 }
 
-export function rankOf(key: string): number {
+export function rankForKey(key: string): number {
   return (numberOf(key) >>> 16) % ranks;
 }
 
@@ -79,28 +79,31 @@ export function rankOf(key: string): number {
  * Returns a message's ledger key, or '' for a message that the lab did not send. The body begins with the key, so a
  * message that lost its properties can still be identified.
  */
-export function keyOf({ properties, body }: Pick<Stored, 'properties' | 'body'>): string {
-  const keys = propertyOf(properties, patterns.keys);
+export function messageLedgerKey({ properties, body }: Pick<Stored, 'properties' | 'body'>): string {
+  const keys = findProperty(properties, patterns.keys);
   if (keys !== undefined) return firstWord(keys);
   return /^[\w-]+-\d+(?= |$)/.exec(Buffer.from(body.subarray(0, 100)).toString('latin1'))?.[0] ?? '';
 }
 
-/** How a message with this key differs from what was sent. Empty if it does not. */
-export function alterationOf(key: string, message: Stored): Alteration {
+/**
+ * Describes how a received message differs from what was sent with this key. Returns an empty object if it does not
+ * differ.
+ */
+export function detectAlteration(key: string, message: Stored): MessageAlteration {
   const { properties, body, bornTimestamp } = message;
   const number = numberOf(key);
-  const read = (name: keyof typeof patterns) => propertyOf(properties, patterns[name]);
+  const read = (name: keyof typeof patterns) => findProperty(properties, patterns[name]);
   const length = read('length');
   const born = read('born');
   const colour = read('colour');
   const rank = read('rank');
   const found = [
     difference('keys', keysOf(key, number), read('keys')),
-    difference('tags', tagOf(key), read('tags')),
+    difference('tags', tagForKey(key), read('tags')),
     length === undefined || born === undefined ? 'without their properties' : null,
-    difference('properties', colourOf(key), colour),
-    difference('properties', String(rankOf(key)), rank),
-    born === undefined || [bornInClient, bornTimestamp].map(String).includes(born)
+    difference('properties', colourForKey(key), colour),
+    difference('properties', String(rankForKey(key)), rank),
+    born === undefined || [clientSetBornTimestamp, bornTimestamp].map(String).includes(born)
       ? null
       : 'with a different born timestamp',
     Number(length ?? body.length) === body.length && bodyOf(key, body.length).equals(body)
@@ -112,7 +115,7 @@ export function alterationOf(key: string, message: Stored): Alteration {
   return { altered: [...words].join(', '), ...(read('keys') === undefined ? { lacksKeys: true } : {}) };
 }
 
-/** How a violation names the messages of a kind. The others are plain `messages`. */
+/** The words that a violation uses for each kind of message. Kinds that are not listed are called `messages`. */
 const kindTexts: Readonly<Partial<Record<SendKind, string>>> = {
   batch: 'batched messages',
   large: 'large messages',
@@ -124,7 +127,7 @@ const kindTexts: Readonly<Partial<Record<SendKind, string>>> = {
   retry: 'messages on which a consumer failed',
 };
 
-export function messagesText({ kind = 'ordinary' }: Send): string {
+export function messageKindText({ kind = 'ordinary' }: SendRow): string {
   return kindTexts[kind] ?? 'messages';
 }
 
@@ -133,10 +136,10 @@ export function messagesText({ kind = 'ordinary' }: Send): string {
  * message, the most frequent first.
  * @param sends only these messages are checked
  */
-export function contentsKept(sends: readonly Send[], rows: readonly Served[]): Violation[] {
+export function checkContentsKept(sends: readonly SendRow[], rows: readonly ServedMessage[]): Violation[] {
   const altered = rows.filter((row) => row.altered !== undefined);
   if (altered.length === 0) return [];
-  const texts = new Map(sends.map((send) => [send.key, messagesText(send)]));
+  const texts = new Map(sends.map((send) => [send.key, messageKindText(send)]));
   const byKey = new Map(altered.filter(({ key }) => texts.has(key)).map((row) => [row.key, row]));
   const groups = [...groupBy(byKey.values(), ({ key, altered }) => `${texts.get(key)} arrived ${altered}`)];
   return groups
@@ -144,7 +147,7 @@ export function contentsKept(sends: readonly Send[], rows: readonly Served[]): V
     .flatMap(([how, group]) => {
       const { key, lacksKeys } = group[0]!;
       const marks = lacksKeys && texts.get(key) === 'messages' ? { id: 'keys-missing' } : {};
-      return violationsOf('contents', group, how, marks);
+      return violationsFromRows('contents', group, how, marks);
     });
 }
 
@@ -153,7 +156,10 @@ function difference(what: string, wanted: string | undefined, found: string | un
   return found === undefined ? `without their ${what}` : `with different ${what}`;
 }
 
-/** Keys that differ only in their last digits have adjacent hash codes, so the hash is mixed to spread them. */
+/**
+ * Returns the hash from which a message's contents are derived. Keys that differ only in their last digits have
+ * adjacent Java hash codes, so the hash code is mixed to spread them.
+ */
 function numberOf(key: string): number {
   const hash = Math.imul(javaHashCode(key), 0x9e3779b1);
   return (hash ^ (hash >>> 15)) >>> 0;

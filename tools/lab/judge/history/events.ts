@@ -4,9 +4,9 @@ export type TimelineEvent =
   | ProcessEvent
   | LinkEvent
   | RouteEvent
-  | RecordEvent
-  | ClaimEvent
-  | RequestEvent;
+  | ControllerRecordEvent
+  | MasterClaimEvent
+  | OperatorRequestEvent;
 
 /** The lab is about to inject a fault into a server, or has cleared it. `fault` is a name from the table of faults. */
 export interface FaultEvent {
@@ -26,19 +26,25 @@ export function isProcessFault({ fault }: Pick<FaultEvent, 'fault'>): boolean {
   return ofProcesses.has(fault);
 }
 
-/** `what` is `started`, `serves`, a signal name, or an exit such as `ended, exit code 0`. */
+/**
+ * A process started, became ready, received a signal or exited. `what` is `started`, `serves`, a signal name, or an
+ * exit such as `ended, exit code 0`.
+ */
 export interface ProcessEvent {
   readonly kind: 'process';
   readonly process: string;
   readonly what: string;
   readonly isExit?: true;
-  /** For `started`: the Apache release that the server is or derives from, or else the name of its target. */
+  /**
+   * Set on `started` events: the Apache release that the server runs or is derived from, or else the name of its
+   * target.
+   */
   readonly release?: string;
 }
 
 /**
- * `what` is `refused`, `blackholed`, `frozen`, `slowed`, `sliced` or `healed`. `link` names the connecting server and
- * its destination.
+ * A network link got a fault or was healed. `what` is `refused`, `blackholed`, `frozen`, `slowed`, `sliced` or
+ * `healed`. `link` names the connecting server and its destination.
  */
 export interface LinkEvent {
   readonly kind: 'link';
@@ -56,7 +62,7 @@ export interface RouteEvent {
 }
 
 /** The leading controller's metadata for a group changed. Brokers are given by name. */
-export interface RecordEvent {
+export interface ControllerRecordEvent {
   readonly kind: 'record';
   readonly controller: string;
   readonly group: string;
@@ -69,7 +75,7 @@ export interface RecordEvent {
 }
 
 /** A broker reports itself as the master of its group for this epoch. */
-export interface ClaimEvent {
+export interface MasterClaimEvent {
   readonly kind: 'claim';
   readonly broker: string;
   readonly group: string;
@@ -77,14 +83,14 @@ export interface ClaimEvent {
 }
 
 /** The lab sent an operator request that changes roles, such as `electMaster`. */
-export interface RequestEvent {
+export interface OperatorRequestEvent {
   readonly kind: 'request';
   readonly operator: string;
   readonly group: string;
 }
 
-export type Timed<E extends TimelineEvent = TimelineEvent> = E & { readonly atMs: number };
+export type TimedEvent<E extends TimelineEvent = TimelineEvent> = E & { readonly atMs: number };
 
-export function endsProcess(fault: string): boolean {
+export function isProcessEndingFault(fault: string): boolean {
   return /^(terminated$|power-loss$|killed)/.test(fault);
 }

@@ -1,8 +1,8 @@
 import type { FaultFreePeriod } from '../invariants/consumer-offsets.ts';
-import { type Timed, isProcessFault } from './events.ts';
+import { type TimedEvent, isProcessFault } from './events.ts';
 
-/** Any fault of these brokers, or of a link between two of them, ends a period. */
-export function faultFreePeriods(timeline: readonly Timed[], brokers: ReadonlySet<string>): FaultFreePeriod[] {
+/** Returns the periods in which none of these brokers, and no link between two of them, had a fault. */
+export function faultFreePeriods(timeline: readonly TimedEvent[], brokers: ReadonlySet<string>): FaultFreePeriod[] {
   const broken = new Set<string>();
   const times: FaultFreePeriod[] = [];
   let fromMs: number | null = null;
@@ -28,7 +28,7 @@ interface Fault {
  * The faults that an event starts or ends. A starting broker does not replicate yet, so it counts as faulty until a
  * NameServer lists it.
  */
-function faultsOf(event: Timed, brokers: ReadonlySet<string>): Fault[] {
+function faultsOf(event: TimedEvent, brokers: ReadonlySet<string>): Fault[] {
   if (event.kind === 'route')
     return [event.master, ...event.slaves].map((name) => ({ what: `${name} joins`, ends: true }));
   if (event.kind === 'fault') {

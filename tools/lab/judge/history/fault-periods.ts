@@ -1,4 +1,4 @@
-import { type Timed, endsProcess } from './events.ts';
+import { type TimedEvent, isProcessEndingFault } from './events.ts';
 
 /** A fault of a server or a link, from its start until it was cleared. */
 export interface FaultPeriod {
@@ -6,13 +6,13 @@ export interface FaultPeriod {
   readonly fault: string | null;
   readonly fromMs: number;
   readonly untilMs: number;
-  /** When the process of the server exited, for a fault that ends it. */
+  /** The time at which the server's process exited, or null if the fault does not end the process. */
   readonly exitMs: number | null;
 }
 
-export function faultPeriods(history: readonly Timed[]): FaultPeriod[] {
+export function faultPeriods(history: readonly TimedEvent[]): FaultPeriod[] {
   return history.flatMap((event, i): FaultPeriod[] => {
-    const nextMs = (matches: (later: Timed) => boolean) =>
+    const nextMs = (matches: (later: TimedEvent) => boolean) =>
       history.find((later, j) => j > i && matches(later))?.atMs ?? Infinity;
     if (event.kind === 'link' && event.what !== 'healed') {
       const untilMs = nextMs((later) => later.kind === 'link' && later.link.join() === event.link.join());
@@ -23,7 +23,7 @@ export function faultPeriods(history: readonly Timed[]): FaultPeriod[] {
     const untilMs = nextMs(
       (later) => later.kind === 'fault' && later.what === 'mended' && later.server === server && later.fault === fault,
     );
-    const isExit = (event: Timed) => event.kind === 'process' && event.process === server && event.isExit === true;
-    return [{ servers: [server], fault, fromMs, untilMs, exitMs: endsProcess(fault) ? nextMs(isExit) : null }];
+    const isExit = (event: TimedEvent) => event.kind === 'process' && event.process === server && event.isExit === true;
+    return [{ servers: [server], fault, fromMs, untilMs, exitMs: isProcessEndingFault(fault) ? nextMs(isExit) : null }];
   });
 }

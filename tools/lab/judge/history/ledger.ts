@@ -1,6 +1,6 @@
 import type { ViolatedInvariant } from '../../../base/failure.ts';
-import { type Check, isLoss } from '../checks.ts';
-import { hostText } from '../../../../reference-impl/message/host.ts';
+import { type CheckName, isLoss } from '../checks.ts';
+import { formatHost } from '../../../../reference-impl/message/host.ts';
 import { parseOffsetMsgId } from '../../../../reference-impl/message/ids.ts';
 
 /**
@@ -13,7 +13,8 @@ import { parseOffsetMsgId } from '../../../../reference-impl/message/ids.ts';
 export type OutcomeKind =
   | 'SEND_OK'
   /**
-   * This and the next two: stored by the master, but not as durably as requested. The message may or may not survive.
+   * `FLUSH_DISK_TIMEOUT`, `FLUSH_SLAVE_TIMEOUT` and `SLAVE_NOT_AVAILABLE` mean that the master stored the message, but
+   * not as durably as requested. The message may or may not survive.
    */
   | 'FLUSH_DISK_TIMEOUT'
   | 'FLUSH_SLAVE_TIMEOUT'
@@ -24,8 +25,13 @@ export type OutcomeKind =
   | 'unknown';
 
 /**
- * `ordered`: sent to the producer's own queue, after the response to the previous one. `quiet`: sent to an almost idle queue.
- * `pop`, `retry`: its consumer uses POP, or may send it back. `scheduled`: a timer or delayed message of the final audit.
+ * The kind of a sent message.
+ *
+ * - `ordered`: sent to the producer's own queue, after the response to the previous message.
+ * - `quiet`: sent to an almost idle queue.
+ * - `pop`: consumed with POP.
+ * - `retry`: its consumer may send it back for a retry.
+ * - `scheduled`: a timer or delayed message of the final audit.
  */
 export type SendKind =
   | 'ordinary'
@@ -66,33 +72,37 @@ export interface SendAttempt {
   readonly kind?: SendKind;
   /** For a timer or delayed message: the earliest time of its delivery. */
   readonly dueMs?: number;
-  /** For a transactional message. It never changes. */
+  /** Whether the producer commits or rolls back a transactional message. The decision never changes. */
   readonly decision?: TransactionDecision;
-  /** For a message that a broker holds back: the queue in which it must arrive. */
+  /** The queue in which a timer, delayed or transactional message must arrive when the broker releases it. */
   readonly chosenQueueId?: number;
-  /** The broker that answered, where there is no `offsetMsgId`. */
+  /** The address of the broker that responded. It identifies the broker if there is no `offsetMsgId`. */
   readonly address?: string | null;
-  /** No event excuses its loss. */
+  /** True if losing this message is always a violation, whichever faults occurred. */
   readonly isProtected?: true;
   /**
-   * Sent through the Proxy, which does not say which broker stored it. Only its time decides whether its loss is
-   * allowed.
+   * True if the message was sent through the Proxy, which does not report which broker stored it. Whether its loss is
+   * allowed then depends only on the time of the send.
    */
   readonly isProxied?: true;
 }
 
-/** A send, as far as its sender knows it. Without an outcome, it was acknowledged. */
-export type Send = Pick<SendAttempt, 'key'> & Partial<SendAttempt>;
+/** A send of which only the key is certain to be known. If `outcome` is absent, the send was acknowledged. */
+export type SendRow = Pick<SendAttempt, 'key'> & Partial<SendAttempt>;
 
-/** A send that tells which broker stored its message, and when. */
-export type SendReceipt = Send & Pick<SendAttempt, 'brokerName' | 'sentMs' | 'answeredMs' | 'outcome' | 'offsetMsgId'>;
+/** A send with enough data to determine which broker stored its message, and when. */
+export type SendReceipt = SendRow &
+  Pick<SendAttempt, 'brokerName' | 'sentMs' | 'answeredMs' | 'outcome' | 'offsetMsgId'>;
 
 /** What a client did with a message after its send. */
-export interface FollowUp {
+export interface MessageFollowUp {
   /**
-   * Of a timer: `recalled` before it was due. Of a transaction: `ended` by the producer, or `asked` about by a broker.
-   * Of POP: `given` with an invisible time, `hidden` for another, that change `repeated`, or `acknowledged`.
-   * Of a consumer that retries: `failed` and sent back, or `consumed`.
+   * The action, which depends on the kind of message.
+   *
+   * - Timer: `recalled` before it was due.
+   * - Transaction: `ended` by the producer, or `asked` about in a broker's transaction check.
+   * - POP: `given` to the consumer with an invisible time, `hidden` for a new invisible time, `repeated` if that change
+   *   was sent again, or `acknowledged`.\n- Consumer with retries: `failed` and sent back, or `consumed`.
    */
   readonly what:
     | 'recalled'
@@ -105,11 +115,14 @@ export interface FollowUp {
     | 'failed'
     | 'consumed';
   readonly key: string;
-  /** The broker's time for `given` and `hidden`, otherwise the client's. */
+  /** The time of the action, by the broker's clock for `given` and `hidden`, and otherwise by the client's. */
   readonly atMs: number;
   /** The broker that answered. */
   readonly address?: string | null;
-  /** For `recalled` and `ended`. Without a response, the broker may or may not have applied the request. */
+  /**
+   * The outcome of the request, for `recalled` and `ended`. If there was no response, the broker may or may not have
+   * applied the request.
+   */
   readonly outcome?: OutcomeKind;
   /** For POP: the end of the invisible time, according to the consumer's receipt handle. */
   readonly untilMs?: number;
@@ -120,16 +133,16 @@ export interface FollowUp {
 }
 
 /**
- * How a received message differs from what was sent. The fields are absent if it does not, and in ledgers of earlier
- * versions.
+ * How a received message differs from what was sent. The fields are absent if it does not differ, and in ledgers
+ * written by earlier versions.
  */
-export interface Alteration {
+export interface MessageAlteration {
   /** A phrase that follows `messages arrived`, such as `without their tags`. */
   readonly altered?: string;
   readonly lacksKeys?: true;
 }
 
-export interface Delivery extends Alteration {
+export interface Delivery extends MessageAlteration {
   readonly consumer: string;
   readonly key: string;
   readonly topic: string;
@@ -151,13 +164,16 @@ export interface Delivery extends Alteration {
 }
 
 /**
- * A delivery, as far as its reader knows it. One that was found in a log file, or by a stock client, has only its key.
+ * A message that was read, of which only the key is certain to be known. A message that was found in a log file, or
+ * received by a stock client, has only its key.
  */
-export type Served = Pick<Delivery, 'key'> & Partial<Delivery>;
+export type ServedMessage = Pick<Delivery, 'key'> & Partial<Delivery>;
 
 /** A consumer group's offset in one queue, as one broker stores it. */
 export interface ConsumerProgress {
-  /** `found`: the offset that a broker had when the group first queried it. */
+  /**
+   * `committed`: the group committed this offset. `found`: a broker had this offset when the group first queried it.
+   */
   readonly what: 'found' | 'committed';
   readonly consumerGroup: string;
   readonly topic: string;
@@ -191,7 +207,7 @@ export interface MasterObservation {
   readonly source: string;
 }
 
-export interface ConfirmSample {
+export interface ConfirmOffsetSample {
   readonly address: string;
   readonly masterEpoch: number;
   readonly confirmOffset: number;
@@ -206,13 +222,16 @@ export interface ReplicaEpochs {
 
 /** One violated invariant: `text` shows the first offending rows, `rows` holds them. */
 export interface Violation extends ViolatedInvariant {
-  readonly check: Check;
-  /** Keys of all affected messages, for losses and other violations that get `origins`. */
+  readonly check: CheckName;
+  /**
+   * The keys of all affected messages. Set for losses, and for the other violations that record which brokers stored
+   * the messages (`origins`).
+   */
   readonly keys?: readonly string[];
   readonly text: string;
-  /** `text` without the rows. Absent if it shows none. */
+  /** The violation's text without the example rows. Absent if the text has no rows. */
   readonly summary?: string;
-  /** `summary` without its count, if that is one: `messages are lost`. */
+  /** The summary without its leading count, such as `messages are lost`. Set only if the count is 1. */
   readonly singular?: string;
   readonly rows: readonly object[];
 }
@@ -250,15 +269,18 @@ export function exampleRows(rows: readonly object[]): string[] {
 }
 
 /** Creates a violation whose text shows the first three rows. Only the first twenty rows are kept. */
-export function violation(check: Check, what: string, rows: readonly object[], marks: Marks = {}): Violation {
+export function violation(check: CheckName, what: string, rows: readonly object[], marks: Marks = {}): Violation {
   const shown = exampleRows(rows);
   const more = rows.length > 3 ? ` … and ${rows.length - 3} more` : '';
   return { check, ...marks, text: `${what}: ${shown.join('; ')}${more}`, summary: what, rows: rows.slice(0, 20) };
 }
 
-/** A violation that begins with a count. @param what follows the count: `messages are missing` */
+/**
+ * Creates a violation whose text begins with a count.
+ * @param what the words that follow the count, such as `messages are missing`
+ */
 export function countedViolation(
-  check: Check,
+  check: CheckName,
   count: number,
   what: string,
   rows: readonly object[],
@@ -271,16 +293,28 @@ export function countedViolation(
   };
 }
 
-/** One violation that counts its rows, or none if there are no rows. */
-export function violationsOf(check: Check, rows: readonly object[], what: string, marks?: Marks): Violation[] {
+/**
+ * Returns a list with one violation whose text begins with the number of rows, or an empty list if there are no rows.
+ */
+export function violationsFromRows(
+  check: CheckName,
+  rows: readonly object[],
+  what: string,
+  marks?: Marks,
+): Violation[] {
   return rows.length === 0 ? [] : [countedViolation(check, rows.length, what, rows, marks)];
 }
 
 /**
- * One violation for an event that happened `count` times, or none. @param event a clause: `a NameServer left out a
- * broker`
+ * Returns a list with one violation for an event that happened `count` times, or an empty list if `count` is 0.
+ * @param event a clause that describes the event, such as `a NameServer left out a broker`
  */
-export function occurrencesOf(check: Check, rows: readonly object[], event: string, count = rows.length): Violation[] {
+export function occurrenceViolations(
+  check: CheckName,
+  rows: readonly object[],
+  event: string,
+  count = rows.length,
+): Violation[] {
   if (count === 0) return [];
   return [
     { ...violation(check, `${count} times ${event}`, rows), ...(count === 1 ? { singular: `once ${event}` } : {}) },
@@ -291,25 +325,28 @@ export function keysOf(rows: readonly { readonly key: string }[]): Set<string> {
   return new Set(rows.map(({ key }) => key));
 }
 
-/** The rows of messages of which only the keys are known. */
+/** Wraps each key in a row, for messages of which only the keys are known. */
 export function keyRows(keys: Iterable<string>): { readonly key: string }[] {
   return Array.from(keys, (key) => ({ key }));
 }
 
-/** The broker that stored a message. @param brokers names by address */
-export function storedBy(
+/**
+ * Returns the name of the broker that stored a message.
+ * @param brokers the broker names, keyed by address
+ */
+export function storingBrokerName(
   { offsetMsgId, address }: SendReceipt,
   brokers: ReadonlyMap<string, string>,
 ): string | undefined {
   const id = parseOffsetMsgId(offsetMsgId ?? '');
-  return brokers.get(id === null ? (address ?? '') : hostText(id.storeHost));
+  return brokers.get(id === null ? (address ?? '') : formatHost(id.storeHost));
 }
 
 export function physicalOffsetOf(row: Partial<Pick<Delivery & SendAttempt, 'physicalOffset' | 'offsetMsgId'>>): number {
   return row.physicalOffset ?? parseOffsetMsgId(row.offsetMsgId ?? '')?.physicalOffset ?? Infinity;
 }
 
-/** The rows whose key an earlier row has too. */
+/** Returns the rows that repeat the key of an earlier row. */
 export function repeatedRows<Row extends { readonly key: string }>(rows: readonly Row[]): Row[] {
   return [...groupBy(rows, ({ key }) => key).values()].flatMap((same) => same.slice(1));
 }

@@ -1,4 +1,4 @@
-import type { Timed, RecordEvent } from './events.ts';
+import type { TimedEvent, ControllerRecordEvent } from './events.ts';
 import type { MasterObservation } from './ledger.ts';
 
 /** A time during which one broker was the master of its group, possibly over several epochs. */
@@ -9,7 +9,7 @@ export interface MasterTerm {
 }
 
 /** The successive masters of a group in controller mode, according to the controllers and the brokers themselves. */
-export function masterTerms(history: readonly Timed[], group: string): MasterTerm[] {
+export function masterTerms(history: readonly TimedEvent[], group: string): MasterTerm[] {
   const terms: MasterTerm[] = [];
   let newestEpoch = 0;
   for (const event of history) {
@@ -22,19 +22,25 @@ export function masterTerms(history: readonly Timed[], group: string): MasterTer
   return terms;
 }
 
-/** A master can be elected and fail between two polls. It then remains as the only member of the SyncStateSet. */
-function lastMasterIn({ master, inSync }: RecordEvent): string | null {
+/**
+ * Returns the record's master or, if it has none, the only member of the SyncStateSet. A master can be elected and fail
+ * between two polls, and it then remains as that only member.
+ */
+function lastMasterIn({ master, inSync }: ControllerRecordEvent): string | null {
   return master ?? (inSync.length === 1 ? inSync[0]! : null);
 }
 
-/** What the controllers reported about a group, in order. */
-export function recordsOf(history: readonly Timed[], group: string): Timed<RecordEvent>[] {
+/** Returns the controllers' records of a group's master and SyncStateSet, in order. */
+export function controllerRecordsOfGroup(
+  history: readonly TimedEvent[],
+  group: string,
+): TimedEvent<ControllerRecordEvent>[] {
   return history.filter((event) => event.kind === 'record').filter((record) => record.group === group);
 }
 
 /** Whether the controllers had a replica in the SyncStateSet throughout a period. */
 export function wasInSync(
-  records: readonly Timed<RecordEvent>[],
+  records: readonly TimedEvent<ControllerRecordEvent>[],
   broker: string,
   fromMs: number,
   untilMs: number,
@@ -46,20 +52,20 @@ export function wasInSync(
   );
 }
 
-/** The index of the last term of a broker that had begun at a time, or -1. */
-export function termAt(terms: readonly MasterTerm[], broker: string | undefined, atMs: number): number {
+/** Returns the index of the broker's last term as master that had begun by `atMs`, or -1 if there is none. */
+export function masterTermIndexAt(terms: readonly MasterTerm[], broker: string | undefined, atMs: number): number {
   return terms.findLastIndex((term) => term.broker === broker && term.seenMs <= atMs);
 }
 
 /**
- * Every reported pair of master and epoch: from each controller separately, even a partitioned one, and from each
- * replica about itself.
+ * Returns every reported pair of master and epoch. The reports come from each controller separately, even a partitioned
+ * one, and from each replica about itself.
  */
-export function masterObservations(history: readonly Timed[], group: string): MasterObservation[] {
+export function masterObservations(history: readonly TimedEvent[], group: string): MasterObservation[] {
   return history.flatMap((event) => observationOf(event, group));
 }
 
-function observationOf(event: Timed, group: string): MasterObservation[] {
+function observationOf(event: TimedEvent, group: string): MasterObservation[] {
   const row = { brokerName: group, seenMs: event.atMs };
   if (event.kind === 'record' && event.group === group && event.master !== null)
     return [{ ...row, masterEpoch: event.masterEpoch, masterAddress: event.master, source: event.controller }];

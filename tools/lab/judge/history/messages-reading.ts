@@ -1,55 +1,76 @@
-// The one reading of messages. Every kind of traffic fills in the evidence that it has, and names what it tolerates.
+// Defines the record that every check of messages adds to the history. Each kind of traffic fills in the evidence that
+// it has, and lists what it tolerates.
 import type { FailureFields } from '../../../base/failure.ts';
 import type { FaultFreePeriod } from '../invariants/consumer-offsets.ts';
 import type { FilteredDeliveries } from '../invariants/filtered.ts';
-import type { ConsumerProgress, Delivery, FollowUp, ReplicaLog, Send, SendKind, Served, Violation } from './ledger.ts';
-import type { BaseReading, GroupEvidence, MasterStanding, Wait } from './reading.ts';
+import type {
+  ConsumerProgress,
+  Delivery,
+  MessageFollowUp,
+  ReplicaLog,
+  SendRow,
+  SendKind,
+  ServedMessage,
+  Violation,
+} from './ledger.ts';
+import type { BaseReading, GroupEvidence, MasterStanding, WaitOutcome } from './reading.ts';
 
-/** What is no violation in a reading. The losses that it tolerates are in its `group`. */
-export type Tolerated =
+/**
+ * An anomaly that a check of messages does not count as a violation. Tolerated message losses are specified separately,
+ * in `group.tolerance`.
+ */
+export type ToleratedAnomaly =
   /** The read may include messages that `sends` does not list. */
   | 'unlisted-sends'
   /**
-   * A timer, delayed or committed message may be stored again. Brokers save their progress with these only
-   * periodically.
+   * A timer, delayed or committed message may be stored twice, because brokers save their progress with such messages
+   * only periodically.
    */
   | 'repeats'
-  /** The same, but only once the group has had a fault, an exit or a change of master. */
+  /** Like `repeats`, but only after the group has had a fault, a process exit or a change of master. */
   | 'repeats-after-faults'
-  /** A consumer may have received a message whose offset was then given to another. */
+  /** A consumer may have received a message whose queue offset was later reused for another message. */
   | 'revoked-deliveries'
-  /** No deadline proves the loss of a message that the commit log has, or may have. */
+  /**
+   * Consume queues may lag without limit, so a missed deadline does not prove the loss of a message that is, or may be,
+   * in the commit log.
+   */
   | 'slow-queues'
   /** The group may be unhealthy, so a message in the master's log need not be served yet. */
   | 'unserved'
   /**
-   * A plan discards the stores once they are consumed, so a message that a consumer has processed need not be served.
+   * The upgrade plan discards the stores once they have been consumed, so a message that a consumer has processed need
+   * not be served any more.
    */
   | 'drained-stores';
 
-/** The rows that the invariants examine. */
-export interface Messages {
-  readonly sends: readonly Send[];
-  /** What the masters serve, in the order of each queue. */
-  readonly stored: readonly Served[];
+/** The sends, stored messages and deliveries that the message invariants examine. */
+export interface MessageRows {
+  readonly sends: readonly SendRow[];
+  /** The messages that the masters serve, in the order of each queue. */
+  readonly stored: readonly ServedMessage[];
   /** What consumers received during the run. */
-  readonly deliveries?: readonly Served[];
+  readonly deliveries?: readonly ServedMessage[];
   /**
-   * In the order in which the clients saw them. If present, they decide whether a POP or retried message has arrived.
+   * What clients did with messages after sending them, in the order in which it happened. If present, these rows decide
+   * whether a POP or retried message has arrived.
    */
-  readonly followUps?: readonly FollowUp[];
-  readonly tolerates?: readonly Tolerated[];
-  /** Without it, no loss is allowed. */
+  readonly followUps?: readonly MessageFollowUp[];
+  readonly tolerates?: readonly ToleratedAnomaly[];
+  /** The group's history and settings, which decide the losses that are allowed. If absent, no loss is allowed. */
   readonly group?: GroupEvidence;
   /** When the read of `stored` began. */
   readonly readMs?: number;
   /**
-   * Only for traffic that continues from one reading to the next: messages that are acknowledged or due after this time
-   * are left to a later one. Infinity for the last.
+   * Messages that are acknowledged or due after this time are left to a later check. Set only for traffic that
+   * continues from one check to the next. It is `Infinity` in the last check.
    */
   readonly untilMs?: number;
   readonly transactionTimeOutMs?: number;
-  /** Brokers deliver only messages that no failover can truncate: controller mode with `allAckInSyncStateSet`. */
+  /**
+   * True if brokers deliver only messages that no failover can truncate, as in controller mode with
+   * `allAckInSyncStateSet`.
+   */
   readonly givesOutSafely?: boolean;
   /** What consumers with a filter received during the run. */
   readonly filtered?: readonly FilteredDeliveries[];
@@ -63,58 +84,80 @@ export interface Messages {
   readonly calm?: readonly FaultFreePeriod[];
 }
 
-/** Adds the evidence that decides what became of a message that is not there. */
-export interface MessagesReading extends BaseReading, Omit<Messages, 'stored'> {
+/**
+ * The history record of one check of messages. It extends `MessageRows` with the evidence that decides what became of a
+ * missing message.
+ */
+export interface MessagesReading extends BaseReading, Omit<MessageRows, 'stored'> {
   readonly type: 'messages';
-  /** Null if nothing could be read. */
-  readonly stored: readonly Served[] | null;
-  readonly wait: Wait;
+  /** The messages that were read from the brokers, or null if nothing could be read. */
+  readonly stored: readonly ServedMessage[] | null;
+  readonly wait: WaitOutcome;
   /**
-   * What the broker was after the read, if that was examined. Only a `confirmed` one proves a loss before the deadline.
+   * Whether the broker was still master after the read, if that was checked. Before the deadline, only a read from a
+   * `confirmed` master can prove a loss.
    */
   readonly standing?: MasterStanding;
   /** The keys in the commit log, if it was read. */
   readonly logKeys?: ReadonlySet<string>;
-  /** The start of the master's log, if the scenario lets it delete old files or copy only the last. */
+  /**
+   * The start offset of the master's log. Set if the scenario lets a broker delete old files, or copy only the last
+   * file.
+   */
   readonly minOffset?: number;
-  /** The files below this offset have expired. What an earlier reading found there counts as stored. */
+  /**
+   * The commit log files below this offset have expired. Messages that an earlier check found in them count as stored.
+   */
   readonly expiredBelow?: number;
-  /** Keys that the scenario gives up on purpose. */
+  /** The keys of the messages that the scenario loses on purpose. */
   readonly sacrificed?: ReadonlySet<string>;
   /** The addresses of the in-sync replicas that `replicas` must include. Null if they could not be determined. */
   readonly members?: readonly string[] | null;
   /** Consumers must have received what was acknowledged before this time. With Infinity, every stored message. */
   readonly deliveredUntilMs?: number;
-  /** When `deliveries` begins. Earlier messages went to the consumers of a store before its upgrade. */
+  /**
+   * The time from which `deliveries` was recorded. Earlier messages were delivered to the store's consumers before its
+   * upgrade.
+   */
   readonly consumedSinceMs?: number;
-  /** Keys of the held messages that some replica was seen to write to their topic, and that the master's log lacks. */
+  /**
+   * The keys of the timer, delayed or transactional messages that some replica was seen to release to their topic, but
+   * that the master's log lacks.
+   */
   readonly truncated?: ReadonlySet<string>;
-  /** The deliveries that a consumer has failed, and that its broker must therefore repeat. */
+  /** The deliveries that a consumer failed to process, and that its broker must therefore repeat. */
   readonly failed?: readonly Delivery[];
   /** Keys of the retries in the master's commit log. If the log was not read, no retry may be lost. */
   readonly retried?: ReadonlySet<string>;
-  /** The `offsetMsgId` of each retry that a replica was seen to have, and that the master's log lacks, by key. */
+  /**
+   * The retries that some replica was seen to have but the master's log lacks, as a map from message key to
+   * `offsetMsgId`.
+   */
   readonly erasedRetries?: ReadonlyMap<string, string>;
-  /** What preceded the reading, by which known issues name their triggers. */
+  /**
+   * Facts about what happened before the check. Known issues are matched against these fields to recognize their
+   * triggers.
+   */
   readonly fields?: FailureFields;
-  /** Only from version 1, which saved the workload's messages already classified. */
+  /** Set only in histories of format version 1, which saved the workload's messages already classified. */
   readonly marks?: Pick<Violation, 'id' | 'isOvertaken'>;
 }
 
 export type MessagesInput = Omit<MessagesReading, 'type' | 'atMs'>;
 
-export function tolerates(messages: Pick<Messages, 'tolerates'>, what: Tolerated): boolean {
+export function isAnomalyTolerated(messages: Pick<MessageRows, 'tolerates'>, what: ToleratedAnomaly): boolean {
   return messages.tolerates?.includes(what) === true;
 }
 
 /**
- * The reading of some messages in a topic or log that may also have others.
- * @param kind replaces the kind of each send
+ * Builds the evidence for a check that some sent messages arrived, in a topic or log that may also contain other
+ * messages.
+ * @param kind if given, replaces the kind of each send
  */
-export function arrivalsOf(sends: readonly Send[], stored: MessagesReading['stored'], kind?: SendKind) {
+export function arrivalEvidence(sends: readonly SendRow[], stored: MessagesReading['stored'], kind?: SendKind) {
   return {
     type: 'messages',
-    sends: kind === undefined ? sends : sends.map((send): Send => ({ ...send, kind })),
+    sends: kind === undefined ? sends : sends.map((send): SendRow => ({ ...send, kind })),
     stored,
     tolerates: ['unlisted-sends'],
   } as const;

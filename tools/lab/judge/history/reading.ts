@@ -1,25 +1,25 @@
-// A history consists of readings. Each holds what the lab had observed when a check ended, and what the step asked for,
-// but no conclusion. docs/development/history.md describes them.
+// A history consists of records called readings, one for each check. A reading holds what the lab had observed when the
+// check ended, and what the step asked for, but no conclusion. See docs/development/history.md.
 import type { Settings } from '../../../base/input/settings-file.ts';
 import type { LossEvent } from '../account.ts';
-import type { Timed } from './events.ts';
+import type { TimedEvent } from './events.ts';
 
 export interface BaseReading {
   readonly type: string;
   readonly atMs: number;
-  /** Leaves out the messages that an earlier reading has reported, or accepted as lost. */
+  /** If true, messages that an earlier reading has reported, or accepted as lost, are not judged again. */
   readonly skipsReported?: boolean;
 }
 
 /**
- * How the wait for missing messages ended. `full`: they had their time. `overloaded`: the deadline passed on an
- * overloaded machine.
- * `none`: the group was not known to be healthy, so no deadline applied.
+ * How the wait for missing messages ended. `full`: the whole deadline passed. `overloaded`: the deadline passed on an
+ * overloaded machine. `none`: the group was not known to be healthy, so no deadline applied.
  */
-export type Wait = 'full' | 'overloaded' | 'none';
+export type WaitOutcome = 'full' | 'overloaded' | 'none';
 
 /**
- * What a broker was after it had been read: `confirmed` as master, `replaced` by another, or `listed` without either.
+ * A broker's status after its messages were read: `confirmed` as still being master, `replaced` by another master, or
+ * only `listed` as master, with neither confirmed.
  */
 export type MasterStanding = 'confirmed' | 'listed' | 'replaced';
 
@@ -27,7 +27,7 @@ export type MasterStanding = 'confirmed' | 'listed' | 'replaced';
  * The settings that decide what a group may lose. Each server has one entry for its file, and one for each change at
  * run time.
  */
-export interface Durability {
+export interface DurabilitySettings {
   readonly group: string;
   /** Keyed by replica name. */
   readonly brokers: ReadonlyMap<string, readonly Settings[]>;
@@ -67,23 +67,32 @@ export interface LossWindow {
   readonly untilMs: number;
 }
 
-/** A period in which a broker's messages may be lost, provided that the event happened to it. */
-export type Allowance = LossWindow & Omit<LossEvent, 'atMs'> & Partial<LossEvent>;
+/**
+ * A period whose messages may be lost, provided that the given event (a failover, crash or power loss) happened to the
+ * broker that stored them.
+ */
+export type LossAllowance = LossWindow & Omit<LossEvent, 'atMs'> & Partial<LossEvent>;
 
 /** The losses that a step accepts. */
-export type Tolerance =
+export type LossTolerance =
   | { readonly of: 'nothing' }
-  /** What the settings allow, optionally only through events between two times. */
+  /** The losses that the settings allow. With `betweenMs`, only events between those two times count. */
   | { readonly of: 'settings'; readonly betweenMs?: readonly [number, number] }
-  /** What the settings allow the first master to lose. */
+  /** Only the losses that the settings allow for the group's first master. */
   | { readonly of: 'first-master' }
-  /** What the settings allow, from shortly before a fault of a master that does not wait for its slaves. */
+  /**
+   * The losses that the settings allow, limited to messages acknowledged from shortly before a fault of a master that
+   * does not wait for its slaves.
+   */
   | {
       readonly of: 'last-responses';
       readonly faults: readonly { readonly broker: string; readonly atMs: number }[];
       readonly replicatedMs: number;
     }
-  /** The last messages of a master that failed at `untilMs`, or all since its successor failed at `awayMs`. */
+  /**
+   * The loss of the last messages of a master that failed at `untilMs`. If its successor had failed earlier, at
+   * `awayMs`, all messages since then may be lost.
+   */
   | {
       readonly of: 'tail';
       readonly event: LossEvent['event'];
@@ -91,19 +100,19 @@ export type Tolerance =
       readonly untilMs: number;
       readonly awayMs?: number;
     }
-  /** Version 1 saved the periods instead of the settings. */
-  | { readonly of: 'periods'; readonly periods: readonly Allowance[] };
+  /** Losses in explicit periods. Histories of format version 1 saved these periods instead of the settings. */
+  | { readonly of: 'periods'; readonly periods: readonly LossAllowance[] };
 
 /** What had happened to a broker group at the time of a reading. */
 export interface GroupEvidence {
   readonly name: string;
-  readonly history: readonly Timed[];
-  /** The names of its replicas, by address. */
+  readonly history: readonly TimedEvent[];
+  /** The names of the group's replicas, keyed by address. */
   readonly brokers: ReadonlyMap<string, string>;
   readonly copies: readonly SurvivingCopy[];
-  readonly tolerance: Tolerance;
-  /** Without it, the settings allow nothing. */
-  readonly durability?: Durability;
+  readonly tolerance: LossTolerance;
+  /** The settings that decide what the group may lose. If absent, the settings allow no loss. */
+  readonly durability?: DurabilitySettings;
   /** How many times slower than normal the machine was. Default: 1. */
   readonly stretch?: number;
 }

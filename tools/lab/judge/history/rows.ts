@@ -1,6 +1,6 @@
-// What the rows of sends and deliveries tell about their messages.
+// Predicates and accessors for the ledger's rows of sends and deliveries.
 import type { DeliveryKind } from '../message-status.ts';
-import type { Delivery, Send, SendAttempt, SendKind, SendReceipt, Served } from './ledger.ts';
+import type { Delivery, SendRow, SendAttempt, SendKind, SendReceipt, ServedMessage } from './ledger.ts';
 
 const deliveryKinds: Readonly<Record<SendKind, DeliveryKind>> = {
   ordinary: 'message',
@@ -16,48 +16,49 @@ const deliveryKinds: Readonly<Record<SendKind, DeliveryKind>> = {
   retry: 'retry',
 };
 
-export function deliveryKindOf({ kind = 'ordinary' }: Send): DeliveryKind {
+export function deliveryKindOf({ kind = 'ordinary' }: SendRow): DeliveryKind {
   return deliveryKinds[kind];
 }
 
 /**
- * Whether a broker holds the message back, and stores it in its topic later. Its acknowledgement names no place in that
- * topic.
+ * Whether this is a timer, delayed or transactional message, which a broker holds back and stores in its topic later.
+ * The acknowledgement of such a message gives no offset in that topic.
  */
-export function isHeld(send: Send): boolean {
+export function isHeldBackMessage(send: SendRow): boolean {
   const kind = deliveryKindOf(send);
   return kind === 'timer' || kind === 'scheduled' || kind === 'transaction';
 }
 
-export function isAcknowledged({ outcome = 'SEND_OK' }: Send): boolean {
+export function isAcknowledged({ outcome = 'SEND_OK' }: SendRow): boolean {
   return outcome === 'SEND_OK';
 }
 
-export function isRolledBack({ decision }: Send): boolean {
+export function isRolledBack({ decision }: SendRow): boolean {
   return decision === 'ROLLBACK_MESSAGE';
 }
 
-export function isReceipt(send: Send): send is SendReceipt {
+export function isReceipt(send: SendRow): send is SendReceipt {
   return send.answeredMs !== undefined;
 }
 
-/** Whether the acknowledgement named the place at which the message must stay. */
-export function isAcknowledgedAtPlace(send: Send): send is SendAttempt {
-  return send.outcome === 'SEND_OK' && typeof send.queueOffset === 'number' && !isHeld(send);
+/** Whether the send was acknowledged with a queue offset, at which the message must then stay. */
+export function isAcknowledgedWithOffset(send: SendRow): send is SendAttempt {
+  return send.outcome === 'SEND_OK' && typeof send.queueOffset === 'number' && !isHeldBackMessage(send);
 }
 
-export function hasPlace(row: Served): row is Delivery {
+export function hasQueueOffset(row: ServedMessage): row is Delivery {
   return row.queueOffset !== undefined;
 }
 
 /**
- * Whether the row tells which record of the log it was read from, so that two copies of a message can be told apart.
+ * Whether the row identifies the log record from which it was read, so that two copies of a message can be
+ * distinguished.
  */
-export function isRecord({ queueOffset, physicalOffset }: Served): boolean {
+export function identifiesLogRecord({ queueOffset, physicalOffset }: ServedMessage): boolean {
   return queueOffset !== undefined || physicalOffset !== undefined;
 }
 
 /** Keeps only the key of a row, and how its contents differ. */
-export function withoutPlace({ key, altered, lacksKeys }: Served): Served {
+export function withoutOffsets({ key, altered, lacksKeys }: ServedMessage): ServedMessage {
   return { key, altered, lacksKeys };
 }

@@ -2,25 +2,26 @@
 import {
   type FaultEvent,
   type LinkEvent,
-  type Timed,
-  endsProcess,
+  type TimedEvent,
+  isProcessEndingFault,
   isProcessFault,
   type ProcessEvent,
 } from './events.ts';
 
 export interface TimelineServer {
   readonly name: string;
-  /** A NameServer shares its process with an embedded controller. */
+  /** The name of the process that hosts the server. A NameServer shares its process with an embedded controller. */
   readonly process: string;
   readonly role: 'namesrv' | 'controller' | 'broker';
-  /** Its file makes it the master. */
+  /** True if the broker's configuration file makes it the master. */
   readonly isFixedMaster?: boolean;
-  /** It is a learner, or the lab has deleted its data, so the group cannot rely on it. */
+  /** True if the group cannot rely on this broker, because it is a learner or the lab has deleted its data. */
   readonly isUnreliable?: boolean;
 }
 
 /**
- * `silent`: paused, or cut off from the other servers. `impaired`: starting, stopping, or with a fault that leaves it half working.
+ * A server's condition. `silent`: paused, or cut off from the other servers. `impaired`: starting, stopping, or with a
+ * fault that leaves it partly working.
  */
 type Health = 'healthy' | 'stopped' | 'silent' | 'impaired';
 
@@ -36,7 +37,7 @@ export interface SteadyPeriod {
  * other. RocketMQ promises no progress with a half-working server, such as a master with a full disk.
  */
 export function steadyPeriods(
-  events: readonly Timed[],
+  events: readonly TimedEvent[],
   servers: readonly TimelineServer[],
   endMs: number,
 ): SteadyPeriod[] {
@@ -48,7 +49,8 @@ export function steadyPeriods(
     const health = healthOfProcess(processes.get(processOf(name)));
     const processFaults = [...faults.values()].filter(({ server }) => processOf(server) === processOf(name));
     if (health !== 'healthy' || processFaults.length === 0) return health;
-    // A disconnection leaves alone the links that another fault has.
+    // A server is silent only if all its faults are disconnections, because a disconnection does not cut links that
+    // already have another fault.
     return processFaults.every(({ fault }) => fault === 'disconnected') ? 'silent' : 'impaired';
   };
   const being = (health: Health) => servers.filter(({ name }) => healthOf(name) === health);
@@ -57,7 +59,7 @@ export function steadyPeriods(
     if (event.kind === 'process')
       processes.set(event.process, [...(event.what === 'started' ? [] : (processes.get(event.process) ?? [])), event]);
     if (event.kind === 'link') setOrDelete(links, event.link.join(), event.what !== 'healed' && event);
-    if (event.kind === 'fault' && !isProcessFault(event) && !endsProcess(event.fault))
+    if (event.kind === 'fault' && !isProcessFault(event) && !isProcessEndingFault(event.fault))
       setOrDelete(faults, `${event.server} ${event.fault}`, event.what === 'begins' && event);
     const isSplit = [...links.values()].some(({ link }) => link.every((name) => healthOf(name) === 'healthy'));
     // Healing another server's links can reconnect a disconnected one.
@@ -74,7 +76,10 @@ export function steadyPeriods(
   });
 }
 
-/** @param events those since its last start */
+/**
+ * Derives a process's health from its events.
+ * @param events the process's events since its last start
+ */
 function healthOfProcess(events: readonly ProcessEvent[] = []): Health {
   if (events.length === 0 || events.some(({ isExit }) => isExit)) return 'stopped';
   const seen = events.map(({ what }) => what);
@@ -82,7 +87,7 @@ function healthOfProcess(events: readonly ProcessEvent[] = []): Health {
   return seen.includes('serves') && !seen.includes('SIGTERM') && !seen.includes('SIGKILL') ? 'healthy' : 'impaired';
 }
 
-function hasHealedLink(events: readonly Timed[], server: string): boolean {
+function hasHealedLink(events: readonly TimedEvent[], server: string): boolean {
   const begins = events.findLastIndex(
     (event) => event.kind === 'fault' && event.server === server && event.fault === 'disconnected',
   );

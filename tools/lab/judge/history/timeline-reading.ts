@@ -1,4 +1,4 @@
-import type { Timed } from './events.ts';
+import type { TimedEvent } from './events.ts';
 import type { ConsumerProgress } from './ledger.ts';
 import type { BaseReading } from './reading.ts';
 import type { TimelineServer } from './steady-periods.ts';
@@ -7,30 +7,37 @@ export interface TimelineReading extends BaseReading {
   readonly type: 'timeline';
   readonly group: string;
   readonly roles: 'elected' | 'fixed' | 'dledger';
-  readonly events: readonly Timed[];
+  readonly events: readonly TimedEvent[];
   /** The group's replicas, and every NameServer and controller. */
   readonly servers: readonly TimelineServer[];
   /** When the controllers lost all their data, and began to count epochs and ids again. */
   readonly epochsSinceMs: number;
-  /** Some controller has had `enableElectUncleanMaster=true`. */
+  /** True if any controller has had `enableElectUncleanMaster=true` at some time. */
   readonly allowsUnclean: boolean;
-  /** Absent after a failure, of which a stall may be the consequence. */
+  /**
+   * The data for the progress checks. Absent after a failure, because a stall may be just a consequence of that
+   * failure.
+   */
   readonly progress?: ProgressEvidence;
   /** The offsets that consumers committed and found. */
   readonly offsets?: readonly ConsumerProgress[];
 }
 
-/** The traffic of one topic or queue, as ascending times. Those of sends say when they began. */
-export interface Flow {
+/**
+ * The times of the sends and deliveries of one topic or queue, in ascending order. The time of a send is when it began.
+ */
+export interface TrafficTimes {
   readonly topic: string;
   readonly acknowledgedMs: readonly number[];
   readonly failedMs: readonly number[];
-  /** Absent if no consumer ran throughout, or if brokers hold the topic's messages back. */
+  /**
+   * The times of the deliveries. Absent if no consumer ran throughout, or if brokers hold the topic's messages back.
+   */
   readonly deliveredMs?: readonly number[];
 }
 
 export interface ProgressEvidence {
-  /** Nothing is owed before this time. */
+  /** No progress is required before this time. */
   readonly sinceMs: number;
   /** How long a failover may take, and how long writes or deliveries may stop. */
   readonly deadlineMs: number;
@@ -40,5 +47,5 @@ export interface ProgressEvidence {
   readonly stretch: number;
   /** The number of replicas that the settings require for an acknowledgement. */
   readonly replicasNeeded: number;
-  readonly flows: readonly Flow[];
+  readonly flows: readonly TrafficTimes[];
 }

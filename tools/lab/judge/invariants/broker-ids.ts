@@ -1,5 +1,5 @@
-import { type Violation, violationsOf } from '../history/ledger.ts';
-import type { Timed, RecordEvent } from '../history/events.ts';
+import { type Violation, violationsFromRows } from '../history/ledger.ts';
+import type { TimedEvent, ControllerRecordEvent } from '../history/events.ts';
 
 /**
  * Finds broker ids that the controllers assigned to two brokers of a group. The first broker could return with the same
@@ -7,7 +7,7 @@ import type { Timed, RecordEvent } from '../history/events.ts';
  * @param sinceMs earlier records are ignored, because controllers that lost all their data assign ids afresh
  */
 export function reusedBrokerIds(
-  history: readonly Timed[],
+  history: readonly TimedEvent[],
   brokers: readonly string[],
   group: string,
   sinceMs: number,
@@ -15,7 +15,7 @@ export function reusedBrokerIds(
   const owners = new Map<number, string>();
   const twice = new Map<string, object>();
   const records = history.filter(
-    (event): event is Timed<RecordEvent> => event.kind === 'record' && event.group === group,
+    (event): event is TimedEvent<ControllerRecordEvent> => event.kind === 'record' && event.group === group,
   );
   for (const { ids = {}, atMs } of records.filter((record) => record.atMs >= sinceMs)) {
     for (const [broker, id] of Object.entries(ids)) {
@@ -27,5 +27,5 @@ export function reusedBrokerIds(
       else if (owner !== broker) twice.set(`${id} ${broker}`, { id, before: owner, after: broker, atMs });
     }
   }
-  return violationsOf('broker-ids', [...twice.values()], 'broker ids were reassigned to another broker');
+  return violationsFromRows('broker-ids', [...twice.values()], 'broker ids were reassigned to another broker');
 }

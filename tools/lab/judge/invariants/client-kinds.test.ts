@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { type ClientEvent, clientRecord, repeatedCount, skippedKeys } from './client-kinds.ts';
+import { type ClientEvent, computeClientAvailability, repeatedCount, skippedKeys } from './client-kinds.ts';
 
 /** One message for each second from `from` up to `to`. */
 const seconds = (from: number, to: number, more: Partial<ClientEvent> = {}): ClientEvent[] =>
@@ -10,7 +10,7 @@ const seconds = (from: number, to: number, more: Partial<ClientEvent> = {}): Cli
     isDone: true,
     ...more,
   }));
-const recordOf = (...parts: ClientEvent[][]) => clientRecord(parts.flat(), 10_000, 80_000);
+const recordOf = (...parts: ClientEvent[][]) => computeClientAvailability(parts.flat(), 10_000, 80_000);
 
 test('a client is judged by the end of the observation, and its longest pause is kept', () => {
   assert.deepEqual(recordOf(seconds(0, 80)), { state: 'works', stoppedMs: 1_000 });

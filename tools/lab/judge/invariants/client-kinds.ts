@@ -1,6 +1,7 @@
-// The kinds of client whose availability a failure table shows, and how it is computed from what they report.
+// Defines the kinds of client whose availability a failure table shows, and computes that availability from the events
+// that the clients report.
 
-/** `title` heads the kind's column. */
+/** The kinds of client. `title` is the heading of the kind's column in the failure table. */
 export const clientKinds = {
   producer: { title: 'Producer', sends: true },
   pull: { title: 'Pull', sends: false },
@@ -24,34 +25,44 @@ export interface ClientEvent {
   readonly isDone: boolean;
 }
 
-export interface ClientRecord {
+export interface ClientAvailability {
   /** The state at the end of the observation. `impaired`: some messages get through, but with errors or long gaps. */
   readonly state: 'works' | 'impaired' | 'stopped';
   /** The longest time without a message. */
   readonly stoppedMs: number;
 }
 
-/** The clients handle a message every second, and retry after 3 s. A longer gap than this is a pause. */
-export const clientGapMs = 5_000;
-/** The state is that of this last part of the observation. */
-export const clientSteadyMs = 10_000;
+/**
+ * The longest gap between messages that does not count as a pause. The clients handle a message every second, and retry
+ * after 3 s.
+ */
+export const maxClientGapMs = 5_000;
+/** The length of the final part of the observation from which a client's state is determined. */
+export const clientStateWindowMs = 10_000;
 
-/** @param events in the order of their times, including those before the fault */
-export function clientRecord(events: readonly ClientEvent[], faultMs: number, endMs: number): ClientRecord {
+/**
+ * Computes a client's final state, and its longest outage since the fault.
+ * @param events the client's events in time order, including those before the fault
+ */
+export function computeClientAvailability(
+  events: readonly ClientEvent[],
+  faultMs: number,
+  endMs: number,
+): ClientAvailability {
   const observed = events.filter(({ atMs }) => atMs <= endMs);
   const done = observed.filter(({ isDone }) => isDone);
   const longestGapSince = (startMs: number) => {
     const times = [startMs, ...done.map(({ atMs }) => atMs).filter((atMs) => atMs > startMs), endMs];
     return Math.max(...times.slice(1).map((atMs, i) => atMs - times[i]!));
   };
-  const recentMs = Math.max(faultMs, endMs - clientSteadyMs);
+  const recentMs = Math.max(faultMs, endMs - clientStateWindowMs);
   const recent = observed.filter(({ atMs }) => atMs > recentMs);
   // A consumer that only receives old messages again makes no progress.
   const old = new Set(done.filter(({ atMs }) => atMs <= recentMs).map(({ key }) => key));
   const isSteady =
     recent.every(({ isDone }) => isDone) &&
     recent.some(({ key }) => !old.has(key)) &&
-    longestGapSince(recentMs) <= clientGapMs;
+    longestGapSince(recentMs) <= maxClientGapMs;
   return {
     state: isSteady ? 'works' : recent.some(({ isDone }) => isDone) ? 'impaired' : 'stopped',
     stoppedMs: longestGapSince(faultMs),
@@ -59,8 +70,8 @@ export function clientRecord(events: readonly ClientEvent[], faultMs: number, en
 }
 
 /**
- * The keys that a consumer lacks, although it had a later one by `passedMs`. Its keys count from 0, and it has received
- * the messages whose acknowledgement failed.
+ * Returns the keys that a consumer never received, although it had received a later key by `passedMs`. Keys are numbers
+ * that count from 0. A message counts as received even if its acknowledgement failed.
  */
 export function skippedKeys(events: readonly ClientEvent[], passedMs = Infinity): string[] {
   const received = new Set(events.map(({ key }) => key));

@@ -3,7 +3,7 @@ import {
   type ConsumerProgress,
   queueName,
   type Violation,
-  occurrencesOf,
+  occurrenceViolations,
   violation,
 } from '../history/ledger.ts';
 
@@ -15,7 +15,10 @@ export interface FaultFreePeriod {
   readonly stretch?: number;
 }
 
-/** `SlaveSynchronize` runs every 3 s, and copies if its last copy finished more than 10 s ago. */
+/**
+ * The longest pause between two copies of the master's metadata. `SlaveSynchronize` runs every 3 s, and copies if its
+ * last copy finished more than 10 s ago.
+ */
 const pauseMs = 13_000;
 /** The time to copy all metadata tables on an idle machine. */
 const copyingMs = 2_000;
@@ -34,17 +37,20 @@ export function offsetCopyMs(stretch = 1): number {
  * @param rows in the order in which they were recorded
  */
 export function checkConsumerOffsets(rows: readonly ConsumerProgress[], calm: readonly FaultFreePeriod[]): Violation[] {
-  return rewoundOffsets(requiredOffsets(rows, calm));
+  return rewoundOffsetViolations(requiredOffsets(rows, calm));
 }
 
-/** The offset that a new master had for a queue, and the one that it must have copied by `copiedMs`. */
-export interface Handover {
+/**
+ * A consumer offset across a change of master. `found` is the offset that the new master had for a queue, and
+ * `committed` is the offset that it must have copied by `copiedMs`.
+ */
+export interface OffsetHandover {
   readonly found: ConsumerProgress;
   readonly committed: number;
   readonly copiedMs: number;
 }
 
-export function requiredOffsets(rows: readonly ConsumerProgress[], calm: readonly FaultFreePeriod[]): Handover[] {
+export function requiredOffsets(rows: readonly ConsumerProgress[], calm: readonly FaultFreePeriod[]): OffsetHandover[] {
   const queues = groupBy(rows, (row) => `${row.consumerGroup} ${queueName(row)}`);
   return [...queues.values()].flatMap(masterships).flatMap(({ before, found }) => {
     const due = progressDue(before, calm);
@@ -52,17 +58,22 @@ export function requiredOffsets(rows: readonly ConsumerProgress[], calm: readonl
   });
 }
 
-export function rewoundOffsets(handovers: readonly Handover[]): Violation[] {
+export function rewoundOffsetViolations(handovers: readonly OffsetHandover[]): Violation[] {
   const behind = handovers.flatMap(({ found: { consumerGroup, brokerName, queueId, address, offset }, committed }) =>
     (offset ?? 0) >= committed
       ? []
       : { consumerGroup, queue: `${brokerName}/${queueId}`, committed, found: offset, address },
   );
-  return occurrencesOf('group-progress', behind, "a new master moved a consumer group's offset backwards");
+  return occurrenceViolations('group-progress', behind, "a new master moved a consumer group's offset backwards");
 }
 
-/** A consumer whose offset is past the end of its queue would skip the next messages there. */
-export function offsetsWithinQueues(queues: readonly { consumerOffset: number; brokerOffset: number }[]): Violation[] {
+/**
+ * Checks that no consumer offset is past the end of its queue. A consumer with such an offset would skip the queue's
+ * next messages.
+ */
+export function checkOffsetsWithinQueues(
+  queues: readonly { consumerOffset: number; brokerOffset: number }[],
+): Violation[] {
   const beyond = queues.filter(({ consumerOffset, brokerOffset }) => consumerOffset > brokerOffset);
   return beyond.length === 0 ? [] : [violation('no-skip', 'consumer offsets are past the end of their queue', beyond)];
 }
@@ -90,7 +101,7 @@ function masterships(
 function progressDue(
   rows: readonly ConsumerProgress[],
   calm: readonly FaultFreePeriod[],
-): Omit<Handover, 'found'> | null {
+): Omit<OffsetHandover, 'found'> | null {
   const fromMs = rows[0]!.atMs;
   const lastMs = rows.at(-1)!.atMs;
   const within = calm.map((time) => ({

@@ -7,7 +7,7 @@ import { type Delivery, deliverySpan, groupBy, type Violation, violation } from 
  * @param readable every message that the masters serve at the end
  * @param mayGo selects messages whose loss is allowed, or is reported by another check
  */
-export function deliveredMessagesKept(
+export function checkDeliveredMessagesKept(
   given: readonly Delivery[],
   readable: readonly Delivery[],
   mayGo: (row: Delivery) => boolean,

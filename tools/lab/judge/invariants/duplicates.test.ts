@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Timed } from '../history/events.ts';
+import type { TimedEvent } from '../history/events.ts';
 import type { SendKind } from '../history/ledger.ts';
-import type { MessagesInput, Tolerated } from '../history/messages-reading.ts';
+import type { MessagesInput, ToleratedAnomaly } from '../history/messages-reading.ts';
 import { judgeMessages } from '../messages/messages.ts';
 
 const place = { key: 'k', topic: 'T', brokerName: 'a', queueId: 0, address: 'x' };
@@ -25,11 +25,17 @@ function checksOf(kind: SendKind, evidence: Partial<MessagesInput>): string[] {
   return judgeMessages(reading).violations.map(({ check }) => check);
 }
 
-function groupWith(...history: Timed[]): MessagesInput['group'] {
+function groupWith(...history: TimedEvent[]): MessagesInput['group'] {
   return { name: 'a', history, brokers: new Map(), copies: [], tolerance: { of: 'nothing' } };
 }
 
-const killedAt = (atMs: number): Timed => ({ kind: 'fault', server: 'a-0', fault: 'killed', what: 'begins', atMs });
+const killedAt = (atMs: number): TimedEvent => ({
+  kind: 'fault',
+  server: 'a-0',
+  fault: 'killed',
+  what: 'begins',
+  atMs,
+});
 
 const traffic: Readonly<Record<string, Partial<MessagesInput>>> = {
   'a ledger': { standing: 'confirmed', tolerates: ['slow-queues'] },
@@ -54,7 +60,7 @@ for (const [name, evidence] of Object.entries(traffic))
   });
 
 test('a fault excuses only a later copy of a held message, and only where the reading says so', () => {
-  const after = (kind: SendKind, faultMs: number, ...tolerates: Tolerated[]) =>
+  const after = (kind: SendKind, faultMs: number, ...tolerates: ToleratedAnomaly[]) =>
     checksOf(kind, { group: groupWith(killedAt(faultMs)), tolerates });
   assert.deepEqual(after('timer', 2_500, 'repeats-after-faults'), []);
   assert.deepEqual(after('timer', 3_500, 'repeats-after-faults'), ['timer-once']);

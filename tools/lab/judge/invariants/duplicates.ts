@@ -1,14 +1,14 @@
-import { groupBy, keysOf, type Served, type Violation, violationsOf } from '../history/ledger.ts';
+import { groupBy, keysOf, type ServedMessage, type Violation, violationsFromRows } from '../history/ledger.ts';
 import { masterTerms } from '../history/master-terms.ts';
-import { type Messages, tolerates } from '../history/messages-reading.ts';
+import { type MessageRows, isAnomalyTolerated } from '../history/messages-reading.ts';
 import type { GroupEvidence } from '../history/reading.ts';
-import { deliveryKindOf, isHeld, isRecord } from '../history/rows.ts';
+import { deliveryKindOf, isHeldBackMessage, identifiesLogRecord } from '../history/rows.ts';
 
 /**
  * Checks that a message is stored at most once per attempt that was not refused. An attempt without a response allows
  * one more copy but requires none. The check has one name for each kind of message, by which known issues match it.
  */
-export function storedOnce(messages: Messages): Violation[] {
+export function checkStoredOnce(messages: MessageRows): Violation[] {
   const { sends, stored, followUps } = messages;
   const copiesByKey = copiesIn(stored);
   const repeatsFromMs = repeatsToleratedFrom(messages);
@@ -16,9 +16,10 @@ export function storedOnce(messages: Messages): Violation[] {
     const send = attempts[0]!;
     const copies = copiesByKey.get(key) ?? [];
     const accepted = attempts.filter(({ outcome }) => outcome !== 'refused').length;
-    // A broker can refuse a held message after it has stored it in its own topic.
-    const allowed = isHeld(send) ? Math.max(1, accepted) : accepted;
-    const mayRepeat = isHeld(send) && repeatsFromMs !== Infinity;
+    // Allow one copy of a timer, delayed or transactional message even if it was refused. A broker can refuse such a
+    // message after storing it in its system topic.
+    const allowed = isHeldBackMessage(send) ? Math.max(1, accepted) : accepted;
+    const mayRepeat = isHeldBackMessage(send) && repeatsFromMs !== Infinity;
     const counted = mayRepeat ? copies.filter(({ storedMs = Infinity }) => storedMs < repeatsFromMs) : copies;
     return counted.length > allowed ? [{ key, kind: deliveryKindOf(send), allowed, copies: copies.map(copyName) }] : [];
   });
@@ -29,38 +30,40 @@ export function storedOnce(messages: Messages): Violation[] {
   const acknowledgedCommits = String(commits.filter(({ key }) => ended.has(key)).length);
   const commitMarks = followUps && { fields: { acknowledgedCommits } };
   return [
-    ...violationsOf('exactly-once', others, 'messages are stored more often than they were sent'),
-    ...violationsOf('timer-once', timers, 'timer messages were delivered more than once'),
-    ...violationsOf('committed-once', commits, 'committed messages are stored more than once', commitMarks),
+    ...violationsFromRows('exactly-once', others, 'messages are stored more often than they were sent'),
+    ...violationsFromRows('timer-once', timers, 'timer messages were delivered more than once'),
+    ...violationsFromRows('committed-once', commits, 'committed messages are stored more than once', commitMarks),
   ];
 }
 
 /** The keys of the messages that are stored more than once, whether or not that is a violation. */
-export function duplicatedKeys(stored: readonly Served[]): Set<string> {
+export function duplicatedKeys(stored: readonly ServedMessage[]): Set<string> {
   return new Set([...copiesIn(stored)].filter(([, copies]) => copies.length > 1).map(([key]) => key));
 }
 
 /**
  * The records of each message in the logs. A record counts once, however often and from whichever replica it was read.
  */
-function copiesIn(stored: readonly Served[]): Map<string, Served[]> {
-  const copies = groupBy(stored.filter(isRecord), ({ key }) => key);
+function copiesIn(stored: readonly ServedMessage[]): Map<string, ServedMessage[]> {
+  const copies = groupBy(stored.filter(identifiesLogRecord), ({ key }) => key);
   for (const [key, rows] of copies)
     if (rows.length > 1) copies.set(key, [...new Map(rows.map((row) => [copyName(row), row])).values()]);
   return copies;
 }
 
-function copyName({ brokerName, queueId, queueOffset, physicalOffset }: Served): string {
+function copyName({ brokerName, queueId, queueOffset, physicalOffset }: ServedMessage): string {
   const inQueue = queueOffset === undefined ? '' : `/${queueId}@${queueOffset}`;
   const inLog = physicalOffset === undefined ? '' : ` at ${physicalOffset}`;
   return `${brokerName}${inQueue}${inLog}`;
 }
 
-/** The time from which a broker may store a held message again. */
-function repeatsToleratedFrom(messages: Messages): number {
-  if (tolerates(messages, 'repeats')) return -Infinity;
+/** Returns the time from which a broker is allowed to store a timer, delayed or committed message a second time. */
+function repeatsToleratedFrom(messages: MessageRows): number {
+  if (isAnomalyTolerated(messages, 'repeats')) return -Infinity;
   const { group } = messages;
-  return group !== undefined && tolerates(messages, 'repeats-after-faults') ? firstDisturbanceMs(group) : Infinity;
+  return group !== undefined && isAnomalyTolerated(messages, 'repeats-after-faults')
+    ? firstDisturbanceMs(group)
+    : Infinity;
 }
 
 function firstDisturbanceMs({ history, name }: GroupEvidence): number {

@@ -14,7 +14,10 @@ export interface EpochLists {
   readonly logEnd: number;
 }
 
-/** Returns the first offset at which the lists name different epochs. */
+/**
+ * Compares a replica's epoch list with its master's. Returns a difference for the first offset at which they name
+ * different epochs, or an empty list.
+ */
 export function epochDifferences(lists: EpochLists, expiredBelow: number): ReplicaDifference[] {
   const { own: replica, master, logStart, logEnd } = lists;
   const from = Math.max(expiredBelow, logStart);
@@ -31,7 +34,7 @@ export function epochDifferences(lists: EpochLists, expiredBelow: number): Repli
  * the beginning of the log may have only a suffix of the list.
  * @param master the address of the master, if it is known
  */
-export function epochsEqual(replicas: readonly ReplicaEpochs[], master?: string): Violation[] {
+export function checkEpochsEqual(replicas: readonly ReplicaEpochs[], master?: string): Violation[] {
   assert(replicas.length > 1, 'epochsEqual compares at least two replicas');
   const longest = replicas.reduce((a, b) => (b.epochs.length > a.epochs.length ? b : a));
   const other = replicas.find((replica) => {
@@ -61,8 +64,8 @@ function epochAt(epochs: Epochs, offset: number): number | undefined {
 }
 
 /**
- * A slave that is copying an older epoch learns of the newest one only with its first message, so it may lack an empty
- * one.
+ * Returns the master's epochs that a replica must have. A slave that is copying an older epoch learns of the newest
+ * epoch only with that epoch's first message, so it may lack a last epoch that is empty.
  */
 function epochsKnownTo(replica: ReplicaEpochs, { epochs, maxOffset }: ReplicaEpochs): Epochs {
   const endsEmpty = (list: Epochs) => list.at(-1)?.startOffset === maxOffset;

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { tagOf } from '../history/contents.ts';
+import { tagForKey } from '../history/contents.ts';
 import { tagFilter } from './filters.ts';
 import { type FilteredDeliveries, checkFilter } from './filtered.ts';
 import { type Delivery, queueName } from '../history/ledger.ts';
@@ -9,7 +9,7 @@ const log = Array.from({ length: 60 }, (_, queueOffset): Delivery => {
   const place = { topic: 'T', brokerName: 'broker-a', queueId: 0, queueOffset, physicalOffset: queueOffset * 100 };
   return { consumer: 'c', key: `7-new-${queueOffset}`, address: '127.0.0.1:1', readMs: 0, ...place };
 });
-const tagged = log.filter(({ key }) => tagOf(key) === 'TagA');
+const tagged = log.filter(({ key }) => tagForKey(key) === 'TagA');
 const readUpTo = (end: number, rows: readonly Delivery[]): FilteredDeliveries => ({
   filter: tagFilter,
   sentBack: [],
@@ -28,7 +28,7 @@ test('a consumer that filters by tag must get every matching message up to its o
 
 test('non-matching, withheld and out-of-order messages are violations of a filter', () => {
   const asked = 'consumers that filter by TagA';
-  const stranger = log.find(({ key }) => tagOf(key) !== 'TagA')!;
+  const stranger = log.find(({ key }) => tagForKey(key) !== 'TagA')!;
   const withStranger = log.filter((row) => row === stranger || tagged.includes(row));
   assert.deepEqual(found(readUpTo(log.length, withStranger)), [
     `filter: 1 messages with other tags were delivered to ${asked}`,

@@ -1,9 +1,9 @@
-import type { Filter } from './filters.ts';
-import { type Delivery, queueName, type Violation, violationsOf } from '../history/ledger.ts';
+import type { ConsumerFilterSpec } from './filters.ts';
+import { type Delivery, queueName, type Violation, violationsFromRows } from '../history/ledger.ts';
 
 export interface FilteredDeliveries {
-  readonly filter: Filter;
-  /** In order of arrival. */
+  readonly filter: ConsumerFilterSpec;
+  /** The consumer's deliveries, in order of arrival. */
   readonly rows: readonly Delivery[];
   /** The offset up to which the consumer has read each queue, by queue name. */
   readonly ends: ReadonlyMap<string, number>;
@@ -28,14 +28,18 @@ export function checkFilter(
   const isTag = filter.expressionType === 'TAG';
   const asked = `consumers that filter by ${isTag ? filter.expression : 'properties'}`;
   return [
-    ...violationsOf(
+    ...violationsFromRows(
       'filter',
       others,
       `messages ${isTag ? 'with other tags' : 'that do not match'} were delivered to ${asked}`,
     ),
-    ...violationsOf('filter', withheld, `messages were withheld from ${asked}`),
-    ...violationsOf('filter-position', sentBack, `pull responses send ${asked} back to messages that they have passed`),
-    ...violationsOf('consumed-in-order', late, 'messages reached an orderly consumer out of order'),
+    ...violationsFromRows('filter', withheld, `messages were withheld from ${asked}`),
+    ...violationsFromRows(
+      'filter-position',
+      sentBack,
+      `pull responses send ${asked} back to messages that they have passed`,
+    ),
+    ...violationsFromRows('consumed-in-order', late, 'messages reached an orderly consumer out of order'),
   ];
 }
 

@@ -4,14 +4,14 @@ import { fc } from '../../../../reference-impl/base/fast-check.fixture.ts';
 import { correctRun, noAcknowledgedLoss } from './correct-run.fixture.ts';
 import type { SendAttempt, Delivery } from '../history/ledger.ts';
 import {
-  atAcknowledgedOffset,
-  nothingInvented,
-  oneMessagePerOffset,
-  orderWithinQueue,
+  checkAtAcknowledgedOffset,
+  checkNoUnsentMessages,
+  checkOneMessagePerOffset,
+  checkOrderWithinQueue,
   storedWithoutResponse,
 } from './messages.ts';
-import { isAcknowledgedAtPlace } from '../history/rows.ts';
-import { storedOnce } from './duplicates.ts';
+import { isAcknowledgedWithOffset } from '../history/rows.ts';
+import { checkStoredOnce } from './duplicates.ts';
 
 const runs = fc.record({ seed: fc.integer(), messages: fc.integer({ min: 20, max: 200 }) });
 
@@ -35,7 +35,7 @@ function sees(
   );
 }
 
-const exactlyOnce = (sends: SendAttempt[], stored: Delivery[]) => storedOnce({ sends, stored });
+const exactlyOnce = (sends: SendAttempt[], stored: Delivery[]) => checkStoredOnce({ sends, stored });
 const firstAcknowledged = (attempts: SendAttempt[]) => attempts.find((row) => row.outcome === 'SEND_OK')!;
 
 test('a lost acknowledged message is reported', () => {
@@ -66,7 +66,7 @@ test('a refused message that is stored is reported', () => {
 
 test('an acknowledged message stored at a different offset than acknowledged is reported', () => {
   const check = (attempts: SendAttempt[], log: Delivery[]) =>
-    atAcknowledgedOffset(attempts.filter(isAcknowledgedAtPlace), log);
+    checkAtAcknowledgedOffset(attempts.filter(isAcknowledgedWithOffset), log);
   sees(check, (attempts, log) => {
     const single = firstAcknowledged(attempts);
     const at = log.findIndex((row) => row.key === single.key && row.queueOffset === single.queueOffset);
@@ -82,14 +82,14 @@ test('the same offset read from two replicas is not a duplicate', () => {
 });
 
 test('a message that no producer sent is reported', () => {
-  sees(nothingInvented, (_, log) => {
+  sees(checkNoUnsentMessages, (_, log) => {
     log.push({ ...log[0]!, key: 'run-p9-0', queueOffset: 100_000 });
     return 'run-p9-0';
   });
 });
 
 test('a queue offset that returns two different messages is reported', () => {
-  sees(oneMessagePerOffset, (attempts, log) => {
+  sees(checkOneMessagePerOffset, (attempts, log) => {
     const acknowledged = firstAcknowledged(attempts);
     const at = log.findIndex((row) => row.key === acknowledged.key && row.queueOffset === acknowledged.queueOffset);
     log.push({ ...log[at]!, key: 'run-p9-0' });
@@ -98,7 +98,7 @@ test('a queue offset that returns two different messages is reported', () => {
 });
 
 test("a producer's later send stored at a smaller offset is reported", () => {
-  sees(orderWithinQueue, (attempts) => {
+  sees(checkOrderWithinQueue, (attempts) => {
     const first = firstAcknowledged(attempts);
     const sentMs = Math.max(...attempts.map((row) => row.answeredMs)) + 1;
     attempts.push({ ...first, key: 'late', queueOffset: first.queueOffset! - 0.5, sentMs, answeredMs: sentMs + 1 });
@@ -112,7 +112,7 @@ test('out-of-order messages of several producers are reported as one violation',
     { ...base, producer, key: `${producer}-first`, queueOffset: 9, sentMs: 10, answeredMs: 15 },
     { ...base, producer, key: `${producer}-second`, queueOffset: 8, sentMs: 20, answeredMs: 25 },
   ]);
-  const [found, ...others] = orderWithinQueue(rows);
+  const [found, ...others] = checkOrderWithinQueue(rows);
   assert.match(found!.text, /^2 times .*"old-first".*"old-second".*"new-first"/);
   assert.deepEqual(others, []);
 });
@@ -121,7 +121,7 @@ test('concurrent sends may be stored in any order', () => {
   const { attempts } = correctRun(3, 1);
   const base = { ...attempts[0]!, outcome: 'SEND_OK' as const, sentMs: 10, answeredMs: 20 };
   assert.deepEqual(
-    orderWithinQueue([
+    checkOrderWithinQueue([
       { ...base, queueOffset: 1 },
       { ...base, queueOffset: 0, answeredMs: 15 },
     ]),
@@ -133,7 +133,7 @@ test('a message stored without an acknowledgement is exempt from the order check
   const { attempts } = correctRun(3, 1);
   const base = { ...attempts[0]!, sentMs: 10, answeredMs: 20 };
   assert.deepEqual(
-    orderWithinQueue([
+    checkOrderWithinQueue([
       { ...base, outcome: 'FLUSH_SLAVE_TIMEOUT', queueOffset: 5 },
       { ...base, outcome: 'SEND_OK', queueOffset: 3, sentMs: 30, answeredMs: 40 },
     ]),

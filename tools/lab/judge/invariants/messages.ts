@@ -5,16 +5,16 @@ import {
   groupBy,
   queueName,
   type Violation,
-  occurrencesOf,
-  violationsOf,
-  type Send,
-  type Served,
+  occurrenceViolations,
+  violationsFromRows,
+  type SendRow,
+  type ServedMessage,
 } from '../history/ledger.ts';
 
-export function nothingInvented(attempts: readonly Send[], log: readonly Served[]): Violation[] {
+export function checkNoUnsentMessages(attempts: readonly SendRow[], log: readonly ServedMessage[]): Violation[] {
   const sent = new Set(attempts.map((attempt) => attempt.key));
   const strange = log.filter((row) => !sent.has(row.key));
-  return violationsOf('nothing-invented', strange, 'messages were never sent', {
+  return violationsFromRows('nothing-invented', strange, 'messages were never sent', {
     fields: { key: strange[0]?.key ?? '' },
   });
 }
@@ -23,23 +23,27 @@ export function nothingInvented(attempts: readonly Send[], log: readonly Served[
  * Checks that each queue offset always holds the same message: the acknowledgement and every later read agree. Use it
  * only where no acknowledged message may be lost, since a lost and overwritten message violates it too.
  */
-export function oneMessagePerOffset(attempts: readonly SendAttempt[], deliveries: readonly Delivery[]): Violation[] {
+export function checkOneMessagePerOffset(
+  attempts: readonly SendAttempt[],
+  deliveries: readonly Delivery[],
+): Violation[] {
   type Row = SendAttempt | Delivery;
   const seen = new Map<string, Row>();
   const conflicts: { place: string; first: Row; later: Row }[] = [];
   const acknowledged = attempts.filter((attempt) => attempt.outcome === 'SEND_OK');
   for (const row of [...acknowledged, ...deliveries]) {
-    const place = placeName(row);
+    const place = queueOffsetName(row);
     const first = seen.get(place);
     if (first === undefined) seen.set(place, row);
     else if (first.key !== row.key) conflicts.push({ place, first, later: row });
   }
   if (conflicts.length === 0) return [];
-  // An acknowledged message owns its offset, so an unacknowledged one that was read there is the misplaced one.
+  // Determine the affected message of each conflict. An acknowledged message is entitled to its offset, so if an
+  // unacknowledged message was read there, that is the misplaced message.
   const keys = new Set(acknowledged.map(({ key }) => key));
   const affected = conflicts.map(({ first, later }) => (keys.has(first.key) && !keys.has(later.key) ? later : first));
   const rows = conflicts.map(({ place, first, later }) => ({ place, firstKey: first.key, laterKey: later.key }));
-  return violationsOf('one-value-per-place', rows, 'queue offsets returned different messages', {
+  return violationsFromRows('one-value-per-place', rows, 'queue offsets returned different messages', {
     keys: affected.map(({ key }) => key),
     ...(affected.every((row) => 'readMs' in row) && { deliveredMs: deliverySpan(affected) }),
   });
@@ -49,7 +53,7 @@ export function oneMessagePerOffset(attempts: readonly SendAttempt[], deliveries
  * Checks that, within a queue, a message sent after the same producer's earlier send was acknowledged has a larger
  * offset. Concurrent sends have no order, because a broker handles a connection's requests concurrently.
  */
-export function orderWithinQueue(attempts: readonly SendAttempt[]): Violation[] {
+export function checkOrderWithinQueue(attempts: readonly SendAttempt[]): Violation[] {
   // A stored but unacknowledged message may be truncated in a failover, and its offset reused.
   const acknowledged = attempts.filter(({ outcome, queueOffset }) => outcome === 'SEND_OK' && queueOffset !== null);
   const found: SendAttempt[][] = [];
@@ -65,7 +69,7 @@ export function orderWithinQueue(attempts: readonly SendAttempt[]): Violation[] 
       if (earliest === undefined || row.answeredMs < earliest.answeredMs) earliest = row;
     }
   }
-  return occurrencesOf(
+  return occurrenceViolations(
     'order-within-queue',
     found.flat(),
     'messages of a producer are out of order in a queue',
@@ -74,7 +78,7 @@ export function orderWithinQueue(attempts: readonly SendAttempt[]): Violation[] 
 }
 
 /** Checks that a broker serves each queue in the order of its offsets. */
-export function offsetsAscend(stored: readonly Delivery[]): Violation[] {
+export function checkOffsetsAscend(stored: readonly Delivery[]): Violation[] {
   const disordered = stored.filter((row, i) => {
     const before = stored[i - 1];
     return (
@@ -85,7 +89,11 @@ export function offsetsAscend(stored: readonly Delivery[]): Violation[] {
       before.queueOffset >= row.queueOffset
     );
   });
-  return violationsOf('order-within-queue', disordered, 'messages follow one with the same or a higher queue offset');
+  return violationsFromRows(
+    'order-within-queue',
+    disordered,
+    'messages follow one with the same or a higher queue offset',
+  );
 }
 
 /** Attempts without a response whose message was stored. They are counted, but are never a violation. */
@@ -94,24 +102,27 @@ export function storedWithoutResponse(attempts: readonly SendAttempt[], log: rea
   return attempts.filter((attempt) => attempt.outcome === 'unknown' && readable.has(attempt.key));
 }
 
-export function placeName(row: Pick<SendAttempt, 'topic' | 'brokerName' | 'queueId' | 'queueOffset'>): string {
+export function queueOffsetName(row: Pick<SendAttempt, 'topic' | 'brokerName' | 'queueId' | 'queueOffset'>): string {
   return `${queueName(row)}@${row.queueOffset}`;
 }
 
 /** Drops repeated reads of the same message at the same offset, including reads from different replicas. */
-export function uniquePlaces(log: readonly Delivery[]): Delivery[] {
+export function withoutRepeatedReads(log: readonly Delivery[]): Delivery[] {
   const places = new Map<string, Delivery>();
-  for (const row of log) places.set(`${placeName(row)} ${row.key}`, row);
+  for (const row of log) places.set(`${queueOffsetName(row)} ${row.key}`, row);
   return [...places.values()];
 }
 
 /** Checks that each of these acknowledged messages is at the offset of its acknowledgement. */
-export function atAcknowledgedOffset(acknowledged: readonly SendAttempt[], stored: readonly Delivery[]): Violation[] {
+export function checkAtAcknowledgedOffset(
+  acknowledged: readonly SendAttempt[],
+  stored: readonly Delivery[],
+): Violation[] {
   const rowsByKey = groupBy(stored, ({ key }) => key);
   const moved = acknowledged.flatMap((send) => {
-    const places = (rowsByKey.get(send.key) ?? []).map(placeName);
-    const acknowledgedAt = placeName(send);
+    const places = (rowsByKey.get(send.key) ?? []).map(queueOffsetName);
+    const acknowledgedAt = queueOffsetName(send);
     return places.includes(acknowledgedAt) ? [] : [{ key: send.key, acknowledgedAt, places }];
   });
-  return violationsOf('one-value-per-place', moved, 'acknowledged messages are not at the acknowledged offset');
+  return violationsFromRows('one-value-per-place', moved, 'acknowledged messages are not at the acknowledged offset');
 }

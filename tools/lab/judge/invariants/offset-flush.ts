@@ -8,10 +8,10 @@ const firstFlushMs = 10_000;
 const slackMs = 1_000;
 
 /**
- * When the brokers must have written a consumer offset to disk: after a whole flush interval without a fault.
- * `Infinity` if there is no such interval.
+ * Returns the time by which the brokers must have written a changed consumer offset to disk, which is after a whole
+ * flush interval without a fault. Returns `Infinity` if there is no such interval.
  */
-export function flushedByMs(calm: readonly FaultFreePeriod[], changedMs: number, intervalMs: number): number {
+export function offsetFlushDeadlineMs(calm: readonly FaultFreePeriod[], changedMs: number, intervalMs: number): number {
   for (const { fromMs, untilMs } of calm) {
     const dueMs = Math.max(fromMs + firstFlushMs, Math.max(fromMs, changedMs) + intervalMs) + slackMs;
     if (dueMs <= untilMs) return dueMs;

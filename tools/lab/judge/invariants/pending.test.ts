@@ -1,16 +1,17 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { FollowUp, Send, Served, TransactionDecision } from '../history/ledger.ts';
-import type { Messages } from '../history/messages-reading.ts';
+import type { MessageFollowUp, SendRow, ServedMessage, TransactionDecision } from '../history/ledger.ts';
+import type { MessageRows } from '../history/messages-reading.ts';
 import { judgeMessages } from '../messages/messages.ts';
 import { checkMessages } from './checker.ts';
-import { withoutRevocable } from './revoked.ts';
-import { type TimedDelivery, wantedTimers } from './timers.ts';
-import { askedInTime, openTransactions } from './transactions.ts';
+import { withoutRevocableResponses } from './revoked.ts';
+import { type TimedDelivery, requiredTimerKeys } from './timers.ts';
+import { checkTransactionChecksNotEarly, openTransactions } from './transactions.ts';
 
-const checks = (messages: Messages) => checkMessages(messages).map(({ check }) => check);
-const judged = (sends: Send[], followUps: FollowUp[]) => judgeMessages({ sends, followUps, stored: [], wait: 'full' });
-const judgedChecks = (sends: Send[], followUps: FollowUp[]) =>
+const checks = (messages: MessageRows) => checkMessages(messages).map(({ check }) => check);
+const judged = (sends: SendRow[], followUps: MessageFollowUp[]) =>
+  judgeMessages({ sends, followUps, stored: [], wait: 'full' });
+const judgedChecks = (sends: SendRow[], followUps: MessageFollowUp[]) =>
   judged(sends, followUps).violations.map(({ check }) => check);
 
 /** A message as read from a master. */
@@ -19,7 +20,7 @@ function stored(key: string, queueOffset: number, storedMs = 0): TimedDelivery {
   return { consumer: 'c', key, address: '127.0.0.1:1', readMs: 0, ...place, storedMs };
 }
 
-function half(key: string, decision: TransactionDecision, outcome: Send['outcome'] = 'SEND_OK'): Send {
+function half(key: string, decision: TransactionDecision, outcome: SendRow['outcome'] = 'SEND_OK'): SendRow {
   return { key, kind: 'transactional', decision, outcome };
 }
 
@@ -29,8 +30,8 @@ test('a committed transaction must be delivered exactly once, and a rolled-back 
     half('no', 'ROLLBACK_MESSAGE'),
     half('perhaps', 'COMMIT_MESSAGE', 'unknown'),
   ];
-  const followUps: FollowUp[] = [{ what: 'ended', key: 'yes', atMs: 2 }];
-  const read = (...rows: Served[]) => ({ sends, followUps, stored: rows });
+  const followUps: MessageFollowUp[] = [{ what: 'ended', key: 'yes', atMs: 2 }];
+  const read = (...rows: ServedMessage[]) => ({ sends, followUps, stored: rows });
   assert.deepEqual(openTransactions(read()), ['yes', 'no']);
   assert.deepEqual(openTransactions(read(stored('yes', 0))), ['no']);
   assert.deepEqual(checks(read(stored('yes', 0))), []);
@@ -45,7 +46,7 @@ test('a committed transaction must be delivered exactly once, and a rolled-back 
 });
 
 test('a duplicate commit reports whether the broker had acknowledged the commit', () => {
-  const fieldsAfter = (outcome: FollowUp['outcome']) =>
+  const fieldsAfter = (outcome: MessageFollowUp['outcome']) =>
     checkMessages({
       sends: [half('k', 'COMMIT_MESSAGE')],
       followUps: [
@@ -60,7 +61,7 @@ test('a duplicate commit reports whether the broker had acknowledged the commit'
 
 test('a transaction check is too early only before transactionTimeOut has elapsed, and only if its message is stored', () => {
   const askedAt = (key: string, atMs: number) =>
-    askedInTime({
+    checkTransactionChecksNotEarly({
       sends: [],
       stored: [{ key: 'a', bornMs: 5_000 }],
       followUps: [{ what: 'asked', key, atMs }],
@@ -72,16 +73,16 @@ test('a transaction check is too early only before transactionTimeOut has elapse
 });
 
 test('a timer message must be delivered once, not early, and never after a recall', () => {
-  const timer = (key: string, outcome: Send['outcome'] = 'SEND_OK'): Send => ({
+  const timer = (key: string, outcome: SendRow['outcome'] = 'SEND_OK'): SendRow => ({
     key,
     kind: 'timer',
     dueMs: 1000,
     outcome,
   });
   const sends = [timer('a'), timer('recalled'), timer('x', 'unknown')];
-  const followUps: FollowUp[] = [{ what: 'recalled', key: 'recalled', outcome: 'SEND_OK', atMs: 1 }];
-  const after = (...rows: Served[]) => checks({ sends, followUps, stored: rows });
-  assert.deepEqual(wantedTimers({ sends, followUps }), new Set(['a']));
+  const followUps: MessageFollowUp[] = [{ what: 'recalled', key: 'recalled', outcome: 'SEND_OK', atMs: 1 }];
+  const after = (...rows: ServedMessage[]) => checks({ sends, followUps, stored: rows });
+  assert.deepEqual(requiredTimerKeys({ sends, followUps }), new Set(['a']));
   const onTime = stored('a', 0, 1000);
   assert.deepEqual(after(onTime), []);
   assert.deepEqual(after(onTime, stored('x', 1, 1500)), []);
@@ -91,13 +92,18 @@ test('a timer message must be delivered once, not early, and never after a recal
   assert.deepEqual(after(onTime, stored('recalled', 1, 1000)), ['recalled-never']);
 });
 
-const given = (atMs: number, untilMs: number): FollowUp => ({ what: 'given', key: 'k', atMs, untilMs });
-const acknowledged = (atMs: number, untilMs: number): FollowUp => ({ what: 'acknowledged', key: 'k', atMs, untilMs });
-const popChecks = (...followUps: FollowUp[]) => checks({ sends: [], stored: [], followUps });
+const given = (atMs: number, untilMs: number): MessageFollowUp => ({ what: 'given', key: 'k', atMs, untilMs });
+const acknowledged = (atMs: number, untilMs: number): MessageFollowUp => ({
+  what: 'acknowledged',
+  key: 'k',
+  atMs,
+  untilMs,
+});
+const popChecks = (...followUps: MessageFollowUp[]) => checks({ sends: [], stored: [], followUps });
 
 test('a POP message may be redelivered only after its invisible time, and only if it was not acknowledged', () => {
-  const sends: Send[] = [{ key: 'k', kind: 'pop' }];
-  const hidden: FollowUp = { what: 'hidden', key: 'k', atMs: 50, untilMs: 200 };
+  const sends: SendRow[] = [{ key: 'k', kind: 'pop' }];
+  const hidden: MessageFollowUp = { what: 'hidden', key: 'k', atMs: 50, untilMs: 200 };
   assert.deepEqual(judgedChecks(sends, []), ['pop-delivered']);
   assert.deepEqual(judged(sends, [given(10, 100)]).awaited, ['k']);
   assert.deepEqual(judged(sends, [given(10, 100), acknowledged(20, 100)]).awaited, []);
@@ -111,7 +117,7 @@ test('a POP message may be redelivered only after its invisible time, and only i
 });
 
 test('after a repeated change of invisible time, a message may be delivered twice, but not early', () => {
-  const repeated: FollowUp[] = [
+  const repeated: MessageFollowUp[] = [
     { what: 'hidden', key: 'k', untilMs: 100, atMs: 10 },
     { what: 'repeated', key: 'k', atMs: 20 },
   ];
@@ -125,18 +131,25 @@ test('only responses that a failover may undo are exempt from the checks', () =>
     { ...acknowledged(20, 100), address: 'old' },
     { ...given(30, 130), address: 'new' },
   ];
-  const revoking = (broker: string) => popChecks(...withoutRevocable(followUps, (address) => address === broker));
+  const revoking = (broker: string) =>
+    popChecks(...withoutRevocableResponses(followUps, (address) => address === broker));
   assert.deepEqual(revoking('old'), []);
   assert.deepEqual(revoking('new'), ['pop-acknowledged']);
 });
 
 test('a failed message must be retried after its delay, under its original topic', () => {
-  const sends: Send[] = [{ key: 'k', kind: 'retry', topic: 'T' }];
-  const received = (times: number, readMs: number, topic = 'T'): Served => ({ key: 'k', times, readMs, topic });
-  const failed = (times: number, atMs: number): FollowUp => ({ what: 'failed', key: 'k', times, atMs, delayMs: 1000 });
+  const sends: SendRow[] = [{ key: 'k', kind: 'retry', topic: 'T' }];
+  const received = (times: number, readMs: number, topic = 'T'): ServedMessage => ({ key: 'k', times, readMs, topic });
+  const failed = (times: number, atMs: number): MessageFollowUp => ({
+    what: 'failed',
+    key: 'k',
+    times,
+    atMs,
+    delayMs: 1000,
+  });
   assert.deepEqual(judged(sends, [failed(1, 20)]).awaited, ['k']);
   assert.deepEqual(judged(sends, [failed(1, 20), { what: 'consumed', key: 'k', atMs: 1020 }]).awaited, []);
-  const after = (...deliveries: Served[]) =>
+  const after = (...deliveries: ServedMessage[]) =>
     checks({
       sends,
       stored: [],

@@ -1,12 +1,12 @@
-import { groupBy, type Violation, violationsOf } from '../history/ledger.ts';
-import type { Messages } from '../history/messages-reading.ts';
+import { groupBy, type Violation, violationsFromRows } from '../history/ledger.ts';
+import type { MessageRows } from '../history/messages-reading.ts';
 
 /** Checks that no POP message is redelivered while invisible or after a timely ack. */
-export function popLeasesKept({ followUps = [] }: Messages): Violation[] {
+export function checkPopRedeliveries({ followUps = [] }: MessageRows): Violation[] {
   const early: object[] = [];
   const again: object[] = [];
   for (const [key, rows] of groupBy(followUps, (followUp) => followUp.key)) {
-    // The latest value applies, because a change can also shorten the invisible time.
+    // The end of the message's invisible time. The latest value applies, because a change can also shorten that time.
     let invisibleUntilMs = 0;
     let isDone = false;
     let isRepeated = false;
@@ -15,7 +15,8 @@ export function popLeasesKept({ followUps = [] }: Messages): Violation[] {
       if (what === 'repeated') continue;
       if (what === 'given' && isDone) again.push({ key, atMs });
       else if (what === 'given' && atMs < invisibleUntilMs) early.push({ key, atMs, invisibleUntilMs });
-      // Each change of invisible time has its own handle, and the message is redelivered once per handle.
+      // Stop checking a message whose change of invisible time was sent twice. Each change has its own receipt handle,
+      // and the message is redelivered once per handle.
       if (what === 'given' && isRepeated) break;
       // An ack after the invisible time does not count: the message may already have been redelivered.
       if (what === 'acknowledged') isDone ||= atMs <= untilMs;
@@ -23,7 +24,7 @@ export function popLeasesKept({ followUps = [] }: Messages): Violation[] {
     }
   }
   return [
-    ...violationsOf('pop-invisible', early, 'messages were redelivered while they were invisible'),
-    ...violationsOf('pop-acknowledged', again, 'messages were redelivered after they had been acknowledged'),
+    ...violationsFromRows('pop-invisible', early, 'messages were redelivered while they were invisible'),
+    ...violationsFromRows('pop-acknowledged', again, 'messages were redelivered after they had been acknowledged'),
   ];
 }

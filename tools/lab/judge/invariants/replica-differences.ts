@@ -1,19 +1,22 @@
 // Compares what a replica stores with what its master had a moment earlier.
 import type { TimedDelivery } from './timers.ts';
 
-/** A served message. It has no time of reading, so that a history stores it once however often it is read. */
+/**
+ * A message that a broker serves from a queue. The time of the read is omitted, so that a history stores the entry only
+ * once, however often it is read.
+ */
 export type QueueEntry = Omit<TimedDelivery, 'readMs'>;
 
 /** One queue, as a broker serves it to consumers. */
 export interface ServedQueue {
-  /** `topic/queueId` */
+  /** The queue's name, in the form `topic/queueId`. */
   readonly name: string;
   readonly minOffset: number;
   readonly maxOffset: number;
   readonly messages: readonly QueueEntry[];
   /**
-   * Instead of the messages of a slave that serves none: the commit log offsets in its entries. Older histories lack
-   * them.
+   * The commit log offsets in the queue's entries. They are used instead of `messages` for a slave that serves no
+   * messages. Histories in older formats lack them.
    */
   readonly physicalOffsets?: readonly number[];
 }
@@ -21,15 +24,19 @@ export interface ServedQueue {
 export interface ReplicaDifference {
   readonly check: 'replica-log' | 'replica-queues' | 'replica-topics' | 'epochs-equal';
   /**
-   * `behind`: it lacks the end, which it may yet copy. `gap`: it lacks something before its end. `extra`: either has what the other
-   * cannot get. `restarted`: either reuses the offsets of expired messages.
+   * The kind of difference.
+   *
+   * - `behind`: the replica lacks the end, which it may still copy.
+   * - `gap`: the replica lacks something before its end.
+   * - `extra`: the replica or the master has something that the other cannot get.
+   * - `restarted`: the replica or the master reuses the offsets of expired messages.
    */
   readonly id: 'behind' | 'gap' | 'differs' | 'extra' | 'restarted';
-  /** Completes "the replica is in sync, but". */
+  /** A description that completes the sentence "the replica is in sync, but". */
   readonly text: string;
   /** The topics of all queues that differ. */
   readonly topics?: string;
-  /** Set if the damage is the master's, whose log must then show the cause. */
+  /** Set if the master, not the replica, is the damaged broker. The cause must then appear in the master's log. */
   readonly isOfMaster?: true;
 }
 
@@ -38,11 +45,14 @@ export interface StoredLog {
   readonly segments: readonly { readonly startOffset: number; readonly bytes: Buffer }[];
 }
 
-/** Two commit logs, compared byte by byte. */
+/** The result of comparing two commit logs byte by byte. */
 export interface LogComparison {
   readonly masterEnd: number;
   readonly replicaEnd: number;
-  /** The master's files that the replica lacks, or in which it has another byte at the offset `differsAt`. */
+  /**
+   * The master's commit log files that the replica lacks, or whose copy differs. `differsAt` is the offset of the first
+   * byte that differs.
+   */
   readonly unequal: readonly { readonly startOffset: number; readonly differsAt?: number }[];
 }
 
@@ -61,8 +71,9 @@ export function compareLogBytes(master: StoredLog, replica: StoredLog): LogCompa
 }
 
 /**
+ * Describes how a replica's commit log differs from its master's, or returns null if it does not.
  * @param laterEnd the end of the master's log after the replica was read
- * @param expiredBelow either replica may have deleted the files below this offset
+ * @param expiredBelow either broker may have deleted the files below this offset
  */
 export function logDifference(
   { masterEnd, replicaEnd, unequal }: LogComparison,
@@ -82,9 +93,9 @@ export function logDifference(
 }
 
 /**
- * Returns the first difference of each kind.
+ * Compares a replica's queues with its master's, and returns the first difference of each kind.
  * @param before the master's queues, read before the replica's
- * @param after the same, read after the replica's
+ * @param after the master's queues, read again after the replica's
  */
 export function queueDifferences(
   before: readonly ServedQueue[],
@@ -104,8 +115,8 @@ export function queueDifferences(
     // A replica that rebuilds a queue cannot know where it ended if all its messages have expired.
     const hasExpired =
       servedEnd(copy) >= copy.maxOffset && copy.messages.every(({ physicalOffset }) => physicalOffset < expiredBelow);
-    // A broker appends an entry with offset 0 at any position, without the check that makes it drop other misplaced
-    // entries.
+    // Detect a queue that was started again at offset 0. A broker appends an entry with queue offset 0 at any position,
+    // skipping the check that makes it drop other misplaced entries.
     const isZeroMisplaced = kept[0]?.queueOffset === 0 && (wanted.minOffset > 0 || messages[0] !== kept[0]);
     if (expiredBelow > 0 && isZeroMisplaced && copy.maxOffset < maxOffset)
       return [{ check: 'replica-queues', id: 'restarted', text: `has started ${name} again at offset 0` }];
@@ -158,7 +169,10 @@ export function queueEntryDifferences(
   return found.slice(0, 1);
 }
 
-/** Positions are not compared, because one entry of a batch queue stands for several messages. */
+/**
+ * Returns the queue offset of the master's first message for which the replica's queue has no entry. Entries are
+ * matched by commit log offset, not by position, because one entry of a batch queue covers several messages.
+ */
 function firstWithoutEntry(wanted: ServedQueue, copy: ServedQueue, expiredBelow: number): number | undefined {
   if (copy.physicalOffsets === undefined) return undefined;
   const entries = new Set(copy.physicalOffsets);

@@ -4,12 +4,12 @@ import { fc } from '../../../../reference-impl/base/fast-check.fixture.ts';
 import { correctRun } from './correct-run.fixture.ts';
 import type { ReplicaLog } from '../history/ledger.ts';
 import {
-  acknowledgedInEverySyncReplica,
-  confirmOffsetMonotone,
-  masterEpochMonotone,
-  oneMasterPerEpoch,
+  checkAcknowledgedInSyncReplicas,
+  checkConfirmOffsetMonotone,
+  checkMasterEpochMonotone,
+  checkOneMasterPerEpoch,
 } from './replicas.ts';
-import { epochsEqual } from './epochs.ts';
+import { checkEpochsEqual } from './epochs.ts';
 
 const texts = (found: { text: string }[]) => found.map((violation) => violation.text).join('\n');
 
@@ -25,7 +25,7 @@ test("every replica's log must contain the acknowledged messages from its start 
   });
   const { key: lost, physicalOffset } = log[0]!;
   const lacking = new Set([...keys].filter((key) => key !== lost));
-  const check = (...logs: ReplicaLog[]) => acknowledgedInEverySyncReplica(log, logs);
+  const check = (...logs: ReplicaLog[]) => checkAcknowledgedInSyncReplicas(log, logs);
   assert.deepEqual(check(replica(1, keys)), []);
   assert.match(texts(check(replica(1, keys), replica(2, lacking))), new RegExp(`missing in member 2 .*"${lost}"`));
   assert.deepEqual(check({ ...replica(2, lacking), brokerName: 'broker-b' }), []);
@@ -42,12 +42,12 @@ test('two masters in one epoch, and a decreasing epoch, are reported', () => {
         masterEpoch += step;
         return { brokerName: 'b', masterEpoch, masterAddress: `10.0.0.1:${masterEpoch}`, seenMs, source: 'controller' };
       });
-      assert.deepEqual(oneMasterPerEpoch(observations), []);
-      assert.deepEqual(masterEpochMonotone(observations), []);
+      assert.deepEqual(checkOneMasterPerEpoch(observations), []);
+      assert.deepEqual(checkMasterEpochMonotone(observations), []);
       const last = observations.at(-1)!;
-      assert.match(texts(oneMasterPerEpoch([...observations, { ...last, masterAddress: 'other:1' }])), /other:1/);
+      assert.match(texts(checkOneMasterPerEpoch([...observations, { ...last, masterAddress: 'other:1' }])), /other:1/);
       assert.match(
-        texts(masterEpochMonotone([...observations, { ...last, masterEpoch: 0 }])),
+        texts(checkMasterEpochMonotone([...observations, { ...last, masterEpoch: 0 }])),
         /master epoch of .* decreased/,
       );
     }),
@@ -56,9 +56,9 @@ test('two masters in one epoch, and a decreasing epoch, are reported', () => {
 
 test('a confirm offset may decrease across master epochs, but not within one', () => {
   const sample = (masterEpoch: number, confirmOffset: number) => ({ address: 'a:1', masterEpoch, confirmOffset });
-  assert.deepEqual(confirmOffsetMonotone([sample(1, 5), sample(1, 9), sample(2, 7), sample(2, 7)]), []);
+  assert.deepEqual(checkConfirmOffsetMonotone([sample(1, 5), sample(1, 9), sample(2, 7), sample(2, 7)]), []);
   assert.match(
-    texts(confirmOffsetMonotone([sample(1, 9), sample(2, 3), sample(1, 8)])),
+    texts(checkConfirmOffsetMonotone([sample(1, 9), sample(2, 3), sample(1, 8)])),
     /"confirmOffset":9.*"confirmOffset":8/,
   );
 });
@@ -68,7 +68,7 @@ test('a slave may lack the newest epoch only while that is empty', () => {
     const epochsOf = (starts: Record<number, number>) =>
       Object.entries(starts).map(([epoch, startOffset]) => ({ epoch: Number(epoch), startOffset }));
     const replicas = lists.map((starts, i) => ({ address: `a:${i}`, epochs: epochsOf(starts), maxOffset }));
-    return epochsEqual(replicas, 'a:0').length === 0;
+    return checkEpochsEqual(replicas, 'a:0').length === 0;
   };
   const master = { 1: 0, 5: 700, 9: 900 };
   assert.equal(isEqual(900, master, { 1: 0, 5: 700 }), true);
@@ -93,11 +93,11 @@ test('replicas whose epoch lists or log ends differ are reported', () => {
     maxOffset: 900,
   };
   const shorter = { ...history, address: 'b:1', epochs: [{ epoch: 3, startOffset: 800 }] };
-  assert.deepEqual(epochsEqual([history, { ...history, address: 'b:1' }]), []);
-  assert.deepEqual(epochsEqual([history, shorter]), []);
-  assert.equal(epochsEqual([history, { ...history, maxOffset: 901 }]).length, 1);
+  assert.deepEqual(checkEpochsEqual([history, { ...history, address: 'b:1' }]), []);
+  assert.deepEqual(checkEpochsEqual([history, shorter]), []);
+  assert.equal(checkEpochsEqual([history, { ...history, maxOffset: 901 }]).length, 1);
   assert.equal(
-    epochsEqual([
+    checkEpochsEqual([
       history,
       {
         ...history,
@@ -110,7 +110,7 @@ test('replicas whose epoch lists or log ends differ are reported', () => {
     1,
   );
   assert.equal(
-    epochsEqual([
+    checkEpochsEqual([
       history,
       {
         ...history,
@@ -122,5 +122,5 @@ test('replicas whose epoch lists or log ends differ are reported', () => {
     ]).length,
     1,
   );
-  assert.equal(epochsEqual([{ ...history, epochs: [] }, history]).length, 1);
+  assert.equal(checkEpochsEqual([{ ...history, epochs: [] }, history]).length, 1);
 });

@@ -1,19 +1,19 @@
 import {
-  type ConfirmSample,
+  type ConfirmOffsetSample,
   type Delivery,
   groupBy,
   type MasterObservation,
   type ReplicaLog,
   type Violation,
   violation,
-  violationsOf,
+  violationsFromRows,
 } from '../history/ledger.ts';
 
 /**
  * Checks that every in-sync replica's log contains the acknowledged messages from its start offset on.
  * @param acknowledged the messages as read from the master
  */
-export function acknowledgedInEverySyncReplica(
+export function checkAcknowledgedInSyncReplicas(
   acknowledged: readonly Delivery[],
   logs: readonly ReplicaLog[],
 ): Violation[] {
@@ -21,11 +21,11 @@ export function acknowledgedInEverySyncReplica(
     const reached = acknowledged.filter((row) => row.brokerName === brokerName && row.physicalOffset >= startOffset);
     const missing = reached.filter(({ key }) => !keys.has(key));
     const what = `acknowledged messages are missing in member ${brokerId} (${address})`;
-    return violationsOf('acknowledged-in-sync-replicas', missing, what);
+    return violationsFromRows('acknowledged-in-sync-replicas', missing, what);
   });
 }
 
-export function oneMasterPerEpoch(observations: readonly MasterObservation[]): Violation[] {
+export function checkOneMasterPerEpoch(observations: readonly MasterObservation[]): Violation[] {
   const found: Violation[] = [];
   for (const [epoch, rows] of groupBy(observations, (row) => `${row.brokerName} epoch ${row.masterEpoch}`)) {
     const first = rows[0]!;
@@ -35,24 +35,24 @@ export function oneMasterPerEpoch(observations: readonly MasterObservation[]): V
   return found;
 }
 
-export function masterEpochMonotone(observations: readonly MasterObservation[]): Violation[] {
+export function checkMasterEpochMonotone(observations: readonly MasterObservation[]): Violation[] {
   const sources = groupBy(observations, (row) => `${row.brokerName} by ${row.source}`);
   return [...sources].flatMap(([source, rows]) => {
-    const fall = fallOf(rows, ({ masterEpoch }) => masterEpoch);
+    const fall = firstDecrease(rows, ({ masterEpoch }) => masterEpoch);
     return fall === null ? [] : violation('master-epoch-monotone', `the master epoch of ${source} decreased`, fall);
   });
 }
 
-export function confirmOffsetMonotone(samples: readonly ConfirmSample[]): Violation[] {
+export function checkConfirmOffsetMonotone(samples: readonly ConfirmOffsetSample[]): Violation[] {
   const roles = groupBy(samples, (row) => `${row.address} in epoch ${row.masterEpoch}`);
   return [...roles].flatMap(([role, rows]) => {
-    const fall = fallOf(rows, ({ confirmOffset }) => confirmOffset);
+    const fall = firstDecrease(rows, ({ confirmOffset }) => confirmOffset);
     return fall === null ? [] : violation('confirm-offset-monotone', `the confirm offset of ${role} decreased`, fall);
   });
 }
 
 /** The first two consecutive rows whose value decreases, or null. */
-function fallOf<T>(rows: readonly T[], valueOf: (row: T) => number): readonly T[] | null {
+function firstDecrease<T>(rows: readonly T[], valueOf: (row: T) => number): readonly T[] | null {
   const step = rows.findIndex((row, i) => i > 0 && valueOf(row) < valueOf(rows[i - 1]!));
   return step === -1 ? null : rows.slice(step - 1, step + 1);
 }

@@ -1,8 +1,8 @@
-import { groupBy, type Violation, violationsOf } from '../history/ledger.ts';
-import type { Messages } from '../history/messages-reading.ts';
+import { groupBy, type Violation, violationsFromRows } from '../history/ledger.ts';
+import type { MessageRows } from '../history/messages-reading.ts';
 
 /** Checks that a failed message is redelivered no earlier than its retry delay. Duplicates are allowed. */
-export function retryPause({ deliveries = [], followUps = [] }: Messages): Violation[] {
+export function checkRetryDelay({ deliveries = [], followUps = [] }: MessageRows): Violation[] {
   const failures = groupBy(
     followUps.filter(({ what }) => what === 'failed'),
     ({ key }) => key,
@@ -14,14 +14,14 @@ export function retryPause({ deliveries = [], followUps = [] }: Messages): Viola
     const pausedMs = readMs - atMs;
     return pausedMs < delayMs ? [{ key, times, pausedMs, delayMs }] : [];
   });
-  return violationsOf('retry-pause', early, 'failed messages were retried before their retry delay had elapsed');
+  return violationsFromRows('retry-pause', early, 'failed messages were retried before their retry delay had elapsed');
 }
 
 /** Checks that the application sees a retried message under its original topic. */
-export function retryTopic({ sends, deliveries = [] }: Messages): Violation[] {
+export function checkRetryTopic({ sends, deliveries = [] }: MessageRows): Violation[] {
   const counted = deliveries.filter(({ times }) => times !== undefined);
   if (counted.length === 0) return [];
   const topics = new Set(sends.map(({ topic }) => topic));
   const renamed = counted.filter(({ topic }) => !topics.has(topic));
-  return violationsOf('retry-topic', renamed, 'failed messages were retried with a different topic');
+  return violationsFromRows('retry-topic', renamed, 'failed messages were retried with a different topic');
 }

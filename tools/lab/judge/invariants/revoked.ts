@@ -1,10 +1,16 @@
-import type { FollowUp } from '../history/ledger.ts';
+import type { MessageFollowUp } from '../history/ledger.ts';
 
-/** Whether the settings allow a failover to undo what this broker answered at that time. */
-export type IsRevocable = (address: string, atMs: number) => boolean;
+/** Whether the settings allow a failover to undo a response that the broker at `address` gave at `atMs`. */
+export type RevocableResponsePredicate = (address: string, atMs: number) => boolean;
 
-/** Returns the follow-ups with every response that a failover may have undone treated as never received. */
-export function withoutRevocable(followUps: readonly FollowUp[], isRevocable: IsRevocable): FollowUp[] {
+/**
+ * Returns a copy of the follow-ups (recalls, commits, POP acks and so on) in which every response that a failover may
+ * have undone is treated as never received.
+ */
+export function withoutRevocableResponses(
+  followUps: readonly MessageFollowUp[],
+  isRevocable: RevocableResponsePredicate,
+): MessageFollowUp[] {
   return followUps.map((followUp) => {
     const { address = null, atMs, outcome, untilMs } = followUp;
     if (address === null || !isRevocable(address, atMs)) return followUp;

@@ -1,8 +1,8 @@
 import type { SendAttempt, Delivery, Violation } from '../history/ledger.ts';
 import { judgeMessages } from '../messages/messages.ts';
-import { uniquePlaces } from './messages.ts';
+import { withoutRepeatedReads } from './messages.ts';
 
-export interface Round {
+export interface EvidenceRound {
   readonly sends: readonly SendAttempt[];
   readonly stored: readonly Delivery[];
 }
@@ -17,17 +17,18 @@ export class EvidenceRounds {
   #last: readonly SendAttempt[] = [];
 
   /**
+   * Adds the new rows and returns the next round.
    * @param attempts the attempts that completed since the last round
-   * @param readable the messages read since then; one whose attempt is still in flight is checked in that attempt's
-   * round
+   * @param readable the messages read since the last round. A message whose send is still in flight is checked in the
+   * round in which that send completes.
    */
-  next(attempts: readonly SendAttempt[], readable: readonly Delivery[]): Round {
+  next(attempts: readonly SendAttempt[], readable: readonly Delivery[]): EvidenceRound {
     for (const row of attempts) add(this.#attempts, row);
     for (const row of readable) add(this.#readable, row);
     const keys = new Set([...this.#last, ...attempts, ...readable].map(({ key }) => key));
     this.#last = attempts;
     const known = [...keys].filter((key) => this.#attempts.has(key));
-    const stored = uniquePlaces(known.flatMap((key) => this.#readable.get(key) ?? []));
+    const stored = withoutRepeatedReads(known.flatMap((key) => this.#readable.get(key) ?? []));
     return {
       sends: known.flatMap((key) => this.#attempts.get(key)!),
       stored: stored.sort((a, b) => a.queueOffset - b.queueOffset),
@@ -41,6 +42,6 @@ function add<R extends { readonly key: string }>(rows: Map<string, R[]>, row: R)
   else same.push(row);
 }
 
-export function checkRound(round: Round): readonly Violation[] {
+export function checkRound(round: EvidenceRound): readonly Violation[] {
   return judgeMessages({ ...round, wait: 'full' }).violations;
 }

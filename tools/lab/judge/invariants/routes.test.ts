@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { type ExpectedGroup, type ListedGroup, staleEntries } from './routes.ts';
+import { type ExpectedGroup, type ListedGroup, staleRouteEntries } from './routes.ts';
 
 const master = { name: 'a-0', address: 'h:1', isGone: false, brokerId: 0 };
 const slave = { name: 'a-1', address: 'h:2', isGone: false, brokerId: 2 };
@@ -17,7 +17,7 @@ const listed: ListedGroup = {
 };
 const expected: ExpectedGroup = { group: 'a', brokers: [master, slave], ownTopics: ['T'], deletedTopics: ['D'] };
 const found = (seen: Partial<ListedGroup>, wanted: Partial<ExpectedGroup> = {}) =>
-  staleEntries({ ...listed, ...seen }, { ...expected, ...wanted }).join('\n');
+  staleRouteEntries({ ...listed, ...seen }, { ...expected, ...wanted }).join('\n');
 
 test('running brokers listed under their current ids are not stale', () => {
   assert.equal(found({}), '');

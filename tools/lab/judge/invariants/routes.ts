@@ -2,7 +2,7 @@
 export interface ExpectedBroker {
   readonly name: string;
   readonly address: string;
-  /** The process has exited, and no fault keeps the NameServer from noticing the closed connection. */
+  /** True if the process has exited, and no fault keeps the NameServer from noticing the closed connection. */
   readonly isGone: boolean;
   /** The id that the broker itself reports. Null if that is unknown, or if the broker cannot register. */
   readonly brokerId: number | null;
@@ -26,8 +26,8 @@ export interface ExpectedGroup {
   readonly deletedTopics: readonly string[];
 }
 
-/** Entries that a NameServer should have removed, each as a clause. */
-export function staleEntries(listed: ListedGroup, expected: ExpectedGroup): string[] {
+/** Describes each entry that a NameServer still lists but should have removed. */
+export function staleRouteEntries(listed: ListedGroup, expected: ExpectedGroup): string[] {
   const { namesrv, brokerAddrs, routed, isInCluster, topics } = listed;
   const { group, brokers, ownTopics, deletedTopics } = expected;
   const brokerAt = (address: string) => brokers.find((broker) => broker.address === address);

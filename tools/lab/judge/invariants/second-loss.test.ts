@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Delivery, ReplicaLog } from '../history/ledger.ts';
-import { secondLoss } from './second-loss.ts';
+import { findMessagesLackedAfterRejoin } from './second-loss.ts';
 
 const master = '127.0.0.1:1';
 const joined = '127.0.0.1:2';
@@ -15,7 +15,7 @@ function lossOf(heldByMaster: readonly string[], heldByOther: readonly string[])
     return { brokerName: 'a', brokerId: 1, address, startOffset: 0, keys: new Set(held) };
   };
   const replicas = [log(master, heldByMaster), log(joined, heldByOther)];
-  const { lacked, violations } = secondLoss({ confirmed, owed: confirmed.slice(0, 2), replicas });
+  const { lacked, violations } = findMessagesLackedAfterRejoin({ confirmed, owed: confirmed.slice(0, 2), replicas });
   return { lacked: lacked.map(({ key }) => key), violations: violations.map(({ text }) => text.split(':')[0]) };
 }
 

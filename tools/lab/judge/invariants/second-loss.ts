@@ -1,10 +1,10 @@
 import type { Delivery, ReplicaLog, Violation } from '../history/ledger.ts';
-import { acknowledgedInEverySyncReplica } from './replicas.ts';
+import { checkAcknowledgedInSyncReplicas } from './replicas.ts';
 
 export interface InSyncLogs {
   /** The acknowledged messages that the masters return. */
   readonly confirmed: readonly Delivery[];
-  /** The subset of `confirmed` that every replica must have, whatever the plan did. */
+  /** The subset of `confirmed` that every replica must have, whatever the upgrade plan did. */
   readonly owed: readonly Delivery[];
   readonly replicas: readonly ReplicaLog[];
 }
@@ -14,7 +14,7 @@ export interface InSyncLogs {
  * rejoins without truncating its longer log counts as in sync but lacks the new master's messages. These are returned
  * as `lacked`, not as violations.
  */
-export function secondLoss({ confirmed, owed, replicas }: InSyncLogs): {
+export function findMessagesLackedAfterRejoin({ confirmed, owed, replicas }: InSyncLogs): {
   readonly lacked: readonly Delivery[];
   readonly violations: readonly Violation[];
 } {
@@ -22,12 +22,12 @@ export function secondLoss({ confirmed, owed, replicas }: InSyncLogs): {
   const masters = replicas.filter(({ address }) => addresses.has(address));
   const joined = replicas.filter(({ address }) => !addresses.has(address));
   const must = new Set(owed);
-  const isLacked = (row: Delivery) => !must.has(row) && acknowledgedInEverySyncReplica([row], joined).length > 0;
+  const isLacked = (row: Delivery) => !must.has(row) && checkAcknowledgedInSyncReplicas([row], joined).length > 0;
   return {
     lacked: confirmed.filter(isLacked),
     violations: [
-      ...acknowledgedInEverySyncReplica(owed, joined),
-      ...acknowledgedInEverySyncReplica(confirmed, masters),
+      ...checkAcknowledgedInSyncReplicas(owed, joined),
+      ...checkAcknowledgedInSyncReplicas(confirmed, masters),
     ],
   };
 }

@@ -1,7 +1,12 @@
 import { type SendAttempt, type Delivery, groupBy, type Violation, countedViolation } from '../history/ledger.ts';
-import { storedOnce } from './duplicates.ts';
-import { atAcknowledgedOffset, nothingInvented, oneMessagePerOffset, orderWithinQueue } from './messages.ts';
-import { isAcknowledgedAtPlace } from '../history/rows.ts';
+import { checkStoredOnce } from './duplicates.ts';
+import {
+  checkAtAcknowledgedOffset,
+  checkNoUnsentMessages,
+  checkOneMessagePerOffset,
+  checkOrderWithinQueue,
+} from './messages.ts';
+import { isAcknowledgedWithOffset } from '../history/rows.ts';
 
 /** The sends of a stock producer and the deliveries of a stock consumer on one topic, and the topic's final content. */
 export interface ClientRun {
@@ -23,11 +28,11 @@ const triesPerCall = 3;
 export function checkClientRun({ attempts, deliveries, log, lostAtMs }: ClientRun): Violation[] {
   const undisturbed = lostAtMs === null;
   return [
-    ...nothingInvented(attempts, [...deliveries, ...log]),
-    ...oneMessagePerOffset(attempts, [...deliveries, ...log]),
-    ...orderWithinQueue(attempts),
-    ...storedOnce({ sends: undisturbed ? attempts : attempts.flatMap(withHiddenTries), stored: log }),
-    ...atAcknowledgedOffset(attempts.filter(isAcknowledgedAtPlace), log),
+    ...checkNoUnsentMessages(attempts, [...deliveries, ...log]),
+    ...checkOneMessagePerOffset(attempts, [...deliveries, ...log]),
+    ...checkOrderWithinQueue(attempts),
+    ...checkStoredOnce({ sends: undisturbed ? attempts : attempts.flatMap(withHiddenTries), stored: log }),
+    ...checkAtAcknowledgedOffset(attempts.filter(isAcknowledgedWithOffset), log),
     ...(undisturbed ? disturbances(attempts, deliveries) : []),
   ];
 }

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { fc } from '../../../../reference-impl/base/fast-check.fixture.ts';
 import { correctRun } from './correct-run.fixture.ts';
-import { Tally } from './tally.ts';
+import { LedgerTally } from './tally.ts';
 
 test('a tally matches a scan of all rows, whether acknowledgements or deliveries arrive first', () => {
   const runs = fc.record({ seed: fc.integer(), read: fc.nat(100), deliveredFirst: fc.boolean() });
@@ -10,7 +10,7 @@ test('a tally matches a scan of all rows, whether acknowledgements or deliveries
     fc.property(runs, ({ seed, read, deliveredFirst }) => {
       const { attempts, log } = correctRun(seed, 60);
       const deliveries = log.slice(0, read);
-      const tally = new Tally();
+      const tally = new LedgerTally();
       if (deliveredFirst) for (const row of deliveries) tally.delivered(row);
       for (const row of attempts) tally.attempted(row);
       if (!deliveredFirst) for (const row of deliveries) tally.delivered(row);

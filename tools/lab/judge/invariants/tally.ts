@@ -1,7 +1,7 @@
 import type { SendAttempt, Delivery, OutcomeKind } from '../history/ledger.ts';
 
 /** Running totals of a ledger, updated as rows arrive, so that frequent polls need not scan all rows. */
-export class Tally {
+export class LedgerTally {
   readonly #outcomes = new Map<string, number>();
   readonly #delivered = new Set<string>();
   readonly #undelivered = new Set<string>();

@@ -1,29 +1,36 @@
-import { isOn } from '../../../base/input/settings-file.ts';
-import { type Check, checksIf } from '../checks.ts';
-import { redeliveryMs } from '../deadlines.ts';
-import { displacementsIn } from '../displacement.ts';
-import { droppedCopies } from '../dropped-copies.ts';
-import { keyRows, keysOf, type Send, type SendReceipt, type Violation, violationsOf } from '../history/ledger.ts';
+import { isSettingTrue } from '../../../base/input/settings-file.ts';
+import { type CheckName, checksIfEvidence } from '../checks.ts';
+import { redeliveryDeadlineMs } from '../deadlines.ts';
+import { createDisplacementFinder } from '../displacement.ts';
+import { droppedCopyWindows } from '../dropped-copies.ts';
+import {
+  keyRows,
+  keysOf,
+  type SendRow,
+  type SendReceipt,
+  type Violation,
+  violationsFromRows,
+} from '../history/ledger.ts';
 import { masterTerms } from '../history/master-terms.ts';
 import type { MessagesInput } from '../history/messages-reading.ts';
 import type { GroupEvidence } from '../history/reading.ts';
-import { hasPlace, isAcknowledged, isReceipt } from '../history/rows.ts';
-import type { Earlier, MessageStatus } from '../message-status.ts';
-import type { MasterRead } from './master-read.ts';
+import { hasQueueOffset, isAcknowledged, isReceipt } from '../history/rows.ts';
+import type { EarlierFindings, MessageStatus } from '../message-status.ts';
+import type { MasterContents } from './master-read.ts';
 
 /** Decides whether the stored messages have reached their consumers. */
-export class Consumption {
+export class ConsumptionCheck {
   readonly #reading: MessagesInput;
-  readonly #read: MasterRead;
-  readonly #earlier: Earlier;
+  readonly #read: MasterContents;
+  readonly #earlier: EarlierFindings;
   readonly #isWhole: boolean;
   readonly #consumed: ReadonlySet<string>;
-  /** When a consumer failed each message. */
+  /** For each message that a consumer failed to process, the time of that failure. */
   readonly #sentBackMs: ReadonlyMap<string, number>;
-  readonly #displacementOf: ReturnType<typeof displacementsIn>;
+  readonly #displacementOf: ReturnType<typeof createDisplacementFinder>;
 
-  /** @param isWhole no message is missing, and no invariant is violated */
-  constructor(reading: MessagesInput, read: MasterRead, earlier: Earlier, isWhole: boolean) {
+  /** @param isWhole true if no message is missing and no invariant is violated */
+  constructor(reading: MessagesInput, read: MasterContents, earlier: EarlierFindings, isWhole: boolean) {
     const { deliveries = [], failed = [], group } = reading;
     this.#reading = reading;
     this.#read = read;
@@ -31,32 +38,32 @@ export class Consumption {
     this.#isWhole = isWhole;
     this.#consumed = keysOf(deliveries);
     this.#sentBackMs = new Map(failed.map(({ key, readMs }) => [key, readMs]));
-    this.#displacementOf = displacementsIn([...deliveries.filter(hasPlace), ...failed], group);
+    this.#displacementOf = createDisplacementFinder([...deliveries.filter(hasQueueOffset), ...failed], group);
   }
 
   has(key: string): boolean {
     return this.#consumed.has(key);
   }
 
-  get checked(): Check[] {
+  get checked(): CheckName[] {
     const { sends, deliveredUntilMs } = this.#reading;
-    const isAnyOwed = sends.some((send) => isAcknowledged(send) && this.#isOwed(send));
+    const isAnyDeliveryRequired = sends.some((send) => isAcknowledged(send) && this.#isDeliveryRequired(send));
     return [
-      ...checksIf(isAnyOwed, 'no-skip'),
-      ...checksIf(deliveredUntilMs === Infinity && this.#sentBackMs.size > 0, 'retry-delivered'),
+      ...checksIfEvidence(isAnyDeliveryRequired, 'no-skip'),
+      ...checksIfEvidence(deliveredUntilMs === Infinity && this.#sentBackMs.size > 0, 'retry-delivered'),
     ];
   }
 
   /**
-   * What the reading shows of a stored message.
-   * @param found its status if no consumer lacks it
-   * @param id for a POP or retried message that was not delivered
+   * Returns the status of a stored message, taking into account whether a consumer received it.
+   * @param found the status to return if no delivery is missing
+   * @param id the violation id for a POP or retried message that was not delivered
    */
-  statusOf(send: Send, found: MessageStatus, id: string | undefined): MessageStatus {
+  statusOf(send: SendRow, found: MessageStatus, id: string | undefined): MessageStatus {
     const { key } = send;
     if (this.has(key)) return found;
     if (send.kind === 'pop') return { ...found, id, state: 'missing', isIntact: true };
-    if (!this.#isOwed(send) || !this.#blamesConsumers) return found;
+    if (!this.#isDeliveryRequired(send) || !this.#blamesConsumers) return found;
     const sentBackMs = this.#sentBackMs.get(key);
     if (sentBackMs !== undefined) {
       const missing: MessageStatus = { ...found, kind: 'retry', id, state: 'missing' };
@@ -64,7 +71,7 @@ export class Consumption {
       return retry === undefined ? { ...missing, isIntact: true } : { ...missing, send: retry, isCopy: true };
     }
     const row = this.#read.rowOf(key);
-    const displacement = row !== undefined && hasPlace(row) ? this.#displacementOf(row) : undefined;
+    const displacement = row !== undefined && hasQueueOffset(row) ? this.#displacementOf(row) : undefined;
     return {
       key,
       kind: 'delivery',
@@ -74,40 +81,49 @@ export class Consumption {
     };
   }
 
-  /** Once the senders have stopped for good, consumers must also get the stored messages that were not acknowledged. */
+  /**
+   * Returns a violation for stored but unacknowledged messages that no consumer received. This applies only once the
+   * senders have stopped for good.
+   */
   skippedWithoutAcknowledgement(): Violation[] {
     const { sends, deliveredUntilMs, untilMs } = this.#reading;
     if (deliveredUntilMs !== Infinity || untilMs !== undefined || !this.#isWhole) return [];
     const skipped = keysOf(this.#read.rows)
       .difference(this.#consumed)
       .difference(keysOf(sends.filter(isAcknowledged)));
-    return violationsOf('no-skip', keyRows(skipped), 'readable messages without an acknowledgement were not delivered');
+    return violationsFromRows(
+      'no-skip',
+      keyRows(skipped),
+      'readable messages without an acknowledgement were not delivered',
+    );
   }
 
   /**
-   * A consumer skips the messages that reuse the offsets of lost ones, so deliveries count only if nothing else is
-   * wrong. Continuing traffic outlasts allowed losses, and so is judged offset by offset.
+   * Whether an undelivered message counts as a violation. A consumer skips the messages that reuse the offsets of lost
+   * messages, so it counts only if nothing else is wrong. Traffic that continues after allowed losses is the exception:
+   * it is judged offset by offset.
    */
   get #blamesConsumers(): boolean {
     return this.#isWhole || this.#reading.untilMs !== undefined;
   }
 
   /**
-   * A reading between faults does not wait for consumers. It requires what an earlier one has found, except retries.
+   * Whether a message must have been delivered by now. A check between faults does not wait for consumers. It requires
+   * the delivery only of messages that an earlier check found, except for retries.
    */
-  #isOwed({ key, sentMs = 0, answeredMs = 0 }: Send): boolean {
+  #isDeliveryRequired({ key, sentMs = 0, answeredMs = 0 }: SendRow): boolean {
     const { consumedSinceMs = 0, deliveredUntilMs = -Infinity, untilMs = -Infinity } = this.#reading;
     if (sentMs < consumedSinceMs) return false;
     if (answeredMs < deliveredUntilMs) return true;
     const storedMs = this.#earlier.places.get(key)?.storedMs ?? Infinity;
-    return !this.#sentBackMs.has(key) && storedMs + redeliveryMs < untilMs;
+    return !this.#sentBackMs.has(key) && storedMs + redeliveryDeadlineMs < untilMs;
   }
 
   /**
-   * A retry is a new message with its own place in a log. Undefined if nothing shows that it was stored and then
-   * erased.
+   * Returns a send row for a message's retry, which is a new message with its own commit log offset. Returns undefined
+   * unless the retry is known to have been stored and then erased.
    */
-  #erasedRetryOf(original: Send, atMs: number): SendReceipt | undefined {
+  #erasedRetryOf(original: SendRow, atMs: number): SendReceipt | undefined {
     const { retried, erasedRetries, group } = this.#reading;
     if (!isReceipt(original) || retried?.has(original.key) !== false) return undefined;
     const offsetMsgId = erasedRetries?.get(original.key) ?? null;
@@ -118,12 +134,15 @@ export class Consumption {
   }
 }
 
-/** The address of the master at that time, if it then lost its transient store pool, whose messages no file shows. */
+/**
+ * Returns the address of the master at `atMs`, if it then crashed and lost its transient store pool. Messages lost from
+ * that pool leave no trace in any file.
+ */
 function masterThatLostPool({ history, name, brokers, durability }: GroupEvidence, atMs: number): string | undefined {
   const master = masterTerms(history, name).findLast(({ seenMs }) => seenMs <= atMs)?.broker;
   if (master === undefined || durability === undefined) return undefined;
-  const isPooled = durability.brokers.get(master)?.some((settings) => isOn(settings.transientStorePoolEnable));
-  const hasCrashed = droppedCopies(history, durability).some(
+  const isPooled = durability.brokers.get(master)?.some((settings) => isSettingTrue(settings.transientStorePoolEnable));
+  const hasCrashed = droppedCopyWindows(history, durability).some(
     ({ event, broker, afterMs, untilMs }) =>
       event !== 'failover' && broker === master && afterMs < atMs && atMs <= untilMs,
   );

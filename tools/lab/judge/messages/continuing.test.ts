@@ -3,12 +3,12 @@ import { test } from 'node:test';
 import { offsetMsgId } from '../../../../reference-impl/message/ids.ts';
 import type { Settings } from '../../../base/input/settings-file.ts';
 import type { TimedDelivery } from '../invariants/timers.ts';
-import { type MessageKind, parseLeftOut, partsFor } from '../../traffic/workload/kinds.ts';
+import { type MessageKind, parseExcludedParts, workloadPartsForRelease } from '../../traffic/workload/kinds.ts';
 import type { MessagesReading } from '../history/messages-reading.ts';
 import { checkMessages } from '../invariants/checker.ts';
 import { keysOf, type SendAttempt } from '../history/ledger.ts';
 import { allAck, begins, failover, fault } from '../history/timeline.fixture.ts';
-import type { Timed } from '../history/events.ts';
+import type { TimedEvent } from '../history/events.ts';
 import { judgeHistory } from '../judge.ts';
 
 /** The message number `n` of its kind is sent at `n` seconds. */
@@ -159,8 +159,13 @@ test('a timer that is stored twice is found, counted, and a violation unless rep
 });
 
 test('release 4 gets only its own kinds, and a misspelt kind is refused', () => {
-  assert.deepEqual(partsFor('old', parseLeftOut('batch, quiet')), ['ordinary', 'ordered', 'delayed', 'transactional']);
-  assert.throws(() => parseLeftOut('timers'), /"timers" cannot be left out.*timer/);
+  assert.deepEqual(workloadPartsForRelease('old', parseExcludedParts('batch, quiet')), [
+    'ordinary',
+    'ordered',
+    'delayed',
+    'transactional',
+  ]);
+  assert.throws(() => parseExcludedParts('timers'), /"timers" cannot be left out.*timer/);
 });
 
 test('the last reading requires that the pull consumers have every served message, intact', () => {
@@ -221,7 +226,7 @@ test('a retry may be lost only where a message that was sent at the same moment 
 });
 
 /** Whether a retry from 99 s is lost. Its master's log has kept a message at offset 900. */
-function isRetryLost(erasedId: string | null, events: Timed[], settings: Settings = {}): boolean {
+function isRetryLost(erasedId: string | null, events: TimedEvent[], settings: Settings = {}): boolean {
   const names = ['broker-a-0', 'broker-a-1'];
   const group = {
     name: 'broker-a',

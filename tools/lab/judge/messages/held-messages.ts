@@ -1,36 +1,47 @@
-// How far the messages have come that a background service of the broker must deliver.
-import { overtakenMs } from '../deadlines.ts';
-import { type FollowUp, groupBy, keysOf, type Send } from '../history/ledger.ts';
+// Tracks the delivery of messages that depend on a background service of the broker: timers, transactions, retries and
+// POP redeliveries.
+import { lostAfterOvertakenMs } from '../deadlines.ts';
+import { type MessageFollowUp, groupBy, keysOf, type SendRow } from '../history/ledger.ts';
 import type { MessagesInput } from '../history/messages-reading.ts';
 import { deliveryKindOf, isAcknowledged } from '../history/rows.ts';
-import { queueOf } from './master-read.ts';
+import { messageQueueKey } from './master-read.ts';
 
-export interface Progress {
-  /** The earliest time of its last delivery. */
+export interface DeliveryProgress {
+  /** The earliest time at which the message's last delivery could happen. */
   readonly dueMs: number;
   readonly arrivedMs: number | undefined;
   readonly isRecalled?: boolean;
-  /** A background service had to deliver it, so its arrival shows how far that service had come. */
+  /**
+   * True if a background service had to deliver the message, so that its arrival shows how far that service had
+   * progressed.
+   */
   readonly wasHeld: boolean;
 }
 
-/** The progress of each acknowledged message, by key. Empty for traffic that records no follow-ups. */
-export function progressOf({
+/**
+ * Returns the delivery progress of each acknowledged message, by key. The map is empty for traffic that records no
+ * follow-ups.
+ */
+export function deliveryProgressByKey({
   sends,
   stored,
   followUps,
-}: Pick<MessagesInput, 'sends' | 'stored' | 'followUps'>): Map<string, Progress> {
+}: Pick<MessagesInput, 'sends' | 'stored' | 'followUps'>): Map<string, DeliveryProgress> {
   if (followUps === undefined) return new Map();
   const storedTimes = new Map(stored?.map(({ key, storedMs }) => [key, storedMs]));
   const byKey = groupBy(followUps, ({ key }) => key);
-  const progress = (send: Send) => progressOfSend(send, byKey.get(send.key) ?? [], storedTimes.get(send.key));
+  const progress = (send: SendRow) => progressOfSend(send, byKey.get(send.key) ?? [], storedTimes.get(send.key));
   return new Map(sends.filter(isAcknowledged).map((send) => [send.key, progress(send)]));
 }
 
-function progressOfSend(send: Send, followUps: readonly FollowUp[], storedMs: number | undefined): Progress {
+function progressOfSend(
+  send: SendRow,
+  followUps: readonly MessageFollowUp[],
+  storedMs: number | undefined,
+): DeliveryProgress {
   const { answeredMs = 0, dueMs = answeredMs } = send;
   const kind = deliveryKindOf(send);
-  const first = (wanted: FollowUp['what']) => followUps.find(({ what }) => what === wanted);
+  const first = (wanted: MessageFollowUp['what']) => followUps.find(({ what }) => what === wanted);
   if (kind === 'transaction') return { dueMs, arrivedMs: storedMs, wasHeld: first('asked') !== undefined };
   if (kind === 'retry') {
     const failed = followUps.findLast(({ what }) => what === 'failed');
@@ -46,30 +57,33 @@ function progressOfSend(send: Send, followUps: readonly FollowUp[], storedMs: nu
   return { dueMs, arrivedMs: storedMs, isRecalled: first('recalled') !== undefined, wasHeld: true };
 }
 
-/** Returns whether a message that was due later than a missing one arrived long ago. */
-export function overtakenIn(reading: MessagesInput, progress: ReadonlyMap<string, Progress>): (send: Send) => boolean {
+/** Returns a predicate that is true for a missing message if a message that was due after it arrived long ago. */
+export function createOvertakenPredicate(
+  reading: MessagesInput,
+  progress: ReadonlyMap<string, DeliveryProgress>,
+): (send: SendRow) => boolean {
   const { readMs = 0, followUps } = reading;
   if (followUps === undefined) return overtakenInQueue(reading);
   const passedMs = [...progress.values()]
-    .filter(({ wasHeld, arrivedMs = Infinity }) => wasHeld && arrivedMs + overtakenMs < readMs)
+    .filter(({ wasHeld, arrivedMs = Infinity }) => wasHeld && arrivedMs + lostAfterOvertakenMs < readMs)
     .reduce((latest, { dueMs }) => Math.max(latest, dueMs), -Infinity);
   return ({ key }) => (progress.get(key)?.dueMs ?? Infinity) < passedMs;
 }
 
 /**
- * Where several brokers and services deliver, only a message that was sent later to the same queue shows their
- * progress.
+ * Like `createOvertakenPredicate`, for traffic that several brokers and services deliver. There, only a message that
+ * was sent later to the same queue shows how far delivery has progressed.
  */
-function overtakenInQueue({ sends, stored, readMs = 0 }: MessagesInput): (send: Send) => boolean {
-  const old = keysOf((stored ?? []).filter(({ storedMs = Infinity }) => storedMs + overtakenMs < readMs));
+function overtakenInQueue({ sends, stored, readMs = 0 }: MessagesInput): (send: SendRow) => boolean {
+  const old = keysOf((stored ?? []).filter(({ storedMs = Infinity }) => storedMs + lostAfterOvertakenMs < readMs));
   const arrived = sends.filter(({ key, dueMs }) => dueMs !== undefined && old.has(key));
-  const queues = Map.groupBy(arrived, queueOf);
+  const queues = Map.groupBy(arrived, messageQueueKey);
   return (send) => {
     const { answeredMs = Infinity, dueMs = Infinity } = send;
-    const overtakes = (other: Send) => (other.sentMs ?? 0) > answeredMs && (other.dueMs ?? 0) > dueMs;
+    const overtakes = (other: SendRow) => (other.sentMs ?? 0) > answeredMs && (other.dueMs ?? 0) > dueMs;
     // The sends are in the order of their responses, so the search can end at the first that is not later.
     const last = queues
-      .get(queueOf(send))
+      .get(messageQueueKey(send))
       ?.findLast((other) => (other.answeredMs ?? 0) <= answeredMs || overtakes(other));
     return last !== undefined && overtakes(last);
   };

@@ -1,36 +1,36 @@
-// Decides what a reading shows of each acknowledged message.
-import { redeliveryMs } from '../deadlines.ts';
-import { keysOf, type Send } from '../history/ledger.ts';
-import { type MessagesInput, tolerates } from '../history/messages-reading.ts';
-import { deliveryKindOf, isAcknowledged, isHeld, isReceipt, isRolledBack } from '../history/rows.ts';
-import type { Earlier, MessageStatus } from '../message-status.ts';
-import type { Consumption } from './consumption.ts';
-import { overtakenIn, progressOf } from './held-messages.ts';
-import { type MasterRead, queueOf } from './master-read.ts';
+// Determines the state of each acknowledged message in one check.
+import { redeliveryDeadlineMs } from '../deadlines.ts';
+import { keysOf, type SendRow } from '../history/ledger.ts';
+import { type MessagesInput, isAnomalyTolerated } from '../history/messages-reading.ts';
+import { deliveryKindOf, isAcknowledged, isHeldBackMessage, isReceipt, isRolledBack } from '../history/rows.ts';
+import type { EarlierFindings, MessageStatus } from '../message-status.ts';
+import type { ConsumptionCheck } from './consumption.ts';
+import { createOvertakenPredicate, deliveryProgressByKey } from './held-messages.ts';
+import { type MasterContents, messageQueueKey } from './master-read.ts';
 
-export function statusesOf(
+export function messageStatuses(
   reading: MessagesInput,
-  read: MasterRead,
-  consumption: Consumption,
-  earlier: Earlier,
+  read: MasterContents,
+  consumption: ConsumptionCheck,
+  earlier: EarlierFindings,
 ): MessageStatus[] {
   const { sends, stored, standing, sacrificed, truncated, logKeys, marks, untilMs } = reading;
-  const progress = progressOf(reading);
-  const isOvertaken = overtakenIn(reading, progress);
+  const progress = deliveryProgressByKey(reading);
+  const isOvertaken = createOvertakenPredicate(reading, progress);
 
-  /** The `id` by which known issues tell the losses of continuing traffic apart. */
-  function causeOf({ key }: Send, isGone: boolean): string | undefined {
+  /** Returns the violation `id` by which known issues distinguish the kinds of loss in continuing traffic. */
+  function causeOf({ key }: SendRow, isGone: boolean): string | undefined {
     if (untilMs === undefined) return marks?.id;
     if (truncated?.has(key)) return 'delivery-truncated';
     return isGone ? 'skipped' : 'stalled';
   }
 
-  function missingState(send: Send, isGone: boolean): MessageStatus['state'] {
+  function missingState(send: SendRow, isGone: boolean): MessageStatus['state'] {
     if (isGone || marks?.isOvertaken) return 'gone';
     return read.isInDoubt(send) ? 'unserved' : 'missing';
   }
 
-  function statusOf(send: Send): MessageStatus {
+  function statusOf(send: SendRow): MessageStatus {
     const { key } = send;
     const kind = deliveryKindOf(send);
     const receipt = isReceipt(send) && !send.isProtected ? send : undefined;
@@ -45,7 +45,7 @@ export function statusesOf(
       return { ...found, isIntact, state: followed.isRecalled ? 'deleted' : missingState(send, isOvertaken(send)) };
     }
     if (read.has(send)) return consumption.statusOf(send, found, causeOf(send, false));
-    if (tolerates(reading, 'drained-stores') && consumption.has(key)) return found;
+    if (isAnomalyTolerated(reading, 'drained-stores') && consumption.has(key)) return found;
     if (sacrificed?.has(key) || read.isDeleted(send)) return { ...found, state: 'deleted' };
     if (kind === 'message' || kind === 'pop')
       return { ...found, kind: 'message', id: marks?.id, state: missingState(send, read.isGone(send)) };
@@ -53,11 +53,12 @@ export function statusesOf(
     return { ...found, id: causeOf(send, isGone), state: missingState(send, isGone) };
   }
 
-  function withLog(status: MessageStatus, send: Send): MessageStatus {
+  function withLog(status: MessageStatus, send: SendRow): MessageStatus {
     if (!logKeys?.has(send.key)) return status;
     if (status.isCopy) return { ...status, traits: ['in-log'] };
-    // A held message is written again when it is due, and an allowed loss can cost that record alone.
-    const isIntact = read.has(send) || (!isHeld(send) && !read.mayBeLeftOver(send));
+    // A timer, delayed or transactional message is written a second time when it is released, and an allowed loss can
+    // remove just that second record.
+    const isIntact = read.has(send) || (!isHeldBackMessage(send) && !read.mayBeLeftOver(send));
     return { ...status, ...(isReceipt(send) && { send }), traits: ['in-log'], ...(isIntact && { isIntact }) };
   }
 
@@ -68,26 +69,30 @@ export function statusesOf(
     if (status.state === 'found' || !isQueueEmpty(send)) return status;
     return Object.assign(status, { traits: [...(status.traits ?? []), 'empty-queue'] });
   });
-  // After a reported loss, a consumer that is ahead of its queue is a consequence.
+  // After a loss has been reported, ignore messages skipped by a consumer that was ahead of its queue. That is a
+  // consequence of the loss.
   return statuses.filter(({ id }) => !(earlier.hasLoss && id === 'consumer-ahead'));
 }
 
 /**
- * A transaction check or a POP redelivery takes longer than most faults, so a reading between faults leaves out younger
- * ones.
+ * Returns the time from which a message must have arrived. A transaction check or a POP redelivery takes longer than
+ * most faults, so a check between faults leaves out recent messages that still wait for either.
  */
-function dueMsOf(send: Send, read: MasterRead, consumption: Consumption): number {
+function dueMsOf(send: SendRow, read: MasterContents, consumption: ConsumptionCheck): number {
   const { kind, key, answeredMs = 0, dueMs = 0 } = send;
   const isUndecided = kind === 'transactional' && !read.has(send);
   const isInvisible = kind === 'pop' && read.has(send) && !consumption.has(key);
-  return Math.max(dueMs, answeredMs + (isUndecided || isInvisible ? redeliveryMs : 0));
+  return Math.max(dueMs, answeredMs + (isUndecided || isInvisible ? redeliveryDeadlineMs : 0));
 }
 
-/** Returns whether a master that was read whole serves no acknowledged message in the queue of a send. */
-function emptyQueuesIn(reading: MessagesInput): (send: Send) => boolean {
+/**
+ * Returns a predicate that is true for a send if the master, read in full, serves no acknowledged message in that
+ * send's queue.
+ */
+function emptyQueuesIn(reading: MessagesInput): (send: SendRow) => boolean {
   const { sends, stored, standing } = reading;
-  if (standing === undefined || !tolerates(reading, 'slow-queues')) return () => false;
+  if (standing === undefined || !isAnomalyTolerated(reading, 'slow-queues')) return () => false;
   const acknowledged = keysOf(sends.filter(isAcknowledged));
-  const served = new Set(stored?.filter(({ key }) => acknowledged.has(key)).map(queueOf));
-  return (send) => !served.has(queueOf(send));
+  const served = new Set(stored?.filter(({ key }) => acknowledged.has(key)).map(messageQueueKey));
+  return (send) => !served.has(messageQueueKey(send));
 }

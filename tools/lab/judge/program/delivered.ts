@@ -1,29 +1,32 @@
-// Decides what a consumer group has done with the messages that it received, and whether those that wait are overdue.
+// Decides what a consumer group has done with the messages that it received, and whether any pending commit or retry is
+// overdue.
 import { parseDelayLevels } from '../../../../reference-impl/store/queues/delay-levels.ts';
 import {
   deadLetterPrefix,
-  queueName,
+  groupQueueName,
   retryPrefix,
   type Subscription,
   type TappedDelivery,
-  type Traffic,
+  type ProgramTraffic,
 } from './traffic.ts';
-import { clientRecoveryMs, isOverdue, listenerMs } from '../deadlines.ts';
-import type { Observed } from './evidence.ts';
-import type { Message } from './storage.ts';
+import { clientRecoveryMs, isOverdue, consumerCommitDeadlineMs } from '../deadlines.ts';
+import type { ProgramObservations } from './evidence.ts';
+import type { ProgramMessage } from './storage.ts';
 
 /**
- * - `committed`: the group has committed an offset beyond it, or has acknowledged it. `uncommitted`: not yet. `stuck`:
- * not by the deadline.
- * - `late`: only in responses that the consumer may have discarded.
+ * The state of a message that was delivered to a consumer group.
+ *
+ * - `committed`: the group has committed an offset beyond the message, or has acknowledged it.
+ * - `uncommitted`, `stuck`: the group has not committed it yet, or did not by the deadline.
+ * - `late`: it arrived only in responses that the consumer may have discarded.
  * - `received`: the group commits nothing to the brokers, as with broadcasting.
- * - `retrying`, `retryDue`: the group rejected it, and its retry is due after the period, or within it.
- * - `retryOverdue`, `popOverdue`: it did not come back by the deadline.
- * - `deadLetter`, `retryLost`: the group sent it back, and the master has given up, or lacks the retry.
- * - `backlog`, `stalled`, `displaced`: its retry is in the retry topic, and undelivered. `Receipt` describes these
- * states.
+ * - `retrying`, `retryDue`: the group rejected it, and its retry is due after the observed period, or within it.
+ * - `retryOverdue`, `popOverdue`: it was not redelivered by the deadline.
+ * - `deadLetter`, `retryLost`: the group sent it back, and the master has given up on it, or lacks the retry.
+ * - `backlog`, `stalled`, `displaced`: its retry is in the retry topic but was not delivered. `GroupReceipt` describes
+ *   these states.
  */
-export interface Delivered {
+export interface DeliveredMessageState {
   readonly state:
     | 'committed'
     | 'uncommitted'
@@ -39,7 +42,7 @@ export interface Delivered {
     | 'backlog'
     | 'stalled'
     | 'displaced';
-  /** When a broker should deliver it again. */
+  /** The time at which a broker should deliver the message again. */
   readonly dueMs?: number;
 }
 
@@ -50,10 +53,10 @@ const defaultDelaysMs = parseDelayLevels('1s 5s 10s 30s 1m 2m 3m 4m 5m 6m 7m 8m 
 const defaultInvisibleMs = 60_000;
 
 /**
- * When a group last received or committed one of these deliveries. Its deadlines run from then, so a slow consumer
- * misses none.
+ * Returns when a consumer group last received or committed one of these deliveries. The group's deadlines are counted
+ * from that time, so that a slow consumer does not miss them.
  */
-export function lastProgressMs(deliveries: readonly TappedDelivery[], traffic: Traffic): number {
+export function lastConsumerProgressMs(deliveries: readonly TappedDelivery[], traffic: ProgramTraffic): number {
   return deliveries.reduce(
     (latest, delivery) => Math.max(latest, committedMs(delivery, traffic) ?? delivery.atMs),
     -Infinity,
@@ -65,18 +68,21 @@ export function visibleAgainMs({ atMs, invisible }: TappedDelivery): number {
   return invisible?.[0]?.untilMs ?? atMs + defaultInvisibleMs;
 }
 
-/** @param ofGroup all deliveries to the subscription's group, in order */
-export function deliveredStates(
+/**
+ * Returns a function that gives the state of a message that was delivered to this subscription.
+ * @param ofGroup all deliveries to the subscription's group, in order
+ */
+export function createDeliveredStateResolver(
   { group, topic, receivers, isClusteredPush }: Subscription,
   ofGroup: readonly TappedDelivery[],
   progressMs: number,
-  observed: Observed,
-): (message: Message, deliveries: readonly TappedDelivery[]) => Delivered {
+  observed: ProgramObservations,
+): (message: ProgramMessage, deliveries: readonly TappedDelivery[]) => DeliveredMessageState {
   const { traffic } = observed;
   const commits =
     isClusteredPush ||
     ofGroup.some((delivery) => delivery.topic === topic && typeof queueOf(delivery, traffic)?.committed === 'number');
-  const queues = [...Map.groupBy(ofGroup, (delivery) => queueName(group, delivery)).values()];
+  const queues = [...Map.groupBy(ofGroup, (delivery) => groupQueueName(group, delivery)).values()];
   const hasStopped = queues.some((queue) => isStuck(queue, progressMs, observed));
   return (message, deliveries) => {
     const last = deliveries.findLast(({ isLate }) => !isLate) ?? deliveries.at(-1)!;
@@ -93,12 +99,12 @@ export function deliveredStates(
 }
 
 function sentBack(
-  { copies }: Message,
+  { copies }: ProgramMessage,
   { group, reconsumeTimes, sentBackMs = 0 }: TappedDelivery,
   deliveries: readonly TappedDelivery[],
   progressMs: number,
-  { traffic, unread, period }: Observed,
-): Delivered {
+  { traffic, unread, period }: ProgramObservations,
+): DeliveredMessageState {
   const retries = copies.filter(
     (copy) => (copy.heldFor ?? copy.topic) === retryPrefix + group && copy.reconsumeTimes > reconsumeTimes,
   );
@@ -109,7 +115,7 @@ function sentBack(
   const dueMs = sentBackMs + (delaysMs[held?.queueId ?? 0] ?? 0);
   if (released !== undefined) {
     if (deliveries.some((delivery) => delivery.reconsumeTimes >= released.reconsumeTimes)) return { state: 'late' };
-    if ((traffic.progress.get(queueName(group, released))?.position ?? 0) > released.queueOffset)
+    if ((traffic.progress.get(groupQueueName(group, released))?.position ?? 0) > released.queueOffset)
       return { state: 'displaced' };
     return { state: isOverdue(Math.max(dueMs, progressMs), period, clientRecoveryMs) ? 'stalled' : 'backlog' };
   }
@@ -123,8 +129,8 @@ function sentBack(
 function unacknowledged(
   { atMs, invisible = [{ fromMs: atMs, untilMs: atMs + defaultInvisibleMs }] }: TappedDelivery,
   progressMs: number,
-  { period }: Observed,
-): Delivered {
+  { period }: ProgramObservations,
+): DeliveredMessageState {
   const { fromMs: changedMs, untilMs: dueMs } = invisible.at(-1)!;
   if (isOverdue(Math.max(dueMs, progressMs), period, clientRecoveryMs)) return { state: 'popOverdue' };
   // A consumer rejects a message by changing its invisible time. A late or repeated change asks for more time to
@@ -135,21 +141,26 @@ function unacknowledged(
 }
 
 /**
- * Whether a group has stopped committing in one queue. Some consumers commit only after a number of messages or
- * minutes, so the queue must also have gone on delivering for twice as long as its first commit took.
+ * Whether a consumer group has stopped committing in one queue. Some consumers commit only after a number of messages
+ * or minutes. So, besides the deadline, the queue must have kept delivering uncommitted messages for twice as long as
+ * its first commit took.
  */
-function isStuck(ofQueue: readonly TappedDelivery[], progressMs: number, { traffic, period }: Observed): boolean {
+function isStuck(
+  ofQueue: readonly TappedDelivery[],
+  progressMs: number,
+  { traffic, period }: ProgramObservations,
+): boolean {
   if (!isOverdue(progressMs, period, clientRecoveryMs)) return false;
   const first = ofQueue[0]!;
   const last = ofQueue.at(-1)!;
   const firstCommitMs = committedMs(first, traffic);
   const oldest = ofQueue.find((delivery) => delivery.broker === last.broker && !isCommitted(delivery, traffic));
   if (oldest === undefined) return false;
-  if (firstCommitMs === undefined) return isOverdue(progressMs, period, listenerMs);
+  if (firstCommitMs === undefined) return isOverdue(progressMs, period, consumerCommitDeadlineMs);
   return last.atMs - oldest.atMs > 2 * (firstCommitMs - first.atMs);
 }
 
-function isCommitted(delivery: TappedDelivery, traffic: Traffic): boolean {
+function isCommitted(delivery: TappedDelivery, traffic: ProgramTraffic): boolean {
   return (
     delivery.isAcknowledged ??
     ((queueOf(delivery, traffic)?.committed ?? 0) > delivery.queueOffset ||
@@ -157,7 +168,7 @@ function isCommitted(delivery: TappedDelivery, traffic: Traffic): boolean {
   );
 }
 
-function committedMs(delivery: TappedDelivery, traffic: Traffic): number | undefined {
+function committedMs(delivery: TappedDelivery, traffic: ProgramTraffic): number | undefined {
   const { commits = [] } = queueOf(delivery, traffic) ?? {};
   // A busy queue has about as many commits as messages, so a binary search skips those before the delivery.
   let from = 0;
@@ -171,6 +182,6 @@ function committedMs(delivery: TappedDelivery, traffic: Traffic): number | undef
   return commits[from]?.[0];
 }
 
-function queueOf(delivery: TappedDelivery, { progress }: Traffic) {
-  return progress.get(queueName(delivery.group, delivery));
+function queueOf(delivery: TappedDelivery, { progress }: ProgramTraffic) {
+  return progress.get(groupQueueName(delivery.group, delivery));
 }

@@ -1,10 +1,10 @@
-import { oneLine } from '../../../base/text/one-line.ts';
-import { counted } from '../../../base/text/units.ts';
+import { toPrintableLine } from '../../../base/text/one-line.ts';
+import { countWithNoun } from '../../../base/text/units.ts';
 import type { Doubt } from './result.ts';
 
 export function doubtText(doubt: Doubt): string {
-  const names = 'names' in doubt ? oneLine(doubt.names.join(', ')) : '';
-  const messages = 'count' in doubt ? counted(doubt.count, 'message') : '';
+  const names = 'names' in doubt ? toPrintableLine(doubt.names.join(', ')) : '';
+  const messages = 'count' in doubt ? countWithNoun(doubt.count, 'message') : '';
   return {
     'no-events':
       'The program announced the JSON protocol, but printed no event. Flush standard output after each line.',

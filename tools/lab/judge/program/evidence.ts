@@ -1,5 +1,5 @@
 import type { ProgramEvents } from './program-history.ts';
-import type { Copy, Traffic } from './traffic.ts';
+import type { StoredCopy, ProgramTraffic } from './traffic.ts';
 import type { BaseReading, GroupEvidence } from '../history/reading.ts';
 
 export interface ProgramLimits {
@@ -11,24 +11,27 @@ export interface ProgramLimits {
   queueOutageMs?: number;
 }
 
-/** What the lab has seen of a program and of its messages. */
-export interface Observed {
+/** Everything that the lab has observed of a user's program and its messages. */
+export interface ProgramObservations {
   readonly events: ProgramEvents;
-  readonly traffic: Traffic;
-  /** Every copy that the master returned. */
-  readonly log: readonly Copy[];
-  /** The topics that the master did not return. */
+  readonly traffic: ProgramTraffic;
+  /** Every stored copy of a message that the master returned. */
+  readonly log: readonly StoredCopy[];
+  /** The topics whose messages could not be read from the master. */
   readonly unread: readonly string[];
-  /** Messages that were acknowledged after `endMs` are not judged. `readMs`: when the lab began to read `log`. */
+  /**
+   * The observed period. The fault occurred at `faultMs`, and messages that were acknowledged after `endMs` are not
+   * judged. `readMs` is when the lab began to read `log`.
+   */
   readonly period: { readonly faultMs: number; readonly endMs: number; readonly readMs: number };
 }
 
-export interface ProgramEvidence extends Observed, BaseReading {
+export interface ProgramEvidence extends ProgramObservations, BaseReading {
   readonly type: 'program-traffic';
   readonly group: GroupEvidence;
   /**
-   * Every replica has `allAckInSyncStateSet=true`, or the group has no controllers. Consumers then get nothing that a
-   * failover discards.
+   * True if every replica has `allAckInSyncStateSet=true`, or the group has no controllers. Consumers then receive no
+   * message that a failover could discard.
    */
   readonly waitsForAll: boolean;
   /** The machine was overloaded between `endMs` and `readMs`. */

@@ -1,52 +1,64 @@
 import { countedDoubt, type Doubt, type MessageCounts, type TopicResult } from './result.ts';
-import { isIntact } from './traffic.ts';
+import { isCopyIntact } from './traffic.ts';
 import { clientRecoveryMs, isOverdue } from '../deadlines.ts';
-import type { Observed } from './evidence.ts';
-import { failedSends } from './failed-sends.ts';
-import { type Receipt, receiptsOf } from './receipts.ts';
-import { matchReports, processingOf, sendingFaults } from './reports.ts';
-import { type Message, messagesOf, type Storage } from './storage.ts';
-import { heldRowsOf } from './held-rows.ts';
-import type { Messages } from '../history/messages-reading.ts';
+import type { ProgramObservations } from './evidence.ts';
+import { classifyFailedSends } from './failed-sends.ts';
+import { type GroupReceipt, groupReceipts } from './receipts.ts';
+import { matchReports, analyzeProcessing, findSendingMistakes } from './reports.ts';
+import { type ProgramMessage, collectProgramMessages, type MessageStorageState } from './storage.ts';
+import { heldBackMessageRows } from './held-rows.ts';
+import type { MessageRows } from '../history/messages-reading.ts';
 import { earlyMessages, storedDespiteRecall } from '../invariants/timers.ts';
 import { storedDespiteRollback } from '../invariants/transactions.ts';
 
 /** What became of a program's messages. */
-export interface Fates {
-  readonly messages: readonly Message[];
-  readonly receipts: readonly Receipt[];
+export interface ProgramMessageFates {
+  readonly messages: readonly ProgramMessage[];
+  readonly receipts: readonly GroupReceipt[];
   /** The timer, delayed and transactional messages, as the rows that the invariants examine. */
-  readonly held: Messages;
-  /** The messages behind each count: the program's ids where its reports decide, otherwise keys. */
+  readonly held: MessageRows;
+  /**
+   * The messages that make up each count. They are listed by the program's ids if the count is based on the program's
+   * reports, and otherwise by key.
+   */
   readonly lists: Readonly<Record<keyof MessageCounts, readonly string[]>>;
   /** The part of `outOfOrder` that orderly consumers received. */
   readonly misordered: readonly string[];
-  /** The keys of the messages that wait for something that should have happened, but whose loss is not certain. */
+  /**
+   * The keys of the messages whose next step, such as a delivery or a commit, should have happened by now, but whose
+   * loss is not certain.
+   */
   readonly unresolved: readonly string[];
   readonly topics: readonly TopicResult[];
   readonly doubts: readonly Doubt[];
 }
 
-export function fatesOf(observed: Observed): Fates {
+export function determineProgramFates(observed: ProgramObservations): ProgramMessageFates {
   const { events, period, unread } = observed;
-  const messages = messagesOf(observed);
+  const messages = collectProgramMessages(observed);
   const matched = matchReports(messages, observed);
   const promised = new Set(matched.acknowledged.flatMap((id) => matched.byId.get(id) ?? []));
-  const receipts = receiptsOf(
+  const receipts = groupReceipts(
     messages.filter((message) => message.isExpected || promised.has(message)),
     observed,
   );
-  const { doubts: ofSending, ...sending } = sendingFaults(messages, matched, observed);
-  const { dropped, duplicates, covered, explained, doubts: ofProcessing } = processingOf(receipts, matched, observed);
+  const { doubts: ofSending, ...sending } = findSendingMistakes(messages, matched, observed);
+  const {
+    dropped,
+    duplicates,
+    covered,
+    explained,
+    doubts: ofProcessing,
+  } = analyzeProcessing(receipts, matched, observed);
 
   const acknowledged = messages.filter(({ isAcknowledged }) => isAcknowledged);
-  const kept = (storage: Storage) => acknowledged.filter((message) => message.storage === storage);
-  const received = (holds: (receipt: Receipt) => boolean) => [
+  const kept = (storage: MessageStorageState) => acknowledged.filter((message) => message.storage === storage);
+  const received = (holds: (receipt: GroupReceipt) => boolean) => [
     ...new Set(receipts.filter(holds).map(({ message }) => message)),
   ];
-  const inState = (...states: Receipt['state'][]) => keysOf(received(({ state }) => states.includes(state)));
+  const inState = (...states: GroupReceipt['state'][]) => keysOf(received(({ state }) => states.includes(state)));
   const repeated = received((receipt) => receipt.isRepeated && !covered.has(receipt));
-  const unexplained = (state: Receipt['state']) =>
+  const unexplained = (state: GroupReceipt['state']) =>
     keysOf(received((receipt) => receipt.state === state && !explained.has(receipt)));
   const stuck = unexplained('stuck');
   const unresolved = [
@@ -63,9 +75,9 @@ export function fatesOf(observed: Observed): Fates {
     ],
   ] as const;
   const deliveriesOf = Map.groupBy(observed.traffic.deliveries, ({ key }) => key);
-  const isAltered = ({ key, copies, sends }: Message) =>
-    [...copies, ...(deliveriesOf.get(key) ?? [])].some((copy) => !sends.some((send) => isIntact(copy, send)));
-  const held = heldRowsOf(messages, receipts);
+  const isAltered = ({ key, copies, sends }: ProgramMessage) =>
+    [...copies, ...(deliveriesOf.get(key) ?? [])].some((copy) => !sends.some((send) => isCopyIntact(copy, send)));
+  const held = heldBackMessageRows(messages, receipts);
   return {
     messages,
     receipts,
@@ -74,7 +86,7 @@ export function fatesOf(observed: Observed): Fates {
       ...sending,
       acknowledged: matched.acknowledged.length > 0 ? matched.acknowledged : keysOf(acknowledged),
       failed: [...events.failed].filter((id) => !events.acknowledged.has(id)),
-      ...failedSends(messages, period.endMs),
+      ...classifyFailedSends(messages, period.endMs),
       altered: keysOf(acknowledged.filter(isAltered)),
       lostByServer: keysOf(kept('missing')),
       lostRetries: keysOf(received(({ state, message }) => state === 'retryLost' && message.storage === 'stored')),
@@ -118,10 +130,10 @@ export function fatesOf(observed: Observed): Fates {
 }
 
 function topicsOf(
-  messages: readonly Message[],
-  receipts: readonly Receipt[],
-  covered: ReadonlySet<Receipt>,
-  { traffic }: Observed,
+  messages: readonly ProgramMessage[],
+  receipts: readonly GroupReceipt[],
+  covered: ReadonlySet<GroupReceipt>,
+  { traffic }: ProgramObservations,
 ): TopicResult[] {
   const names = new Set([...messages, ...traffic.subscriptions].map(({ topic }) => topic));
   return [...names].sort().map((topic) => {
@@ -142,7 +154,7 @@ function topicsOf(
   });
 }
 
-function isStoredTwice(messages: readonly Message[]): boolean {
+function isStoredTwice(messages: readonly ProgramMessage[]): boolean {
   const topics = messages.flatMap(({ copies, topic }) =>
     copies.filter((copy) => copy.topic === topic).map(() => topic),
   );

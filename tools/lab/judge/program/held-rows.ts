@@ -1,18 +1,27 @@
-import type { FollowUp, Send, Served } from '../history/ledger.ts';
-import type { Messages } from '../history/messages-reading.ts';
-import type { Receipt } from './receipts.ts';
-import type { Message } from './storage.ts';
+import type { MessageFollowUp, SendRow, ServedMessage } from '../history/ledger.ts';
+import type { MessageRows } from '../history/messages-reading.ts';
+import type { GroupReceipt } from './receipts.ts';
+import type { ProgramMessage } from './storage.ts';
 
-/** A broker rounds a timer down to its precision, which is at most a second, and then fires one step early. */
+/**
+ * How early a timer may legitimately fire. A broker rounds a timer down to its precision, which is at most a second,
+ * and then fires it one step early.
+ */
 const earlyMs = 2_000;
 
-/** Describes a program's timers, recalls and rollbacks in the rows that all other traffic records. */
-export function heldRowsOf(messages: readonly Message[], receipts: readonly Receipt[]): Messages {
+/**
+ * Converts a program's timers, recalls and rollbacks into the ledger rows that all other traffic records, so that the
+ * same invariants can check them.
+ */
+export function heldBackMessageRows(
+  messages: readonly ProgramMessage[],
+  receipts: readonly GroupReceipt[],
+): MessageRows {
   const inTopic = messages.filter(({ isAcknowledged, storage }) => isAcknowledged && storage === 'stored');
   const inTopicKeys = new Set(inTopic.map(({ key }) => key));
   // A message was in its topic by the time that a consumer received it.
   const received = receipts.flatMap(({ message: { key }, deliveries }) =>
-    deliveries.map(({ atMs }): Served => ({ key, storedMs: atMs })),
+    deliveries.map(({ atMs }): ServedMessage => ({ key, storedMs: atMs })),
   );
   return {
     sends: messages.map((message) => sendOf(message, inTopicKeys.has(message.key))),
@@ -21,14 +30,17 @@ export function heldRowsOf(messages: readonly Message[], receipts: readonly Rece
   };
 }
 
-function sendOf({ key, sends: [first] }: Message, isInTopic: boolean): Send {
+function sendOf({ key, sends: [first] }: ProgramMessage, isInTopic: boolean): SendRow {
   const { dueMs, decisions = [] } = first!;
   const isRolledBack = isInTopic && decisions.includes('rollback') && !decisions.includes('commit');
   return { key, dueMs: dueMs && dueMs - earlyMs, decision: isRolledBack ? 'ROLLBACK_MESSAGE' : undefined };
 }
 
-/** A recall removes one copy, and a retried send can have stored two. */
-function recallOf({ key, sends, recalledMs = Infinity, dueMs = 0 }: Message): FollowUp[] {
+/**
+ * Returns a `recalled` follow-up if a recall must have prevented the message's delivery. That requires a timely recall
+ * and a single send, because a recall removes only one copy, and a retried send can have stored two.
+ */
+function recallOf({ key, sends, recalledMs = Infinity, dueMs = 0 }: ProgramMessage): MessageFollowUp[] {
   const isBinding = sends.length === 1 && recalledMs < dueMs - earlyMs;
   return isBinding ? [{ what: 'recalled', key, atMs: recalledMs, outcome: 'SEND_OK' }] : [];
 }

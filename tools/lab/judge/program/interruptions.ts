@@ -1,36 +1,53 @@
 // Measures how long a program stopped sending and consuming.
 import type { Interruption, ProgramResult } from './result.ts';
-import { isComplete, queueName, type TappedDelivery, type TappedSend, type Traffic } from './traffic.ts';
+import {
+  isSendComplete,
+  groupQueueName,
+  type TappedDelivery,
+  type TappedSend,
+  type ProgramTraffic,
+} from './traffic.ts';
 
-export interface Watch {
+export interface FailureObservationWindow {
   readonly faultMs: number;
   /** When the cluster must have noticed the failure. Earlier messages do not show that the program has recovered. */
   readonly noticedMs: number;
   readonly endMs: number;
-  /** The newest master. */
+  /** The name of the newest master. */
   readonly master: string;
 }
 
-/** A subscription is steady if, in this time before the failure, no pause took half of it. */
-export const steadyMs = 3_000;
+/**
+ * The length of the period before the failure in which activity is examined. A subscription counts as steady if no
+ * pause took half of this period.
+ */
+export const steadyActivityWindowMs = 3_000;
 
-/** False if only the lab was sending just before the failure. The program may have sent a message when it started. */
-export function sendsSteadily(sends: readonly TappedSend[], faultMs: number): boolean {
+/**
+ * Whether the program itself was sending just before the failure. False if only the lab was sending then, even if the
+ * program sent a message when it started.
+ */
+export function isSendingSteadily(sends: readonly TappedSend[], faultMs: number): boolean {
   const ofProgram = sends.filter(({ isFed }) => !isFed);
   return (
     ofProgram.length === sends.length ||
-    ofProgram.some(({ sentMs }) => sentMs > faultMs - steadyMs / 2 && sentMs <= faultMs)
+    ofProgram.some(({ sentMs }) => sentMs > faultMs - steadyActivityWindowMs / 2 && sentMs <= faultMs)
   );
 }
 
-/** Null unless the program sends steadily. */
-export function sendingInterruption({ sends }: Traffic, watch: Watch): Interruption | null {
+/**
+ * Measures how long the program's sending was interrupted. Returns null unless the program was sending steadily before
+ * the failure.
+ */
+export function sendingInterruption({ sends }: ProgramTraffic, watch: FailureObservationWindow): Interruption | null {
   const { faultMs, endMs, master } = watch;
-  // A one-way send to a failed master looks like any other.
+  // After the fault, count a one-way send only if it went to the newest master, because a one-way send to a failed
+  // master also appears to succeed.
   const completedSends = sends.filter(
-    (send) => !send.isFed && isComplete(send) && (!send.isOneway || send.sentMs <= faultMs || send.broker === master),
+    (send) =>
+      !send.isFed && isSendComplete(send) && (!send.isOneway || send.sentMs <= faultMs || send.broker === master),
   );
-  if (!sendsSteadily(sends, faultMs)) return null;
+  if (!isSendingSteadily(sends, faultMs)) return null;
   return {
     stoppedMs: longestGapMs(
       completedSends.map(({ answeredMs }) => answeredMs),
@@ -42,14 +59,14 @@ export function sendingInterruption({ sends }: Traffic, watch: Watch): Interrupt
 }
 
 /**
- * The interruption of consuming as a whole, and the worst one among the steady subscriptions and queues, which the
- * others would hide.
+ * Measures how long consuming was interrupted overall, and in the worst of the steady subscriptions and queues. The
+ * overall figure alone would hide a single stalled queue.
  * @param processedMs when the program first reported each message as processed
  */
 export function consumingInterruptions(
-  { sends, deliveries, subscriptions }: Traffic,
+  { sends, deliveries, subscriptions }: ProgramTraffic,
   processedMs: readonly number[],
-  watch: Watch,
+  watch: FailureObservationWindow,
 ): Required<Pick<ProgramResult, 'consuming' | 'worstQueue'>> {
   const { faultMs, noticedMs, endMs } = watch;
   const firsts = Array.from(
@@ -60,16 +77,17 @@ export function consumingInterruptions(
   const freshSends = sends.filter((send) => isFresh(send, watch) || (send.dueMs ?? 0) > noticedMs);
   const fresh = new Set(freshSends.map(({ key }) => key));
   const timesOf = (delivered: readonly TappedDelivery[]) => delivered.map(({ atMs }) => atMs);
-  const isSteady = (times: readonly number[]) => longestGapMs(times, faultMs - steadyMs, faultMs) < steadyMs / 2;
+  const isSteady = (times: readonly number[]) =>
+    longestGapMs(times, faultMs - steadyActivityWindowMs, faultMs) < steadyActivityWindowMs / 2;
   const topics = Map.groupBy(firsts, ({ group, topic }) => `${group} ${topic}`);
-  // A producer may choose other queues after the failure, so a queue counts only if it has a fresh message for the
-  // group.
+  // A producer may choose other queues after the failure, so a queue counts only if it has since received a new message
+  // for the group.
   const written = new Set(
     subscriptions.flatMap(({ group, filtered }) =>
-      freshSends.filter(({ key }) => !filtered.has(key)).map((send) => queueName(group, send)),
+      freshSends.filter(({ key }) => !filtered.has(key)).map((send) => groupQueueName(group, send)),
     ),
   );
-  const queues = [...Map.groupBy(firsts, (delivery) => queueName(delivery.group, delivery))].filter(([name]) =>
+  const queues = [...Map.groupBy(firsts, (delivery) => groupQueueName(delivery.group, delivery))].filter(([name]) =>
     written.has(name),
   );
   const steady = [...topics, ...queues].map(([, series]) => series).filter((series) => isSteady(timesOf(series)));
@@ -81,13 +99,14 @@ export function consumingInterruptions(
       hasResumed: resumedMs <= endMs && reported.every((times) => times.some((ms) => ms >= resumedMs)),
     };
   };
-  // A program that works off what it has already received has not stopped.
+  // Prefer the program's own reports, because a program that is still processing messages that it has already received
+  // has not stopped.
   const stoppedMs = longestGapMs(reported[0] ?? timesOf(firsts), faultMs, endMs);
   return { consuming: { ...worstOf([firsts]), stoppedMs }, worstQueue: worstOf([firsts, ...steady]) };
 }
 
-function isFresh(send: TappedSend, { noticedMs, master }: Watch): boolean {
-  return isComplete(send) && send.sentMs >= noticedMs && send.broker === master;
+function isFresh(send: TappedSend, { noticedMs, master }: FailureObservationWindow): boolean {
+  return isSendComplete(send) && send.sentMs >= noticedMs && send.broker === master;
 }
 
 /** The longest time without an event between two moments. */

@@ -1,24 +1,32 @@
-import type { Named } from './traffic.ts';
+import type { MessageIdCandidates } from './traffic.ts';
 
-type Message = Named & { readonly topic?: string };
+type Message = MessageIdCandidates & { readonly topic?: string };
 
 export interface MessageIds {
-  /** Undefined if the message has no id that the program has reported. */
+  /**
+   * Returns the id by which the program refers to a message, or undefined if the message contains no id that the
+   * program has reported.
+   */
   readonly idOf: (message: Message) => string | undefined;
   /**
-   * The reported ids in a message of which the lab cannot tell which is its own. Undefined if there is no such message.
+   * If a message contains several reported ids and the lab cannot tell which identifies it, this lists those ids.
+   * Undefined if there is no such message.
    */
   readonly ambiguous: readonly string[] | undefined;
 }
 
-/** A position in which each id occurs more often than this holds something else, such as a quantity. */
+/**
+ * If the values of a key or field each occur in more than this many messages on average, it holds something other than
+ * an id, such as a quantity.
+ */
 const repeatsMax = 4;
 
 /**
- * Decides which key or field of a message is its id. Another one can equal the id of another message, as a customer
- * number can equal an order number. The ids are then in the position that has the most different ones.
+ * Decides which key or body field of a message is the id that the program reports. Another field can happen to equal
+ * the id of a different message, as a customer number can equal an order number. The id is then taken from the key or
+ * field that has the most distinct values.
  */
-export function messageIds(
+export function inferMessageIds(
   reported: ReadonlySet<string>,
   messages: readonly Message[],
   acknowledged: Pick<ReadonlySet<string>, 'has'> = reported,
@@ -40,7 +48,7 @@ export function messageIds(
   const scores = new Map(
     positions
       .filter(({ ids, uses, isField }) => uses <= repeatsMax * ids || (ids === most && !isField))
-      // A key wins over a field with as many ids.
+      // Prefer a message key to a body field that has the same number of distinct ids.
       .map(({ position, ids, isField }) => [position, isField ? ids - 0.5 : ids]),
   );
   const candidatesOf = (message: Message) => {
@@ -49,7 +57,8 @@ export function messageIds(
     return [...new Set(matches.filter(({ position }) => scores.get(position) === best).map(({ id }) => id))];
   };
   const idOf = (message: Message) => candidatesOf(message)[0];
-  // An acknowledged id that is a key of a message, but was assigned to none, shows that the ids have no fixed position.
+  // The ids are also ambiguous if an acknowledged id is a key of some message but was assigned to no message. This
+  // shows that the ids are not always in the same key or field.
   const assigned = new Set(messages.map(idOf));
   const unclear = messages.find(
     (message) =>

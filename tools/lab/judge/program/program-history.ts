@@ -3,16 +3,19 @@ export interface ReportedEvent {
   readonly id: string;
 }
 
-/** The topic and the group that the lab offers to a program that has none of its own. */
-export const offered = { topic: 'StockTopic', group: 'CG_STOCK' } as const;
+/** The topic and the consumer group that the lab provides for a program that has none of its own. */
+export const defaultProgramNames = { topic: 'StockTopic', group: 'CG_STOCK' } as const;
 
 /** The ids that a program has reported, each with the times at which the lab read its lines. */
 export class ProgramHistory {
-  /** The program itself has announced the protocol, and so reports every message that it processes. */
+  /**
+   * True if the program itself has announced that it uses the JSON lines protocol, and so reports every message that it
+   * processes.
+   */
   isAnnounced = false;
   readonly sent = new Set<string>();
   readonly failed = new Set<string>();
-  /** Only the first acknowledgement counts. */
+  /** The time of the first acknowledgement of each id. Later acknowledgements are ignored. */
   readonly acknowledged = new Map<string, number>();
   readonly processed = new Map<string, number[]>();
 

@@ -1,30 +1,30 @@
-import { type Check, checksIf } from '../checks.ts';
+import { type CheckName, checksIfEvidence } from '../checks.ts';
 import {
   type SendAttempt,
   type SendKind,
   type Violation,
-  violationsOf,
+  violationsFromRows,
   keyRows,
   keysOf,
   repeatedRows,
 } from '../history/ledger.ts';
 import type { MessageCounts, ProgramMessages } from './result.ts';
-import type { Fate, Judgement } from '../account.ts';
-import { arrivalsOf } from '../history/messages-reading.ts';
+import type { MessageFate, Judgement } from '../account.ts';
+import { arrivalEvidence } from '../history/messages-reading.ts';
 import { judgeMessages } from '../messages/messages.ts';
-import { recalledNever, timerNotEarly } from '../invariants/timers.ts';
-import { rolledBackNever } from '../invariants/transactions.ts';
+import { checkRecalledNotDelivered, checkTimersNotEarly } from '../invariants/timers.ts';
+import { checkRolledBackNotReadable } from '../invariants/transactions.ts';
 import type { ProgramEvidence, ProgramLimits } from './evidence.ts';
-import { type Fates, fatesOf } from './fates.ts';
-import type { Storage } from './storage.ts';
-import { Allowances } from '../allowance.ts';
-import { truncationOf } from './truncation.ts';
+import { type ProgramMessageFates, determineProgramFates } from './fates.ts';
+import type { MessageStorageState } from './storage.ts';
+import { LossAllowances } from '../allowance.ts';
+import { createTruncationCauseFinder } from './truncation.ts';
 import { isApplicationTopic, type TappedSend } from './traffic.ts';
-import { nothingInvented, orderWithinQueue } from '../invariants/messages.ts';
-import { storedOnce } from '../invariants/duplicates.ts';
+import { checkNoUnsentMessages, checkOrderWithinQueue } from '../invariants/messages.ts';
+import { checkStoredOnce } from '../invariants/duplicates.ts';
 
 /** The sends that the brokers answered within the period. */
-export function programAttempts({ traffic, period, group }: ProgramEvidence): SendAttempt[] {
+export function programSendAttempts({ traffic, period, group }: ProgramEvidence): SendAttempt[] {
   const sends = traffic.sends.filter(({ answeredMs }) => answeredMs <= period.endMs);
   return [...Map.groupBy(sends, ({ key }) => key).values()].flatMap((attempts) =>
     Array.from(
@@ -47,14 +47,14 @@ export function programAttempts({ traffic, period, group }: ProgramEvidence): Se
 
 export function judgeProgram(evidence: ProgramEvidence): Judgement & { readonly messages: ProgramMessages } {
   const { group, waitsForAll, limits, events } = evidence;
-  const fates = fatesOf(evidence);
+  const fates = determineProgramFates(evidence);
   const { messages, lists, topics, doubts } = fates;
-  const kept = (...kinds: Storage[]) =>
+  const kept = (...kinds: MessageStorageState[]) =>
     keysOf(messages.filter((message) => message.isAcknowledged && kinds.includes(message.storage)));
   const unread = kept('unread');
-  const sends = programAttempts(evidence).filter(({ key }) => !unread.has(key));
+  const sends = programSendAttempts(evidence).filter(({ key }) => !unread.has(key));
   const ofServer = judgeMessages({
-    ...arrivalsOf(sends, keyRows(kept('stored', 'scheduled', 'undecided', 'overdue'))),
+    ...arrivalEvidence(sends, keyRows(kept('stored', 'scheduled', 'undecided', 'overdue'))),
     wait: 'full',
     sacrificed: kept('withdrawn'),
     group,
@@ -62,19 +62,19 @@ export function judgeProgram(evidence: ProgramEvidence): Judgement & { readonly 
   const isOfCrash = [...ofServer.fates.values()].some((fate) => fate.class === 'allowed' && fate.by.event === 'crash');
   const ofFailover = waitsForAll ? 'enableElectUncleanMaster' : 'allAckInSyncStateSet';
   const unsafeSetting = isOfCrash ? 'transientStorePoolEnable' : ofFailover;
-  const { periods } = new Allowances(group);
-  const causeOf = truncationOf(periods, evidence.traffic.deliveries);
+  const { periods } = new LossAllowances(group);
+  const causeOf = createTruncationCauseFinder(periods, evidence.traffic.deliveries);
   const affected = fates.receipts.filter(({ state }) => state === 'retryLost' || state === 'displaced');
   const unexcused = keysOf(affected.filter((receipt) => causeOf(receipt) === undefined).map(({ message }) => message));
   const lostRetries = lists.lostRetries.filter((key) => unexcused.has(key));
   const displaced = lists.displaced.filter((key) => unexcused.has(key));
   const acknowledged = keysOf(messages.filter(({ isAcknowledged }) => isAcknowledged));
-  const classed = (keys: readonly string[], fate: Fate) =>
+  const classed = (keys: readonly string[], fate: MessageFate) =>
     keys.filter((key) => acknowledged.has(key)).map((key) => [key, fate] as const);
   const overdue = [...lists.overdue, ...lists.overdueRetries, ...lists.notRedelivered];
   const counts = Object.fromEntries(Object.entries(lists).map(([name, { length }]) => [name, length]));
   return {
-    fates: new Map<string, Fate>([
+    fates: new Map<string, MessageFate>([
       ...ofServer.fates,
       ...classed([...unread, ...fates.unresolved.filter((key) => ofServer.fates.get(key)?.class === 'found')], {
         class: 'unchecked',
@@ -90,9 +90,15 @@ export function judgeProgram(evidence: ProgramEvidence): Judgement & { readonly 
       doubts,
     },
     checked: [
-      ...checksIf(acknowledged.size > 0, 'no-acknowledged-loss', 'program-duplicates'),
-      ...checksIf(evidence.log.length > 0, 'contents', 'exactly-once', 'nothing-invented', 'order-within-queue'),
-      ...checksIf(fates.receipts.length > 0, 'no-skip'),
+      ...checksIfEvidence(acknowledged.size > 0, 'no-acknowledged-loss', 'program-duplicates'),
+      ...checksIfEvidence(
+        evidence.log.length > 0,
+        'contents',
+        'exactly-once',
+        'nothing-invented',
+        'order-within-queue',
+      ),
+      ...checksIfEvidence(fates.receipts.length > 0, 'no-skip'),
     ],
     violations: [
       ...ofServer.violations,
@@ -112,10 +118,10 @@ export function judgeProgram(evidence: ProgramEvidence): Judgement & { readonly 
 }
 
 /**
- * Messages that are stored more often than the program sent them, or that it never sent, and ordinary ones that the
- * master serves in another order than it acknowledged them.
+ * Returns violations for messages that are stored more often than the program sent them, or that it never sent, and for
+ * ordinary messages that the master serves in a different order than it acknowledged them.
  */
-function wronglyStored(evidence: ProgramEvidence, { messages }: Fates): Violation[] {
+function wronglyStored(evidence: ProgramEvidence, { messages }: ProgramMessageFates): Violation[] {
   const { group } = evidence;
   const { sends } = evidence.traffic;
   const topics = new Set(sends.map(({ topic }) => topic).filter(isApplicationTopic));
@@ -123,11 +129,11 @@ function wronglyStored(evidence: ProgramEvidence, { messages }: Fates): Violatio
   const held = sends.filter(({ dueMs, decisions }) => dueMs !== undefined || decisions !== undefined);
   const unordered = keysOf([...held, ...repeatedRows(sends), ...repeatedRows(log)]);
   const places = new Map(log.filter(({ key }) => !unordered.has(key)).map((copy) => [copy.key, copy]));
-  const asServed = programAttempts(evidence).flatMap((attempt) => {
+  const asServed = programSendAttempts(evidence).flatMap((attempt) => {
     const place = places.get(attempt.key);
     return place?.queueId === attempt.queueId ? Object.assign(attempt, { queueOffset: place.queueOffset }) : [];
   });
-  const repeated = storedOnce({
+  const repeated = checkStoredOnce({
     sends: sends.map((send) => ({ key: send.key, kind: kindOf(send) })),
     stored: messages
       .flatMap(({ topic, copies }) => copies.filter((copy) => copy.topic === topic))
@@ -135,7 +141,7 @@ function wronglyStored(evidence: ProgramEvidence, { messages }: Fates): Violatio
     group,
     tolerates: ['repeats-after-faults'],
   });
-  return [...repeated, ...nothingInvented(sends, log), ...orderWithinQueue(asServed)];
+  return [...repeated, ...checkNoUnsentMessages(sends, log), ...checkOrderWithinQueue(asServed)];
 }
 
 function kindOf({ dueMs, decisions }: TappedSend): SendKind {
@@ -143,7 +149,7 @@ function kindOf({ dueMs, decisions }: TappedSend): SendKind {
   return dueMs === undefined ? 'ordinary' : 'timer';
 }
 
-function programViolations({ lists }: Fates, { duplicates: limit }: ProgramLimits): Violation[] {
+function programViolations({ lists }: ProgramMessageFates, { duplicates: limit }: ProgramLimits): Violation[] {
   const { unconfirmed, revoked, dropped, stuck, skipped, stalled, resent, duplicates } = lists;
   return [
     ...of(
@@ -171,7 +177,7 @@ function deferredViolations({
   messages,
   held,
   lists: { overdue, overdueRetries, notRedelivered },
-}: Fates): Violation[] {
+}: ProgramMessageFates): Violation[] {
   const transactions = keysOf(messages.filter(({ decisions }) => decisions !== undefined));
   return [
     ...of(
@@ -186,21 +192,21 @@ function deferredViolations({
     ),
     ...of('retry-delivered', overdueRetries, 'due retries did not reach their retry topic'),
     ...of('pop-delivered', notRedelivered, 'unacknowledged POP messages were not delivered again'),
-    ...timerNotEarly(held),
-    ...rolledBackNever(held),
+    ...checkTimersNotEarly(held),
+    ...checkRolledBackNotReadable(held),
   ];
 }
 
-/** The consequences of a truncated log, which settings that allow a loss also allow. */
-function truncationViolations({ held, misordered }: Fates): Violation[] {
+/** Returns the violations that a log truncation can cause. They are reported only if the settings allowed no loss. */
+function truncationViolations({ held, misordered }: ProgramMessageFates): Violation[] {
   return [
-    ...recalledNever(held),
+    ...checkRecalledNotDelivered(held),
     ...of('consumed-in-order', misordered, 'messages reached an orderly consumer after later ones of their queue'),
   ];
 }
 
-function of(check: Check, ids: readonly string[], what: string): Violation[] {
-  return violationsOf(
+function of(check: CheckName, ids: readonly string[], what: string): Violation[] {
+  return violationsFromRows(
     check,
     ids.map((id) => ({ id })),
     what,

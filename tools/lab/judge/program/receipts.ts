@@ -1,34 +1,45 @@
 // Decides what each consumer group has received, and what it has done with it as far as traffic shows.
-import { offered } from './program-history.ts';
-import { type Place, queueName, type Subscription, type TappedDelivery } from './traffic.ts';
-import { type Delivered, deliveredStates, lastProgressMs, visibleAgainMs } from './delivered.ts';
-import type { Observed } from './evidence.ts';
-import type { Message } from './storage.ts';
-import { clientRecoveryMs, isOverdue, redeliveryMs } from '../deadlines.ts';
+import { defaultProgramNames } from './program-history.ts';
+import { type QueuePosition, groupQueueName, type Subscription, type TappedDelivery } from './traffic.ts';
+import {
+  type DeliveredMessageState,
+  createDeliveredStateResolver,
+  lastConsumerProgressMs,
+  visibleAgainMs,
+} from './delivered.ts';
+import type { ProgramObservations } from './evidence.ts';
+import type { ProgramMessage } from './storage.ts';
+import { clientRecoveryMs, isOverdue, redeliveryDeadlineMs } from '../deadlines.ts';
 
 /**
+ * The states of a message that was not delivered to a consumer group.
+ *
  * - `beforeStart`: it is older than the point where the group began.
  * - `displaced`: a broker moved the group past its offset. A new master reuses the offsets of truncated messages.
  * - `skipped`: the group is past its offset, and no response explains that.
- * - `backlog`, `stalled`: the group has not reached it, and is still receiving messages, or is not.
+ * - `backlog`: the group has not reached it, but is still receiving messages.
+ * - `stalled`: the group has not reached it, and has stopped receiving messages.
  * - `unassigned`: the group pulls other queues of the topic, and has never pulled this one.
  * - `notStored`: the master does not have it in its topic.
  */
 type Undelivered = 'beforeStart' | 'displaced' | 'skipped' | 'backlog' | 'stalled' | 'unassigned' | 'notStored';
 
-/** One message for one consumer group that has subscribed to it. */
-export interface Receipt extends Pick<Delivered, 'dueMs'> {
-  readonly message: Message;
+/** What became of one message in one consumer group that subscribes to it. */
+export interface GroupReceipt extends Pick<DeliveredMessageState, 'dueMs'> {
+  readonly message: ProgramMessage;
   readonly subscription: Subscription;
   readonly deliveries: readonly TappedDelivery[];
-  readonly state: Delivered['state'] | Undelivered;
-  /** It was delivered again, although the group had not asked for that. */
+  readonly state: DeliveredMessageState['state'] | Undelivered;
+  /** True if the message was delivered again, although the group had not asked for a retry. */
   readonly isRepeated: boolean;
-  /** It first arrived after a message that was sent to its queue when it had already been acknowledged. */
+  /**
+   * True if the message first arrived after a later message of its queue. A message is later if it was sent after this
+   * one had been acknowledged.
+   */
   readonly isOutOfOrder: boolean;
 }
 
-export function receiptsOf(messages: readonly Message[], observed: Observed): Receipt[] {
+export function groupReceipts(messages: readonly ProgramMessage[], observed: ProgramObservations): GroupReceipt[] {
   const judged = new Set(messages.map(({ key }) => key));
   return subscriptionsOf(observed).flatMap((subscription) => {
     const { group, topic, filtered, receivers, isOrderly } = subscription;
@@ -38,13 +49,13 @@ export function receiptsOf(messages: readonly Message[], observed: Observed): Re
     const byKey = Map.groupBy(ofGroup, ({ key }) => key);
     const isPop = ofTopic.some(({ isAcknowledged }) => isAcknowledged !== undefined);
     const overtaken = overtakenKeys(owed, isPop && !isOrderly ? [] : ofTopic);
-    const progressMs = lastProgressMs(
+    const progressMs = lastConsumerProgressMs(
       ofGroup.filter(({ key }) => judged.has(key)),
       observed.traffic,
     );
-    const delivered = deliveredStates(subscription, ofGroup, progressMs, observed);
+    const delivered = createDeliveredStateResolver(subscription, ofGroup, progressMs, observed);
     const undelivered = undeliveredStates(subscription, ofTopic, isPop, observed);
-    return owed.map((message): Receipt => {
+    return owed.map((message): GroupReceipt => {
       const deliveries = byKey.get(message.key) ?? [];
       const { state, dueMs } =
         deliveries.length === 0 ? { state: undelivered(message) } : delivered(message, deliveries);
@@ -62,37 +73,40 @@ export function receiptsOf(messages: readonly Message[], observed: Observed): Re
 }
 
 /**
- * A program that uses the protocol with the lab's topic must consume that topic, so a consumer that never starts is
- * noticed.
+ * Returns the program's subscriptions. A program that has announced the JSON protocol must consume the lab's topic, so
+ * a subscription to that topic is added if it is missing. This exposes a consumer that never starts.
  */
-function subscriptionsOf({ events, traffic: { subscriptions } }: Observed): readonly Subscription[] {
-  const { topic, group } = offered;
+function subscriptionsOf({ events, traffic: { subscriptions } }: ProgramObservations): readonly Subscription[] {
+  const { topic, group } = defaultProgramNames;
   if (!events.isAnnounced || subscriptions.some((subscription) => subscription.topic === topic)) return subscriptions;
   return [...subscriptions, { group, topic, sinceMs: 0, receivers: 1, isOrderly: false, filtered: new Set() }];
 }
 
-/** @param deliveries all that the subscription has had, in order */
+/**
+ * Returns a function that gives the state of a message that was not delivered to this subscription.
+ * @param deliveries all deliveries to the subscription, in order
+ */
 function undeliveredStates(
   { group, topic, sinceMs }: Subscription,
   deliveries: readonly TappedDelivery[],
   isPop: boolean,
-  { traffic, period }: Observed,
-): (message: Message) => Undelivered {
-  const queueOf = (place: Place) => traffic.progress.get(queueName(group, place));
+  { traffic, period }: ProgramObservations,
+): (message: ProgramMessage) => Undelivered {
+  const queueOf = (place: QueuePosition) => traffic.progress.get(groupQueueName(group, place));
   const byQueue = Map.groupBy(deliveries, ({ queueId }) => queueId);
-  const beganMs = ({ queueId }: Place) =>
+  const beganMs = ({ queueId }: QueuePosition) =>
     Math.max(sinceMs, Math.min(byQueue.get(queueId)?.[0]!.atMs ?? Infinity, period.faultMs));
-  const isActive = lastProgressMs(deliveries, traffic) > period.readMs - clientRecoveryMs;
-  const isPassed = (place: Place) =>
+  const isActive = lastConsumerProgressMs(deliveries, traffic) > period.readMs - clientRecoveryMs;
+  const isPassed = (place: QueuePosition) =>
     isPop
       ? byQueue
           .get(place.queueId)
           ?.some((delivery) => delivery.queueOffset === place.queueOffset && delivery.reconsumeTimes === 0)
       : queueOf(place)?.passed.some(([from, until]) => from <= place.queueOffset && place.queueOffset < until);
-  const isBeforeFirst = (place: Place) =>
+  const isBeforeFirst = (place: QueuePosition) =>
     place.queueOffset < (byQueue.get(place.queueId)?.[0]!.queueOffset ?? queueOf(place)?.position ?? 0);
   // A POP response can get lost, and its messages then return after the invisible time, behind later ones.
-  const isLeftBehind = (place: Place, sentMs: number) => {
+  const isLeftBehind = (place: QueuePosition, sentMs: number) => {
     const later = byQueue
       .get(place.queueId)
       ?.find(
@@ -101,7 +115,7 @@ function undeliveredStates(
       );
     if (later === undefined) return false;
     const dueMs = Math.max(visibleAgainMs(later), period.endMs);
-    const hasAskedSince = deliveries.at(-1)!.atMs > dueMs + redeliveryMs;
+    const hasAskedSince = deliveries.at(-1)!.atMs > dueMs + redeliveryDeadlineMs;
     return hasAskedSince && isOverdue(dueMs, period, clientRecoveryMs);
   };
   return ({ copies, sentMs }) => {
@@ -119,12 +133,14 @@ function undeliveredStates(
 
 function isRepeated(deliveries: readonly TappedDelivery[], receivers: number): boolean {
   const taken = deliveries.filter(({ isLate, isAcknowledged }) => isAcknowledged ?? (receivers > 1 || !isLate));
-  // A retry has a higher count. With POP, the retries are the deliveries that were not acknowledged.
+  // Group the deliveries by attempt, so that retries are not counted as duplicates. A retry has a higher
+  // `reconsumeTimes`. With POP, all acknowledged deliveries count as one attempt, because only unacknowledged
+  // deliveries may be retried.
   const attempts = Map.groupBy(taken, ({ reconsumeTimes, isAcknowledged }) => (isAcknowledged ? 0 : reconsumeTimes));
   return [...attempts.values()].some(({ length }) => length > receivers);
 }
 
-function overtakenKeys(messages: readonly Message[], deliveries: readonly TappedDelivery[]): Set<string> {
+function overtakenKeys(messages: readonly ProgramMessage[], deliveries: readonly TappedDelivery[]): Set<string> {
   const awaited = new Map(
     messages
       .filter((message) => message.isAcknowledged && (message.dueMs ?? message.decisions) === undefined)
@@ -136,7 +152,7 @@ function overtakenKeys(messages: readonly Message[], deliveries: readonly Tapped
     const message = awaited.get(key);
     if (message === undefined) continue;
     awaited.delete(key);
-    // The copy of a failed attempt can be in another queue.
+    // Skip late responses, and copies in another queue, which a failed send attempt can leave behind.
     if (isLate || message.queueId !== queueId) continue;
     const earlierMs = newestMs.get(queueId) ?? 0;
     if (message.answeredMs < earlierMs) overtaken.add(key);

@@ -1,29 +1,35 @@
 // Compares a program's JSON lines with its traffic.
 import { countedDoubt, type Doubt } from './result.ts';
 import { clientRecoveryMs, isOverdue } from '../deadlines.ts';
-import type { Observed } from './evidence.ts';
-import { messageIds } from './message-ids.ts';
-import type { Receipt } from './receipts.ts';
-import { hasFailed, type Message } from './storage.ts';
+import type { ProgramObservations } from './evidence.ts';
+import { inferMessageIds } from './message-ids.ts';
+import type { GroupReceipt } from './receipts.ts';
+import { hasFailed, type ProgramMessage } from './storage.ts';
 
 /**
  * How long a program may show no progress before it counts as finished. Stock clients commit their offsets every 5 s.
  */
-export const quietMs = 8_000;
+export const programIdleMs = 8_000;
 
-/** The messages of each id that the program has reported. Empty if there is a doubt. */
-export interface Matched {
-  readonly byId: ReadonlyMap<string, readonly Message[]>;
-  /** The ids that it reported as acknowledged within the period. */
+/**
+ * The messages that correspond to each id that the program has reported. The map is empty if the ids could not be
+ * matched, and `doubts` then says why.
+ */
+export interface MatchedReports {
+  readonly byId: ReadonlyMap<string, readonly ProgramMessage[]>;
+  /** The ids that the program reported as acknowledged within the observed period. */
   readonly acknowledged: readonly string[];
   readonly doubts: readonly Doubt[];
 }
 
-export function matchReports(messages: readonly Message[], { events, period }: Observed): Matched {
+export function matchReports(
+  messages: readonly ProgramMessage[],
+  { events, period }: ProgramObservations,
+): MatchedReports {
   const reported = new Set([...events.sent, ...events.processed.keys()]);
-  const unmatched = (...doubts: Doubt[]): Matched => ({ byId: new Map(), acknowledged: [], doubts });
+  const unmatched = (...doubts: Doubt[]): MatchedReports => ({ byId: new Map(), acknowledged: [], doubts });
   if (reported.size === 0) return events.isAnnounced ? unmatched({ kind: 'no-events' }) : unmatched();
-  const { idOf, ambiguous } = messageIds(reported, messages, events.acknowledged);
+  const { idOf, ambiguous } = inferMessageIds(reported, messages, events.acknowledged);
   if (ambiguous !== undefined) return unmatched({ kind: 'ambiguous-ids', names: ambiguous });
   const byId = Map.groupBy(messages, (message) => idOf(message) ?? '');
   byId.delete('');
@@ -35,11 +41,14 @@ export function matchReports(messages: readonly Message[], { events, period }: O
   };
 }
 
-/** The lists hold ids, and have the meaning of the counts in `ProgramMessages`. */
-export function sendingFaults(
-  messages: readonly Message[],
-  { byId, acknowledged }: Matched,
-  { events, period }: Observed,
+/**
+ * Finds the program's mistakes in sending. Returns the ids of the unconfirmed, unreplicated and resent messages
+ * (defined in `MessageCounts`), and any doubts.
+ */
+export function findSendingMistakes(
+  messages: readonly ProgramMessage[],
+  { byId, acknowledged }: MatchedReports,
+  { events, period }: ProgramObservations,
 ) {
   const sendsOf = (id: string) => byId.get(id)?.flatMap(({ sends }) => sends) ?? [];
   const gone = acknowledged.filter((id) => (byId.get(id) ?? []).every(hasFailed));
@@ -74,54 +83,55 @@ export function sendingFaults(
   };
 }
 
-export interface Processing {
+export interface ProcessingFindings {
   /** The ids of stored messages that were delivered, but not processed. */
   readonly dropped: readonly string[];
   readonly duplicates: readonly string[];
   /** The receipts whose processing the program reports. */
-  readonly covered: ReadonlySet<Receipt>;
-  /** The part of `covered` for which the reports say more than the commits do. */
-  readonly explained: ReadonlySet<Receipt>;
+  readonly covered: ReadonlySet<GroupReceipt>;
+  /** The part of `covered` for which the program's reports are better evidence than the consumer's commits. */
+  readonly explained: ReadonlySet<GroupReceipt>;
   readonly doubts: readonly Doubt[];
 }
 
-export function processingOf(
-  receipts: readonly Receipt[],
-  { byId }: Matched,
-  { events, period }: Observed,
-): Processing {
+export function analyzeProcessing(
+  receipts: readonly GroupReceipt[],
+  { byId }: MatchedReports,
+  { events, period }: ProgramObservations,
+): ProcessingFindings {
   const idOf = new Map([...byId].flatMap(([id, messages]) => messages.map((message) => [message, id] as const)));
-  // The lab's own messages have a known id only once they are processed.
-  const nameOf = ({ message }: Receipt) => idOf.get(message) ?? (message.isFed ? message.key : '');
+  // A message that the lab sent (`--feed`) has a known id only once the program has processed it. Until then, use its
+  // key.
+  const nameOf = ({ message }: GroupReceipt) => idOf.get(message) ?? (message.isFed ? message.key : '');
   const timesOf = (id: string) => events.processed.get(id)?.length ?? 0;
-  // An event does not name its listener, and only some may report. An id counts if another one with the same listeners
-  // was reported.
-  const listenersOf = (idReceipts: readonly Receipt[]) =>
+  // A report does not name its listener, and some listeners may not report at all. So an id is checked only if some id
+  // that goes to the same listeners was reported.
+  const listenersOf = (idReceipts: readonly GroupReceipt[]) =>
     [...new Set(idReceipts.map(({ subscription: { group, topic } }) => `${group} ${topic}`))].join();
   const named = [...Map.groupBy(receipts, nameOf)].filter(([id]) => id !== '');
   const reporting = new Set(named.filter(([id]) => timesOf(id) > 0).map(([, idReceipts]) => listenersOf(idReceipts)));
   const isSilent = events.isAnnounced && events.processed.size === 0 && byId.size > 0;
   const groups = named.filter(([, idReceipts]) => isSilent || reporting.has(listenersOf(idReceipts)));
-  const isPartial = (idReceipts: readonly Receipt[], id: string) =>
+  const isPartial = (idReceipts: readonly GroupReceipt[], id: string) =>
     timesOf(id) > 0 && timesOf(id) < expectedTimes(idReceipts.filter(({ deliveries }) => deliveries.length > 0));
-  const idsWhere = (holds: (idReceipts: Receipt[], id: string) => boolean) =>
+  const idsWhere = (holds: (idReceipts: GroupReceipt[], id: string) => boolean) =>
     groups.filter(([id, idReceipts]) => holds(idReceipts, id)).map(([id]) => id);
-  const unprocessed = (holds: (receipt: Receipt) => boolean) =>
+  const unprocessed = (holds: (receipt: GroupReceipt) => boolean) =>
     idsWhere(
       (idReceipts, id) =>
         timesOf(id) === 0 &&
         idReceipts.every((receipt) => holds(receipt) || receipt.state === 'notStored') &&
         idReceipts.some(({ message }) => message.storage === 'stored'),
     );
-  // A program can commit first and work in the background. It has dropped a message only when it has finished the
-  // others.
+  // A program can commit first and process messages in the background. A message counts as dropped only once the
+  // program has finished processing the others.
   const workedMs = groups.reduce(
     (latest, [id]) => Math.max(latest, events.processed.get(id)?.[0] ?? latest),
     -Infinity,
   );
-  const isInHand = ({ state }: Receipt) => ['committed', 'uncommitted', 'stuck', 'received'].includes(state);
-  const isGivenUp = ({ state, deliveries, dueMs }: Receipt) => {
-    if (state === 'committed') return workedMs <= period.readMs - quietMs;
+  const isInHand = ({ state }: GroupReceipt) => ['committed', 'uncommitted', 'stuck', 'received'].includes(state);
+  const isGivenUp = ({ state, deliveries, dueMs }: GroupReceipt) => {
+    if (state === 'committed') return workedMs <= period.readMs - programIdleMs;
     // A POP consumer may leave a message for its next delivery.
     if (dueMs !== undefined && deliveries.length === 1) return false;
     return isOverdue(Math.max(workedMs, deliveries[0]!.atMs), period, clientRecoveryMs);
@@ -139,8 +149,11 @@ export function processingOf(
   };
 }
 
-/** An id can be in several different messages, each of which can have several receivers. */
-function expectedTimes(receipts: readonly Receipt[]): number {
+/**
+ * Returns how often the program should report an id as processed. An id can be in several different messages, each of
+ * which can have several receivers.
+ */
+function expectedTimes(receipts: readonly GroupReceipt[]): number {
   const distinct = new Map(
     receipts.map(({ subscription: { group, receivers }, message: { topic, tags, bodyCrc, isFed, key } }) => [
       `${group} ${topic} ${tags} ${isFed ? key : bodyCrc}`,

@@ -15,7 +15,8 @@ export interface MessageCounts {
   /** Messages that the program sent, that no broker answered with SEND_OK, and that the master does not have. */
   readonly unacknowledged: number;
   /**
-   * The different messages in `unacknowledged` whose keys or body no later send has stored. One-way sends do not count.
+   * The distinct messages in `unacknowledged` that the program never resent successfully with the same keys or body.
+   * One-way sends do not count.
    */
   readonly abandoned: number;
   /**
@@ -26,7 +27,7 @@ export interface MessageCounts {
   readonly altered: number;
   /** Messages that a broker answered with SEND_OK, but that the master does not have. */
   readonly lostByServer: number;
-  /** Messages that a broker took back for a retry, for which the master has no retry. */
+  /** Messages that a consumer sent back for a retry and a broker accepted, but whose retry the master does not have. */
   readonly lostRetries: number;
   /**
    * Messages that the program reported as acknowledged, that no broker answered with SEND_OK, and that the master does
@@ -37,7 +38,10 @@ export interface MessageCounts {
   readonly unreplicated: number;
   /** Transactions that the program committed, and rolled back when a broker checked them. */
   readonly revoked: number;
-  /** Messages that the master has, but that the program never processed. The next five counts are its parts. */
+  /**
+   * Messages that the master has, but that the program never processed. This is the sum of `dropped`, `stuck`,
+   * `displaced`, `skipped` and `stalled`.
+   */
   readonly unprocessed: number;
   /** Delivered, but not reported as processed. */
   readonly dropped: number;
@@ -87,7 +91,7 @@ export interface MessageCounts {
 export interface TopicResult {
   readonly topic: string;
   readonly sent: number;
-  /** By a broker. */
+  /** The number of messages that a broker acknowledged. */
   readonly acknowledged: number;
   readonly groups: readonly { readonly group: string; readonly delivered: number }[];
   readonly reportsProcessing: boolean;
@@ -98,11 +102,22 @@ export type Doubt =
   | { readonly kind: 'no-events' }
   | { readonly kind: 'ambiguous-ids' | 'unmatched-ids' | 'unread'; readonly names: readonly string[] }
   | { readonly kind: CountedDoubt; readonly count: number };
-/** The doubts about what a consumer does with stored messages. */
-export const consumerDoubts = ['backlog', 'unassigned', 'unfinished', 'uncommitted', 'due-retries', 'late'] as const;
-type CountedDoubt = (typeof consumerDoubts)[number] | 'unchecked-transactions' | 'partly-sent' | 'forgotten-commits';
+/** The kinds of doubt that concern what a consumer does with stored messages. */
+export const consumerDoubtKinds = [
+  'backlog',
+  'unassigned',
+  'unfinished',
+  'uncommitted',
+  'due-retries',
+  'late',
+] as const;
+type CountedDoubt =
+  | (typeof consumerDoubtKinds)[number]
+  | 'unchecked-transactions'
+  | 'partly-sent'
+  | 'forgotten-commits';
 
-/** Empty if no message is affected. */
+/** Returns a list with one doubt about `count` messages, or an empty list if `count` is 0. */
 export function countedDoubt(kind: CountedDoubt, count: number): Doubt[] {
   return count === 0 ? [] : [{ kind, count }];
 }
@@ -121,11 +136,11 @@ export interface ProgramMessages extends MessageCounts {
 export interface ProgramResult {
   readonly watchedMs: number;
   readonly wasOverloaded: boolean;
-  /** Null if only the lab sent messages before the failure. */
+  /** The interruption of sending. Null if only the lab sent messages before the failure. */
   readonly sending: Interruption | null;
-  /** Over all queues. Null if the program consumed nothing before the failure. */
+  /** The interruption of consuming, over all queues. Null if the program consumed nothing before the failure. */
   readonly consuming: Interruption | null;
-  /** Like `consuming`, in the worst of the busy groups and queues. */
+  /** The interruption of consuming in the worst of the busy consumer groups and queues. */
   readonly worstQueue?: Interruption | null;
   /** The time from the election of a new master to the program's first send to it. */
   readonly staleRouteMs?: number;

@@ -1,6 +1,6 @@
 import { ProgramHistory, type ReportedEvent } from './program-history.ts';
-import type { Copy, QueueProgress, Subscription, TappedDelivery, TappedSend, Traffic } from './traffic.ts';
-import { fatesOf } from './fates.ts';
+import type { StoredCopy, QueueProgress, Subscription, TappedDelivery, TappedSend, ProgramTraffic } from './traffic.ts';
+import { determineProgramFates } from './fates.ts';
 
 export const send = (key: string, more: Partial<TappedSend> = {}): TappedSend => ({
   key,
@@ -34,7 +34,7 @@ export const queue = (keys: string, more: Partial<TappedDelivery> = {}): TappedD
 
 export interface Run {
   readonly sends: readonly TappedSend[];
-  readonly log: readonly Copy[];
+  readonly log: readonly StoredCopy[];
   readonly deliveries?: readonly TappedDelivery[];
   readonly progress?: Partial<QueueProgress>;
   readonly subscription?: Partial<Subscription>;
@@ -65,7 +65,7 @@ export function judged({
   readMs = 70_000,
 }: Run) {
   const groups = Object.entries({ G: subscription, ...(second && { H: second }) });
-  const traffic: Traffic = {
+  const traffic: ProgramTraffic = {
     sends,
     deliveries,
     subscriptions: Array.from(groups, ([group, overrides]) => ({
@@ -84,7 +84,7 @@ export function judged({
       ]),
     ),
   };
-  return fatesOf({ events, traffic, log, unread, period: { faultMs: 100, endMs: 1000, readMs } });
+  return determineProgramFates({ events, traffic, log, unread, period: { faultMs: 100, endMs: 1000, readMs } });
 }
 
 /** The lists that are not empty, except the totals, and the kinds of doubt. */

@@ -1,19 +1,29 @@
-import { consumerDoubts } from './result.ts';
-import type { Fates } from './fates.ts';
-import type { Observed } from './evidence.ts';
-import { quietMs } from './reports.ts';
+import { consumerDoubtKinds } from './result.ts';
+import type { ProgramMessageFates } from './fates.ts';
+import type { ProgramObservations } from './evidence.ts';
+import { programIdleMs } from './reports.ts';
 
-/** The lab waits for the retries that are due this soon after the period. A consumer's first retry takes 10 s. */
-export const soonMs = 15_000;
-const awaitedDoubts: ReadonlySet<string> = new Set([...consumerDoubts, 'unread', 'forgotten-commits']);
+/**
+ * The lab waits for retries that are due up to this long after the observed period. A consumer's first retry takes 10
+ * s.
+ */
+export const retryWaitWindowMs = 15_000;
+const awaitedDoubts: ReadonlySet<string> = new Set([...consumerDoubtKinds, 'unread', 'forgotten-commits']);
 
 /** Decides, from successive observations, when waiting would no longer change what became of a program's messages. */
-export class Settling {
+export class SettlingDetector {
   #open = '';
   #changedMs = 0;
 
-  /** @param master the name of the master that was read */
-  isSettled({ lists, messages, receipts, doubts }: Fates, { period }: Observed, master: string): boolean {
+  /**
+   * Whether the lab can stop waiting.
+   * @param master the name of the master that was read
+   */
+  isSettled(
+    { lists, messages, receipts, doubts }: ProgramMessageFates,
+    { period }: ProgramObservations,
+    master: string,
+  ): boolean {
     const {
       stalled,
       stuck,
@@ -32,7 +42,9 @@ export class Settling {
     const isAwaited =
       doubts.some(({ kind }) => awaitedDoubts.has(kind)) ||
       [stalled, stuck, overdue, overdueRetries, notRedelivered].some(({ length }) => length > 0) ||
-      receipts.some(({ state, dueMs = Infinity }) => state === 'retrying' && dueMs < period.endMs + soonMs) ||
+      receipts.some(
+        ({ state, dueMs = Infinity }) => state === 'retrying' && dueMs < period.endMs + retryWaitWindowMs,
+      ) ||
       messages.some(
         ({ isAcknowledged, storage, decidedMs = 0 }) =>
           isAcknowledged && storage === 'undecided' && decidedMs <= period.endMs,
@@ -43,6 +55,6 @@ export class Settling {
       this.#changedMs = period.readMs;
     }
     if (isAwaited || last?.storage === 'missing') return false;
-    return open.every((count) => count === 0) || period.readMs - this.#changedMs >= quietMs;
+    return open.every((count) => count === 0) || period.readMs - this.#changedMs >= programIdleMs;
   }
 }

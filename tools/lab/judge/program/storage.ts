@@ -2,32 +2,34 @@
 import { WHEEL_TOPIC } from '../../../../reference-impl/message/pending/timer-messages.ts';
 import { HALF_TOPIC } from '../../../../reference-impl/message/transaction-topics.ts';
 import { scheduleTopic } from '../../../../reference-impl/store/queues/delay-levels.ts';
-import { type Copy, isComplete, type TappedSend } from './traffic.ts';
+import { type StoredCopy, isSendComplete, type TappedSend } from './traffic.ts';
 import { clientRecoveryMs, isOverdue } from '../deadlines.ts';
-import type { Observed } from './evidence.ts';
+import type { ProgramObservations } from './evidence.ts';
 
 /**
+ * Where a message is on the master.
+ *
  * - `stored`: in its topic.
  * - `scheduled`, `undecided`: held back, because it is not due, or because the producer has not ended its transaction.
- * - `overdue`: held back, although it is due or committed. The lab reads again until the deadline of such a message.
+ * - `overdue`: held back, although it is due or committed. The lab keeps reading until the deadline of such a message.
  * - `withdrawn`: rolled back or recalled.
  * - `unread`: not found, but possibly in a topic that could not be read.
  */
-export type Storage = 'stored' | 'scheduled' | 'undecided' | 'overdue' | 'withdrawn' | 'missing' | 'unread';
+export type MessageStorageState = 'stored' | 'scheduled' | 'undecided' | 'overdue' | 'withdrawn' | 'missing' | 'unread';
 
-/** A message, with the fields of its last send. */
-export interface Message extends TappedSend {
+/** A message that a program sent. The inherited fields are those of its last send attempt. */
+export interface ProgramMessage extends TappedSend {
   readonly sends: readonly TappedSend[];
   /** A broker answered SEND_OK within the period. */
   readonly isAcknowledged: boolean;
-  /** It was acknowledged, or sent one-way, within the period. */
+  /** True if the message was acknowledged, or sent one-way, within the observed period. */
   readonly isExpected: boolean;
-  readonly storage: Storage;
+  readonly storage: MessageStorageState;
   /** The master's copies, in any topic. */
-  readonly copies: readonly Copy[];
+  readonly copies: readonly StoredCopy[];
 }
 
-export function messagesOf({ traffic, log, unread, period }: Observed): Message[] {
+export function collectProgramMessages({ traffic, log, unread, period }: ProgramObservations): ProgramMessage[] {
   const copiesOf = Map.groupBy(log, ({ key }) => key);
   return Array.from(
     Map.groupBy(traffic.sends, ({ key }) => key),
@@ -40,7 +42,7 @@ export function messagesOf({ traffic, log, unread, period }: Observed): Message[
         sends,
         copies,
         isAcknowledged: inPeriod.some(({ outcome }) => outcome === 'SEND_OK'),
-        isExpected: inPeriod.some(isComplete),
+        isExpected: inPeriod.some(isSendComplete),
         storage: storageOf(last, copies, unread, period),
       };
     },
@@ -48,7 +50,7 @@ export function messagesOf({ traffic, log, unread, period }: Observed): Message[
 }
 
 /** Whether no broker has acknowledged the message, and the master lacks it. */
-export function hasFailed({ storage, sends }: Message): boolean {
+export function hasFailed({ storage, sends }: ProgramMessage): boolean {
   return storage === 'missing' && sends.every(({ outcome }) => outcome !== 'SEND_OK');
 }
 
@@ -60,10 +62,10 @@ export function holdingTopicsOf({ decisions, dueMs, hasDelayLevel }: TappedSend)
 
 function storageOf(
   send: TappedSend,
-  copies: readonly Copy[],
+  copies: readonly StoredCopy[],
   unread: readonly string[],
-  period: Observed['period'],
-): Storage {
+  period: ProgramObservations['period'],
+): MessageStorageState {
   const { topic, decisions, dueMs = 0, isRecalled } = send;
   if (copies.some((copy) => copy.topic === topic)) return 'stored';
   if (unread.includes(topic)) return 'unread';

@@ -1,5 +1,6 @@
-// The record of what passed between a program and the brokers. The commit logs cannot tell whose fault a loss is: an
-// isolated master also stores and delivers messages that it never acknowledges, and truncates them later.
+// The types that record the traffic between a program and the brokers. The commit logs alone cannot show whether the
+// program or a broker caused a loss: an isolated master also stores and delivers messages that it never acknowledges,
+// and truncates them later.
 import type { SendAttempt } from '../history/ledger.ts';
 
 export type SendResponse = Pick<
@@ -8,60 +9,66 @@ export type SendResponse = Pick<
 >;
 
 /** Candidates for the id by which a program's JSON lines refer to a message. */
-export interface Named {
-  /** Its keys, and its body if that is short. */
+export interface MessageIdCandidates {
+  /** The message's keys, and its body if that is short. */
   readonly names: readonly string[];
   /** The strings and numbers of a JSON body, by path. */
   readonly fields?: Readonly<Record<string, string>>;
 }
 
 /** One message of a send request. Its outcome is `unknown` until the broker responds. */
-export interface TappedSend extends SendResponse, Named {
-  /** The lab's name of the message. A client's retries have the same key. */
+export interface TappedSend extends SendResponse, MessageIdCandidates {
+  /** The lab's identifier for the message. A client library's retries have the same key. */
   readonly key: string;
   readonly topic: string;
   readonly tags?: string;
   readonly bodyCrc?: number;
   readonly keysCrc?: number;
-  /** The checksums of its body, tag, keys and each of the program's properties. */
+  /** The checksums of the message's body, tag and keys, and of each property that the program set. */
   readonly contents?: readonly number[];
   readonly broker: string;
   readonly sentMs: number;
   readonly isOneway?: boolean;
-  /** The lab sent it, for `--feed`. */
+  /** True if the lab, not the program, sent the message, because of `--feed`. */
   readonly isFed?: boolean;
   /** For a delayed or timer message, the earliest time of delivery. */
   readonly dueMs?: number;
   readonly hasDelayLevel?: boolean;
-  /** The producer has asked for a recall that no broker refused. It can take effect without a response. */
+  /**
+   * True if the producer has requested a recall that no broker refused. A recall can take effect even without a
+   * response.
+   */
   readonly isRecalled?: boolean;
   /** When a broker confirmed the recall. */
   readonly recalledMs?: number;
   /** For a transactional message, what the producer has told the brokers, in order. */
-  readonly decisions?: readonly Decision[];
+  readonly decisions?: readonly ProducerDecision[];
   /** The time of the last decision. */
   readonly decidedMs?: number;
 }
 
-export type Decision = 'commit' | 'rollback' | 'unknown';
+export type ProducerDecision = 'commit' | 'rollback' | 'unknown';
 
-export interface Place {
+export interface QueuePosition {
   readonly topic: string;
   readonly queueId: number;
   readonly queueOffset: number;
 }
 
-/** A stored copy of a message. Its topic can be one of a broker's own, such as a retry topic. */
-export interface Copy extends Place {
+/** A stored copy of a message. It can be in one of the broker's internal topics, such as a retry topic. */
+export interface StoredCopy extends QueuePosition {
   readonly key: string;
   readonly reconsumeTimes: number;
   /** The topic to which the broker will move a copy that it holds back. */
   readonly heldFor?: string;
-  /** As in `TappedSend`. Absent if a consumer encoded this copy, for a retry. */
+  /**
+   * The checksums of the copy's body, tag, keys and properties, as in `TappedSend`. Absent if a consumer encoded this
+   * copy for a retry.
+   */
   readonly contents?: readonly number[];
 }
 
-export interface DeliveryFacts {
+export interface DeliveryDetails {
   readonly group: string;
   readonly broker: string;
   readonly physicalOffset: number;
@@ -73,23 +80,23 @@ export interface DeliveryFacts {
   /** For a POP consumer, whether it has acknowledged the message. */
   isAcknowledged?: boolean;
   /**
-   * For a POP consumer, how long it asked the broker to hide the message: with the POP, and with each change that was
-   * not refused.
+   * For a POP consumer, the periods for which it asked the broker to hide the message: one for the POP request, and one
+   * for each change of invisible time that was not refused.
    */
   invisible?: readonly { readonly fromMs: number; readonly untilMs: number }[];
 }
 
-export type TappedDelivery = Copy & DeliveryFacts;
+export type TappedDelivery = StoredCopy & DeliveryDetails;
 
 /** How far a consumer group has come in one queue. */
 export interface QueueProgress {
-  /** The offset of its latest pull. */
+  /** The offset of the group's latest pull. */
   position: number;
-  /** The offset of its latest commit. */
+  /** The offset that the group committed last. */
   committed: number | null;
   /** Each commit that changed the offset. */
   commits?: [atMs: number, offset: number][];
-  /** The offsets over which the brokers' responses have moved it. */
+  /** The ranges of offsets past which the brokers' pull responses have moved the group. */
   readonly passed: [from: number, until: number][];
 }
 
@@ -101,32 +108,33 @@ export interface Subscription {
   readonly receivers: number;
   readonly isOrderly: boolean;
   /**
-   * Its heartbeat declares a push consumer that does not broadcast. Such a consumer commits its offsets to the brokers.
+   * True if the consumer's heartbeat declares a push consumer that does not broadcast. Such a consumer commits its
+   * offsets to the brokers.
    */
   readonly isClusteredPush?: boolean;
-  /** The keys of the messages that its filter rejects. */
+  /** The keys of the messages that the subscription's filter rejects. */
   readonly filtered: ReadonlySet<string>;
 }
 
-export interface Traffic {
+export interface ProgramTraffic {
   readonly sends: readonly TappedSend[];
   readonly deliveries: readonly TappedDelivery[];
   readonly subscriptions: readonly Subscription[];
-  /** By `queueName`. */
+  /** The progress of each consumer group in each queue, keyed by `groupQueueName`. */
   readonly progress: ReadonlyMap<string, QueueProgress>;
-  /** The brokers' delay levels. By default, RocketMQ's. */
+  /** The delay of each of the brokers' delay levels. If absent, RocketMQ's defaults apply. */
   readonly delaysMs?: readonly number[];
 }
 
 export const retryPrefix = '%RETRY%';
 export const deadLetterPrefix = '%DLQ%';
 
-export function queueName(group: string, { topic, queueId }: Omit<Place, 'queueOffset'>): string {
+export function groupQueueName(group: string, { topic, queueId }: Omit<QueuePosition, 'queueOffset'>): string {
   return `${group} ${topic} ${queueId}`;
 }
 
 /** Whether the producer has no reason to repeat this send. */
-export function isComplete({ outcome, isOneway }: TappedSend): boolean {
+export function isSendComplete({ outcome, isOneway }: TappedSend): boolean {
   return outcome === 'SEND_OK' || isOneway === true;
 }
 
@@ -136,6 +144,6 @@ export function isApplicationTopic(topic: string): boolean {
 }
 
 /** Whether a copy has everything that was sent. Brokers may add properties. */
-export function isIntact({ contents }: Pick<Copy, 'contents'>, send: TappedSend): boolean {
+export function isCopyIntact({ contents }: Pick<StoredCopy, 'contents'>, send: TappedSend): boolean {
   return contents === undefined || (send.contents ?? []).every((checksum) => contents.includes(checksum));
 }

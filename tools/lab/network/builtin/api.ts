@@ -8,7 +8,7 @@
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { errorText } from '../../../../reference-impl/base/errors.ts';
-import { Proxies, proxyJson } from './proxies.ts';
+import { ProxyRegistry, proxyJson } from './proxies.ts';
 import { LinkApiError } from './refusal.ts';
 
 /** The Toxiproxy API version that this server implements. The suffix identifies the implementation. */
@@ -19,12 +19,15 @@ interface Answer {
   readonly body?: unknown;
 }
 
-type Handler = (proxies: Proxies, names: readonly string[], body: string) => Answer | Promise<Answer>;
+type Handler = (proxies: ProxyRegistry, names: readonly string[], body: string) => Answer | Promise<Answer>;
 
 const ok = (body: unknown): Answer => ({ status: 200, body });
 const done: Answer = { status: 204 };
 
-/** Handlers by path and method. `*` stands for a name. Source: `api.go` of Toxiproxy 2.12. */
+/**
+ * The request handlers, by path and method. `*` in a path matches the name of a proxy or toxic. Source: `api.go` of
+ * Toxiproxy 2.12.
+ */
 const routes: Readonly<Record<string, Readonly<Record<string, Handler>>>> = {
   '/version': { GET: () => ok({ version }) },
   '/reset': { POST: async (proxies) => (await proxies.reset(), done) },
@@ -56,8 +59,8 @@ const routes: Readonly<Record<string, Readonly<Record<string, Handler>>>> = {
   },
 };
 
-export function createApi(): Server {
-  const proxies = new Proxies();
+export function createLinkApiServer(): Server {
+  const proxies = new ProxyRegistry();
   let turn: Promise<unknown> = Promise.resolve();
   return createServer((request, response) => {
     void text(request).then(
@@ -70,7 +73,7 @@ export function createApi(): Server {
   });
 }
 
-async function answerTo(request: IncomingMessage, body: string, proxies: Proxies): Promise<Answer> {
+async function answerTo(request: IncomingMessage, body: string, proxies: ProxyRegistry): Promise<Answer> {
   // Reject browsers, because any web page could otherwise send requests to this port.
   if (request.headers['user-agent']?.startsWith('Mozilla/')) return { status: 403 };
   try {
@@ -84,7 +87,7 @@ async function answerTo(request: IncomingMessage, body: string, proxies: Proxies
   }
 }
 
-/** Splits a URL into its key in `routes` and the names that `*` stands for. */
+/** Splits a URL into its key in `routes` and the proxy and toxic names that the `*` placeholders match. */
 function pathOf(url: string): { path: string; names: string[] } {
   const names: string[] = [];
   const path = url.replace(/(?<=\/(?:proxies|toxics)\/)[^/]+/g, (name) => {

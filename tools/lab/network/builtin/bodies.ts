@@ -1,6 +1,6 @@
 import { errorText } from '../../../../reference-impl/base/errors.ts';
 import { apiErrors } from './refusal.ts';
-import { endpointOf, type Toxic, streamOf } from './toxic-proxy.ts';
+import { parseProxyEndpoint, type Toxic, toxicStreamName } from './toxic-proxy.ts';
 import { type ToxicAttributes, toxics } from './toxics.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -54,10 +54,13 @@ function proxyOf(item: unknown, absent: ProxyFields): ProxyFields {
   };
 }
 
-/** Defaults to loopback. Without a host, Toxiproxy would listen on all addresses. */
+/**
+ * Normalizes a proxy's listening address. A missing host defaults to loopback, whereas Toxiproxy would listen on all
+ * addresses.
+ */
 function listenOf(address: string): string {
   if (address === '') return '127.0.0.1:0';
-  endpointOf(address);
+  parseProxyEndpoint(address);
   return address.replace(/^(localhost)?:/, '127.0.0.1:');
 }
 
@@ -65,7 +68,7 @@ export function parseToxic(body: string): Toxic {
   const fields = fieldsOf(parsed(body));
   const type = field(fields, 'type', '');
   const stream = field(fields, 'stream', 'downstream');
-  if (!['upstream', 'downstream'].includes(streamOf({ stream }))) throw apiErrors.stream();
+  if (!['upstream', 'downstream'].includes(toxicStreamName({ stream }))) throw apiErrors.stream();
   if (!Object.hasOwn(toxics, type)) throw apiErrors.toxicType();
   const name = field(fields, 'name', '') || `${type}_${stream}`;
   const toxicity = field(fields, 'toxicity', 1);

@@ -1,11 +1,11 @@
 import type { Socket } from 'node:net';
-import { type ToxicRule, type Sink, ToxicStage } from './stage.ts';
+import { type ToxicRule, type ByteSink, ToxicStage } from './stage.ts';
 
 /**
  * The last sink of a chain, which writes to the socket. Like Toxiproxy, it closes both directions of the socket at the
  * end of the stream.
  */
-class Exit implements Sink {
+class Exit implements ByteSink {
   onRoom: () => void = () => undefined;
   readonly #socket: Socket;
   #hasEnded = false;
@@ -28,11 +28,11 @@ class Exit implements Sink {
 /**
  * One direction of a connection. Bytes flow from one socket through one stage per toxic, in order, to the other socket.
  */
-export class Direction {
+export class ConnectionDirection {
   readonly #from: Socket;
   readonly #exit: Exit;
   readonly #stages: ToxicStage[] = [];
-  #first: Sink;
+  #first: ByteSink;
 
   constructor(from: Socket, to: Socket, rules: readonly ToxicRule[]) {
     this.#from = from;
@@ -77,7 +77,7 @@ export class Direction {
     if (!this.#first.write(bytes, performance.now())) this.#from.pause();
   }
 
-  #after(index: number): Sink {
+  #after(index: number): ByteSink {
     return this.#stages[index + 1] ?? this.#exit;
   }
 

@@ -9,7 +9,7 @@ export function proxyJson({ name, listen, upstream, enabled, toxics }: ToxicProx
 }
 
 /** The proxies of one server and the API operations on them. Bodies are JSON text. Methods throw `LinkApiError`. */
-export class Proxies {
+export class ProxyRegistry {
   readonly #byName = new Map<string, ToxicProxy>();
 
   get all(): readonly ToxicProxy[] {
@@ -50,7 +50,7 @@ export class Proxies {
     return proxy;
   }
 
-  /** Changing an address closes the proxy's connections. */
+  /** Changes a proxy's addresses, or enables or disables it. Changing an address closes the proxy's connections. */
   async update(name: string, body: string): Promise<ToxicProxy> {
     const proxy = this.named(name);
     const { listen, upstream, enabled } = parseProxy(body, proxy);

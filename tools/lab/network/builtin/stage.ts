@@ -1,17 +1,17 @@
 /** Receives the bytes of one direction of a connection, in order. */
-export interface Sink {
+export interface ByteSink {
   /**
-   * Returns whether the sink can take more. If not, it calls `onRoom` when it can.
+   * Writes bytes to the sink, and returns whether it can accept more. If it cannot, it calls `onRoom` when it can.
    * @param readMs when the bytes were received
    */
   write(bytes: Buffer, readMs: number): boolean;
   end(): void;
-  /** Set by the writer. */
+  /** Called when the sink can accept bytes again. The writer sets this callback. */
   onRoom: () => void;
 }
 
 /** The next piece to forward: `length` bytes of the first buffered chunk, no earlier than `atMs`. */
-export interface Piece {
+export interface ForwardedPiece {
   readonly length: number;
   readonly atMs: number;
   /** The receive time that is passed to the next stage. */
@@ -22,8 +22,11 @@ export interface Piece {
 export interface ToxicRule {
   /** The number of chunks to buffer before applying backpressure. Default: 1. */
   readonly room?: number;
-  /** Called once per piece, when it reaches the head of the queue. Default: the whole chunk, immediately. */
-  readonly next?: (length: number, readMs: number, nowMs: number) => Piece;
+  /**
+   * Chooses the length and time of the next piece to forward. It is called once per piece, when the piece reaches the
+   * head of the queue. By default, the whole chunk is forwarded immediately.
+   */
+  readonly next?: (length: number, readMs: number, nowMs: number) => ForwardedPiece;
   /** All bytes are discarded. */
   readonly swallows?: boolean;
   /** The delay between the last byte and the end of the stream. */
@@ -43,29 +46,29 @@ interface Chunk {
 const timerMaxMs = 2 ** 31 - 1;
 
 /** One toxic on one direction of one connection. */
-export class ToxicStage implements Sink {
+export class ToxicStage implements ByteSink {
   onRoom: () => void = () => undefined;
   readonly #rule: ToxicRule;
   readonly #waiting: Chunk[] = [];
-  #next: Sink;
+  #next: ByteSink;
   #nextHasRoom = true;
-  #piece: Piece | null = null;
+  #piece: ForwardedPiece | null = null;
   /** When the input ended, or null while it is open. */
   #endedMs: number | null = null;
   #hasPassedEnd = false;
   #senderWaits = false;
   #timer: NodeJS.Timeout | undefined;
 
-  constructor(rule: ToxicRule, next: Sink) {
+  constructor(rule: ToxicRule, next: ByteSink) {
     this.#rule = rule;
     this.#next = next;
-    this.#awaitSilence();
+    this.#restartIdleTimer();
   }
 
   write(bytes: Buffer, readMs: number): boolean {
     if (this.#hasPassedEnd) return false;
     if (this.#rule.swallows) {
-      this.#awaitSilence();
+      this.#restartIdleTimer();
       return true;
     }
     this.#waiting.push({ bytes, readMs });
@@ -80,7 +83,7 @@ export class ToxicStage implements Sink {
     this.#move();
   }
 
-  continueTo(next: Sink): void {
+  continueTo(next: ByteSink): void {
     this.#next = next;
     this.#nextHasRoom = true;
     this.#move();
@@ -128,7 +131,7 @@ export class ToxicStage implements Sink {
     this.onRoom();
   }
 
-  #pieceOf({ bytes, readMs }: Chunk): Piece {
+  #pieceOf({ bytes, readMs }: Chunk): ForwardedPiece {
     const nowMs = performance.now();
     this.#piece ??= this.#rule.next?.(bytes.length, readMs, nowMs) ?? { length: bytes.length, atMs: nowMs, readMs };
     return this.#piece;
@@ -154,7 +157,7 @@ export class ToxicStage implements Sink {
       this.#timer = setTimeout(() => this.#move(), Math.min(Math.ceil(waitMs), timerMaxMs));
   }
 
-  #awaitSilence(): void {
+  #restartIdleTimer(): void {
     const { idleMs } = this.#rule;
     if (idleMs === undefined) return;
     this.cancel();

@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net';
-import { Direction } from './direction.ts';
+import { ConnectionDirection } from './direction.ts';
 import type { ToxicRule } from './stage.ts';
 import { type ToxicAttributes, toxics } from './toxics.ts';
 
@@ -18,11 +18,11 @@ export interface Toxic {
 
 interface Connection {
   readonly sockets: readonly Socket[];
-  readonly upstream: Direction;
-  readonly downstream: Direction;
+  readonly upstream: ConnectionDirection;
+  readonly downstream: ConnectionDirection;
 }
 
-export const streamOf = ({ stream }: Pick<Toxic, 'stream'>) => stream.toLowerCase() as StreamName;
+export const toxicStreamName = ({ stream }: Pick<Toxic, 'stream'>) => stream.toLowerCase() as StreamName;
 
 /** Creates the rule for one connection, and decides at random whether the toxic affects it. */
 function ruleFor({ type, attributes, toxicity }: Toxic): ToxicRule {
@@ -31,7 +31,7 @@ function ruleFor({ type, attributes, toxicity }: Toxic): ToxicRule {
   return rule.endsWhenRemoved ? { endsWhenRemoved: true } : {};
 }
 
-export function endpointOf(address: string): { host: string; port: number } {
+export function parseProxyEndpoint(address: string): { host: string; port: number } {
   const [, host, port] = /^(.*):(\d+)$/.exec(address) ?? [];
   if (host === undefined || Number(port) > 65_535) throw new Error(`address ${address}: no host:port`);
   return { host: host.replace(/^\[(.*)\]$/, '$1'), port: Number(port) };
@@ -64,7 +64,7 @@ export class ToxicProxy {
   async start(): Promise<void> {
     const server = createServer({ allowHalfOpen: true, noDelay: true, pauseOnConnect: true });
     server.on('connection', (client) => this.#join(client));
-    server.listen(endpointOf(this.listen));
+    server.listen(parseProxyEndpoint(this.listen));
     await once(server, 'listening');
     server.on('error', (thrown) => console.error(`${this.name} on ${this.listen}:`, thrown));
     const { address, port } = server.address() as AddressInfo;
@@ -80,20 +80,20 @@ export class ToxicProxy {
   }
 
   add(toxic: Toxic): void {
-    const stream = streamOf(toxic);
+    const stream = toxicStreamName(toxic);
     this.#toxics[stream].push(toxic);
     for (const connection of this.#connections) connection[stream].append(ruleFor(toxic));
   }
 
   /** Applies a toxic's changed attributes or toxicity to the open connections. */
   renew(toxic: Toxic): void {
-    const stream = streamOf(toxic);
+    const stream = toxicStreamName(toxic);
     const index = this.#toxics[stream].indexOf(toxic);
     for (const connection of this.#connections) connection[stream].replace(index, ruleFor(toxic));
   }
 
   remove(toxic: Toxic): void {
-    const stream = streamOf(toxic);
+    const stream = toxicStreamName(toxic);
     const index = this.#toxics[stream].indexOf(toxic);
     this.#toxics[stream].splice(index, 1);
     for (const connection of this.#connections) connection[stream].remove(index);
@@ -102,7 +102,7 @@ export class ToxicProxy {
   #join(client: Socket): void {
     let server: Socket;
     try {
-      server = connect({ ...endpointOf(this.upstream), allowHalfOpen: true, noDelay: true });
+      server = connect({ ...parseProxyEndpoint(this.upstream), allowHalfOpen: true, noDelay: true });
     } catch {
       client.destroy(); // invalid upstream address, which Toxiproxy also detects only at this point
       return;
@@ -124,8 +124,8 @@ export class ToxicProxy {
     const { upstream, downstream } = this.#toxics;
     const connection: Connection = {
       sockets: [client, server],
-      upstream: new Direction(client, server, upstream.map(ruleFor)),
-      downstream: new Direction(server, client, downstream.map(ruleFor)),
+      upstream: new ConnectionDirection(client, server, upstream.map(ruleFor)),
+      downstream: new ConnectionDirection(server, client, downstream.map(ruleFor)),
     };
     this.#connections.add(connection);
     const leave = () => {

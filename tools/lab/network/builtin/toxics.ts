@@ -15,7 +15,7 @@ const portionMs = 100;
 /** The bandwidth toxic compensates for a late timer by up to this much. */
 const lateMaxMs = 10;
 
-/** Names, attributes and units match `toxics/*.go` of Toxiproxy 2.12. */
+/** The supported toxics. Their names, attributes and units match `toxics/*.go` of Toxiproxy 2.12. */
 export const toxics: Readonly<Record<string, Toxic>> = {
   /** Delays each chunk by `latency` ± `jitter` ms, and keeps the order. */
   latency: {

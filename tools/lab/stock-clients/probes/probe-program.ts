@@ -2,7 +2,7 @@ import path from 'node:path';
 import type { Target } from '../../targets/target.ts';
 import { cachedJavaBuild } from '../cached-build.ts';
 import { clientJars, javaArguments, javaTools } from '../java-client.ts';
-import { prepareWithTools } from '../stock-client.ts';
+import { prepareIfToolsInstalled } from '../stock-client.ts';
 
 export interface ProbeProgram {
   /** The release of the remoting client. */
@@ -18,7 +18,7 @@ const source = (name: string) => path.join(import.meta.dirname, name);
  */
 export async function prepareProbeProgram({ release }: Target, hasGrpc: boolean): Promise<ProbeProgram> {
   const version = release === 'old' ? '4.9.7' : '5.3.3';
-  return await prepareWithTools("Apache's client", javaTools, async () => {
+  return await prepareIfToolsInstalled("Apache's client", javaTools, async () => {
     const jars = await clientJars(version, hasGrpc);
     const ofGrpc = hasGrpc ? ['grpc/GrpcProbes.java', '../proxy/java/GrpcClients.java'] : [];
     const beside = ['../java/Protocol.java', '../java/Signing.java', ...ofGrpc].map(source);

@@ -3,18 +3,18 @@
 import pMap from 'p-map';
 import { until } from '../../../base/waiting/until.ts';
 import { type ClientKind, clientKinds } from '../../judge/invariants/client-kinds.ts';
-import { addressOf } from '../../cluster/plan-servers.ts';
-import { provideTopic } from '../../traffic/provide-topic.ts';
+import { plannedAddress } from '../../cluster/plan-servers.ts';
+import { ensureTopicOnBroker } from '../../traffic/provide-topic.ts';
 import { setPopMode } from '../../assertions/metadata/request-mode.ts';
 import type { Trial } from '../../trial/trial.ts';
 
-/** Each client's group has this prefix, followed by its kind. */
-export const probeGroup = 'Probe-';
+/** The prefix of each client's producer or consumer group. The client's kind follows it. */
+export const probeGroupPrefix = 'Probe-';
 
 const backlogTopic = 'Probe-backlog';
 const configOf = (topicName: string) => ({ topicName, readQueueNums: 1, writeQueueNums: 1, perm: 6 });
 
-export function topicOf(kind: ClientKind): string {
+export function probeTopicName(kind: ClientKind): string {
   return clientKinds[kind].sends || kind === 'timer' ? `Probe-${kind}` : backlogTopic;
 }
 
@@ -24,7 +24,7 @@ export function topicOf(kind: ClientKind): string {
  */
 export async function createProbeTopics(trial: Trial, kinds: readonly ClientKind[], seconds: number): Promise<void> {
   const { operator, cluster, options, group } = trial;
-  const topics = new Set([backlogTopic, ...kinds.map(topicOf)]);
+  const topics = new Set([backlogTopic, ...kinds.map(probeTopicName)]);
   for (const { group: name } of options.topology.brokers) {
     const poll = () => cluster.observer.master(name);
     const { address } = await until(`${name} has a master`, poll, () => true, trial.within('online'));
@@ -33,31 +33,34 @@ export async function createProbeTopics(trial: Trial, kinds: readonly ClientKind
   }
   for (const slave of await trial.slaves())
     for (const topicName of topics)
-      await provideTopic(operator, addressOf(slave), configOf(topicName), trial.within('online'));
+      await ensureTopicOnBroker(operator, plannedAddress(slave), configOf(topicName), trial.within('online'));
   if (kinds.includes('pop')) await usePop(trial);
   const startMs = Date.now();
   if (kinds.includes('timer'))
-    await fill(trial, topicOf('timer'), seconds, (n) => ({ TIMER_DELIVER_MS: String(startMs + n * 1000) }));
+    await fill(trial, probeTopicName('timer'), seconds, (n) => ({ TIMER_DELIVER_MS: String(startMs + n * 1000) }));
   await fill(trial, backlogTopic, seconds, () => ({}));
 }
 
 export async function awaitBacklogOnReplicas(trial: Trial, seconds: number): Promise<void> {
   const hasAll = async (address: string) => (await trial.operator.maxOffset(address, backlogTopic, 0)) >= seconds;
-  const poll = () => Promise.all(trial.running.map(addressOf).map(hasAll));
+  const poll = () => Promise.all(trial.running.map(plannedAddress).map(hasAll));
   await until('every replica has the backlog', poll, (all) => all.every(Boolean), {
     ...trial.within('online'),
     pollMs: 500,
   });
 }
 
-/** The key and the body of each message are its number. A known issue is recognized by its label in a broker's log. */
+/**
+ * Sends `count` messages to a topic. The key and the body of each message are its number. Each also has a `label`
+ * property, by which a known issue is recognized in a broker's log.
+ */
 async function fill(
   trial: Trial,
   topic: string,
   count: number,
   propertiesOf: (n: number) => Record<string, string>,
 ): Promise<void> {
-  const address = addressOf(await trial.master());
+  const address = plannedAddress(await trial.master());
   const queue = { topic, brokerName: trial.group, queueId: 0 };
   const send = async (n: number) => {
     const message = {
@@ -65,14 +68,15 @@ async function fill(
       body: Buffer.from(String(n)),
       properties: { ...propertiesOf(n), label: `${topic}-${n}` },
     };
-    const poll = async () => (await trial.operator.send(address, probeGroup, queue, message)).outcome.kind;
+    const poll = async () => (await trial.operator.send(address, probeGroupPrefix, queue, message)).outcome.kind;
     await until(`a message for ${topic} is stored`, poll, (kind) => kind !== 'refused', trial.within('switch'));
   };
-  // A consumer that has a later message without an earlier one soon gets that too, so the order need not be exact.
+  // Send concurrently. The order need not be exact, because a consumer that gets a later message first soon gets the
+  // earlier one too.
   await pMap(Array.from({ length: count }).keys(), send, { concurrency: 4 });
 }
 
 async function usePop(trial: Trial): Promise<void> {
   for (const server of [await trial.master(), ...(await trial.slaves())])
-    await setPopMode(trial, server, { topic: topicOf('pop'), consumerGroup: `${probeGroup}pop` });
+    await setPopMode(trial, server, { topic: probeTopicName('pop'), consumerGroup: `${probeGroupPrefix}pop` });
 }

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { test } from 'node:test';
 import { temporaryFolder } from '../../machine/folders.ts';
 import { parseFeed } from './feed.ts';
-import { clientNameOf, userProgramOf } from './user-program.ts';
+import { programClientName, parseUserProgram } from './user-program.ts';
 
 test('a feed has a topic, an optional tag and a numbered body', () => {
   const { topic, tag, body } = parseFeed('orders:paid={"id":{n},"q":"a=b"}');
@@ -28,5 +28,5 @@ test('a text file loses its byte order mark, and a binary one is sent as it is',
 
 test("a program's name keeps its load and its feeds", () => {
   const program = { command: 'shop --load x', usesGrpc: true, load: 'curl a\ncurl b', feeds: ['a=1', 'b=2'] };
-  assert.deepEqual(userProgramOf(clientNameOf(program)), program);
+  assert.deepEqual(parseUserProgram(programClientName(program)), program);
 });

@@ -7,9 +7,9 @@ import { SetupError } from '../../../base/errors.ts';
 import { encodingOf } from '../../../base/input/decoded.ts';
 import { readErrorText } from '../../../base/input/input-file.ts';
 import { resolveUserPath } from '../../../base/paths/user-folder.ts';
-import { oneLine } from '../../../base/text/one-line.ts';
+import { toPrintableLine } from '../../../base/text/one-line.ts';
 import { bytesText } from '../../../base/text/units.ts';
-import { feedGroup } from './tap/producer-tap.ts';
+import { feedProducerGroup } from './tap/producer-tap.ts';
 import type { Subscriptions } from './tap/subscriptions.ts';
 
 export interface Feed {
@@ -22,8 +22,8 @@ const intervalMs = 50;
 const bodyBytesMax = 128 * 1024;
 
 /**
- * Reads `topic[:tag]=body` or `topic[:tag]=@file`. In a text, `{n}` stands for the number of the message. Throws
- * `SetupError`.
+ * Parses a `--feed` value: `topic[:tag]=body` or `topic[:tag]=@file`. In a text body, `{n}` is replaced by the number
+ * of the message. Throws `SetupError`.
  */
 export function parseFeed(text: string): Feed {
   const [, topic, tag, given] = /^([\w%|-]{1,127})(?::([^=]+))?=(.+)$/s.exec(text) ?? [];
@@ -38,7 +38,8 @@ export function parseFeed(text: string): Feed {
 }
 
 /**
- * Sends each feed's messages from the time when the program subscribes to its topic. The tap records their outcomes.
+ * Starts sending each feed's messages once the program subscribes to its topic. `ProgramTap` records the outcomes of
+ * these sends.
  */
 export function startFeeds(
   feeds: readonly Feed[],
@@ -47,7 +48,7 @@ export function startFeeds(
 ): AsyncDisposable {
   const producer = createProducer({
     ...client,
-    producerGroup: feedGroup,
+    producerGroup: feedProducerGroup,
     sendMsgTimeout: 3_000,
     pollNameServerInterval: 250,
   });
@@ -82,6 +83,6 @@ function readBody(name: string): string | Buffer {
     const bytes = readFileSync(file);
     return isUtf8(bytes) || encodingOf(bytes) !== 'utf-8' ? new TextDecoder(encodingOf(bytes)).decode(bytes) : bytes;
   } catch (thrown) {
-    throw new SetupError(`--feed cannot use ${oneLine(name)}: ${readErrorText(thrown)}.`);
+    throw new SetupError(`--feed cannot use ${toPrintableLine(name)}: ${readErrorText(thrown)}.`);
   }
 }

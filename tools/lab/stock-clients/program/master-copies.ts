@@ -2,13 +2,13 @@ import { decodeProperties } from '../../../../reference-impl/message/properties.
 import type { StoredMessage } from '../../../../reference-impl/message/types.ts';
 import { scheduleTopic } from '../../../../reference-impl/store/queues/delay-levels.ts';
 import { ignoreUnlessLabBug } from '../../../base/errors.ts';
-import { drainAs } from '../../traffic/drain.ts';
+import { drainBrokerAs } from '../../traffic/drain.ts';
 import type { Trial } from '../../trial/trial.ts';
-import { createTopic } from './program-topics.ts';
-import { type RawCopy, rawCopyOf } from './tap/message-keys.ts';
+import { createProgramTopic } from './program-topics.ts';
+import { type UnidentifiedCopy, toUnidentifiedCopy } from './tap/message-keys.ts';
 import type { ProgramTap } from './tap/program-tap.ts';
 import { deadLetterPrefix, retryPrefix } from '../../judge/program/traffic.ts';
-import type { Observed } from '../../judge/program/evidence.ts';
+import type { ProgramObservations } from '../../judge/program/evidence.ts';
 import { holdingTopicsOf } from '../../judge/program/storage.ts';
 
 const permRead = 4;
@@ -17,7 +17,7 @@ const permRead = 4;
 export async function readMasterCopies(
   trial: Trial,
   { producers, consumers }: ProgramTap,
-): Promise<Pick<Observed, 'log' | 'unread'>> {
+): Promise<Pick<ProgramObservations, 'log' | 'unread'>> {
   const { operator, group: brokerName } = trial;
   const { address } = await trial.listedMaster();
   const sends = producers.sends.filter(({ outcome }) => outcome !== 'refused');
@@ -29,17 +29,18 @@ export async function readMasterCopies(
   ];
   const configs = await operator.topicConfigs(address);
   const read = async (topic: string) => {
-    // A new master can lack a recent topic whose messages it has, and release 4 creates dead-letter topics as
-    // write-only.
-    if (!holding.has(topic) && ((configs[topic]?.perm ?? 0) & permRead) === 0) await createTopic(trial, address, topic);
-    return await drainAs(holding.has(topic) ? heldCopyOf : rawCopyOf, operator, {
+    // Create the topic if it is missing or unreadable. A new master can lack a recent topic whose messages it has, and
+    // release 4 creates dead-letter topics as write-only.
+    if (!holding.has(topic) && ((configs[topic]?.perm ?? 0) & permRead) === 0)
+      await createProgramTopic(trial, address, topic);
+    return await drainBrokerAs(holding.has(topic) ? heldCopyOf : toUnidentifiedCopy, operator, {
       topic,
       brokerName,
       address,
       consumer: 'verdict',
     });
   };
-  const copies: RawCopy[][] = [];
+  const copies: UnidentifiedCopy[][] = [];
   const unread: string[] = [];
   for (const topic of new Set([...holding, ...others])) {
     const topicCopies = await read(topic).catch(ignoreUnlessLabBug);
@@ -49,6 +50,6 @@ export async function readMasterCopies(
   return { log: producers.keys.identified(copies.flat()), unread };
 }
 
-function heldCopyOf(message: StoredMessage): RawCopy {
-  return { ...rawCopyOf(message), heldFor: decodeProperties(message.properties).get('REAL_TOPIC') };
+function heldCopyOf(message: StoredMessage): UnidentifiedCopy {
+  return { ...toUnidentifiedCopy(message), heldFor: decodeProperties(message.properties).get('REAL_TOPIC') };
 }

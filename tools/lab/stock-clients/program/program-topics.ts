@@ -3,18 +3,19 @@ import { RequestCode } from '../../../../reference-impl/remoting/codes.ts';
 import type { RemotingCommand } from '../../../../reference-impl/remoting/types.ts';
 import type { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
 import { ignoreUnlessLabBug } from '../../../base/errors.ts';
-import { addressOf } from '../../cluster/plan-servers.ts';
+import { plannedAddress } from '../../cluster/plan-servers.ts';
 import { reservePort } from '../../machine/ports.ts';
-import { type AddressMap, flagResponse } from '../../network/address-rewrite.ts';
+import { type AddressMap, responseFlagBit } from '../../network/address-rewrite.ts';
 import { openRelay } from '../../network/relay.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { stockTopic } from '../stock-topic.ts';
-import { polls } from './polls.ts';
+import { pollUntilDeadline } from './polls.ts';
 import { deadLetterPrefix, isApplicationTopic, retryPrefix } from '../../judge/program/traffic.ts';
 
 /**
- * A stock client has 3 s for its connection and its first route together, and a timeout ends a Spring service. If it
- * gets no route instead, it only asks again later.
+ * The longest time for which a route request is delayed. A stock client allows 3 s in total for its connection and its
+ * first route, and a timeout stops a Spring service. If the client is told that there is no route, it just asks again
+ * later.
  */
 const holdMs = 1_000;
 
@@ -34,8 +35,8 @@ export class ProgramTopics {
   }
 
   /**
-   * Opens a relay for each NameServer. Returns a map from its announced address to that of its relay.
-   * @param detours replaces the brokers' addresses in routes
+   * Opens a relay for each NameServer. Returns a map from each NameServer's announced address to its relay's address.
+   * @param detours the addresses that replace the brokers' addresses in routes
    */
   async open(detours: AddressMap, resources: AsyncDisposableStack): Promise<AddressMap> {
     const relays: Record<string, string> = {};
@@ -48,7 +49,10 @@ export class ProgramTopics {
     return relays;
   }
 
-  /** A push consumer asks for its retry topic at once, but its first heartbeat can take 30 s. */
+  /**
+   * The retry topics that the program has asked for. They reveal a push consumer early: it asks for its retry topic at
+   * once, but its first heartbeat can take 30 s.
+   */
   get retryTopics(): string[] {
     return [...this.#created].filter((topic) => topic.startsWith(retryPrefix));
   }
@@ -58,7 +62,7 @@ export class ProgramTopics {
     const { operator, options, replicas } = this.#trial;
     const successors = options.topology.brokers[0]!.roles === 'fixed' ? [] : replicas;
     const tables = await Promise.all(
-      successors.map((successor) => operator.topicConfigs(addressOf(successor)).catch(ignoreUnlessLabBug)),
+      successors.map((successor) => operator.topicConfigs(plannedAddress(successor)).catch(ignoreUnlessLabBug)),
     );
     return tables.every((table) => [...this.#created].every((topic) => table?.[topic] !== undefined));
   }
@@ -66,11 +70,11 @@ export class ProgramTopics {
   #prepare({ code, flag, extFields }: RemotingCommand): Promise<unknown> | undefined {
     this.hasClient = true;
     const topic = extFields?.topic ?? '';
-    if (code !== RequestCode.GET_ROUTEINFO_BY_TOPIC || (flag & flagResponse) !== 0) return undefined;
+    if (code !== RequestCode.GET_ROUTEINFO_BY_TOPIC || (flag & responseFlagBit) !== 0) return undefined;
     if (!isApplicationTopic(topic) && !topic.startsWith(retryPrefix)) return undefined;
     if (!this.#creations.has(topic)) {
-      // After a failure, as while there is no master, the client gets the NameServer's own answer, and its next request
-      // tries again.
+      // If the creation fails, as it does while there is no master, the client gets the NameServer's own response, and
+      // its next request starts another attempt.
       const creation = this.#create(topic).catch(() => this.#creations.delete(topic));
       this.#creations.set(topic, Promise.race([creation, delay(holdMs, null, { ref: false })]));
     }
@@ -80,13 +84,14 @@ export class ProgramTopics {
   async #create(topic: string): Promise<void> {
     const trial = this.#trial;
     const { address } = await trial.cluster.observer.master(trial.group);
-    if (!Object.hasOwn(await trial.operator.topicConfigs(address), topic)) await createTopic(trial, address, topic);
+    if (!Object.hasOwn(await trial.operator.topicConfigs(address), topic))
+      await createProgramTopic(trial, address, topic);
     this.#created.add(topic);
-    await polls(async () => (await trial.routes(topic)).every(({ master }) => master !== null), holdMs, 20);
+    await pollUntilDeadline(async () => (await trial.routes(topic)).every(({ master }) => master !== null), holdMs, 20);
   }
 }
 
-export async function createTopic({ operator }: Trial, address: string, topicName: string): Promise<void> {
+export async function createProgramTopic({ operator }: Trial, address: string, topicName: string): Promise<void> {
   const isOfGroup = topicName.startsWith(retryPrefix) || topicName.startsWith(deadLetterPrefix);
   await operator.createTopic(address, {
     ...stockTopic,

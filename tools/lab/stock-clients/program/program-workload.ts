@@ -1,13 +1,13 @@
 import path from 'node:path';
 import { ConditionFailure, Inconclusive, ProgramError, ScenarioError } from '../../../base/errors.ts';
-import { isOn } from '../../../base/input/settings-file.ts';
-import { oneLine } from '../../../base/text/one-line.ts';
+import { isSettingTrue } from '../../../base/input/settings-file.ts';
+import { toPrintableLine } from '../../../base/text/one-line.ts';
 import { secondsText } from '../../../base/text/units.ts';
-import { severeStretch } from '../../../base/waiting/load-aware-deadline.ts';
-import { starvation } from '../../../base/waiting/starvation.ts';
+import { severeSlowdownFactor } from '../../../base/waiting/load-aware-deadline.ts';
+import { starvationMonitor } from '../../../base/waiting/starvation.ts';
 import { brokerIntervalMs } from '../../assertions/intervals.ts';
 import { groupEvidence } from '../../assertions/messages/message-evidence.ts';
-import { noticedAfterMs, recoveredAfterMs } from '../../assertions/messages/outage-times.ts';
+import { faultDetectionTimeMs, recoveryTimeLimitMs } from '../../assertions/messages/outage-times.ts';
 import { awaitGroupOnline } from '../../assertions/roles/group.ts';
 import { masterTerms } from '../../judge/history/master-terms.ts';
 import { type Violation, keysOf } from '../../judge/history/ledger.ts';
@@ -19,27 +19,27 @@ import { assertNoViolations } from '../../run/violations.ts';
 import { createLedger } from '../../traffic/ledger-files.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { readMasterCopies } from './master-copies.ts';
-import { type Condition, polls } from './polls.ts';
+import { type PolledCondition, pollUntilDeadline } from './polls.ts';
 import { RunningProgram } from './running-program.ts';
-import { Settling, soonMs } from '../../judge/program/settling.ts';
-import { startProblem, unusedFeeds } from './start-problem.ts';
+import { SettlingDetector, retryWaitWindowMs } from '../../judge/program/settling.ts';
+import { describeStartProblem, unsubscribedFeedTopics } from './start-problem.ts';
 import { withIdsOnly } from './tap/message-names.ts';
-import { isComplete, retryPrefix, type TappedSend } from '../../judge/program/traffic.ts';
-import { type UserProgram, userProgramOf } from './user-program.ts';
+import { isSendComplete, retryPrefix, type TappedSend } from '../../judge/program/traffic.ts';
+import { type UserProgram, parseUserProgram } from './user-program.ts';
 import { clientRecoveryMs } from '../../judge/deadlines.ts';
 import { doubtText } from '../../judge/program/doubt-text.ts';
-import type { Observed, ProgramEvidence, ProgramLimits } from '../../judge/program/evidence.ts';
-import { fatesOf } from '../../judge/program/fates.ts';
+import type { ProgramObservations, ProgramEvidence, ProgramLimits } from '../../judge/program/evidence.ts';
+import { determineProgramFates } from '../../judge/program/fates.ts';
 import {
   consumingInterruptions,
   sendingInterruption,
-  sendsSteadily,
-  steadyMs,
+  isSendingSteadily,
+  steadyActivityWindowMs,
 } from '../../judge/program/interruptions.ts';
 import { judgeOutages } from '../../judge/program/outages.ts';
-import { judgeProgram, programAttempts } from '../../judge/program/program-verdict.ts';
-import type { Activity } from '../../traffic/activity.ts';
-import { GroupCheck } from '../../assertions/group/group-check.ts';
+import { judgeProgram, programSendAttempts } from '../../judge/program/program-verdict.ts';
+import type { TrafficActivity } from '../../traffic/activity.ts';
+import { GroupTimelineCheck } from '../../assertions/group/group-check.ts';
 
 /**
  * The timeouts for a program's first request, then for its first message, and then for its consumers to be assigned
@@ -82,15 +82,15 @@ export class ProgramWorkload implements AsyncDisposable {
     const { load } = this.#given;
     const counts = ({ isFed }: TappedSend) => !isFed || load === undefined;
     const flows = (sinceMs: number) => () =>
-      this.#completedSince(sinceMs).some(counts) && unusedFeeds(this.#given, tap.traffic()).length === 0;
+      this.#completedSince(sinceMs).some(counts) && unsubscribedFeedTopics(this.#given, tap.traffic()).length === 0;
     await this.#require(() => topics.hasClient, connectMs);
     await this.#require(flows(0), startMs);
-    // The messages of this period show what the program does in a healthy cluster. It starts again with each late
-    // consumer.
+    // Wait for a period of steady traffic, whose messages show what the program does in a healthy cluster. The period
+    // restarts whenever another consumer has yet to begin.
     let unreadyMs = Date.now();
     const isSteady = async () => {
       if (!this.#consumersHaveBegun()) unreadyMs = Date.now();
-      return Date.now() - unreadyMs >= steadyMs && (await topics.areReplicated());
+      return Date.now() - unreadyMs >= steadyActivityWindowMs && (await topics.areReplicated());
     };
     if (!(await this.#awaits(isSteady, consumerStartMs, 500)) && !(await topics.areReplicated()))
       throw new Inconclusive(`The slaves did not copy the program's topics within ${secondsText(consumerStartMs, 0)}.`);
@@ -100,9 +100,10 @@ export class ProgramWorkload implements AsyncDisposable {
   }
 
   /**
-   * Only the sends that reached the master of their time, because the group cannot help a client with a stale route.
+   * The program's sends, for the group's progress checks. Only sends that reached the then-current master are included,
+   * because the group cannot help a client with a stale route.
    */
-  get activity(): Activity {
+  get activity(): TrafficActivity {
     const { cluster, group: brokerName } = this.#trial;
     const terms = masterTerms(cluster.observer.history, brokerName);
     const sends = this.#program.tap.producers.sends
@@ -122,10 +123,10 @@ export class ProgramWorkload implements AsyncDisposable {
     const trial = this.#trial;
     const { tap, history } = this.#program;
     const faultMs = this.#failedMs;
-    const noticedMs = Date.now() + noticedAfterMs(trial);
+    const noticedMs = Date.now() + faultDetectionTimeMs(trial);
     // The group is judged first, so that a program is not blamed for giving up on one that never fails over.
-    await trial.with(GroupCheck).outlastFaults();
-    assertNoViolations(trial.with(GroupCheck).timelineSoFar(), trial.options.evidenceFolder);
+    await trial.with(GroupTimelineCheck).outlastFaults();
+    assertNoViolations(trial.with(GroupTimelineCheck).timelineSoFar(), trial.options.evidenceFolder);
     const look = () => {
       const watch = { faultMs, noticedMs, endMs: Date.now(), master: this.#master };
       const traffic = tap.traffic();
@@ -137,13 +138,13 @@ export class ProgramWorkload implements AsyncDisposable {
     };
     const hasResumed = () =>
       Date.now() > noticedMs && Object.values(look()).every((interruption) => interruption?.hasResumed !== false);
-    await this.#awaits(hasResumed, recoveredAfterMs(trial) + clientRecoveryMs, 500);
+    await this.#awaits(hasResumed, recoveryTimeLimitMs(trial) + clientRecoveryMs, 500);
     const endMs = Date.now();
     const term = masterTerms(trial.cluster.observer.history, trial.group).at(-1);
     const first = tap.producers.sends.find(({ broker, isFed }) => broker === term?.broker && !isFed);
     this.#keep({
       watchedMs: endMs - faultMs,
-      wasOverloaded: starvation.stretchIn(faultMs, endMs) >= severeStretch,
+      wasOverloaded: starvationMonitor.stretchIn(faultMs, endMs) >= severeSlowdownFactor,
       ...look(),
       ...(first !== undefined && term!.seenMs > faultMs && { staleRouteMs: Math.max(0, first.sentMs - term!.seenMs) }),
       ...(!this.#given.usesGrpc && { language: tap.producers.language }),
@@ -167,14 +168,14 @@ export class ProgramWorkload implements AsyncDisposable {
   }
 
   /**
-   * Call this when the group is healthy again. Throws for a loss that the settings forbid, and for the program's own
-   * faults.
+   * Checks the program's messages. Call this when the group is healthy again. Throws for a loss that the settings
+   * forbid, and for the program's own mistakes.
    */
   async check(): Promise<void> {
     const trial = this.#trial;
     const sinceMs = Date.now();
     const { name: master } = await trial.listedMaster();
-    const isProducer = sendsSteadily(this.#program.tap.producers.sends, this.#failedMs);
+    const isProducer = isSendingSteadily(this.#program.tap.producers.sends, this.#failedMs);
     const isFresh = ({ broker, isFed }: TappedSend) => broker === master && !(isProducer && isFed);
     const isSending = await this.#awaits(() => this.#completedSince(sinceMs).some(isFresh), clientRecoveryMs);
     const evidence = await this.#settledEvidence();
@@ -198,8 +199,8 @@ export class ProgramWorkload implements AsyncDisposable {
     const { history, topics } = this.#program;
     const hasTried = () =>
       (history.isAnnounced ? history.sent.size > 0 : topics.hasClient) || this.#program.exit !== null;
-    if (!(await polls(hasTried, connectMs)) && !topics.hasClient) throw this.#startFailure(connectMs);
-    if (await polls(() => history.acknowledged.size + this.#completedSince(0).length > 0, settleMs))
+    if (!(await pollUntilDeadline(hasTried, connectMs)) && !topics.hasClient) throw this.#startFailure(connectMs);
+    if (await pollUntilDeadline(() => history.acknowledged.size + this.#completedSince(0).length > 0, settleMs))
       throw new ConditionFailure('The program reported an acknowledgement although the topic has no route.');
   }
 
@@ -208,21 +209,21 @@ export class ProgramWorkload implements AsyncDisposable {
   }
 
   async #start(client: string | null): Promise<void> {
-    const program = userProgramOf(client);
+    const program = parseUserProgram(client);
     if (program === null) throw new ScenarioError('This step needs a program. Name its command with --program.');
     this.#given = program;
     await this.#program.start(program);
   }
 
-  async #require(holds: Condition, deadlineMs: number): Promise<void> {
+  async #require(holds: PolledCondition, deadlineMs: number): Promise<void> {
     if (!(await this.#awaits(holds, deadlineMs))) throw this.#startFailure(deadlineMs);
   }
 
   #startFailure(waitedMs: number): Error {
     const program = this.#program;
-    const problem = startProblem(this.#given, program.tap.traffic(), program.topics.hasClient);
+    const problem = describeStartProblem(this.#given, program.tap.traffic(), program.topics.hasClient);
     const text = `The program ${problem} The lab waited ${secondsText(waitedMs, 0)}`;
-    if (starvation.stretchIn(Date.now() - waitedMs, Date.now()) >= severeStretch)
+    if (starvationMonitor.stretchIn(Date.now() - waitedMs, Date.now()) >= severeSlowdownFactor)
       return new Inconclusive(`${text}, on an overloaded machine.`);
     const logs = (this.#given.load === undefined ? (['program'] as const) : (['load', 'program'] as const)).map(
       (name) => `End of ${name}.log:\n${program.lastLog(name) || '(empty)'}`,
@@ -232,10 +233,10 @@ export class ProgramWorkload implements AsyncDisposable {
   }
 
   #completedSince(sinceMs: number): TappedSend[] {
-    return this.#program.tap.producers.sends.filter((send) => send.sentMs >= sinceMs && isComplete(send));
+    return this.#program.tap.producers.sends.filter((send) => send.sentMs >= sinceMs && isSendComplete(send));
   }
 
-  /** Whether each subscription has received a message, unless none for it is due soon. */
+  /** Whether every subscription has received a message. A subscription for which no message is due soon is exempt. */
   #consumersHaveBegun(): boolean {
     const { subscriptions, sends, deliveries } = this.#program.tap.traffic();
     const due = sends.filter(({ sentMs, dueMs = sentMs }) => dueMs - sentMs < consumerStartMs);
@@ -257,22 +258,24 @@ export class ProgramWorkload implements AsyncDisposable {
     const { history: events, tap } = this.#program;
     const faultMs = this.#failedMs;
     const endMs = Date.now();
-    const settling = new Settling();
+    const settling = new SettlingDetector();
     await this.#awaits(() => false, settleMs);
     await this.#program.stopLoad();
-    let observed!: Observed;
+    let observed!: ProgramObservations;
     const isSettled = async () => {
       const period = { faultMs, endMs, readMs: Date.now() };
       observed = { ...(await readMasterCopies(trial, tap)), events, traffic: tap.traffic(), period };
-      return settling.isSettled(fatesOf(observed), observed, this.#master);
+      return settling.isSettled(determineProgramFates(observed), observed, this.#master);
     };
-    // A deadline runs from the consumer's last progress, which can be the commit of an awaited retry.
+    // Allow for two retry waits, because a deadline is counted from the consumer's last progress, which can be the
+    // commit of an awaited retry.
     await this.#awaits(
       isSettled,
-      2 * soonMs + clientRecoveryMs + 2 * brokerIntervalMs(trial, 'transactionCheckInterval'),
+      2 * retryWaitWindowMs + clientRecoveryMs + 2 * brokerIntervalMs(trial, 'transactionCheckInterval'),
       1_500,
     );
-    // Keys and bodies are the user's data, and only those that are ids are needed again.
+    // Remove keys and bodies before saving, because they are the user's data. Only those that serve as ids are needed
+    // later.
     const sends = observed.traffic.sends.map((send) =>
       withIdsOnly(send, (id) => events.sent.has(id) || events.processed.has(id)),
     );
@@ -283,8 +286,8 @@ export class ProgramWorkload implements AsyncDisposable {
       group: groupEvidence(trial),
       waitsForAll:
         !trial.isElected ||
-        trial.replicas.every((replica) => isOn(trial.cluster.configOf(replica).allAckInSyncStateSet)),
-      wasOverloaded: starvation.stretchIn(endMs, Date.now()) >= severeStretch,
+        trial.replicas.every((replica) => isSettingTrue(trial.cluster.configOf(replica).allAckInSyncStateSet)),
+      wasOverloaded: starvationMonitor.stretchIn(endMs, Date.now()) >= severeSlowdownFactor,
       limits: this.limits,
     };
     trial.history.record(evidence);
@@ -293,26 +296,30 @@ export class ProgramWorkload implements AsyncDisposable {
 
   async #writeLedger(evidence: ProgramEvidence): Promise<void> {
     const { cluster, options, hasTraffic, group: brokerName } = this.#trial;
-    // A second ledger in the same folder would overwrite that of the lab's own traffic.
+    // Use a subfolder if the lab has traffic of its own, because a second ledger in the same folder would overwrite
+    // that traffic's ledger.
     await using ledger = createLedger(path.join(options.evidenceFolder, hasTraffic ? 'program' : ''));
-    for (const attempt of programAttempts(evidence)) ledger.attempted(attempt);
+    for (const attempt of programSendAttempts(evidence)) ledger.attempted(attempt);
     const keys = keysOf(ledger.attempts);
     for (const { group: consumer, broker, atMs: readMs, ...copy } of evidence.traffic.deliveries)
       if (keys.has(copy.key))
         ledger.delivered({ ...copy, consumer, brokerName, address: cluster.addressOf(cluster.server(broker)), readMs });
   }
 
-  /** Like `polls`, but throws if the program or a server has exited, or if the record of the traffic is incomplete. */
-  async #awaits(holds: Condition, deadlineMs: number, everyMs?: number): Promise<boolean> {
+  /**
+   * Like `pollUntilDeadline`, but throws if the program or a server has exited, or if the record of the traffic is
+   * incomplete.
+   */
+  async #awaits(holds: PolledCondition, deadlineMs: number, everyMs?: number): Promise<boolean> {
     const look = async () => {
       const { failure } = this.#program.tap;
       this.#trial.cluster.assertNoUnexpectedExit();
       this.#program.assertRunning(this.#faultMs !== null);
       if (failure !== null)
-        throw new Inconclusive(`The lab cannot read a frame of the program's traffic (${oneLine(failure)}).`);
+        throw new Inconclusive(`The lab cannot read a frame of the program's traffic (${toPrintableLine(failure)}).`);
       return await holds();
     };
-    return await polls(look, deadlineMs, everyMs);
+    return await pollUntilDeadline(look, deadlineMs, everyMs);
   }
 
   #keep(result: ProgramResult): void {
@@ -320,7 +327,7 @@ export class ProgramWorkload implements AsyncDisposable {
     writeProgramResult(this.#trial.options.evidenceFolder, result);
   }
 
-  /** The newest master. Without controllers, the last one that a NameServer has listed. */
+  /** The name of the newest master. Without controllers, this is the last master that a NameServer has listed. */
   get #master(): string {
     const { cluster, group, replicas } = this.#trial;
     const { history } = cluster.observer;

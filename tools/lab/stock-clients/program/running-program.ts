@@ -3,26 +3,26 @@ import { brokerConfig } from '../../../../reference-impl/config/broker.ts';
 import { parseDelayLevels } from '../../../../reference-impl/store/queues/delay-levels.ts';
 import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
 import { ProcessExit, ProgramError } from '../../../base/errors.ts';
-import { userFolder } from '../../../base/paths/user-folder.ts';
-import { clientOptions } from '../../cluster/client-options.ts';
+import { userWorkingFolder } from '../../../base/paths/user-folder.ts';
+import { labClientOptions } from '../../cluster/client-options.ts';
 import { reservePort } from '../../machine/ports.ts';
-import { lastLines } from '../../machine/processes.ts';
+import { lastLinesOfFile } from '../../machine/processes.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { type ClientProgram, startProgram } from '../client-program.ts';
-import { programMasker } from '../program-secrets.ts';
+import { createSecretMasker } from '../program-secrets.ts';
 import { mixedOutputReader, programEnvironment } from '../protocol.ts';
-import { assertNamespaces } from '../proxy/namespace.ts';
-import { plannedProxy, startProxy } from '../proxy/trial-proxy.ts';
+import { assertNamespacesAvailable } from '../proxy/namespace.ts';
+import { prepareTrialProxy, startProxy } from '../proxy/trial-proxy.ts';
 import { stockGroup, stockTopic } from '../stock-topic.ts';
 import { parseFeed, startFeeds } from './feed.ts';
 import { ProgramHistory } from '../../judge/program/program-history.ts';
 import { ProgramTopics } from './program-topics.ts';
 import { ProgramTap } from './tap/program-tap.ts';
-import { clientNameOf, type UserProgram } from './user-program.ts';
+import { programClientName, type UserProgram } from './user-program.ts';
 
 /**
- * Repeats the command in $1, unless the shell cannot parse it or find its program. Other failures are normal while a
- * service starts.
+ * A shell script that runs the command in $1 repeatedly. It stops only if the shell cannot parse the command or find
+ * its program, because other failures are normal while a service starts.
  */
 const loadLoop = `sh -n -c "$1" || exit
 n=0
@@ -34,7 +34,10 @@ while :; do
   sleep 0.05
 done`;
 
-/** The record of more messages might not fit into the one string in which it is saved. */
+/**
+ * The most messages that a program may send. The record of more messages might not fit into the single string in which
+ * it is saved.
+ */
 const sendsMax = 300_000;
 
 /**
@@ -69,9 +72,9 @@ export class RunningProgram implements AsyncDisposable {
     const brokers = cluster.plan.servers.filter(({ role }) => role === 'broker');
     const detours = await this.tap.open(brokers, resources);
     const namesrvs = Object.values(await this.topics.open(detours, resources));
-    if (usesGrpc) await assertNamespaces('The Proxy');
+    if (usesGrpc) await assertNamespacesAvailable('The Proxy');
     const proxy = usesGrpc
-      ? await plannedProxy(trial, { ...detours, ...(await this.topics.open({}, resources)) })
+      ? await prepareTrialProxy(trial, { ...detours, ...(await this.topics.open({}, resources)) })
       : null;
     if (proxy !== null) resources.use(await startProxy(trial, proxy));
     const setup = programEnvironment({
@@ -82,7 +85,7 @@ export class RunningProgram implements AsyncDisposable {
       account: cluster.plan.account,
     });
     const env = { ...setup, SWITCHLAB_PORT: String(await reservePort()) };
-    const masked = programMasker(clientNameOf(program), { ...process.env, ...env });
+    const masked = createSecretMasker(programClientName(program), { ...process.env, ...env });
     const run = (name: 'program' | 'load', args: readonly string[], onAnnounced: () => void) =>
       startProgram(
         {
@@ -90,7 +93,7 @@ export class RunningProgram implements AsyncDisposable {
           command: 'sh',
           args,
           env,
-          folder: userFolder(),
+          folder: userWorkingFolder(),
           logFile: this.#logFile(name),
           masked,
           logsToOutput: true,
@@ -102,11 +105,11 @@ export class RunningProgram implements AsyncDisposable {
     if (load !== undefined) this.#load = this.#loads.use(await run('load', ['-c', loadLoop, 'sh', load], () => {}));
     if (feeds.length > 0)
       this.#loads.use(
-        startFeeds(feeds.map(parseFeed), this.tap.consumers.subscriptions, clientOptions(cluster, namesrvs, 'new')),
+        startFeeds(feeds.map(parseFeed), this.tap.consumers.subscriptions, labClientOptions(cluster, namesrvs, 'new')),
       );
   }
 
-  /** Why the program no longer runs. Null while it does. */
+  /** An error that says why the program has stopped, or null while it is running. */
   get exit(): ProcessExit | null {
     if (this.#process.failure !== null || !this.#hasEnded) return this.#process.failure;
     return new ProcessExit(
@@ -128,7 +131,7 @@ export class RunningProgram implements AsyncDisposable {
   }
 
   lastLog(name: 'program' | 'load'): string {
-    return lastLines(this.#logFile(name));
+    return lastLinesOfFile(this.#logFile(name));
   }
 
   /** Ends `--load` and `--feed`, so that a slow consumer can catch up. */
@@ -148,7 +151,8 @@ export class RunningProgram implements AsyncDisposable {
 }
 
 /**
- * The last output of a JVM that failed to start is mostly frames, which hide the exceptions. `program.log` has them.
+ * Removes Java stack frames from a program's output. The last output of a JVM that failed to start is mostly frames,
+ * which hide the exceptions. `program.log` still has them.
  */
 function withoutStackFrames(output: string): string {
   return output.replaceAll(/^\s+(?:at |\.\.\. \d+ ).*\n?/gm, '');

@@ -6,11 +6,11 @@ export interface UserProgram {
   readonly usesGrpc: boolean;
   /** The command that makes the program send. */
   readonly load?: string;
-  /** The messages that the lab sends to it, in the form that `parseFeed` reads. */
+  /** The messages that the lab sends to the program, in the form that `parseFeed` reads. */
   readonly feeds: readonly string[];
 }
 
-export function clientNameOf(program: UserProgram): string {
+export function programClientName(program: UserProgram): string {
   const options = loadOptionsOf(program).map(([option, value]) => ` #${option} ${value}`);
   return `${program.usesGrpc ? 'grpc-' : ''}program:${program.command}${options.join('')}`;
 }
@@ -22,8 +22,11 @@ export function loadOptionsOf({ load, feeds }: UserProgram): (readonly [option: 
   ];
 }
 
-/** Null for a stock client, or none. */
-export function userProgramOf(client: string | null | undefined): UserProgram | null {
+/**
+ * Parses a client name that describes a user's program. Returns null for the name of a stock client, or if there is no
+ * name.
+ */
+export function parseUserProgram(client: string | null | undefined): UserProgram | null {
   const [, grpc, text] = /^(grpc-)?program:(.*\S.*)$/s.exec(client ?? '') ?? [];
   if (text === undefined) return null;
   const [commands, ...feeds] = text.split(' #--feed ');

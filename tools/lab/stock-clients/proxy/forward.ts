@@ -2,12 +2,13 @@ import { once } from 'node:events';
 import { connect, createServer, type Socket } from 'node:net';
 
 /** A port on 127.0.0.1, or the path of a Unix socket. */
-export type SocketEnd = number | string;
+export type PortOrSocketPath = number | string;
 
-const optionsOf = (end: SocketEnd) => (typeof end === 'number' ? { host: '127.0.0.1', port: end } : { path: end });
+const optionsOf = (end: PortOrSocketPath) =>
+  typeof end === 'number' ? { host: '127.0.0.1', port: end } : { path: end };
 
 /** Forwards each connection on `from` to `to`. Disposal closes all connections. */
-export async function forward(from: SocketEnd, to: SocketEnd): Promise<AsyncDisposable> {
+export async function forwardConnections(from: PortOrSocketPath, to: PortOrSocketPath): Promise<AsyncDisposable> {
   const open = new Set<Socket>();
   const join = (first: Socket, second: Socket) => {
     open.add(first.setNoDelay());

@@ -7,9 +7,9 @@ import { text } from 'node:stream/consumers';
 import { test } from 'node:test';
 import { temporaryFolder } from '../../machine/folders.ts';
 import { reservePort } from '../../machine/ports.ts';
-import { assertNamespaces, startIsolated, startWithRetry } from './namespace.ts';
+import { assertNamespacesAvailable, startIsolatedServer, startWithRetry } from './namespace.ts';
 
-const skip = await assertNamespaces('The server').then(
+const skip = await assertNamespacesAvailable('The server').then(
   () => false,
   () => 'install unshare and ip (Debian: util-linux, iproute2), and allow user namespaces',
 );
@@ -26,7 +26,7 @@ test('an isolated server has only loopback, and exchanges data through the forwa
   }).listen(${port}, '127.0.0.1')`;
   const ask = () => text(connect(port, '127.0.0.1'));
   {
-    await using _server = await startIsolated({
+    await using _server = await startIsolatedServer({
       title: 'the server',
       command: process.execPath,
       args: ['--eval', source],

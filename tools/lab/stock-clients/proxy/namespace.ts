@@ -8,30 +8,37 @@ import { ProcessExit, Unsupported } from '../../../base/errors.ts';
 import { until } from '../../../base/waiting/until.ts';
 import { temporaryFolder } from '../../machine/folders.ts';
 import { type ProgramRun, startProgram } from '../client-program.ts';
-import { forward, type SocketEnd } from './forward.ts';
+import { forwardConnections, type PortOrSocketPath } from './forward.ts';
 
-export interface NamespaceOrder extends Pick<ProgramRun, 'command' | 'args'> {
-  readonly forwards: readonly (readonly [from: SocketEnd, to: SocketEnd])[];
+export interface NamespaceLaunchSpec extends Pick<ProgramRun, 'command' | 'args'> {
+  readonly forwards: readonly (readonly [from: PortOrSocketPath, to: PortOrSocketPath])[];
   readonly port: number;
 }
 
-export interface IsolatedRun extends ProgramRun {
+export interface IsolatedServerOptions extends ProgramRun {
   /** The port on which the server can be reached from outside. */
   readonly port: number;
-  /** Further such ports, which are not waited for. */
+  /**
+   * Other ports on which the server can be reached from outside. Startup does not wait for them to accept connections.
+   */
   readonly otherPorts?: readonly number[];
   /** Maps each port that the server can connect to inside the namespace to its destination port outside. */
   readonly exits: ReadonlyMap<number, number>;
 }
 
-/** With a pid namespace, killing `unshare` kills every process in it. */
+/**
+ * The options of `unshare`. They include a pid namespace, so that killing `unshare` kills every process in the
+ * namespace.
+ */
 const unshare = ['--net', '--map-root-user', '--pid', '--fork', '--kill-child'];
 /** The helper program has the same extension as this module: .ts in a checkout, .js in the package. */
 const program = fileURLToPath(new URL(`./namespace-program${path.extname(import.meta.url)}`, import.meta.url));
 const startDeadline = { deadlineMs: 90_000 };
 
-/** Throws `Unsupported` if this machine cannot isolate `what`. */
-export async function assertNamespaces(what: string): Promise<void> {
+/**
+ * Throws `Unsupported` if this machine cannot create a network namespace. `what` names the server in the error message.
+ */
+export async function assertNamespacesAvailable(what: string): Promise<void> {
   const { failed } = await execa('unshare', [...unshare, 'ip', 'link', 'set', 'lo', 'up'], { reject: false });
   if (!failed) return;
   throw new Unsupported(
@@ -39,48 +46,52 @@ export async function assertNamespaces(what: string): Promise<void> {
   );
 }
 
-/** Resolves when the server accepts connections. Disposal kills it. Throws `ProcessExit` if it exits before. */
-export async function startIsolated({
+/**
+ * Starts a server in its own network namespace, and resolves when it accepts connections. Disposal kills the server.
+ * Throws `ProcessExit` if it exits before it is ready.
+ */
+export async function startIsolatedServer({
   port,
   otherPorts = [],
   exits,
   command,
   args,
   ...run
-}: IsolatedRun): Promise<AsyncDisposable> {
+}: IsolatedServerOptions): Promise<AsyncDisposable> {
   await using resources = new AsyncDisposableStack();
   const sockets = resources.use(await temporaryFolder());
   const socketOf = (portNumber: number) => path.join(sockets.path, String(portNumber));
-  for (const [inside, outside] of exits) resources.use(await forward(socketOf(inside), outside));
+  for (const [inside, outside] of exits) resources.use(await forwardConnections(socketOf(inside), outside));
   const entries = [port, ...otherPorts];
   const forwards = [
     ...Array.from(exits.keys(), (key) => [key, socketOf(key)] as const),
     ...entries.map((entry) => [socketOf(entry), entry] as const),
   ];
-  const order: NamespaceOrder = { command, args, forwards, port };
+  const order: NamespaceLaunchSpec = { command, args, forwards, port };
   const node = [process.execPath, '--disable-warning=ExperimentalWarning', program, JSON.stringify(order)];
   let isReady = false;
   const started = resources.use(
     await startProgram({ ...run, command: 'unshare', args: [...unshare, ...node] }, () => void (isReady = true)),
   );
-  const look = () => {
+  const checkReady = () => {
     if (started.failure !== null) throw started.failure;
     return isReady;
   };
-  await until(`${run.title} accepts connections`, look, Boolean, startDeadline);
-  for (const entry of entries) resources.use(await forward(entry, socketOf(entry)));
+  await until(`${run.title} accepts connections`, checkReady, Boolean, startDeadline);
+  for (const entry of entries) resources.use(await forwardConnections(entry, socketOf(entry)));
   return resources.move();
 }
 
 /**
- * Like `startIsolated`, but starts the server once more if it exits before it is ready. Each attempt has its own log.
+ * Like `startIsolatedServer`, but starts the server once more if it exits before it is ready. Each attempt has its own
+ * log.
  */
-export async function startWithRetry(run: IsolatedRun, onRetry: () => void): Promise<AsyncDisposable> {
+export async function startWithRetry(run: IsolatedServerOptions, onRetry: () => void): Promise<AsyncDisposable> {
   try {
-    return await startIsolated(run);
+    return await startIsolatedServer(run);
   } catch (thrown) {
     if (!(thrown instanceof ProcessExit)) throw thrown;
     onRetry();
-    return await startIsolated({ ...run, logFile: run.logFile.replace(/(\.log)?$/, '-retry$1') });
+    return await startIsolatedServer({ ...run, logFile: run.logFile.replace(/(\.log)?$/, '-retry$1') });
   }
 }

@@ -2,25 +2,25 @@ import { ScenarioError } from '../../../base/errors.ts';
 import type { Trial } from '../../trial/trial.ts';
 import type { StockClient } from '../client-program.ts';
 import { javaTools } from '../java-client.ts';
-import { prepareWithTools } from '../stock-client.ts';
+import { prepareIfToolsInstalled } from '../stock-client.ts';
 import { StockWorkload } from '../stock-workload.ts';
 import { prepareGrpcClient } from './grpc-client.ts';
-import { assertNamespaces, type IsolatedRun } from './namespace.ts';
-import { plannedProxy, startProxy } from './trial-proxy.ts';
+import { assertNamespacesAvailable, type IsolatedServerOptions } from './namespace.ts';
+import { prepareTrialProxy, startProxy } from './trial-proxy.ts';
 
 const messages = 400;
 const perSecond = 40;
 
 /** Fetches the gRPC client. Throws `Unsupported` if this machine cannot run it or the Proxy. */
 export async function prepareProxyClient(): Promise<StockClient> {
-  await assertNamespaces('The Proxy');
-  return await prepareWithTools('The gRPC client', javaTools, prepareGrpcClient);
+  await assertNamespacesAvailable('The Proxy');
+  return await prepareIfToolsInstalled('The gRPC client', javaTools, prepareGrpcClient);
 }
 
 /** Runs Apache's Proxy in front of a trial's group, and a `StockWorkload` of gRPC clients through it. */
 export class ProxyWorkload implements AsyncDisposable {
   readonly #trial: Trial;
-  #run: IsolatedRun | null = null;
+  #run: IsolatedServerOptions | null = null;
   #proxy: AsyncDisposable | null = null;
   #killedAtMs: number | null = null;
 
@@ -30,7 +30,7 @@ export class ProxyWorkload implements AsyncDisposable {
 
   async runHalf(): Promise<void> {
     const client = await prepareProxyClient();
-    const run = await plannedProxy(this.#trial);
+    const run = await prepareTrialProxy(this.#trial);
     this.#run = run;
     const pair = await this.#trial
       .with(StockWorkload)

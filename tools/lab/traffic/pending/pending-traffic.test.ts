@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import path from 'node:path';
 import { test } from 'node:test';
-import { directDial } from '../../../../reference-impl/base/address.ts';
+import { directAddressBook } from '../../../../reference-impl/base/address.ts';
 import { silentLog } from '../../../../reference-impl/base/log.ts';
 import { onlyInFullRun } from '../../../../reference-impl/base/full-run.fixture.ts';
 import { startTestBroker } from '../../../../reference-impl/broker/test-broker.fixture.ts';
@@ -13,8 +13,8 @@ import { startBackgroundPop } from './pop.ts';
 import { startBackgroundRetries } from './retries.ts';
 import { startBackgroundTimers } from './timers.ts';
 import { startBackgroundTransactions } from './transactions.ts';
-import { bornDeliveryOf } from '../deliveries.ts';
-import { drainAs } from '../drain.ts';
+import { deliveryWithBornTime } from '../deliveries.ts';
+import { drainBrokerAs } from '../drain.ts';
 import { judgeMessages } from '../../judge/messages/messages.ts';
 import type { PendingTraffic } from './pending-traffic.ts';
 
@@ -34,7 +34,7 @@ test(
       namesrvAddrs: [namesrv.address],
       release: 'new' as const,
       log: silentLog,
-      addressBook: directDial,
+      addressBook: directAddressBook,
     };
     await using operator = createOperator(client);
     const optionsOf = async (topic: string) => {
@@ -42,7 +42,7 @@ test(
       return { client, topic, run: topic, seed: 3, perSecond: 50, file: path.join(folder.path, `${topic}.jsonl`) };
     };
     const read = (topic: string) =>
-      drainAs(bornDeliveryOf, operator, {
+      drainBrokerAs(deliveryWithBornTime, operator, {
         topic,
         brokerName: 'broker-a',
         address: broker.address,

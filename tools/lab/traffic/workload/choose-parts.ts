@@ -1,10 +1,10 @@
 // Chooses the parts of the workload for a user's cluster.
 import { satisfies } from 'semver';
 import type { Release } from '../../../../reference-impl/base/release.ts';
-import { isOn, type Settings } from '../../../base/input/settings-file.ts';
+import { isSettingTrue, type Settings } from '../../../base/input/settings-file.ts';
 import { t } from '../../../base/text/language.ts';
 import { knownIssues } from '../../../model/known-issues/known-issue.ts';
-import { partsFor, type WorkloadPart } from './kinds.ts';
+import { workloadPartsForRelease, type WorkloadPart } from './kinds.ts';
 
 export interface WorkloadCluster {
   readonly release: Release;
@@ -17,20 +17,20 @@ export interface WorkloadCluster {
 
 export interface WorkloadChoice {
   readonly parts: readonly WorkloadPart[];
-  /** The parts that the lab had to leave out, each with the setting or plan that is the reason. */
+  /** The parts that the lab had to leave out, each with the setting or plan that prevents it. */
   readonly unusable: Readonly<Partial<Record<WorkloadPart, string>>>;
   /**
-   * The id of a known issue that typed topics trigger on this release. Absent if there is none, or the user has left
-   * them out.
+   * The id of a known issue that topics with a message type trigger on this release. Absent if there is no such issue,
+   * or if the user has left typed topics out.
    */
   readonly typedTopicsIssue?: string;
 }
 
-export function chooseParts(
+export function chooseWorkloadParts(
   { release, versions, brokers, hasProxy, unusable: given = {} }: WorkloadCluster,
   without: readonly string[],
 ): WorkloadChoice {
-  const wanted = partsFor(release).filter((part) => !without.includes(part));
+  const wanted = workloadPartsForRelease(release).filter((part) => !without.includes(part));
   const reasons = [given, ...brokers.map(unusableWith)].flatMap((some) => Object.entries(some));
   const unusable = Object.fromEntries(reasons.filter(([part]) => wanted.includes(part as WorkloadPart)));
   const parts = wanted.filter((part) => !(part in unusable));
@@ -39,11 +39,12 @@ export function chooseParts(
       usage?.id === 'typed-topics' && versions.some((version) => version !== null && satisfies(version, affected)),
   );
   if (issue === undefined || !parts.includes('typed-topics')) return { parts, unusable };
-  // The bug would hide every other result, and only a Proxy needs typed topics.
+  // Leave out typed topics unless there is a Proxy, which needs them, because the known issue would hide every other
+  // result.
   return { parts: parts.filter((part) => hasProxy || part !== 'typed-topics'), unusable, typedTopicsIssue: issue.id };
 }
 
-export function choiceNotes({ parts, unusable, typedTopicsIssue: issue }: WorkloadChoice): string[] {
+export function workloadChoiceNotes({ parts, unusable, typedTopicsIssue: issue }: WorkloadChoice): string[] {
   const used = t`The production workload had these kinds: ${parts.join(', ')}. --without leaves out those that you do not use.`;
   const leftOut = Object.entries(unusable).map(
     ([part, reason]) => t`The kind ${part} was not tested, because the lab cannot use it with ${reason}.`,
@@ -58,15 +59,19 @@ export function choiceNotes({ parts, unusable, typedTopicsIssue: issue }: Worklo
   ];
 }
 
-/** POP keeps its state in timer messages, and the workload's delayed messages need the first level to be 1 s. */
+/**
+ * Returns the workload parts that cannot run with these broker settings, each with the reason. POP needs the timer
+ * wheel, because it keeps its state in timer messages. The workload's delayed messages need the first delay level to be
+ * 1 s.
+ */
 function unusableWith({
   timerWheelEnable = true,
   rejectTransactionMessage,
   messageDelayLevel = '1s',
 }: Settings): WorkloadChoice['unusable'] {
   return {
-    ...(!isOn(timerWheelEnable) && { timer: 'timerWheelEnable=false', pop: 'timerWheelEnable=false' }),
-    ...(isOn(rejectTransactionMessage) && { transactional: 'rejectTransactionMessage=true' }),
+    ...(!isSettingTrue(timerWheelEnable) && { timer: 'timerWheelEnable=false', pop: 'timerWheelEnable=false' }),
+    ...(isSettingTrue(rejectTransactionMessage) && { transactional: 'rejectTransactionMessage=true' }),
     ...(!String(messageDelayLevel).startsWith('1s') && { delayed: `messageDelayLevel=${messageDelayLevel}` }),
   };
 }

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { seededRandom } from '../../../../reference-impl/base/random.ts';
-import { drawSend, inRandomOrder, kindsOfTick, longTimerMs } from './draw.ts';
+import { chooseRandomSend, inRandomOrder, chooseKindsForTick, longTimerIntervalMs } from './draw.ts';
 import { type MessageKind, messageKinds } from './kinds.ts';
 
 const kinds = Object.keys(messageKinds) as MessageKind[];
@@ -10,11 +10,11 @@ for (const isBrief of [false, true])
   test(`a ${isBrief ? 'brief workload has no' : 'full workload has'} long timers and undecided transactions`, () => {
     const random = seededRandom(1);
     const sends = (kind: MessageKind) =>
-      Array.from({ length: 200 }, (_, nowMs) => drawSend(kind, random, nowMs, isBrief));
+      Array.from({ length: 200 }, (_, nowMs) => chooseRandomSend(kind, random, nowMs, isBrief));
     const long = sends('timer')
       .map(({ hold }) => hold!.dueMs)
-      .filter((dueMs) => dueMs >= longTimerMs);
-    assert.deepEqual(new Set(long.map((dueMs) => dueMs % longTimerMs)), new Set(isBrief ? [] : [0]));
+      .filter((dueMs) => dueMs >= longTimerIntervalMs);
+    assert.deepEqual(new Set(long.map((dueMs) => dueMs % longTimerIntervalMs)), new Set(isBrief ? [] : [0]));
     assert.equal(
       sends('transactional').some(({ awaitsCheck }) => awaitsCheck),
       !isBrief,
@@ -24,7 +24,7 @@ for (const isBrief of [false, true])
 test('each kind is sent at its rate', () => {
   const random = seededRandom(1);
   const seconds = 500;
-  const sent = Array.from({ length: seconds * 100 }, () => kindsOfTick(kinds, random, 10)).flat();
+  const sent = Array.from({ length: seconds * 100 }, () => chooseKindsForTick(kinds, random, 10)).flat();
   for (const kind of kinds) {
     const expected = messageKinds[kind].perSecond * seconds;
     assert.ok(

@@ -3,7 +3,7 @@
 import type { Release } from '../../../../reference-impl/base/release.ts';
 import { SetupError } from '../../../base/errors.ts';
 import { didYouMean } from '../../../base/text/nearest.ts';
-import { consumerGroupOf } from '../background-consumer.ts';
+import { consumerGroupName } from '../background-consumer.ts';
 
 interface KindOfMessage {
   readonly topic: string;
@@ -18,7 +18,10 @@ const table = {
   ordinary: { topic: 'WorkloadOrdinary', queues: 2, type: 'NORMAL', perSecond: 5 },
   batch: { topic: 'WorkloadBatch', queues: 1, type: 'NORMAL', perSecond: 1 },
   ordered: { topic: 'WorkloadOrdered', queues: 1, type: 'FIFO', perSecond: 2 },
-  /** In a busy queue, new entries soon overwrite wrong ones. These queues get almost nothing between bursts. */
+  /**
+   * Queues that get almost no messages between bursts. A wrong entry stays visible in them, whereas in a busy queue new
+   * entries soon overwrite it.
+   */
   quiet: { topic: 'WorkloadQuiet', queues: 8, type: 'NORMAL', perSecond: 0.02 },
   delayed: { topic: 'WorkloadDelayed', queues: 1, type: 'DELAY', perSecond: 1 },
   timer: { topic: 'WorkloadTimer', queues: 1, type: 'DELAY', perSecond: 3 },
@@ -30,16 +33,16 @@ const table = {
 export type MessageKind = keyof typeof table;
 export const messageKinds: Readonly<Record<MessageKind, KindOfMessage>> = table;
 
-/** What a user can leave out of the workload. */
+/** A part of the workload that a user can leave out. */
 export type WorkloadPart = MessageKind | 'typed-topics';
 export const workloadParts: readonly WorkloadPart[] = [...(Object.keys(table) as MessageKind[]), 'typed-topics'];
 
-/** A jump of a clock makes these parts early or late. */
-export const dependOnClocks: readonly WorkloadPart[] = ['delayed', 'timer', 'transactional', 'pop'];
+/** The workload parts that depend on clocks: if a clock jumps, their messages arrive early or late. */
+export const clockDependentParts: readonly WorkloadPart[] = ['delayed', 'timer', 'transactional', 'pop'];
 
 const since5: readonly WorkloadPart[] = ['timer', 'pop', 'typed-topics'];
 
-export function partsFor(release: Release, without: readonly WorkloadPart[] = []): WorkloadPart[] {
+export function workloadPartsForRelease(release: Release, without: readonly WorkloadPart[] = []): WorkloadPart[] {
   return workloadParts.filter((part) => !without.includes(part) && (release === 'new' || !since5.includes(part)));
 }
 
@@ -47,7 +50,7 @@ export function partsFor(release: Release, without: readonly WorkloadPart[] = []
  * Parses a list of parts to leave out, such as `timer, pop`. Throws `SetupError`.
  * @param others further names that the caller accepts
  */
-export function parseLeftOut<Other extends string = never>(
+export function parseExcludedParts<Other extends string = never>(
   list: string,
   others: readonly Other[] = [],
 ): (WorkloadPart | NoInfer<Other>)[] {
@@ -63,15 +66,16 @@ export function parseLeftOut<Other extends string = never>(
 }
 
 export const consumerNameFor = (kind: MessageKind) => `workload_${kind}`;
-export const consumerGroupFor = (kind: MessageKind) => consumerGroupOf(consumerNameFor(kind));
+export const consumerGroupFor = (kind: MessageKind) => consumerGroupName(consumerNameFor(kind));
 
 /**
- * Apache's `TransactionalOpBatchService` keeps a core busy whenever its last write is older than this interval, as on
- * every former master. With these values it records each ended transaction at once, and sleeps in between.
+ * Broker settings that make Apache's `TransactionalOpBatchService` record each ended transaction at once, and sleep in
+ * between. Otherwise it keeps a core busy whenever its last write is older than the batch interval, as on every former
+ * master.
  */
-export const unbatchedTransactions = { transactionOpBatchInterval: '3600000', transactionOpMsgMaxSize: '1' };
+export const unbatchedTransactionSettings = { transactionOpBatchInterval: '3600000', transactionOpMsgMaxSize: '1' };
 
 /** The topics whose consumers get each message as soon as it is stored. */
-export function promptTopics(kinds: readonly MessageKind[]): string[] {
-  return kinds.filter((kind) => !dependOnClocks.includes(kind)).map((kind) => messageKinds[kind].topic);
+export function immediateDeliveryTopics(kinds: readonly MessageKind[]): string[] {
+  return kinds.filter((kind) => !clockDependentParts.includes(kind)).map((kind) => messageKinds[kind].topic);
 }

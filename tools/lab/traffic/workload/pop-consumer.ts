@@ -4,15 +4,18 @@ import type { Ledger } from '../ledger-files.ts';
 import { type BackgroundLoop, startLoop } from '../loops.ts';
 import { consumerGroupFor, messageKinds } from './kinds.ts';
 import type { PoppedMessage } from '../../../../reference-impl/client/pop-calls.ts';
-import { popOnce } from '../pop-consumer.ts';
+import { popFromEachMaster } from '../pop-consumer.ts';
 import type { ServingBroker } from './served-queues.ts';
 
 const { topic } = messageKinds.pop;
 const consumerGroup = consumerGroupFor('pop');
 export const popRetryTopic = `%RETRY%${consumerGroup}_${topic}`;
-/** The consumer fails on one first delivery in `failsEvery`, so that the broker has to deliver it again. */
-export const popPace = { failsEvery: 8, pauseMs: 400, invisibleMs: 3_000 };
-const { failsEvery, pauseMs, invisibleMs } = popPace;
+/**
+ * The timing of the POP consumer. It leaves one in `failsEvery` first deliveries unacknowledged, so that the broker has
+ * to deliver that message again.
+ */
+export const popConsumerSettings = { failsEvery: 8, pauseMs: 400, invisibleMs: 3_000 };
+const { failsEvery, pauseMs, invisibleMs } = popConsumerSettings;
 
 /** Consumes by POP from the master of each group, and records the messages that it has processed. */
 export function startPopConsumer(operator: Operator, ledger: Ledger): BackgroundLoop {
@@ -23,5 +26,5 @@ export function startPopConsumer(operator: Operator, ledger: Ledger): Background
     ledger.delivered({ ...deliveryOf(message, { ...from, consumer: 'pop' }), topic });
     await operator.ack(from.address, consumerGroup, popped);
   };
-  return startLoop(pauseMs, (pause) => popOnce(operator, request, consume).then(pause));
+  return startLoop(pauseMs, (pause) => popFromEachMaster(operator, request, consume).then(pause));
 }

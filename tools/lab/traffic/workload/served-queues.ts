@@ -3,7 +3,7 @@ import type { Operator } from '../../../../reference-impl/client/operator.ts';
 import type { QueueRange } from '../../../../reference-impl/client/pull.ts';
 import { refusalCode } from '../../../../reference-impl/client/refused.ts';
 import { ResponseCode } from '../../../../reference-impl/remoting/codes.ts';
-import { timedDeliveryOf } from '../deliveries.ts';
+import { deliveryWithStoreTime } from '../deliveries.ts';
 import type { ServedQueue, QueueEntry } from '../../judge/invariants/replica-differences.ts';
 import type { StoredMessage } from '../../../../reference-impl/message/types.ts';
 
@@ -15,9 +15,9 @@ export interface ServingBroker {
 }
 
 /**
- * Reads the queues of these topics from one broker. A topic that it lacks has none, and a damaged queue ends at its
- * first undecodable or missing response. Throws if the broker does not respond.
- * @param earlier an earlier read from this broker, to which only the new messages are added
+ * Reads the queues of these topics from one broker. A topic that the broker lacks yields no queues. Reading a damaged
+ * queue stops at the first undecodable or missing response. Throws if the broker does not respond.
+ * @param earlier the result of an earlier read from this broker, to which only the new messages are added
  */
 export async function readQueues(
   operator: Operator,
@@ -54,7 +54,10 @@ export async function readQueues(
   return (await Promise.all(topics.map(ofTopic))).flat();
 }
 
-/** Like `readQueues`, for a slave that serves no consumers. It tells only where the entries of its queues point. */
+/**
+ * Like `readQueues`, but for a slave that does not serve consumers. Returns only the commit log offsets that the queue
+ * entries point to, and no messages.
+ */
 export async function readQueueEntries(
   operator: Operator,
   address: string,
@@ -90,8 +93,8 @@ async function spansOf(operator: Operator, address: string, topic: string): Retu
 }
 
 /**
- * From a message that has just expired, a broker skips to the queue's next file, and so over messages that it still
- * has.
+ * Reads a range of a queue, and resumes at the next offset whenever a response is empty. If the requested message has
+ * just expired, a broker skips to the queue's next file, and so skips messages that it still has.
  */
 async function* readWithoutSkips(
   operator: Operator,
@@ -110,13 +113,13 @@ async function* readWithoutSkips(
 }
 
 function entryOf(message: StoredMessage, broker: ServingBroker): QueueEntry {
-  const { readMs: _readMs, ...entry } = timedDeliveryOf(message, { ...broker, consumer: 'verdict' });
+  const { readMs: _readMs, ...entry } = deliveryWithStoreTime(message, { ...broker, consumer: 'verdict' });
   return entry;
 }
 
 /**
- * Apache's broker may fail or never answer a pull of an entry that points into other data, although it answers a pull
- * at the queue's end.
+ * Returns true if a failed read indicates a damaged queue. Apache's broker may fail or never answer a pull of an entry
+ * that points into other data, while it still answers a pull at the end of the queue.
  */
 async function isDamage(thrown: unknown, operator: Operator, address: string, range: QueueRange): Promise<boolean> {
   const codeOf = (error: unknown) =>

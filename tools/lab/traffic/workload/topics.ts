@@ -1,17 +1,20 @@
 import type { Operator } from '../../../../reference-impl/client/operator.ts';
 import { type Deadline, until } from '../../../base/waiting/until.ts';
-import { provideTopic } from '../provide-topic.ts';
+import { ensureTopicOnBroker } from '../provide-topic.ts';
 import { messageKinds, type WorkloadPart } from './kinds.ts';
 import { popRetryTopic } from './pop-consumer.ts';
 
-export interface WorkloadTopics {
+export interface WorkloadTopicOptions {
   /** The addresses of the brokers that get the topics, masters first. */
   readonly brokers: readonly string[];
   readonly parts: readonly WorkloadPart[];
   readonly deadline: Deadline;
 }
 
-export async function createTopics(operator: Operator, { brokers, parts, deadline }: WorkloadTopics): Promise<void> {
+export async function createWorkloadTopics(
+  operator: Operator,
+  { brokers, parts, deadline }: WorkloadTopicOptions,
+): Promise<void> {
   const configOf = (topicName: string, queues: number) => ({
     topicName,
     readQueueNums: queues,
@@ -28,9 +31,10 @@ export async function createTopics(operator: Operator, { brokers, parts, deadlin
       );
     });
   const topics = configs.map(({ topicName }) => topicName);
-  // In a cluster with a history, the retry topic is old, so every replica has it.
+  // Create the POP retry topic on every replica, as a cluster that has been running for a while would have it.
   if (parts.includes('pop')) configs.push(configOf(popRetryTopic, 1));
-  for (const address of brokers) for (const config of configs) await provideTopic(operator, address, config, deadline);
+  for (const address of brokers)
+    for (const config of configs) await ensureTopicOnBroker(operator, address, config, deadline);
   const routes = () => Promise.all(topics.map((topic) => operator.topicRoute(topic)));
   await until('the topics of the workload have routes', routes, () => true, deadline);
 }

@@ -2,22 +2,22 @@ import path from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { type Random, seededRandom } from '../../../../reference-impl/base/random.ts';
 import { type BaseClientOptions, createOperator, type Operator } from '../../../../reference-impl/client/operator.ts';
-import type { Destination } from '../../../../reference-impl/client/producer.ts';
+import type { SendDestination } from '../../../../reference-impl/client/producer.ts';
 import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
 import { until } from '../../../base/waiting/until.ts';
 import type { Delivery, SendAttempt } from '../../judge/history/ledger.ts';
 import { type BackgroundConsumerOptions, startBackgroundConsumer } from '../background-consumer.ts';
 import { describeSends } from '../descriptions.ts';
 import { createLedger, type Ledger } from '../ledger-files.ts';
-import { atFixedRate } from '../loops.ts';
-import { consumerNameFor, type MessageKind, messageKinds, promptTopics } from './kinds.ts';
+import { startFixedRateLoop } from '../loops.ts';
+import { consumerNameFor, type MessageKind, messageKinds, immediateDeliveryTopics } from './kinds.ts';
 import { startPopConsumer } from './pop-consumer.ts';
 import { Sender } from '../sender.ts';
-import { burstOf, type DrawnSend, drawSend, inRandomOrder, kindsOfTick } from './draw.ts';
-import type { Activity } from '../activity.ts';
-import { createTopics, type WorkloadTopics } from './topics.ts';
+import { kindsForBurst, type RandomSendChoice, chooseRandomSend, inRandomOrder, chooseKindsForTick } from './draw.ts';
+import type { TrafficActivity } from '../activity.ts';
+import { createWorkloadTopics, type WorkloadTopicOptions } from './topics.ts';
 
-export interface WorkloadOptions extends WorkloadTopics {
+export interface WorkloadOptions extends WorkloadTopicOptions {
   readonly client: BaseClientOptions;
   readonly seed: number;
   /** The prefix of the message keys, and the folder of the ledger within `evidenceFolder`. */
@@ -37,7 +37,7 @@ const ticksPerSecond = 5;
 /** The producers and consumers of the production workload. They keep running during faults. */
 export class Workload implements AsyncDisposable {
   readonly kinds: readonly MessageKind[];
-  /** The first deliveries that a consumer has failed and sent back, by key. */
+  /** The first deliveries that a consumer rejected and sent back for a retry, by message key. */
   readonly failed = new Map<string, Delivery>();
   protected readonly options: WorkloadOptions;
   protected readonly random: Random;
@@ -48,8 +48,11 @@ export class Workload implements AsyncDisposable {
   #count = 0;
   #isOrderedInFlight = false;
   #isIdle = false;
-  /** Random decisions could leave a short run without any rollback. */
-  #owesRollback = false;
+  /**
+   * True if the next transactional send must be preceded by a transaction that is rolled back. Random decisions alone
+   * could leave a short run without any rollback.
+   */
+  #needsRollback = false;
 
   constructor(options: WorkloadOptions) {
     this.kinds = options.parts.filter((part) => part !== 'typed-topics');
@@ -81,7 +84,7 @@ export class Workload implements AsyncDisposable {
     return this.kinds.map((kind) => messageKinds[kind].topic);
   }
 
-  /** Every send that has ended, in that order. Throws `Inconclusive` if the ledger could not be written. */
+  /** Every completed send, in order of completion. Throws `Inconclusive` if the ledger could not be written. */
   get sends(): readonly SendAttempt[] {
     this.ledger.assertWritten();
     return this.ledger.attempts;
@@ -91,9 +94,9 @@ export class Workload implements AsyncDisposable {
     return this.ledger.deliveries;
   }
 
-  get activity(): Activity {
+  get activity(): TrafficActivity {
     const { sends, deliveries, kinds, topics } = this;
-    const consumed = promptTopics(kinds);
+    const consumed = immediateDeliveryTopics(kinds);
     return { sends, deliveries, offsets: this.ledger.progress, consumed, sending: this.#isIdle ? [] : topics };
   }
 
@@ -116,18 +119,18 @@ export class Workload implements AsyncDisposable {
    * Sends messages of every kind at once, so that some are in flight when it resolves. Does nothing in an idle period.
    */
   async burst(): Promise<void> {
-    this.#send(burstOf(this.kinds));
+    this.#send(kindsForBurst(this.kinds));
     await delay(this.inFlightMs);
   }
 
-  /** Resolves when a message of each of these kinds has been sent from now on, and acknowledged. */
+  /** Resolves when, for each of these kinds, a message that was sent after this call has been acknowledged. */
   async awaitAcknowledged(
     kinds: readonly MessageKind[] = ['ordinary'],
     deadlineMs = this.options.deadline.deadlineMs,
   ): Promise<void> {
     const from = this.sends.length;
     const sinceMs = Date.now();
-    this.#owesRollback ||= kinds.includes('transactional');
+    this.#needsRollback ||= kinds.includes('transactional');
     const lacking = () => {
       const done = this.sends.slice(from).filter(({ outcome, sentMs }) => outcome === 'SEND_OK' && sentMs >= sinceMs);
       const left = kinds.filter((kind) => !done.some((send) => send.kind === kind));
@@ -151,20 +154,23 @@ export class Workload implements AsyncDisposable {
 
   async #start(): Promise<void> {
     const operator = this.resources.use(createOperator(this.options.client));
-    await createTopics(operator, this.options);
+    await createWorkloadTopics(operator, this.options);
     await this.startConsumers(operator);
-    const ticking = atFixedRate(ticksPerSecond, async () =>
-      this.#send(kindsOfTick(this.kinds, this.random, (this.pace * 1000) / ticksPerSecond)),
+    const ticking = startFixedRateLoop(ticksPerSecond, async () =>
+      this.#send(chooseKindsForTick(this.kinds, this.random, (this.pace * 1000) / ticksPerSecond)),
     );
     this.resources.defer(() => ticking.stop());
   }
 
-  /** After this time, the first messages of a burst have reached the master but few are replicated. */
+  /**
+   * How long `burst` waits before it resolves. After this time, the first messages of a burst have reached the master
+   * but few are replicated.
+   */
   protected get inFlightMs(): number {
     return 2;
   }
 
-  /** The share of the usual rate at which it sends now. */
+  /** The current send rate, as a fraction of the usual rate. */
   protected get pace(): number {
     return 1;
   }
@@ -196,7 +202,10 @@ export class Workload implements AsyncDisposable {
     }
   }
 
-  /** An ordered message is left out while the previous one has no response. */
+  /**
+   * Sends one message or batch of this kind. An ordered message is skipped while the previous ordered message still
+   * awaits its response.
+   */
   async #sendOne(kind: MessageKind): Promise<void> {
     if (kind === 'ordered' && this.#isOrderedInFlight) return;
     if (kind === 'ordered') this.#isOrderedInFlight = true;
@@ -211,14 +220,14 @@ export class Workload implements AsyncDisposable {
   /** Sends one message or batch, and adds it to the ledger. */
   protected async send(kind: MessageKind): Promise<void> {
     const queues = await this.#sender.queuesOf(messageKinds[kind].topic);
-    if (kind === 'transactional' && this.#owesRollback) {
-      this.#owesRollback = false;
+    if (kind === 'transactional' && this.#needsRollback) {
+      this.#needsRollback = false;
       await this.#sendDrawn(kind, queues, { count: 1, decision: 'ROLLBACK_MESSAGE' });
     }
-    await this.#sendDrawn(kind, queues, drawSend(kind, this.random, Date.now(), this.options.isBrief));
+    await this.#sendDrawn(kind, queues, chooseRandomSend(kind, this.random, Date.now(), this.options.isBrief));
   }
 
-  async #sendDrawn(kind: MessageKind, queues: readonly Destination[], drawn: DrawnSend): Promise<void> {
+  async #sendDrawn(kind: MessageKind, queues: readonly SendDestination[], drawn: RandomSendChoice): Promise<void> {
     const { count, hold, decision, awaitsCheck } = drawn;
     const keys = this.nextKeys(kind, count);
     const { dueMs, properties } = hold ?? {};

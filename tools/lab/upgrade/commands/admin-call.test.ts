@@ -7,9 +7,9 @@ import { readProfile } from '../../settings/profile.ts';
 import { referenceTarget } from '../../targets/reference.ts';
 import { prepareClusterSite } from '../scenarios/cluster-site.ts';
 import { parsePlan, readPlan } from '../plan-file.ts';
-import { scriptOf } from '../script/script.ts';
-import { adminCallOf, runAdminCall } from './admin-call.ts';
-import { localSetting } from './local-values.ts';
+import { expandPlanToScript } from '../script/script.ts';
+import { parseAdminCall, runAdminCall } from './admin-call.ts';
+import { localizeSetting } from './local-values.ts';
 
 test('a plan reaches no address outside the copy', async () => {
   let connections = 0;
@@ -40,11 +40,14 @@ test('a plan reaches no address outside the copy', async () => {
     `{ pause: 1s, rollback: { mqadmin: 'clusterList -n ${foreign}' } }`,
   ]) {
     const expand = () =>
-      scriptOf(parsePlan('x', `steps:\n  - ${step}`), site, new Map([['broker-a', site.brokers[0]!]]));
+      expandPlanToScript(parsePlan('x', `steps:\n  - ${step}`), site, new Map([['broker-a', site.brokers[0]!]]));
     assert.throws(expand, /x\.yaml:2 127\.0\.0\.1:\d+ is not a server in your files/, step);
   }
   // An address that the plan does not show, such as one from a response, is refused at the connection.
-  await assert.rejects(runAdminCall(adminCallOf(['brokerStatus', '-b', foreign])!, site));
+  await assert.rejects(runAdminCall(parseAdminCall(['brokerStatus', '-b', foreign])!, site));
   assert.equal(connections, 0);
-  assert.equal(localSetting('storePathEpochFile', '/data/epochs', site, { home: '/copy' }), '/copy/files/data/epochs');
+  assert.equal(
+    localizeSetting('storePathEpochFile', '/data/epochs', site, { home: '/copy' }),
+    '/copy/files/data/epochs',
+  );
 });

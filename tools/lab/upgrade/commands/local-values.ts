@@ -1,15 +1,18 @@
-// A plan is written for the user's hosts. Before one of its values reaches the copy, each address and path in it is
-// replaced with the copy's own, or refused.
+// A plan is written for the user's hosts, but is rehearsed on a local copy of the cluster. Each address and path in a
+// plan's values is therefore replaced with its counterpart in the copy, or refused.
 
-import { isSecret } from '../../../base/secrets.ts';
+import { isSecretKey } from '../../../base/secrets.ts';
 import { parseAddress } from '../../../../reference-impl/base/address.ts';
 import { SetupError } from '../../../base/errors.ts';
-import { type Settings, isOn } from '../../../base/input/settings-file.ts';
+import { type Settings, isSettingTrue } from '../../../base/input/settings-file.ts';
 import { type PlaceholderValues, fillPlaceholders } from '../instructions/placeholders.ts';
 import type { Site } from '../site.ts';
 
-/** Maps a list of addresses to the copy. Throws `SetupError` if one belongs to none of its servers. */
-export function localAddresses(list: string, { members }: Site, arePeers = false): string {
+/**
+ * Replaces each address in a list with its counterpart in the local copy. Throws `SetupError` if an address belongs to
+ * none of the cluster's servers.
+ */
+export function localizeAddresses(list: string, { members }: Site, arePeers = false): string {
   const known = new Map(
     members.flatMap(({ address, controllerAddress, labels }) => [
       [address, address] as const,
@@ -34,11 +37,14 @@ export function localAddresses(list: string, { members }: Site, arePeers = false
 const addressKey = /(Addr|Address|Peers|InitConf|Domain|Endpoint|Target|Url)$/i;
 const hostKey = /(IP\d|Host|^bindAddress)$/;
 
-/** The value that a server of the copy gets for a plan's setting. Throws `SetupError`. */
-export function localSetting(key: string, written: string, site: Site, values: PlaceholderValues): string {
+/**
+ * Translates the value of a plan's setting for a server of the local copy. Throws `SetupError` if the value could reach
+ * outside the copy.
+ */
+export function localizeSetting(key: string, written: string, site: Site, values: PlaceholderValues): string {
   const value = fillPlaceholders(written, values);
 
-  if (/^fetch.*Addr/.test(key) && isOn(value)) throw refusal(`${key} makes a server look up other addresses`);
+  if (/^fetch.*Addr/.test(key) && isSettingTrue(value)) throw refusal(`${key} makes a server look up other addresses`);
   if (hostKey.test(key)) {
     if (value === '0.0.0.0') return '127.0.0.1';
     const hostOf = (address: string) => parseAddress(address).host;
@@ -48,17 +54,18 @@ export function localSetting(key: string, written: string, site: Site, values: P
     if (owner === undefined) throw refusal(`${value} is not a host in your files`);
     return hostOf(owner.address);
   }
-  // A plug-in's key can have any name. A label only looks like an address.
-  const looksRemote = /^\w+:\/\/|^[\w.-]+:\d{2,5}($|[;,])/.test(written) && key !== 'metricsLabel' && !isSecret(key);
+  // Recognize addresses by their value too, because a plug-in's key can have any name. A `metricsLabel` looks like an
+  // address but is not one.
+  const looksRemote = /^\w+:\/\/|^[\w.-]+:\d{2,5}($|[;,])/.test(written) && key !== 'metricsLabel' && !isSecretKey(key);
   if (looksRemote || (addressKey.test(key) && !/^(true|false)$/.test(value)))
-    return localAddresses(value, site, key.endsWith('Peers'));
+    return localizeAddresses(value, site, key.endsWith('Peers'));
   if (/(^|[/,])\.\.(\/|$)/.test(written)) throw refusal(`${key} leads out of the copy's folder`);
   return fillPlaceholders(written.replaceAll(/(^|,)\s*(?=\/)/g, '$1{home}/files'), values);
 }
 
-export function localSettings(settings: Settings, site: Site, values: PlaceholderValues): Settings {
+export function localizeSettings(settings: Settings, site: Site, values: PlaceholderValues): Settings {
   const local = ([key, value]: [string, Settings[string]]) => {
-    const text = localSetting(key, String(value), site, values);
+    const text = localizeSetting(key, String(value), site, values);
     return [key, text === String(value) ? value : text] as const;
   };
   return Object.fromEntries(Object.entries(settings).map(local));

@@ -6,7 +6,7 @@ import { referenceTarget } from '../../targets/reference.ts';
 import { prepareClusterSite } from '../scenarios/cluster-site.ts';
 import { command } from '../instructions/instruction.ts';
 import { parsePlan, readPlan } from '../plan-file.ts';
-import { scriptOf } from '../script/script.ts';
+import { expandPlanToScript } from '../script/script.ts';
 import { operationsOf } from '../site.ts';
 
 const account = 'mqadmin: updateAclConfig -c {cluster} -a orders-app -s 12345678';
@@ -31,7 +31,7 @@ async function expand(steps: readonly string[], to = '5.5.1', hasFolders = true)
     'x',
     `start: { namesrv: to, controller: to, broker: from, roles: fixed, controllers: apart }\nsteps:\n${steps.map((step) => `  - ${step}\n`).join('')}`,
   );
-  scriptOf(plan, site, new Map([['broker-a', broker]]));
+  expandPlanToScript(plan, site, new Map([['broker-a', broker]]));
 }
 
 test('a command is refused if the mqadmin that the runbook names lacks it', async () => {

@@ -1,5 +1,6 @@
-// A rehearsal runs Switchlab's mqadmin, but its runbook names Apache's, whose commands and options differ by release.
-// Apache's exits with 0 for a command that it lacks, so such a step would be skipped unnoticed.
+// Checks that a plan's mqadmin steps also work with Apache's mqadmin. A rehearsal runs Switchlab's mqadmin, but its
+// runbook uses Apache's, whose commands and options differ by release. Apache's mqadmin exits with 0 for a command that
+// it lacks, so such a step would be skipped unnoticed.
 import { isDeepStrictEqual } from 'node:util';
 import { major, satisfies } from 'semver';
 import type { AdminCommand } from '../../../../reference-impl/admin/command.ts';
@@ -8,10 +9,13 @@ import { errorText } from '../../../../reference-impl/base/errors.ts';
 import { SetupError } from '../../../base/errors.ts';
 import type { PlannedState } from '../state/planned-state.ts';
 import { operationsOf, type SiteMember } from '../site.ts';
-import { adminCallOf } from './admin-call.ts';
+import { parseAdminCall } from './admin-call.ts';
 import type { Effects } from '../effects.ts';
 
-/** The releases that have a command, from `MQAdminStartup`. The first row that matches its name applies. */
+/**
+ * The releases that have each command, according to `MQAdminStartup`. The first row whose pattern matches the command's
+ * name applies.
+ */
 const releasesByName: readonly (readonly [name: RegExp, range: string])[] = [
   [/^getAclConfig$/, '<4.9.8 || >=5.0.0 <5.2.0'],
   [/AclConfig|^updateGlobalWhiteAddr$/, '<5.3.3'],
@@ -20,14 +24,17 @@ const releasesByName: readonly (readonly [name: RegExp, range: string])[] = [
   [/^cleanBrokerMetadata$/, '>=5.1.1'],
 ];
 
-/** 5.5.1 wants exactly one of -b and -c for these commands, and 5.3.3 does not. Those between count as strict. */
-const needsOnePlace = { commands: ['getBrokerConfig', 'getBrokerEpoch'], range: '>5.3.3' };
+/**
+ * The commands that require exactly one of -b and -c in 5.5.1, but not in 5.3.3. The releases in between are assumed to
+ * require it.
+ */
+const needsBrokerOrCluster = { commands: ['getBrokerConfig', 'getBrokerEpoch'], range: '>5.3.3' };
 
 /**
  * Throws `SetupError` if an `mqadmin` step does not work with the mqadmin that the runbook names for this server.
  * @param isUpgraded whether the plan upgrades the server
  */
-export function assertNamedMqadminRuns(
+export function assertRunbookMqadminWorks(
   { adminArguments }: Effects,
   member: SiteMember,
   state: PlannedState,
@@ -42,9 +49,12 @@ export function assertNamedMqadminRuns(
     throw new SetupError(`mqadmin ${adminArguments[0]}: the runbook uses the mqadmin of ${rocketmq}, which ${refusal}`);
 }
 
-/** Why the mqadmin of a release refuses a rehearsed command, as a clause and a remedy. Null if it accepts it. */
+/**
+ * Returns the reason why the mqadmin of a release would reject a rehearsed command, as a clause followed by a remedy.
+ * Returns null if it accepts the command.
+ */
 export function mqadminRefusal(words: readonly string[], version: string): string | null {
-  const { command, options } = adminCallOf(words)!;
+  const { command, options } = parseAdminCall(words)!;
   if (!satisfies(version, releasesWith(command)))
     return 'has no such command. Remove the step, and run the command yourself with the mqadmin of a release that has it.';
   try {
@@ -52,13 +62,17 @@ export function mqadminRefusal(words: readonly string[], version: string): strin
   } catch (thrown) {
     return `does not accept these options (${errorText(thrown)}). \`mqadmin help ${command.name}\` lists its own.`;
   }
-  const isStrict = needsOnePlace.commands.includes(command.name) && satisfies(version, needsOnePlace.range);
+  const isStrict =
+    needsBrokerOrCluster.commands.includes(command.name) && satisfies(version, needsBrokerOrCluster.range);
   return isStrict && options.has('b') === options.has('c') ? 'needs either -b or -c. Give exactly one of them.' : null;
 }
 
-/** From 5.0.0 on, these commands also ask a broker for the topic's configuration, which 4.x does not support. */
+/**
+ * Returns the reason why a command would fail on a 4.x broker, or null. From 5.0.0 on, `consumerProgress` and
+ * `topicStatus` also ask a broker for the topic's configuration, which 4.x does not support.
+ */
 function oldBrokerRefusal(words: readonly string[], version: string, state: PlannedState): string | null {
-  const { command, options } = adminCallOf(words)!;
+  const { command, options } = parseAdminCall(words)!;
   const asksForTopic = command.name === 'consumerProgress' || (command.name === 'topicStatus' && !options.has('c'));
   const oldBroker = state.site.brokers.find((broker) => state.of(broker).process?.target.release === 'old');
   if (!asksForTopic || major(version) < 5 || oldBroker === undefined) return null;
@@ -70,7 +84,10 @@ function releasesWith({ name, releases }: AdminCommand): string {
   return range ?? (releases.includes('old') ? '*' : '>=5.0.0');
 }
 
-/** Only a host whose folders are known has a command for the old release. Containers use the new image. */
+/**
+ * Returns true if this member has only the new release's mqadmin. The old release's is available only on a host whose
+ * folders are known. Containers use the new image.
+ */
 function hasOnlyNewMqadmin(member: SiteMember): boolean {
   const operations = operationsOf(member);
   return isDeepStrictEqual(operations.mqadmin([], false), operations.mqadmin([], true));

@@ -3,8 +3,8 @@ import type { Condition } from './condition.ts';
 import { topic } from '../load/load-topic.ts';
 import { checkCondition } from './conditions.ts';
 import { isRunning, type Site } from '../site.ts';
-import { untilHolds } from './until-holds.ts';
-import { readerGroup } from '../../traffic/traffic.ts';
+import { waitUntilConditionHolds } from './until-holds.ts';
+import { readerConsumerGroup } from '../../traffic/traffic.ts';
 
 export async function awaitCondition(
   condition: Condition,
@@ -15,7 +15,7 @@ export async function awaitCondition(
   const members = groups.flatMap((group) => site.replicas(group)).filter(isRunning);
   const load = {
     topics: [topic],
-    consumers: [{ topic, consumerGroup: readerGroup }],
+    consumers: [{ topic, consumerGroup: readerConsumerGroup }],
     delayedConsumers: [],
     attempts: [],
     figures: noFigures,
@@ -24,7 +24,7 @@ export async function awaitCondition(
     giveUp: () => undefined,
   };
   const context = { site, load, members, groups, memory: new Map() };
-  await untilHolds(condition, () => checkCondition(condition, context), {
+  await waitUntilConditionHolds(condition, () => checkCondition(condition, context), {
     deadlineMs: profile.deadlines.online,
   });
 }

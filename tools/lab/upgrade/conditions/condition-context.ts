@@ -4,7 +4,7 @@ import type { Site, SiteMember } from '../site.ts';
 export interface ConditionContext {
   readonly site: Site;
   readonly load: Load;
-  /** Members and groups of the step. */
+  /** The servers that the step applies to. `groups` holds the step's broker groups. */
   readonly members: readonly SiteMember[];
   readonly groups: readonly string[];
   /** Values that a check keeps between the polls of one wait. */
@@ -16,7 +16,10 @@ export interface ConditionCheckResult {
   readonly seen: string;
 }
 
-/** @param wrong why the condition does not hold, or empty if it holds */
-export function resultWith(wrong: string): ConditionCheckResult {
+/**
+ * Builds the result of a condition check.
+ * @param wrong why the condition does not hold, or empty if it holds
+ */
+export function resultFromProblem(wrong: string): ConditionCheckResult {
   return { holds: wrong === '', seen: wrong || 'all of them' };
 }

@@ -1,8 +1,12 @@
 import { MASTER_ID } from '../../../../reference-impl/remoting/bodies/broker-data.ts';
 import type { ConditionScope } from '../../../model/cluster/conditions/answer.ts';
-import { type ClusterCondition, evaluate, sourcesOf } from '../../../model/cluster/conditions/conditions.ts';
+import {
+  type ClusterCondition,
+  evaluateClusterCondition,
+  snapshotSourcesFor,
+} from '../../../model/cluster/conditions/conditions.ts';
 import { groupOf } from '../../../model/cluster/groups.ts';
-import { fetchPendingMessages, pendingText } from '../../../model/cluster/pending-messages.ts';
+import { fetchPendingMessages, describePendingMessages } from '../../../model/cluster/pending-messages.ts';
 import {
   brokerNamed,
   type BrokerSnapshot,
@@ -10,24 +14,27 @@ import {
   type ServerSnapshot,
   type Snapshot,
 } from '../../../model/cluster/snapshot.ts';
-import { isOn } from '../../../base/input/settings-file.ts';
+import { isSettingTrue } from '../../../base/input/settings-file.ts';
 import type { Condition } from './condition.ts';
 import type { Load } from '../load/load.ts';
-import { type ConditionContext, type ConditionCheckResult, resultWith } from './condition-context.ts';
+import { type ConditionContext, type ConditionCheckResult, resultFromProblem } from './condition-context.ts';
 import { isRunning, processOf, roleModeOf, type SiteMember } from '../site.ts';
 import {
   checkOffsetsCopied,
   checkQueuesBuilt,
   memberLogEnd,
   checkSlavesServeReads,
-  slavesOf,
+  runningConfiguredSlaves,
 } from './slave-conditions.ts';
 import { epochFiles, hasDledgerLog, namesInStore } from '../stores/stores.ts';
-import { levelsMs } from '../../traffic/sender.ts';
+import { delayLevelsMs } from '../../traffic/sender.ts';
 
 /** The number of new acknowledgements that prove that a group accepts writes. */
 const proofAcknowledgements = 5;
-/** Longer than the lab's clients cache a route, so that no late write can follow. */
+/**
+ * How long a group must go without writes to count as quiet. This is longer than the lab's clients cache a route, so
+ * that no late write can follow.
+ */
 const quietMs = 700;
 
 /** Evaluates a condition once. If it throws, the condition does not hold yet. */
@@ -37,17 +44,20 @@ export async function checkCondition(condition: Condition, context: ConditionCon
 
 type Check = (context: ConditionContext) => ConditionCheckResult | Promise<ConditionCheckResult>;
 
-/** Evaluates a cluster condition that the operator's tools also use, on a snapshot from the lab's observer. */
+/**
+ * Returns a check that evaluates a cluster condition on a snapshot from the lab's observer. The operator's tools use
+ * the same conditions.
+ */
 const shared =
   (condition: ClusterCondition): Check =>
   async ({ site, load, members, groups }) => {
-    const snapshot = await site.observer.snapshot(sourcesOf(condition), load.topics);
+    const snapshot = await site.observer.snapshot(snapshotSourcesFor(condition), load.topics);
     return resultOf(condition, snapshot, { servers: members.map(({ name }) => name), groups });
   };
 
 /**
- * Checks that use neither `shared` nor `resultOf` need something that only the lab has: its traffic, its processes or
- * their files.
+ * The check for each condition. Those that use neither `shared` nor `resultOf` need something that only the lab has:
+ * its traffic, its processes or their files.
  */
 const checks: Record<Condition, Check> = {
   serves,
@@ -59,11 +69,11 @@ const checks: Record<Condition, Check> = {
   'writes forbidden': shared('writes forbidden'),
   'routes refreshed': ({ load, groups, memory }) => {
     const isBusy = (group: string) => {
-      const value = acknowledgedIn(load, group);
+      const value = acknowledgedCountInGroup(load, group);
       if (memory.get(group)?.value !== value) memory.set(group, { value, sinceMs: Date.now() });
       return Date.now() - memory.get(group)!.sinceMs < quietMs;
     };
-    return resultWith(
+    return resultFromProblem(
       groups
         .filter(isBusy)
         .map((group) => `${group} still acknowledges messages`)
@@ -72,12 +82,13 @@ const checks: Record<Condition, Check> = {
   },
   'not written': async (context) => {
     const { site, groups } = context;
-    const snapshot = await site.observer.snapshot(sourcesOf('not written'));
+    const snapshot = await site.observer.snapshot(snapshotSourcesFor('not written'));
     const masters = groups.map((group) => groupOf(snapshot, group).master?.name);
     const members = site.members.filter(({ name }) => masters.includes(name));
-    // A delayed message of the load can fall due after a pause. Plans for DLedger groups wait for those separately.
+    // Wait longer if the load has delayed messages, because one can become due during the quiet period. Plans for
+    // DLedger groups wait for those messages separately.
     const isDledger = members.some(({ prepared }) => roleModeOf(prepared.config) === 'dledger');
-    const delayMs = context.load.delayedConsumers.length === 0 || isDledger ? 0 : Math.max(...levelsMs);
+    const delayMs = context.load.delayedConsumers.length === 0 || isDledger ? 0 : Math.max(...delayLevelsMs);
     return resultOf('not written', await withLogEnds(snapshot, members, context), {
       groups,
       quietMs: quietMs + delayMs,
@@ -85,7 +96,7 @@ const checks: Record<Condition, Check> = {
   },
   acknowledged: ({ load, groups, memory }) => {
     const counts = groups.map((group) => {
-      const count = acknowledgedIn(load, group);
+      const count = acknowledgedCountInGroup(load, group);
       const first = memory.get(group) ?? { value: count, sinceMs: Date.now() };
       memory.set(group, first);
       return count - first.value;
@@ -100,10 +111,10 @@ const checks: Record<Condition, Check> = {
       const { name, address } = await site.servingMaster(group);
       const settings = await site.operator.config('broker', address);
       const runtime = await site.operator.brokerRuntimeInfo(address);
-      const text = pendingText(await fetchPendingMessages(site.operator, address, settings, runtime));
+      const text = describePendingMessages(await fetchPendingMessages(site.operator, address, settings, runtime));
       return text === '' ? [] : `${name} holds ${text}`;
     };
-    return resultWith((await Promise.all(groups.map(held))).flat().join('; '));
+    return resultFromProblem((await Promise.all(groups.map(held))).flat().join('; '));
   },
   drained: async ({ site, load, groups }) => {
     const lags = await Promise.all(
@@ -132,7 +143,7 @@ const checks: Record<Condition, Check> = {
   'in the SyncStateSet': shared('in the SyncStateSet'),
   led: shared('led'),
   'led by it': async ({ site, members }) => {
-    const snapshot = await site.observer.snapshot(sourcesOf('led by it'));
+    const snapshot = await site.observer.snapshot(snapshotSourcesFor('led by it'));
     // An embedded controller has a different name than its member, so match it by address.
     const ofStep = snapshot.controllers.filter(({ address }) =>
       members.some((member) => member.controllerAddress === address),
@@ -155,17 +166,18 @@ const checks: Record<Condition, Check> = {
   },
   'data in DLedger form': ({ members }) => all(members, hasDledgerLog, 'has no DLedger log'),
   'no DLedger data': ({ members }) => all(members, (member) => !hasDledgerLog(member), 'has a DLedger log'),
-  'no learner': ({ members }) => all(members, ({ prepared: { config } }) => !isOn(config.asyncLearner), 'is a learner'),
+  'no learner': ({ members }) =>
+    all(members, ({ prepared: { config } }) => !isSettingTrue(config.asyncLearner), 'is a learner'),
   'accounts accepted': async ({ site, members }) => {
     const refusals = await Promise.all(
       members.map((member) => site.accountFiles.refusalBy(member, site.client('new'))),
     );
-    return resultWith(refusals.filter((refusal) => refusal !== null).join('; '));
+    return resultFromProblem(refusals.filter((refusal) => refusal !== null).join('; '));
   },
   'no epoch file': ({ members }) => all(members, (member) => epochFiles(member).length === 0, 'has an epoch file'),
 };
 
-export function acknowledgedIn(load: Load, group: string): number {
+export function acknowledgedCountInGroup(load: Load, group: string): number {
   return load.attempts.reduce(
     (sum, { brokerName, outcome }) => sum + Number(brokerName === group && outcome === 'SEND_OK'),
     0,
@@ -178,15 +190,18 @@ function all(
   otherwise: string,
 ): ConditionCheckResult {
   const not = members.filter((member) => !holds(member)).map(({ name }) => name);
-  return resultWith(not.length === 0 ? '' : `${not.join(', ')} ${otherwise}`);
+  return resultFromProblem(not.length === 0 ? '' : `${not.join(', ')} ${otherwise}`);
 }
 
 function resultOf(condition: ClusterCondition, snapshot: Snapshot, scope: ConditionScope): ConditionCheckResult {
-  const { value, reasons } = evaluate(condition, snapshot, scope);
-  return value === 'yes' ? resultWith('') : { holds: false, seen: reasons.join('; ') };
+  const { value, reasons } = evaluateClusterCondition(condition, snapshot, scope);
+  return value === 'yes' ? resultFromProblem('') : { holds: false, seen: reasons.join('; ') };
 }
 
-/** The observer knows only whether a process runs, so the members' readiness probes complete its snapshot. */
+/**
+ * Checks that every member of the step responds. The observer knows only whether a process is running, so the results
+ * of the members' readiness probes are added to its snapshot.
+ */
 async function serves({ site, members }: ConditionContext): Promise<ConditionCheckResult> {
   const isReady = await Promise.all(
     members.map(async (member) => isRunning(member) && (await member.prepared.isReady())),
@@ -194,7 +209,7 @@ async function serves({ site, members }: ConditionContext): Promise<ConditionChe
   const unready = new Set(members.filter((_, i) => !isReady[i]).map(({ name }) => name));
   const probed = <S extends ServerSnapshot>(server: S): S =>
     unready.has(server.name) ? { ...server, unreachable: server.unreachable ?? { kind: 'unready' } } : server;
-  const { namesrvs, controllers, brokers, ...rest } = await site.observer.snapshot(sourcesOf('serves'));
+  const { namesrvs, controllers, brokers, ...rest } = await site.observer.snapshot(snapshotSourcesFor('serves'));
   const snapshot = {
     ...rest,
     namesrvs: namesrvs.map(probed),
@@ -219,14 +234,15 @@ async function caughtUp({ site, groups, memory }: ConditionContext): Promise<Con
     const master = await site.masterOf(group);
     const first = memory.get(group) ?? { value: await memberLogEnd(site, master), sinceMs: atMs };
     memory.set(group, first);
-    const slaves = slavesOf(site, group).filter((slave) => slave !== master);
+    const slaves = runningConfiguredSlaves(site, group).filter((slave) => slave !== master);
     const ends = await Promise.all(slaves.map((slave) => memberLogEnd(site, slave)));
     return [endingAt(master, first.value, MASTER_ID), ...slaves.map((slave, i) => endingAt(slave, ends[i]!, null))];
   };
-  const replicated = groups.filter((group) => slavesOf(site, group).length > 0);
+  const replicated = groups.filter((group) => runningConfiguredSlaves(site, group).length > 0);
   const brokers = (await Promise.all(replicated.map(replicasOf))).flat();
-  if (replicated.length === 0) return resultWith('');
-  // The roles are those given above, so no NameServer or controller has to confirm them.
+  if (replicated.length === 0) return resultFromProblem('');
+  // Omit the NameServers and controllers from the snapshot, so that the roles assigned above apply without their
+  // confirmation.
   return resultOf('caught up', { ...snapshot, namesrvs: [], controllers: [], brokers }, { groups: replicated });
 }
 
@@ -236,13 +252,16 @@ async function alignment(
 ): Promise<ConditionCheckResult> {
   const { site, groups } = context;
   const members = groups.flatMap((group) => site.replicas(group)).filter(({ joins }) => !joins);
-  const snapshot = await withLogEnds(await site.observer.snapshot(sourcesOf(condition)), members, context);
+  const snapshot = await withLogEnds(await site.observer.snapshot(snapshotSourcesFor(condition)), members, context);
   const result = resultOf(condition, snapshot, { groups });
   const ends = snapshot.brokers.map(({ name, logEnd: end }) => `${name} ends at ${end!.offset}`);
   return result.holds ? { holds: true, seen: ends.join(', ') } : result;
 }
 
-/** The snapshot with only these brokers, and with their log ends. Those of stopped brokers are read from disk. */
+/**
+ * Returns the snapshot with only these brokers, each with the end of its commit log. The log end of a stopped broker is
+ * read from its disk.
+ */
 async function withLogEnds(
   snapshot: Snapshot,
   members: readonly SiteMember[],

@@ -1,11 +1,11 @@
 import { errorText } from '../../../../reference-impl/base/errors.ts';
-import { type ConditionContext, type ConditionCheckResult, resultWith } from './condition-context.ts';
+import { type ConditionContext, type ConditionCheckResult, resultFromProblem } from './condition-context.ts';
 import { isConfiguredMaster, isRunning, roleModeOf, type Site, type SiteMember } from '../site.ts';
 import { logEndsOnDisk } from '../stores/stores.ts';
 
 /**
- * Whether every running slave has the consumer offsets that its master had at the first poll. Slaves copy topics and
- * groups the same way. Unlike log replication, this is subject to access control.
+ * Checks that every running slave has the consumer offsets that its master had at the first poll. Slaves copy topics
+ * and consumer groups by the same mechanism. Unlike log replication, that mechanism is subject to access control.
  */
 export async function checkOffsetsCopied({
   site,
@@ -23,7 +23,7 @@ export async function checkOffsetsCopied({
       if (copied < wanted) behind.push(`${slave.name} has consumer offsets at ${copied}, not ${wanted}`);
     }
   }
-  return resultWith(behind.join(', '));
+  return resultFromProblem(behind.join(', '));
 }
 
 /**
@@ -50,8 +50,8 @@ async function progressOn(
 }
 
 /**
- * Whether each member's queues have the load's messages that its master had at the first poll. Queues are built in the
- * order of the log, so all older messages are in theirs too.
+ * Checks that each member's consume queues have the test load's messages that its master had at the first poll. Queues
+ * are built in commit log order, so all older messages are then in their queues too.
  */
 export async function checkQueuesBuilt({
   site,
@@ -70,14 +70,14 @@ export async function checkQueuesBuilt({
     const built = await entriesOn(member);
     if (built < wanted) behind.push(`${member.name} has ${built} of ${wanted} queue entries`);
   }
-  return resultWith(behind.join(', '));
+  return resultFromProblem(behind.join(', '));
 }
 
 export async function checkSlavesServeReads({ site, groups, load }: ConditionContext): Promise<ConditionCheckResult> {
-  const slaves = groups.flatMap((group) => slavesOf(site, group));
-  const reasons = await Promise.all(slaves.map((slave) => whyUnread(site, slave, load.topics)));
+  const slaves = groups.flatMap((group) => runningConfiguredSlaves(site, group));
+  const reasons = await Promise.all(slaves.map((slave) => whyCannotRead(site, slave, load.topics)));
   const problems = slaves.flatMap(({ name }, i) => (reasons[i] === null ? [] : [`${name}: ${reasons[i]}`]));
-  return resultWith(problems.join('; '));
+  return resultFromProblem(problems.join('; '));
 }
 
 /** The end offset of a member's commit log, from the broker if it is running and otherwise from its disk. */
@@ -86,13 +86,13 @@ export async function memberLogEnd(site: Site, member: SiteMember): Promise<numb
   return Number((await site.operator.brokerRuntimeInfo(member.address)).commitLogMaxOffset);
 }
 
-export function slavesOf(site: Site, group: string): SiteMember[] {
+export function runningConfiguredSlaves(site: Site, group: string): SiteMember[] {
   return site
     .replicas(group)
     .filter((member) => isRunning(member) && !member.joins && !isConfiguredMaster(member.prepared.config));
 }
 
-async function whyUnread({ operator }: Site, { address }: SiteMember, topics: readonly string[]) {
+async function whyCannotRead({ operator }: Site, { address }: SiteMember, topics: readonly string[]) {
   try {
     for (const topic of topics)
       for (const { queue, minOffset, maxOffset } of await operator.topicStats(address, topic)) {

@@ -3,7 +3,7 @@ import { type Deadline, until } from '../../../base/waiting/until.ts';
 import type { ConditionCheckResult } from './condition-context.ts';
 import { type Condition, conditionMeanings } from './condition.ts';
 
-export async function untilHolds(
+export async function waitUntilConditionHolds(
   condition: Condition,
   check: () => ConditionCheckResult | Promise<ConditionCheckResult>,
   deadline: Deadline,

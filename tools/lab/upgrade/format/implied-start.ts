@@ -1,4 +1,4 @@
-// A plan without `start` is for whatever cluster it is given.
+// Infers the `start` section of a plan that has none. Such a plan applies to whichever cluster it is given.
 
 import type { PlanStage } from '../plan.ts';
 import type { PlanStart } from './plan-header.ts';
@@ -7,17 +7,20 @@ import { effectsOf } from '../verbs/verbs.ts';
 import type { NameableServer } from './server-names.ts';
 
 /** What the user's files say about the cluster. */
-export interface GivenCluster {
+export interface UserClusterSummary {
   readonly roles: PlanStart['roles'];
-  /** `new`: the user has named them as servers to add. */
+  /** Whether the cluster has controllers. `new` means that the user has named them as servers to add. */
   readonly controllers: 'none' | 'given' | 'new';
   readonly servers: readonly NameableServer[];
 }
 
-/** @param cluster absent in a scenario, whose cluster is built to suit the steps */
-export function withImpliedStart(
+/**
+ * Infers a plan's starting cluster from its steps and the user's cluster, and returns it with the stages adapted to it.
+ * @param cluster absent in a scenario, whose cluster is built to suit the steps
+ */
+export function inferPlanStart(
   stages: readonly PlanStage[],
-  cluster?: GivenCluster,
+  cluster?: UserClusterSummary,
 ): { start: PlanStart; stages: readonly PlanStage[] } {
   const steps = stages.flatMap((stage) =>
     stage.steps.map(({ on, do: action }) => ({ effects: effectsOf(action), on: on === 'it' ? stage.for : on })),
@@ -49,7 +52,10 @@ export function withImpliedStart(
   return { start, stages: joins ? stages.map(withJoiningControllers) : stages };
 }
 
-/** In a cluster without controllers, "controllers" can only mean the new ones. */
+/**
+ * Makes the stage's controller selectors refer to the joining controllers. In a cluster without controllers,
+ * "controllers" can only mean the new ones.
+ */
 function withJoiningControllers(stage: PlanStage): PlanStage {
   return {
     ...stage,

@@ -1,8 +1,9 @@
-// YAML reads a mistyped colon as something else, so its own error does not name the cause.
-import { verbArguments } from '../action.ts';
+// Detects common typing mistakes in a plan file. YAML parses a mistyped colon as something else, so the parser's own
+// error does not name the cause.
+import { verbArgumentSchemas } from '../action.ts';
 
 const keys = [
-  ...Object.keys(verbArguments),
+  ...Object.keys(verbArgumentSchemas),
   'restart',
   'steps',
   'for',
@@ -33,13 +34,13 @@ const misspellings: readonly (readonly [pattern: RegExp, remedy: (key: string) =
 ];
 
 /** One message for each line of a plan that has a mistyped colon or a text that needs quotes. */
-export function misspellingsIn(yaml: string, file: string): string[] {
+export function findYamlTypos(yaml: string, file: string): string[] {
   const messages: string[] = [];
   let textIndent = Number.POSITIVE_INFINITY;
   for (const [i, whole] of yaml.split(/\r\n?|\n/).entries()) {
     if (whole.trim() === '' || whole.search(/\S/) > textIndent) continue;
     const line = whole.replace(/(^|\s)#.*/, '').replaceAll(/'[^']*'|"[^"]*"/g, "''");
-    // The lines below `run: |` are text.
+    // Skip the indented lines of a block scalar, such as those below `run: |`, because they are plain text.
     textIndent = /: +[|>][+-]?\s*$/.test(line) ? line.search(/[^\s-]/) : Number.POSITIVE_INFINITY;
     const [pattern, remedy] = misspellings.find(([candidate]) => candidate.test(line)) ?? [];
     if (pattern !== undefined) messages.push(`${file}:${i + 1} ${remedy!(pattern.exec(line)![1]!)}`);

@@ -2,9 +2,9 @@
 
 import { z } from 'zod';
 import { notValidMessage } from '../../../base/input/schema-errors.ts';
-import { requirement, versionRange } from '../../../base/input/settings-file.ts';
+import { requirementIdSchema, versionRangeSchema } from '../../../base/input/settings-file.ts';
 
-export const planText = z.string().trim().min(1);
+export const nonEmptyTextSchema = z.string().trim().min(1);
 const presence = z.enum(['from', 'to']);
 const start = z.strictObject({
   namesrv: presence,
@@ -35,9 +35,9 @@ const start = z.strictObject({
   accounts: z.boolean().default(false).describe('Brokers have `aclEnable`.'),
 });
 
-export const planHeader = z.strictObject({
-  title: planText.optional(),
-  about: planText.default(''),
+export const planHeaderSchema = z.strictObject({
+  title: nonEmptyTextSchema.optional(),
+  about: nonEmptyTextSchema.default(''),
   goal: z
     .string()
     .regex(/^[a-z\d-]+$/, { error: notValidMessage('goal name, such as controller-mode') })
@@ -49,14 +49,14 @@ export const planHeader = z.strictObject({
     .min(1)
     .default(100)
     .describe('The fitting plan of a goal with the lowest rank is recommended.'),
-  takeIf: planText.optional().describe('When to prefer this plan. Completes the sentence "Take this if …".'),
-  outage: planText.optional().describe('Which groups refuse writes, and for how long.'),
-  requirements: z.array(requirement).default([]).describe('The statements that the plan rests on.'),
-  from: versionRange.default('>=4.0.0').describe('The releases that the plan upgrades from.'),
-  to: versionRange.default('>=4.0.0').describe('The releases that the plan upgrades to.'),
+  takeIf: nonEmptyTextSchema.optional().describe('When to prefer this plan. Completes the sentence "Take this if …".'),
+  outage: nonEmptyTextSchema.optional().describe('Which groups refuse writes, and for how long.'),
+  requirements: z.array(requirementIdSchema).default([]).describe('The statements that the plan rests on.'),
+  from: versionRangeSchema.default('>=4.0.0').describe('The releases that the plan upgrades from.'),
+  to: versionRangeSchema.default('>=4.0.0').describe('The releases that the plan upgrades to.'),
   start: start.optional().describe('The cluster that the plan is for. Default: the one that your files describe.'),
   mayKeepRelease: z.boolean().optional().describe('The plan also applies if the release stays the same.'),
 });
 
-export type PlanHeader = z.infer<typeof planHeader>;
+export type PlanHeader = z.infer<typeof planHeaderSchema>;
 export type PlanStart = z.infer<typeof start>;

@@ -1,10 +1,10 @@
-// A plan file as it is written. The descriptions appear in editors, through the JSON schema.
+// The schema of a plan file as the user writes it. Editors show the descriptions, through the generated JSON schema.
 
-import { planHeader, planText as text } from './plan-header.ts';
+import { planHeaderSchema, nonEmptyTextSchema as text } from './plan-header.ts';
 import { z } from 'zod';
 import { mustBeMessage } from '../../../base/input/schema-errors.ts';
-import { requirement, versionRange } from '../../../base/input/settings-file.ts';
-import { type PlanVerb, planActionSchema, verbArguments } from '../action.ts';
+import { requirementIdSchema, versionRangeSchema } from '../../../base/input/settings-file.ts';
+import { type PlanVerb, planActionSchema, verbArgumentSchemas } from '../action.ts';
 import { conditionSchema } from '../conditions/condition.ts';
 import { instructionTemplateSchema } from '../instructions/instruction-schema.ts';
 import { stageSelectors } from './selectors.ts';
@@ -15,8 +15,8 @@ const conditions = z.array(conditionSchema).optional();
 const namesError = { error: mustBeMessage('a selector such as slaves, a name, or a list of names') };
 const selector = z.union([text.meta({ examples: [...selectorWords] }), z.array(text).min(1)], namesError);
 
-export const takesServers = (verb: PlanVerb) => verbArguments[verb] instanceof z.ZodNull;
-const planVerbs = Object.keys(verbArguments) as PlanVerb[];
+export const verbTakesSelector = (verb: PlanVerb) => verbArgumentSchemas[verb] instanceof z.ZodNull;
+const planVerbs = Object.keys(verbArgumentSchemas) as PlanVerb[];
 
 function valueOf(verb: PlanVerb): z.ZodType {
   const { waits, files } = verbs[verb].effects;
@@ -26,7 +26,7 @@ function valueOf(verb: PlanVerb): z.ZodType {
         /^\d/.test(String(input)) ? 'must be a condition. To let time pass, write "pause: 30s"' : undefined,
     });
   if (files === 'switches release') return selector;
-  return takesServers(verb) ? selector : verbArguments[verb];
+  return verbTakesSelector(verb) ? selector : verbArgumentSchemas[verb];
 }
 
 const verbKeys = {
@@ -47,7 +47,8 @@ const harm = z.strictObject({
 });
 
 /**
- * One of some words, as the alternative to a mapping. The first schema keeps a mapping's errors from naming the words.
+ * Returns a schema for one of these words, for use in a union with a mapping. It checks for a string first, so that the
+ * errors for an invalid mapping do not list the words.
  */
 const word = <W extends string>(words: readonly W[]) =>
   z
@@ -73,13 +74,13 @@ const stepKeys = z.strictObject({
     .describe(
       'The id of a known issue. The step applies only to upgrades to an affected release. Scenarios leave it out.',
     ),
-  onlyTo: versionRange.optional().describe('The step applies only to upgrades to these releases.'),
+  onlyTo: versionRangeSchema.optional().describe('The step applies only to upgrades to these releases.'),
   onlyOn: z.enum(['4.x', '5.x']).optional().describe('The step applies only to servers of this series.'),
   onlyWith: z.array(text).min(1).optional().describe('The step applies only to servers that enable one of these keys.'),
   onlyWithOtherGroups: z.boolean().optional().describe('The step applies only if the cluster has several groups.'),
-  requirement: requirement.optional().describe('The statement that the step rests on.'),
+  requirement: requirementIdSchema.optional().describe('The statement that the step rests on.'),
 });
-const bareVerb = word([...planVerbs.filter(takesServers), 'upgrade', 'restart']);
+const bareVerb = word([...planVerbs.filter(verbTakesSelector), 'upgrade', 'restart']);
 const notAStep = { error: mustBeMessage('a step, such as "stop: slaves"') };
 const steps = z.array(z.union([bareVerb, stepKeys], notAStep)).min(1);
 const title = text.optional();
@@ -96,7 +97,7 @@ const entryKeys = stepKeys.extend({
   include: text.optional().describe('Another plan, whose steps run here.'),
 });
 
-export const upgradePlan = planHeader
+export const upgradePlanSchema = planHeaderSchema
   .extend({
     steps: z
       .array(z.union([bareVerb, entryKeys], notAStep))
@@ -107,6 +108,6 @@ export const upgradePlan = planHeader
   })
   .refine((plan) => plan.plans.length + plan.stages.length + plan.steps.length > 0, 'has no steps');
 
-export type WrittenPlan = z.infer<typeof upgradePlan>;
+export type WrittenPlan = z.infer<typeof upgradePlanSchema>;
 export type WrittenStep = z.infer<typeof stepKeys>;
 export type WrittenUndo = z.infer<typeof undo>;

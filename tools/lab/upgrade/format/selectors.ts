@@ -20,9 +20,10 @@ export const stageSelectors = [
 export type StageSelector = (typeof stageSelectors)[number];
 
 /**
- * The members that a step applies to. In a stage for a group they are limited to that group, and in a stage for one
- * process `it` is that process. A controller's data folder is renamed if its configuration names none and the upgrade
- * crosses 5.2.0. `joining` members did not run before the upgrade, and the first of them becomes master.
+ * The selectors that say which members a step applies to. In a stage for a group they select only within that group,
+ * and in a stage for one process `it` is that process. A controller's data folder is renamed if its configuration names
+ * none and the upgrade crosses 5.2.0. `joining` members did not run before the upgrade, and the first of them becomes
+ * master.
  */
 export const stepSelectors = [
   'it',
@@ -49,7 +50,7 @@ export const selectorSynonyms = {
   nameservers: 'NameServers',
 } as const satisfies Record<string, StepSelector>;
 
-export function rolesOn(selector: StepSelector | StageSelector): Role[] {
+export function rolesOfSelector(selector: StepSelector | StageSelector): Role[] {
   if (selector === 'everything') return ['namesrv', 'controller', 'broker'];
   if (selector.endsWith('NameServer') || selector === 'NameServers') return ['namesrv'];
   return [selector.includes('controller') ? 'controller' : 'broker'];
@@ -58,8 +59,8 @@ export function rolesOn(selector: StepSelector | StageSelector): Role[] {
 export const isForOneServer = (selector: StageSelector) => selector !== 'once' && !selector.endsWith('group');
 
 /** The servers of a step. */
-export interface Selection {
-  /** If the step has `names`, the kind of those servers. */
+export interface ServerSelection {
+  /** The step's selector. If the step has `names`, this is the kind of the named servers. */
   readonly on: StepSelector;
   readonly names?: readonly string[] | undefined;
   /** Limits `on` to these groups. */
@@ -67,5 +68,5 @@ export interface Selection {
 }
 
 /** Whether a step names at most one replica of each group, so that the others keep running. */
-export const namesSingleReplicas = ({ names, groups }: Selection): boolean =>
+export const namesSingleReplicas = ({ names, groups }: ServerSelection): boolean =>
   names !== undefined && names.length === (groups?.length ?? 1);

@@ -3,7 +3,13 @@ import { SetupError } from '../../../base/errors.ts';
 import { didYouMean } from '../../../base/text/nearest.ts';
 import type { Role } from '../../settings/role.ts';
 import type { Effects } from '../effects.ts';
-import { type StepSelector, selectorSynonyms, stepSelectors, type Selection, rolesOn } from './selectors.ts';
+import {
+  type StepSelector,
+  selectorSynonyms,
+  stepSelectors,
+  type ServerSelection,
+  rolesOfSelector,
+} from './selectors.ts';
 
 /** A server that a plan can name. */
 export interface NameableServer {
@@ -20,23 +26,25 @@ const startOrder: readonly Role[] = ['namesrv', 'controller', 'broker'];
 const namesShownMax = 12;
 
 /**
- * Returns one selection for each selector, and for each kind of named server. Throws `SetupError` without a place.
- * @param servers absent in a scenario
+ * Resolves the selectors and names in a step. Returns one selection for each selector, and one for each kind of named
+ * server. Throws `SetupError` without a file and line, which the caller adds.
+ * @param servers the servers of the user's cluster. Absent in a scenario
  */
-export function selectionsOf(
+export function resolveSelections(
   written: string | readonly string[],
   servers: readonly NameableServer[] | undefined,
   { process }: Effects = {},
-): Selection[] {
+): ServerSelection[] {
   const words = [written].flat();
   const named = new Set<NameableServer>();
-  const selected: Selection[] = [];
+  const selected: ServerSelection[] = [];
   for (const word of words) {
     const selection = selectorIn(word, servers);
     if (selection !== null) selected.push(selection);
     else for (const server of serversNamed(word, servers)) named.add(server);
   }
-  const rank = ({ kind }: NameableServer) => startOrder.indexOf(rolesOn(kind)[0]!) * (process === 'stops' ? -1 : 1);
+  const rank = ({ kind }: NameableServer) =>
+    startOrder.indexOf(rolesOfSelector(kind)[0]!) * (process === 'stops' ? -1 : 1);
   const byKind = Map.groupBy(
     [...named].toSorted((a, b) => rank(a) - rank(b)),
     ({ kind }) => kind,
@@ -49,14 +57,17 @@ export function selectionsOf(
 }
 
 /** A selector such as `slaves` or `slaves of broker-a`; null for any other word. */
-function selectorIn(word: string, servers: readonly NameableServer[] | undefined): Selection | null {
+function selectorIn(word: string, servers: readonly NameableServer[] | undefined): ServerSelection | null {
   const [, selector = word, group] = /^(masters?|slaves?|replicas|brokers) of (.+)$/.exec(word) ?? [];
   if (!selectorWords.includes(selector)) return null;
   const on = synonyms[selector] ?? (selector as StepSelector);
   return group === undefined ? { on } : { on, groups: [serversNamed(`group ${group}`, servers)[0]!.group!] };
 }
 
-/** A bare name means a server, or else a group, or else a host. The prefixes `group` and `host` remove the doubt. */
+/**
+ * Returns the servers that a name refers to. A bare name means a server, or else a group, or else a host. The prefixes
+ * `group` and `host` make the meaning explicit.
+ */
 function serversNamed(word: string, servers: readonly NameableServer[] = []): readonly NameableServer[] {
   const [, prefix, name = word] = /^(group|host) (.+)$/.exec(word) ?? [];
   const found = [

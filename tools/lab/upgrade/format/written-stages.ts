@@ -1,13 +1,13 @@
 // Turns the entries of a plan file into stages.
 import { SetupError } from '../../../base/errors.ts';
-import { runsOf } from '../../../base/runs.ts';
+import { groupConsecutive } from '../../../base/runs.ts';
 import { didYouMean } from '../../../base/text/nearest.ts';
 import type { Role } from '../../settings/role.ts';
 import type { PlanStage, PlanStep } from '../plan.ts';
-import { type StepSelector, type StageSelector, rolesOn, stageSelectors, isForOneServer } from './selectors.ts';
+import { type StepSelector, type StageSelector, rolesOfSelector, stageSelectors, isForOneServer } from './selectors.ts';
 import type { WrittenPlan } from './plan-schema.ts';
-import { type NameableServer, selectorWords, selectionsOf } from './server-names.ts';
-import { stepsOf, atPlace } from './written-steps.ts';
+import { type NameableServer, selectorWords, resolveSelections } from './server-names.ts';
+import { expandWrittenStep, withErrorLocation } from './written-steps.ts';
 
 export interface PlanSource {
   /** Returns the file and line of a value. It parses the file again, so it is called only for a message. */
@@ -19,14 +19,17 @@ export interface PlanSource {
 type WrittenBlock = WrittenPlan['stages'][number];
 type BlockEntry = WrittenBlock['steps'][number];
 
-/** Counts the steps as written, with those of included plans, and before they are repeated for servers or groups. */
+/**
+ * The maximum number of steps in a plan. Steps are counted as written, including those of included plans, and before
+ * they are repeated for servers or groups.
+ */
 const planStepsMax = 2_000;
 
 const titles: Readonly<Record<Role, string>> = { namesrv: 'NameServers', controller: 'Controllers', broker: 'Brokers' };
-const titleOf = (selector: StepSelector | StageSelector) => titles[rolesOn(selector)[0]!];
+const titleOf = (selector: StepSelector | StageSelector) => titles[rolesOfSelector(selector)[0]!];
 
-/** Throws `SetupError` with the line of the mistake. */
-export function stagesOf(plan: WrittenPlan, source: PlanSource): PlanStage[] {
+/** Converts a parsed plan file into stages. Throws `SetupError` with the line of any mistake. */
+export function stagesFromWrittenPlan(plan: WrittenPlan, source: PlanSource): PlanStage[] {
   const stages: PlanStage[] = [];
   let loose: PlanStep[] = [];
   let count = 0;
@@ -51,7 +54,7 @@ export function stagesOf(plan: WrittenPlan, source: PlanSource): PlanStage[] {
   for (const [i, entry] of plan.steps.entries()) {
     const place = () => source.locate(['steps', i]);
     if (typeof entry === 'string' || (entry.include ?? entry.for ?? entry.steps ?? entry.title) === undefined) {
-      const steps = stepsOf(entry, { current: null, previous: loose.at(-1), place, servers: source.servers });
+      const steps = expandWrittenStep(entry, { current: null, previous: loose.at(-1), place, servers: source.servers });
       countSteps(steps.length, place);
       loose.push(...steps);
       continue;
@@ -70,13 +73,14 @@ export function stagesOf(plan: WrittenPlan, source: PlanSource): PlanStage[] {
 }
 
 /**
- * Consecutive steps on brokers run for one group after the other. Steps that name their servers run once, as written.
+ * Groups the steps that are outside any block into stages. Consecutive steps on brokers run for one group after the
+ * other. Steps that name their servers run once, as written.
  */
 function looseStages(steps: readonly PlanStep[]): PlanStage[] {
-  const repeats = ({ on, groups }: PlanStep) => rolesOn(on)[0] === 'broker' && groups === undefined;
+  const repeats = ({ on, groups }: PlanStep) => rolesOfSelector(on)[0] === 'broker' && groups === undefined;
   const continues = ([first]: readonly PlanStep[], step: PlanStep) =>
     titleOf(first!.on) === titleOf(step.on) && repeats(first!) === repeats(step);
-  return runsOf(steps, continues).map((run) => ({
+  return groupConsecutive(steps, continues).map((run) => ({
     title: titleOf(run[0]!.on),
     for: repeats(run[0]!) ? 'each group' : 'once',
     steps: run,
@@ -92,7 +96,9 @@ function blockStages(block: WrittenBlock, keys: readonly PropertyKey[], source: 
       throw new SetupError(
         `${place()} "for" takes names, or one of these: ${stageSelectors.join('; ')}.${didYouMean(name, stageSelectors)}`,
       );
-    const groups = atPlace(place, () => selectionsOf(name, source.servers)).flatMap((named) => named.groups ?? []);
+    const groups = withErrorLocation(place, () => resolveSelections(name, source.servers)).flatMap(
+      (named) => named.groups ?? [],
+    );
     return passStages(block, keys, source, { for: 'once', groups: groups.length === 0 ? undefined : groups }, name);
   });
 }
@@ -100,7 +106,10 @@ function blockStages(block: WrittenBlock, keys: readonly PropertyKey[], source: 
 const isInnerBlock = (entry: BlockEntry) =>
   typeof entry !== 'string' && (entry.for ?? entry.steps ?? entry.title) !== undefined;
 
-/** The stages of a block: one, unless it has inner blocks for the slaves or the master of its group. */
+/**
+ * Converts a block into stages. The result is a single stage, unless the block has inner blocks for the slaves or the
+ * master of its group.
+ */
 function passStages(
   { title, steps: entries }: WrittenBlock,
   keys: readonly PropertyKey[],
@@ -110,7 +119,7 @@ function passStages(
 ): PlanStage[] {
   const block = scope.for === 'each group' && entries.some(isInnerBlock) ? Symbol(title) : undefined;
   const numbered = entries.map((entry, i) => ({ entry, keys: [...keys, 'steps', i] }));
-  const runs = runsOf(numbered, ([first], { entry }) => !isInnerBlock(first!.entry) && !isInnerBlock(entry));
+  const runs = groupConsecutive(numbered, ([first], { entry }) => !isInnerBlock(first!.entry) && !isInnerBlock(entry));
   return runs.flatMap((run): PlanStage[] => {
     const first = run[0]!;
     if (typeof first.entry !== 'string' && isInnerBlock(first.entry)) {
@@ -132,7 +141,7 @@ function passStages(
     const steps: PlanStep[] = [];
     for (const { entry, keys: entryKeys } of run) {
       const place = () => source.locate(entryKeys);
-      steps.push(...stepsOf(entry, { current, previous: steps.at(-1), place, servers: source.servers }));
+      steps.push(...expandWrittenStep(entry, { current, previous: steps.at(-1), place, servers: source.servers }));
     }
     return [{ ...scope, title: title ?? titleOf(isForOneServer(scope.for) ? scope.for : steps[0]!.on), block, steps }];
   });

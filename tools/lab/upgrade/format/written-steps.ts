@@ -3,33 +3,38 @@
 import { errorText } from '../../../../reference-impl/base/errors.ts';
 import { SetupError } from '../../../base/errors.ts';
 import { knownIssues } from '../../../model/known-issues/known-issue.ts';
-import { type PlanAction, isVerb, wordsOf } from '../action.ts';
-import { adminCallOf, needsShell } from '../commands/admin-call.ts';
+import { type PlanAction, isVerb, splitCommandWords } from '../action.ts';
+import { parseAdminCall, needsShell } from '../commands/admin-call.ts';
 import type { PlanStep } from '../plan.ts';
-import { rolesOn, type Selection } from './selectors.ts';
+import { rolesOfSelector, type ServerSelection } from './selectors.ts';
 import { verbs, effectsOf } from '../verbs/verbs.ts';
-import { type WrittenStep, type WrittenUndo, takesServers } from './plan-schema.ts';
-import { type NameableServer, selectionsOf } from './server-names.ts';
+import { type WrittenStep, type WrittenUndo, verbTakesSelector } from './plan-schema.ts';
+import { type NameableServer, resolveSelections } from './server-names.ts';
 
-/** Where a step stands in its plan. */
-export interface StepSurroundings {
-  /** What `it` means in the enclosing block; null outside a block for servers. */
+/**
+ * The context in which a written step is parsed: its enclosing block, the previous step and its location in the file.
+ */
+export interface StepParseContext {
+  /** The selector or name that the word `it` refers to in the enclosing block. Null outside a block for servers. */
   readonly current: string | null;
   readonly previous: PlanStep | undefined;
   readonly place: () => string;
   readonly servers: readonly NameableServer[] | undefined;
 }
 
-/** Throws `SetupError` with the step's line. */
-export function stepsOf(written: WrittenStep | string, around: StepSurroundings): PlanStep[] {
+/**
+ * Converts one written step into plan steps, each with one action and one selection. Throws `SetupError` with the
+ * step's line.
+ */
+export function expandWrittenStep(written: WrittenStep | string, around: StepParseContext): PlanStep[] {
   const { current, previous, place } = around;
   const step: WrittenStep = typeof written === 'string' ? { [written]: 'it' } : written;
   const mistake = (text: string) => new SetupError(`${place()} ${text}`);
   if (step.restart !== undefined) {
     const { restart, before, after, note, ...rest } = step;
     return [
-      ...stepsOf({ ...rest, stop: restart, before }, around),
-      ...stepsOf({ ...rest, start: restart, after, note }, around),
+      ...expandWrittenStep({ ...rest, stop: restart, before }, around),
+      ...expandWrittenStep({ ...rest, start: restart, after, note }, around),
     ];
   }
   const { action, servers } = actionIn(step, mistake) ?? {};
@@ -48,7 +53,8 @@ export function stepsOf(written: WrittenStep | string, around: StepSurroundings)
   const limits = { avoids, onlyTo, onlyOn, onlyWith, onlyWithOtherGroups };
   const common = { do: action, place, hand, note, noReturn, harm, ...limits };
   if (step.do !== undefined && hand !== undefined) {
-    // The long form says everything itself. Only a start without any wait cannot be meant.
+    // In the long form (`do` with `hand`), the step gets no defaults from its verb. The exception is a start, which
+    // waits for `serves`, because a start without any wait cannot be intended.
     const waits = after ?? (effectsOf(action).process === 'starts' ? ['serves' as const] : []);
     const undo = rollback ? { ...rollback, after: rollback.after ?? [] } : null;
     const longForm = { ...common, before: before ?? [], after: waits, rollback: undo };
@@ -61,8 +67,8 @@ export function stepsOf(written: WrittenStep | string, around: StepSurroundings)
   return selections.map((selection) => Object.assign({ before, after, rollback }, common, selection));
 }
 
-/** Runs `work`, and adds a place to its refusal. */
-export function atPlace<T>(place: () => string, work: () => T): T {
+/** Runs `work`. If it throws a `SetupError`, prefixes the message with the file and line that `place` returns. */
+export function withErrorLocation<T>(place: () => string, work: () => T): T {
   try {
     return work();
   } catch (thrown) {
@@ -70,17 +76,24 @@ export function atPlace<T>(place: () => string, work: () => T): T {
   }
 }
 
-function selectedBy(words: string | readonly string[], action: PlanAction, around: StepSurroundings): Selection[] {
+function selectedBy(
+  words: string | readonly string[],
+  action: PlanAction,
+  around: StepParseContext,
+): ServerSelection[] {
   const meant = words === 'it' ? (around.current ?? words) : words;
-  const all = atPlace(around.place, () => selectionsOf(meant, around.servers, effectsOf(action)));
-  const brokers = all.filter(({ on }) => rolesOn(on)[0] === 'broker');
-  // A host also has other servers, which such a verb leaves alone.
+  const all = withErrorLocation(around.place, () => resolveSelections(meant, around.servers, effectsOf(action)));
+  const brokers = all.filter(({ on }) => rolesOfSelector(on)[0] === 'broker');
+  // A host name also selects the host's other servers. If the verb applies only to brokers, keep only the brokers.
   const isForBrokers = verbs[action.verb].isForBrokers || effectsOf(action).files === 'completes';
   return isForBrokers && brokers.length > 0 ? brokers : all;
 }
 
-/** A step without servers stays with the groups that the previous step has named. */
-function impliedServers(action: PlanAction, previous: PlanStep | undefined): Selection {
+/**
+ * Returns the default selection for a step that names no servers. It is limited to the groups that the previous step
+ * named.
+ */
+function impliedServers(action: PlanAction, previous: PlanStep | undefined): ServerSelection {
   const { command, waits, switchesProducers, condition } = effectsOf(action);
   const groups = previous?.groups;
   const same = previous && { on: previous.on, names: previous.names, groups };
@@ -103,25 +116,28 @@ function actionIn(
   if (verb === undefined) return undefined;
   if (!isVerb(verb)) return { action: asCommand(step.do!, mistake) };
   const of = step[verb];
-  if (takesServers(verb)) return { action: { verb, of: null } as PlanAction, servers: of as string | string[] };
+  if (verbTakesSelector(verb)) return { action: { verb, of: null } as PlanAction, servers: of as string | string[] };
   if (verbs[verb].effects.files === 'switches release' && of !== 'to' && of !== 'from')
     return { action: { verb, of: 'to' } as PlanAction, servers: of as string | string[] };
   return { action: asCommand({ verb, of } as PlanAction, mistake) };
 }
 
-/** Whichever verb a command has, it is rehearsed exactly if Switchlab's mqadmin can run it. */
+/**
+ * Chooses the verb for a command, whichever verb it was written with. The command becomes `mqadmin`, and is rehearsed,
+ * exactly if Switchlab's mqadmin can run it. Otherwise it becomes `run`.
+ */
 function asCommand(action: PlanAction, mistake: (text: string) => SetupError): PlanAction {
   const { adminArguments, shellCommand } = effectsOf(action);
   const command = adminArguments ?? shellCommand;
   const isScript = typeof command === 'string' && command.includes('\n');
   if (command === undefined || isScript) return action;
-  const words = wordsOf(command);
+  const words = splitCommandWords(command);
   const args = words.slice(
     words.slice(0, words[0] === 'sh' ? 2 : 1).findIndex((word) => /(^|\/)mqadmin$/.test(word)) + 1,
   );
   if (shellCommand !== undefined && (args.length === words.length || needsShell(args))) return action;
   try {
-    return adminCallOf(args) === null ? { verb: 'run', of: ['mqadmin', ...args] } : { verb: 'mqadmin', of: args };
+    return parseAdminCall(args) === null ? { verb: 'run', of: ['mqadmin', ...args] } : { verb: 'mqadmin', of: args };
   } catch (thrown) {
     throw mistake(`mqadmin ${args[0] ?? ''}: ${errorText(thrown)}`);
   }

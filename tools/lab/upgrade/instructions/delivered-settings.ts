@@ -3,7 +3,7 @@
 // platforms, the edits are moved before the stop.
 
 import { t } from '../../../base/text/language.ts';
-import { distinct, type Instruction, type InstructionPart, textPart } from './instruction.ts';
+import { distinctByJson, type Instruction, type InstructionPart, textPart } from './instruction.ts';
 import type { InstructionContext } from './instruction-context.ts';
 import type { SiteMember } from '../site.ts';
 import { editsFiles } from '../effects.ts';
@@ -15,8 +15,8 @@ interface Step {
   readonly rollback: { readonly hand: readonly Instruction[] } | null;
 }
 
-/** A step on one member. */
-interface Use {
+/** One step as it applies to one member: the index of the step, and that member's context. */
+interface MemberStep {
   readonly index: number;
   readonly context: InstructionContext;
 }
@@ -25,10 +25,10 @@ interface Use {
  * Rewrites the instructions of the steps so that every configuration edit reaches its server.
  * @param contexts one entry per step
  */
-export function withDeliveredSettings<S extends Step>(script: readonly S[], contexts: readonly StepContexts[]): S[] {
+export function ensureEditsReachServers<S extends Step>(script: readonly S[], contexts: readonly StepContexts[]): S[] {
   const steps = [...script];
-  const uses = contexts.flatMap((otherContext, index) =>
-    [...otherContext].map(([member, context]) => ({ member, index, context })),
+  const uses = contexts.flatMap((stepContexts, index) =>
+    [...stepContexts].map(([member, context]) => ({ member, index, context })),
   );
   const moved = new Set<number>();
   for (const ofMember of Map.groupBy(uses, ({ member }) => member).values())
@@ -45,7 +45,7 @@ export function withDeliveredSettings<S extends Step>(script: readonly S[], cont
       const { applyConf = [], host } = context.operations;
       if (!isEdit(context) || applyConf.length === 0) continue;
       const applied = (hand: readonly Instruction[]) =>
-        distinct([...hand.filter(({ parts }) => parts !== applyConf), { host, parts: applyConf }]);
+        distinctByJson([...hand.filter(({ parts }) => parts !== applyConf), { host, parts: applyConf }]);
       if (start === -1) steps[index] = { ...steps[index]!, hand: applied(steps[index]!.hand) };
       if (!earlier.some((use) => use.context.effects.process === 'stops'))
         steps[index] = withRollback(steps[index]!, applied);
@@ -59,7 +59,7 @@ const isEdit = ({ effects, changes }: InstructionContext) => editsFiles(effects)
  * Moves the configuration edits before the stop. The rollback of the start also stops the server, so the reverse edits
  * are moved before that rollback.
  */
-function editBeforeStop(steps: Step[], stop: number, between: readonly Use[], start: number): void {
+function editBeforeStop(steps: Step[], stop: number, between: readonly MemberStep[], start: number): void {
   const edits = between.flatMap(({ index, context }) =>
     isEdit(context) || context.effects.release !== undefined ? [index] : [],
   );

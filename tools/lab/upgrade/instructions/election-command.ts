@@ -2,11 +2,17 @@ import { t } from '../../../base/text/language.ts';
 import type { InstructionContext } from './instruction-context.ts';
 import { type InstructionPart, textPart } from './instruction.ts';
 
-/** Prints the id of the replica that `getSyncStateSet` lists as in sync at `address`. \047 stands for a quote. */
+/**
+ * An awk program that prints the id of the replica that `getSyncStateSet` lists as in sync at `address`. \047 is a
+ * single quote.
+ */
 const idOfAddress = String.raw`/^InSyncReplica/ && index($0, "\047" address "\047") { print $4 }`;
 
-/** The controllers assign the broker ids, so the command looks the id up when it runs. */
-export function electionParts({ operations, values, isUpgraded }: InstructionContext): InstructionPart[] {
+/**
+ * Returns the instruction that makes a broker the master. The controllers assign the broker ids, so the command looks
+ * the id up when it runs.
+ */
+export function electMasterInstruction({ operations, values, isUpgraded }: InstructionContext): InstructionPart[] {
   const { name, address, controller = '', cluster = '', group = '' } = values;
   const mqadmin = (...args: string[]) => operations.mqadmin(args, isUpgraded);
   const lastArgument = {

@@ -7,11 +7,11 @@ import type { Effects } from '../effects.ts';
 export interface InstructionContext {
   readonly effects: Effects;
   readonly operations: PlatformOperations;
-  /** Those of the server that the placeholders with `master.` describe. */
+  /** The platform operations of the group's master, which is the server that the `master.` placeholders refer to. */
   readonly masterOperations?: PlatformOperations | undefined;
   readonly values: PlaceholderValues;
   readonly state: ServerState;
-  /** The plan upgrades this server at some step. */
+  /** True if the plan upgrades this server at some step. */
   readonly isUpgraded: boolean;
   /** The changes that the forward step makes to the server's configuration. */
   readonly changes: readonly KeyChange[];

@@ -20,13 +20,16 @@ const operation = z.enum([
   'copy log',
   'elect',
 ]);
-/** YAML reads a placeholder without quotes as a mapping. */
-export const commandWord = z
+/**
+ * The schema of one word of a command. Its error message mentions quotes, because YAML parses an unquoted placeholder
+ * as a mapping.
+ */
+export const commandWordSchema = z
   .union([z.string(), z.number(), z.boolean()], {
     error: mustBeMessage("a word (put quotes around a placeholder, as in '{address}')"),
   })
   .transform(String);
-const argv = z.array(commandWord).min(1);
+const argv = z.array(commandWordSchema).min(1);
 const text = z.string().trim().min(1);
 
 const handPart = z.union(

@@ -3,23 +3,28 @@ import {
   command,
   type CommandPart,
   type Instruction,
-  manualWork,
+  manualWorkPart,
   type InstructionPart,
   textPart,
 } from './instruction.ts';
-import { electionParts } from './election-command.ts';
+import { electMasterInstruction } from './election-command.ts';
 import { logCopyCommands } from './log-copy.ts';
-import { type KeyChange, shownChanges } from './key-changes.ts';
+import { type KeyChange, changesForDisplay } from './key-changes.ts';
 import { fillPlaceholders } from './placeholders.ts';
 import type { InstructionContext } from './instruction-context.ts';
 import type { HostPath } from './operations.ts';
 import { fillCommandLine } from './legacy-sentences.ts';
-import { shellQuoted, switchlabArguments } from '../../../base/text/own-command.ts';
+import { shellQuoted, switchlabCommandPrefix } from '../../../base/text/own-command.ts';
 import { reversedChanges } from './reversed-changes.ts';
-import { confCopy, liveUpdate, permissionEdit, permissionUpdate } from './write-permission.ts';
+import {
+  configCopyInstruction,
+  liveUpdateInstruction,
+  permissionEditInstruction,
+  permissionUpdateInstruction,
+} from './write-permission.ts';
 import type { TemplatePart, OperationName } from './instruction-schema.ts';
 
-export function instructionOf(parts: readonly TemplatePart[], context: InstructionContext): Instruction {
+export function fillInstructionTemplate(parts: readonly TemplatePart[], context: InstructionContext): Instruction {
   const { host, withholdGuesses } = context.operations;
   const filled = parts.flatMap((part) => partsOf(part, context));
   return { host, parts: withholdGuesses?.(filled) ?? filled };
@@ -41,19 +46,23 @@ function partsOf(part: TemplatePart, context: InstructionContext): InstructionPa
 
 const pathPlaceholders = /\{(?:master\.)?(?:store|conf|commitLog|epochFile|folder)\}/g;
 
-type Written = Exclude<TemplatePart, { readonly use: OperationName }>;
+type LiteralTemplatePart = Exclude<TemplatePart, { readonly use: OperationName }>;
 
-/** A command on a container's files runs on the host. If a host path is unknown, the command becomes a manual step. */
+/**
+ * Rewrites a command on a container's files to use their paths on the host, where the command runs. If a host path is
+ * unknown, the command becomes a manual step.
+ */
 function onHost(
-  part: Exclude<Written, string>,
+  part: Exclude<LiteralTemplatePart, string>,
   paths: readonly string[],
   context: InstructionContext,
 ): InstructionPart[] {
   const { values } = context;
-  const names = paths.map((otherPath) => otherPath.slice(1, -1));
+  const names = paths.map((placeholderText) => placeholderText.slice(1, -1));
   const places = names.map((name) => hostPathFor(name, context));
   const beside = places.find((place) => place?.beside !== undefined)?.beside;
-  // A shell line cannot specify its working folder, and a command has only one.
+  // All relative paths must have the same base folder, because a command has only one working folder. A shell line
+  // cannot specify a working folder at all.
   const isKnown = places.every((place) => place?.path && (place.beside ?? beside) === beside);
   if (isKnown && (beside === undefined || !('shell' in part))) {
     const hostPaths = Object.fromEntries(names.map((name, i) => [name, places[i]!.path!]));
@@ -73,7 +82,11 @@ function onHost(
   };
   if ('shell' in part && part.shell.includes('\n'))
     return [
-      manualWork('copy', t`Fill in the paths as they are on the host (see "Open decisions"), and run:`, values.store),
+      manualWorkPart(
+        'copy',
+        t`Fill in the paths as they are on the host (see "Open decisions"), and run:`,
+        values.store,
+      ),
       { kind: 'shell', line: fillCommandLine(part.shell, { ...values, ...gaps }) },
     ];
   const words =
@@ -84,7 +97,7 @@ function onHost(
         : [...part.run.map(withoutGlob), ...(part.output === undefined ? [] : ['>', part.output])];
   const line = fillPlaceholders(words.join(' '), { ...values, ...gaps });
   return [
-    manualWork(
+    manualWorkPart(
       'copy',
       t`Fill in the paths as they are on the host (see "Open decisions"), and run: ${line}`,
       values.store,
@@ -92,7 +105,10 @@ function onHost(
   ];
 }
 
-/** @param name a placeholder for a path in the container of the server or its master */
+/**
+ * Returns the host path for a placeholder that names a path in the container of the server or its master. Returns null
+ * if there is no usable one.
+ */
 function hostPathFor(name: string, { values, operations, masterOperations }: InstructionContext): HostPath | null {
   if (name.endsWith('conf')) return null;
   if (!name.startsWith('master.')) return operations.hostPath!(values[name] ?? '');
@@ -102,8 +118,14 @@ function hostPathFor(name: string, { values, operations, masterOperations }: Ins
   return masterOperations?.host == null || place?.beside !== undefined ? null : place;
 }
 
-/** A master's files are on the host of its container, which can be the one that the command runs on. */
-function withMasterHost(part: Exclude<Written, string>, { operations, masterOperations }: InstructionContext): Written {
+/**
+ * Replaces the `{master.host}:` prefix with the host of the master's container, where its files are. Removes the prefix
+ * if the command runs on that same host.
+ */
+function withMasterHost(
+  part: Exclude<LiteralTemplatePart, string>,
+  { operations, masterOperations }: InstructionContext,
+): LiteralTemplatePart {
   const host = masterOperations?.host ?? null;
   const prefix = host === null || host === operations.host ? '' : `${host}:`;
   return 'run' in part ? { ...part, run: part.run.map((word) => word.replace('{master.host}:', () => prefix)) } : part;
@@ -111,7 +133,7 @@ function withMasterHost(part: Exclude<Written, string>, { operations, masterOper
 
 const withoutGlob = (word: string) => (word.includes('*') ? shellQuoted(word) : word);
 
-function filledParts(part: Written, context: InstructionContext): InstructionPart[] {
+function filledParts(part: LiteralTemplatePart, context: InstructionContext): InstructionPart[] {
   const { values } = context;
   if (typeof part === 'string') return [textPart(fillPlaceholders(translated(part), values))];
   if ('shell' in part) return [{ kind: 'shell', line: fillCommandLine(part.shell, values) }];
@@ -131,7 +153,7 @@ function commandOf(
   const args = rest.map((argument) => fillPlaceholders(argument, values));
   if (program === 'mqadmin') return operations.mqadmin(args, isUpgraded);
   if (program === 'switchlab')
-    return command(operations.host, [...switchlabArguments(args[0] ?? ''), ...args.slice(1)]);
+    return command(operations.host, [...switchlabCommandPrefix(args[0] ?? ''), ...args.slice(1)]);
   return command(operations.host, [fillPlaceholders(program!, values), ...args]);
 }
 
@@ -142,7 +164,7 @@ function operationParts(name: OperationName, context: InstructionContext): Instr
   const { operations, state, changes, values } = context;
   const conf = operations.conf(state.isSwitched);
   const settings = (keyChanges: readonly KeyChange[]): InstructionPart[] => [
-    { kind: 'settings', ...conf, changes: shownChanges(keyChanges, values) },
+    { kind: 'settings', ...conf, changes: changesForDisplay(keyChanges, values) },
     ...(keyChanges.length === 0 ? [] : (operations.publishConf ?? [])),
   ];
   switch (name) {
@@ -159,24 +181,24 @@ function operationParts(name: OperationName, context: InstructionContext): Instr
     case 'undo':
       return settings(reversedChanges(changes));
     case 'forbid writes':
-      return permissionUpdate('4', context);
+      return permissionUpdateInstruction('4', context);
     case 'allow writes':
-      return permissionUpdate('6', context);
+      return permissionUpdateInstruction('6', context);
     case 'keep writes forbidden':
-      return permissionEdit('4', context);
+      return permissionEditInstruction('4', context);
     case 'freeze':
-      return liveUpdate(t`Freeze the log of ${values.name}:`, 'brokerRole', 'SLAVE', context);
+      return liveUpdateInstruction(t`Freeze the log of ${values.name}:`, 'brokerRole', 'SLAVE', context);
     case 'unfreeze':
-      return liveUpdate(t`Let ${values.name} append again:`, 'brokerRole', context.givenRole, context);
+      return liveUpdateInstruction(t`Let ${values.name} append again:`, 'brokerRole', context.givenRole, context);
     case 'elect':
-      return electionParts(context);
+      return electMasterInstruction(context);
     case 'copy log':
       return logCopyCommands(values).flatMap(({ run, values: commandValues }) =>
         partsOf({ run }, { ...context, values: { ...values, ...commandValues } }),
       );
     case 'copy accounts':
-      return [...(operations.copyAccounts ?? [manualWork('copy', accountsByHand())])];
+      return [...(operations.copyAccounts ?? [manualWorkPart('copy', accountsByHand())])];
     default:
-      return confCopy(name === 'restore conf' ? 'restore' : 'back up', 'before-upgrade', context);
+      return configCopyInstruction(name === 'restore conf' ? 'restore' : 'back up', 'before-upgrade', context);
   }
 }

@@ -26,20 +26,26 @@ const commandPart = z.strictObject({
   inherits: z.array(z.string()).optional(),
   /** The file that receives the command's standard output. */
   output: z.string().optional(),
-  /** One more argument, which is known only on the cluster: what `filter` prints for the output of `query`. */
+  /** A final argument whose value is known only on the cluster. It is the output of `query`, piped through `filter`. */
   lastArgument: z.strictObject({ query: argv, filter: argv }).optional(),
-  /** Parts of arguments that are known only on the cluster: each `placeholder` stands for what its `query` prints. */
+  /**
+   * Parts of arguments that are known only on the cluster. Each `placeholder` is replaced with the output of its
+   * `query`.
+   */
   lookups: z.array(z.strictObject({ placeholder: z.string(), query: argv })).optional(),
   /** Commands that must run immediately afterwards, regardless of the exit code. */
   followedBy: z.array(argv).optional(),
   readOnly: z.boolean().optional(),
-  /** The operator has nothing to check between this command and that one, so both can be pasted at once. */
+  /**
+   * Joins this command to the next or the previous one. The operator has nothing to check between the two, so both can
+   * be pasted at once.
+   */
   goesWith: z.enum(['next', 'previous']).optional(),
 });
 
 /**
- * The preparation has written a copy of the file with this change. `install` puts that copy in place, and `revert`
- * takes the change out of the installed file.
+ * Set if the upgrade's preparation has written a copy of the file that includes this change. `install` puts that copy
+ * in place, and `revert` removes the change from the installed file.
  */
 const prepared = z.enum(['install', 'revert']).optional();
 
@@ -47,7 +53,10 @@ const editPart = z.strictObject({
   kind: z.literal('edit'),
   /** The path as given to the rehearsal or, for a new file, its path on the host. */
   file: z.string(),
-  /** Line numbers refer to the given file. `…` stands for omitted, unchanged text. `before` is null in a new file. */
+  /**
+   * The changed lines, numbered as in the given file. `…` marks omitted, unchanged text. `before` is null in a new
+   * file.
+   */
   lines: z.array(z.strictObject({ line: z.number().int(), before: z.string().nullable(), after: z.string() })),
   /** Present if a command can make the edit. `unit` names the file if it is a systemd unit. */
   onHost: z.strictObject({ unit: z.string().nullable() }).optional(),
@@ -60,11 +69,11 @@ const settingsPart = z.strictObject({
   file: z.string(),
   /** The name of the configuration within that file, such as an entry of a ConfigMap. */
   within: z.string().nullable(),
-  /** Null if it cannot be derived from the user's files. */
+  /** The path of the file on the host, or null if it cannot be derived from the user's files. */
   pathOnHost: z.string().nullable(),
   /**
-   * Changes are by key instead of by line, because a broker may have rewritten its file. Null means that the key is
-   * absent.
+   * The changes, identified by key instead of by line, because a broker may have rewritten its file. Null means that
+   * the key is absent.
    */
   changes: z.array(z.strictObject({ key: z.string(), from: z.string().nullable(), to: z.string().nullable() })),
   prepared,
@@ -106,7 +115,7 @@ export type ManualWork = z.infer<typeof manualPart>;
 
 /** What an operator does on one host, in order. */
 export interface Instruction {
-  /** Null if all servers are managed from one place. */
+  /** The host on which the operator works. Null if all servers are managed from one place. */
   readonly host: string | null;
   readonly parts: readonly InstructionPart[];
 }
@@ -116,7 +125,7 @@ export const isFileChange = (part: InstructionPart): part is FileChange =>
 
 export const textPart = (text: string): InstructionPart => ({ kind: 'text', text });
 
-export function manualWork(task: ManualWork['task'], text: string, path?: string): InstructionPart {
+export function manualWorkPart(task: ManualWork['task'], text: string, path?: string): InstructionPart {
   const whole = task === 'stop' ? t`${text} Wait until its process has exited.` : text;
   return { kind: 'manual', task, text: whole, ...(path !== undefined && { path }) };
 }
@@ -130,6 +139,6 @@ export function command(
 }
 
 /** Removes duplicates. Servers that share a file or a command get identical instructions. */
-export function distinct<T>(values: readonly T[]): T[] {
+export function distinctByJson<T>(values: readonly T[]): T[] {
   return [...new Map(values.map((value) => [JSON.stringify(value), value])).values()];
 }

@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { PlanAction } from '../action.ts';
-import { templateOf, effectsOf } from '../verbs/verbs.ts';
-import { changedSettings, type KeyChange, keyChanges, shownChanges } from './key-changes.ts';
+import { instructionTemplateOfStep, effectsOf } from '../verbs/verbs.ts';
+import { applyKeyChanges, type KeyChange, keyChanges, changesForDisplay } from './key-changes.ts';
 import { planNames, readPlan } from '../plan-file.ts';
 import { reversedChanges } from './reversed-changes.ts';
 
 const keysText = (changes: readonly KeyChange[]) =>
-  shownChanges(changes, {})
+  changesForDisplay(changes, {})
     .map(({ key, to }) => (to === null ? `-${key}` : `${key}=${to}`))
     .join(' ');
 
@@ -31,13 +31,13 @@ test('a rollback restores each key that a step changed to its previous value', (
     const changes = keyChanges(effectsOf(action), before);
     assert.equal(keysText(changes), forward);
     assert.equal(keysText(reversedChanges(changes)), back);
-    const after = changedSettings(before, changes);
-    assert.deepEqual(changedSettings(after, reversedChanges(changes)), before);
+    const after = applyKeyChanges(before, changes);
+    assert.deepEqual(applyKeyChanges(after, reversedChanges(changes)), before);
   }
 });
 
 test('brokerPermission is written even if mqadmin has set it, because the broker may not have saved it', () => {
-  const forbidden = changedSettings(before, keyChanges(effectsOf({ verb: 'forbid writes', of: null }), before));
+  const forbidden = applyKeyChanges(before, keyChanges(effectsOf({ verb: 'forbid writes', of: null }), before));
   const changes = keyChanges(effectsOf({ verb: 'set', of: { brokerPermission: 4 } }), forbidden);
   assert.equal(keysText(changes), 'brokerPermission=4');
   assert.equal(keysText(reversedChanges(changes)), 'brokerPermission=4');
@@ -65,7 +65,7 @@ test('in every plan, a change and its rollback use matching operations', () => {
   const uses = (hand: unknown, name: string) => JSON.stringify(hand).includes(`{"use":"${name}"}`);
   for (const step of planNames().flatMap((name) => readPlan(name).stages.flatMap(({ steps }) => steps))) {
     const { do: action, rollback } = step;
-    const hand = templateOf(step, 'broker');
+    const hand = instructionTemplateOfStep(step, 'broker');
     const place = JSON.stringify(hand);
     if (action.verb === 'forbid writes') assert.ok(uses(hand, 'back up conf') && uses(hand, 'restore conf'), place);
     if (['set', 'unset', 'keep synchronous'].includes(action.verb)) assert.ok(uses(hand, 'change'), place);

@@ -28,7 +28,7 @@ function keysAfter({ setKeys = {}, removedKeys = [], writes }: Effects): Readonl
   ]);
 }
 
-export function changedSettings(before: Settings, changes: readonly KeyChange[]): Settings {
+export function applyKeyChanges(before: Settings, changes: readonly KeyChange[]): Settings {
   const keys = new Set(changes.map(({ key }) => key));
   const kept = Object.entries(before).filter(([key]) => !keys.has(key));
   return Object.fromEntries([
@@ -47,7 +47,7 @@ export function mergedChanges(changes: readonly KeyChange[]): KeyChange[] {
 }
 
 /** The changes as shown to an operator, with placeholders filled in and secrets masked. */
-export function shownChanges(changes: readonly KeyChange[], values: PlaceholderValues): KeyChange[] {
+export function changesForDisplay(changes: readonly KeyChange[], values: PlaceholderValues): KeyChange[] {
   const shown = (key: string, value: string | null) => {
     if (value === '{credentials}') return '{"accessKey":"…","secretKey":"…"}';
     return value === null ? null : maskedSettingValue(key, fillPlaceholders(value, values));

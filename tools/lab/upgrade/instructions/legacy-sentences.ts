@@ -67,7 +67,10 @@ function withCommands(text: string): TemplatePart[] {
   return [...parts, ...asSentence(text.slice(at))];
 }
 
-/** Platform-dependent commands become operations. */
+/**
+ * Converts a legacy command line into a template part. Start and stop commands, which depend on the platform, become
+ * platform operations.
+ */
 function commandPart(line: string): TemplatePart {
   if (line.startsWith('sh bin/mqshutdown ')) return { use: 'stop' };
   if (/^nohup sh bin\/mq\w+ -c \{conf\} &$/.test(line)) return { use: 'start' };
@@ -86,7 +89,7 @@ function asSentence(text: string): string[] {
 
 /**
  * Fills the placeholders of a legacy command line. Each value is quoted, replacing any quotes that the plan put around
- * it. `${name}` belongs to the shell.
+ * it. `${name}` is a shell variable, not a placeholder.
  */
 export function fillCommandLine(line: string, values: PlaceholderValues): string {
   const filled = line.replaceAll(/(['"]?)(?<!\$)\{([\w.]+)\}\1/g, (whole, _, name: string) => {

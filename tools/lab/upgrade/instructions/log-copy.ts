@@ -14,7 +14,7 @@ export function logCopyCommands(values: PlaceholderValues): CopyCommand[] {
   const folders = new Set([values.store!, path.posix.dirname(values.epochFile!), ...targets]);
   return [
     ...Array.from(folders, (folder) => ({ run: ['mkdir', '-p', '{folder}'], values: { folder } })),
-    // The folder can exist as a mount point or a link, so only a log file in it stops the copy.
+    // Fail if the target folder already contains a log file. The folder itself may exist, as a mount point or a link.
     ...targets.map((folder) => ({
       run: ['find', '{folder}/', '-maxdepth', '1', '-name', '0*', '-print', '-exec', 'false', '{}', '+'],
       values: { folder },

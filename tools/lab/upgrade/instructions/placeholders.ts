@@ -40,7 +40,10 @@ export function replicaCounts(replicas: number): PlaceholderValues {
   return { replicas: String(replicas), majority: String(Math.floor(replicas / 2) + 1) };
 }
 
-/** The placeholder values for instructions: like `placeholderValuesOf`, but the user's labels take precedence. */
+/**
+ * Returns the placeholder values to show in instructions. They are those of `placeholderValuesOf`, except that the
+ * names, addresses and paths of the user's cluster (`labels`) take precedence.
+ */
 export function displayValuesOf(
   site: Site,
   member: SiteMember,

@@ -4,7 +4,7 @@
 import type { PlanAction } from '../action.ts';
 
 import { type SiteMember, operationsOf, roleModeOf } from '../site.ts';
-import { type FileChange, type Instruction, type SettingsEdit, distinct, isFileChange } from './instruction.ts';
+import { type FileChange, type Instruction, type SettingsEdit, distinctByJson, isFileChange } from './instruction.ts';
 import { type KeyChange, mergedChanges } from './key-changes.ts';
 import { type Effects, changedKeys } from '../effects.ts';
 import { verbs } from '../verbs/verbs.ts';
@@ -19,24 +19,25 @@ interface Step {
 }
 
 /** A change of a file in a step. */
-interface Use {
+interface StepFileChange {
   readonly step: Step;
   readonly host: string | null;
   readonly part: FileChange;
 }
 
 /**
- * Whether a command can make the changes: the path is known, and no value is masked, needs escaping, or may span lines.
+ * Returns true if a command can make these changes. That requires a known path, and no value that is masked, needs
+ * escaping or may span lines.
  */
-export function isPlainChange({ pathOnHost, within, changes, prepared }: SettingsEdit): boolean {
-  // A rollback removes lines that a command has written.
+export function isScriptableChange({ pathOnHost, within, changes, prepared }: SettingsEdit): boolean {
+  // In a rollback, `from` need not be checked, because a command wrote the lines that are removed.
   const isPlain = ({ key, from, to }: KeyChange) =>
     /^\w+=[\w.-]*=[\w.,:;/-]*$/.test(`${key}=${prepared === 'revert' ? '' : (from ?? '')}=${to ?? ''}`);
   return pathOnHost !== null && within === null && changes.every(isPlain);
 }
 
-/** Marks the changes that can be prepared, and their rollback. */
-export function withPreparedFiles<S extends Step>(script: readonly S[]): S[] {
+/** Marks the file changes that can be prepared in a copy beforehand, and the matching changes in the rollbacks. */
+export function markPreparableChanges<S extends Step>(script: readonly S[]): S[] {
   const visits = script.flatMap((step) => step.members.map((member) => ({ member, step })));
   const byMember = Map.groupBy(visits, ({ member }) => member);
   const stepsOf = (member: SiteMember) => byMember.get(member)!.map(({ step }) => step);
@@ -55,7 +56,10 @@ export function withPreparedFiles<S extends Step>(script: readonly S[]): S[] {
   });
 }
 
-/** For each prepared file, all changes up to the step that installs its copy. */
+/**
+ * Returns the file copies that the preparation writes. Each has all changes to its file, up to the step that installs
+ * the copy.
+ */
 export function preparedCopiesOf(script: readonly Step[]): { host: string | null; of: FileChange }[] {
   return usesByFile(script).flatMap((uses) => {
     const included = uses.slice(0, uses.findLastIndex(({ part }) => part.prepared === 'install') + 1);
@@ -69,23 +73,32 @@ export function preparedCopiesOf(script: readonly Step[]): { host: string | null
   });
 }
 
-function usesByFile(script: readonly Step[]): Use[][] {
+function usesByFile(script: readonly Step[]): StepFileChange[][] {
   const uses = script.flatMap((step) =>
     step.hand.flatMap(({ host, parts }) => parts.filter(isFileChange).map((part) => ({ step, host, part }))),
   );
   return [...Map.groupBy(uses, ({ host, part }) => JSON.stringify([host, part.file])).values()];
 }
 
-/** One copy cannot stand for several different edits of a file. */
-function isOneEdit(uses: readonly Use[]): boolean {
-  const edits = distinct(
+/**
+ * Returns true if all of these changes are the same edit, and a command can make it. One prepared copy cannot hold
+ * several different edits of a file.
+ */
+function isOneEdit(uses: readonly StepFileChange[]): boolean {
+  const edits = distinctByJson(
     uses.map(({ part }) => (part.kind === 'edit' && part.onHost !== undefined ? part.lines : null)),
   );
   return edits.length === 1 && edits[0] !== null;
 }
 
-/** The changes between a server's first stop and its start, if the content of its file is known until then. */
-function preparedSettings(uses: readonly Use[], stepsOf: (member: SiteMember) => readonly Step[]): Use[] {
+/**
+ * Returns the settings changes that can be prepared: those between a server's first stop and its start, provided that
+ * the content of its file is known up to that point.
+ */
+function preparedSettings(
+  uses: readonly StepFileChange[],
+  stepsOf: (member: SiteMember) => readonly Step[],
+): StepFileChange[] {
   const {
     step: first,
     host,
@@ -106,8 +119,10 @@ function preparedSettings(uses: readonly Use[], stepsOf: (member: SiteMember) =>
     (changedKeys(effects).length > 0
       ? earlier.some(({ step }) => step.number === number)
       : verbs[action.verb].hasKnownEdits);
-  const isPlain = ({ part }: Use) => part.kind === 'settings' && part.pathOnHost === pathOnHost && isPlainChange(part);
-  // If an elected master differs from that of the rehearsal, its copy would lack the changes that only a master gets.
+  const isPlain = ({ part }: StepFileChange) =>
+    part.kind === 'settings' && part.pathOnHost === pathOnHost && isScriptableChange(part);
+  // Prepare nothing if the changes can depend on the role. If a broker other than the rehearsal's master is elected,
+  // its copy would lack the changes that only a master gets.
   const dependsOnRole =
     roleModeOf(member.settings ?? {}) === 'elected' && steps.some(({ members }) => members.length > 1);
   if (dependsOnRole || !steps.every(isKnown) || !earlier.every(isPlain)) return [];

@@ -25,7 +25,10 @@ interface Step {
  * Defers the removal of a shared setting to the rollback of the first step that set it.
  * @param contexts one entry per step
  */
-export function withSharedSettingsKept<S extends Step>(script: readonly S[], contexts: readonly StepContexts[]): S[] {
+export function deferSharedSettingsRollback<S extends Step>(
+  script: readonly S[],
+  contexts: readonly StepContexts[],
+): S[] {
   const changes = contexts.map((context) => [...context.values()].map(sharedChangeOf));
   return script.map((step, index) => {
     const firsts = changes[index]!.map((change) =>

@@ -2,21 +2,25 @@ import { closestName } from '../../../base/text/nearest.ts';
 import type { PlanStep } from '../plan.ts';
 import type { PlaceholderValues } from './placeholders.ts';
 
-/** A name in braces. `${name}`, `%{name}` and `{{name}}` belong to the shell and to other programs. */
+/**
+ * Matches a name in braces. `${name}`, `%{name}` and `{{name}}` are excluded, because they are the syntax of the shell
+ * and of other programs.
+ */
 const bracedName = /(?<![$%{])\{([A-Za-z][\w.]*)\}/g;
 
 export interface UnknownPlaceholder {
   readonly name: string;
-  /** The placeholder that was probably meant. */
+  /** The known placeholder that was probably intended, or null. */
   readonly nearest: string | null;
 }
 
 /**
- * The names in braces in a step's own texts that have no value for one of its servers, and so are printed as they are.
+ * Returns the placeholders in a step's user-written texts that have no value for at least one of its servers. These are
+ * printed unreplaced.
  */
 export function unknownPlaceholdersOf(step: PlanStep, values: readonly PlaceholderValues[]): UnknownPlaceholder[] {
   if (step.isShipped) return [];
-  // Keys of JSON have quotes, so its own braces never match.
+  // Search all texts at once as JSON. JSON's own braces never match, because its keys are quoted.
   const texts = JSON.stringify([step.do, step.hand, step.note, step.rollback]);
   const names = new Set(Array.from(texts.matchAll(bracedName), ([, name = '']) => name));
   return [...names].flatMap((name) => {

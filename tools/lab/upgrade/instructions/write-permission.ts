@@ -9,28 +9,36 @@ import type { InstructionContext } from './instruction-context.ts';
 
 type Permission = '4' | '6';
 
-/** Changes a setting of a running broker, and leaves its file as it was. */
-export function liveUpdate(text: string, key: string, value: string, context: InstructionContext): InstructionPart[] {
+/** Returns the instructions that change a setting of a running broker, and leave its configuration file as it was. */
+export function liveUpdateInstruction(
+  text: string,
+  key: string,
+  value: string,
+  context: InstructionContext,
+): InstructionPart[] {
   const { operations, values, isUpgraded } = context;
   return [
-    ...confCopy('back up', 'saved', context),
+    ...configCopyInstruction('back up', 'saved', context),
     textPart(text),
     operations.mqadmin(['updateBrokerConfig', '-b', values.address!, '-k', key, '-v', value], isUpgraded),
-    ...confCopy('restore', 'saved', context),
+    ...configCopyInstruction('restore', 'saved', context),
   ];
 }
 
-/** Sets the permission of a running broker, and of its next start. */
-export function permissionUpdate(permission: Permission, context: InstructionContext): InstructionPart[] {
+/** Returns the instructions that set `brokerPermission` both in a running broker and for its next start. */
+export function permissionUpdateInstruction(permission: Permission, context: InstructionContext): InstructionPart[] {
   const text = t`${permission === '4' ? t`Forbid` : t`Allow`} writes to ${context.values.name}:`;
-  return [...liveUpdate(text, 'brokerPermission', permission, context), ...permissionEdit(permission, context)];
+  return [
+    ...liveUpdateInstruction(text, 'brokerPermission', permission, context),
+    ...permissionEditInstruction(permission, context),
+  ];
 }
 
 /**
- * Sets the permission for a broker's next start. The edit is left out if it would restart the broker, or reach other
- * replicas, which would then refuse writes after a failover.
+ * Returns the instructions that set `brokerPermission` for a broker's next start. The edit is omitted if it would
+ * restart the broker, or if other replicas share the file: they would then refuse writes after a failover.
  */
-export function permissionEdit(permission: Permission, context: InstructionContext): InstructionPart[] {
+export function permissionEditInstruction(permission: Permission, context: InstructionContext): InstructionPart[] {
   const { operations, state, values, givenPermission } = context;
   const { publishConf = [], applyConf = [], sharesConf = false } = operations;
   const conf = operations.conf(state.isSwitched);
@@ -47,8 +55,11 @@ export function permissionEdit(permission: Permission, context: InstructionConte
   ];
 }
 
-/** Backs up or restores a configuration file. A broker cannot rewrite one that is part of a manifest or a command. */
-export function confCopy(
+/**
+ * Returns the instructions that back up or restore a configuration file. There are none for a configuration inside a
+ * manifest or a command, because a broker cannot rewrite that.
+ */
+export function configCopyInstruction(
   direction: 'back up' | 'restore',
   suffix: 'before-upgrade' | 'saved',
   { operations, state }: InstructionContext,

@@ -1,23 +1,23 @@
 import path from 'node:path';
-import type { Send, SendAttempt, Served, Violation } from '../../judge/history/ledger.ts';
+import type { SendRow, SendAttempt, ServedMessage, Violation } from '../../judge/history/ledger.ts';
 import { demonstratesHarm, drainsStores } from '../plan-file.ts';
 import type { UpgradePlan } from '../plan.ts';
 import type { Site } from '../site.ts';
 import { delayedTopic } from './load-topic.ts';
 import { RetryingConsumer } from './retrying-consumer.ts';
-import { redeliveryMs } from '../../judge/deadlines.ts';
+import { redeliveryDeadlineMs } from '../../judge/deadlines.ts';
 import type { GroupEvidence } from '../../judge/history/reading.ts';
 import { noteAcknowledged } from '../../run/history-file.ts';
 import type { HistoryRecorder } from '../../run/history-recorder.ts';
 import { startBackgroundDelays } from '../../traffic/pending/timers.ts';
-import { levelsMs } from '../../traffic/sender.ts';
+import { delayLevelsMs } from '../../traffic/sender.ts';
 import type { PendingTraffic } from '../../traffic/pending/pending-traffic.ts';
 
 const perSecond = 10;
 
 /**
- * The delay level of retries. A plan that drains stores gets that of Apache's consumers, 10 s, so that retries outlast
- * its other waits. For the others, the shortest level saves time.
+ * Returns the delay level for retries. A plan that drains stores uses the level of Apache's consumers, 10 s, so that
+ * retries outlast the plan's other waits. Other plans use the shortest level, to save time.
  */
 const retryLevelOf = (plan: UpgradePlan) => (drainsStores(plan) ? 3 : 1);
 const defaultLevels = ['1s', '5s', '10s'];
@@ -32,7 +32,7 @@ export function whyNoDelayedMessages(plan: UpgradePlan, site: Pick<Site, 'broker
   return isDefault ? null : `messageDelayLevel does not begin with ${needed}`;
 }
 
-export interface DelayedCheck {
+export interface DelayedMessageCheck {
   readonly acknowledged: number;
   /** The number of retries that brokers accepted. */
   readonly retries: number;
@@ -94,32 +94,35 @@ export class DelayedLoad implements AsyncDisposable {
   }
 
   /**
-   * Waits for the acknowledged messages and retries to fall due, and reports those that never arrive. Duplicates are
+   * Waits for the acknowledged messages and retries to become due, and reports those that never arrive. Duplicates are
    * allowed, because a broker saves its progress only periodically.
-   * @param read returns what the masters have in the topic. If the plan drains stores, what was consumed counts
-   * instead.
+   * @param read returns the messages that the masters have in the topic. If the plan drains stores, the consumed
+   * messages are checked instead.
    */
   async check(
-    read: () => Promise<readonly Served[]>,
+    read: () => Promise<readonly ServedMessage[]>,
     history: HistoryRecorder,
     group: GroupEvidence,
-  ): Promise<DelayedCheck> {
+  ): Promise<DelayedMessageCheck> {
     const { received, retries } = this.#consumer;
     const { receipts } = this;
     this.#consumer.isHeld = false;
-    const longestMs = Math.max(...levelsMs, 1000 * Number.parseInt(defaultLevels[retryLevelOf(this.#plan) - 1]!, 10));
+    const longestMs = Math.max(
+      ...delayLevelsMs,
+      1000 * Number.parseInt(defaultLevels[retryLevelOf(this.#plan) - 1]!, 10),
+    );
     const consumed = () => Promise.resolve([...received.values()]);
-    const arrival = (sends: readonly Send[], look: typeof read) =>
+    const arrival = (sends: readonly SendRow[], readStored: typeof read) =>
       history.awaitMessages(
         'the delayed messages and retries have arrived',
         async () => ({
           type: 'messages',
           sends,
-          stored: await look(),
+          stored: await readStored(),
           group,
           tolerates: ['unlisted-sends', 'repeats'],
         }),
-        { deadlineMs: longestMs + redeliveryMs },
+        { deadlineMs: longestMs + redeliveryDeadlineMs },
       );
     const violations = [
       ...(await arrival(receipts, drainsStores(this.#plan) ? consumed : read)),

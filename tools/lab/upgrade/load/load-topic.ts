@@ -2,7 +2,7 @@ import { subscriptionGroupDefaults } from '../../assertions/metadata/copied-tabl
 import type { Profile } from '../../settings/profile.ts';
 import { until } from '../../../base/waiting/until.ts';
 import type { Site } from '../site.ts';
-import { readerGroup } from '../../traffic/traffic.ts';
+import { readerConsumerGroup } from '../../traffic/traffic.ts';
 
 export const topic = 'SwitchlabUpgrade';
 export const delayedTopic = 'SwitchlabUpgradeDelayed';
@@ -27,7 +27,7 @@ export async function createLoadTopic(site: Site, group: string, profile: Profil
     await site.operator.createTopic(address, { ...config, topicName: delayedTopic });
     await site.operator.createTopic(address, { ...config, topicName: retryTopic, readQueueNums: 1, writeQueueNums: 1 });
     await site.operator.createTopic(address, config);
-    for (const groupName of [retryingGroup, readerGroup])
+    for (const groupName of [retryingGroup, readerConsumerGroup])
       await site.operator.createSubscriptionGroup(address, { ...subscriptionGroupDefaults, groupName });
   };
   await until(`${group} has the topic ${topic}`, create, () => true, deadline);

@@ -31,7 +31,7 @@ export interface Load {
    * delivered.
    */
   giveUp(group: string): void;
-  /** Stops one of the consumers, so that it falls behind. */
+  /** Stops one of the consumers from reading, so that it falls behind. */
   holdConsumer?(): void;
 }
 
@@ -48,7 +48,7 @@ export interface Downtime {
  * The longest time without an acknowledgement in each group, between `fromMs` and `toMs`. For `expected` groups, the
  * time up to `toMs` counts too. Other groups are listed only if they acknowledged something.
  */
-export function downtimes(
+export function longestDowntimes(
   attempts: readonly SendAttempt[],
   fromMs: number,
   toMs: number,

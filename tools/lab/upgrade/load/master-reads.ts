@@ -1,11 +1,11 @@
 import { type Deadline, until } from '../../../base/waiting/until.ts';
 import type { Delivery } from '../../judge/history/ledger.ts';
-import { type Site, nextMaster } from '../site.ts';
-import { drainAs } from '../../traffic/drain.ts';
-import { timedDeliveryOf } from '../../traffic/deliveries.ts';
+import { type Site, awaitGroupMaster } from '../site.ts';
+import { drainBrokerAs } from '../../traffic/drain.ts';
+import { deliveryWithStoreTime } from '../../traffic/deliveries.ts';
 
-/** After this long without progress, no more messages are expected. */
-export const stillMs = 5_000;
+/** How long to wait without progress before concluding that no more messages will arrive. */
+export const noProgressTimeoutMs = 5_000;
 
 interface ReadOptions {
   readonly site: Site;
@@ -17,10 +17,15 @@ export async function messagesOfMaster(
   group: string,
   topic: string,
 ): Promise<Delivery[]> {
-  // A DLedger leader can step down while it is still listed, and then rejects reads.
+  // Retry the read, because a DLedger leader can step down while it is still listed, and then rejects reads.
   const read = async () => {
     const { address } = await site.servingMaster(group);
-    return await drainAs(timedDeliveryOf, site.operator, { topic, brokerName: group, address, consumer: 'verdict' });
+    return await drainBrokerAs(deliveryWithStoreTime, site.operator, {
+      topic,
+      brokerName: group,
+      address,
+      consumer: 'verdict',
+    });
   };
   return await until(`the master of ${group} returns its messages`, read, () => true, deadline);
 }
@@ -32,7 +37,7 @@ export async function awaitDispatched(
   topic: string,
   acknowledged: number,
 ): Promise<void> {
-  const { address } = await nextMaster(site, group, deadline);
+  const { address } = await awaitGroupMaster(site, group, deadline);
   let last = { visible: -1, sinceMs: 0 };
   const poll = async () => {
     // A master that has lost the topic counts as having no messages.
@@ -41,6 +46,7 @@ export async function awaitDispatched(
     if (visible !== last.visible) last = { visible, sinceMs: Date.now() };
     return last;
   };
-  const ended = ({ visible, sinceMs }: typeof last) => visible >= acknowledged || Date.now() - sinceMs > stillMs;
+  const ended = ({ visible, sinceMs }: typeof last) =>
+    visible >= acknowledged || Date.now() - sinceMs > noProgressTimeoutMs;
   await until('all acknowledged messages are readable', poll, ended, deadline);
 }

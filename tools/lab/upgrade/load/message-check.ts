@@ -1,9 +1,9 @@
-import type { CheckResult } from '../../judge/invariants/checker.ts';
+import type { MessageCheckResult } from '../../judge/invariants/checker.ts';
 import type { LoadCounts } from './load.ts';
-import type { ProductionCheck } from './production-load.ts';
+import type { ProductionLoadCheck } from './production-load.ts';
 
-export interface MessageCheck extends CheckResult {
-  /** Readable messages that the consumer did not get. */
+export interface MessageCheck extends MessageCheckResult {
+  /** The number of readable messages that the consumer did not receive. */
   readonly skipped: number;
   /** The number of redeliveries of a message from the same offset. */
   readonly repeated: number;
@@ -12,8 +12,8 @@ export interface MessageCheck extends CheckResult {
   readonly delayed?: number | string;
   /** The number of retries that brokers accepted. Absent without delayed messages. */
   readonly retries?: number;
-  /** Its violations are among those of this check. */
-  readonly production?: ProductionCheck;
+  /** The result for the production workload. This check's violations include those of that result. */
+  readonly production?: ProductionLoadCheck;
   readonly text: string;
 }
 

@@ -2,7 +2,7 @@ import { type Deadline, until } from '../../../base/waiting/until.ts';
 import { subscriptionGroupDefaults } from '../../assertions/metadata/copied-tables.ts';
 import type { Violation } from '../../judge/history/ledger.ts';
 import { inheritedRelease, type Target } from '../../targets/target.ts';
-import { chooseParts, type WorkloadChoice } from '../../traffic/workload/choose-parts.ts';
+import { chooseWorkloadParts, type WorkloadChoice } from '../../traffic/workload/choose-parts.ts';
 import { consumerGroupFor, messageKinds, type WorkloadPart } from '../../traffic/workload/kinds.ts';
 import { readQueues } from '../../traffic/workload/served-queues.ts';
 import { Workload } from '../../traffic/workload/workload.ts';
@@ -26,13 +26,16 @@ export interface ProductionLoadOptions {
   readonly deadline: Deadline;
 }
 
-export interface ProductionCheck extends WorkloadChoice {
+export interface ProductionLoadCheck extends WorkloadChoice {
   readonly acknowledged: number;
   readonly lost: number;
   readonly violations: readonly Violation[];
 }
 
-/** A broker of 4.9 checks a transaction whose decision it missed once a minute. */
+/**
+ * The extra time to allow for transaction checks. A 4.9 broker that missed a transaction's decision checks that
+ * transaction only once a minute.
+ */
 const transactionCheckMs = 70_000;
 
 /** The production workload on every group of a site. No loss is allowed, because every step of a plan is deliberate. */
@@ -52,9 +55,10 @@ export class ProductionLoad implements AsyncDisposable {
     const { site, plan, targets, hasProxy, without, seed, evidenceFolder, deadline } = options;
     const release = targets.some((target) => target.release === 'old') ? 'old' : 'new';
     const settings = site.brokers.map(({ prepared }) => prepared.config);
-    // A broker appends the retries of a POP consumer later than a rehearsal waits for a quiet log.
+    // Leave out POP if the plan waits for the log to stop growing: a broker appends the retries of a POP consumer later
+    // than a rehearsal waits.
     const awaitsQuiet = plan.stages.some(({ steps }) => steps.some((step) => step.do.of === 'not written'));
-    const choice = chooseParts(
+    const choice = chooseWorkloadParts(
       {
         release,
         versions: targets.map(inheritedRelease),
@@ -79,7 +83,8 @@ export class ProductionLoad implements AsyncDisposable {
         .groups(false)
         .map((group) => until(`${group} has the consumer groups`, () => createGroups(group), Boolean, deadline)),
     );
-    // Plans wait until the consumers have no lag, and may then replace the store.
+    // Commit after every poll and follow the broker's offsets, because plans wait until the consumers have no lag, and
+    // may then replace the store.
     const offsets = { followsBroker: true, commitInterval: 0 };
     const shared = { offsets, brokers, parts, seed, evidenceFolder, deadline };
     const workload = await Workload.start({ ...shared, client: site.client(release), name: 'workload', isBrief: true });
@@ -95,7 +100,7 @@ export class ProductionLoad implements AsyncDisposable {
   }
 
   /** Waits until the masters of these groups serve every acknowledged message. Call it while the senders are paused. */
-  async check(groups: readonly string[], history: HistoryRecorder): Promise<ProductionCheck> {
+  async check(groups: readonly string[], history: HistoryRecorder): Promise<ProductionLoadCheck> {
     const { deadline } = this.#options;
     const limit = { deadlineMs: deadline.deadlineMs + transactionCheckMs, pollMs: 500 };
     const violations = await history.awaitMessages(
@@ -131,7 +136,7 @@ export class ProductionLoad implements AsyncDisposable {
       readMs,
       untilMs: Infinity,
       deliveredUntilMs: Infinity,
-      // Every plan restarts the brokers.
+      // Tolerate revoked and repeated deliveries, because every plan restarts the brokers.
       tolerates: ['revoked-deliveries', 'repeats', ...(drainsStores(plan) ? ['drained-stores' as const] : [])],
     };
   }

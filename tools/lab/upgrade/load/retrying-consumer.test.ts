@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { directDial } from '../../../../reference-impl/base/address.ts';
+import { directAddressBook } from '../../../../reference-impl/base/address.ts';
 import { silentLog } from '../../../../reference-impl/base/log.ts';
 import { RequestCode } from '../../../../reference-impl/remoting/codes.ts';
 import { until } from '../../../base/waiting/until.ts';
@@ -15,7 +15,12 @@ test('the consumer moves past messages that expired unread, and does not count t
   };
   answers.set(RequestCode.GET_ROUTEINFO_BY_TOPIC, response(route));
   answers.set(RequestCode.UPDATE_CONSUMER_OFFSET, { code: 0 });
-  const client = () => ({ namesrvAddrs: [address], release: 'new' as const, log: silentLog, addressBook: directDial });
+  const client = () => ({
+    namesrvAddrs: [address],
+    release: 'new' as const,
+    log: silentLog,
+    addressBook: directAddressBook,
+  });
   await using consumer = new RetryingConsumer({ client }, 1);
   const committed = () => Promise.resolve(Number(fields.get(RequestCode.UPDATE_CONSUMER_OFFSET)?.commitOffset));
   for (const end of [5, 9]) {

@@ -1,31 +1,31 @@
 import { createOperator, type Operator } from '../../../../reference-impl/client/operator.ts';
 import type { StoredMessage } from '../../../../reference-impl/message/types.ts';
 import { ignoreUnlessLabBug, NotYet } from '../../../base/errors.ts';
-import { keyOf } from '../../judge/history/contents.ts';
+import { messageLedgerKey } from '../../judge/history/contents.ts';
 import type { BackgroundLoop } from '../../traffic/loops.ts';
 import type { Site } from '../site.ts';
 import { delayedConsumers, delayedTopic, retryingGroup } from './load-topic.ts';
-import { servedOf, retryKeyOf } from '../../traffic/deliveries.ts';
+import { keyAndAlteration, retryKeyOf } from '../../traffic/deliveries.ts';
 import { followQueues } from '../../traffic/queue-follower.ts';
 import type { ServingBroker } from '../../traffic/workload/served-queues.ts';
-import type { Served } from '../../judge/history/ledger.ts';
+import type { ServedMessage } from '../../judge/history/ledger.ts';
 
 const pauseMs = 250;
 /**
- * Retries are further apart than the quiet period of `not written`, as in production, where they wait for up to 2
- * hours.
+ * The minimum interval between two retries in a group. It exceeds the quiet period of the `not written` condition, as
+ * in production, where a retry can wait for up to 2 hours.
  */
 const failureEveryMs = 2_000;
 
 /** Consumes the delayed messages, and sends some of them back to their broker for a retry. */
 export class RetryingConsumer implements AsyncDisposable {
   /** The messages and the retries that were received, by key. */
-  readonly received = new Map<string, Served>();
+  readonly received = new Map<string, ServedMessage>();
   /** The retries that brokers have accepted. */
   readonly retries: { readonly key: string; readonly address: string; readonly acceptedMs: number }[] = [];
-  /** Whether the consumer fails on any more messages. */
+  /** While true, the consumer sends some messages back for a retry. */
   fails = false;
-  /** Whether it leaves new messages unread. */
+  /** While true, the consumer leaves new messages unread. */
   isHeld = false;
   readonly #operator: Operator;
   readonly #delayLevel: number;
@@ -54,9 +54,9 @@ export class RetryingConsumer implements AsyncDisposable {
   async #consume(message: StoredMessage, { brokerName: group, address }: ServingBroker): Promise<void> {
     if (this.isHeld) throw new NotYet('the consumer is held');
     const isRetry = message.topic !== delayedTopic;
-    const key = isRetry ? retryKeyOf(message) : keyOf(message);
+    const key = isRetry ? retryKeyOf(message) : messageLedgerKey(message);
     if (this.received.has(key)) return;
-    this.received.set(key, { ...servedOf(message), key });
+    this.received.set(key, { ...keyAndAlteration(message), key });
     if (isRetry || !this.fails || Date.now() < (this.#failedMs.get(group) ?? 0) + failureEveryMs) return;
     this.#failedMs.set(group, Date.now());
     const failed = {
@@ -69,7 +69,8 @@ export class RetryingConsumer implements AsyncDisposable {
         this.retries.push({ key: retryKeyOf(message), address, acceptedMs: Date.now() });
         this.#retryKeys.set(key, retryKeyOf(message));
       },
-      // A broker that refuses writes refuses retries too. Apache's consumers then keep the message themselves.
+      // Ignore a refusal: a broker that refuses writes refuses retries too. Apache's consumers then keep the message
+      // themselves.
       ignoreUnlessLabBug,
     );
   }

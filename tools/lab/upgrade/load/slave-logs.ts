@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import type { Delivery, ReplicaLog } from '../../judge/history/ledger.ts';
-import { firstPhysicalOffset, caughtUpLogs } from '../../assertions/replication/member-logs.ts';
+import { firstPhysicalOffset, awaitCaughtUpLogs } from '../../assertions/replication/member-logs.ts';
 import type { Deadline } from '../../../base/waiting/until.ts';
 import { keysInCommitLog, segmentFiles } from '../../traffic/commit-log.ts';
 import { isRunning, roleModeOf, type Site } from '../site.ts';
@@ -25,7 +25,13 @@ export interface SlaveLogs {
  * Reads the logs of the replicas in a site's SyncStateSets, once they have the confirmed messages. Empty without
  * controllers.
  */
-export async function slaveLogs({ site, groups, topic, confirmed, deadline }: SlaveLogsOptions): Promise<SlaveLogs> {
+export async function readSlaveLogs({
+  site,
+  groups,
+  topic,
+  confirmed,
+  deadline,
+}: SlaveLogsOptions): Promise<SlaveLogs> {
   const elected = groups.filter((group) =>
     site.replicas(group).every(({ prepared: { config } }) => roleModeOf(config) === 'elected'),
   );
@@ -44,6 +50,6 @@ export async function slaveLogs({ site, groups, topic, confirmed, deadline }: Sl
   const poll = async () => (await Promise.all(elected.map(logsOf))).flat();
   let unread = '';
   const onUnread = (text: string) => (unread = `; the logs of slaves were not read: ${text}`);
-  const replicas = await caughtUpLogs(confirmed, poll, deadline, onUnread);
+  const replicas = await awaitCaughtUpLogs(confirmed, poll, deadline, onUnread);
   return { replicas, unread };
 }

@@ -8,33 +8,37 @@ import {
   keyRows,
 } from '../../judge/history/ledger.ts';
 import { absentKeys } from '../../judge/account.ts';
-import { offsetsWithinQueues } from '../../judge/invariants/consumer-offsets.ts';
-import { deliveredMessagesKept } from '../../judge/invariants/delivered.ts';
-import { acknowledgedOf, sendsText, unreadable } from '../../judge/invariants/checker.ts';
-import { storedWithoutResponse, uniquePlaces } from '../../judge/invariants/messages.ts';
-import { isOn } from '../../../base/input/settings-file.ts';
+import { checkOffsetsWithinQueues } from '../../judge/invariants/consumer-offsets.ts';
+import { checkDeliveredMessagesKept } from '../../judge/invariants/delivered.ts';
+import {
+  acknowledgedAmongReadable,
+  summarizeSends,
+  unreadableAcknowledgedSends,
+} from '../../judge/invariants/checker.ts';
+import { storedWithoutResponse, withoutRepeatedReads } from '../../judge/invariants/messages.ts';
+import { isSettingTrue } from '../../../base/input/settings-file.ts';
 import type { Ledger } from '../../traffic/ledger-files.ts';
-import { readerGroup, Traffic } from '../../traffic/traffic.ts';
+import { readerConsumerGroup, Traffic } from '../../traffic/traffic.ts';
 import { type Deadline, until } from '../../../base/waiting/until.ts';
-import { withOrigins } from '../../judge/origins.ts';
+import { withMessageOrigins } from '../../judge/origins.ts';
 import type { Load, LoadConsumer, LoadCounts } from './load.ts';
-import { isRunning, roleModeOf, type Site, type SiteMember, nextMaster } from '../site.ts';
+import { isRunning, roleModeOf, type Site, type SiteMember, awaitGroupMaster } from '../site.ts';
 import type { UpgradePlan } from '../plan.ts';
 import { DelayedLoad, whyNoDelayedMessages } from './delayed-load.ts';
 import { delayedConsumers, delayedTopic } from './load-topic.ts';
 import type { ProductionLoad } from './production-load.ts';
 import type { InSyncLogs } from '../../judge/invariants/second-loss.ts';
-import { slaveLogs } from './slave-logs.ts';
-import { noLoss } from '../../assertions/messages/message-evidence.ts';
+import { readSlaveLogs } from './slave-logs.ts';
+import { noLossAllowed } from '../../assertions/messages/message-evidence.ts';
 import { isLoss } from '../../judge/checks.ts';
 import type { GroupEvidence } from '../../judge/history/reading.ts';
 import { HistoryRecorder } from '../../run/history-recorder.ts';
 import { keysInEveryLog, keysStoredBy } from '../stores/stored-keys.ts';
 import type { MessageCheck } from './message-check.ts';
-import type { Activity } from '../../traffic/activity.ts';
-import { stillMs, awaitDispatched, messagesOfMaster } from './master-reads.ts';
-import { arrivalsOf } from '../../judge/history/messages-reading.ts';
-import { withoutPlace } from '../../judge/history/rows.ts';
+import type { TrafficActivity } from '../../traffic/activity.ts';
+import { noProgressTimeoutMs, awaitDispatched, messagesOfMaster } from './master-reads.ts';
+import { arrivalEvidence } from '../../judge/history/messages-reading.ts';
+import { withoutOffsets } from '../../judge/history/rows.ts';
 
 export interface UpgradeLoadOptions {
   readonly site: Site;
@@ -46,7 +50,10 @@ export interface UpgradeLoadOptions {
   readonly rate: number;
   /** With a plan, the load includes delayed messages and retries. */
   readonly plan?: UpgradePlan;
-  /** It sends from `awaitFlow` to `off`, and so not during a trial failover. The caller disposes of it. */
+  /**
+   * The production workload, which the caller must dispose of. It sends only between `awaitFlow` and `off`, and
+   * therefore not during a trial failover.
+   */
   readonly production?: ProductionLoad;
   readonly deadline: Deadline;
 }
@@ -58,10 +65,10 @@ export class UpgradeLoad implements Load, AsyncDisposable {
   readonly #options: UpgradeLoadOptions;
   readonly #traffic: Traffic;
   readonly history: HistoryRecorder;
-  /** A string says why there is none. */
+  /** The load of delayed messages, or a string that says why there is none. Undefined without a plan. */
   readonly #delayed: DelayedLoad | string | undefined;
   /** When each group's store was discarded, in ms since the epoch. */
-  readonly #givenUp = new Map<string, number>();
+  readonly #storeDiscardedAtMs = new Map<string, number>();
   /** The groups that, at the start of the load, delivered only messages that no failover can truncate. */
   readonly #safeBefore: ReadonlySet<string>;
 
@@ -74,7 +81,7 @@ export class UpgradeLoad implements Load, AsyncDisposable {
     this.history.require('no-acknowledged-loss');
     this.topics = [options.topic];
     this.#safeBefore = new Set(this.#safeNow);
-    this.consumers = [{ topic: options.topic, consumerGroup: readerGroup }];
+    this.consumers = [{ topic: options.topic, consumerGroup: readerConsumerGroup }];
   }
 
   /** Starts the consumer; producers start with `on`. */
@@ -100,7 +107,7 @@ export class UpgradeLoad implements Load, AsyncDisposable {
     return this.#ledger.attempts;
   }
 
-  get activities(): Activity[] {
+  get activities(): TrafficActivity[] {
     return [this.#traffic, this.#options.production?.workload].flatMap((clients) => clients?.activity ?? []);
   }
 
@@ -137,7 +144,7 @@ export class UpgradeLoad implements Load, AsyncDisposable {
   }
 
   giveUp(group: string): void {
-    if (!this.#givenUp.has(group)) this.#givenUp.set(group, Date.now());
+    if (!this.#storeDiscardedAtMs.has(group)) this.#storeDiscardedAtMs.set(group, Date.now());
   }
 
   /** Resolves when each of these groups has acknowledged `count` more messages and all have been delivered. */
@@ -155,34 +162,35 @@ export class UpgradeLoad implements Load, AsyncDisposable {
 
   /**
    * Stops the producers, waits for consumers to catch up, reads every master, and compares the result with the ledger.
-   * `losses` reports the messages in `lost` and `skipped`, except those that the scenario has `sacrificed`.
-   * @param goesOn keep the consumer running, so that producers can start again
-   * @param owedUntilMs do not wait for in-sync replicas to have messages acknowledged after this time
+   * The result's `losses` reports the messages in `lost` and `skipped`, except those in `sacrificed`, which the
+   * scenario expects to lose.
+   * @param keepsConsumer keep the consumer running, so that producers can start again
+   * @param replicatedUntilMs do not wait for in-sync replicas to have messages acknowledged after this time
    */
   async checkMessages(
-    goesOn = false,
-    owedUntilMs = Infinity,
+    keepsConsumer = false,
+    replicatedUntilMs = Infinity,
     sacrificed?: ReadonlySet<string>,
   ): Promise<MessageCheck & InSyncLogs & { readonly losses: readonly Violation[] }> {
     await this.off();
     const log = await this.#readable();
     const skipped = await this.#undelivered(log);
-    if (!goesOn) await this.#traffic.stop();
-    const skippers = await this.#offsetsBeyondTheEnd();
+    if (!keepsConsumer) await this.#traffic.stop();
+    const offsetViolations = await this.#offsetsBeyondTheEnd();
     // Rows from a discarded store get a different group name, because offsets restart in the new store.
-    const attempts = this.#ledger.attempts.map((row) => this.#placed(row, row.answeredMs));
-    const deliveries = this.#ledger.deliveries.map((row) => this.#placed(row, row.readMs));
-    // A retired group can no longer be read, so its deliveries stand in for its log.
+    const attempts = this.#ledger.attempts.map((row) => this.#markIfDiscarded(row, row.answeredMs));
+    const deliveries = this.#ledger.deliveries.map((row) => this.#markIfDiscarded(row, row.readMs));
+    // A retired group can no longer be read, so its deliveries are used in place of its log.
     const serving = new Set(this.#runningGroups);
-    const whole = [...log, ...uniquePlaces(deliveries.filter(({ brokerName }) => !serving.has(brokerName)))];
-    // A plan restarts and moves brokers on purpose, so there is no fault-free period in which slaves must have copied
-    // offsets.
+    const whole = [...log, ...withoutRepeatedReads(deliveries.filter(({ brokerName }) => !serving.has(brokerName)))];
+    // Check the slaves' logs, but not their consumer offsets: a plan restarts and moves brokers on purpose, so there is
+    // no fault-free period in which slaves must have copied offsets.
     const { site, topic, deadline } = this.#options;
-    const owed = acknowledgedOf(
-      this.#ledger.attempts.filter(({ answeredMs }) => answeredMs <= owedUntilMs),
+    const owed = acknowledgedAmongReadable(
+      this.#ledger.attempts.filter(({ answeredMs }) => answeredMs <= replicatedUntilMs),
       log,
     );
-    const { replicas, unread } = await slaveLogs({
+    const { replicas, unread } = await readSlaveLogs({
       site,
       groups: this.#runningGroups,
       topic,
@@ -190,7 +198,7 @@ export class UpgradeLoad implements Load, AsyncDisposable {
       deadline,
     });
     const group = this.#group;
-    const unserved = unreadable(attempts, whole);
+    const unserved = unreadableAcknowledgedSends(attempts, whole);
     const reading = {
       type: 'messages',
       sends: attempts,
@@ -203,12 +211,12 @@ export class UpgradeLoad implements Load, AsyncDisposable {
       wait: 'full',
       tolerates: ['revoked-deliveries', 'slow-queues'],
     } as const;
-    // A scenario that sacrifices messages expects certain violations and sorts them itself, so its history gets no
-    // places.
+    // A scenario that loses messages on purpose expects certain violations and classifies them itself. Its history
+    // therefore gets the stored messages without their positions, and no deliveries or replicas.
     const judged = this.history.record(
       sacrificed === undefined
         ? { ...reading, deliveredUntilMs: Infinity }
-        : { ...reading, stored: whole.map(withoutPlace), deliveries: [], replicas: [] },
+        : { ...reading, stored: whole.map(withoutOffsets), deliveries: [], replicas: [] },
     );
     const { violations } = sacrificed === undefined ? judged : this.history.preview(reading);
     const absent = absentKeys(judged);
@@ -218,8 +226,8 @@ export class UpgradeLoad implements Load, AsyncDisposable {
     const text = `${this.#summary(log, lost.length, repeated)}, not delivered: ${skipped}${unread}`;
     const unknownStored = storedWithoutResponse(this.#ledger.attempts, log).length;
     const figures = { ...this.figures, unknownStored, readable: log.length };
-    const inSync = { confirmed: acknowledgedOf(this.#ledger.attempts, log), owed, replicas };
-    const early = await this.#givenTooEarly(deliveries, whole, keysOf(unserved));
+    const inSync = { confirmed: acknowledgedAmongReadable(this.#ledger.attempts, log), owed, replicas };
+    const early = await this.#findPrematureDeliveries(deliveries, whole, keysOf(unserved));
     const { overdue, ...delayed } = await this.#checkDelayed();
     const production = await this.#options.production?.check(this.#runningGroups, this.history);
     return {
@@ -228,8 +236,8 @@ export class UpgradeLoad implements Load, AsyncDisposable {
       violations: [
         ...losses.filter(({ dependsOnTiming }) => dependsOnTiming),
         ...violations.filter((violation) => !isLoss(violation)),
-        ...early.map((violation) => withOrigins(violation, this.attempts, group)),
-        ...skippers,
+        ...early.map((violation) => withMessageOrigins(violation, this.attempts, group)),
+        ...offsetViolations,
         ...overdue,
         ...(production?.violations ?? []),
       ],
@@ -244,14 +252,14 @@ export class UpgradeLoad implements Load, AsyncDisposable {
   }
 
   /**
-   * Stops the producers, and checks only that some replica's log has each message.
-   * @param isHarmful the plan may lose any
+   * Stops the producers, and checks only that each message is in some replica's log.
+   * @param isHarmful true if the plan is allowed to lose any message
    */
   async checkLogs(isHarmful: boolean): Promise<Violation[]> {
     await this.off();
     const served = keyRows(new Set(this.#options.site.brokers.flatMap((member) => Array.from(keysStoredBy(member)))));
     const { violations } = this.history.record({
-      ...arrivalsOf([...this.attempts, ...this.#delayedSends], served),
+      ...arrivalEvidence([...this.attempts, ...this.#delayedSends], served),
       wait: 'full',
       group: this.#group,
       sacrificed: keysOf(isHarmful ? this.attempts : this.#drained),
@@ -259,7 +267,10 @@ export class UpgradeLoad implements Load, AsyncDisposable {
     return [...violations];
   }
 
-  /** No loss is allowed, because every step of a plan is deliberate. */
+  /**
+   * The evidence about the brokers that the message checks need. It allows no loss, because every step of a plan is
+   * deliberate.
+   */
   get #group(): GroupEvidence {
     const { brokers, observer } = this.#options.site;
     const history = observer.history.filter(({ kind }) => kind !== 'route');
@@ -268,7 +279,7 @@ export class UpgradeLoad implements Load, AsyncDisposable {
       history,
       brokers: new Map(brokers.map(({ address, name }) => [address, name])),
       copies: [],
-      tolerance: noLoss,
+      tolerance: noLossAllowed,
     };
   }
 
@@ -287,7 +298,8 @@ export class UpgradeLoad implements Load, AsyncDisposable {
     const delayed = this.#delayed instanceof DelayedLoad ? this.#delayed.completedKeys : [];
     const delivered = new Set([...this.#ledger.tally.deliveredKeys, ...delayed]);
     return [...this.attempts, ...this.#delayedSends].filter(
-      ({ key, brokerName, answeredMs }) => delivered.has(key) && answeredMs <= (this.#givenUp.get(brokerName) ?? 0),
+      ({ key, brokerName, answeredMs }) =>
+        delivered.has(key) && answeredMs <= (this.#storeDiscardedAtMs.get(brokerName) ?? 0),
     );
   }
 
@@ -325,7 +337,7 @@ export class UpgradeLoad implements Load, AsyncDisposable {
       if (missing !== last.missing) last = { missing, sinceMs: Date.now() };
       return last;
     };
-    const ended = ({ missing, sinceMs }: typeof last) => missing === 0 || Date.now() - sinceMs > stillMs;
+    const ended = ({ missing, sinceMs }: typeof last) => missing === 0 || Date.now() - sinceMs > noProgressTimeoutMs;
     return (await until('consumers have received all readable messages', poll, ended, this.#options.deadline)).missing;
   }
 
@@ -333,11 +345,11 @@ export class UpgradeLoad implements Load, AsyncDisposable {
     const { site } = this.#options;
     const requests = this.#runningGroups.flatMap((group) =>
       this.consumers.map(async ({ topic, consumerGroup }) => {
-        const { address } = await nextMaster(site, group, this.#options.deadline);
+        const { address } = await awaitGroupMaster(site, group, this.#options.deadline);
         return (await site.operator.consumeStats(address, consumerGroup, topic)).queues;
       }),
     );
-    return offsetsWithinQueues((await Promise.all(requests)).flat());
+    return checkOffsetsWithinQueues((await Promise.all(requests)).flat());
   }
 
   /**
@@ -345,14 +357,14 @@ export class UpgradeLoad implements Load, AsyncDisposable {
    * are checked, because others do not guarantee this.
    * @param lost the keys of lost acknowledged messages, which are reported separately
    */
-  async #givenTooEarly(
+  async #findPrematureDeliveries(
     deliveries: readonly Delivery[],
     readable: readonly Delivery[],
     lost: ReadonlySet<string>,
   ): Promise<Violation[]> {
     const safe = new Set(this.#safeNow.filter((group) => this.#safeBefore.has(group)));
     const given = deliveries.filter(({ brokerName }) => safe.has(brokerName));
-    const find = (log: readonly Delivery[]) => deliveredMessagesKept(given, log, ({ key }) => lost.has(key));
+    const find = (log: readonly Delivery[]) => checkDeliveredMessagesKept(given, log, ({ key }) => lost.has(key));
     const found = find(readable);
     // Read again, because the last messages may have become visible in the meantime.
     return found.length === 0 ? found : find([...readable, ...(await this.#readable())]);
@@ -360,7 +372,7 @@ export class UpgradeLoad implements Load, AsyncDisposable {
 
   get #safeNow(): string[] {
     const isSafe = ({ prepared: { config } }: SiteMember) =>
-      roleModeOf(config) === 'elected' && isOn(config.allAckInSyncStateSet);
+      roleModeOf(config) === 'elected' && isSettingTrue(config.allAckInSyncStateSet);
     return this.#runningGroups.filter((group) => this.#options.site.replicas(group).every(isSafe));
   }
 
@@ -369,14 +381,14 @@ export class UpgradeLoad implements Load, AsyncDisposable {
     return [...site.groups(false), ...site.groups(true)].filter((group) => site.replicas(group).some(isRunning));
   }
 
-  #placed<R extends SendAttempt | Delivery>(row: R, atMs: number): R {
-    const givenUpMs = this.#givenUp.get(row.brokerName);
+  #markIfDiscarded<R extends SendAttempt | Delivery>(row: R, atMs: number): R {
+    const givenUpMs = this.#storeDiscardedAtMs.get(row.brokerName);
     return givenUpMs !== undefined && atMs <= givenUpMs ? { ...row, brokerName: row.brokerName + givenUpMark } : row;
   }
 
   #summary(log: readonly Delivery[], lost: number, repeated: number): string {
     const { attempts, deliveries, tally } = this.#ledger;
-    return `${sendsText(attempts, tally, log)}; ${log.length} readable, ${deliveries.length} delivered, duplicates: ${repeated}, lost: ${lost}`;
+    return `${summarizeSends(attempts, tally, log)}; ${log.length} readable, ${deliveries.length} delivered, duplicates: ${repeated}, lost: ${lost}`;
   }
 }
 

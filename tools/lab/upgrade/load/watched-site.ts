@@ -1,4 +1,4 @@
-import type { Observe } from '../../trial/trial.ts';
+import type { RecordObservation } from '../../trial/trial.ts';
 import type { Profile } from '../../settings/profile.ts';
 import type { Settings } from '../../../base/input/settings-file.ts';
 import { type Site, type SiteMember, roleModeOf } from '../site.ts';
@@ -7,13 +7,15 @@ import type { WatchedGroup } from '../../assertions/group/watched-group.ts';
 import { dledgerFolderOf } from '../../assertions/group/dledger-folder.ts';
 import { commitLogFolders } from '../stores/stores.ts';
 
-/** One group of a site under load, for the checks that all runners share. */
+/**
+ * Presents one broker group of a site under load as a `WatchedGroup`, the input of the checks that all runners share.
+ */
 export function watchedSiteGroup(
   site: Site,
   name: string,
   load: UpgradeLoad,
   deadlines: Profile['deadlines'],
-  observe: Observe = () => undefined,
+  observe: RecordObservation = () => undefined,
 ): WatchedGroup {
   const replicas = site.replicas(name);
   const roles = [
@@ -50,7 +52,10 @@ export function watchedSiteGroup(
   };
 }
 
-/** A user's file may leave the folder to its default, or give it relative to the process. */
+/**
+ * Returns a controller's settings with its actual store folder as `controllerStorePath`. The user's file may leave that
+ * folder at its default, or give it as a relative path.
+ */
 function controllerSettingsOf({ prepared, storeFolder }: SiteMember): Settings {
   return storeFolder === null ? prepared.config : { ...prepared.config, controllerStorePath: storeFolder };
 }

@@ -2,7 +2,7 @@ import { test } from 'node:test';
 import assert from 'node:assert/strict';
 import type { SendAttempt } from '../../judge/history/ledger.ts';
 import type { ScriptStep } from '../script/script-step.ts';
-import { writeGaps } from './write-gaps.ts';
+import { findWriteGaps } from './write-gaps.ts';
 
 const times = [{ step: { number: 1 } as ScriptStep, fromMs: 0, untilMs: 10_000 }];
 
@@ -15,7 +15,7 @@ function gapsWith(meanwhile: (sentMs: number) => Partial<SendAttempt> | null): (
     const attempt = { brokerName, sentMs, answeredMs: sentMs, outcome: 'SEND_OK' } as SendAttempt;
     return change === null ? [] : Object.assign(attempt, change);
   });
-  return writeGaps(attempts, times).flatMap(({ group, isSkipped }) => (group === 'a' ? [isSkipped] : []));
+  return findWriteGaps(attempts, times).flatMap(({ group, isSkipped }) => (group === 'a' ? [isSkipped] : []));
 }
 
 test('a group without sends is skipped only if the others went on, and no send failed or waited', () => {

@@ -5,28 +5,28 @@ import type { StepTime } from '../script/planned-stops.ts';
 export interface WriteGap {
   readonly group: string;
   readonly ms: number;
-  /** Producers sent to the other groups instead, and no send failed or waited. That is no outage. */
+  /** True if producers sent to the other groups instead, and no send failed or waited. Such a gap is not an outage. */
   readonly isSkipped?: true;
   /** The steps that ran meanwhile, in the order in which they ran, each with its share of the time. */
   readonly steps: readonly { readonly number: number; readonly ms: number }[];
 }
 
-/** A normal response can take this long on a busy machine. */
-export const noticedMs = 500;
-/** A producer's default timeout. A shorter silence is an outage only if a send failed. */
+/** The shortest gap that is reported. A normal response can take this long on a busy machine. */
+export const minWriteGapMs = 500;
+/** A producer's default send timeout. A shorter gap counts as an outage only if a send failed. */
 const silenceMs = 3_000;
 
-export function writeGaps(attempts: readonly SendAttempt[], times: readonly StepTime[]): WriteGap[] {
+export function findWriteGaps(attempts: readonly SendAttempt[], times: readonly StepTime[]): WriteGap[] {
   const endMs = times.at(-1)?.untilMs ?? 0;
   const failed = attempts.filter(({ outcome }) => outcome !== 'SEND_OK');
   const acknowledged = attempts.filter(({ outcome }) => outcome === 'SEND_OK');
-  const slow = acknowledged.filter(({ sentMs, answeredMs }) => answeredMs - sentMs >= noticedMs);
+  const slow = acknowledged.filter(({ sentMs, answeredMs }) => answeredMs - sentMs >= minWriteGapMs);
   const byGroup = Map.groupBy(acknowledged, ({ brokerName }) => brokerName);
   return [...byGroup].flatMap(([group, ofGroup]) => {
     const answers = ofGroup.map(({ answeredMs }) => answeredMs).sort((a, b) => a - b);
     return answers.flatMap((fromMs, i): WriteGap | [] => {
       const untilMs = answers[i + 1] ?? endMs;
-      if (untilMs - fromMs < noticedMs) return [];
+      if (untilMs - fromMs < minWriteGapMs) return [];
       const steps = times
         .map((time) => ({
           number: time.step.number,

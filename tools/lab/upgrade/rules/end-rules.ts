@@ -2,20 +2,21 @@ import { t } from '../../../base/text/language.ts';
 import { type PlannedState, permitsWrites } from '../state/planned-state.ts';
 import { type SiteMember, raftIdOf, roleModeOf } from '../site.ts';
 import type { OrderRule } from './order-rule.ts';
-import { undrained } from './store-rules.ts';
+import { undrainedGroupMistake } from './store-rules.ts';
 import type { Effects } from '../effects.ts';
 import type { MemberState } from '../state/member-state.ts';
-import { isOn } from '../../../base/input/settings-file.ts';
+import { isSettingTrue } from '../../../base/input/settings-file.ts';
 import { replicasNeeded } from '../script/synchronous-replication.ts';
 
 /**
- * A rule about the state after the last step. Its warning names the member's last step with the effects that caused it.
+ * A rule about the cluster's state after a plan's last step. Its warning names the last step on the member whose
+ * effects satisfy `isCause`.
  */
 interface EndRule extends OrderRule {
   isCause(effects: Effects, member: MemberState): boolean;
 }
 
-export const endRules: readonly EndRule[] = [
+export const endOfPlanRules: readonly EndRule[] = [
   {
     id: 'left-stopped',
     about: 'A server is never started again, and no other replaces it.',
@@ -34,7 +35,7 @@ export const endRules: readonly EndRule[] = [
       const isReplacement = (other: SiteMember) =>
         other.controllerAddress === controllerAddress || (other.joins && raftIdOf(other) === raftIdOf(member));
       if (member.role === 'controller' && state.runningControllers.some(isReplacement)) return null;
-      if (group !== null && isReplaced(group, state)) return undrained(group, state);
+      if (group !== null && isReplaced(group, state)) return undrainedGroupMistake(group, state);
       return {
         harm: t`${name} stops here, and no later step starts it.`,
         remedy: t`Add "start" after this step.`,
@@ -115,10 +116,12 @@ export const endRules: readonly EndRule[] = [
   {
     id: 'only-learners',
     about: 'All slaves of a group in controller mode end as learners.',
-    isCause: ({ setKeys }) => isOn(setKeys?.asyncLearner),
+    isCause: ({ setKeys }) => isSettingTrue(setKeys?.asyncLearner),
     check({ group }, { state }) {
       if (group === null) return null;
-      const electable = state.running(group).filter((replica) => !isOn(state.of(replica).settings.asyncLearner));
+      const electable = state
+        .running(group)
+        .filter((replica) => !isSettingTrue(state.of(replica).settings.asyncLearner));
       if (electable.length > 1 || state.modeOf(state.group(group).master) !== 'elected') return null;
       return {
         harm: t`After the last step, ${group} cannot fail over, because learners are never elected.`,

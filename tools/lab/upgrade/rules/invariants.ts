@@ -1,23 +1,26 @@
-// What must be true of the whole cluster after every step. Downtime that the cluster cannot avoid, or that the plan
-// declares by stopping the producers, is announced instead.
+// Invariants that must hold for the whole cluster after every step of a plan. Downtime is announced, and not reported
+// as a mistake, if the cluster cannot avoid it or the plan declares it by stopping the producers.
 import { t } from '../../../base/text/language.ts';
-import { type PlannedState, permitsWrites, writesOldRecords } from '../state/planned-state.ts';
+import { type PlannedState, permitsWrites, usesOldControllerFormat } from '../state/planned-state.ts';
 import { type SiteMember, hostsController } from '../site.ts';
 import type { StepContext } from '../state/step-context.ts';
-import type { Rule, Breach } from './order-rule.ts';
-import type { OrderMistake } from './warning.ts';
+import type { PlanRule, PlanRuleViolation } from './order-rule.ts';
+import type { StepOrderMistake } from './warning.ts';
 
-export interface Invariant extends Rule {
+export interface PlanInvariant extends PlanRule {
   holds(state: PlannedState): boolean;
-  /** Given the state after the step that broke it. Null if that downtime is planned. */
-  mistake(step: StepContext): OrderMistake | null;
+  /**
+   * Describes the mistake, given the state after the step that broke the invariant. Returns null if the downtime is
+   * planned.
+   */
+  mistake(step: StepContext): StepOrderMistake | null;
 }
 
 const namesOf = (members: readonly SiteMember[]) => members.map(({ name }) => name).join(', ');
 const allGroups = ({ site }: PlannedState) => [...site.groups(false), ...site.groups(true)];
 const openGroups = (state: PlannedState) => allGroups(state).filter((group) => state.isOpen(group));
 
-export const invariants: readonly Invariant[] = [
+export const planInvariants: readonly PlanInvariant[] = [
   {
     id: 'no-writable-group',
     about: 'None of several groups accepts writes, although producers run.',
@@ -105,10 +108,14 @@ export const invariants: readonly Invariant[] = [
 ];
 
 /** Controllers up to 5.1.0 cannot pass their records to a later release, so all of them are replaced at once. */
-const mustStartAfresh = ({ site }: PlannedState) => writesOldRecords(site.from) && !writesOldRecords(site.to);
+const mustStartAfresh = ({ site }: PlannedState) =>
+  usesOldControllerFormat(site.from) && !usesOldControllerFormat(site.to);
 
-/** @param held the invariants that held before the step */
-export function brokenInvariants(held: readonly Invariant[], step: StepContext): Breach[] {
+/**
+ * Returns a violation for each invariant that this step has broken.
+ * @param held the invariants that held before the step
+ */
+export function brokenInvariants(held: readonly PlanInvariant[], step: StepContext): PlanRuleViolation[] {
   return held.flatMap((rule) => {
     const mistake = rule.holds(step.state) ? null : rule.mistake(step);
     return mistake === null ? [] : { rule, mistake, number: step.number, groups: [] };

@@ -1,36 +1,39 @@
 import type { ScriptStep } from '../script/script-step.ts';
 import { type SiteMember, groupsOf } from '../site.ts';
 import type { StepContext } from '../state/step-context.ts';
-import type { OrderMistake, PlanWarning } from './warning.ts';
+import type { StepOrderMistake, PlanWarning } from './warning.ts';
 
-export interface Rule {
+export interface PlanRule {
   readonly id: string;
-  /** The mistake, for the manual. */
+  /** A description of the mistake that the rule detects, for the manual. */
   readonly about: string;
   /**
-   * The rules that are broken later only because this one was. Default: every rule about the same groups, because the
-   * planned state of those groups means nothing after the mistake.
+   * The ids of the rules whose later violations are merely consequences of violating this rule. Default: every rule
+   * about the same groups, because the planned state of those groups is meaningless after the mistake.
    */
   readonly consequences?: readonly string[];
 }
 
-/** A rule sees only the planned state before a step, so it holds for any order and wording of the steps. */
-export interface OrderRule extends Rule {
-  check(member: SiteMember, step: StepContext): OrderMistake | null;
+/**
+ * A rule that is checked before a step. It sees only the planned state, so it works for any order and wording of the
+ * steps.
+ */
+export interface OrderRule extends PlanRule {
+  check(member: SiteMember, step: StepContext): StepOrderMistake | null;
 }
 
-/** A broken rule, before consequences are left out. */
-export interface Breach {
-  readonly rule: Rule;
-  readonly mistake: OrderMistake;
-  /** The step that the warning names. */
+/** A violation of a plan rule, before those that merely follow from another are filtered out. */
+export interface PlanRuleViolation {
+  readonly rule: PlanRule;
+  readonly mistake: StepOrderMistake;
+  /** The number of the step that the warning names. */
   readonly number: number;
-  /** Empty if it concerns the whole cluster. */
+  /** The broker groups concerned. Empty if the violation concerns the whole cluster. */
   readonly groups: readonly string[];
 }
 
-/** Returns the first mistake only, because the others tend to follow from it. */
-export function firstBreach(rules: readonly OrderRule[], step: StepContext): Breach[] {
+/** Checks the rules on a step, and returns at most the first violation, because the others tend to follow from it. */
+export function firstRuleViolation(rules: readonly OrderRule[], step: StepContext): PlanRuleViolation[] {
   for (const rule of rules)
     for (const member of step.members) {
       const mistake = rule.check(member, step);
@@ -39,24 +42,28 @@ export function firstBreach(rules: readonly OrderRule[], step: StepContext): Bre
   return [];
 }
 
-/** Leaves out the breaches that follow from another. @param breaches in the order in which they were found */
-export function withoutConsequences(breaches: readonly Breach[]): Breach[] {
-  const causes: Breach[] = [];
+/**
+ * Removes the violations that follow from another violation.
+ * @param breaches the violations, in the order in which they were found
+ */
+export function withoutConsequences(breaches: readonly PlanRuleViolation[]): PlanRuleViolation[] {
+  const causes: PlanRuleViolation[] = [];
   for (const breach of breaches) if (!causes.some((cause) => explains(cause, breach))) causes.push(breach);
-  // A rule about the end is checked last, but names an early step.
-  const isListed = (cause: Breach, effect: Breach) =>
+  // Filter again, because an end-of-plan rule is checked last, but can name an early step whose mistake explains later
+  // violations.
+  const isListed = (cause: PlanRuleViolation, effect: PlanRuleViolation) =>
     cause.number < effect.number && cause.rule.consequences?.includes(effect.rule.id);
   return causes.filter((effect) => !causes.some((cause) => isListed(cause, effect) && overlap(cause, effect)));
 }
 
-function explains(cause: Breach, effect: Breach): boolean {
+function explains(cause: PlanRuleViolation, effect: PlanRuleViolation): boolean {
   if (!overlap(cause, effect)) return false;
   if (cause.rule.id === effect.rule.id) return true;
   const concernsMore = cause.groups.length > 0 && effect.groups.length === 0;
   return cause.rule.consequences?.includes(effect.rule.id) ?? !concernsMore;
 }
 
-const overlap = (a: Breach, b: Breach) =>
+const overlap = (a: PlanRuleViolation, b: PlanRuleViolation) =>
   a.groups.length === 0 || b.groups.length === 0 || a.groups.some((group) => b.groups.includes(group));
 
 /** The warnings of a script, once for each line and rule however many groups repeat the line. */

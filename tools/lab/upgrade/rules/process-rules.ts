@@ -1,13 +1,13 @@
-import { isOn } from '../../../base/input/settings-file.ts';
+import { isSettingTrue } from '../../../base/input/settings-file.ts';
 import { t } from '../../../base/text/language.ts';
-import { localCallOf } from '../commands/admin-call.ts';
+import { localizeAdminCall } from '../commands/admin-call.ts';
 import { placeholderValuesOf } from '../instructions/placeholders.ts';
 import type { SiteMember } from '../site.ts';
 import type { OrderRule } from './order-rule.ts';
-import type { OrderMistake } from './warning.ts';
+import type { StepOrderMistake } from './warning.ts';
 import type { PlannedState } from '../state/planned-state.ts';
 
-export const noSuccessor: OrderRule = {
+export const noSuccessorRule: OrderRule = {
   id: 'no-successor',
   about: 'An elected master stops under traffic and no slave can take over, or a DLedger group loses its majority.',
   consequences: ['no-writable-group', 'endless-wait'],
@@ -30,7 +30,7 @@ export const noSuccessor: OrderRule = {
   },
 };
 
-export const noStandby: OrderRule = {
+export const noStandbyRule: OrderRule = {
   id: 'no-standby',
   about: 'All of several slaves in controller mode stop, while their master accepts writes.',
   consequences: ['no-successor', 'no-writable-group', 'endless-wait'],
@@ -39,7 +39,9 @@ export const noStandby: OrderRule = {
     const { master, isRecorded } = state.group(group);
     if (state.modeOf(master) !== 'elected' || !isRecorded || members.includes(master)) return null;
     const isCandidate = (replica: SiteMember) =>
-      replica !== master && (!replica.joins || state.runs(replica)) && !isOn(state.of(replica).settings.asyncLearner);
+      replica !== master &&
+      (!replica.joins || state.runs(replica)) &&
+      !isSettingTrue(state.of(replica).settings.asyncLearner);
     const candidates = state.site.replicas(group).filter(isCandidate);
     const running = candidates.filter((slave) => state.runs(slave));
     if (candidates.length < 2 || running.length === 0 || running.some((slave) => !members.includes(slave))) return null;
@@ -50,8 +52,11 @@ export const noStandby: OrderRule = {
   },
 };
 
-/** Unlike the other rules, this one sees the state after the step's preconditions have held. */
-export const uncheckedStart: OrderRule = {
+/**
+ * The rule against stopping a server before the previous one is known to be back. Unlike the other rules, it sees the
+ * state after the step's preconditions have held.
+ */
+export const uncheckedStartRule: OrderRule = {
   id: 'unchecked-start',
   about: 'A server stops, although nothing has shown that the one before it is back.',
   check(member, { state, members, effects }) {
@@ -68,7 +73,7 @@ export const uncheckedStart: OrderRule = {
   },
 };
 
-export const startAfterKill: OrderRule = {
+export const startAfterKillRule: OrderRule = {
   id: 'start-after-kill',
   about: 'A server starts that a fault has killed, and no step has stopped.',
   check(member, { state }) {
@@ -81,8 +86,8 @@ export const startAfterKill: OrderRule = {
 };
 
 /**
- * What it takes for one of the remaining replicas to be elected. Null if one will be, or if no order of the steps could
- * help.
+ * Returns advice on how to get one of the remaining replicas elected. Returns null if one will be elected anyway, or if
+ * no order of the steps could help.
  */
 function successionRemedy(group: string, remaining: readonly SiteMember[], state: PlannedState): string | null {
   const { isRecorded, master } = state.group(group);
@@ -92,17 +97,17 @@ function successionRemedy(group: string, remaining: readonly SiteMember[], state
       : null;
   if (!state.canElect || !isRecorded) return t`Start a majority of the controllers, with their data, before this step.`;
   if (remaining.some((replica) => state.isElectable(replica))) return null;
-  return remaining.every((replica) => isOn(state.of(replica).settings.asyncLearner))
+  return remaining.every((replica) => isSettingTrue(state.of(replica).settings.asyncLearner))
     ? t`Learners are never elected. Start another slave first, or forbid writes before this step.`
     : t`Add "wait: in the SyncStateSet" before this step.`;
 }
 
-const stoppedServer = ({ name }: SiteMember): OrderMistake => ({
+const stoppedServer = ({ name }: SiteMember): StepOrderMistake => ({
   harm: t`${name} is stopped at this point, so the command fails.`,
   remedy: t`Move this step before its stop, or after its start.`,
 });
 
-export const notRunning: OrderRule = {
+export const notRunningRule: OrderRule = {
   id: 'not-running',
   about: 'A command is sent to a stopped server.',
   check: (member, { state, number }) =>
@@ -111,19 +116,19 @@ export const notRunning: OrderRule = {
       : { ...stoppedServer(member), proof: { condition: 'serves', members: [member], step: number } },
 };
 
-export const adminTargetStopped: OrderRule = {
-  ...notRunning,
+export const adminTargetStoppedRule: OrderRule = {
+  ...notRunningRule,
   check(member, { effects, state, masters }) {
     const { site } = state;
     const values = new Set(
-      localCallOf(effects.adminArguments!, site, placeholderValuesOf(site, member, masters)).options.values(),
+      localizeAdminCall(effects.adminArguments!, site, placeholderValuesOf(site, member, masters)).options.values(),
     );
     const stopped = site.members.find((member) => values.has(member.address) && !state.runs(member));
     return stopped === undefined ? null : stoppedServer(stopped);
   },
 };
 
-export const frozenTimers: OrderRule = {
+export const frozenTimersRule: OrderRule = {
   id: 'frozen-timers',
   about: 'A 5.x master is frozen.',
   consequences: [],

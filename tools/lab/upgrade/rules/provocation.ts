@@ -1,5 +1,5 @@
-// A mistaken plan often succeeds on an idle machine, where no slave or consumer is ever behind. A rehearsal therefore
-// brings about the circumstance that the plan fails to exclude.
+// A faulty plan often succeeds on an idle machine, where no slave or consumer is ever behind. A rehearsal therefore
+// deliberately creates the situation that the plan fails to guard against.
 
 import { setTimeout as delay } from 'node:timers/promises';
 import { createProducer } from '../../../../reference-impl/client/producer.ts';
@@ -10,15 +10,18 @@ import type { Profile } from '../../settings/profile.ts';
 import { senderIntervals } from '../../traffic/sender.ts';
 import { memberLogEnd } from '../conditions/slave-conditions.ts';
 import type { Load } from '../load/load.ts';
-import { type Site, type SiteMember, isRunning, nextMaster, processOf } from '../site.ts';
-import type { OrderMistake } from './warning.ts';
+import { type Site, type SiteMember, isRunning, awaitGroupMaster, processOf } from '../site.ts';
+import type { StepOrderMistake } from './warning.ts';
 
-/** Long enough for a delayed message of the load to fall due. */
+/** How long the consumer is held back. This is long enough for a delayed message of the load to become due. */
 const backlogMs = 1_500;
 
-/** Returns a description of what was done. */
-export async function provoke(
-  { kind, group }: NonNullable<OrderMistake['provocation']>,
+/**
+ * Creates the situation that a warning describes: a slow consumer, or a last message that the slaves miss. Returns a
+ * description of what was done.
+ */
+export async function provokeWarnedHarm(
+  { kind, group }: NonNullable<StepOrderMistake['provocation']>,
   site: Site,
   load: Load,
   deadlines: Profile['deadlines'],
@@ -29,14 +32,17 @@ export async function provoke(
     return t`To show the harm, a consumer of ${group} falls behind.`;
   }
   const deadline = { deadlineMs: deadlines.online };
-  const master = await nextMaster(site, group, deadline);
+  const master = await awaitGroupMaster(site, group, deadline);
   for (const slave of site.replicas(group).filter((replica) => replica !== master && isRunning(replica)))
     await processOf(slave).stop(deadlines.stop);
   await appendMessage(site, master, deadline);
   return t`To show the harm, the slaves of ${group} miss a last message, such as a delayed one that falls due.`;
 }
 
-/** A master appends a due message without any permission, so a forbidden one permits this send. */
+/**
+ * Makes a master append one message, even if writes to it are forbidden. This imitates a delayed message that becomes
+ * due, which a master appends regardless of its permission, so writes are allowed just for this send.
+ */
 async function appendMessage(site: Site, master: SiteMember, deadline: Deadline): Promise<void> {
   const { operator } = site;
   const { address, prepared } = master;
@@ -51,11 +57,11 @@ async function appendMessage(site: Site, master: SiteMember, deadline: Deadline)
     await producer.send(queue, { body: Buffer.from('late') });
     return await memberLogEnd(site, master);
   };
-  // A synchronous 5.x master appends nothing without its slaves, and then the plan does no harm.
+  // Ignore a timeout: a synchronous 5.x master appends nothing without its slaves, and then the plan does no harm.
   await until(`${master.name} appends a message`, append, (now) => now > end, {
     deadlineMs: deadline.deadlineMs / 10,
   }).catch(ignoreUnlessLabBug);
   await permit(settings.get('brokerPermission') ?? '6');
-  // The broker has rewritten its file.
+  // Restore the configuration file, which the broker has rewritten.
   prepared.reconfigure({ config: prepared.config });
 }

@@ -6,7 +6,7 @@ import { referenceTarget } from '../../targets/reference.ts';
 import type { Target } from '../../targets/target.ts';
 import { prepareClusterSite } from '../scenarios/cluster-site.ts';
 import { parsePlan } from '../plan-file.ts';
-import { scriptOf } from '../script/script.ts';
+import { expandPlanToScript } from '../script/script.ts';
 import { warningsOf } from './order-rule.ts';
 
 const release = (rocketmq: string): Target => ({
@@ -22,7 +22,7 @@ async function warningsFor(steps: readonly string[], from = '4.9.7'): Promise<st
   const cluster = { profile: readProfile('tuned'), seed: 1, evidenceFolder: folder.path };
   const shape = { namesrvs: 2, controllers: 1, groups: 1, replicas: plan.start.roles === 'dledger' ? 3 : 2 };
   await using prepared = await prepareClusterSite({ plan, shape, from: release(from), to: release('5.5.1'), cluster });
-  const script = scriptOf(plan, prepared.site, new Map([['broker-a', prepared.site.brokers[0]!]]));
+  const script = expandPlanToScript(plan, prepared.site, new Map([['broker-a', prepared.site.brokers[0]!]]));
   return warningsOf(script).map(({ place, rule }) => `${place().replace('x.yaml:', '')} ${rule}`);
 }
 

@@ -1,5 +1,5 @@
 // The rules for the start of a NameServer or a controller.
-import { isOn, type Settings } from '../../../base/input/settings-file.ts';
+import { isSettingTrue, type Settings } from '../../../base/input/settings-file.ts';
 import { t } from '../../../base/text/language.ts';
 import { raftIdOf, type SiteMember } from '../site.ts';
 import type { OrderRule } from './order-rule.ts';
@@ -12,7 +12,7 @@ export const serverStartRules: readonly OrderRule[] = [
     about: 'A 4.x NameServer starts with enableControllerInNamesrv.',
     check(member, { state }) {
       const { settings, target } = state.of(member);
-      if (member.role !== 'namesrv' || target.release !== 'old' || !isOn(settings.enableControllerInNamesrv))
+      if (member.role !== 'namesrv' || target.release !== 'old' || !isSettingTrue(settings.enableControllerInNamesrv))
         return null;
       return {
         harm: t`${member.name} starts on 4.x, which ignores enableControllerInNamesrv, so it runs no controller.`,

@@ -1,25 +1,25 @@
 import path from 'node:path';
-import { isOn, type Settings } from '../../../base/input/settings-file.ts';
+import { isSettingTrue, type Settings } from '../../../base/input/settings-file.ts';
 import { t } from '../../../base/text/language.ts';
 import { fillPlaceholders, storePaths } from '../instructions/placeholders.ts';
-import { type PlannedState, writesOldRecords } from '../state/planned-state.ts';
+import { type PlannedState, usesOldControllerFormat } from '../state/planned-state.ts';
 import { type SiteMember, isConfiguredMaster, roleModeOf } from '../site.ts';
-import { roleOf, waitsForSlave } from '../script/synchronous-replication.ts';
-import { missingForSynchronous } from '../verbs/missing-settings.ts';
+import { configuredBrokerRole, waitsForSlave } from '../script/synchronous-replication.ts';
+import { missingSynchronousSettings } from '../verbs/missing-settings.ts';
 import type { StepContext } from '../state/step-context.ts';
 import type { OrderRule } from './order-rule.ts';
-import type { OrderMistake } from './warning.ts';
+import type { StepOrderMistake } from './warning.ts';
 import { hasKnownIssue } from '../script/release-ranges.ts';
 import type { MemberState } from '../state/member-state.ts';
-import { takesOver } from '../state/transitions.ts';
+import { becomesMasterOnStart } from '../state/transitions.ts';
 
 type BrokerCheck = (
   broker: SiteMember & MemberState & { readonly group: string },
   step: StepContext,
   member: SiteMember,
-) => OrderMistake | false;
+) => StepOrderMistake | false;
 
-/** A rule for the start of a stopped broker. */
+/** Creates a rule that applies when a stopped broker is started. */
 const rule = (id: string, about: string, check: BrokerCheck, consequences?: readonly string[]): OrderRule => ({
   id,
   about,
@@ -60,13 +60,13 @@ function listsController({ controllerAddr = '' }: Settings, { site }: PlannedSta
   return entries.some((entry) => !ofOthers.has(entry));
 }
 
-export const startRules: readonly OrderRule[] = [
+export const brokerStartRules: readonly OrderRule[] = [
   rule(
     'mode-needs-release',
     'A 4.x broker starts with enableControllerMode.',
     ({ name, settings, target }) =>
       target.release === 'old' &&
-      isOn(settings.enableControllerMode) && {
+      isSettingTrue(settings.enableControllerMode) && {
         harm: t`${name} starts on 4.x, which ignores enableControllerMode, so no controller assigns its role.`,
         remedy: t`Add "upgrade" before this step.`,
       },
@@ -75,8 +75,8 @@ export const startRules: readonly OrderRule[] = [
     'two-modes',
     'A broker starts with both DLedger mode and controller mode.',
     ({ name, settings }) =>
-      isOn(settings.enableControllerMode) &&
-      isOn(settings.enableDLegerCommitLog) && {
+      isSettingTrue(settings.enableControllerMode) &&
+      isSettingTrue(settings.enableDLegerCommitLog) && {
         harm: t`${name} does not start with both enableDLegerCommitLog and enableControllerMode.`,
         remedy: t`Unset enableDLegerCommitLog before this step.`,
       },
@@ -130,7 +130,7 @@ export const startRules: readonly OrderRule[] = [
     'A broker with a fixed role starts as SLAVE with an id below 1.',
     ({ name, settings }) =>
       roleModeOf(settings) === 'fixed' &&
-      roleOf(settings) === 'SLAVE' &&
+      configuredBrokerRole(settings) === 'SLAVE' &&
       Number(settings.brokerId ?? 0) <= 0 && {
         harm: t`${name} does not start with brokerRole=SLAVE and brokerId=${settings.brokerId ?? 0}.`,
         remedy: t`Set enableControllerMode before they start, or keep brokerRole and brokerId.`,
@@ -140,7 +140,7 @@ export const startRules: readonly OrderRule[] = [
     'no-controller',
     'A broker starts in controller mode, and cannot reach a controller leader.',
     ({ name, settings }, { state, members }) => {
-      // A broker keeps asking, so the controllers may start in the same step.
+      // A broker keeps retrying to reach the controllers, so they may start in the same step.
       const hasLeader = state.canElect || members.some((other) => other.group === null && state.isController(other));
       if (roleModeOf(settings) !== 'elected' || (hasLeader && listsController(settings, state))) return false;
       return {
@@ -156,7 +156,7 @@ export const startRules: readonly OrderRule[] = [
     about: 'A server of 5.1.1 or later starts with the epochs or the controller data of an earlier release.',
     check(member, { state }) {
       const { hasOldRecords, target } = state.of(member);
-      if (!hasOldRecords || writesOldRecords(target)) return null;
+      if (!hasOldRecords || usesOldControllerFormat(target)) return null;
       return {
         harm: t`${member.name} cannot use the epochs or the controller data of a release before 5.1.1.`,
         remedy: t`Before this step, "clear" the store of a controller, and "delete" the epoch files of a broker.`,
@@ -198,7 +198,7 @@ export const startRules: readonly OrderRule[] = [
     'empty-master',
     'A broker becomes master with an empty store, although another replica has the log.',
     ({ name, group, store }, { state, number }, member) => {
-      if (store !== 'empty' || !takesOver(member, state)) return false;
+      if (store !== 'empty' || !becomesMasterOnStart(member, state)) return false;
       const { master } = state.group(group);
       // A slave with a fixed role never truncates its log, so it cannot follow an empty master.
       const owners = state.modeOf(member) === 'fixed' ? [master, ...state.site.replicas(group)] : [master];
@@ -218,7 +218,7 @@ export const startRules: readonly OrderRule[] = [
     ({ name, group }, { state, number }, member) => {
       const { master, lastAppend } = state.group(group);
       return (
-        takesOver(member, state) &&
+        becomesMasterOnStart(member, state) &&
         !state.isAligned(member) &&
         state.of(master).store !== 'empty' && {
           harm: t`${name} can become master here, and no step has shown that its log equals that of ${master.name}. The messages that it lacks are lost.`,
@@ -236,7 +236,7 @@ export const startRules: readonly OrderRule[] = [
     'moved-store',
     'A master starts with another folder for its store or commit log.',
     ({ name, group, settings, store }, { state }, member) => {
-      const isMaster = takesOver(member, state) || state.group(group).master === member;
+      const isMaster = becomesMasterOnStart(member, state) || state.group(group).master === member;
       const before = foldersOf(member, state.initialOf(member).settings);
       const now = foldersOf(member, settings);
       return (
@@ -254,7 +254,7 @@ export const startRules: readonly OrderRule[] = [
     'A broker becomes master without the topics of its group.',
     ({ name, hasTopics }, { state, number }, member) =>
       !hasTopics &&
-      takesOver(member, state) && {
+      becomesMasterOnStart(member, state) && {
         harm: t`${name} becomes master without your topics and consumer groups.`,
         remedy: t`Keep or copy config/topics.json and config/subscriptionGroup.json.`,
         proof: { condition: 'topics known', members: [member], step: number },
@@ -278,8 +278,9 @@ export const startRules: readonly OrderRule[] = [
     'asynchronous',
     'The master of a synchronous group starts without the settings that make it wait for a slave.',
     ({ name, settings, target }, { state }, member) => {
-      const missing = Object.keys(missingForSynchronous(state, member));
-      const canLead = roleModeOf(settings) === 'elected' ? !isOn(settings.asyncLearner) : isConfiguredMaster(settings);
+      const missing = Object.keys(missingSynchronousSettings(state, member));
+      const canLead =
+        roleModeOf(settings) === 'elected' ? !isSettingTrue(settings.asyncLearner) : isConfiguredMaster(settings);
       return (
         canLead &&
         missing.length > 0 &&

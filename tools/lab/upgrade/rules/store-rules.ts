@@ -3,10 +3,10 @@ import type { PlannedState } from '../state/planned-state.ts';
 import type { SiteMember } from '../site.ts';
 import type { StepContext } from '../state/step-context.ts';
 import type { OrderRule } from './order-rule.ts';
-import type { OrderMistake } from './warning.ts';
-import { removesLog, removes } from '../state/store-transitions.ts';
+import type { StepOrderMistake } from './warning.ts';
+import { removesLog, removesStoreFile } from '../state/store-transitions.ts';
 
-/** A group whose last complete log the step removes. */
+/** Returns the group whose last complete commit log this step removes, if any. */
 export function discardedGroup(step: StepContext): string | undefined {
   const { groups, members, state } = step;
   return groups.find((group) => {
@@ -17,18 +17,18 @@ export function discardedGroup(step: StepContext): string | undefined {
   });
 }
 
-export const storeInUse: OrderRule = {
+export const storeInUseRule: OrderRule = {
   id: 'store-in-use',
   about: 'The store of a running server is copied or changed.',
   check: (member, { state }) => (state.runs(member) ? inUse(member) : null),
 };
 
-const inUse = ({ name }: SiteMember): OrderMistake => ({
+const inUse = ({ name }: SiteMember): StepOrderMistake => ({
   harm: t`${name} is running and writes to its store, so the store or its copy is damaged.`,
   remedy: t`Stop ${name} before this step.`,
 });
 
-export const copySource: OrderRule = {
+export const copySourceRule: OrderRule = {
   id: 'copy-source',
   about: 'A log is copied from a running master, or from a backup that no step has made.',
   check(member, { effects, state, masters }) {
@@ -44,13 +44,13 @@ export const copySource: OrderRule = {
   },
 };
 
-export const unreadMessages: OrderRule = {
+export const unreadMessagesRule: OrderRule = {
   id: 'unread-messages',
   about: "A group's last complete log is deleted or retired before consumers have all its messages.",
   check(_, step) {
     const group = discardedGroup(step);
     const { state, members } = step;
-    const mistake = group === undefined ? null : undrained(group, state);
+    const mistake = group === undefined ? null : undrainedGroupMistake(group, state);
     if (group === undefined || mistake === null) return null;
     const { master } = state.group(group);
     const slave = state.site
@@ -66,7 +66,7 @@ export const unreadMessages: OrderRule = {
   },
 };
 
-export function undrained(group: string, state: PlannedState): OrderMistake | null {
+export function undrainedGroupMistake(group: string, state: PlannedState): StepOrderMistake | null {
   if (state.isDrained(group)) return null;
   const { shown, lastBacklog, lastServed, master } = state.group(group);
   const isPending = !shown.includes('nothing pending');
@@ -78,7 +78,7 @@ export function undrained(group: string, state: PlannedState): OrderMistake | nu
   };
 }
 
-export const epochsInUse: OrderRule = {
+export const epochsInUseRule: OrderRule = {
   id: 'epochs-in-use',
   about: 'A broker loses its epoch file, but keeps its log and stays in controller mode.',
   check(member, step) {
@@ -89,7 +89,7 @@ export const epochsInUse: OrderRule = {
       state.group(group).isRecorded &&
       state.modeOf(member) === 'elected' &&
       !state.of(member).hasOldRecords;
-    if (!needsEpochs || !removes(step, 'epochFileCheckpoint') || removesLog(step, member)) return null;
+    if (!needsEpochs || !removesStoreFile(step, 'epochFileCheckpoint') || removesLog(step, member)) return null;
     return {
       harm: t`Without its epochs, ${name} cannot tell where its log agrees with the other replicas, so the logs can diverge.`,
       remedy: t`Keep the epoch files, or unset enableControllerMode before this step.`,
@@ -97,14 +97,14 @@ export const epochsInUse: OrderRule = {
   },
 };
 
-export const consumerOffsets: OrderRule = {
+export const lostConsumerOffsetsRule: OrderRule = {
   id: 'no-offsets',
   about: 'A master loses its consumer offsets, but keeps its log.',
   consequences: [],
   check(member, step) {
     const isMaster = member.group !== null && step.state.group(member.group).master === member;
-    if (!isMaster || !removes(step, 'config/consumerOffset.json') || removesLog(step, member)) return null;
-    if (removes(step, 'config/topics.json')) return null;
+    if (!isMaster || !removesStoreFile(step, 'config/consumerOffset.json') || removesLog(step, member)) return null;
+    if (removesStoreFile(step, 'config/topics.json')) return null;
     return {
       harm: t`${member.name} loses the offsets of its consumer groups, so they repeat or skip messages.`,
       remedy: t`Keep config/consumerOffset.json.`,

@@ -1,4 +1,4 @@
-import { isOn } from '../../../base/input/settings-file.ts';
+import { isSettingTrue } from '../../../base/input/settings-file.ts';
 import { t } from '../../../base/text/language.ts';
 import type { Condition } from '../conditions/condition.ts';
 import type { PlannedState } from '../state/planned-state.ts';
@@ -27,7 +27,7 @@ const needingNoWrites: ReadonlySet<Condition> = new Set([
 const needingControllers: ReadonlySet<Condition> = new Set(['elected', 'master elected', 'in the SyncStateSet']);
 const needingProcess: ReadonlySet<Condition> = new Set(['serves', 'in the SyncStateSet', 'queues built']);
 
-export function endlessWait(conditions: readonly Condition[]): OrderRule {
+export function endlessWaitRule(conditions: readonly Condition[]): OrderRule {
   return {
     id: 'endless-wait',
     about: 'A step waits for, or requires, something that cannot be true at that point.',
@@ -59,7 +59,7 @@ interface Obstacle {
 function obstacleOn(member: SiteMember, condition: Condition, state: PlannedState): Obstacle | null {
   if (condition === 'stopped' && state.runs(member))
     return { reason: t`${member.name} is running`, remedy: t`Stop ${member.name} before this step.` };
-  if (condition === 'no learner' && isOn(state.of(member).settings.asyncLearner))
+  if (condition === 'no learner' && isSettingTrue(state.of(member).settings.asyncLearner))
     return { reason: t`${member.name} has asyncLearner=true`, remedy: t`Start a replica that is no learner first.` };
   if (needingProcess.has(condition) && !state.runs(member))
     return { reason: t`${member.name} is not running`, remedy: t`Start ${member.name} before this step.` };

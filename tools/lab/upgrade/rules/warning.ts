@@ -2,20 +2,26 @@ import type { Condition } from '../conditions/condition.ts';
 import type { SiteMember } from '../site.ts';
 
 /** What goes wrong at a step, and how a rehearsal shows it. */
-export interface OrderMistake {
+export interface StepOrderMistake {
   readonly harm: string;
   readonly remedy: string;
-  /** The circumstance that a rehearsal brings about before a step, because the plan does not exclude it. */
+  /**
+   * The situation that a rehearsal creates before the numbered step to demonstrate the harm, because the plan does not
+   * guard against it.
+   */
   readonly provocation?: {
     readonly kind: 'late message' | 'slow consumer';
     readonly group: string;
     readonly step: number;
   };
-  /** The harm is certain if this condition does not hold before that step, which may be the one after the last. */
+  /**
+   * A condition that proves the harm if it does not hold before the numbered step. The number may be one past the last
+   * step, which means the end of the plan.
+   */
   readonly proof?: { readonly condition: Condition; readonly members: readonly SiteMember[]; readonly step: number };
 }
 
-export interface PlanWarning extends OrderMistake {
+export interface PlanWarning extends StepOrderMistake {
   readonly rule: string;
   /** The file and line of the step. */
   readonly place: () => string;

@@ -1,12 +1,13 @@
-// Each release has its own conf folder, but a process of the lab keeps one home. This file swaps plain_acl.yml in it.
+// On a real host, each release has its own conf folder, but a lab process keeps a single home folder. This module
+// imitates the two folders by swapping plain_acl.yml when the release changes.
 import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { isSeq, parseDocument, Scalar } from 'yaml';
 import { errorText } from '../../../../reference-impl/base/errors.ts';
 import { type BaseClientOptions, createOperator } from '../../../../reference-impl/client/operator.ts';
 import type { Account } from '../../../../reference-impl/remoting/types.ts';
-import { labUser, newAccount, signingAs } from '../../access/account.ts';
-import { secretFile } from '../../access/home-files.ts';
+import { labUser, newAccount, clientOptionsForAccount } from '../../access/account.ts';
+import { secretFileOptions } from '../../access/home-files.ts';
 import type { PreparedProcess } from '../../cluster/prepared-process.ts';
 import type { Target } from '../../targets/target.ts';
 
@@ -19,13 +20,16 @@ interface Broker {
 /** The plain_acl.yml of each broker on both releases. */
 export class AccountFiles {
   /**
-   * The file of the release that a broker is not set up to run. Absent while both are equal, as the preparation leaves
-   * them.
+   * For each broker, the content of plain_acl.yml in the release that it is not set up to run. There is no entry while
+   * both files are equal, as they are after the upgrade's preparation.
    */
   readonly #inactive = new Map<Broker, string>();
   #added: Account | null = null;
 
-  /** Adds an account to the file that the broker reads now, as an operator does for a client without one. */
+  /**
+   * Adds an account to the ACL file that the broker currently reads, as an operator would for a client that has no
+   * account.
+   */
   addAccount(member: Broker): string {
     const text = read(member);
     if (text === null) return `${member.name} has no plain_acl.yml`;
@@ -51,10 +55,13 @@ export class AccountFiles {
     write(member, entering);
   }
 
-  /** Why the broker refuses the added account, or the lab's own if none was added. Null if it accepts it. */
+  /**
+   * Returns the reason why the broker refuses the added account, or the lab's account if none was added. Returns null
+   * if the broker accepts it.
+   */
   async refusalBy({ name, address }: Broker, client: BaseClientOptions): Promise<string | null> {
     const account = this.#added ?? client.account ?? null;
-    await using operator = createOperator({ ...client, ...signingAs(account) });
+    await using operator = createOperator({ ...client, ...clientOptionsForAccount(account) });
     return await operator.config('broker', address).then(
       () => null,
       (thrown: unknown) => `${name} refuses the account ${account?.accessKey}: ${errorText(thrown)}`,
@@ -70,14 +77,20 @@ function read(member: Broker): string | null {
   return existsSync(fileOf(member)) ? readFileSync(fileOf(member), 'utf8') : null;
 }
 
-/** A running broker reloads the file when it changes, so it must never see a part of it. */
+/**
+ * Replaces the broker's ACL file atomically, because a running broker reloads the file when it changes and must never
+ * see a partial one.
+ */
 function write(member: Broker, text: string): void {
   const file = fileOf(member);
-  writeFileSync(`${file}.new`, text, secretFile);
+  writeFileSync(`${file}.new`, text, secretFileOptions);
   renameSync(`${file}.new`, file);
 }
 
-/** The failsafe schema keeps every scalar as written. */
+/**
+ * Adds an account to an ACL file. The file is parsed with YAML's failsafe schema, so that its other values stay as
+ * written.
+ */
 function withAccount(text: string, { accessKey, secretKey }: Account): string {
   const document = parseDocument(text, { schema: 'failsafe' });
   const quoted = Object.assign(new Scalar(secretKey), { type: Scalar.QUOTE_DOUBLE });

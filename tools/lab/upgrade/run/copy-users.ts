@@ -1,4 +1,5 @@
-// The requests of `mqadmin copyUser` and `copyAcl`, from a group's master to another of its brokers.
+// Copies users and ACL rules from a group's master to another of its brokers, with the requests of `mqadmin copyUser`
+// and `copyAcl`.
 import type { Site, SiteMember } from '../site.ts';
 
 export async function copyUsers(site: Site, { address, group }: SiteMember): Promise<number> {
@@ -10,7 +11,7 @@ export async function copyUsers(site: Site, { address, group }: SiteMember): Pro
   return users.length;
 }
 
-export async function copyRules(site: Site, { address, group }: SiteMember): Promise<number> {
+export async function copyAclRules(site: Site, { address, group }: SiteMember): Promise<number> {
   const { operator } = site;
   const acls = await operator.acls((await site.servingMaster(group!)).address);
   for (const acl of acls)

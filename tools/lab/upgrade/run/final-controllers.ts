@@ -4,8 +4,8 @@ interface Controller {
 }
 
 /**
- * One server for each address that a controller has after the upgrade. An embedded and a standalone controller can
- * share an address, and an added controller replaces the running one that has its Raft id.
+ * Returns the controllers that exist after the upgrade, one for each address. An embedded and a standalone controller
+ * can share an address, and an added controller replaces the running one that has its Raft id.
  */
 export function finalControllers<C extends Controller>(all: readonly C[], idOf: (controller: C) => string): C[] {
   const isReplaced = (old: C) =>

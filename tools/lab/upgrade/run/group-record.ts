@@ -2,12 +2,12 @@
 
 import { ConditionFailure } from '../../../base/errors.ts';
 import { type Deadline, until } from '../../../base/waiting/until.ts';
-import { isTriggered, type TaskTrigger } from '../script/rollback-task.ts';
+import { isTriggered, type RollbackTaskTrigger } from '../script/rollback-task.ts';
 import { isRunning, type Site, type SiteMember } from '../site.ts';
 
 export async function isTaskNeeded(
   site: Site,
-  trigger: TaskTrigger | null,
+  trigger: RollbackTaskTrigger | null,
   { group, name }: SiteMember,
   deadline: Deadline,
 ): Promise<boolean> {

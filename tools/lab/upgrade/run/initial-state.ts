@@ -9,7 +9,9 @@ const setupOf = ({ prepared: { target, config } }: SiteMember): Setup => ({ targ
 /** The releases and settings of the servers that ran before an upgrade, to which its rollback must return. */
 export class InitialState {
   readonly #initial: ReadonlyMap<SiteMember, Setup>;
-  /** What each process was started with. A restored file has no effect until the next start. */
+  /**
+   * The release and settings that each process was started with. A restored file has no effect until the next start.
+   */
   readonly #loaded: Map<SiteMember, Setup>;
 
   constructor(members: readonly SiteMember[]) {
@@ -17,7 +19,10 @@ export class InitialState {
     this.#loaded = new Map(this.#initial);
   }
 
-  /** Records that a running process has taken over the settings in which its file differs from `before`. */
+  /**
+   * Records that a running process has applied, without a restart, the settings in which its file differs from
+   * `before`.
+   */
   recordLiveChange(member: SiteMember, before: Settings): void {
     const loaded = this.#loaded.get(member);
     const { config } = member.prepared;
@@ -39,7 +44,7 @@ export class InitialState {
       const other = [inFiles, loaded].find(({ target }) => target.name !== initial.target.name);
       const keys = new Set([
         ...changedKeys(initial.config, inFiles.config),
-        // Plans change the permission in the running broker too.
+        // Ignore `brokerPermission` in the loaded settings, because plans also change it in the running broker.
         ...changedKeys(initial.config, loaded.config).filter((key) => key !== 'brokerPermission'),
       ]);
       return [
@@ -50,10 +55,10 @@ export class InitialState {
   }
 }
 
-/** `allow writes` leaves the default permission in the file. */
-export const liveDefaults: Settings = { brokerPermission: 6 };
+/** Values that count as equal to an absent key. `allow writes` leaves the default permission written in the file. */
+export const absentKeyDefaults: Settings = { brokerPermission: 6 };
 
 function changedKeys(before: Settings, after: Settings): string[] {
-  const valueIn = (settings: Settings, key: string) => String(settings[key] ?? liveDefaults[key]).trim();
+  const valueIn = (settings: Settings, key: string) => String(settings[key] ?? absentKeyDefaults[key]).trim();
   return Object.keys({ ...before, ...after }).filter((key) => valueIn(before, key) !== valueIn(after, key));
 }

@@ -21,7 +21,7 @@ export type PlanEvent = { readonly atMs: number; readonly number: number; readon
   | { readonly kind: 'progress'; readonly text: string }
   | { readonly kind: 'step held' | 'rollback held'; readonly ms: number }
   | { readonly kind: 'step failed' | 'rollback failed'; readonly ms: number; readonly reason: string }
-  /** The lab has brought about the circumstance of a warning. */
+  /** The lab has deliberately created the situation that a warning describes. */
   | { readonly kind: 'provoked'; readonly text: string }
   /** The step would cause damage and was not run. */
   | { readonly kind: 'stopped before harm'; readonly reason: string }
@@ -30,8 +30,8 @@ export type PlanEvent = { readonly atMs: number; readonly number: number; readon
 );
 
 /**
- * `held`: the step ran and its postconditions hold. `refused`: it was not run, because of possible damage or an unmet
- * precondition.
+ * The result of one step. The outcome `held` means that the step ran and its postconditions hold. `refused` means that
+ * it was not run, because of possible damage or an unmet precondition.
  */
 export interface PlanStepResult {
   readonly step: ScriptStep;
@@ -47,7 +47,7 @@ export interface PlanStepResult {
 }
 
 export interface PlanResult {
-  /** `stopped`: `mayGoOn` or `upTo` ended the run between two steps. */
+  /** How the run ended. `stopped` means that the option `mayGoOn` or `upTo` ended it between two steps. */
   readonly outcome: 'completed' | 'stopped' | 'refused' | 'failed';
   readonly steps: readonly PlanStepResult[];
   /** The damage that the run demonstrated. */

@@ -8,24 +8,24 @@ import { t } from '../../../base/text/language.ts';
 import type { Deadline } from '../../../base/waiting/until.ts';
 import type { PlanAction } from '../action.ts';
 import type { Condition } from '../conditions/condition.ts';
-import { distinct } from '../instructions/instruction.ts';
-import { type WriteGap, writeGaps } from '../load/write-gaps.ts';
+import { distinctByJson } from '../instructions/instruction.ts';
+import { type WriteGap, findWriteGaps } from '../load/write-gaps.ts';
 import { demonstratesHarm } from '../plan-file.ts';
 import type { PlanEvent, PlanResult, PlanStepResult } from './plan-result.ts';
 import type { PlanHarm, UpgradePlan } from '../plan.ts';
 import type { PlanWarning } from '../rules/warning.ts';
-import { provoke } from '../rules/provocation.ts';
-import { downtimes, type Load } from '../load/load.ts';
+import { provokeWarnedHarm } from '../rules/provocation.ts';
+import { longestDowntimes, type Load } from '../load/load.ts';
 import { checkCondition } from '../conditions/conditions.ts';
 import type { ConditionContext } from '../conditions/condition-context.ts';
-import { refusedOnPurpose, type StepTime } from '../script/planned-stops.ts';
-import { mastersOf, scriptOf } from '../script/script.ts';
-import type { Masters, ScriptStep } from '../script/script-step.ts';
+import { countPlannedRefusals, type StepTime } from '../script/planned-stops.ts';
+import { findInitialMasters, expandPlanToScript } from '../script/script.ts';
+import type { InitialMasters, ScriptStep } from '../script/script-step.ts';
 import { InitialState } from './initial-state.ts';
 import { isRunning, type Site, type SiteMember, groupsOf } from '../site.ts';
 import { offsetsCopyPeriodMs } from '../conditions/slave-conditions.ts';
 import { convertStores } from '../stores/store-conversion.ts';
-import { untilHolds } from '../conditions/until-holds.ts';
+import { waitUntilConditionHolds } from '../conditions/until-holds.ts';
 import { isTaskNeeded } from './group-record.ts';
 import { inTaskOrder, type RollbackTask, type ScriptRollback } from '../script/rollback-task.ts';
 import { actionText, effectsOf, verbs } from '../verbs/verbs.ts';
@@ -40,7 +40,10 @@ export interface PlanRunnerOptions {
   readonly mayGoOn?: (step: ScriptStep) => Promise<boolean>;
   /** Also runs harmful steps and steps with unmet preconditions, so that the damage can be measured. */
   readonly showTheLoss?: boolean;
-  /** Brings about the harm of each warning, and stops once it is certain. A scenario stages its own circumstances. */
+  /**
+   * If true, the runner deliberately provokes the harm that each warning predicts, and stops once that harm is certain.
+   * A scenario normally sets up its own conditions instead.
+   */
   readonly provokes?: boolean;
 }
 
@@ -51,14 +54,20 @@ interface Objection {
 
 /** A grace period for preconditions, because the effect of an earlier step may still be propagating. */
 const preconditionMs = 2_000;
-/** The longest wait in a step with a warning, where a failure is expected. Brokers register every 30 s. */
-const doomedWaitMs = 45_000;
+/**
+ * The maximum time to wait for a condition in a step that has a warning, and is therefore expected to fail. Brokers
+ * register every 30 s.
+ */
+const warnedStepWaitMaxMs = 45_000;
 
-/** Runs an upgrade plan step by step on a running site, and rolls it back. The site's owner stops the processes. */
+/**
+ * Runs an upgrade plan step by step on a running site, and can roll it back. Stopping the processes afterwards is left
+ * to the site's owner.
+ */
 export class PlanRunner {
   readonly script: readonly ScriptStep[];
   /** The master of each group before the upgrade. */
-  readonly masters: Masters;
+  readonly masters: InitialMasters;
   /** Configuration of each member before the upgrade. */
   readonly originally: ReadonlyMap<SiteMember, Settings>;
   readonly #options: PlanRunnerOptions;
@@ -72,19 +81,19 @@ export class PlanRunner {
   readonly #rollbackTimes: StepTime[] = [];
   #startedMs = 0;
 
-  private constructor(options: PlanRunnerOptions, masters: Masters) {
+  private constructor(options: PlanRunnerOptions, masters: InitialMasters) {
     this.#options = options;
     this.masters = masters;
     this.#initial = new InitialState(options.site.members);
     this.originally = new Map(options.site.members.map((member) => [member, member.prepared.config]));
-    this.script = scriptOf(options.plan, options.site, masters);
+    this.script = expandPlanToScript(options.plan, options.site, masters);
     this.#warnings =
       options.provokes && !demonstratesHarm(options.plan) ? this.script.flatMap(({ warnings = [] }) => warnings) : [];
   }
 
   /** Finds the masters and expands the plan for the site. Throws `SetupError` if the plan does not fit it. */
   static async prepare(options: PlanRunnerOptions): Promise<PlanRunner> {
-    return new PlanRunner(options, await mastersOf(options.site));
+    return new PlanRunner(options, await findInitialMasters(options.site));
   }
 
   /**
@@ -131,22 +140,25 @@ export class PlanRunner {
 
   /** The periods of the rollback in which a group acknowledged nothing. */
   get rollbackGaps(): WriteGap[] {
-    return writeGaps(this.#options.load.attempts, this.#rollbackTimes);
+    return findWriteGaps(this.#options.load.attempts, this.#rollbackTimes);
   }
 
   async #provoke({ number }: ScriptStep): Promise<void> {
     const { site, load, deadlines } = this.#options;
-    for (const provocation of distinct(this.#warnings.flatMap((warning) => warning.provocation ?? [])))
+    for (const provocation of distinctByJson(this.#warnings.flatMap((warning) => warning.provocation ?? [])))
       if (provocation.step === number)
-        this.#emit({ kind: 'provoked', number, text: await provoke(provocation, site, load, deadlines) });
+        this.#emit({ kind: 'provoked', number, text: await provokeWarnedHarm(provocation, site, load, deadlines) });
   }
 
-  /** The first harm of a warning that the cluster's state makes certain before the step with this number. */
+  /**
+   * Returns the first harm predicted by a warning that the cluster's current state makes certain before the step with
+   * this number, or null.
+   */
   async #certainHarm(step: ScriptStep, number: number): Promise<Objection | null> {
     for (const { proof, harm: what } of this.#warnings) {
       if (proof?.step !== number) continue;
       const { members, condition: unless } = proof;
-      const reason = await this.#whyNot({ ...step, members, groups: groupsOf(members) }, unless);
+      const reason = await this.#whyConditionFails({ ...step, members, groups: groupsOf(members) }, unless);
       if (reason !== null)
         return { harm: { unless, what, counted: 'acknowledged messages' }, reason: `${what} ${reason}` };
     }
@@ -281,7 +293,8 @@ export class PlanRunner {
       if (text) report(text);
     }
     for (const [broker, before] of files) this.#initial.recordLiveChange(broker, before);
-    if (effects.waits === 'checks condition') report(await this.#waitFor(step, effects.condition!, this.#atOnce));
+    if (effects.waits === 'checks condition')
+      report(await this.#waitFor(step, effects.condition!, this.#preconditionDeadline));
     if (effects.waits === 'until condition') await this.#await(step, effects.condition!, seen);
   }
 
@@ -289,12 +302,15 @@ export class PlanRunner {
     const extraMs = condition === 'offsets copied' ? offsetsCopyPeriodMs(step.members) : 0;
     const isDoomed =
       step.warnings?.some((warning) => this.#warnings.includes(warning)) && this.#rollbackTimes.length === 0;
-    const deadlineMs = Math.min(this.#options.deadlines.online, isDoomed ? doomedWaitMs : Infinity) + extraMs;
+    const deadlineMs = Math.min(this.#options.deadlines.online, isDoomed ? warnedStepWaitMaxMs : Infinity) + extraMs;
     this.#report(step, seen, await this.#waitFor(step, condition, { deadlineMs }));
   }
 
-  /** The deadline for a condition that must already hold. A poll that times out does not count against it. */
-  get #atOnce(): Deadline {
+  /**
+   * The short deadline for a condition that should already hold. A longer deadline applies if no poll has returned by
+   * then.
+   */
+  get #preconditionDeadline(): Deadline {
     return { deadlineMs: preconditionMs, unseenDeadlineMs: this.#options.deadlines.online };
   }
 
@@ -312,7 +328,7 @@ export class PlanRunner {
         if (process.unexpectedExit) throw process.unexpectedExit;
       return await checkCondition(condition, context);
     };
-    return `${condition}: ${await untilHolds(condition, poll, deadline)}`;
+    return `${condition}: ${await waitUntilConditionHolds(condition, poll, deadline)}`;
   }
 
   /** The step's unmet precondition or the damage that it would cause. Null if the step is safe. */
@@ -320,13 +336,14 @@ export class PlanRunner {
     const certain = await this.#certainHarm(step, step.number);
     if (certain !== null) return certain;
     for (const unless of step.before) {
-      const reason = await this.#whyNot(step, unless);
+      const reason = await this.#whyConditionFails(step, unless);
       const what = `Step ${step.number} was run although its preconditions were not met.`;
       if (reason !== null) return { harm: { unless, what, counted: 'nothing' }, reason };
     }
     const { harm } = step;
     // An inconclusive check also refuses the step, because it must be known to be harmless.
-    const reason = harm === null ? null : await this.#whyNot(step, harm.unless, [ConditionFailure, Inconclusive]);
+    const reason =
+      harm === null ? null : await this.#whyConditionFails(step, harm.unless, [ConditionFailure, Inconclusive]);
     return harm === null || reason === null ? null : { harm, reason: `${harm.what} ${reason}` };
   }
 
@@ -339,13 +356,13 @@ export class PlanRunner {
     return null;
   }
 
-  async #whyNot(
+  async #whyConditionFails(
     step: ScriptStep,
     condition: Condition,
     refusals: readonly (typeof ConditionFailure | typeof Inconclusive)[] = [ConditionFailure],
   ): Promise<string | null> {
     try {
-      await this.#waitFor(step, condition, this.#atOnce);
+      await this.#waitFor(step, condition, this.#preconditionDeadline);
       return null;
     } catch (thrown) {
       if (refusals.some((kind) => thrown instanceof kind)) return errorText(thrown);
@@ -358,13 +375,13 @@ export class PlanRunner {
     const steps = [...this.#results];
     return {
       outcome,
-      refusedOnPurpose: refusedOnPurpose(load.attempts, this.#times, this.masters),
+      refusedOnPurpose: countPlannedRefusals(load.attempts, this.#times, this.masters),
       steps,
       harms: [...this.#harms],
-      gaps: writeGaps(load.attempts, this.#times),
+      gaps: findWriteGaps(load.attempts, this.#times),
       // The last step of a completed plan may have retired its group. After an incomplete run, a group may still be
       // down.
-      downtimes: downtimes(
+      downtimes: longestDowntimes(
         load.attempts,
         this.#startedMs,
         Date.now(),

@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { Cluster } from '../../cluster/cluster.ts';
 import type { ClusterOptions } from '../../cluster/cluster-setup.ts';
-import { addressOf, assertAbility, type PlannedServer } from '../../cluster/plan-servers.ts';
+import { plannedAddress, assertTargetAbility, type PlannedServer } from '../../cluster/plan-servers.ts';
 import type { Targets } from '../../targets/targets.ts';
 import type { Target } from '../../targets/target.ts';
 import type { Settings } from '../../../base/input/settings-file.ts';
@@ -14,12 +14,15 @@ import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
 const clusterName = 'switchlab';
 const firstController = 'controller-0';
 /** The name suffix of a new group that runs next to an old one. */
-const joiningMark = '-new';
+const joiningGroupSuffix = '-new';
 const joiningReplicas = 2;
 
 export interface SiteShape {
   readonly namesrvs: number;
-  /** Standalone or embedded in NameServers, depending on the plan. Includes the controllers that join later. */
+  /**
+   * The number of controllers, including those that join later. They are standalone or embedded in NameServers,
+   * depending on the plan.
+   */
   readonly controllers: number;
   readonly groups: number;
   readonly replicas: number;
@@ -52,14 +55,14 @@ export async function startClusterSite(options: ClusterSiteOptions): Promise<Clu
 /** Plans the site and writes its files; starts nothing. */
 export async function prepareClusterSite(wanted: ClusterSiteOptions): Promise<ClusterSite> {
   const { plan, shape, from, to, cluster: options } = wanted;
-  // Plan for the final release. Keys that only the new release knows are in the files from the start, and the old
-  // release ignores them.
+  // Lay out the cluster for the final release. Keys that only the new release knows are then in the files from the
+  // start, and the old release ignores them.
   const targets = upgradeTargets(from, to);
   const cluster = await Cluster.prepare(topologyOf(plan, shape), { ...options, targets, mayEnter: true });
   await using resources = new AsyncDisposableStack();
   resources.use(cluster);
   const planned = cluster.plan.processes.map(({ servers }) => memberOf(cluster, servers, plan));
-  const placed = plan.start.controllersMove ? withSecondPlaces(planned) : planned;
+  const placed = plan.start.controllersMove ? withMovableControllers(planned) : planned;
   const members = plan.start.defaultControllerFolder ? placed.map(inDefaultFolder) : placed;
   for (const { prepared } of members) resources.use(prepared);
   for (const member of members) assertSupported(member, wanted);
@@ -67,7 +70,8 @@ export async function prepareClusterSite(wanted: ClusterSiteOptions): Promise<Cl
     const begins = plan.start[member.role] === 'from' && member.replaces === null;
     member.prepared.reconfigure({ target: begins ? from : to });
   }
-  if (plan.start.controllersJoin) knowOnly(members, members.find(({ role }) => role === 'controller')!);
+  if (plan.start.controllersJoin)
+    configureSingleController(members, members.find(({ role }) => role === 'controller')!);
   const site = resources.use(
     new Site({
       members,
@@ -90,15 +94,15 @@ export function upgradeTargets(from: Target, to: Target): Targets {
 }
 
 function assertSupported({ role, replaces }: SiteMember, { plan: { start }, from, to }: ClusterSiteOptions): void {
-  assertAbility(to, role);
-  if (role === 'controller' && start.controllersMove) assertAbility(to, 'controller-in-namesrv');
+  assertTargetAbility(to, role);
+  if (role === 'controller' && start.controllersMove) assertTargetAbility(to, 'controller-in-namesrv');
   if (start[role] !== 'from' || replaces !== null) return;
-  assertAbility(from, role);
-  if (role === 'broker') assertAbility(from, start.roles === 'elected' ? 'elected-roles' : 'fixed-roles');
+  assertTargetAbility(from, role);
+  if (role === 'broker') assertTargetAbility(from, start.roles === 'elected' ? 'elected-roles' : 'fixed-roles');
 }
 
 /** Prepares each controller to run either embedded in a NameServer or standalone, with the same address and store. */
-function withSecondPlaces(members: readonly SiteMember[]): SiteMember[] {
+function withMovableControllers(members: readonly SiteMember[]): SiteMember[] {
   const namesrvs = members.filter(({ role }) => role === 'namesrv');
   const apart = members.filter(({ role }) => role === 'controller');
   const leaving = namesrvs.filter(({ controllerAddress }) => controllerAddress !== null);
@@ -121,7 +125,7 @@ function inDefaultFolder(member: SiteMember): SiteMember {
 }
 
 /** Configures the brokers with only this controller, and the controller as a group of one. */
-function knowOnly(members: readonly SiteMember[], controller: SiteMember): void {
+function configureSingleController(members: readonly SiteMember[], controller: SiteMember): void {
   const peers = `n0-${controller.address}`;
   controller.prepared.reconfigure({ config: { ...controller.prepared.config, controllerDLegerPeers: peers } });
   for (const { role, prepared } of members)
@@ -145,7 +149,7 @@ function topologyOf({ start }: UpgradePlan, shape: SiteShape): Topology {
         brokerGroup(groupName(i), start.roles, shape.replicas + Number(start.replicasJoin), config),
       ),
       ...repeat(start.groupsJoin ? shape.groups : 0, (i) =>
-        brokerGroup(groupName(i) + joiningMark, 'elected', joiningReplicas),
+        brokerGroup(groupName(i) + joiningGroupSuffix, 'elected', joiningReplicas),
       ),
     ],
   };
@@ -167,7 +171,7 @@ function memberOf(cluster: Cluster, servers: readonly PlannedServer[], { start }
   const { storePathRootDir, controllerStorePath } = prepared.config;
   const store = main.role === 'broker' ? storePathRootDir : controllerStorePath;
   const group = main.member?.group.group ?? null;
-  const replaces = group?.endsWith(joiningMark) ? group.slice(0, -joiningMark.length) : null;
+  const replaces = group?.endsWith(joiningGroupSuffix) ? group.slice(0, -joiningGroupSuffix.length) : null;
   return {
     name: main.name,
     role: main.role,
@@ -178,15 +182,15 @@ function memberOf(cluster: Cluster, servers: readonly PlannedServer[], { start }
       (start.replicasJoin && group !== null && cluster.replicas(group).at(-1) === main) ||
       (main.role === 'controller' &&
         (start.controller === 'joins' || (start.controllersJoin && main.name !== firstController))),
-    address: addressOf(main),
-    controllerAddress: controller === undefined ? null : addressOf(controller),
+    address: plannedAddress(main),
+    controllerAddress: controller === undefined ? null : plannedAddress(controller),
     storeFolder: store === undefined ? null : String(store),
     prepared,
     labels: {},
   };
 }
 
-/** `broker-a`, `broker-b` … */
+/** Returns the name of the group with this index: `broker-a`, `broker-b` and so on. */
 function groupName(i: number): string {
   return `broker-${String.fromCharCode('a'.charCodeAt(0) + i)}`;
 }

@@ -1,10 +1,10 @@
-// The words in which a scenario spells out a plan. Each phrase runs the plan's next steps, and is rejected if those do
-// something else. The scenario therefore tests the plan that operators get, apart from its workarounds, and cannot
-// describe it wrongly.
+// The phrases with which a scenario describes the steps of a plan. Each phrase runs the plan's next steps, and is
+// rejected if those do something else. The scenario therefore tests the plan that operators get, apart from its
+// workarounds, and cannot describe it wrongly.
 import { isDeepStrictEqual } from 'node:util';
 import { ScenarioError } from '../../../base/errors.ts';
 import type { Condition } from '../conditions/condition.ts';
-import type { Masters, ScriptStep } from '../script/script-step.ts';
+import type { InitialMasters, ScriptStep } from '../script/script-step.ts';
 import type { Effects } from '../effects.ts';
 import { actionText } from '../verbs/verbs.ts';
 
@@ -25,8 +25,11 @@ const has =
 const waitsUntil = (condition: Condition) => has({ waits: 'until condition', condition });
 const allowsWrites: ActionTest = ({ writes, setKeys }) => writes === 'allows' || setKeys?.brokerPermission === 6;
 
-/** What "the operator" does. The master is the broker that had this role before the upgrade. */
-export const upgradeActions = {
+/**
+ * The phrases that follow "the operator" in a scenario, each with the plan steps that it matches. "The master" is the
+ * broker that had this role before the upgrade.
+ */
+export const upgradeActionPhrases = {
   'forbids writes to the group': {
     does: has({ writes: 'forbids' }),
     includes: [has({ appends: 'freezes' }), waitsUntil('not written')],
@@ -61,7 +64,7 @@ export const upgradeActions = {
 } as const satisfies Record<string, ActionPhrase>;
 
 /** The postconditions of a plan's step that a scenario can state. */
-export const upgradeOutcomes = {
+export const upgradeOutcomePhrases = {
   'the stores have equal commit logs': { condition: 'aligned', on: 'slaves' },
   'the upgraded master is elected': { condition: 'elected', on: 'master' },
   'an upgraded slave is elected': { condition: 'elected', on: 'slaves' },
@@ -71,20 +74,25 @@ export const upgradeOutcomes = {
   'every upgraded replica refuses to start': { condition: 'does not serve', on: 'replicas' },
 } as const satisfies Record<string, { condition: Condition; on: Replicas }>;
 
-export type UpgradeAction = keyof typeof upgradeActions;
-export type UpgradeOutcome = keyof typeof upgradeOutcomes;
+export type UpgradeActionPhrase = keyof typeof upgradeActionPhrases;
+export type UpgradeOutcomePhrase = keyof typeof upgradeOutcomePhrases;
 
 /**
- * The last of the steps that a phrase stands for. Throws `ScenarioError` if the plan continues differently.
+ * Returns the last of the upcoming plan steps that a phrase covers. Throws `ScenarioError` if the plan continues
+ * differently.
  * @param left the steps that have not run yet
  */
-export function lastStepOf(phrase: UpgradeAction, left: readonly ScriptStep[], masters: Masters): ScriptStep {
-  const last = stepsOf(upgradeActions[phrase], left, masters).at(-1);
+export function lastStepForPhrase(
+  phrase: UpgradeActionPhrase,
+  left: readonly ScriptStep[],
+  masters: InitialMasters,
+): ScriptStep {
+  const last = stepsOf(upgradeActionPhrases[phrase], left, masters).at(-1);
   if (last !== undefined) return last;
   const [next] = left;
   if (next === undefined) throw new ScenarioError('The plan has no step left. Remove this step.');
   const [fitting] =
-    Object.entries(upgradeActions).find(([, candidate]) => stepsOf(candidate, left, masters).length > 0) ?? [];
+    Object.entries(upgradeActionPhrases).find(([, candidate]) => stepsOf(candidate, left, masters).length > 0) ?? [];
   const remedy = fitting === undefined ? `the plan is run up to step ${next.number}` : `the operator ${fitting}`;
   throw new ScenarioError(
     `The plan continues with step ${next.number} (${actionText(next.action)}). Write "${remedy}" here, or use another plan.`,
@@ -92,8 +100,12 @@ export function lastStepOf(phrase: UpgradeAction, left: readonly ScriptStep[], m
 }
 
 /** The postcondition of `step` that a phrase states. Throws `ScenarioError` if the step has no such postcondition. */
-export function conditionOf(phrase: UpgradeOutcome, step: ScriptStep, masters: Masters): Condition {
-  const { condition, on } = upgradeOutcomes[phrase];
+export function postconditionForPhrase(
+  phrase: UpgradeOutcomePhrase,
+  step: ScriptStep,
+  masters: InitialMasters,
+): Condition {
+  const { condition, on } = upgradeOutcomePhrases[phrase];
   if (step.after.includes(condition) && replicasOf(step, masters) === on) return condition;
   throw new ScenarioError(
     `The plan does not check this after step ${step.number} (${actionText(step.action)}). ` +
@@ -101,7 +113,7 @@ export function conditionOf(phrase: UpgradeOutcome, step: ScriptStep, masters: M
   );
 }
 
-function stepsOf({ does, includes = [], on }: ActionPhrase, left: readonly ScriptStep[], masters: Masters) {
+function stepsOf({ does, includes = [], on }: ActionPhrase, left: readonly ScriptStep[], masters: InitialMasters) {
   const belongs = (step: ScriptStep) =>
     [does, ...includes].some((test) => test(step.effects)) && (on === undefined || replicasOf(step, masters) === on);
   const end = left.findIndex((step) => !belongs(step));
@@ -109,7 +121,7 @@ function stepsOf({ does, includes = [], on }: ActionPhrase, left: readonly Scrip
   return leading.some(({ effects }) => does(effects)) ? leading : [];
 }
 
-function replicasOf({ members }: ScriptStep, masters: Masters): Replicas | null {
+function replicasOf({ members }: ScriptStep, masters: InitialMasters): Replicas | null {
   if (members.some(({ group }) => group === null)) return null;
   const slaves = members.filter((member) => masters.get(member.group!) !== member).length;
   if (slaves === 0) return 'master';

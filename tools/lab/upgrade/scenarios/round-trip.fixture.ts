@@ -12,7 +12,7 @@ import { UpgradeLoad } from '../load/upgrade-load.ts';
 import type { UpgradePlan } from '../plan-file.ts';
 import { PlanRunner } from '../run/plan-runner.ts';
 import type { PlanEvent } from '../run/plan-result.ts';
-import { isRunning, processOf, roleModeOf, type Site, type SiteMember, nextMaster } from '../site.ts';
+import { isRunning, processOf, roleModeOf, type Site, type SiteMember, awaitGroupMaster } from '../site.ts';
 import { randomBytes } from 'node:crypto';
 import { createProducer } from '../../../../reference-impl/client/producer.ts';
 import { epochFiles } from '../stores/stores.ts';
@@ -89,7 +89,7 @@ async function masterEpochOf(site: Site, { start }: UpgradePlan): Promise<number
 
 /** Kills the master and starts it again. With fixed roles, no other replica takes over. */
 async function failOver(site: Site, group: string): Promise<void> {
-  const master = await nextMaster(site, group, deadline);
+  const master = await awaitGroupMaster(site, group, deadline);
   await awaitCondition('topics known', site, [group], profile);
   await processOf(master).kill();
   const isAnother = (now: SiteMember) => now !== master;
@@ -122,7 +122,7 @@ async function awaitEqualLogs(site: Site, group: string): Promise<void> {
 
 /** A broker deletes nothing in its first minute, so the files are deleted for it while it is stopped. */
 async function expireMessages(site: Site, group: string): Promise<void> {
-  const master = await nextMaster(site, group, deadline);
+  const master = await awaitGroupMaster(site, group, deadline);
   const replicas = [...site.replicas(group).filter((replica) => isRunning(replica) && replica !== master), master];
   await fillLogFile(site, master);
   await awaitEqualLogs(site, group);

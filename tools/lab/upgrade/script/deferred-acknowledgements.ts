@@ -5,7 +5,7 @@ export interface ConditionsAfterStep {
   readonly after: readonly Condition[];
   /** The group that the step applies to, or null if it applies to several. */
   readonly group: string | null;
-  /** At this point, too few replicas are running for the master to acknowledge a message. */
+  /** True if, at this point, too few replicas are running for the master to acknowledge a message. */
   readonly lacksReplicas: boolean;
 }
 

@@ -1,17 +1,18 @@
-// Undoing the steps that put a group into controller mode does not undo what the controllers have done since. These
-// tasks do. They are derived from the steps, so that every plan gets them.
+// Adds rollback tasks for a group that leaves controller mode. Undoing the steps that put the group into controller
+// mode does not undo what the controllers have done since, so these tasks do that. They are derived from the steps, so
+// that every plan gets them.
 //
 // After a failover, the old master must be elected again before any broker stops. A 5.x master keeps appending delayed
 // messages, and a slave with a fixed role never truncates its log, so stopping the slaves first is not enough.
 
-import { isOn } from '../../../base/input/settings-file.ts';
+import { isSettingTrue } from '../../../base/input/settings-file.ts';
 import { t } from '../../../base/text/language.ts';
 import type { Condition } from '../conditions/condition.ts';
 import type { StepContexts } from '../instructions/delivered-settings.ts';
 import type { InstructionContext } from '../instructions/instruction-context.ts';
 import { type Instruction, type InstructionPart, textPart } from '../instructions/instruction.ts';
-import { renameLeftovers } from '../instructions/leftover-commands.ts';
-import { liveUpdate } from '../instructions/write-permission.ts';
+import { renameLeftoversInstruction } from '../instructions/leftover-commands.ts';
+import { liveUpdateInstruction } from '../instructions/write-permission.ts';
 import { firstBrokerId, type RollbackTask, type ScriptRollback } from './rollback-task.ts';
 import { isConfiguredMaster, roleModeOf, type SiteMember } from '../site.ts';
 import type { Effects } from '../effects.ts';
@@ -34,14 +35,17 @@ interface Group {
 }
 
 /** The brokers whose configuration a step switches to controller mode. */
-export function enteringControllerMode({ effects, members }: Step): SiteMember[] {
-  if (!isOn(effects.setKeys?.enableControllerMode)) return [];
+export function brokersEnteringControllerMode({ effects, members }: Step): SiteMember[] {
+  if (!isSettingTrue(effects.setKeys?.enableControllerMode)) return [];
   return members.filter(
     (member) => !member.joins && roleModeOf(member.settings ?? member.prepared.config) !== 'elected',
   );
 }
 
-/** @param contexts one entry per step */
+/**
+ * Returns the script with extra rollback tasks for each group that enters controller mode.
+ * @param contexts one entry per step
+ */
 export function withRollbackTasks<S extends Step>(
   script: readonly S[],
   contexts: readonly StepContexts[],
@@ -56,7 +60,7 @@ export function withRollbackTasks<S extends Step>(
   const controllersStart = script.findLast(({ members }) => members[0]!.controllerAddress !== null)?.number ?? 0;
   for (const [name, visited] of Map.groupBy(visits, ({ group }) => group)) {
     const ofGroup = visited.flatMap(({ step }) => (step.rollback === null ? [] : step));
-    const switching = ofGroup.find((step) => enteringControllerMode(step).length > 0);
+    const switching = ofGroup.find((step) => brokersEnteringControllerMode(step).length > 0);
     if (name === null || switching === undefined) continue;
     const starts = ofGroup.filter(({ number, effects }) => number > switching.number && effects.process === 'starts');
     const started = new Map(starts.flatMap(({ number }) => [...contexts[number - 1]!]));
@@ -64,7 +68,8 @@ export function withRollbackTasks<S extends Step>(
     const replicas = [...started.keys()].filter(({ group }) => group === name);
     if (!replicas.includes(master)) continue;
     const group = { name, master, replicas, contexts: started };
-    if (replicas.length > 1 && isConfiguredMaster(master.prepared.config)) add(starts.at(-1)!, handover(group));
+    if (replicas.length > 1 && isConfiguredMaster(master.prepared.config))
+      add(starts.at(-1)!, restoreOldMasterTasks(group));
     const stop = ofGroup.findLast(({ number, effects }) => number < starts[0]!.number && effects.process === 'stops');
     const first = ofGroup.find(({ stage }) => stage === (stop ?? switching).stage)!;
     add(first, cleanup(group));
@@ -74,7 +79,7 @@ export function withRollbackTasks<S extends Step>(
   return steps;
 }
 
-function handover(group: Group): RollbackTask[] {
+function restoreOldMasterTasks(group: Group): RollbackTask[] {
   const { master, replicas, contexts } = group;
   const context = contexts.get(master)!;
   const { name, address } = context.values;
@@ -102,7 +107,12 @@ function handover(group: Group): RollbackTask[] {
         const replicaContext = contexts.get(replica)!;
         return instruction(
           replicaContext,
-          liveUpdate(t`${t`Forbid`} writes to ${replicaContext.values.name}:`, 'brokerPermission', '4', replicaContext),
+          liveUpdateInstruction(
+            t`${t`Forbid`} writes to ${replicaContext.values.name}:`,
+            'brokerPermission',
+            '4',
+            replicaContext,
+          ),
         );
       }),
     },
@@ -127,7 +137,12 @@ function handover(group: Group): RollbackTask[] {
       action: { verb: 'elect', of: null },
       members: [master],
       before: ['in the SyncStateSet'],
-      hand: [instruction(context, [textPart(elect), onRecord(context, 'electMaster', '-b', String(firstBrokerId))])],
+      hand: [
+        instruction(context, [
+          textPart(elect),
+          recordChangeCommand(context, 'electMaster', '-b', String(firstBrokerId)),
+        ]),
+      ],
     },
     {
       ...common,
@@ -139,7 +154,11 @@ function handover(group: Group): RollbackTask[] {
   ];
 }
 
-/** The files go first: a record without them only blocks an election, but epochs without their record lose data. */
+/**
+ * Returns the tasks that set aside the brokers' controller-mode files, and then remove the controllers' record of the
+ * group. The files come first: a record without the files only blocks an election, but epoch files without their record
+ * cause data loss.
+ */
 function cleanup({ name, master, replicas, contexts }: Group): RollbackTask[] {
   const context = contexts.get(master)!;
   const common = { place: 'after', master, before: [], after: [] } as const;
@@ -154,7 +173,7 @@ function cleanup({ name, master, replicas, contexts }: Group): RollbackTask[] {
       hand: replicas.map((replica) => {
         const replicaContext = contexts.get(replica)!;
         const text = t`${replicaContext.values.name} must be running outside controller mode. Rename its epoch file and broker id, with which another upgrade could erase its commit log:`;
-        return instruction(replicaContext, [textPart(text), ...renameLeftovers(replica)]);
+        return instruction(replicaContext, [textPart(text), ...renameLeftoversInstruction(replica)]);
       }),
     },
     {
@@ -164,7 +183,7 @@ function cleanup({ name, master, replicas, contexts }: Group): RollbackTask[] {
       action: { verb: 'forget group', of: null },
       members: [master],
       after: ['group unknown'],
-      hand: [instruction(context, [textPart(forget), onRecord(context, 'cleanBrokerMetadata')])],
+      hand: [instruction(context, [textPart(forget), recordChangeCommand(context, 'cleanBrokerMetadata')])],
     },
   ];
 }
@@ -182,7 +201,7 @@ function syncStateSet(context: InstructionContext): InstructionPart {
 }
 
 /** An `mqadmin` command that changes the controllers' record of the group. */
-function onRecord(
+function recordChangeCommand(
   { operations, values, isUpgraded }: InstructionContext,
   name: string,
   ...args: string[]

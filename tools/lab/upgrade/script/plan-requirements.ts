@@ -1,14 +1,14 @@
 import type { Target } from '../../targets/target.ts';
-import { isOn, type Settings } from '../../../base/input/settings-file.ts';
+import { isSettingTrue, type Settings } from '../../../base/input/settings-file.ts';
 import type { Role } from '../../settings/role.ts';
 import type { UpgradePlan } from '../plan.ts';
-import { rolesOn } from '../format/selectors.ts';
+import { rolesOfSelector } from '../format/selectors.ts';
 import { roleModeOf } from '../site.ts';
-import { isInVersionRange, isFrom } from './release-ranges.ts';
+import { isInVersionRange, isAtLeastRelease } from './release-ranges.ts';
 import { effectsOf } from '../verbs/verbs.ts';
 
 /** The first release that ignores `aclEnable`. */
-const withoutAccounts = '5.3.3';
+const aclEnableIgnoredSince = '5.3.3';
 
 const roleLabels = { fixed: 'fixed roles', elected: 'roles from controllers', dledger: 'roles from DLedger' };
 const controllerLabels = {
@@ -43,8 +43,8 @@ export function brokerFacts(name: string, config: Settings): BrokerFacts {
   return {
     name,
     roles: roleModeOf(config),
-    accounts: isOn(config.aclEnable),
-    users: isOn(config.authenticationEnabled),
+    accounts: isSettingTrue(config.aclEnable),
+    users: isSettingTrue(config.authenticationEnabled),
   };
 }
 
@@ -53,7 +53,7 @@ export function upgradedRoles({ stages }: Pick<UpgradePlan, 'stages'>): Set<Role
     stages.flatMap(({ for: place, steps }) =>
       steps
         .filter((step) => effectsOf(step.do).release === 'to')
-        .flatMap(({ on }) => rolesOn(on === 'it' ? place : on)),
+        .flatMap(({ on }) => rolesOfSelector(on === 'it' ? place : on)),
     ),
   );
 }
@@ -90,17 +90,18 @@ function groupMisfit({ start }: UpgradePlan, group: string, replicas: readonly B
   return open === undefined ? null : `it is for brokers with aclEnable=true, but ${open.name} does not set it.`;
 }
 
-/** An upgrade must not silently disable the brokers' access control. */
+/** Returns the reason why the plan would silently disable the brokers' access control, or null if it would not. */
 function accessMisfit(plan: UpgradePlan, { to, groups, joining }: ClusterFacts): string | null {
   const setsUsers = plan.stages.some(({ steps }) =>
     steps.some((step) => effectsOf(step.do).setKeys?.authenticationEnabled !== undefined),
   );
   const running = [...groups.values()].flat();
-  if (setsUsers || !isFrom(withoutAccounts, to) || !running.some(({ accounts }) => accounts)) return null;
+  if (setsUsers || !isAtLeastRelease(aclEnableIgnoredSince, to) || !running.some(({ accounts }) => accounts))
+    return null;
   const open = [...(upgradedRoles(plan).has('broker') ? running : []), ...joining].find(({ users }) => !users);
   return open === undefined
     ? null
-    : `it leaves ${open.name} without access control: aclEnable=true has no effect from ${withoutAccounts} on. Remove that line if anyone may send and consume.`;
+    : `it leaves ${open.name} without access control: aclEnable=true has no effect from ${aclEnableIgnoredSince} on. Remove that line if anyone may send and consume.`;
 }
 
 function controllersMisfit({ start }: UpgradePlan, { controllers }: ClusterFacts): string | null {

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { SendAttempt } from '../../judge/history/ledger.ts';
 import type { PlanAction } from '../action.ts';
-import { refusedOnPurpose, type StepTime } from './planned-stops.ts';
+import { countPlannedRefusals, type StepTime } from './planned-stops.ts';
 import type { ScriptStep } from './script.ts';
 import type { SiteMember } from '../site.ts';
 import { verbs } from '../verbs/verbs.ts';
@@ -24,7 +24,7 @@ test("rejected sends count as planned from a group's write stop until it acknowl
     time(30_000, 'stop', master!),
     time(40_000, 'allow writes', master!, ['acknowledged']),
   ];
-  const count = (...attempts: SendAttempt[]) => refusedOnPurpose(attempts, times, masters);
+  const count = (...attempts: SendAttempt[]) => countPlannedRefusals(attempts, times, masters);
   assert.equal(count(refusedAt(10_050)), 0, 'a slave stops no writes');
   assert.equal(count(refusedAt(20_001), refusedAt(40_050), refusedAt(41_050)), 3);
   assert.equal(count(refusedAt(41_200)), 0);
@@ -34,5 +34,5 @@ test("rejected sends count as planned from a group's write stop until it acknowl
 });
 
 test('a planned write stop that is never lifted lasts to the end of the run', () => {
-  assert.equal(refusedOnPurpose([refusedAt(99_000)], [time(1_000, 'stop', master!)], masters), 1);
+  assert.equal(countPlannedRefusals([refusedAt(99_000)], [time(1_000, 'stop', master!)], masters), 1);
 });

@@ -1,5 +1,5 @@
 import type { SendAttempt } from '../../judge/history/ledger.ts';
-import type { Masters, ScriptStep } from './script-step.ts';
+import type { InitialMasters, ScriptStep } from './script-step.ts';
 
 export interface StepTime {
   readonly step: ScriptStep;
@@ -8,22 +8,22 @@ export interface StepTime {
 }
 
 /** How long clients may keep a stale route after a group accepts writes again. */
-const routeMs = 1_000;
+const staleRouteMs = 1_000;
 
 /**
  * Counts the sends that were rejected during planned write outages. An outage lasts from the step that stops
  * writes to the step that sees new acknowledgements. A send has an empty broker name if the client knew no writable
  * group.
  */
-export function refusedOnPurpose(
+export function countPlannedRefusals(
   attempts: readonly SendAttempt[],
   times: readonly StepTime[],
-  masters: Masters,
+  masters: InitialMasters,
 ): number {
   const stops = times
     .filter(({ step }) => stopsWrites(step, masters) || startsElection(step, masters))
     .flatMap(({ step, fromMs }) =>
-      step.groups.map((group) => ({ group, fromMs, untilMs: againFrom(group, fromMs, times) + routeMs })),
+      step.groups.map((group) => ({ group, fromMs, untilMs: writesResumedAtMs(group, fromMs, times) + staleRouteMs })),
     );
   return attempts.filter(
     ({ outcome, brokerName, sentMs }) =>
@@ -36,21 +36,21 @@ export function refusedOnPurpose(
 }
 
 /**
- * Whether a group accepts no writes until a later step. A pause that ends by itself, such as an election, does not
- * count.
+ * Returns true if, after this step, a group accepts no writes until a later step. A pause that ends by itself, such as
+ * an election, does not count.
  */
-export function stopsWrites(step: ScriptStep, masters: Masters): boolean {
+export function stopsWrites(step: ScriptStep, masters: InitialMasters): boolean {
   const { effects, closes = [], sends } = step;
   if (effects.writes === 'forbids' || closes.length > 0) return true;
-  // The first master may have handed over its role by now.
+  // Stopping the original master stops writes only if no other replica has become master by now.
   return groupsLosingMaster(step, masters).some((group) => sends?.get(group) !== 'acknowledged');
 }
 
-export function startsElection(step: ScriptStep, masters: Masters): boolean {
+export function startsElection(step: ScriptStep, masters: InitialMasters): boolean {
   return groupsLosingMaster(step, masters).some((group) => step.pauses?.includes(group));
 }
 
-function groupsLosingMaster({ effects, members }: ScriptStep, masters: Masters): string[] {
+function groupsLosingMaster({ effects, members }: ScriptStep, masters: InitialMasters): string[] {
   if (effects.process !== 'stops') return [];
   return members.filter((member) => masters.get(member.group ?? '') === member).map(({ group }) => group!);
 }
@@ -61,7 +61,7 @@ export function resumesWrites({ groups, after, opens = [], closes = [] }: Script
 }
 
 /** When a group was seen to accept writes again, or Infinity if it was not. */
-function againFrom(group: string, fromMs: number, times: readonly StepTime[]): number {
+function writesResumedAtMs(group: string, fromMs: number, times: readonly StepTime[]): number {
   const again = times.find((time) => time.fromMs > fromMs && resumesWrites(time.step, group));
   return again?.untilMs ?? Number.POSITIVE_INFINITY;
 }

@@ -4,7 +4,7 @@ import type { Target } from '../../targets/target.ts';
 import { type SiteMember, type Site, hostsController } from '../site.ts';
 
 /** The first release with a different default folder for controller data. */
-const withOtherFolder = '5.2.0';
+const controllerFolderRenamedIn = '5.2.0';
 
 /**
  * Whether a target's release is in a range such as `>=5.1.1 <5.2.0`. A target without a declared release is in every
@@ -22,9 +22,13 @@ export function hasKnownIssue(target: Target, issueId: string): boolean {
 export function isFolderRenamed(member: SiteMember, { from, to }: Site): boolean {
   const { controllerStorePath } = member.settings ?? member.prepared.config;
   if (!hostsController(member) || controllerStorePath !== undefined) return false;
-  return from.rocketmq !== null && lt(from.rocketmq, withOtherFolder) && isFrom(withOtherFolder, to);
+  return (
+    from.rocketmq !== null &&
+    lt(from.rocketmq, controllerFolderRenamedIn) &&
+    isAtLeastRelease(controllerFolderRenamedIn, to)
+  );
 }
 
-export function isFrom(release: string, { rocketmq }: Target): boolean {
+export function isAtLeastRelease(release: string, { rocketmq }: Target): boolean {
   return rocketmq !== null && gte(rocketmq, release);
 }

@@ -17,6 +17,6 @@ export function rollbackPreconditions({ effects, before, after }: Step, stop: St
     conditions.filter((condition) => wanted.includes(condition));
   if (effects.process === 'starts')
     return [...among(stop?.before ?? [], 'another serves'), ...among(after, 'online', 'caught up')];
-  // Writes stay forbidden until every replica is back.
+  // The rollback of `forbid writes` requires `online`, so that writes stay forbidden until every replica is back.
   return among(before, effects.writes === 'forbids' ? 'online' : 'stopped');
 }

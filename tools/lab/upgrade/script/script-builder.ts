@@ -1,43 +1,43 @@
 import { SetupError } from '../../../base/errors.ts';
-import { isOn } from '../../../base/input/settings-file.ts';
+import { isSettingTrue } from '../../../base/input/settings-file.ts';
 import { t, translated } from '../../../base/text/language.ts';
 import type { Role } from '../../settings/role.ts';
 import type { PlanAction } from '../action.ts';
-import { localCallOf } from '../commands/admin-call.ts';
-import { localSettings } from '../commands/local-values.ts';
-import { assertNamedMqadminRuns } from '../commands/named-mqadmin.ts';
+import { localizeAdminCall } from '../commands/admin-call.ts';
+import { localizeSettings } from '../commands/local-values.ts';
+import { assertRunbookMqadminWorks } from '../commands/named-mqadmin.ts';
 import { unrehearsedPrograms } from '../commands/unrehearsed.ts';
 import { unknownPlaceholdersOf } from '../instructions/unknown-placeholders.ts';
 import type { Condition } from '../conditions/condition.ts';
 import { type ConditionsAfterStep, withDeferredAcknowledgements } from './deferred-acknowledgements.ts';
-import { type StepContexts, withDeliveredSettings } from '../instructions/delivered-settings.ts';
+import { type StepContexts, ensureEditsReachServers } from '../instructions/delivered-settings.ts';
 import type { InstructionContext } from '../instructions/instruction-context.ts';
-import { instructionOf } from '../instructions/instruction-template.ts';
-import { type Instruction, distinct, textPart } from '../instructions/instruction.ts';
-import { changedSettings, keyChanges } from '../instructions/key-changes.ts';
+import { fillInstructionTemplate } from '../instructions/instruction-template.ts';
+import { type Instruction, distinctByJson, textPart } from '../instructions/instruction.ts';
+import { applyKeyChanges, keyChanges } from '../instructions/key-changes.ts';
 import { type PlaceholderValues, displayValuesOf, placeholderValuesOf } from '../instructions/placeholders.ts';
-import { withPreparedFiles } from '../instructions/prepared-files.ts';
-import { withSharedSettingsKept } from '../instructions/shared-rollback.ts';
+import { markPreparableChanges } from '../instructions/prepared-files.ts';
+import { deferSharedSettingsRollback } from '../instructions/shared-rollback.ts';
 import { withRollbackTasks } from './leaving-controller-mode.ts';
 import type { PlanStep } from '../plan.ts';
 import { type PlannedState, permitsWrites } from '../state/planned-state.ts';
 import { rollbackPreconditions } from './rollback-conditions.ts';
-import { endRules } from '../rules/end-rules.ts';
-import { type Breach, withoutConsequences, firstBreach } from '../rules/order-rule.ts';
+import { endOfPlanRules } from '../rules/end-rules.ts';
+import { type PlanRuleViolation, withoutConsequences, firstRuleViolation } from '../rules/order-rule.ts';
 import type { PlanWarning } from '../rules/warning.ts';
-import { uncheckedStart } from '../rules/process-rules.ts';
-import { endlessWait } from '../rules/wait-rule.ts';
-import type { Masters, ScriptStep } from './script-step.ts';
+import { uncheckedStartRule } from '../rules/process-rules.ts';
+import { endlessWaitRule } from '../rules/wait-rule.ts';
+import type { InitialMasters, ScriptStep } from './script-step.ts';
 import type { StageRun } from './selection.ts';
 import { type Site, type SiteMember, operationsOf, groupsOf } from '../site.ts';
-import { roleOf } from './synchronous-replication.ts';
-import type { Template } from '../verbs/verb.ts';
+import { configuredBrokerRole } from './synchronous-replication.ts';
+import type { InstructionParts } from '../verbs/verb.ts';
 import type { StepContext } from '../state/step-context.ts';
-import { templateOf, verbs, effectsOf } from '../verbs/verbs.ts';
+import { instructionTemplateOfStep, verbs, effectsOf } from '../verbs/verbs.ts';
 import type { Effects } from '../effects.ts';
 import { applyEffects } from '../state/transitions.ts';
-import { atPlace } from '../format/written-steps.ts';
-import { invariants, brokenInvariants } from '../rules/invariants.ts';
+import { withErrorLocation } from '../format/written-steps.ts';
+import { planInvariants, brokenInvariants } from '../rules/invariants.ts';
 import { namesSingleReplicas } from '../format/selectors.ts';
 
 interface Entry {
@@ -49,36 +49,42 @@ interface Entry {
   readonly back: ConditionsAfterStep;
 }
 
-/** Follows the planned state through the steps of a plan, and lets each verb complete and check its step. */
+/**
+ * Builds the script for a plan. It tracks the planned state of the cluster from step to step, fills in each step's
+ * defaults from its verb, and checks the verb's rules.
+ */
 export class ScriptBuilder {
   readonly #state: PlannedState;
-  readonly #masters: Masters;
+  readonly #masters: InitialMasters;
   readonly #upgraded: ReadonlySet<SiteMember>;
   readonly #entries: Entry[] = [];
   readonly #byMember = new Map<SiteMember, Entry[]>();
   readonly #passes = new Map<object, number>();
-  readonly #breaches: Breach[] = [];
+  readonly #breaches: PlanRuleViolation[] = [];
   /** The groups that have passed their point of no return. */
   readonly #committed = new Set<string | null>();
-  /** The preconditions of an omitted step, which the next one takes over. */
+  /** The preconditions of an omitted step, which are added to those of the next step. */
   #inherited: readonly Condition[] = [];
 
-  /** @param upgraded the members whose release the plan switches */
-  constructor(state: PlannedState, masters: Masters, upgraded: ReadonlySet<SiteMember>) {
+  /**
+   * Creates a builder that begins in the given state.
+   * @param upgraded the members whose release the plan switches
+   */
+  constructor(state: PlannedState, masters: InitialMasters, upgraded: ReadonlySet<SiteMember>) {
     this.#state = state;
     this.#masters = masters;
     this.#upgraded = upgraded;
   }
 
-  /** Throws `SetupError` with the step's line. */
+  /** Adds a plan step for the selected members to the script. Throws `SetupError` with the step's line. */
   add(run: StageRun, step: PlanStep, selected: readonly SiteMember[], isOmitted: boolean): void {
     const state = this.#state;
     const masters = this.#masters;
     const eligible = selected.filter((member) => appliesTo(member, step, state));
-    atPlace(step.place, () => {
+    withErrorLocation(step.place, () => {
       if (effectsOf(step.do).files === 'restores' && step.hand === undefined)
         throw new SetupError('"restore" is only for a rollback. Use "set" or "unset".');
-      for (const { action, members } of resolved(step.do, eligible, state)) {
+      for (const { action, members } of expandAction(step.do, eligible, state)) {
         const touched = groupsOf(members);
         const number = this.#entries.length + 1;
         const groups = touched.length > 0 ? touched : run.place.groups;
@@ -120,17 +126,17 @@ export class ScriptBuilder {
           rollback: step.rollback && { ...step.rollback, after: afterRollback[i]! },
         }),
     );
-    const delivered = withDeliveredSettings(withSharedSettingsKept(script, contexts), contexts);
-    return withRollbackTasks(withPreparedFiles(delivered), contexts, this.#masters);
+    const delivered = ensureEditsReachServers(deferSharedSettingsRollback(script, contexts), contexts);
+    return withRollbackTasks(markPreparableChanges(delivered), contexts, this.#masters);
   }
 
-  #breachesAtEnd(): Breach[] {
+  #breachesAtEnd(): PlanRuleViolation[] {
     const number = this.#entries.length + 1;
-    return endRules.flatMap((rule) =>
+    return endOfPlanRules.flatMap((rule) =>
       [...this.#byMember.keys()].flatMap((member) => {
         const cause = this.#lastOn(member, (effects) => rule.isCause(effects, this.#state.of(member)));
         if (cause === undefined) return [];
-        const [breach] = firstBreach([rule], { ...cause.context, members: [member], number });
+        const [breach] = firstRuleViolation([rule], { ...cause.context, members: [member], number });
         return breach === undefined ? [] : Object.assign(breach, { number: cause.step.number });
       }),
     );
@@ -160,10 +166,10 @@ export class ScriptBuilder {
     });
 
     const required = effects.condition === undefined ? before : [...before, effects.condition];
-    this.#breaches.push(...firstBreach([...(verb.rules ?? []), endlessWait(required)], context));
-    const held = invariants.filter((invariant) => invariant.holds(state));
+    this.#breaches.push(...firstRuleViolation([...(verb.rules ?? []), endlessWaitRule(required)], context));
+    const held = planInvariants.filter((invariant) => invariant.holds(state));
     for (const condition of required) state.learn(condition, members, touched);
-    this.#breaches.push(...firstBreach([uncheckedStart], context));
+    this.#breaches.push(...firstRuleViolation([uncheckedStartRule], context));
     const noReturn = written.noReturn ?? (written.rollback === undefined ? verb.noReturn?.(context) : undefined);
     const undo = noReturn === undefined ? this.#undoOf(written, action, context) : null;
     const back = checkpoint(undo?.after);
@@ -173,19 +179,22 @@ export class ScriptBuilder {
     const instructionContexts = new Map(members.map((member) => [member, this.#apply(written, member, context)]));
 
     const isDrained = touched.length > 0 && touched.every((name) => state.isReadOnly(state.group(name).master));
-    // The same block can run on a group that accepts writes, and on one that an earlier step has closed.
+    // Drop `acknowledged` if the groups are read-only at this point. The same block can run on a group that accepts
+    // writes, and on one whose writes an earlier step has forbidden.
     const wanted = written.after?.filter(
       (condition) => condition !== 'acknowledged' || !isDrained || effects.writes !== undefined,
     );
     const after = wanted ?? verb.after?.(context) ?? [];
-    this.#breaches.push(...brokenInvariants(held, context), ...firstBreach([endlessWait(after)], context));
+    this.#breaches.push(...brokenInvariants(held, context), ...firstRuleViolation([endlessWaitRule(after)], context));
     for (const condition of after) state.learn(condition, members, touched);
     const sends = new Map(touched.map((name) => [name, state.sendsTo(name)]));
     const isOpen = (name: string) => sends.get(name) === 'acknowledged';
-    const instructions = (template: (role: Role) => Template) =>
+    const instructions = (template: (role: Role) => InstructionParts) =>
       withEditsOnce(
-        distinct(
-          [...instructionContexts].map(([{ role }, memberContext]) => instructionOf(template(role), memberContext)),
+        distinctByJson(
+          [...instructionContexts].map(([{ role }, memberContext]) =>
+            fillInstructionTemplate(template(role), memberContext),
+          ),
         ),
       );
     const memberValues = Array.from(instructionContexts.values(), ({ values }) => values);
@@ -202,7 +211,7 @@ export class ScriptBuilder {
       groups,
       before,
       after,
-      hand: instructions((role) => templateOf(written, role)),
+      hand: instructions((role) => instructionTemplateOfStep(written, role)),
       rollback: undo && {
         action: undo.action,
         before: rollbackPreconditions(
@@ -227,7 +236,10 @@ export class ScriptBuilder {
     return { step, place: written.place, context, instructionContexts, forward: checkpoint(after), back };
   }
 
-  /** Call this before the step is applied: its rollback restores that state. */
+  /**
+   * Returns the rollback of a step, or null if it has none. Call this before the step is applied to the planned state,
+   * because the rollback restores that state.
+   */
   #undoOf({ rollback }: PlanStep, forward: PlanAction, context: StepContext) {
     const {
       members: [first],
@@ -240,22 +252,22 @@ export class ScriptBuilder {
     const { hand, ...action } = undo;
     const effects = effectsOf(action);
     assertLocal(effects, site, () => placeholderValuesOf(site, first!, masters));
-    assertNamedMqadminRuns(effects, first!, context.state, this.#upgraded.has(first!));
+    assertRunbookMqadminWorks(effects, first!, context.state, this.#upgraded.has(first!));
     return {
       action,
       after: rollback?.after ?? verbs[action.verb].after?.({ ...context, of: action.of, effects, isUndo: true }) ?? [],
       template: (role: Role) =>
-        (rollback?.hand === undefined && hand) || templateOf({ do: action, hand: rollback?.hand }, role),
+        (rollback?.hand === undefined && hand) || instructionTemplateOfStep({ do: action, hand: rollback?.hand }, role),
     };
   }
 
   #apply({ isPrecaution }: PlanStep, member: SiteMember, context: StepContext): InstructionContext {
     const { effects, state, masters, groups, isRolling } = context;
     assertLocal(effects, state.site, () => placeholderValuesOf(state.site, member, masters));
-    assertNamedMqadminRuns(effects, member, state, this.#upgraded.has(member));
+    assertRunbookMqadminWorks(effects, member, state, this.#upgraded.has(member));
     const changes = keyChanges(effects, state.of(member).settings);
     if (changes.length > 0 && !isPrecaution)
-      state.change(member, { settings: changedSettings(state.of(member).settings, changes) });
+      state.change(member, { settings: applyKeyChanges(state.of(member).settings, changes) });
     applyEffects(member, context);
     const master = masters.get(member.replaces ?? member.group ?? '');
     return {
@@ -268,24 +280,30 @@ export class ScriptBuilder {
       values: { ...displayValuesOf(state.site, member, masters), group: member.group ?? groups[0] ?? '' },
       isUpgraded: this.#upgraded.has(member),
       givenPermission: member.settings?.brokerPermission?.toString().trim() ?? null,
-      givenRole: roleOf(member.settings ?? member.prepared.config),
+      givenRole: configuredBrokerRole(member.settings ?? member.prepared.config),
     };
   }
 }
 
-/** Refuses an address outside the copy before any server starts. */
+/**
+ * Throws if a step refers to an address outside the local copy of the cluster, so that the plan is refused before any
+ * server starts.
+ */
 function assertLocal({ setKeys, adminArguments }: Effects, site: Site, values: () => PlaceholderValues): void {
-  if (setKeys !== undefined) localSettings(setKeys, site, values());
-  if (adminArguments !== undefined) localCallOf(adminArguments, site, values());
+  if (setKeys !== undefined) localizeSettings(setKeys, site, values());
+  if (adminArguments !== undefined) localizeAdminCall(adminArguments, site, values());
 }
 
-/** Whether a step takes away an elected master, or a slave that such a master waits for. */
+/**
+ * Returns true if a step briefly pauses a group's writes, for example by removing an elected master or a slave that
+ * such a master waits for.
+ */
 function pausesWrites(group: string, { effects, members, state }: StepContext): boolean {
   if (effects.record === 'elects' || effects.fault === 'injects' || effects.adminArguments?.[0] === 'electMaster')
     return true;
   const { master } = state.group(group);
   if (effects.process !== 'stops' || state.modeOf(master) === 'fixed') return false;
-  return members.includes(master) || isOn(state.of(master).process?.settings.allAckInSyncStateSet);
+  return members.includes(master) || isSettingTrue(state.of(master).process?.settings.allAckInSyncStateSet);
 }
 
 function appliesTo(member: SiteMember, step: PlanStep, state: PlannedState): boolean {
@@ -302,7 +320,7 @@ function appliesTo(member: SiteMember, step: PlanStep, state: PlannedState): boo
  * Expands an action into steps: none if it has no members, and for `keep synchronous` and `configure` one per distinct
  * set of missing settings.
  */
-function resolved(
+function expandAction(
   action: PlanAction,
   members: readonly SiteMember[],
   state: PlannedState,

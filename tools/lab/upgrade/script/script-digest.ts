@@ -2,8 +2,8 @@ import { createHash } from 'node:crypto';
 import type { ScriptStep } from './script-step.ts';
 
 /**
- * Identifies what a plan's verbs do on one cluster. A scenario's hash covers only the plan's file, and so misses the
- * conditions and rollbacks that a verb has by default.
+ * Returns a digest of what a plan's verbs do on one cluster. A scenario's own hash is not enough: it covers only the
+ * plan's file, and so misses the default conditions and rollbacks of the verbs.
  */
 export function digestOfScript(script: readonly ScriptStep[]): string {
   const steps = script.map(({ action, members, before, after, rollback }) => ({

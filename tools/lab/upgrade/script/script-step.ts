@@ -13,10 +13,10 @@ import type { StepStates } from '../state/member-state.ts';
  * One step of a plan, expanded for the members of one site. It is run, shown in a dry run, or written into a runbook.
  */
 export interface ScriptStep {
-  /** Starts at 1, in execution order. */
+  /** The step's position in execution order, starting at 1. */
   readonly number: number;
   readonly stage: string;
-  /** The number of the first step of this pass through the stage, which repeats for each server or group. */
+  /** The number of the first step in this iteration of the stage. A stage is repeated for each server or group. */
   readonly pass?: number;
 
   readonly action: PlanAction;
@@ -34,23 +34,24 @@ export interface ScriptStep {
   readonly noReturn: string | null;
   readonly harm: PlanHarm | null;
   /**
-   * The groups that acknowledge writes before the step and not after it, and the reverse. The rollback swaps the two.
+   * The groups that acknowledge writes before the step but not after it. `opens` lists the groups for which the reverse
+   * is true. The rollback swaps the two.
    */
   readonly closes?: readonly string[];
   readonly opens?: readonly string[];
-  /** What producers get from the members' groups after the step. */
-  readonly sends?: ReadonlyMap<string, Sends>;
+  /** For each group of the step's members, how it responds to sends after the step. */
+  readonly sends?: ReadonlyMap<string, GroupSendResponse>;
   /** The groups whose writes pause until a master has been elected, or has given up on a slave. */
   readonly pauses?: readonly string[];
   /** The step handles a group's replicas one at a time. */
   readonly isRolling?: boolean;
-  /** The step applies advised settings, or those of `--configure`. */
+  /** True if the step was inserted to apply advised settings, or those of `--configure`. */
   readonly isInserted?: boolean;
-  /** The rules about order that the step breaks. */
+  /** A warning for each rule about step order that this step breaks. */
   readonly warnings?: readonly PlanWarning[];
-  /** The plan's own commands in the instruction or its rollback, which a rehearsal does not run. */
+  /** The programs that the plan's author added to the instruction or its rollback. A rehearsal does not run them. */
   readonly unrehearsed?: { readonly place: () => string; readonly programs: readonly string[] };
-  /** The names in braces that the instruction or its rollback prints as they are. */
+  /** The placeholders in the instruction or its rollback that have no value, and are printed unreplaced. */
   readonly unknownPlaceholders?: { readonly place: () => string; readonly found: readonly UnknownPlaceholder[] };
 }
 
@@ -58,13 +59,13 @@ export interface ScriptStep {
  * The master of each group at the start of the upgrade. In a plan, "the master" always means this broker, even after a
  * failover.
  */
-export type Masters = ReadonlyMap<string, SiteMember> & {
+export type InitialMasters = ReadonlyMap<string, SiteMember> & {
   /** The leading controller. If absent, the last controller is assumed to lead. */
   readonly leader?: SiteMember | undefined;
 };
 
 /**
- * What a producer gets from a group. `unconfirmed` is the SLAVE_NOT_AVAILABLE of a 4.x master, which stores the
- * message.
+ * How a broker group responds to a producer's send. `unconfirmed` means SLAVE_NOT_AVAILABLE from a 4.x master, which
+ * stores the message nevertheless.
  */
-export type Sends = 'acknowledged' | 'unconfirmed' | 'refused';
+export type GroupSendResponse = 'acknowledged' | 'unconfirmed' | 'refused';

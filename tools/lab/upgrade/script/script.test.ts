@@ -9,9 +9,9 @@ import { referenceTarget } from '../../targets/reference.ts';
 import type { Target } from '../../targets/target.ts';
 import { type ClusterSite, prepareClusterSite, type SiteShape } from '../scenarios/cluster-site.ts';
 import { planNames, readPlan } from '../plan-file.ts';
-import { conditionOf, lastStepOf } from '../scenarios/plan-phrases.ts';
+import { postconditionForPhrase, lastStepForPhrase } from '../scenarios/plan-phrases.ts';
 import { warningsOf } from '../rules/order-rule.ts';
-import { type ScriptStep, scriptOf } from './script.ts';
+import { type ScriptStep, expandPlanToScript } from './script.ts';
 import type { Site } from '../site.ts';
 
 /** A target that claims to be this version, which is all that a plan checks. */
@@ -52,7 +52,7 @@ test('every plan expands on a matching site and leaves no placeholder in its ins
       folder.path,
     );
     const { site } = clusterSite;
-    const script = scriptOf(readPlan(name), site, mastersIn(site));
+    const script = expandPlanToScript(readPlan(name), site, mastersIn(site));
     const sentences = script.flatMap(({ hand, rollback }) => [...hand, ...(rollback?.hand ?? [])]);
     assert.ok(script.length > 0, name);
     assert.deepEqual(
@@ -73,7 +73,7 @@ test('groups are upgraded one at a time, slaves before their master', async () =
   const shape = { namesrvs: 1, controllers: 1, groups: 2, replicas: 3 };
   await using clusterSite = await prepared('master-slave-aligned', shape, folder.path);
   const { site } = clusterSite;
-  const script = scriptOf(readPlan('master-slave-aligned'), site, mastersIn(site));
+  const script = expandPlanToScript(readPlan('master-slave-aligned'), site, mastersIn(site));
   assert.deepEqual(script.filter(({ action }) => action.verb === 'stop').map(namesOf), [
     'broker-a-1 broker-a-2',
     'broker-a-0',
@@ -96,7 +96,7 @@ test("in controller mode, the leading controller and each group's master are upg
   const [leader, other] = site.controllers;
   const { controllerStorePath: _, ...withoutPath } = other!.prepared.config;
   other!.prepared.reconfigure({ config: withoutPath });
-  const script = scriptOf(readPlan('elected-roles'), site, Object.assign(mastersIn(site), { leader }));
+  const script = expandPlanToScript(readPlan('elected-roles'), site, Object.assign(mastersIn(site), { leader }));
   assert.deepEqual(script.filter(({ action }) => action.verb === 'stop').map(namesOf), [
     'namesrv-0',
     'controller-1',
@@ -123,7 +123,7 @@ test('a plan that does not fit the site is rejected with the reason', async () =
     'master-slave-beside-old-nameservers': /it is for clusters without controllers, but the cluster has 1/,
   };
   for (const [name, message] of Object.entries(refusals)) {
-    const write = () => scriptOf(readPlan(name), site, mastersIn(site));
+    const write = () => expandPlanToScript(readPlan(name), site, mastersIn(site));
     assert.throws(write, (thrown) => thrown instanceof SetupError && message.test(thrown.message), name);
   }
 });
@@ -133,16 +133,22 @@ test('a scenario can say about a plan only what the plan does', async () => {
   const name = 'master-slave-slave-first';
   await using clusterSite = await prepared(name, { namesrvs: 1, controllers: 1, groups: 1, replicas: 2 }, folder.path);
   const masters = mastersIn(clusterSite.site);
-  const script = scriptOf(readPlan(name), clusterSite.site, masters);
-  const starts = script.slice(lastStepOf('enables controller mode', script.slice(4), masters).number);
-  const first = lastStepOf('starts the slaves', starts, masters);
+  const script = expandPlanToScript(readPlan(name), clusterSite.site, masters);
+  const starts = script.slice(lastStepForPhrase('enables controller mode', script.slice(4), masters).number);
+  const first = lastStepForPhrase('starts the slaves', starts, masters);
   assert.equal(first, script.at(-2));
-  assert.equal(conditionOf('an upgraded slave is elected', first, masters), 'elected');
-  assert.throws(() => lastStepOf('starts the old master', starts, masters), /Write "the operator starts the slaves"/);
-  assert.throws(() => lastStepOf('stops all replicas', script, masters), /step 1 \(stop\)/);
-  assert.throws(() => lastStepOf('starts the slaves', [], masters), /no step left/);
-  assert.throws(() => conditionOf('the upgraded master is elected', first, masters), /does not check this/);
-  assert.throws(() => conditionOf('the upgraded slaves join the SyncStateSet', first, masters), /does not check this/);
+  assert.equal(postconditionForPhrase('an upgraded slave is elected', first, masters), 'elected');
+  assert.throws(
+    () => lastStepForPhrase('starts the old master', starts, masters),
+    /Write "the operator starts the slaves"/,
+  );
+  assert.throws(() => lastStepForPhrase('stops all replicas', script, masters), /step 1 \(stop\)/);
+  assert.throws(() => lastStepForPhrase('starts the slaves', [], masters), /no step left/);
+  assert.throws(() => postconditionForPhrase('the upgraded master is elected', first, masters), /does not check this/);
+  assert.throws(
+    () => postconditionForPhrase('the upgraded slaves join the SyncStateSet', first, masters),
+    /does not check this/,
+  );
 });
 
 test('a released plan in the long form expands to the same steps as its list of verbs', async () => {
@@ -153,7 +159,7 @@ test('a released plan in the long form expands to the same steps as its list of 
     folder.path,
   );
   const stepsOf = (name: string) =>
-    scriptOf(readPlan(name), clusterSite.site, mastersIn(clusterSite.site)).map((step) => {
+    expandPlanToScript(readPlan(name), clusterSite.site, mastersIn(clusterSite.site)).map((step) => {
       const { action, before, after, rollback, warnings, unrehearsed } = step;
       return [
         action,

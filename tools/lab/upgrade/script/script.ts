@@ -4,29 +4,30 @@ import type { PlanStep, UpgradePlan } from '../plan.ts';
 import { PlannedState } from '../state/planned-state.ts';
 import { hasKnownIssue, isInVersionRange } from './release-ranges.ts';
 import { ScriptBuilder } from './script-builder.ts';
-import type { Masters, ScriptStep } from './script-step.ts';
-import { membersOf, stageRunsOf } from './selection.ts';
+import type { InitialMasters, ScriptStep } from './script-step.ts';
+import { selectedSiteMembers, stageRunsOf } from './selection.ts';
 import { hostsController, type Site, type SiteMember } from '../site.ts';
 import type { Effects } from '../effects.ts';
 import { effectsOf } from '../verbs/verbs.ts';
 
-export type { Masters, ScriptStep } from './script-step.ts';
+export type { InitialMasters, ScriptStep } from './script-step.ts';
 
 /** Masters of all groups that run before the upgrade, and the leading controller. Throws while a group has none. */
-export async function mastersOf(site: Site): Promise<Masters> {
+export async function findInitialMasters(site: Site): Promise<InitialMasters> {
   const groups = site.groups(false);
   const masters = await Promise.all(groups.map(async (group) => [group, await site.masterOf(group)] as const));
   return Object.assign(new Map(masters), { leader: await site.leadingController() });
 }
 
 /** Expands a plan into its steps for a site. Throws `SetupError` if the plan does not fit the site. */
-export function scriptOf(plan: UpgradePlan, site: Site, masters: Masters): ScriptStep[] {
+export function expandPlanToScript(plan: UpgradePlan, site: Site, masters: InitialMasters): ScriptStep[] {
   const unmet = unmetRequirement(plan, factsOf(site));
   if (unmet !== null) throw new SetupError(`The plan "${plan.name}" does not fit: ${unmet}`);
   const runs = stageRunsOf(plan.stages, site, masters);
   const hasOtherGroups = site.groups(false).length > 1;
   const keepsRelease = plan.mayKeepRelease && site.from.name === site.to.name;
-  // A group that enters controller mode needs other settings to stay synchronous, even on the same release.
+  // Some steps are needless if the release stays the same. The step that completes the settings is needless only if the
+  // group already is in controller mode, because a group that enters it needs other settings to stay synchronous.
   const isNeedless = ({ accounts, files }: Effects) =>
     accounts === 'copies files' || (files === 'completes' && plan.start.roles === 'elected');
   const applies = ({ do: action, avoids, onlyTo, onlyWithOtherGroups }: PlanStep) =>
@@ -38,7 +39,7 @@ export function scriptOf(plan: UpgradePlan, site: Site, masters: Masters): Scrip
     runs.flatMap((run) =>
       run.stage.steps
         .filter(applies)
-        .map((step) => ({ run, step, selected: membersOf(step, run.place, site, masters) })),
+        .map((step) => ({ run, step, selected: selectedSiteMembers(step, run.place, site, masters) })),
     ),
     keepsRelease,
   );
@@ -53,20 +54,21 @@ export function scriptOf(plan: UpgradePlan, site: Site, masters: Masters): Scrip
 }
 
 /**
- * Marks each step that switches servers to the release that they already have, from the start or from an included plan.
+ * Marks as repeated each step that switches servers to the release that they already have, either because the release
+ * does not change or because an included plan has switched them.
  */
 function withRepeatedUpgrades<S extends { readonly step: PlanStep; readonly selected: readonly SiteMember[] }>(
   steps: readonly S[],
   keepsRelease: boolean,
 ): (S & { readonly isRepeated: boolean })[] {
   const releases = new Map<SiteMember, 'from' | 'to'>();
-  return steps.map((otherStep) => {
-    const { step, selected } = otherStep;
+  return steps.map((selectedStep) => {
+    const { step, selected } = selectedStep;
     const release = selected.length > 0 ? (effectsOf(step.do).release ?? null) : null;
     const isRepeated =
       release !== null && (keepsRelease || selected.every((member) => releases.get(member) === release));
     if (release !== null) for (const member of selected) releases.set(member, release);
-    return { ...otherStep, isRepeated };
+    return { ...selectedStep, isRepeated };
   });
 }
 
@@ -91,8 +93,11 @@ function factsOf(site: Site): ClusterFacts {
   };
 }
 
-/** The masters before any server runs. Where they are elected, the first replica stands in. */
-export function expectedMasters(site: Site): Masters {
+/**
+ * Returns the master that each group is expected to have, without querying any server. If masters are elected, the
+ * first replica is assumed.
+ */
+export function expectedMasters(site: Site): InitialMasters {
   return new Map(
     site.groups(false).map((group) => {
       const replicas = site.replicas(group).filter(({ joins }) => !joins);

@@ -1,13 +1,13 @@
 // Resolves the selectors of a plan to the members of a site.
 
 import type { PlanStage } from '../plan.ts';
-import type { Masters } from './script-step.ts';
-import type { StageSelector, StepSelector, Selection } from '../format/selectors.ts';
+import type { InitialMasters } from './script-step.ts';
+import type { StageSelector, StepSelector, ServerSelection } from '../format/selectors.ts';
 import { type Site, type SiteMember, hostsController } from '../site.ts';
 import { isFolderRenamed } from './release-ranges.ts';
-import { runsOf } from '../../../base/runs.ts';
+import { groupConsecutive } from '../../../base/runs.ts';
 
-export interface Place {
+export interface StageScope {
   /** The member that the stage runs for, or null if it runs for a group or once. */
   readonly member: SiteMember | null;
   readonly groups: readonly string[];
@@ -16,17 +16,17 @@ export interface Place {
 /** One run of a stage. */
 export interface StageRun {
   readonly stage: PlanStage;
-  readonly place: Place;
-  /** The same for the runs that make up one pass through a stage, or through a block for one group. */
+  readonly place: StageScope;
+  /** An identity token, shared by the runs that make up one pass through a stage, or through a block for one group. */
   readonly pass: object;
 }
 
 /** The runs of a plan's stages, in order. */
-export function stageRunsOf(stages: readonly PlanStage[], site: Site, masters: Masters): StageRun[] {
-  // A block that is included twice in a row begins again with the same stage.
+export function stageRunsOf(stages: readonly PlanStage[], site: Site, masters: InitialMasters): StageRun[] {
+  // If a block is included twice in a row, its first stage appears again, and that begins a new block.
   const continues = ([first]: readonly PlanStage[], stage: PlanStage) =>
     stage.block !== undefined && stage.block === first!.block && stage !== first;
-  return runsOf(stages, continues).flatMap((block) => {
+  return groupConsecutive(stages, continues).flatMap((block) => {
     const runs = block.flatMap((stage) =>
       placesOf(stage, site, masters).map((place) => ({ stage, place, pass: place })),
     );
@@ -39,13 +39,13 @@ export function stageRunsOf(stages: readonly PlanStage[], site: Site, masters: M
   });
 }
 
-function placesOf(stage: PlanStage, site: Site, masters: Masters): Place[] {
+function placesOf(stage: PlanStage, site: Site, masters: InitialMasters): StageScope[] {
   const groups = stage.groups ?? site.groups(false);
   const running = site.members.filter(({ joins }) => !joins);
   const forEach = (accept: (member: SiteMember) => boolean) =>
     running.filter(accept).map((member) => ({ member, groups: member.group === null ? groups : [member.group] }));
   const isMaster = (member: SiteMember) => masters.get(member.group ?? '') === member;
-  const places: Record<StageSelector, () => Place[]> = {
+  const places: Record<StageSelector, () => StageScope[]> = {
     once: () => [{ member: null, groups }],
     'each NameServer': () => forEach(({ role }) => role === 'namesrv'),
     'each plain NameServer': () => forEach((member) => member.role === 'namesrv' && !hostsController(member)),
@@ -69,9 +69,14 @@ function placesOf(stage: PlanStage, site: Site, masters: Masters): Place[] {
   return places[stage.for]().filter((place) => stage.groups?.includes(place.groups[0]!) ?? true);
 }
 
-export function membersOf(selection: Selection, place: Place, site: Site, masters: Masters): SiteMember[] {
+export function selectedSiteMembers(
+  selection: ServerSelection,
+  place: StageScope,
+  site: Site,
+  masters: InitialMasters,
+): SiteMember[] {
   const { member: it } = place;
-  // In a block for one group, a step that names several groups applies to that one.
+  // In a block for one group, a step that names several groups applies only to the block's group.
   const groups =
     selection.groups?.filter((group) => place.groups.includes(group) || !site.groups(false).includes(group)) ??
     place.groups;

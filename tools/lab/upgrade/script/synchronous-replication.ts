@@ -5,7 +5,7 @@
 //   controller mode     allAckInSyncStateSet=true, or inSyncReplicas=2; brokerRole has no effect
 import { satisfies } from 'semver';
 import { type KnownIssue, knownIssues } from '../../../model/known-issues/known-issue.ts';
-import { isOn, type Settings } from '../../../base/input/settings-file.ts';
+import { isSettingTrue, type Settings } from '../../../base/input/settings-file.ts';
 import type { Target } from '../../targets/target.ts';
 import { roleModeOf } from '../site.ts';
 
@@ -16,14 +16,16 @@ interface GroupSettings {
 
 /** Whether every possible master of a group waits for another replica before it acknowledges a message. */
 export function isSynchronous({ replicas, target }: GroupSettings): boolean {
-  const masters = electable(replicas).filter((config) => roleModeOf(config) !== 'fixed' || roleOf(config) !== 'SLAVE');
+  const masters = electable(replicas).filter(
+    (config) => roleModeOf(config) !== 'fixed' || configuredBrokerRole(config) !== 'SLAVE',
+  );
   return replicas.length > 1 && masters.length > 0 && masters.every((config) => waitsForSlave(config, target));
 }
 
 export function waitsForSlave(config: Settings, target: Pick<Target, 'release'>): boolean {
   if (adaptsToSlaves(config, target) && Number(config.inSyncReplicas) > 1) return true;
   if (roleModeOf(config) !== 'elected') return replicasNeeded(config, target, 2) > 1;
-  return isOn(config.allAckInSyncStateSet) || Number(config.inSyncReplicas) > 1;
+  return isSettingTrue(config.allAckInSyncStateSet) || Number(config.inSyncReplicas) > 1;
 }
 
 /**
@@ -36,9 +38,12 @@ export function replicasNeeded(config: Settings, { release }: Pick<Target, 'rele
     case 'dledger':
       return majorityOf(size);
     case 'elected':
-      return Math.max(count('minInSyncReplicas'), isOn(config.allAckInSyncStateSet) ? 1 : count('inSyncReplicas'));
+      return Math.max(
+        count('minInSyncReplicas'),
+        isSettingTrue(config.allAckInSyncStateSet) ? 1 : count('inSyncReplicas'),
+      );
     default:
-      if (roleOf(config) !== 'SYNC_MASTER') return 1;
+      if (configuredBrokerRole(config) !== 'SYNC_MASTER') return 1;
       if (release === 'old') return 2;
       return count(adaptsToSlaves(config, { release }) ? 'minInSyncReplicas' : 'inSyncReplicas');
   }
@@ -51,7 +56,7 @@ export function replicasNeeded(config: Settings, { release }: Pick<Target, 'rele
  */
 export function copiesGuaranteed(config: Settings, target: Pick<Target, 'release'>, size: number): number {
   if (roleModeOf(config) !== 'elected') return replicasNeeded(config, target, size);
-  return Number(isOn(config.allAckInSyncStateSet) ? config.minInSyncReplicas : config.inSyncReplicas) || 1;
+  return Number(isSettingTrue(config.allAckInSyncStateSet) ? config.minInSyncReplicas : config.inSyncReplicas) || 1;
 }
 
 /**
@@ -69,19 +74,23 @@ export function synchronousSettings(before: GroupSettings, after: GroupSettings)
     return before.target.release === 'old' ? { inSyncReplicas: 2, totalReplicas: after.replicas.length } : {};
   // A group that is already in controller mode, or that disables the setting explicitly, keeps its acknowledgement
   // mode.
-  const waitsForAll = ({ allAckInSyncStateSet = oldMode !== 'elected' }: Settings) => isOn(allAckInSyncStateSet);
+  const waitsForAll = ({ allAckInSyncStateSet = oldMode !== 'elected' }: Settings) =>
+    isSettingTrue(allAckInSyncStateSet);
   if (!electable(after.replicas).some(waitsForAll)) return {};
   if (oldMode === 'elected' && !electable(after.replicas).every(waitsForAll)) return {};
   // With a minimum of 2, a pair accepts no writes after a failover, so that choice is left to the user.
   const minimum =
-    size < 3 ? 1 : Math.max(oldMode === 'dledger' ? majorityOf(size) : 1, minimumInSync(after.target)?.replicas ?? 1);
+    size < 3
+      ? 1
+      : Math.max(oldMode === 'dledger' ? majorityOf(size) : 1, requiredMinInSyncReplicas(after.target)?.replicas ?? 1);
   return { allAckInSyncStateSet: true, ...(minimum > 1 ? { minInSyncReplicas: minimum } : {}) };
 }
 
 /**
- * The replication settings among `wanted` with which a group in controller mode still accepts writes after a failover.
+ * Returns those of the given replication settings with which a group in controller mode still accepts writes after a
+ * failover.
  */
-export function affordableSettings(
+export function failoverTolerantSettings(
   { allAckInSyncStateSet, minInSyncReplicas }: Settings,
   replicas: readonly Settings[],
 ): Settings {
@@ -94,9 +103,12 @@ export function affordableSettings(
 }
 
 /**
- * The `minInSyncReplicas` without which a release loses messages despite `allAckInSyncStateSet`; null if it needs none.
+ * Returns the `minInSyncReplicas` that a release needs in order not to lose messages despite `allAckInSyncStateSet`,
+ * with the known issue that is the reason. Returns null if it needs none.
  */
-export function minimumInSync({ rocketmq }: Target): { readonly replicas: number; readonly issue: KnownIssue } | null {
+export function requiredMinInSyncReplicas({
+  rocketmq,
+}: Target): { readonly replicas: number; readonly issue: KnownIssue } | null {
   if (rocketmq === null) return null;
   const issue = knownIssues().find(
     ({ harm, hits, affected, avoid }) =>
@@ -112,16 +124,19 @@ export function minimumInSync({ rocketmq }: Target): { readonly replicas: number
  * Whether a master waits only for its in-sync slaves, down to `minInSyncReplicas` brokers (CommitLog#calcNeedAckNums).
  */
 function adaptsToSlaves(config: Settings, { release }: Pick<Target, 'release'>): boolean {
-  const isSyncMaster = release === 'new' && roleModeOf(config) === 'fixed' && roleOf(config) === 'SYNC_MASTER';
-  return isSyncMaster && isOn(config.enableSlaveActingMaster) && isOn(config.enableAutoInSyncReplicas);
+  const isSyncMaster =
+    release === 'new' && roleModeOf(config) === 'fixed' && configuredBrokerRole(config) === 'SYNC_MASTER';
+  return (
+    isSyncMaster && isSettingTrue(config.enableSlaveActingMaster) && isSettingTrue(config.enableAutoInSyncReplicas)
+  );
 }
 
-/** Learners neither become master nor count for an acknowledgement. */
+/** Returns the replicas that are not learners. Learners neither become master nor count for an acknowledgement. */
 function electable(replicas: readonly Settings[]): Settings[] {
-  return replicas.filter(({ asyncLearner }) => !isOn(asyncLearner));
+  return replicas.filter(({ asyncLearner }) => !isSettingTrue(asyncLearner));
 }
 
-export function roleOf({ brokerRole = 'ASYNC_MASTER' }: Settings): string {
+export function configuredBrokerRole({ brokerRole = 'ASYNC_MASTER' }: Settings): string {
   return String(brokerRole).trim();
 }
 

@@ -2,41 +2,50 @@ import type { Settings } from '../../../base/input/settings-file.ts';
 import type { Target } from '../../targets/target.ts';
 import type { SiteMember } from '../site.ts';
 
-export interface Setup {
+export interface SettingsAndTarget {
   readonly settings: Settings;
   readonly target: Target;
 }
 
-/** `settings` and `target` are those of the next start. */
-export interface MemberState extends Setup {
-  /** What the process runs with; null while it is stopped. */
-  readonly process: Setup | null;
-  /** A step has switched the member to the new release. */
+/**
+ * The planned state of one server at one point of a plan. `settings` and `target` are those that it will use at its
+ * next start.
+ */
+export interface MemberState extends SettingsAndTarget {
+  /** The settings and target that the running process uses. Null while it is stopped. */
+  readonly process: SettingsAndTarget | null;
+  /** True if a step has switched the member to the new release. */
   readonly isSwitched: boolean;
   readonly store: 'plain' | 'dledger' | 'empty';
   readonly hasTopics: boolean;
   readonly hasBackup: boolean;
-  /** The epochs of a broker, or the data of a controller, as releases up to 5.1.0 write them. */
+  /** True if a broker's epochs, or a controller's data, are in the format of releases up to 5.1.0. */
   readonly hasOldRecords: boolean;
-  /** A broker has an epoch file. */
+  /** True if the broker has an epoch file. */
   readonly hasEpochs: boolean;
-  /** A controller has the records of the groups, in the folder that it reads. */
+  /** True if the controller has the records of the broker groups in the folder that it reads. */
   readonly hasRecords: boolean;
-  /** A step has shown that the log has everything that the master's has. */
+  /** True if a step has shown that this replica's commit log contains everything in the master's. */
   readonly isAligned: boolean;
-  /** A step has checked the process since its last start. */
+  /** True if a step has checked the process since its last start. */
   readonly isChecked: boolean;
-  /** A fault of the rehearsal has ended the process, which no command of the runbook does. */
+  /** True if a fault of the rehearsal has killed the process. The runbook has no command that does this. */
   readonly isKilled: boolean;
-  /** The replica has caught up since its last start. */
+  /** True if the replica has caught up since its last start. */
   readonly isInSync: boolean;
-  /** If the log may end before the first epoch of its group, the last step before which it could fall behind. */
+  /**
+   * Set if the replica's log may end before the start of its group's first epoch. The value is the number of the last
+   * step before which the replica could have fallen behind.
+   */
   readonly behindSince: number | null;
-  /** `forbid writes` has backed up the configuration. */
+  /** True if `forbid writes` has backed up the configuration file. */
   readonly hasConfBackup: boolean;
 }
 
-/** The state of every process around one step. Each was computed once, when the script was built. */
+/**
+ * The planned state of every process before and after one step. The states were computed once, when the script was
+ * built.
+ */
 export interface StepStates {
   before(member: SiteMember): MemberState;
   after(member: SiteMember): MemberState;

@@ -1,34 +1,40 @@
 import { lt } from 'semver';
-import { type Settings, isOn } from '../../../base/input/settings-file.ts';
+import { type Settings, isSettingTrue } from '../../../base/input/settings-file.ts';
 import type { Target } from '../../targets/target.ts';
 import type { Condition } from '../conditions/condition.ts';
 import type { UpgradePlan } from '../plan.ts';
-import type { Masters, Sends } from '../script/script-step.ts';
+import type { InitialMasters, GroupSendResponse } from '../script/script-step.ts';
 import { type Site, type SiteMember, hostsController, roleModeOf, isConfiguredMaster } from '../site.ts';
-import { replicasNeeded, roleOf } from '../script/synchronous-replication.ts';
-import type { MemberState, Setup } from './member-state.ts';
+import { replicasNeeded, configuredBrokerRole } from '../script/synchronous-replication.ts';
+import type { MemberState, SettingsAndTarget } from './member-state.ts';
 import { StateHistory } from './state-history.ts';
 
 export interface GroupState {
   /** The replica that is the master, or was the last one. */
   readonly master: SiteMember;
-  /** The controllers know the group. Otherwise they elect the first broker that starts. */
+  /** True if the controllers have a record of the group. Without one, they elect the first broker that starts. */
   readonly isRecorded: boolean;
-  /** The NameServers list no writable queue, whatever the brokers permit. */
+  /** True if the NameServers list no writable queue of the group, regardless of the brokers' permissions. */
   readonly isUnrouted: boolean;
-  /** The master is down, and producers still sent to it when it stopped. */
+  /** True if the master is down, and producers were still sending to it when it stopped. */
   readonly isInterrupted: boolean;
-  /** The replica whose stop left such a group without any. */
+  /** The replica whose stop left the group with no running replica while `isInterrupted` was true. */
   readonly lastToStop: SiteMember | null;
-  /** What steps have waited for since the group last accepted writes. */
+  /** The conditions that steps have shown to hold since the group last accepted writes. */
   readonly shown: readonly Condition[];
-  /** The last steps before which the master could append, consumers could fall behind, and the master ran. */
+  /**
+   * The number of the last step before which the master could still append. `lastBacklog` is the last step before which
+   * consumers could fall behind, and `lastServed` the last before which the master was running.
+   */
   readonly lastAppend: number;
   readonly lastBacklog: number;
   readonly lastServed: number;
 }
 
-/** What is certain about every server and group at one point of a plan. `transitions.ts` changes it; nothing runs. */
+/**
+ * What is known for certain about every server and group at one point of a plan. It is only a model, which
+ * `transitions.ts` updates without running anything.
+ */
 export class PlannedState {
   readonly site: Site;
   hasProducers = true;
@@ -37,7 +43,7 @@ export class PlannedState {
   readonly history = new StateHistory();
   readonly #groups = new Map<string, GroupState>();
 
-  constructor({ start }: UpgradePlan, site: Site, masters: Masters) {
+  constructor({ start }: UpgradePlan, site: Site, masters: InitialMasters) {
     const initial = (member: SiteMember): MemberState => {
       const { joins, settings = member.prepared.config } = member;
       const setup = { settings, target: start[member.role] === 'from' && !joins ? site.from : site.to };
@@ -49,7 +55,7 @@ export class PlannedState {
         store: joins ? 'empty' : mode === 'dledger' ? 'dledger' : 'plain',
         hasTopics: !joins,
         hasBackup: false,
-        hasOldRecords: (mode === 'elected' || hostsController(member)) && writesOldRecords(setup.target),
+        hasOldRecords: (mode === 'elected' || hostsController(member)) && usesOldControllerFormat(setup.target),
         hasEpochs: mode === 'elected' && !joins,
         hasRecords:
           member.controllerAddress !== null &&
@@ -110,7 +116,10 @@ export class PlannedState {
       this.change(member, { process: { ...process, settings: { ...process.settings, ...settings } } });
   }
 
-  /** Lets any amount of time pass before a step, so that what traffic can undo is no longer certain. */
+  /**
+   * Models an arbitrary delay before a step, by forgetting the facts about a group that traffic could invalidate in the
+   * meantime.
+   */
   passTime(name: string, step: number): void {
     if (this.isOpen(name)) this.changeGroup(name, { shown: [], lastBacklog: step });
     if (!this.hasMaster(name)) return;
@@ -148,7 +157,10 @@ export class PlannedState {
     return this.site.replicas(group).filter((replica) => this.runs(replica));
   }
 
-  /** The mode of the process, or else of the next start. */
+  /**
+   * Returns how the member's role is assigned (fixed, elected or DLedger) in its running process, or at its next start
+   * if it is stopped.
+   */
   modeOf(member: SiteMember): ReturnType<typeof roleModeOf> {
     return roleModeOf(this.#setupOf(member).settings);
   }
@@ -160,14 +172,19 @@ export class PlannedState {
 
   isController(member: SiteMember): boolean {
     const { settings, target } = this.#setupOf(member);
-    return member.role === 'controller' || (isOn(settings.enableControllerInNamesrv) && target.release === 'new');
+    return (
+      member.role === 'controller' || (isSettingTrue(settings.enableControllerInNamesrv) && target.release === 'new')
+    );
   }
 
   get runningControllers(): SiteMember[] {
     return this.site.withControllerAddress.filter((member) => this.runs(member) && this.isController(member));
   }
 
-  /** Whether the next leader has the records of the groups. A majority without them can elect one of its own. */
+  /**
+   * True if the next controller leader will have the records of the broker groups. A majority without those records can
+   * elect a leader that lacks them too.
+   */
   get hasRecords(): boolean {
     const running = this.runningControllers;
     if (this.canElect && !running.some((member) => this.of(member).hasRecords)) return false;
@@ -186,11 +203,12 @@ export class PlannedState {
   }
 
   /**
-   * Whether a step has taken a running controller off the peer list of another. As leader, that one never contacts it.
+   * True if a step has removed a running controller from another controller's peer list. If the latter becomes leader,
+   * it never contacts the removed one.
    */
   get hasUnlistedController(): boolean {
     const running = this.runningControllers;
-    const peersIn = ({ settings }: Setup) => String(settings.controllerDLegerPeers ?? '');
+    const peersIn = ({ settings }: SettingsAndTarget) => String(settings.controllerDLegerPeers ?? '');
     const lists = (peers: string, { controllerAddress, labels }: SiteMember) =>
       peers === '{peers}'
         ? this.site.finalControllers.some((final) => final.controllerAddress === controllerAddress)
@@ -203,7 +221,7 @@ export class PlannedState {
 
   /** Whether controllers would elect this running replica. */
   isElectable(member: SiteMember): boolean {
-    return this.of(member).isInSync && !isOn(this.#setupOf(member).settings.asyncLearner);
+    return this.of(member).isInSync && !isSettingTrue(this.#setupOf(member).settings.asyncLearner);
   }
 
   hasMaster(group: string): boolean {
@@ -214,7 +232,10 @@ export class PlannedState {
     return this.runs(master) && !lacksMajority && !isDemoted;
   }
 
-  /** A frozen master has the role SLAVE, but keeps the id 0. */
+  /**
+   * Returns true if the member runs as a master with a fixed role. This includes a frozen master, which has the role
+   * SLAVE but keeps the id 0.
+   */
   runsAsFixedMaster(member: SiteMember): boolean {
     const { settings } = this.#setupOf(member);
     return (
@@ -229,7 +250,11 @@ export class PlannedState {
   }
 
   isFrozen(master: SiteMember): boolean {
-    return this.runs(master) && this.modeOf(master) === 'fixed' && roleOf(this.#setupOf(master).settings) === 'SLAVE';
+    return (
+      this.runs(master) &&
+      this.modeOf(master) === 'fixed' &&
+      configuredBrokerRole(this.#setupOf(master).settings) === 'SLAVE'
+    );
   }
 
   /** Whether producers reach a master that permits writes. It may still lack replicas. */
@@ -240,8 +265,8 @@ export class PlannedState {
     );
   }
 
-  /** What producers get once any election is over. */
-  sendsTo(group: string): Sends {
+  /** Returns how the group responds to sends once any election is over. */
+  sendsTo(group: string): GroupSendResponse {
     if (!this.isOpen(group)) return 'refused';
     if (!this.lacksReplicas(group)) return 'acknowledged';
     return this.#setupOf(this.group(group).master).target.release === 'old' ? 'unconfirmed' : 'refused';
@@ -269,11 +294,11 @@ export class PlannedState {
     return shown.includes('nothing pending') && shown.lastIndexOf('drained') > shown.indexOf('nothing pending');
   }
 
-  #setupOf(member: SiteMember): Setup {
+  #setupOf(member: SiteMember): SettingsAndTarget {
     return this.of(member).process ?? this.of(member);
   }
 }
 
-export const writesOldRecords = ({ rocketmq }: Target) => rocketmq !== null && lt(rocketmq, '5.1.1');
+export const usesOldControllerFormat = ({ rocketmq }: Target) => rocketmq !== null && lt(rocketmq, '5.1.1');
 
 export const permitsWrites = ({ brokerPermission = 6 }: Settings) => (Number(brokerPermission) & 2) !== 0;

@@ -14,7 +14,7 @@ interface Version {
 export class StateHistory {
   readonly #versions = new Map<SiteMember, Version[]>();
 
-  /** Step numbers must not decrease. */
+  /** Records a member's state after a step. Step numbers must not decrease from one call to the next. */
   record(number: number, member: SiteMember, state: MemberState): void {
     const versions = this.#versions.get(member) ?? [];
     if (versions.at(-1)?.number === number) versions.pop();

@@ -2,7 +2,7 @@ import path from 'node:path';
 import { type SiteMember, raftIdOf } from '../site.ts';
 import type { StepContext } from './step-context.ts';
 
-export function changeStore(member: SiteMember, step: StepContext): void {
+export function applyStoreEffects(member: SiteMember, step: StepContext): void {
   const { effects, state } = step;
   switch (effects.store) {
     case 'empties':
@@ -27,14 +27,14 @@ export function changeStore(member: SiteMember, step: StepContext): void {
 }
 
 /** Whether a step removes a file from the stores of its members. */
-export function removes({ effects: { removedFiles } }: StepContext, file: string): boolean {
+export function removesStoreFile({ effects: { removedFiles } }: StepContext, file: string): boolean {
   if (removedFiles === undefined) return false;
   return 'only' in removedFiles ? covers(removedFiles.only, file) : !covers(removedFiles.except, file);
 }
 
 export function removesLog(step: StepContext, member: SiteMember): boolean {
   const isRaftLog = member.group === null || step.state.of(member).store === 'dledger';
-  return removes(step, isRaftLog ? `dledger-${raftIdOf(member) || 'n0'}/data` : 'commitlog/0');
+  return removesStoreFile(step, isRaftLog ? `dledger-${raftIdOf(member) || 'n0'}/data` : 'commitlog/0');
 }
 
 /** Whether one of the paths or patterns selects a file of a store, or a folder above it. */
@@ -45,15 +45,15 @@ function covers(patterns: readonly string[], file: string): boolean {
 
 function removeFiles(member: SiteMember, step: StepContext): void {
   const { state, members } = step;
-  if (removes(step, 'config/topics.json')) state.change(member, { hasTopics: false });
-  if (removes(step, 'epochFileCheckpoint')) state.change(member, { hasOldRecords: false, hasEpochs: false });
+  if (removesStoreFile(step, 'config/topics.json')) state.change(member, { hasTopics: false });
+  if (removesStoreFile(step, 'epochFileCheckpoint')) state.change(member, { hasOldRecords: false, hasEpochs: false });
   if (!removesLog(step, member)) return;
   state.change(member, { store: 'empty', isAligned: false, behindSince: null, hasRecords: false });
   const { site } = state;
   if (member.group === null && site.controllers.every((controller) => state.of(controller).store === 'empty'))
     for (const group of site.groups(false)) state.changeGroup(group, { isRecorded: false });
   if (member.group === null || state.group(member.group).master !== member) return;
-  // The complete log is now that of an equal replica, if there is one.
+  // The master's log is gone, so treat a replica with an equal log, if there is one, as the group's master.
   const equal = site
     .replicas(member.group)
     .find((replica) => !members.includes(replica) && state.of(replica).isAligned);

@@ -1,11 +1,11 @@
 // How the effects of a step change the planned state. No other code changes a process, a file or a store in it.
-import { isOn } from '../../../base/input/settings-file.ts';
-import { plannedCall, routeOpposites } from '../commands/planned-call.ts';
+import { isSettingTrue } from '../../../base/input/settings-file.ts';
+import { resolvePlannedAdminCall, routeUndoSubcommands } from '../commands/planned-call.ts';
 import type { PlannedState } from './planned-state.ts';
 import { type SiteMember, isConfiguredMaster, hostsController } from '../site.ts';
 import type { StepContext } from './step-context.ts';
-import { roleOf } from '../script/synchronous-replication.ts';
-import { changeStore } from './store-transitions.ts';
+import { configuredBrokerRole } from '../script/synchronous-replication.ts';
+import { applyStoreEffects } from './store-transitions.ts';
 import { isFolderRenamed } from '../script/release-ranges.ts';
 import type { MemberState } from './member-state.ts';
 
@@ -19,21 +19,22 @@ export function applyEffects(member: SiteMember, step: StepContext): void {
   if (effects.writes !== undefined) state.changeLive(member, { brokerPermission: effects.writes === 'allows' ? 6 : 4 });
   if (effects.writes === 'forbids') state.change(member, { hasConfBackup: true });
   if (effects.appends === 'freezes') state.changeLive(member, { brokerRole: 'SLAVE' });
-  if (effects.appends === 'resumes') state.changeLive(member, { brokerRole: roleOf(state.of(member).settings) });
+  if (effects.appends === 'resumes')
+    state.changeLive(member, { brokerRole: configuredBrokerRole(state.of(member).settings) });
   if (effects.record === 'elects') state.changeGroup(member.group!, { master: member });
   if (effects.record === 'deletes') state.changeGroup(member.group!, { isRecorded: false });
-  if (effects.store !== undefined) changeStore(member, step);
-  if (adminArguments !== undefined) administer(adminArguments, member, step);
+  if (effects.store !== undefined) applyStoreEffects(member, step);
+  if (adminArguments !== undefined) applyAdminCommand(adminArguments, member, step);
   if (hasProducers !== undefined) state.hasProducers = hasProducers;
 }
 
-/** Whether a stopped broker becomes master by starting, whatever its log holds. */
-export function takesOver(member: SiteMember, state: PlannedState): boolean {
+/** Returns true if a stopped broker would become master by starting, regardless of what its log contains. */
+export function becomesMasterOnStart(member: SiteMember, state: PlannedState): boolean {
   const group = member.group!;
   if (state.modeOf(member) !== 'elected')
     return isConfiguredMaster(state.of(member).settings) && !state.hasMaster(group);
   const electsUnclean = state.site.withControllerAddress.some((controller) =>
-    isOn(state.of(controller).settings.enableElectUncleanMaster),
+    isSettingTrue(state.of(controller).settings.enableElectUncleanMaster),
   );
   return !state.group(group).isRecorded || (electsUnclean && !state.hasMaster(group));
 }
@@ -63,14 +64,14 @@ function start(member: SiteMember, { state, effects }: StepContext): void {
   const { settings, target } = state.of(member);
   const mode = state.modeOf(member);
   if (state.isController(member) && readsOtherFolder(member, state)) state.change(member, { hasRecords: false });
-  if (group !== null && takesOver(member, state)) {
+  if (group !== null && becomesMasterOnStart(member, state)) {
     if (mode === 'elected' && !state.group(group).isRecorded) beginFirstEpoch(member, state);
     state.changeGroup(group, { master: member, isRecorded: mode === 'elected' });
     if (mode === 'elected')
       for (const controller of state.runningControllers) state.change(controller, { hasRecords: true });
   }
   const isMaster = group !== null && state.group(group).master === member;
-  // A master that registers again brings its own permissions.
+  // A master that registers again restores its routes, with its own permissions.
   if (isMaster) state.changeGroup(group, { isUnrouted: false, isInterrupted: false });
   state.change(member, {
     process: { settings, target },
@@ -97,12 +98,15 @@ function readsOtherFolder(member: SiteMember, state: PlannedState): boolean {
   if (owner === undefined) return false;
   const folder = folderOf(state.of(member));
   if (folder === '' && state.of(member).isSwitched && isFolderRenamed(member, state.site)) return true;
-  // A process that the lab derives from another has that one's folder, under a path of the lab.
+  // A process that the lab derives from another process uses the same data folder, although under a path of the lab.
   const isDerived = owner !== member && (member.role === 'namesrv' || member.settings === owner.settings);
   return !isDerived && ![folderOf(state.initialOf(owner)), '{store}', owner.labels.store].includes(folder);
 }
 
-/** A leader sends its records to every running controller. One without any makes the groups unknown. */
+/**
+ * Models the leader sending its group records to every running controller. If no running controller has any, the groups
+ * become unknown to the controllers.
+ */
 function replicateRecords(state: PlannedState): void {
   if (!state.canElect) return;
   const running = state.runningControllers;
@@ -111,7 +115,10 @@ function replicateRecords(state: PlannedState): void {
   else for (const group of state.site.groups(false)) state.changeGroup(group, { isRecorded: false });
 }
 
-/** The first epoch begins at the end of the master's log, so a replica with a shorter log lies before it. */
+/**
+ * Marks the replicas whose logs may end before the group's first epoch. That epoch begins at the end of the master's
+ * log, so this applies to any replica with a shorter log.
+ */
 function beginFirstEpoch(master: SiteMember, state: PlannedState): void {
   if (state.of(master).store === 'empty') return;
   const { lastAppend } = state.group(master.group!);
@@ -120,14 +127,14 @@ function beginFirstEpoch(master: SiteMember, state: PlannedState): void {
       state.change(replica, { behindSince: lastAppend });
 }
 
-function administer(args: readonly string[], member: SiteMember, step: StepContext): void {
+function applyAdminCommand(args: readonly string[], member: SiteMember, step: StepContext): void {
   const { state } = step;
-  const { command, options, updated } = plannedCall(args, member, step);
+  const { command, options, updated } = resolvePlannedAdminCall(args, member, step);
   // Producers still find a group through any NameServer that the command leaves out.
   const isEverywhere = state.site.namesrvs.every(
     ({ address }) => options.get('n')?.split(';').includes(address) ?? true,
   );
-  if (command.name in routeOpposites && isEverywhere)
+  if (command.name in routeUndoSubcommands && isEverywhere)
     state.changeGroup(options.get('b')!, { isUnrouted: command.name === 'wipeWritePerm' });
   if (command.name === 'cleanBrokerMetadata' && !options.has('b') && state.site.replicas(options.get('bn')!).length > 0)
     state.changeGroup(options.get('bn')!, { isRecorded: false });

@@ -4,7 +4,7 @@ import { readPendingSource } from './closed-store.ts';
 import type { WaitingMessage } from './waiting-messages.ts';
 
 /** How many times each message arrived in a topic, by `<topic> <UNIQ_KEY>`. */
-export type Arrivals = ReadonlyMap<string, number>;
+export type MessageArrivalCounts = ReadonlyMap<string, number>;
 
 /**
  * Counts the arrivals of pending messages in their target topics, and in the topic for half messages that the broker
@@ -12,15 +12,15 @@ export type Arrivals = ReadonlyMap<string, number>;
  * @param root the root folder of a store, which a broker may have open
  * @param queueEnds the earlier end offset of each queue, by `<topic>/<queueId>`. Messages before it are ignored.
  */
-export function arrivalsIn(
+export function countArrivalsInStore(
   root: string,
   messages: readonly WaitingMessage[],
   queueEnds: ReadonlyMap<string, number>,
-): Arrivals {
+): MessageArrivalCounts {
   using source = readPendingSource(root);
   const { store } = source;
   const topics = new Set([TRANS_CHECK_MAX_TIME_TOPIC, ...messages.flatMap((message) => message.topics)]);
-  const came = new Map<string, number>();
+  const arrivalCounts = new Map<string, number>();
   for (const { topic, queueId } of store.queues()) {
     if (!topics.has(topic)) continue;
     const end = store.maxOffsetInQueue(topic, queueId);
@@ -30,13 +30,13 @@ export function arrivalsIn(
       const message = store.messageAt(topic, queueId, offset);
       if (message === null) continue;
       const name = `${topic} ${decodeProperties(message.properties).get(PropertyName.UNIQ_KEY) ?? ''}`;
-      came.set(name, (came.get(name) ?? 0) + 1);
+      arrivalCounts.set(name, (arrivalCounts.get(name) ?? 0) + 1);
     }
   }
-  return came;
+  return arrivalCounts;
 }
 
 /** Whether the broker has stopped checking this half message. */
-export function givenUpIn(came: Arrivals, key: string): boolean {
-  return came.has(`${TRANS_CHECK_MAX_TIME_TOPIC} ${key}`);
+export function isHalfMessageDiscarded(arrivalCounts: MessageArrivalCounts, key: string): boolean {
+  return arrivalCounts.has(`${TRANS_CHECK_MAX_TIME_TOPIC} ${key}`);
 }

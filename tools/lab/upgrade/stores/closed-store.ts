@@ -1,11 +1,11 @@
 import { closeSync, existsSync, globSync, openSync, readdirSync, readSync } from 'node:fs';
 import path from 'node:path';
-import { readInt64, viewOf } from '../../../../reference-impl/base/bytes.ts';
-import type { PendingSource, StoredQueues } from '../../../../reference-impl/message/pending/source.ts';
-import { readTimerMarks } from '../../../../reference-impl/message/pending/timer-marks.ts';
+import { readInt64, dataViewOf } from '../../../../reference-impl/base/bytes.ts';
+import type { PendingMessageSource, StoredQueues } from '../../../../reference-impl/message/pending/source.ts';
+import { readTimerCheckpoint } from '../../../../reference-impl/message/pending/timer-marks.ts';
 import { decodeRecords, recordSizeAt } from '../../../../reference-impl/message/record.ts';
 import type { StoredMessage } from '../../../../reference-impl/message/types.ts';
-import { logEnd, type SegmentFile, segmentFiles } from '../../traffic/commit-log.ts';
+import { commitLogEndOffset, type SegmentFile, segmentFiles } from '../../traffic/commit-log.ts';
 import { readConfigTable } from './config-table.ts';
 
 // Consume queue unit, 20 bytes, big-endian:  0 physicalOffset i64 | 8 size i32 | 12 tagsCode i64
@@ -38,7 +38,10 @@ class ClosedStore implements StoredQueues, Disposable {
     return (this.#filesOf(topic, queueId)[0]?.startOffset ?? 0) / unitBytes;
   }
 
-  /** Queue files are preallocated, so this searches the last used file for the first zeroed unit. */
+  /**
+   * Returns the end offset of a queue. Queue files are preallocated, so this searches the last used file for the first
+   * zeroed unit.
+   */
   maxOffsetInQueue(topic: string, queueId: number): number {
     const last = this.#filesOf(topic, queueId).findLast((file) => this.#unitIn(file, 0) !== null);
     if (last === undefined) return this.minOffsetInQueue(topic, queueId);
@@ -60,7 +63,7 @@ class ClosedStore implements StoredQueues, Disposable {
     const segment = this.#log.findLast(({ startOffset }) => startOffset <= unit.physicalOffset);
     if (segment === undefined) return null;
     const record = this.#read(segment, unit.physicalOffset - segment.startOffset, unit.size);
-    return record !== null && recordSizeAt(viewOf(record), 0, record.length) === unit.size
+    return record !== null && recordSizeAt(dataViewOf(record), 0, record.length) === unit.size
       ? (decodeRecords(record)[0] ?? null)
       : null;
   }
@@ -80,7 +83,7 @@ class ClosedStore implements StoredQueues, Disposable {
     const bytes = this.#read(file, number * unitBytes, unitBytes);
     if (bytes === null) return null;
     const size = bytes.readInt32BE(8);
-    return size <= 0 ? null : { physicalOffset: readInt64(viewOf(bytes), 0), size };
+    return size <= 0 ? null : { physicalOffset: readInt64(dataViewOf(bytes), 0), size };
   }
 
   #read({ file, size: fileBytes }: SegmentFile, at: number, size: number): Buffer | null {
@@ -98,22 +101,22 @@ function logOf(root: string): SegmentFile[] {
   return segmentFiles(...folders.filter((folder) => existsSync(folder)));
 }
 
-export function closedLogEnd(root: string): number {
-  return logEnd(logOf(root));
+export function commitLogEndOfStore(root: string): number {
+  return commitLogEndOffset(logOf(root));
 }
 
 /**
  * Opens a store read-only to find its pending messages, whether or not a broker has it open. The caller must dispose of
  * it.
  */
-export function readPendingSource(root: string): PendingSource & Disposable {
+export function readPendingSource(root: string): PendingMessageSource & Disposable {
   const store = new ClosedStore(root);
   // Without offsets, every message that has no outcome counts as pending.
   const offsets = readConfigTable<Record<string, number>>(root, 'consumerOffset.json', 'offsetTable');
   return {
     store,
     committed: (group, topic, queueId) => offsets[`${topic}@${group}`]?.[queueId] ?? -1,
-    timer: readTimerMarks(root),
+    timer: readTimerCheckpoint(root),
     [Symbol.dispose]: () => store[Symbol.dispose](),
   };
 }

@@ -10,8 +10,11 @@ import type { SiteMember } from '../site.ts';
 
 export const setAsideSuffix = '.rolled-back';
 
-export interface LeftoverFile {
-  /** A configured path is absolute or relative to the broker's working folder. Any other is relative to its store. */
+export interface ControllerModeFile {
+  /**
+   * True if the path comes from the broker's configuration. It is then absolute or relative to the broker's working
+   * folder. Otherwise it is relative to the store.
+   */
   readonly isConfigured: boolean;
   readonly file: string;
 }
@@ -21,16 +24,16 @@ const kinds = [
   { key: 'storePathBrokerIdentity', name: 'brokerIdentity', suffixes: ['', '-temp'] },
 ];
 
-export function leftoverFilesOf(settings: Settings): LeftoverFile[] {
+export function leftoverStoreFiles(settings: Settings): ControllerModeFile[] {
   return kinds.flatMap(({ key, name, suffixes }) => {
     const given = String(settings[key] ?? '').trim();
     return suffixes.map((suffix) => ({ isConfigured: given !== '', file: (given || name) + suffix }));
   });
 }
 
-/** Returns the number of files that were renamed. */
+/** Renames the files that controller mode left in a broker's store, and returns how many there were. */
 export async function setLeftoversAside({ prepared, storeFolder }: SiteMember): Promise<number> {
-  const files = leftoverFilesOf(prepared.config)
+  const files = leftoverStoreFiles(prepared.config)
     .map(({ isConfigured, file }) => path.resolve(isConfigured ? prepared.folder : storeFolder!, file))
     .filter((file) => existsSync(file));
   for (const file of files) await rename(file, file + setAsideSuffix);

@@ -44,10 +44,10 @@ export async function convertStores(members: readonly SiteMember[]): Promise<Con
   return ipcOutput[0] as unknown as ConversionSummary;
 }
 
-/** Removes the new store, and puts the old one back as it was. */
+/** Undoes a conversion: removes the new store, and puts the old DLedger store back as it was. */
 export async function unconvertStore(member: SiteMember): Promise<void> {
   const { root } = storeOfStopped(member);
-  const log = logApart(member);
+  const log = externalLogFolder(member);
   for (const folder of [root, ...(log === null ? [] : [log])]) await removeOwnedAsync(folder, 'private');
   await rename(root + oldMark, root);
   if (log !== null && existsSync(log + oldMark)) await rename(log + oldMark, log);
@@ -57,7 +57,7 @@ async function takeNewStore(member: SiteMember): Promise<void> {
   const { root } = storeOfStopped(member);
   await rename(root, root + oldMark);
   await rename(root + newMark, root);
-  const log = logApart(member);
+  const log = externalLogFolder(member);
   if (log === null) return;
   if (existsSync(log)) await rename(log, log + oldMark);
   await mkdir(path.dirname(log), { recursive: true });
@@ -68,7 +68,7 @@ async function takeNewStore(member: SiteMember): Promise<void> {
  * Links an external commit log into the store, where the command looks for messages from before DLedger was enabled.
  */
 async function linkLog(member: SiteMember): Promise<void> {
-  const log = logApart(member);
+  const log = externalLogFolder(member);
   const inStore = path.join(storeOfStopped(member).root, 'commitlog');
   if (log !== null && existsSync(log) && !existsSync(inStore)) await symlink(log, inStore);
 }
@@ -77,7 +77,7 @@ async function linkLog(member: SiteMember): Promise<void> {
  * The folder of an external commit log, or null if the log is in the store. Of several folders the first is used, since
  * a broker searches them all.
  */
-function logApart(member: SiteMember): string | null {
+function externalLogFolder(member: SiteMember): string | null {
   const { root, logs } = storeOfStopped(member);
   return logs[0] === path.join(root, 'commitlog') ? null : logs[0]!;
 }

@@ -29,24 +29,31 @@ export async function clearStore(member: SiteMember, except: readonly string[]):
   return files.length;
 }
 
-export async function deleteFiles(member: SiteMember, patterns: readonly string[]): Promise<number> {
+export async function deleteStoreFiles(member: SiteMember, patterns: readonly string[]): Promise<number> {
   const files = (await filesOf(storeOfStopped(member))).filter(({ name }) => matchesAny(name, patterns));
   for (const { file } of files) await rm(file);
   return files.length;
 }
 
 /** Copies all files of a store, or those that match `only`, into another store. Existing files are overwritten. */
-export async function copyFiles(from: StoreLocation, to: StoreLocation, only?: readonly string[]): Promise<number> {
+export async function copyStoreFiles(
+  from: StoreLocation,
+  to: StoreLocation,
+  only?: readonly string[],
+): Promise<number> {
   const files = (await filesOf(from)).filter(({ name }) => only === undefined || matchesAny(name, only));
   await copyTree(files.map(({ name, file }) => [file, fileIn(to, name)]));
   return files.length;
 }
 
-/** Gives a new replica the log of a running master, as the procedure `resync-replica` does. */
+/**
+ * Copies the epoch file and commit log of a running master into a new replica's store, as the procedure
+ * `resync-replica` does.
+ */
 export async function seedStore(member: SiteMember, master: SiteMember): Promise<number> {
   const to = storeOfStopped(member);
   await copyTree([[epochFileOf(master), epochFileOf(member)]]);
-  const segments = await copyFiles(storeOf(master), to, [logName]);
+  const segments = await copyStoreFiles(storeOf(master), to, [logName]);
   await mkdir(to.root, { recursive: true });
   await writeFile(path.join(to.root, 'abort'), '');
   return segments + 1;
@@ -61,7 +68,10 @@ export function storeOf(member: SiteMember): StoreLocation {
   return { root: member.storeFolder, logs: commitLogFolders(member) };
 }
 
-/** The store of a stopped member. Throws if it is running, because it would overwrite changes to its files. */
+/**
+ * Returns the store of a stopped member. Throws if the member is running, because it would overwrite any changes to its
+ * files.
+ */
 export function storeOfStopped(member: SiteMember): StoreLocation {
   if (isRunning(member)) throw new Inconclusive(`${member.name} is running, so its store cannot be changed.`);
   return storeOf(member);

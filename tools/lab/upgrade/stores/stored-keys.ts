@@ -17,7 +17,10 @@ export function keysStoredBy(member: SiteMember): Set<string> {
   ).union(keysInDledgerLog(ofDledger));
 }
 
-/** The keys of those messages that every replica of their group has in its log. A slow master may yet serve them. */
+/**
+ * Returns the keys of the sent messages that every replica of their group has in its commit log. A slow master may
+ * still serve these messages later.
+ */
 export function keysInEveryLog(site: Site, sends: readonly SendAttempt[]): Set<string> {
   return keysOf(
     [...Map.groupBy(sends, ({ brokerName }) => brokerName)].flatMap(([group, ofGroup]) => {

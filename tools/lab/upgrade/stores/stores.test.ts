@@ -5,7 +5,7 @@ import path from 'node:path';
 import { test } from 'node:test';
 import { temporaryFolder } from '../../machine/folders.ts';
 import type { SiteMember } from '../site.ts';
-import { clearStore, copyFiles, deleteFiles, storeAt, storeOf } from './store-files.ts';
+import { clearStore, copyStoreFiles, deleteStoreFiles, storeAt, storeOf } from './store-files.ts';
 import { epochFiles, hasDledgerLog, logEndsOnDisk, namesInStore } from './stores.ts';
 
 const golden = new URL('../../../../golden/store/', import.meta.url);
@@ -85,11 +85,11 @@ test('an external commit log in two folders is copied, cleared and restored with
   assert.deepEqual(logEndsOnDisk(member), ends);
   const prepared = { config: {}, folder: folder.path } as SiteMember['prepared'];
   const copy = { ...member, storeFolder: path.join(folder.path, 'copy'), prepared };
-  await copyFiles(storeOf(member), storeOf(copy));
+  await copyStoreFiles(storeOf(member), storeOf(copy));
   assert.deepEqual(logEndsOnDisk(copy), ends);
   await clearStore(member, []);
   assert.deepEqual(logEndsOnDisk(member), { minOffset: 0, maxOffset: 0 });
-  await copyFiles(storeOf(copy), storeOf(member));
+  await copyStoreFiles(storeOf(copy), storeOf(member));
   assert.deepEqual(readdirSync(logs[0]!).sort(), segments);
   assert.deepEqual(logEndsOnDisk(member), ends);
 });
@@ -98,12 +98,12 @@ test('a copied store has the same log, and an epoch file is deleted with its bac
   await using folder = await temporaryFolder();
   const member = brokerWith('new-5.3.3', folder.path);
   const copy = { ...member, storeFolder: path.join(folder.path, 'copy') };
-  await copyFiles(storeOf(member), storeAt(copy.storeFolder));
+  await copyStoreFiles(storeOf(member), storeAt(copy.storeFolder));
   assert.deepEqual(logEndsOnDisk(copy), logEndsOnDisk(member));
   for (const name of ['epochFileCheckpoint', 'epochFileCheckpoint.bak'])
     writeFileSync(path.join(copy.storeFolder, name), '');
   assert.equal(epochFiles(copy).length, 2);
-  assert.equal(await deleteFiles(copy, ['epochFileCheckpoint', 'epochFileCheckpoint.bak']), 2);
+  assert.equal(await deleteStoreFiles(copy, ['epochFileCheckpoint', 'epochFileCheckpoint.bak']), 2);
   assert.equal(epochFiles(copy).length, 0);
   assert.ok(existsSync(path.join(copy.storeFolder, 'commitlog')));
 });

@@ -1,6 +1,6 @@
 import { existsSync, globSync, readdirSync } from 'node:fs';
 import path from 'node:path';
-import { logEnd, segmentFiles } from '../../traffic/commit-log.ts';
+import { commitLogEndOffset, segmentFiles } from '../../traffic/commit-log.ts';
 import type { SiteMember } from '../site.ts';
 import { readConfigTable } from './config-table.ts';
 
@@ -13,7 +13,7 @@ export interface LogEnds {
 /** The offsets of a stopped broker's commit log, read from disk. Both are 0 if there is no log. */
 export function logEndsOnDisk(member: SiteMember): LogEnds {
   const files = segmentFiles(...commitLogFolders(member).filter((folder) => existsSync(folder)));
-  return { minOffset: files[0]?.startOffset ?? 0, maxOffset: logEnd(files) };
+  return { minOffset: files[0]?.startOffset ?? 0, maxOffset: commitLogEndOffset(files) };
 }
 
 /** The folders of a plain commit log. `storePathCommitLog` may list several, which the broker uses in rotation. */

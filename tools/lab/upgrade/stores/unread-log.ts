@@ -4,15 +4,15 @@ import { processOf } from '../site.ts';
 import type { UpgradeTrial } from '../upgrade-trial.ts';
 
 /**
- * Starts a stopped replica of each group, and asserts that it makes no use of its log: it exits, or reports an empty
- * one.
+ * Starts a stopped replica of each group, and asserts that it does not use its existing log: it must either exit or
+ * report an empty log.
  */
-export async function assertLogIsUnread(
+export async function assertOldLogIsIgnored(
   { site, load, runner }: UpgradeTrial,
   formerRole: 'master' | 'follower',
   deadline: Deadline,
 ): Promise<void> {
-  // New messages would extend an empty log.
+  // Stop the producers, because new messages would make an empty log grow.
   await load.off();
   for (const [group, master] of runner.masters) {
     const replica = formerRole === 'master' ? master : site.replicas(group).find((member) => member !== master)!;

@@ -1,14 +1,14 @@
 // A topic and a consumer group that no client uses, so that no broker can create them again by itself.
 import { type Deadline, until } from '../../../base/waiting/until.ts';
 import { subscriptionGroupDefaults } from '../../assertions/metadata/copied-tables.ts';
-import { nextMaster, type Site } from '../site.ts';
+import { awaitGroupMaster, type Site } from '../site.ts';
 
 const topic = { topicName: 'SwitchlabUnused', readQueueNums: 3, writeQueueNums: 3, perm: 6 };
 const consumerGroup = { ...subscriptionGroupDefaults, groupName: 'SwitchlabUnusedGroup', retryMaxTimes: 5 };
 
 export async function createUnusedMetadata(site: Site, deadline: Deadline): Promise<void> {
   for (const group of site.groups(false)) {
-    const { address } = await nextMaster(site, group, deadline);
+    const { address } = await awaitGroupMaster(site, group, deadline);
     await site.operator.createTopic(address, topic);
     await site.operator.createSubscriptionGroup(address, consumerGroup);
   }

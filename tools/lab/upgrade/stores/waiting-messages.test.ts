@@ -5,7 +5,7 @@ import path from 'node:path';
 import { test } from 'node:test';
 import { temporaryFolder } from '../../machine/folders.ts';
 import { groupBy } from '../../judge/history/ledger.ts';
-import { waitingMessagesIn, type WaitingKind } from './waiting-messages.ts';
+import { waitingMessagesIn, type WaitingMessageKind } from './waiting-messages.ts';
 
 const golden = new URL('../../../../golden/', import.meta.url);
 
@@ -13,7 +13,7 @@ const golden = new URL('../../../../golden/', import.meta.url);
  * The pending messages of `expected.json`, excluding those that an op record settles and those that were delivered or
  * recalled.
  */
-const waiting: Readonly<Record<string, Readonly<Partial<Record<WaitingKind, number>>>>> = {
+const waiting: Readonly<Record<string, Readonly<Partial<Record<WaitingMessageKind, number>>>>> = {
   'pending/old-4.9.7': { transaction: 5 },
   'pending/new-5.3.3': { transaction: 5, timer: 6 },
   'pending/new-5.3.3-running': { transaction: 6, timer: 6 },

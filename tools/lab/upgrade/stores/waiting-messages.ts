@@ -1,17 +1,17 @@
-import { openCheckPoints } from '../../../../reference-impl/message/pending/check-points.ts';
-import { openHalfMessages } from '../../../../reference-impl/message/pending/half-messages.ts';
-import type { PendingSource } from '../../../../reference-impl/message/pending/source.ts';
+import { findUnackedCheckPoints } from '../../../../reference-impl/message/pending/check-points.ts';
+import { findUnresolvedHalfMessages } from '../../../../reference-impl/message/pending/half-messages.ts';
+import type { PendingMessageSource } from '../../../../reference-impl/message/pending/source.ts';
 import { pendingTimerMessages } from '../../../../reference-impl/message/pending/timer-messages.ts';
 import { decodeProperties, PropertyName } from '../../../../reference-impl/message/properties.ts';
 import type { StoredMessage } from '../../../../reference-impl/message/types.ts';
 import { readPendingSource } from './closed-store.ts';
 
-export type WaitingKind = 'transaction' | 'timer' | 'pop';
+export type WaitingMessageKind = 'transaction' | 'timer' | 'pop';
 
 /** A message that is not yet visible to consumers, or that was popped and is not yet acknowledged. */
 export interface WaitingMessage {
-  readonly kind: WaitingKind;
-  /** UNIQ_KEY. */
+  readonly kind: WaitingMessageKind;
+  /** The message's UNIQ_KEY property. */
   readonly key: string;
   /** The message will arrive in one of these topics. */
   readonly topics: readonly string[];
@@ -19,7 +19,7 @@ export interface WaitingMessage {
   readonly dueMs: number;
 }
 
-export interface WaitingInStore {
+export interface WaitingMessageScan {
   readonly messages: readonly WaitingMessage[];
   /** False if the store has more records than were read. */
   readonly isAll: boolean;
@@ -28,12 +28,15 @@ export interface WaitingInStore {
 /** The limit of records to read per queue, which keeps the scan to a few seconds. */
 const recordsMax = 20_000;
 
-/** The files are only read, so a broker may have the store open. */
-export function waitingMessagesIn(root: string): WaitingInStore {
+/**
+ * Finds the open transactions, pending timer messages and unacknowledged POP messages in a store. The files are only
+ * read, so a broker may have the store open.
+ */
+export function waitingMessagesIn(root: string): WaitingMessageScan {
   using source = readPendingSource(root);
-  const halves = openHalfMessages(source, recordsMax);
+  const halves = findUnresolvedHalfMessages(source, recordsMax);
   const inTimer = pendingTimerMessages(source, recordsMax);
-  const checkPoints = openCheckPoints(source, inTimer, recordsMax);
+  const checkPoints = findUnackedCheckPoints(source, inTimer, recordsMax);
   const messages = [
     ...halves.messages.map((message) => waiting('transaction', message, Number.POSITIVE_INFINITY)),
     ...inTimer.messages.map((message) => waiting('timer', message, dueMsOf(message))),
@@ -42,7 +45,7 @@ export function waitingMessagesIn(root: string): WaitingInStore {
   return { messages, isAll: halves.isAll && inTimer.isAll && checkPoints.isAll };
 }
 
-function waiting(kind: WaitingKind, message: StoredMessage, dueMs: number): WaitingMessage {
+function waiting(kind: WaitingMessageKind, message: StoredMessage, dueMs: number): WaitingMessage {
   const properties = decodeProperties(message.properties);
   const key = properties.get(PropertyName.UNIQ_KEY) ?? '';
   return { kind, key, dueMs, topics: [properties.get(PropertyName.REAL_TOPIC) ?? message.topic] };
@@ -52,10 +55,16 @@ function dueMsOf({ properties }: StoredMessage): number {
   return Number(decodeProperties(properties).get('TIMER_OUT_MS') ?? 0);
 }
 
-type CheckPoint = ReturnType<typeof openCheckPoints>['open'][number];
+type CheckPoint = ReturnType<typeof findUnackedCheckPoints>['open'][number];
 
-/** Unacknowledged POP messages are redelivered in their group's retry topic, whose name has two possible forms. */
-function takenByPop({ store }: PendingSource, { topic, consumerGroup, queueId, queueOffsets, untilMs }: CheckPoint) {
+/**
+ * Returns the unacknowledged messages of a POP checkpoint. They are redelivered in their group's retry topic, whose
+ * name has two possible forms.
+ */
+function takenByPop(
+  { store }: PendingMessageSource,
+  { topic, consumerGroup, queueId, queueOffsets, untilMs }: CheckPoint,
+) {
   const retry = `%RETRY%${consumerGroup}`;
   const topics = topic.startsWith(retry) ? [topic] : [`${retry}_${topic}`, `${retry}+${topic}`];
   return queueOffsets.flatMap((queueOffset) => {

@@ -1,12 +1,12 @@
-import { notRunning } from '../rules/process-rules.ts';
-import { type Verbs, applying, areServed, query } from './verb.ts';
+import { notRunningRule } from '../rules/process-rules.ts';
+import { type VerbDefinitions, applicableConditions, areGroupsServed, mqadminQuery } from './verb.ts';
 import { t } from '../../../base/text/language.ts';
-import { copyUsers, copyRules } from '../run/copy-users.ts';
+import { copyUsers, copyAclRules } from '../run/copy-users.ts';
 
 const onBoth = (subcommand: string) =>
-  ['{master.address}', '{address}'].map((address) => query(subcommand, '-b', address));
+  ['{master.address}', '{address}'].map((address) => mqadminQuery(subcommand, '-b', address));
 
-export const accessVerbs: Verbs<'add accounts' | 'copy accounts' | 'copy users' | 'copy rules'> = {
+export const accessVerbs: VerbDefinitions<'add accounts' | 'copy accounts' | 'copy users' | 'copy rules'> = {
   'add accounts': {
     about:
       'Has the operator give an account to each client that lacks one. A rehearsal adds one, which `accounts accepted` tries.',
@@ -18,7 +18,7 @@ export const accessVerbs: Verbs<'add accounts' | 'copy accounts' | 'copy users' 
     instruction: () => [
       'Find the clients that connect without an account: scripts, monitoring and others whose address is in globalWhiteRemoteAddresses. Give each an account in the plain_acl.yml of every broker, and configure the client with its credentials. The new access control has no IP allow list that skips authentication.',
     ],
-    before: (step) => applying({ online: areServed(step) }),
+    before: (step) => applicableConditions({ online: areGroupsServed(step) }),
   },
   'copy accounts': {
     about: 'Copies the account files to the new release again.',
@@ -45,7 +45,7 @@ export const accessVerbs: Verbs<'add accounts' | 'copy accounts' | 'copy users' 
       'Both brokers must list the same users. The output contains their passwords:',
       ...onBoth('listUser'),
     ],
-    rules: [notRunning],
+    rules: [notRunningRule],
   },
   'copy rules': {
     about: 'Copies their rules likewise.',
@@ -53,13 +53,13 @@ export const accessVerbs: Verbs<'add accounts' | 'copy accounts' | 'copy users' 
     title: () => t`Copy rules to`,
     effects: { accounts: 'copies to broker' },
     isForBrokers: true,
-    run: async (member, { site }) => `${member.name}: the rules of ${await copyRules(site, member)} users copied`,
+    run: async (member, { site }) => `${member.name}: the rules of ${await copyAclRules(site, member)} users copied`,
     instruction: () => [
       'Copy the rules:',
       { run: ['mqadmin', 'copyAcl', '-f', '{master.address}', '-t', '{address}'] },
       'Both brokers must list the same rules:',
       ...onBoth('listAcl'),
     ],
-    rules: [notRunning],
+    rules: [notRunningRule],
   },
 };

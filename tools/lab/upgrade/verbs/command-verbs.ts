@@ -1,23 +1,39 @@
 import { t } from '../../../base/text/language.ts';
 import type { PlanAction } from '../action.ts';
-import { adminCallOf, brokersUpdatedBy, isQuery, localCallOf, runAdminCall } from '../commands/admin-call.ts';
+import {
+  parseAdminCall,
+  brokersUpdatedBy,
+  isQuerySubcommand,
+  localizeAdminCall,
+  runAdminCall,
+} from '../commands/admin-call.ts';
 import { type Condition, conditionMeanings } from '../conditions/condition.ts';
-import { liveDefaults } from '../run/initial-state.ts';
+import { absentKeyDefaults } from '../run/initial-state.ts';
 import type { TemplatePart } from '../instructions/instruction-schema.ts';
 import { placeholderValuesOf } from '../instructions/placeholders.ts';
-import { adminTargetStopped } from '../rules/process-rules.ts';
+import { adminTargetStoppedRule } from '../rules/process-rules.ts';
 import type { SiteMember } from '../site.ts';
-import { type Template, type Verbs, applying, areOpen, areServed, query } from './verb.ts';
+import {
+  type InstructionParts,
+  type VerbDefinitions,
+  applicableConditions,
+  areGroupsWritable,
+  areGroupsServed,
+  mqadminQuery,
+} from './verb.ts';
 import type { StepContext } from '../state/step-context.ts';
-import { routeOpposites, plannedCall } from '../commands/planned-call.ts';
+import { routeUndoSubcommands, resolvePlannedAdminCall } from '../commands/planned-call.ts';
 import type { ActionContext } from './action-context.ts';
 
-const status = query('brokerStatus', '-b', '{address}');
-const record = query('getSyncStateSet', '-a', '{controller}', '-b', '{group}');
-const offsets = (address: string) => query('brokerConsumeStats', '-b', address);
+const status = mqadminQuery('brokerStatus', '-b', '{address}');
+const record = mqadminQuery('getSyncStateSet', '-a', '{controller}', '-b', '{group}');
+const offsets = (address: string) => mqadminQuery('brokerConsumeStats', '-b', address);
 
-/** A runbook adds what the commands must show. */
-const waits: Readonly<Partial<Record<Condition, Template>>> = {
+/**
+ * The operator's instruction for waiting for each condition. The runbook adds what the output of the commands must
+ * show.
+ */
+const waits: Readonly<Partial<Record<Condition, InstructionParts>>> = {
   aligned: ['Wait until commitLogMaxOffset is the same on all replicas of {group}:', status],
   'caught up': [
     'Wait until each slave of {group} reaches the commitLogMaxOffset that its master showed a moment earlier:',
@@ -43,21 +59,21 @@ const waits: Readonly<Partial<Record<Condition, Template>>> = {
     offsets('{master.address}'),
     offsets('{address}'),
   ],
-  led: ['Wait until the controllers have a leader:', query('getControllerMetaData', '-a', '{address}')],
+  led: ['Wait until the controllers have a leader:', mqadminQuery('getControllerMetaData', '-a', '{address}')],
 };
 const queries: Readonly<Partial<Record<Condition, TemplatePart>>> = {
   elected: record,
   'master elected': record,
   'in the SyncStateSet': record,
   'group unknown': record,
-  online: query('clusterList', '-n', '{namesrvs}'),
-  acknowledged: query('clusterList', '-n', '{namesrvs}'),
-  'writes forbidden': query('topicRoute', '-n', '{namesrvs}', '-t', '{group}'),
+  online: mqadminQuery('clusterList', '-n', '{namesrvs}'),
+  acknowledged: mqadminQuery('clusterList', '-n', '{namesrvs}'),
+  'writes forbidden': mqadminQuery('topicRoute', '-n', '{namesrvs}', '-t', '{group}'),
 };
 const queriesFor = (condition: Condition) =>
   [queries[condition] ?? waits[condition] ?? []].flat().filter((part) => typeof part !== 'string');
 
-export const commandVerbs: Verbs<'wait' | 'check' | 'pause' | 'mqadmin' | 'run'> = {
+export const commandVerbs: VerbDefinitions<'wait' | 'check' | 'pause' | 'mqadmin' | 'run'> = {
   wait: {
     about: 'Waits until a condition holds.',
     example: 'wait: aligned',
@@ -67,9 +83,10 @@ export const commandVerbs: Verbs<'wait' | 'check' | 'pause' | 'mqadmin' | 'run'>
     hasKnownEdits: true,
     manualSeconds: [5, 30],
     instruction: (of) => waits[of] ?? [t`Wait until ${conditionMeanings()[of]}.`, ...queriesFor(of)],
-    // As a postcondition, it gets the commands that its instruction lacks.
-    after: ({ of }) => applying({ 'nothing pending': of === 'nothing pending' }),
-    undo: (step) => (step.of === 'aligned' && areServed(step) ? { verb: 'wait', of: 'caught up' } : null),
+    // `nothing pending` is also made a postcondition, so that the runbook shows the commands that check it, which its
+    // instruction lacks.
+    after: ({ of }) => applicableConditions({ 'nothing pending': of === 'nothing pending' }),
+    undo: (step) => (step.of === 'aligned' && areGroupsServed(step) ? { verb: 'wait', of: 'caught up' } : null),
   },
   check: {
     about: 'Fails unless a condition holds already.',
@@ -98,16 +115,16 @@ export const commandVerbs: Verbs<'wait' | 'check' | 'pause' | 'mqadmin' | 'run'>
     manualSeconds: [5, 15],
     run: runMqadmin,
     instruction: (args) => {
-      const words = ['mqadmin', ...args, ...(adminCallOf(args)!.options.has('n') ? [] : ['-n', '{namesrvs}'])];
-      return [isQuery(args[0]!) ? { read: words } : { run: words }];
+      const words = ['mqadmin', ...args, ...(parseAdminCall(args)!.options.has('n') ? [] : ['-n', '{namesrvs}'])];
+      return [isQuerySubcommand(args[0]!) ? { read: words } : { run: words }];
     },
-    rules: [adminTargetStopped],
+    rules: [adminTargetStoppedRule],
     after: (step) => {
-      const { command, options } = adminCallOf(step.of)!;
-      if (!(command.name in routeOpposites) && options.get('k') !== 'brokerPermission') return [];
-      return applying({
-        acknowledged: areOpen(step),
-        'writes forbidden': areServed(step) && !areOpen(step) && command.name === 'wipeWritePerm',
+      const { command, options } = parseAdminCall(step.of)!;
+      if (!(command.name in routeUndoSubcommands) && options.get('k') !== 'brokerPermission') return [];
+      return applicableConditions({
+        acknowledged: areGroupsWritable(step),
+        'writes forbidden': areGroupsServed(step) && !areGroupsWritable(step) && command.name === 'wipeWritePerm',
       });
     },
     undo: undoOfCall,
@@ -124,22 +141,24 @@ export const commandVerbs: Verbs<'wait' | 'check' | 'pause' | 'mqadmin' | 'run'>
 };
 
 function undoOfCall(step: StepContext<'mqadmin'>): PlanAction | null {
-  const { command, updated } = plannedCall(step.of, step.members[0]!, step);
+  const { command, updated } = resolvePlannedAdminCall(step.of, step.members[0]!, step);
   const [broker] = updated;
-  if (command.name in routeOpposites) return { verb: 'mqadmin', of: step.of.with(0, routeOpposites[command.name]!) };
+  if (command.name in routeUndoSubcommands)
+    return { verb: 'mqadmin', of: step.of.with(0, routeUndoSubcommands[command.name]!) };
   if (broker === undefined) return null;
-  const { options } = adminCallOf(step.of)!;
+  const { options } = parseAdminCall(step.of)!;
   const key = options.get('k')!;
-  const former = step.state.of(broker).settings[key] ?? liveDefaults[key];
+  const former = step.state.of(broker).settings[key] ?? absentKeyDefaults[key];
   if (former === undefined) return null;
   const args = [...new Map(options).set('v', String(former))].flatMap(([short, value]) => [`-${short}`, value]);
   return { verb: 'mqadmin', of: [command.name, ...args] };
 }
 
 async function runMqadmin(member: SiteMember, { of: args, site, masters }: ActionContext<'mqadmin'>): Promise<string> {
-  const call = localCallOf(args, site, placeholderValuesOf(site, member, masters));
+  const call = localizeAdminCall(args, site, placeholderValuesOf(site, member, masters));
   await runAdminCall(call, site);
-  // A broker saves the change in its file, which the lab writes again at the next edit.
+  // Record the change in the lab's copy of the configuration. The broker saves it in its file, but the lab rewrites
+  // that file at the next edit.
   for (const { prepared } of brokersUpdatedBy(call, site, (broker) => masters.get(broker.group!) === broker))
     prepared.reconfigure({ config: { ...prepared.config, [call.options.get('k')!]: call.options.get('v')! } });
   return `mqadmin ${call.command.name} succeeded`;

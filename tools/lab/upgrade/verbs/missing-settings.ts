@@ -2,10 +2,10 @@ import type { Settings } from '../../../base/input/settings-file.ts';
 import type { VerbArguments } from '../action.ts';
 import type { PlannedState } from '../state/planned-state.ts';
 import type { SiteMember } from '../site.ts';
-import { affordableSettings, synchronousSettings } from '../script/synchronous-replication.ts';
+import { failoverTolerantSettings, synchronousSettings } from '../script/synchronous-replication.ts';
 
 /** The settings that a broker lacks for its group to stay synchronous on the new release. Existing values are kept. */
-export function missingForSynchronous(state: PlannedState, member: SiteMember): Settings {
+export function missingSynchronousSettings(state: PlannedState, member: SiteMember): Settings {
   if (member.group === null) return {};
   const { site } = state;
   const old = site.replicas(member.replaces ?? member.group).map((replica) => state.initialOf(replica));
@@ -17,14 +17,14 @@ export function missingForSynchronous(state: PlannedState, member: SiteMember): 
 }
 
 /** The settings that a `configure` step changes on a broker. */
-export function missingOf(
+export function settingsChangedByConfigure(
   { recommended, chosen }: VerbArguments['configure'],
   state: PlannedState,
   member: SiteMember,
 ): Settings {
   const settingsOf = (replica: SiteMember) => state.of(replica).settings;
   const current = settingsOf(member);
-  const affordable = affordableSettings(recommended, state.site.replicas(member.group!).map(settingsOf));
+  const affordable = failoverTolerantSettings(recommended, state.site.replicas(member.group!).map(settingsOf));
   return Object.fromEntries([
     ...Object.entries(affordable).filter(([key]) => current[key] === undefined),
     ...Object.entries(chosen).filter(([key, value]) => String(current[key]) !== String(value)),

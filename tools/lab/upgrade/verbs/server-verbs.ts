@@ -1,8 +1,15 @@
 import type { Condition } from '../conditions/condition.ts';
-import { noStandby, noSuccessor, notRunning, startAfterKill } from '../rules/process-rules.ts';
-import { startRules } from '../rules/start-rules.ts';
+import { noStandbyRule, noSuccessorRule, notRunningRule, startAfterKillRule } from '../rules/process-rules.ts';
+import { brokerStartRules } from '../rules/start-rules.ts';
 import { type SiteMember, isRunning, processOf } from '../site.ts';
-import { type Template, type Verbs, applying, areOpen, areServed, areWhole } from './verb.ts';
+import {
+  type InstructionParts,
+  type VerbDefinitions,
+  applicableConditions,
+  areGroupsWritable,
+  areGroupsServed,
+  areGroupsFullyUp,
+} from './verb.ts';
 import type { StepContext } from '../state/step-context.ts';
 import { t } from '../../../base/text/language.ts';
 import { electBroker, forgetGroup } from '../run/group-record.ts';
@@ -12,7 +19,7 @@ const stopTexts = { namesrv: 'Stop the NameServer:', controller: 'Stop the contr
 const startTexts = { namesrv: 'Start the NameServer:', controller: 'Start the controller:', broker: 'Start {name}:' };
 const ofGroup = ['-a', '{controller}', '-c', '{cluster}', '-bn', '{group}'];
 
-export const serverVerbs: Verbs<'stop' | 'start' | 'upgrade' | 'elect' | 'forget group'> = {
+export const serverVerbs: VerbDefinitions<'stop' | 'start' | 'upgrade' | 'elect' | 'forget group'> = {
   stop: {
     about: 'Shuts the servers down cleanly, and waits until they have exited. Undone by `start`.',
     example: 'stop: slaves',
@@ -27,16 +34,16 @@ export const serverVerbs: Verbs<'stop' | 'start' | 'upgrade' | 'elect' | 'forget
     },
     instruction: (_, role) => [stopTexts[role], { use: 'stop' }],
     before: beforeStop,
-    rules: [noSuccessor, noStandby],
+    rules: [noSuccessorRule, noStandbyRule],
     after: (step) =>
-      applying({
+      applicableConditions({
         stopped: true,
-        acknowledged: !step.isUndo && step.state.isController(step.members[0]!) && areWhole(step),
+        acknowledged: !step.isUndo && step.state.isController(step.members[0]!) && areGroupsFullyUp(step),
       }),
     undo: ({ members, state }) => {
       const isGuarded = (member: SiteMember) =>
         state.of(member).hasConfBackup && state.isReadOnly(member) && state.modeOf(member) === 'fixed';
-      const hand: Template = [
+      const hand: InstructionParts = [
         { use: 'restore conf' },
         { use: 'keep writes forbidden' },
         'Skip neither change: the old release cannot start with a file that the new one has rewritten, and the master must refuse writes until its slaves are back. Start {name}:',
@@ -61,12 +68,12 @@ export const serverVerbs: Verbs<'stop' | 'start' | 'upgrade' | 'elect' | 'forget
     before: ({ members: [first], state, isRolling }) => {
       if (first!.group === null || state.modeOf(first!) !== 'elected') return [];
       const { isRecorded } = state.group(first!.group);
-      return applying({
+      return applicableConditions({
         'no learner': !isRecorded,
         'master elected': isRecorded && state.hasMaster(first!.group) && (!isRolling || first!.joins),
       });
     },
-    rules: [startAfterKill, ...serverStartRules, ...startRules],
+    rules: [startAfterKillRule, ...serverStartRules, ...brokerStartRules],
     after: (step) => ['serves', ...(step.members[0]!.group === null ? afterServerStart(step) : afterBrokerStart(step))],
     undo: () => ({ verb: 'stop', of: null }),
   },
@@ -94,7 +101,7 @@ export const serverVerbs: Verbs<'stop' | 'start' | 'upgrade' | 'elect' | 'forget
       const stopped =
         !isRolling && members.every((member) => member.group !== null && state.running(member.group).length === 0);
       const isCompared = (member: SiteMember) => state.modeOf(member) === 'fixed' && state.isAligned(member);
-      return applying({ stopped, aligned: stopped && members.length > 1 && members.every(isCompared) });
+      return applicableConditions({ stopped, aligned: stopped && members.length > 1 && members.every(isCompared) });
     },
     undo: ({ of }) => ({ verb: 'upgrade', of: of === 'to' ? 'from' : 'to' }),
   },
@@ -109,8 +116,8 @@ export const serverVerbs: Verbs<'stop' | 'start' | 'upgrade' | 'elect' | 'forget
     },
     instruction: () => [{ use: 'elect' }],
     before: () => ['in the SyncStateSet'],
-    rules: [notRunning],
-    after: (step) => applying({ elected: true, acknowledged: areOpen(step) }),
+    rules: [notRunningRule],
+    after: (step) => applicableConditions({ elected: true, acknowledged: areGroupsWritable(step) }),
   },
   'forget group': {
     about: "Deletes the controllers' record of a group that has left controller mode.",
@@ -133,10 +140,13 @@ function beforeStop(step: StepContext): Condition[] {
     state,
     isRolling,
   } = step;
-  if (first!.group === null) return applying({ online: areServed(step) });
-  if (areServed(step) && groups.every((group) => state.isDrained(group))) return ['nothing pending', 'drained'];
+  if (first!.group === null) return applicableConditions({ online: areGroupsServed(step) });
+  if (areGroupsServed(step) && groups.every((group) => state.isDrained(group))) return ['nothing pending', 'drained'];
   const isFixedMaster = state.modeOf(first!) === 'fixed' && state.group(first!.group).master === first;
-  return applying({ online: areWhole(step), 'caught up': areWhole(step) && isRolling && isFixedMaster });
+  return applicableConditions({
+    online: areGroupsFullyUp(step),
+    'caught up': areGroupsFullyUp(step) && isRolling && isFixedMaster,
+  });
 }
 
 function afterServerStart(step: StepContext): Condition[] {
@@ -146,36 +156,40 @@ function afterServerStart(step: StepContext): Condition[] {
     isUndo,
   } = step;
   const isNamesrv = first!.role === 'namesrv';
-  return applying({
-    online: isNamesrv && areServed(step),
+  return applicableConditions({
+    online: isNamesrv && areGroupsServed(step),
     led: state.isController(first!) && state.canElect && !state.hasUnlistedController,
-    acknowledged: isNamesrv && !isUndo && areWhole(step),
+    acknowledged: isNamesrv && !isUndo && areGroupsFullyUp(step),
   });
 }
 
 function afterBrokerStart(step: StepContext): Condition[] {
-  if (!areServed(step)) return [];
+  if (!areGroupsServed(step)) return [];
   const { members, state, isRolling, isUndo } = step;
   const masters = members.filter((member) => state.group(member.group!).master === member);
   const hasMaster = masters.length > 0;
   const hasSlave = masters.length < members.length;
   switch (state.modeOf(members[0]!)) {
     case 'dledger':
-      return applying({ online: isRolling, acknowledged: areOpen(step) && (isRolling || !isUndo) });
+      return applicableConditions({
+        online: isRolling,
+        acknowledged: areGroupsWritable(step) && (isRolling || !isUndo),
+      });
     case 'elected': {
-      // After a failover, a rollback cannot know who is the master.
+      // A rollback only requires the brokers to join the SyncStateSet, because after a failover it cannot know which
+      // broker is the master.
       const joins = isRolling || hasSlave || isUndo;
-      return applying({
+      return applicableConditions({
         elected: !joins,
         'in the SyncStateSet': joins,
         online: joins,
-        acknowledged: areOpen(step) && !isUndo && (isRolling || hasMaster),
+        acknowledged: areGroupsWritable(step) && !isUndo && (isRolling || hasMaster),
       });
     }
     default:
-      return applying({
+      return applicableConditions({
         online: isRolling || hasSlave,
-        acknowledged: hasMaster && areOpen(step),
+        acknowledged: hasMaster && areGroupsWritable(step),
         'caught up': isUndo ? isRolling && hasSlave : isRolling || hasSlave,
       });
   }

@@ -1,18 +1,18 @@
-import type { Template, Verb, Verbs } from './verb.ts';
+import type { InstructionParts, VerbDefinition, VerbDefinitions } from './verb.ts';
 import type { StepContext } from '../state/step-context.ts';
 import type { Settings } from '../../../base/input/settings-file.ts';
 import { maskedSettingValue } from '../../../base/secrets.ts';
 import { t } from '../../../base/text/language.ts';
 import { keepAllMessagesSettings } from '../../settings/keep-all-messages.ts';
-import { localSettings } from '../commands/local-values.ts';
+import { localizeSettings } from '../commands/local-values.ts';
 import { placeholderValuesOf } from '../instructions/placeholders.ts';
 import type { SiteMember } from '../site.ts';
 import type { ActionContext } from './action-context.ts';
-import { missingForSynchronous, missingOf } from './missing-settings.ts';
+import { missingSynchronousSettings, settingsChangedByConfigure } from './missing-settings.ts';
 
-const change = (): Template => [{ use: 'change' }];
+const change = (): InstructionParts => [{ use: 'change' }];
 
-export const settingVerbs: Verbs<'set' | 'unset' | 'keep synchronous' | 'configure' | 'restore'> = {
+export const settingVerbs: VerbDefinitions<'set' | 'unset' | 'keep synchronous' | 'configure' | 'restore'> = {
   set: {
     about: 'Sets keys in the configuration file, for the next start. Undone by restoring their values.',
     example: "{ set: { enableControllerMode: true, controllerAddr: '{controllers}' }, on: replicas }",
@@ -46,7 +46,7 @@ export const settingVerbs: Verbs<'set' | 'unset' | 'keep synchronous' | 'configu
       'Sets the keys with which a synchronous group stays synchronous in its new release and mode. Put it after the steps that change the mode.',
     example: 'keep synchronous: replicas',
     effects: { files: 'completes' },
-    missingSettings: (member, _, state) => missingForSynchronous(state, member),
+    missingSettings: (member, _, state) => missingSynchronousSettings(state, member),
     instruction: () => [{ use: 'change' }, 'This keeps replication synchronous.'],
   },
   configure: {
@@ -55,7 +55,7 @@ export const settingVerbs: Verbs<'set' | 'unset' | 'keep synchronous' | 'configu
     example: '{ configure: { recommended: {}, chosen: { slaveReadEnable: true } }, on: replicas }',
     effects: { files: 'advises' },
     isForBrokers: true,
-    missingSettings: (member, of, state) => missingOf(of, state, member),
+    missingSettings: (member, of, state) => settingsChangedByConfigure(of, state, member),
     instruction: change,
   },
   restore: {
@@ -68,11 +68,14 @@ export const settingVerbs: Verbs<'set' | 'unset' | 'keep synchronous' | 'configu
   },
 };
 
-/** Keys that an earlier step has set go back to that step's values. */
+/**
+ * Returns the action that undoes a change of these keys. Keys that an earlier step has set go back to that step's
+ * values.
+ */
 function undoOf(
   keys: readonly string[],
   { members: [first], state }: StepContext,
-): ReturnType<NonNullable<Verb['undo']>> {
+): ReturnType<NonNullable<VerbDefinition['undo']>> {
   const { settings } = state.of(first!);
   const initial = state.initialOf(first!).settings;
   const earlier = keys.filter((key) => settings[key] !== undefined && settings[key] !== initial[key]);
@@ -83,8 +86,8 @@ function undoOf(
 
 function setKeys(member: SiteMember, { of, site, masters }: ActionContext<'set'>): string {
   const { name, prepared } = member;
-  const keys = localSettings(of, site, placeholderValuesOf(site, member, masters));
-  // The audit needs every message, so the lab's own settings for deleting them stay.
+  const keys = localizeSettings(of, site, placeholderValuesOf(site, member, masters));
+  // Do not override the lab's settings that prevent the deletion of messages, because the audit needs every message.
   const applied = without(keys, Object.keys(keepAllMessagesSettings));
   prepared.reconfigure({ config: { ...prepared.config, ...applied } });
   const shown = Object.entries(keys).map(([key, value]) => `${key}=${maskedSettingValue(key, String(value))}`);

@@ -7,24 +7,24 @@ import type { Role } from '../../settings/role.ts';
 import type { VerbArguments, PlanAction } from '../action.ts';
 import type { Condition } from '../conditions/condition.ts';
 import {
-  copySource,
+  copySourceRule,
   discardedGroup,
-  storeInUse,
-  unreadMessages,
-  epochsInUse,
-  consumerOffsets,
+  storeInUseRule,
+  unreadMessagesRule,
+  epochsInUseRule,
+  lostConsumerOffsetsRule,
 } from '../rules/store-rules.ts';
 import type { SiteMember } from '../site.ts';
-import { type Template, type Verbs, applying, query } from './verb.ts';
+import { type InstructionParts, type VerbDefinitions, applicableConditions, mqadminQuery } from './verb.ts';
 import type { StepContext } from '../state/step-context.ts';
 import { assert } from '../../../../reference-impl/base/assert.ts';
 import { setAsideSuffix, setLeftoversAside } from '../stores/leftovers.ts';
 import { unconvertStore } from '../stores/store-conversion.ts';
 import {
-  copyFiles,
+  copyStoreFiles,
   storeOfStopped,
   clearStore,
-  deleteFiles,
+  deleteStoreFiles,
   seedStore,
   storeOf,
   type StoreLocation,
@@ -52,7 +52,7 @@ type StoreVerb =
   | 'set backup aside'
   | 'set leftovers aside';
 
-export const storeVerbs: Verbs<StoreVerb> = {
+export const storeVerbs: VerbDefinitions<StoreVerb> = {
   keep: {
     about: 'Backs up the store of a stopped server. Undone by `set backup aside`.',
     example: 'keep: slaves',
@@ -61,15 +61,15 @@ export const storeVerbs: Verbs<StoreVerb> = {
     hasKnownEdits: true,
     manualSeconds: [30, 300],
     run: async (member) =>
-      `${member.name}: ${await copyFiles(storeOfStopped(member), keptStore(member))} files backed up`,
+      `${member.name}: ${await copyStoreFiles(storeOfStopped(member), keptStore(member))} files backed up`,
     instruction: (_, role) => [
       'Back up the store to a new folder:',
       run('mkdir', '{store}.kept'),
       run('cp', '-a', '{store}/.', '{store}.kept/'),
       ...onBroker(role, 'If storePathCommitLog is outside the store, back up the commit log too.'),
     ],
-    before: ({ members }) => applying({ stopped: members[0]!.group !== null }),
-    rules: [storeInUse],
+    before: ({ members }) => applicableConditions({ stopped: members[0]!.group !== null }),
+    rules: [storeInUseRule],
     undo: () => ({ verb: 'set backup aside', of: null }),
   },
   clear: {
@@ -92,7 +92,7 @@ export const storeVerbs: Verbs<StoreVerb> = {
       ...(except.length === 0 ? [] : [t`Keep ${except.join(', ')}.`]),
     ],
     before: whenStopped,
-    rules: [storeInUse, unreadMessages, epochsInUse, consumerOffsets],
+    rules: [storeInUseRule, unreadMessagesRule, epochsInUseRule, lostConsumerOffsetsRule],
     undo: restored,
     noReturn: deletedMessages,
   },
@@ -104,10 +104,10 @@ export const storeVerbs: Verbs<StoreVerb> = {
     argumentEffects: (only) => ({ removedFiles: { only } }),
     hasKnownEdits: true,
     manualSeconds: [15, 60],
-    run: async (member, { of }) => `${member.name}: ${await deleteFiles(member, of)} files removed`,
+    run: async (member, { of }) => `${member.name}: ${await deleteStoreFiles(member, of)} files removed`,
     instruction: (files) => [t`Delete ${files.join(', ')} in {store}.`],
     before: whenStopped,
-    rules: [storeInUse, unreadMessages, epochsInUse, consumerOffsets],
+    rules: [storeInUseRule, unreadMessagesRule, epochsInUseRule, lostConsumerOffsetsRule],
     undo: restored,
     noReturn: deletedMessages,
   },
@@ -122,9 +122,9 @@ export const storeVerbs: Verbs<StoreVerb> = {
     manualSeconds: [30, 300],
     run: async (member, context) => `${member.name}: ${await copyToStore(member, context)} files copied`,
     instruction: copyInstruction,
-    rules: [storeInUse, copySource],
+    rules: [storeInUseRule, copySourceRule],
     after: ({ of, groups, state }) =>
-      applying({
+      applicableConditions({
         aligned:
           of.from === 'master' &&
           of.only === undefined &&
@@ -145,14 +145,14 @@ export const storeVerbs: Verbs<StoreVerb> = {
     },
     instruction: () => [
       'MasterAddr must be {master.address}. If it is not, copy from the current master instead:',
-      query('getSyncStateSet', '-a', '{controller}', '-b', '{group}'),
+      mqadminQuery('getSyncStateSet', '-a', '{controller}', '-b', '{group}'),
       "An empty replica misses the log of a master that still has files from before controller mode and has deleted others. As the broker's user, copy the running master's epochs and commit log:",
       { use: 'copy log' },
       run('touch', '{store}/abort'),
       'If find lists an existing commit log, check the host and delete nothing. If rsync reports an error or vanished files, or the master has changed, remove the copy and repeat this step. A broker never replicates a gap in its log.',
     ],
     before: () => ['master elected'],
-    rules: [storeInUse],
+    rules: [storeInUseRule],
     undo: () => ({
       verb: 'clear',
       of: { except: ['brokerIdentity'] },
@@ -192,7 +192,7 @@ export const storeVerbs: Verbs<StoreVerb> = {
       'If the conversion prints another location for the commit log, back up what is there, and move the new log to it. A broker that starts without its commit log deletes all consume queues.',
     ],
     before: whenStopped,
-    rules: [storeInUse],
+    rules: [storeInUseRule],
     after: () => ['no DLedger data', 'topics known'],
     undo: () => ({ verb: 'unconvert', of: null }),
   },
@@ -212,7 +212,7 @@ export const storeVerbs: Verbs<StoreVerb> = {
       run('mv', '-T', '{store}-dledger', '{store}'),
       'If you backed up a commit log from another location, restore it too.',
     ],
-    rules: [storeInUse],
+    rules: [storeInUseRule],
     after: () => ['data in DLedger form'],
   },
   'set backup aside': {
@@ -239,7 +239,7 @@ export const storeVerbs: Verbs<StoreVerb> = {
   },
 };
 
-function copyInstruction({ from, only }: VerbArguments['copy'], role: Role): Template {
+function copyInstruction({ from, only }: VerbArguments['copy'], role: Role): InstructionParts {
   if (only !== undefined)
     return [
       t`Copy ${only.join(', ')} from ${from === 'kept' ? '{store}.kept' : '{master.name} ({master.store})'} to {store}.`,
@@ -265,14 +265,14 @@ async function copyToStore(
   if (from === 'kept') {
     // Remove the files that were written after the backup.
     if (only === undefined) await clearStore(member, []);
-    return await copyFiles(keptStore(member), to, only);
+    return await copyStoreFiles(keptStore(member), to, only);
   }
   const group = from === 'master' ? member.group : member.replaces;
   const source = masters.get(group ?? '');
   assert(source !== undefined && source !== member, `${member.name} has no ${from} to copy from`);
   // Configuration files may be copied from a running broker, but a log may not.
   const place = only?.every((pattern) => pattern.startsWith('config/')) ? storeOf(source) : storeOfStopped(source);
-  return await copyFiles(place, to, only);
+  return await copyStoreFiles(place, to, only);
 }
 
 function keptStore(member: SiteMember): StoreLocation {

@@ -1,10 +1,10 @@
 import { faults, clearAllFaults } from '../../faults/faults.ts';
-import { type FaultyServer, faultyProcess } from '../../faults/faulty-server.ts';
+import { type FaultyServer, createFaultyProcess } from '../../faults/faulty-server.ts';
 import type { Profile } from '../../settings/profile.ts';
 import type { SiteMember } from '../site.ts';
-import type { Verbs } from './verb.ts';
+import type { VerbDefinitions } from './verb.ts';
 
-export const testVerbs: Verbs<'hit' | 'mend' | 'load'> = {
+export const planTestingVerbs: VerbDefinitions<'hit' | 'mend' | 'load'> = {
   hit: {
     about: 'Injects a fault into the copy.',
     example: '{ hit: killed, on: master }',
@@ -37,8 +37,11 @@ export const testVerbs: Verbs<'hit' | 'mend' | 'load'> = {
   },
 };
 
-/** A member's connections do not go through the lab's proxies, so link faults are unavailable. */
+/**
+ * Wraps a site member so that faults can be injected into it. Its connections do not go through the lab's proxies, so
+ * link faults are unavailable.
+ */
 function faultyMember({ name, prepared }: SiteMember, deadlines: Profile['deadlines']): FaultyServer {
   const { process, internals } = prepared;
-  return { name, internals, links: [], process: faultyProcess(process, deadlines) };
+  return { name, internals, links: [], process: createFaultyProcess(process, deadlines) };
 }

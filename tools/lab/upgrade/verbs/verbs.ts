@@ -8,12 +8,12 @@ import { commandVerbs } from './command-verbs.ts';
 import { serverVerbs } from './server-verbs.ts';
 import { settingVerbs } from './setting-verbs.ts';
 import { storeVerbs } from './store-verbs.ts';
-import type { Verb, Verbs } from './verb.ts';
+import type { VerbDefinition, VerbDefinitions } from './verb.ts';
 import { writeVerbs } from './write-verbs.ts';
 import type { Effects, VerbEffects } from '../effects.ts';
-import { testVerbs } from './test-verbs.ts';
+import { planTestingVerbs } from './test-verbs.ts';
 
-/** The verbs under the headings of the manual. */
+/** The verbs, grouped by their headings in the manual. */
 export const verbFamilies = {
   Servers: serverVerbs,
   Settings: settingVerbs,
@@ -21,24 +21,27 @@ export const verbFamilies = {
   'Waits and commands': commandVerbs,
   Stores: storeVerbs,
   'Access control': accessVerbs,
-  'Testing a plan': testVerbs,
+  'Testing a plan': planTestingVerbs,
 };
 
-const table: Verbs<PlanVerb> = {
+const table: VerbDefinitions<PlanVerb> = {
   ...serverVerbs,
   ...settingVerbs,
   ...writeVerbs,
   ...commandVerbs,
   ...storeVerbs,
   ...accessVerbs,
-  ...testVerbs,
+  ...planTestingVerbs,
 };
 
-/** Callers pass each verb the argument of its own action, which the type of a lookup cannot express. */
-export const verbs = table as Readonly<Record<PlanVerb, Verb>>;
+/**
+ * The definitions of all verbs, by name. The cast drops each verb's argument type: callers always pass a verb the
+ * argument of its own action, but the type of a lookup cannot express that.
+ */
+export const verbs = table as Readonly<Record<PlanVerb, VerbDefinition>>;
 
-/** A step's instruction: its own or its verb's, and then its note. */
-export function templateOf(
+/** Returns the instruction template for a step: the step's `hand` or else its verb's default, followed by its note. */
+export function instructionTemplateOfStep(
   { do: { verb, of }, hand, note = [] }: Pick<PlanStep, 'do' | 'hand' | 'note'>,
   role: Role,
 ): TemplatePart[] {
@@ -56,11 +59,14 @@ export function effectsOfStoredVerb(name: string): VerbEffects | undefined {
   return Object.hasOwn(verbs, name) ? verbs[name as PlanVerb].effects : undefined;
 }
 
-/** For example, `stop`, `wait: aligned` or `set: enableControllerMode, controllerAddr`. */
+/**
+ * Returns a short description of an action, for example `stop`, `wait: aligned` or
+ * `set: enableControllerMode, controllerAddr`.
+ */
 export function actionText(action: PlanAction): string {
   const { verb, of } = action;
   const { shellCommand, adminArguments } = effectsOf(action);
-  // The arguments of a command may be secret.
+  // Omit the arguments of a command, because they may be secret.
   if (of === null || shellCommand !== undefined) return verb;
   if (adminArguments !== undefined) return `${verb}: ${adminArguments[0]}`;
   if (typeof of === 'number') return `${verb}: ${of}s`;

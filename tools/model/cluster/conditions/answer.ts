@@ -5,7 +5,10 @@ export interface ConditionScope {
   readonly groups?: readonly string[];
   /** The snapshot that `caught up` and `written` compare with. Default: the current one. */
   readonly earlier?: Snapshot;
-  /** The baseline for conditions such as `master changed`, which are unknown without it. */
+  /**
+   * The controllers' earlier record of the group, with which conditions such as `master changed` compare. Without it,
+   * their answer is unknown.
+   */
   readonly earlierRecord?: ReplicasInfo;
   /** The id that `same broker id` expects. */
   readonly brokerId?: number;
@@ -24,7 +27,7 @@ export interface ConditionAnswer {
 export const yes: ConditionAnswer = { value: 'yes', reasons: [], isFinal: false };
 export const no = (...reasons: string[]): ConditionAnswer => ({ value: 'no', reasons, isFinal: false });
 export const unknown = (...reasons: string[]): ConditionAnswer => ({ value: 'unknown', reasons, isFinal: false });
-export const final = (answer: ConditionAnswer): ConditionAnswer => ({ ...answer, isFinal: true });
+export const markAsFinal = (answer: ConditionAnswer): ConditionAnswer => ({ ...answer, isFinal: true });
 
 /** The conjunction: `no` outweighs `unknown`, which outweighs `yes`. */
 export function allOf(answers: readonly ConditionAnswer[]): ConditionAnswer {

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import type { ReplicaIdentity } from '../../../../reference-impl/client/controller-calls.ts';
 import type { TopicRouteData } from '../../../../reference-impl/remoting/commands/namesrv/get-routeinfo-by-topic.ts';
 import type { ConditionScope } from './answer.ts';
-import { type ClusterCondition, evaluate } from './conditions.ts';
+import { type ClusterCondition, evaluateClusterCondition } from './conditions.ts';
 import {
   addressOf,
   controllerAt,
@@ -183,7 +183,7 @@ const rows: readonly [ClusterCondition, string, expected: string, Partial<Snapsh
 for (const [condition, situation, expected, facts, scope] of rows)
   test(`${condition} is ${expected} with ${situation}`, () => {
     const snapshot = healthySnapshot({ atMs: now, ...facts });
-    const { value, reasons, isFinal } = evaluate(condition, snapshot, {
+    const { value, reasons, isFinal } = evaluateClusterCondition(condition, snapshot, {
       servers: [slave],
       groups: ['broker-a'],
       ...scope,

@@ -1,17 +1,31 @@
 import { t } from '../../../base/text/language.ts';
-import { allOf, type ConditionAnswer, final, no, type ConditionScope, unknown, yes } from './answer.ts';
+import { allOf, type ConditionAnswer, markAsFinal, no, type ConditionScope, unknown, yes } from './answer.ts';
 import { type BrokerGroup, groupOf } from '../groups.ts';
-import { respondingOrStopped, everyNamesrvReported, masterKnown, noRecords } from './known.ts';
+import { respondingOrStopped, everyNamesrvReported, masterKnown, noRecordsAnswer } from './known.ts';
 import * as leader from './leader-conditions.ts';
 import * as listing from './listing-conditions.ts';
-import { aligned, caughtUp, notAligned, nothingPending, notWritten, written } from './log-conditions.ts';
+import {
+  checkLogsAligned,
+  checkSlavesCaughtUp,
+  checkLogsNotAligned,
+  checkNothingPending,
+  checkLogIsQuiet,
+  checkLogHasGrown,
+} from './log-conditions.ts';
 import * as recorded from './record-conditions.ts';
 import { routedAsMaster, sameRoutes, writesForbidden } from './route-conditions.ts';
-import { allServers, brokerNamed, runsInControllerMode, responds, serverNamed, type Snapshot } from '../snapshot.ts';
+import {
+  allServers,
+  brokerNamed,
+  runsInControllerMode,
+  isResponding,
+  serverNamed,
+  type Snapshot,
+} from '../snapshot.ts';
 import { isStopped, unreachableText } from '../unreachable.ts';
 
 /** The parts of a snapshot for which the lab's observer must send extra requests. */
-export type Source = 'listings' | 'routes' | 'records' | 'leaders';
+export type SnapshotSource = 'listings' | 'routes' | 'records' | 'leaders';
 
 type Check = (now: Snapshot, scope: ConditionScope) => ConditionAnswer;
 
@@ -70,19 +84,23 @@ const conditions = {
   'outside the group': { reads: ['leaders'], check: eachServer(leader.outsideTheGroup) },
   'writes forbidden': { reads: ['routes'], check: writesForbidden },
   'read from slaves': { reads: roles, check: eachGroup(slavesServeReads) },
-  aligned: { reads: [], check: eachGroup(aligned) },
-  'not aligned': { reads: [], check: notAligned },
-  'caught up': { reads: roles, check: eachGroup(caughtUp) },
-  written: { reads: roles, check: eachGroup(written) },
-  'not written': { reads: roles, check: eachGroup(notWritten) },
-  'nothing pending': { reads: roles, check: eachGroup(nothingPending) },
-} satisfies Record<string, { readonly reads: readonly Source[]; readonly check: Check }>;
+  aligned: { reads: [], check: eachGroup(checkLogsAligned) },
+  'not aligned': { reads: [], check: checkLogsNotAligned },
+  'caught up': { reads: roles, check: eachGroup(checkSlavesCaughtUp) },
+  written: { reads: roles, check: eachGroup(checkLogHasGrown) },
+  'not written': { reads: roles, check: eachGroup(checkLogIsQuiet) },
+  'nothing pending': { reads: roles, check: eachGroup(checkNothingPending) },
+} satisfies Record<string, { readonly reads: readonly SnapshotSource[]; readonly check: Check }>;
 
 export type ClusterCondition = keyof typeof conditions;
 
 export const clusterConditions = Object.keys(conditions) as readonly ClusterCondition[];
 
-export function evaluate(condition: ClusterCondition, snapshot: Snapshot, scope: ConditionScope = {}): ConditionAnswer {
+export function evaluateClusterCondition(
+  condition: ClusterCondition,
+  snapshot: Snapshot,
+  scope: ConditionScope = {},
+): ConditionAnswer {
   const answer = conditions[condition].check(snapshot, scope);
   if (answer.value !== 'yes') return answer;
   const absent = (scope.servers ?? []).filter((name) => serverNamed(snapshot, name) === undefined);
@@ -90,7 +108,7 @@ export function evaluate(condition: ClusterCondition, snapshot: Snapshot, scope:
   return allServers(snapshot).length === 0 ? unknown(t`no server is known`) : yes;
 }
 
-export function sourcesOf(condition: ClusterCondition): readonly Source[] {
+export function snapshotSourcesFor(condition: ClusterCondition): readonly SnapshotSource[] {
   return conditions[condition].reads;
 }
 
@@ -117,7 +135,7 @@ function stopped(now: Snapshot, name: string): ConditionAnswer {
 function anotherServes(now: Snapshot, { servers = [] }: ConditionScope): ConditionAnswer {
   const role = serverNamed(now, servers[0] ?? '')?.role;
   const others = allServers(now).filter((server) => server.role === role && !servers.includes(server.name));
-  return others.some(responds) ? yes : no(t`no other server of its kind responds`);
+  return others.some(isResponding) ? yes : no(t`no other server of its kind responds`);
 }
 
 function hasMaster(now: Snapshot, group: BrokerGroup): ConditionAnswer {
@@ -127,21 +145,21 @@ function hasMaster(now: Snapshot, group: BrokerGroup): ConditionAnswer {
 }
 
 /**
- * Controllers keep a dead replica in the SyncStateSet for a while, and a dead master until failover, so check liveness
- * too.
+ * Checks that a broker is a live member of the SyncStateSet. Liveness matters, because controllers keep a dead replica
+ * in the set for a while, and a dead master until failover.
  */
 function inSyncStateSet(now: Snapshot, name: string): ConditionAnswer {
   const broker = brokerNamed(now, name);
-  if (broker === undefined || !responds(broker)) return serves(now, name);
-  if (now.records === null) return noRecords();
+  if (broker === undefined || !isResponding(broker)) return serves(now, name);
+  if (now.records === null) return noRecordsAnswer();
   const record = now.records.get(broker.brokerName);
   const isMember = record?.inSyncReplicas.some(({ brokerAddress, alive }) => brokerAddress === broker.address && alive);
   return isMember && record?.masterAddress ? yes : no(t`${name} is not in the SyncStateSet of ${broker.brokerName}`);
 }
 
 /**
- * In controller mode, requires a controller leader and, if the broker is a master with slaves, a slave that can take
- * over.
+ * Checks that a broker can be stopped without leaving its group without a master. In controller mode, this requires a
+ * controller leader and, if the broker is a master with slaves, a slave that can take over.
  */
 function hasSuccessor(now: Snapshot, name: string): ConditionAnswer {
   const broker = brokerNamed(now, name);
@@ -161,23 +179,26 @@ function hasSuccessor(now: Snapshot, name: string): ConditionAnswer {
 }
 
 function withoutLeader(now: Snapshot): ConditionAnswer {
-  if (leader.noLeader(now).value !== 'yes') return noRecords();
-  const cause = now.controllers.some(responds) ? t`the controllers have no leader` : t`no controller is running`;
+  if (leader.noLeader(now).value !== 'yes') return noRecordsAnswer();
+  const cause = now.controllers.some(isResponding) ? t`the controllers have no leader` : t`no controller is running`;
   return no(t`${cause}, so no other master could be elected`);
 }
 
-/** From 5.0.0 on, a slave refuses consumers unless `slaveReadEnable` is set. */
+/**
+ * Checks that the group's running slaves serve consumers. From 5.0.0 on, a slave refuses them unless `slaveReadEnable`
+ * is set.
+ */
 function slavesServeReads(now: Snapshot, group: BrokerGroup): ConditionAnswer {
   if (group.replicas.length === 0) return unknown(t`no broker of ${group.name} is known`);
   const slaves = group.replicas.filter((broker) => broker !== group.master);
   const known = allOf([masterKnown(now, group), respondingOrStopped(slaves)]);
   if (known.value !== 'yes') return known;
   return allOf(
-    slaves.filter(responds).map(({ name, release, settings }) => {
+    slaves.filter(isResponding).map(({ name, release, settings }) => {
       const value = settings?.get('slaveReadEnable');
       if (value === 'true' || release?.startsWith('4.')) return yes;
-      if (value === undefined) return final(unknown(t`${name} has not reported slaveReadEnable`));
-      return final(no(t`${name} runs with slaveReadEnable=${value} and refuses consumers`));
+      if (value === undefined) return markAsFinal(unknown(t`${name} has not reported slaveReadEnable`));
+      return markAsFinal(no(t`${name} runs with slaveReadEnable=${value} and refuses consumers`));
     }),
   );
 }

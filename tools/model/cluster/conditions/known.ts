@@ -1,11 +1,11 @@
 // Checks that a snapshot has enough data to justify a `yes`. Each function answers yes or unknown.
 import { t } from '../../../base/text/language.ts';
 import type { BrokerGroup } from '../groups.ts';
-import { responds, type ServerSnapshot, type Snapshot } from '../snapshot.ts';
+import { isResponding, type ServerSnapshot, type Snapshot } from '../snapshot.ts';
 import { isStopped, unreachableText } from '../unreachable.ts';
 import { allOf, type ConditionAnswer, unknown, yes } from './answer.ts';
 
-export const noRecords = () => unknown(t`no controller leader reports the SyncStateSets`);
+export const noRecordsAnswer = () => unknown(t`no controller leader reports the SyncStateSets`);
 
 /** Requires each server to respond or be known to have stopped. Otherwise it may be running in an unknown state. */
 export function respondingOrStopped(servers: readonly ServerSnapshot[]): ConditionAnswer {
@@ -23,7 +23,7 @@ export function everyNamesrvReported(now: Snapshot): ConditionAnswer {
 
 function noListMissing({ namesrvs, unchecked }: Snapshot): ConditionAnswer {
   const refusals = namesrvs
-    .filter((namesrv) => responds(namesrv) && namesrv.groups === null)
+    .filter((namesrv) => isResponding(namesrv) && namesrv.groups === null)
     .map(({ address }) =>
       unknown(unchecked.find(({ subject }) => subject === address)?.reason ?? t`${address} has not listed its brokers`),
     );
@@ -33,11 +33,11 @@ function noListMissing({ namesrvs, unchecked }: Snapshot): ConditionAnswer {
 /** Requires the group's `master` to come from the best running source: controllers, else NameServers, else brokers. */
 export function masterKnown(now: Snapshot, { record, listings, replicas }: BrokerGroup): ConditionAnswer {
   if (record?.masterAddress) return yes;
-  if (now.records === null && !now.controllers.every(isStopped)) return noRecords();
+  if (now.records === null && !now.controllers.every(isStopped)) return noRecordsAnswer();
   const sources = [respondingOrStopped(now.controllers), noListMissing(now)];
   if (listings.some(({ master }) => master !== null)) return allOf(sources);
   const mute = replicas.filter(
-    (replica) => responds(replica) && replica.brokerId === null && replica.settings === null,
+    (replica) => isResponding(replica) && replica.brokerId === null && replica.settings === null,
   );
   return allOf([
     ...sources,

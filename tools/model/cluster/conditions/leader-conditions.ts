@@ -1,8 +1,8 @@
 import type { ControllerMetadata } from '../../../../reference-impl/client/controller-calls.ts';
 import { t } from '../../../base/text/language.ts';
 import { type ConditionAnswer, no, type ConditionScope, unknown } from './answer.ts';
-import { addressNamed, type ControllerSnapshot, responds, type Snapshot } from '../snapshot.ts';
-import { isOutOfReach } from '../unreachable.ts';
+import { addressNamed, type ControllerSnapshot, isResponding, type Snapshot } from '../snapshot.ts';
+import { hasNoRoute } from '../unreachable.ts';
 import { respondingOrStopped } from './known.ts';
 
 export function leadersIn({ controllers }: Snapshot): (string | null)[] {
@@ -12,15 +12,16 @@ export function leadersIn({ controllers }: Snapshot): (string | null)[] {
 export function hasAgreedLeader(now: Snapshot, { servers }: ConditionScope): ConditionAnswer {
   const leaders = new Set(leadersIn(now));
   if (leaders.size > 1 || leaders.has(null)) return no(t`the controllers do not agree on a leader`);
-  const mute = now.controllers.filter((controller) => responds(controller) && controller.metadata === null);
+  const mute = now.controllers.filter((controller) => isResponding(controller) && controller.metadata === null);
   if (mute.length > 0) return unknown(...mute.map(({ name }) => t`${name} has not reported its leader`));
-  if (leaders.size === 0) return (now.controllers.some(isOutOfReach) ? unknown : no)(t`no controller responds`);
+  if (leaders.size === 0) return (now.controllers.some(hasNoRoute) ? unknown : no)(t`no controller responds`);
   const leader = now.controllers.find(({ address }) => leaders.has(address));
   if (leader?.unreachable?.kind === 'stopped')
     return no(t`the controllers still follow ${leader.name}, which is not running`);
   if (servers !== undefined && !servers.includes(leader?.name ?? ''))
     return no(t`the leader is ${leader?.name ?? [...leaders][0]}`);
-  // The leader can be in the snapshot under another of its addresses.
+  // The leader may be in the snapshot under another of its addresses, so also accept any controller that reports being
+  // the leader.
   if (leader === undefined && !now.controllers.some(({ metadata }) => metadata?.isLeader))
     return unknown(t`the leader ${[...leaders][0]} has not responded`);
   return respondingOrStopped(now.controllers);
@@ -28,12 +29,15 @@ export function hasAgreedLeader(now: Snapshot, { servers }: ConditionScope): Con
 
 type Reporting = ControllerSnapshot & { readonly metadata: ControllerMetadata };
 
-/** Evaluates `holds` on the running controllers. Unknown until each one that may be running has reported its leader. */
+/**
+ * Evaluates `holds` on the running controllers. The answer is unknown until every controller that may be running has
+ * reported its leader.
+ */
 function byRunning({ controllers }: Snapshot, holds: (running: readonly Reporting[]) => boolean): ConditionAnswer {
   if (controllers.length === 0) return unknown(t`no controller is known`);
-  const mute = controllers.filter((controller) => responds(controller) && controller.metadata === null);
+  const mute = controllers.filter((controller) => isResponding(controller) && controller.metadata === null);
   if (mute.length > 0) return unknown(...mute.map(({ name }) => t`${name} has not reported its leader`));
-  const running = controllers.filter((controller): controller is Reporting => responds(controller));
+  const running = controllers.filter((controller): controller is Reporting => isResponding(controller));
   if (holds(running)) return respondingOrStopped(controllers);
   return running.length === 0 ? no(t`no controller responds`) : no(...running.map(reportText));
 }
@@ -42,7 +46,10 @@ function reportText({ name, metadata: { controllerLeaderAddress: leader, peers }
   return t`${name} reports ${leader === null ? t`no leader` : t`${leader} as leader of ${peers.length} peers`}`;
 }
 
-/** Every running controller names the same group and the same running leader, and has all controllers as peers. */
+/**
+ * Checks that every running controller names the same Raft group and the same running leader, and has all controllers
+ * as peers.
+ */
 export function oneGroup(now: Snapshot): ConditionAnswer {
   return byRunning(now, (running) => {
     if (running.length === 0) return false;

@@ -1,15 +1,16 @@
 import { t } from '../../../base/text/language.ts';
 import { allOf, type ConditionAnswer, no, type ConditionScope, yes } from './answer.ts';
-import type { BrokerGroup, Listing } from '../groups.ts';
-import { addressNamed, responds, type Snapshot } from '../snapshot.ts';
+import type { BrokerGroup, NamesrvGroupListing } from '../groups.ts';
+import { addressNamed, isResponding, type Snapshot } from '../snapshot.ts';
 import { respondingOrStopped, everyNamesrvReported } from './known.ts';
 
 /**
- * Every NameServer must list all running replicas and a running master. A fully stopped, unlisted group also passes.
+ * Checks that every NameServer lists all running replicas of the group and a running master. A group that is fully
+ * stopped and not listed also passes.
  */
 export function online(now: Snapshot, { name, replicas, listings }: BrokerGroup): ConditionAnswer {
   if (replicas.length === 0) return no(t`no NameServer lists ${name}`);
-  const running = replicas.filter(responds);
+  const running = replicas.filter(isResponding);
   const problems = listings.flatMap(({ namesrv, master, brokers }) => {
     const hasLiveMaster = running.some(({ address }) => address === master);
     const isAbsent = running.length === 0 && brokers.length === 0;
@@ -30,13 +31,13 @@ export function notOnline(now: Snapshot, { name, listings }: BrokerGroup): Condi
   return problems.length > 0 ? no(...problems) : everyNamesrvReported(now);
 }
 
-export function listingText({ namesrv, master, slaves }: Listing): string {
+export function listingText({ namesrv, master, slaves }: NamesrvGroupListing): string {
   const others = slaves.length === 0 ? 'no slave' : `${slaves.join(', ')} as slave${slaves.length === 1 ? '' : 's'}`;
   return `${namesrv} lists ${master === null ? 'no master' : `${master} as master`} and ${others}`;
 }
 
 const onEveryNamesrv =
-  (holds: (listing: Listing, address: string) => boolean) =>
+  (holds: (listing: NamesrvGroupListing, address: string) => boolean) =>
   (now: Snapshot, { listings }: BrokerGroup, { servers = [] }: ConditionScope): ConditionAnswer => {
     const reported = everyNamesrvReported(now);
     if (reported.value !== 'yes') return reported;

@@ -7,13 +7,13 @@ import {
   allServers,
   emptySnapshot,
   type ReplicasInfo,
-  responds,
+  isResponding,
   type ServerSnapshot,
   type Snapshot,
 } from '../snapshot.ts';
-import type { Unreachable } from '../unreachable.ts';
+import type { UnreachableReason } from '../unreachable.ts';
 import type { ConditionScope } from './answer.ts';
-import { clusterConditions, evaluate } from './conditions.ts';
+import { clusterConditions, evaluateClusterCondition } from './conditions.ts';
 
 const atMs = 90_000;
 /** Favours `usual`, so that generated snapshots often come close to satisfying each condition. */
@@ -113,7 +113,7 @@ const scopes = fc.record({
 });
 
 /** Excludes a refused connection, which proves that the server has stopped. */
-const unreachables: readonly Unreachable[] = [
+const unreachables: readonly UnreachableReason[] = [
   { kind: 'timeout' },
   { kind: 'unready' },
   { kind: 'closed' },
@@ -124,7 +124,7 @@ const unreachables: readonly Unreachable[] = [
 type Case = readonly [what: string, snapshot: Snapshot, scope: ConditionScope];
 
 /** All variants of the snapshot that lack one piece of data. */
-function lossesOf(now: Snapshot, scope: ConditionScope, unreachable: Unreachable): Case[] {
+function lossesOf(now: Snapshot, scope: ConditionScope, unreachable: UnreachableReason): Case[] {
   const mapped = (change: <S extends ServerSnapshot>(servers: readonly S[]) => S[]): Snapshot => {
     return {
       ...now,
@@ -147,7 +147,7 @@ function lossesOf(now: Snapshot, scope: ConditionScope, unreachable: Unreachable
         mapped((all) => all.filter((candidate) => candidate !== server)),
         scope,
       ]);
-    if (!responds(server)) return cases;
+    if (!isResponding(server)) return cases;
     // The snapshot of an unreachable broker keeps the settings and log end of an earlier poll, so simulate a stale log
     // end.
     const answers = fields.filter((key) => ['groups', 'routes', 'metadata'].includes(key)).map((key) => [key, null]);
@@ -182,10 +182,10 @@ test('missing data and unreachable servers never turn an answer into yes', () =>
     const [, partial, partialScope] = first[pick % first.length]!;
     const second = lossesOf(partial, partialScope, unreachable);
     for (const condition of clusterConditions) {
-      if (evaluate(condition, whole, wholeScope).value === 'yes') held.add(condition);
+      if (evaluateClusterCondition(condition, whole, wholeScope).value === 'yes') held.add(condition);
       else
         for (const [what, snapshot, scope] of [...first, ...second])
-          if (evaluate(condition, snapshot, scope).value === 'yes') turned.set(condition, what);
+          if (evaluateClusterCondition(condition, snapshot, scope).value === 'yes') turned.set(condition, what);
     }
   }
   assert.deepEqual(Object.fromEntries(turned), {});
@@ -199,7 +199,9 @@ test('missing data and unreachable servers never turn an answer into yes', () =>
 test('no condition holds in an empty snapshot', () => {
   for (const scope of [{ servers: [addressOf(0)], groups: ['broker-a'] }, { groups: ['broker-a'], servers: [] }, {}])
     assert.deepEqual(
-      clusterConditions.filter((condition) => evaluate(condition, emptySnapshot, scope).value === 'yes'),
+      clusterConditions.filter(
+        (condition) => evaluateClusterCondition(condition, emptySnapshot, scope).value === 'yes',
+      ),
       [],
     );
 });

@@ -3,14 +3,14 @@ import { t } from '../../../base/text/language.ts';
 import { type ConditionAnswer, no, type ConditionScope, unknown, yes } from './answer.ts';
 import type { BrokerGroup } from '../groups.ts';
 import { addressNamed, type ReplicasInfo, type Snapshot } from '../snapshot.ts';
-import { respondingOrStopped, noRecords } from './known.ts';
+import { respondingOrStopped, noRecordsAnswer } from './known.ts';
 
 export function elected(
   { records }: Snapshot,
   { name, record, master }: BrokerGroup,
   { servers }: ConditionScope,
 ): ConditionAnswer {
-  if (records === null) return noRecords();
+  if (records === null) return noRecordsAnswer();
   if (!record?.masterAddress) return no(t`the controllers report no master of ${name}`);
   const actual = master?.name ?? record.masterAddress;
   if (servers === undefined || servers.includes(actual)) return yes;
@@ -18,9 +18,10 @@ export function elected(
 }
 
 export function groupUnknown({ records, controllers }: Snapshot, { name, record }: BrokerGroup): ConditionAnswer {
-  if (records === null) return noRecords();
+  if (records === null) return noRecordsAnswer();
   const count = record === undefined ? 0 : record.inSyncReplicas.length + record.notInSyncReplicas.length;
-  // Several clusters can each have their own leader.
+  // Every controller must respond or be stopped: with several clusters, an unreachable controller could be another
+  // leader that knows the group.
   return count === 0
     ? respondingOrStopped(controllers)
     : no(t`the controllers know ${count} of the brokers of ${name}`);
@@ -33,12 +34,13 @@ interface Subject {
 }
 
 /**
- * Builds a condition on a group's record. It is unknown without a record, and gives the record as the reason for `no`.
+ * Builds a condition on the controllers' record of a group. The answer is unknown if there is no record. A `no` gives a
+ * description of the record as its reason.
  */
 const ofRecord =
   (holds: (subject: Subject) => boolean, text: (record: ReplicasInfo) => string = rolesText) =>
   (now: Snapshot, { name, record }: BrokerGroup, { servers = [], brokerId }: ConditionScope): ConditionAnswer => {
-    if (now.records === null) return noRecords();
+    if (now.records === null) return noRecordsAnswer();
     if (record === undefined) return unknown(t`the controllers do not know the group ${name}`);
     const addresses = servers.map((server) => addressNamed(now, server));
     return holds({ record, addresses, brokerId }) ? yes : no(text(record));
@@ -61,7 +63,10 @@ export function replicasIn({ inSyncReplicas, notInSyncReplicas }: ReplicasInfo):
   return [...inSyncReplicas, ...notInSyncReplicas].sort((a, b) => a.brokerId - b.brokerId);
 }
 
-/** An address has two replicas if the broker lost its identity file and got a new id. */
+/**
+ * Returns the replicas that the record lists at an address. There are two if the broker lost its identity file and got
+ * a new id.
+ */
 export function replicasAt(record: ReplicasInfo, address: string): ReplicaIdentity[] {
   return replicasIn(record).filter(({ brokerAddress }) => brokerAddress === address);
 }
@@ -90,7 +95,7 @@ export const deadAndNotMaster = ofReplicas(
 );
 export const oneBrokerId = ofReplicas((record, address) => replicasAt(record, address).length === 1);
 
-/** The broker's newest id is alive and in the SyncStateSet, and its first id is dead. */
+/** Checks that a broker has got a new id: its newest id is alive and in the SyncStateSet, and its first id is dead. */
 export const newBrokerId = ofReplicas((record, address) => {
   const atAddress = replicasAt(record, address);
   return (
@@ -125,7 +130,10 @@ export const masterChanged = sinceEarlier(
 );
 export const setChanged = sinceEarlier((record, earlier) => record.syncStateSetEpoch > earlier.syncStateSetEpoch);
 
-/** The master and its epoch are unchanged, and so is the SyncStateSet unless its epoch has increased. */
+/**
+ * Checks that the master and its epoch are unchanged, and that the SyncStateSet is unchanged unless its epoch has
+ * increased.
+ */
 export const recordKept = sinceEarlier((record, earlier) => {
   const isSameSet =
     record.syncStateSetEpoch === earlier.syncStateSetEpoch && memberIds(record).join() === memberIds(earlier).join();

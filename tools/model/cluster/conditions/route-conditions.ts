@@ -4,21 +4,31 @@ import { allOf, type ConditionAnswer, no, type ConditionScope, unknown, yes } fr
 import { type BrokerGroup, listingOf } from '../groups.ts';
 import { respondingOrStopped } from './known.ts';
 import { listingText } from './listing-conditions.ts';
-import { addressNamed, responds, serverNamed, type Snapshot, takesWrites, writable } from '../snapshot.ts';
+import {
+  addressNamed,
+  isResponding,
+  serverNamed,
+  type Snapshot,
+  hasWritePermission,
+  writePermissionBit,
+} from '../snapshot.ts';
 
 interface Route {
   /** The NameServer's address. */
   readonly namesrv: string;
   readonly topic: string;
-  /** Undefined: the NameServer does not know the topic. */
+  /** The topic's route, or undefined if the NameServer does not know the topic. */
   readonly data: TopicRouteData | undefined;
 }
 
-/** Unknown until every NameServer that may be running has returned its routes. */
+/**
+ * Runs `check` on the routes of all running NameServers. The answer is unknown until every NameServer that may be
+ * running has returned its routes.
+ */
 function withRoutes({ namesrvs }: Snapshot, check: (routes: readonly Route[]) => ConditionAnswer): ConditionAnswer {
   const known = respondingOrStopped(namesrvs);
   if (known.value !== 'yes') return known;
-  const running = namesrvs.filter(responds);
+  const running = namesrvs.filter(isResponding);
   if (running.length === 0) return unknown(t`no NameServer is running`);
   const missing = running.filter(({ routes }) => !routes?.size);
   if (missing.length > 0) return unknown(...missing.map(({ address }) => t`${address} has not returned its routes`));
@@ -38,7 +48,10 @@ function withKnownRoutes(now: Snapshot, check: (routes: readonly Route[]) => Con
   });
 }
 
-/** Checks routes, not the broker list: an acting master (a slave) appears as master only in routes. */
+/**
+ * Checks that the routes name one of the scope's servers as the group's master. The broker list is not used, because a
+ * slave that acts as master appears as master only in routes.
+ */
 export function routedAsMaster(
   now: Snapshot,
   { name }: BrokerGroup,
@@ -56,8 +69,9 @@ export function routedAsMaster(
 }
 
 /**
- * Checks the routes, which producers obey. If the snapshot has none, checks `brokerPermission` on the scope's servers.
- * Without `groups` in the scope, no group may have a writable queue.
+ * Checks that the routes, which producers obey, have no writable queue of the scope's groups. Without `groups` in the
+ * scope, no group may have a writable queue. If the snapshot has no routes, checks `brokerPermission` on the scope's
+ * servers instead.
  */
 export function writesForbidden(now: Snapshot, { servers = [], groups }: ConditionScope): ConditionAnswer {
   if (servers.length > 0 && now.namesrvs.every(({ routes }) => routes === undefined))
@@ -66,7 +80,7 @@ export function writesForbidden(now: Snapshot, { servers = [], groups }: Conditi
     allOf(
       routes.flatMap(({ namesrv, data }) =>
         data!.queueDatas
-          .filter(({ brokerName, perm }) => (groups?.includes(brokerName) ?? true) && (perm & writable) !== 0)
+          .filter(({ brokerName, perm }) => (groups?.includes(brokerName) ?? true) && (perm & writePermissionBit) !== 0)
           .map(({ brokerName, perm }) =>
             no(t`${namesrv} lists the queues of ${brokerName} as writable (perm ${perm})`),
           ),
@@ -77,7 +91,7 @@ export function writesForbidden(now: Snapshot, { servers = [], groups }: Conditi
 
 function lacksWritePermission(now: Snapshot, name: string): ConditionAnswer {
   const broker = serverNamed(now, name);
-  const isWritable = takesWrites(broker);
+  const isWritable = hasWritePermission(broker);
   if (isWritable === null) return unknown(t`${name} has not reported its brokerPermission`);
   return isWritable ? no(t`${name} accepts writes`) : respondingOrStopped([broker!]);
 }

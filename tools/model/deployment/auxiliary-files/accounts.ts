@@ -1,9 +1,15 @@
-// plain_acl.yml:  globalWhiteRemoteAddresses: [..]
-//                 accounts: [{accessKey, secretKey, whiteRemoteAddress, admin, defaultTopicPerm, topicPerms, ..}]
+// Reads ACL 1.0 accounts files, such as `plain_acl.yml`, which have this layout:
+// globalWhiteRemoteAddresses: [..]
+// accounts: [{accessKey, secretKey, whiteRemoteAddress, admin, defaultTopicPerm, topicPerms, ..}]
 import { compileAddressPattern } from '../../../../reference-impl/access/accounts/white-address.ts';
 import { decodeText } from '../../../base/input/decoded.ts';
-import { damageOfAccounts, damageOfText, accountField, strictDamageOf } from './accounts-damage.ts';
-import type { DeclaredAccount, ParsedAccountsFile, Damage, ScalarAtLine } from './auxiliary-file.ts';
+import {
+  findAccountsStructureError,
+  findIllegalYamlText,
+  accountField,
+  findStrictParsingError,
+} from './accounts-damage.ts';
+import type { DeclaredAccount, ParsedAccountsFile, LineError, ScalarAtLine } from './auxiliary-file.ts';
 import type { KubernetesResource } from '../platforms/kubernetes/manifests.ts';
 import type { SourceReader } from '../platforms/reader.ts';
 import type { SourceText } from '../platforms/workload.ts';
@@ -20,7 +26,7 @@ function hasAccounts(name: string, text: string): boolean {
 }
 
 /** The accounts files embedded in a ConfigMap or Secret. Line numbers refer to the manifest. */
-export function accountsIn({ path, kind, tree }: KubernetesResource): ParsedAccountsFile[] {
+export function embeddedAccountsFiles({ path, kind, tree }: KubernetesResource): ParsedAccountsFile[] {
   const written = tree.at(kind === 'Secret' ? 'stringData' : 'data').entries;
   const encoded = kind === 'Secret' ? tree.at('data').entries : [];
   return [
@@ -51,10 +57,10 @@ export function readAccounts({ path, text }: SourceText): ParsedAccountsFile {
   const trees = readYamlTrees(text);
   const [root, second] = 'why' in trees ? [] : trees;
   const damage =
-    damageOfText(text) ??
+    findIllegalYamlText(text) ??
     ('why' in trees ? trees : null) ??
     (second === undefined ? null : { line: second.line, why: 'a second document, after ---' }) ??
-    (root === undefined ? null : damageOfAccounts(root));
+    (root === undefined ? null : findAccountsStructureError(root));
   const white = root?.at('globalWhiteRemoteAddresses');
   const list = root?.at('accounts').items ?? [];
   const read = list.map(accountOf);
@@ -67,8 +73,8 @@ export function readAccounts({ path, text }: SourceText): ParsedAccountsFile {
     accounts: read,
     illegal: [...read.flatMap(shortKeys), ...badAddresses(entries, read)],
     damage,
-    strictDamage: damage === null && root !== undefined ? strictDamageOf(root) : null,
-    idle: root === undefined ? [] : [...[root, ...list].flatMap(overriddenIn), ...repeated(read)],
+    strictDamage: damage === null && root !== undefined ? findStrictParsingError(root) : null,
+    idle: root === undefined ? [] : [...[root, ...list].flatMap(overriddenIn), ...duplicateAccounts(read)],
   };
 }
 
@@ -82,7 +88,7 @@ function accountOf(tree: YamlTree): DeclaredAccount {
     whiteRemoteAddress: word('whiteRemoteAddress'),
     admin: /^(true|yes|on|y|t|1)$/i.test(word('admin')?.text ?? ''),
     isBound: has('topicPerms') || has('groupPerms'),
-    all: JSON.stringify(flat(tree)),
+    all: JSON.stringify(canonicalForm(tree)),
   };
 }
 
@@ -91,12 +97,12 @@ function wordOf(tree: YamlTree): ScalarAtLine | null {
   return text === null ? null : { line, text, isQuoted: scalar?.type !== 'PLAIN' || scalar.tag !== undefined };
 }
 
-/** Brokers reject a shorter accessKey or secretKey. */
-const keyLettersMin = 7;
+/** The minimum length of an accessKey or secretKey. Brokers reject shorter keys. */
+const keyLengthMin = 7;
 
 function shortKeys({ accessKey, secretKey, line }: DeclaredAccount): ParsedAccountsFile['illegal'] {
   return Object.entries({ accessKey, secretKey }).flatMap(([name, word]) => {
-    if (word !== null && word.text.length >= keyLettersMin) return [];
+    if (word !== null && word.text.length >= keyLengthMin) return [];
     const why = `${name} ${word === null ? 'is missing' : 'is too short'}`;
     return [{ kind: 'short-key' as const, line: word?.line ?? line, why }];
   });
@@ -112,14 +118,14 @@ function badAddresses(
     .map(({ text, line }) => ({ kind: 'bad-address', line, why: `${text} is not an address that RocketMQ accepts` }));
 }
 
-function overriddenIn(tree: YamlTree): Damage[] {
+function overriddenIn(tree: YamlTree): LineError[] {
   return tree.overridden.map(([key, { line }]) => ({
     line,
     why: `${key} is repeated below, and only the later one takes effect`,
   }));
 }
 
-function repeated(read: readonly DeclaredAccount[]): Damage[] {
+function duplicateAccounts(read: readonly DeclaredAccount[]): LineError[] {
   const known = new Set<string>();
   return read.flatMap(({ accessKey, line }) => {
     if (accessKey === null) return [];
@@ -130,8 +136,8 @@ function repeated(read: readonly DeclaredAccount[]): Damage[] {
 }
 
 /** A canonical form for comparison, without line numbers and with sorted keys. */
-function flat(tree: YamlTree): unknown {
-  if (tree.items.length > 0) return tree.items.map(flat);
-  const entries = tree.entries.map(([key, value]) => [key, flat(value)] as const);
+function canonicalForm(tree: YamlTree): unknown {
+  if (tree.items.length > 0) return tree.items.map(canonicalForm);
+  const entries = tree.entries.map(([key, value]) => [key, canonicalForm(value)] as const);
   return entries.length === 0 ? tree.text : entries.toSorted(([a], [b]) => (a < b ? -1 : 1));
 }

@@ -14,17 +14,17 @@ export interface ParsedAccountsFile {
   readonly white: { readonly line: number; readonly entries: readonly ScalarAtLine[] };
   readonly accounts: readonly DeclaredAccount[];
   /** An error that stops every broker from starting; null if there is none. */
-  readonly damage: Damage | null;
-  /** An error that stops only brokers of 5.1.1 and newer. */
-  readonly strictDamage: Damage | null;
+  readonly damage: LineError | null;
+  /** An error that stops only brokers of 5.1.1 and newer from starting; null if there is none. */
+  readonly strictDamage: LineError | null;
   /** Keys that are too short and malformed addresses, which also stop every broker from starting. */
-  readonly illegal: readonly (Damage & { readonly kind: 'short-key' | 'bad-address' })[];
+  readonly illegal: readonly (LineError & { readonly kind: 'short-key' | 'bad-address' })[];
   /** Duplicate keys and accounts. Each entry points at the occurrence that has no effect. */
-  readonly idle: readonly Damage[];
+  readonly idle: readonly LineError[];
 }
 
 /** An error at a line of a file. The message quotes keys but never values, which may be secret. */
-export interface Damage {
+export interface LineError {
   readonly line: number;
   readonly why: string;
 }
@@ -37,15 +37,21 @@ export interface DeclaredAccount {
   readonly admin: boolean;
   /** Whether the account has topic or group permissions. Up to 5.1.0 they restrict an admin too. */
   readonly isBound: boolean;
-  /** All fields in canonical form, for comparison between files. Must never be shown. */
+  /**
+   * All fields of the account in canonical form, for comparing accounts between files. This text contains secrets and
+   * must never be shown.
+   */
   readonly all: string;
 }
 
-/** The text of an accessKey or secretKey is secret. */
+/** A YAML scalar and its line number. If the scalar is an accessKey or secretKey, its text is secret. */
 export interface ScalarAtLine {
   readonly line: number;
   readonly text: string;
-  /** Older releases parse some unquoted values as numbers. */
+  /**
+   * True if the value is quoted or tagged in the file. This matters because older releases parse some unquoted values
+   * as numbers.
+   */
   readonly isQuoted: boolean;
 }
 
@@ -54,9 +60,9 @@ export interface ToolsFile {
   readonly kind: 'tools';
   readonly path: string;
   readonly line: number;
-  /** Null if mqadmin sends unsigned requests. */
+  /** The credentials with which mqadmin signs its requests; null if it sends unsigned requests. */
   readonly account: { readonly accessKey: string; readonly secretKey: string } | null;
-  readonly damage: Damage | null;
+  readonly damage: LineError | null;
 }
 
 /** `tls.properties`: certificates and keys. */
@@ -64,7 +70,9 @@ export interface TlsFile {
   readonly kind: 'tls';
   readonly path: string;
   readonly pairs: readonly PropertyLine[];
-  /** Problems with the referenced certificates and keys, as far as those are on this machine. */
+  /**
+   * Problems with the certificates and keys that the file refers to. Only those present on this machine are checked.
+   */
   readonly faults: readonly { readonly key: string; readonly text: string }[];
 }
 

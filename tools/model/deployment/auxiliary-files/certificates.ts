@@ -5,11 +5,14 @@ export interface CertificateFault {
   /** The setting that names the file. */
   readonly key: string;
   readonly file: string;
-  /** Text that follows the file name, such as `expired on 2024-01-01`. */
+  /** The problem, worded to follow the file name in a sentence, such as `expired on 2024-01-01`. */
   readonly why: string;
 }
 
-/** @param read returns a file's text, or null if the file is not on this machine, in which case it is not checked */
+/**
+ * Checks the server and client certificates and private keys that the TLS settings name, and returns their problems.
+ * @param read returns a file's text, or null if the file is not on this machine, in which case it is not checked
+ */
 export function certificateFaults(
   { testMode, server, client }: TlsSettings,
   read: (file: string) => string | null,

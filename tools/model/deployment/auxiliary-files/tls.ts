@@ -32,7 +32,10 @@ function settingsOf(pairs: readonly PropertyLine[]) {
   return readTlsSettings(new Map([...properties, ['tls.config.file', '']]), 'new');
 }
 
-/** Reads a file that the TLS settings name. If it was copied from another machine, it may be next to or near them. */
+/**
+ * Reads the certificate or key file `named`, to which the TLS settings in `file` refer. The files may have been copied
+ * from another machine, so the folders near `file` are searched too.
+ */
 function textBeside(file: string, named: string, around: FileAccess): string | null {
   const folder = path.dirname(file);
   const name = path.basename(named);

@@ -1,6 +1,6 @@
-// tools.yml:  accessKey: ..    secretKey: ..
+// Reads `tools.yml`, which holds the `accessKey` and `secretKey` of mqadmin.
 import { yaml11Text } from '../../../../reference-impl/base/yaml11.ts';
-import { damageOfText } from './accounts-damage.ts';
+import { findIllegalYamlText } from './accounts-damage.ts';
 import type { ToolsFile } from './auxiliary-file.ts';
 import type { SourceReader } from '../platforms/reader.ts';
 import type { SourceText } from '../platforms/workload.ts';
@@ -16,7 +16,7 @@ export const toolsFileReader: SourceReader = {
  */
 export function readToolsFile({ path, text }: SourceText): ToolsFile {
   const trees = readYamlTrees(text);
-  const damage = damageOfText(text) ?? ('why' in trees ? trees : null);
+  const damage = findIllegalYamlText(text) ?? ('why' in trees ? trees : null);
   const root = 'why' in trees ? undefined : trees[0];
   const [accessKey, secretKey] = ['accessKey', 'secretKey'].map((key) => {
     const { text: written, scalar } = root?.at(key) ?? {};

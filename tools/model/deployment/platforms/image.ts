@@ -1,15 +1,15 @@
 import type { Role } from '../role.ts';
 
 /** Images that have RocketMQ in their name but are not servers. */
-const others = /dashboard|console|exporter|operator|client|producer|consumer|connect|schema/i;
+const toolImagePattern = /dashboard|console|exporter|operator|client|producer|consumer|connect|schema/i;
 
 /** Matches images such as `apache/rocketmq`, `registry.example.com/mq/rocketmq-broker` and `tools:rocketmq4.9`. */
 export function isRocketMqImage(image: string): boolean {
   const name = image.replace(/@.*$/, '').replace(/:[^/:]*$/, '');
-  return [name, image].some((text) => /rocket-?mq|\brmq/i.test(text) && !others.test(text));
+  return [name, image].some((text) => /rocket-?mq|\brmq/i.test(text) && !toolImagePattern.test(text));
 }
 
-export const isToolImage = (image: string) => others.test(image);
+export const isToolImage = (image: string) => toolImagePattern.test(image);
 
 /** Matches Apache's images in any registry. They have no default command, and use the distribution's folder layout. */
 export function isApacheImage(image: string): boolean {
@@ -33,11 +33,11 @@ export function releaseOfImage(image: string): string | null {
 }
 
 /**
- * The release from the image's tag, else from a distribution folder in the command. Mounted paths are ignored, except
- * for programs, because their folder names are arbitrary.
+ * Returns a container's release: from the image's tag, or else from the name of a distribution folder in the command.
+ * Mounted paths are ignored unless they lead to a program, because their folder names are arbitrary.
  * @param targets the mount targets in the container
  */
-export function releaseIn(image: string, words: readonly string[], targets: readonly string[]): string | null {
+export function containerRelease(image: string, words: readonly string[], targets: readonly string[]): string | null {
   const paths = words.flatMap((word) => word.match(/[^\s"'=]*rocketmq-(?:all-)?\d+\.\d+\.\d+[^\s"';&|]*/g) ?? []);
   const isMounted = (file: string) => targets.some((target) => `${file}/`.startsWith(`${target.replace(/\/$/, '')}/`));
   const chosenPath = paths.find((file) => isProgram(file) || !isMounted(file));
@@ -57,8 +57,11 @@ const names: readonly (readonly [Role, RegExp])[] = [
   ['broker', /broker/i],
 ];
 
-/** Infers a role from the first name that suggests exactly one, such as that of an image, a container or its owner. */
-export function roleByName(...hints: readonly string[]): Role | null {
+/**
+ * Infers a server's role from names, such as those of an image, a container or the resource that owns it. The first
+ * name that suggests exactly one role decides; returns null if there is none.
+ */
+export function inferRoleFromNames(...hints: readonly string[]): Role | null {
   for (const name of hints) {
     const found = names.filter(([, pattern]) => pattern.test(name));
     if (found.length === 1) return found[0]![0];

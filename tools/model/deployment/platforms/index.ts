@@ -7,8 +7,8 @@ import { shellReader } from './shell/shell.ts';
 import { tlsFileReader } from '../auxiliary-files/tls.ts';
 import { toolsFileReader } from '../auxiliary-files/tools-file.ts';
 
-/** The first reader that accepts a file reads it. */
-export const readers: readonly SourceReader[] = [
+/** The readers for all supported kinds of input file. Each file is read by the first reader that accepts it. */
+export const sourceReaders: readonly SourceReader[] = [
   ansibleReader,
   accountsFileReader,
   toolsFileReader,

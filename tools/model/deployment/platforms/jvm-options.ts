@@ -1,10 +1,13 @@
 // Reads a process's JVM options from its environment. The last occurrence of an option takes effect.
 import { normalizedPath } from '../place-on-machine.ts';
-import type { PlacedLine } from './workload.ts';
+import type { LocatedSetting } from './workload.ts';
 
-type Variable = Pick<PlacedLine, 'key' | 'value'>;
+type Variable = Pick<LocatedSetting, 'key' | 'value'>;
 
-/** The variables whose options precede and follow those of the start script, in order. Nothing reads `JAVA_OPTS`. */
+/**
+ * The environment variables whose JVM options come before (`beforeScript`) and after (`afterScript`) the start script's
+ * own options, in order. `JAVA_OPTS` is not listed because nothing reads it.
+ */
 const beforeScript = ['JAVA_TOOL_OPTIONS', 'JDK_JAVA_OPTIONS', 'JAVA_OPT'];
 const afterScript = ['BROKER_MEM', 'HEAP_OPTS', 'JAVA_OPT_EXT', '_JAVA_OPTIONS'];
 const allVariables = [...beforeScript, ...afterScript];
@@ -23,8 +26,11 @@ const heapOptions = {
   maximum: /(?:-Xmx|-XX:MaxHeapSize=)(\d+)([kmgtKMGT]?)/g,
 };
 
-/** Null if the size is left to the start script. */
-export function heapSizeIn(environment: readonly PlacedLine[], size: keyof typeof heapOptions) {
+/**
+ * Returns the initial or maximum heap size that the environment sets, and the variable that sets it; null if the start
+ * script decides the size.
+ */
+export function heapSizeIn(environment: readonly LocatedSetting[], size: keyof typeof heapOptions) {
   const option = lastOption(environment, afterScript, heapOptions[size]);
   if (option === undefined) return null;
   const [text, amount, unit] = option.match;
@@ -39,13 +45,17 @@ const options = {
 
 export type JvmOption = keyof typeof options;
 
-/** Names the missing files and resources, and the unresolved variables, that may set or override `option`. */
-export function unseenSourcesOf(environment: readonly PlacedLine[], option: JvmOption): string[] {
+/**
+ * Returns the names of everything unknown that may set or override a JVM option: missing files, missing Kubernetes
+ * resources and unresolved variables.
+ */
+export function unknownSourcesOfOption(environment: readonly LocatedSetting[], option: JvmOption): string[] {
   const [names, pattern] = options[option];
   const visible = lastOption(environment, names, pattern);
   const sources = names.slice(visible ? names.indexOf(visible.variable.key) : 0).flatMap((name) => {
     const at = environment.findLastIndex(({ key }) => key === name);
-    // An undocumented variable is not a plausible reason to doubt a visible JAVA_OPT_EXT.
+    // A missing file could set `_JAVA_OPTIONS`, but that variable is undocumented, so the possibility is no reason to
+    // doubt a known JAVA_OPT_EXT.
     const later = name === '_JAVA_OPTIONS' ? [] : environment.slice(at + 1);
     const missing = later.filter(({ key }) => name.startsWith(key)).flatMap(({ unseenSource }) => unseenSource ?? []);
     const variable = environment[at];

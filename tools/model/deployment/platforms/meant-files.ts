@@ -3,9 +3,9 @@ import type { FileAccess } from './reader.ts';
 
 /**
  * Finds the local files that correspond to a path on another machine. Users copy files with or without their parent
- * folders, so the file with the longest matching path suffix wins, and among those the one that shares the longest
- * folder with `reader`, because users keep the files of a host together. A variable in the name can match several
- * files.
+ * folders, so the file with the longest matching path suffix is chosen. Among equal matches, the file closest to
+ * `reader` is chosen, because users keep the files of a host together. A name that contains a variable can match
+ * several files.
  * @param reader the file that contains the path
  */
 export function localFilesForPath(asked: string, reader: string, around: FileAccess): string[] {
@@ -66,7 +66,10 @@ function givenByName(around: FileAccess): ReadonlyMap<string, readonly string[]>
 
 const filesIn = (folder: string, around: FileAccess) => around.names(folder).map((name) => path.join(folder, name));
 
-/** The folders near `reader` that match a suffix of the path. */
+/**
+ * Returns the candidate folders near the file `reader`: its folder (and sometimes the parent), extended by each suffix
+ * of the path's folders.
+ */
 function foldersBeside(parts: readonly string[], asked: string, reader: string): string[] {
   const folder = path.dirname(reader);
   const isBelow = asked.startsWith('..') || path.basename(path.resolve(folder)) === 'bin';

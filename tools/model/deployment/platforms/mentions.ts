@@ -1,5 +1,5 @@
-// Recognizes text that mentions a RocketMQ server, in any file format. It only decides whether input that no reader
-// understands is relevant; no facts are derived from such text.
+// Recognizes text that mentions a RocketMQ server, in any file format. The result only decides whether a file that no
+// reader can parse is relevant. No settings are derived from such text.
 import { isRocketMqImage, isToolImage } from './image.ts';
 
 const program = /\bmq(broker|brokercontainer|namesrv|controller|proxy)\b|\b(Broker|Namesrv|Controller|Proxy)Startup\b/;
@@ -7,7 +7,7 @@ const deploys = /(?<![\w-])(image|FROM|chart|repository|helm|docker|podman|nerdc
 const setting = /\b(broker(Name|ClusterName|IP1|Role)|(controllerDLeger|dLeger)(Peers|SelfId)|storePathRootDir)\b/;
 
 /** Whether the text, ignoring comment lines, names a server program or deploys a RocketMQ image or chart. */
-export function namesServer(text: string): boolean {
+export function mentionsServer(text: string): boolean {
   return text.split(/[\r\n]+/).some((line) => {
     if (/^\s*#/.test(line)) return false;
     return program.test(line) || (deploys.test(line) && line.split(/[\s"'=,]+/).some(isRocketMqImage));
@@ -15,24 +15,24 @@ export function namesServer(text: string): boolean {
 }
 
 /**
- * Whether the text, ignoring comment lines, names the broker or controller program, or a variable one such as
- * `mq$role`.
+ * Whether the text, ignoring comment lines, mentions the broker or controller program, or a program name with a
+ * variable, such as `mq$role`.
  */
-export function namesStatefulServer(text: string): boolean {
+export function mentionsBrokerOrController(text: string): boolean {
   const stateful = /\bmq(broker|controller|\$)|\b(Broker|Controller)Startup\b/;
   return text.split(/[\r\n]+/).some((line) => !/^\s*#/.test(line) && stateful.test(line));
 }
 
 /** Whether the text names Apache's binary archive, as a Dockerfile or playbook that installs it does. */
-export const namesDistribution = (text: string) => /rocketmq-all-\S+-bin-release/.test(text);
+export const mentionsBinaryDistribution = (text: string) => /rocketmq-all-\S+-bin-release/.test(text);
 
-export const namesServerSetting = (text: string) => setting.test(text);
+export const mentionsServerSetting = (text: string) => setting.test(text);
 
 /**
- * Whether a container in which no program was recognized may still run a server.
- * @param words its command, and the paths that it mounts
+ * Whether a container may run a server even though no RocketMQ program was recognized in it.
+ * @param words the container's command and the paths that it mounts
  */
-export function suggestsServer(image: string, name: string, words: readonly string[]): boolean {
+export function mayRunServer(image: string, name: string, words: readonly string[]): boolean {
   const isNamed = /name-?srv|(rocket-?mq|rmq).*(broker|server|controller)/i.test(name);
   const hasConf = words.some((word) => /(broker|name-?srv)[\w.-]*\.(conf|properties)\b/.test(word));
   if (isRocketMqImage(image) || words.some((word) => program.test(word))) return true;

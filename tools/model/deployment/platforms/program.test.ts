@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { programOf } from './program.ts';
+import { programInCommand } from './program.ts';
 
 const cases: readonly (readonly [readonly string[], string | null])[] = [
   [['sh', 'mqbroker', '-c', '/conf/broker.conf'], 'broker /conf/broker.conf null'],
@@ -20,7 +20,7 @@ const cases: readonly (readonly [readonly string[], string | null])[] = [
 ];
 for (const [words, wanted] of cases) {
   test(`program: ${JSON.stringify(words)} starts ${wanted ?? 'none of RocketMQ'}`, () => {
-    const program = programOf(words);
+    const program = programInCommand(words);
     assert.equal(program && `${program.role} ${program.conf} ${program.namesrvAddr}`, wanted);
   });
 }

@@ -1,8 +1,8 @@
-import { nearest } from '../../../../reference-impl/config/nearest.ts';
+import { findClosestWord } from '../../../../reference-impl/config/nearest.ts';
 import type { Role } from '../role.ts';
 import { readShell } from './shell/shell-text.ts';
 
-export interface Program {
+export interface ServerProgram {
   readonly role: Role;
   /** The value of `-c`, or of `-pc` for a proxy; null without it. */
   readonly conf: string | null;
@@ -29,7 +29,7 @@ const ofEntryPoint = new Map<string, string>([
 ]);
 
 /** The RocketMQ program that a command starts, also inside `sh -c "…"`; null if there is none, or a script hides it. */
-export function programOf(words: readonly string[]): Program | null {
+export function programInCommand(words: readonly string[]): ServerProgram | null {
   const commands = shellScript(words)?.flatMap(commandsOf) ?? [words];
   for (const command of commands) {
     const start = command.findIndex((word) => roleOf.has(nameOf(word)));
@@ -39,19 +39,24 @@ export function programOf(words: readonly string[]): Program | null {
   return known === undefined ? null : withOptions(roleOf.get(known)!, words.slice(1));
 }
 
-/** Whether an argument is known only at run time, so that it may be `-c` with a file. */
-export function hasUnresolvedArguments({ others }: Program): boolean {
+/**
+ * Whether the program has an argument that is known only at run time. Such an argument may expand to `-c` and a
+ * configuration file.
+ */
+export function hasUnresolvedArguments({ others }: ServerProgram): boolean {
   return others.some((word) => /^[$`]/.test(word));
 }
 
 /**
  * Finds a misspelled program name, such as `mqnameserver` or `mqborker`, and the intended one; null if there is none.
  */
-export function typoIn(words: readonly string[]): { readonly written: string; readonly meant: string } | null {
-  if (programOf(words) !== null) return null;
+export function findProgramNameTypo(
+  words: readonly string[],
+): { readonly written: string; readonly meant: string } | null {
+  if (programInCommand(words) !== null) return null;
   for (const word of words.flatMap((text) => text.split(/[\s;&|]+/))) {
     const written = nameOf(word);
-    const meant = /^mq[a-z]+$/i.test(written) ? nearest(written, [...roleOf.keys()]) : undefined;
+    const meant = /^mq[a-z]+$/i.test(written) ? findClosestWord(written, [...roleOf.keys()]) : undefined;
     if (meant !== undefined) return { written, meant };
   }
   return null;
@@ -75,7 +80,7 @@ const options = new Map([
   ),
 ]);
 
-function withOptions(role: Role, words: readonly string[]): Program {
+function withOptions(role: Role, words: readonly string[]): ServerProgram {
   const after = (...names: string[]) => {
     const at = words.findIndex((word) => names.includes(word));
     return words[at < 0 ? words.length : at + 1] ?? null;

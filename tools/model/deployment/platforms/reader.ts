@@ -11,13 +11,16 @@ export interface FileAccess {
   text(path: string): string | null;
   names(folder: string): readonly string[];
   owner(path: string): FolderOwner;
-  /** The parsed settings of a configuration file; null if it does not exist. */
+  /** The parsed settings of a configuration file; null if the file does not exist. */
   pairs(path: string): readonly PropertyLine[] | null;
 }
 
 /** Extracts configurations and containers from other kinds of files, such as manifests and scripts. */
 export interface SourceReader {
-  /** Must be cheap: it is called for every candidate file in a folder. */
+  /**
+   * Whether this reader handles the file. The check must be cheap, because it is called for every candidate file in a
+   * folder.
+   */
   accepts(name: string, text: string): boolean;
   /** Reads all accepted files at once, in the given order, because some refer to each other. */
   read(files: readonly SourceText[], around: FileAccess): ReaderResult;

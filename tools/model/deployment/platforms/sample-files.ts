@@ -1,9 +1,9 @@
-// The settings of the sample files in the distribution's `conf` folder. None of them changed between its first release
-// and 5.3.3.
+// The settings of the sample files in the distribution's `conf` folder. No sample changed between the release that
+// introduced it and 5.3.3.
 import path from 'node:path';
 import { gte, valid } from 'semver';
 import { releaseOfImage } from './image.ts';
-import type { PlacedLine } from './workload.ts';
+import type { LocatedSetting } from './workload.ts';
 
 type Settings = Readonly<Record<string, string | number | boolean>>;
 type Sample = readonly [name: string, since: string, settings: Settings];
@@ -18,8 +18,11 @@ export function nameInConfFolder(image: string, file: string): string | null {
   return release === undefined || release === (releaseOfImage(image) ?? release) ? path.posix.normalize(name!) : null;
 }
 
-/** The settings of `file` in Apache's image, located at the `line` that names it; null if it is not a known sample. */
-export function sampleSettings(image: string, file: string, line: number): PlacedLine[] | null {
+/**
+ * Returns the settings of the sample file `file` in Apache's image; null if it is not a known sample. Each setting gets
+ * the line number `line`, which is where the file is named.
+ */
+export function sampleSettings(image: string, file: string, line: number): LocatedSetting[] | null {
   const wanted = nameInConfFolder(image, file);
   const release = releaseOfImage(image);
   const sample = samples.find(([name, since]) => name === wanted && gte(valid(release) ?? since, since));

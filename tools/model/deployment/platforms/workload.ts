@@ -10,12 +10,18 @@ export interface FileLocation {
 }
 
 /** A setting with its location, which may be outside the configuration file. */
-export interface PlacedLine extends PropertyLine {
-  /** The file with the line, if it is not the configuration file: for example a Compose file that passes `-n`. */
+export interface LocatedSetting extends PropertyLine {
+  /**
+   * The file that contains the line, if that is not the configuration file. An example is a Compose file that passes
+   * `-n`.
+   */
   readonly path?: string;
   /** True if the value depends on running a script, or on the user's environment. */
   readonly isUnresolved?: boolean;
-  /** In an environment: a file or resource that was not given. It may set any variable that starts with `key`. */
+  /**
+   * Set if this entry of an environment is a placeholder for a file or Kubernetes resource that is not among the input
+   * files. It names that source, which may set any variable that starts with `key`.
+   */
   readonly unseenSource?: string;
 }
 
@@ -31,10 +37,12 @@ export interface FoundConf {
   readonly line?: number;
   /** Null if the role must be inferred from the file's name and keys. */
   readonly role: Role | null;
-  readonly pairs: readonly PlacedLine[];
-  /** True if a script adds unknown settings, so that a missing key proves nothing. */
+  readonly pairs: readonly LocatedSetting[];
+  /** True if a script adds settings that cannot be determined, so a key that is missing here may still be set. */
   readonly isPartial?: boolean;
-  /** A script or an image's entry point through which this text passes before the process reads it. */
+  /**
+   * The location of a script, or an image's entry point, that may edit this configuration before the process reads it.
+   */
   readonly rewrittenAt?: FileLocation;
   /** The release according to the image; null if unknown. */
   readonly version: string | null;
@@ -52,10 +60,13 @@ export interface StartCommand extends FileLocation {
   /** The program's path as written in the command. */
   readonly program: string;
   /** `ROCKETMQ_HOME`, if the script sets it. */
-  readonly home?: PlacedLine;
+  readonly home?: LocatedSetting;
   /** `-Duser.home`, if the script sets it to a known path. */
   readonly userHome?: string;
-  /** The source of the configuration. `nothing`: only defaults. `absent`: a file that was not given. */
+  /**
+   * Where the process gets its configuration: from a known `file`, from defaults only (`nothing`), or from a file that
+   * is not among the input files (`absent`).
+   */
   readonly reads: 'file' | 'nothing' | 'absent';
   /** The configuration's path as written in the command. */
   readonly conf: string | null;
@@ -78,30 +89,36 @@ export interface Workload extends FileLocation {
   readonly imageAt?: FileLocation;
   /** The number of containers that share the configuration. */
   readonly replicas: number;
-  /** True if a variable decides that number, so that `replicas` is a guess. */
+  /** True if a variable determines the number of containers, so that `replicas` is a guess. */
   readonly isCountUnknown?: boolean;
-  /** Another plausible number, unless the files fix `replicas`. */
+  /** Another plausible number of containers; absent if the files fully determine `replicas`. */
   readonly otherCount?: number;
-  /** True if all copies get the same host name. */
+  /** True if all replicas get the same host name. */
   readonly hasFixedHostName?: boolean;
   /** Ports that can be reached from outside of the containers' network. */
   readonly ports: readonly PublishedPort[];
   readonly mounts: readonly Mount[];
-  readonly environment: readonly PlacedLine[];
+  readonly environment: readonly LocatedSetting[];
   /** The container's command; null if the image's default applies. */
   readonly command: (FileLocation & { readonly words: readonly string[] }) | null;
   /** The working folder that replaces the image's own; absent if the files set none. */
   readonly workingFolder?: FileLocation & { readonly folder: string };
   /** True if the container uses the host's network, and so the host's ports and addresses. */
   readonly onHostNetwork: boolean;
-  /** Containers with the same network resolve each other's names. If absent, those of one file do. */
+  /**
+   * Identifies the containers' network. Containers in the same network resolve each other's names. If this is absent,
+   * the containers defined in one file are assumed to share a network.
+   */
   readonly network?: string;
-  readonly pods?: Pods;
+  readonly pods?: KubernetesPodFacts;
   readonly docker?: DockerFacts;
 }
 
-/** The `otherCount` where nothing limits it: more servers than an address list has, and odd like a Raft group. */
-export const manyCopies = 15;
+/**
+ * The number of replicas to use as `Workload.otherCount` when nothing limits it. It exceeds the length of any usual
+ * address list, and is odd, like the size of a Raft group.
+ */
+export const unboundedReplicaCount = 15;
 
 export interface ComposeCall {
   /** The program and its options before the subcommand: `docker compose -p prod -f a.yml`. */
@@ -109,16 +126,19 @@ export interface ComposeCall {
   readonly env: Readonly<Record<string, string>>;
   /** The working folder on the host, if a script names it. */
   readonly folder: string | null;
-  /** A file in the working folder, which identifies it when `folder` is null. */
+  /** The path of a file in the command's working folder. It identifies the working folder when `folder` is null. */
   readonly beside: string;
-  /** The script that has the call; null when none was found, and Compose's defaults are assumed. */
+  /**
+   * The location of the Compose command in a script; null if no script was found, in which case Compose's defaults are
+   * assumed.
+   */
   readonly script: FileLocation | null;
   /** True if the call depends on values that are known only when the script runs. */
   readonly isUnresolved: boolean;
 }
 
 export interface DockerFacts {
-  /** Absent for a container started by `docker run`. */
+  /** The Compose command that starts the container; absent for a container started by `docker run`. */
   readonly compose?: ComposeCall;
   readonly image: string;
   /** Arguments in the command that the program does not recognize. */
@@ -128,7 +148,8 @@ export interface DockerFacts {
   /** The names that resolve in the container's network; null if they depend on other files. */
   readonly neighbours: readonly string[] | null;
   /**
-   * The Docker network's name. A leading `_` means that the project folder's name precedes it. Absent for `docker run`.
+   * The Docker network's name; absent for `docker run`. If it starts with `_`, Compose prefixes it with the name of the
+   * project's folder.
    */
   readonly network?: string;
   /** The IPv4 subnets of the project's bridge networks, such as `172.30.0.0/24`. */
@@ -143,31 +164,31 @@ export interface DockerFacts {
   readonly hasInit?: boolean;
   /** The part of the command that Docker Compose silently drops. */
   readonly dropped: string;
-  readonly reads: ConfReading;
+  readonly reads: ContainerConfSource;
   /** The other containers in the network that produce, consume or inspect messages. */
   readonly clients: readonly ClientContainer[];
-  readonly memory?: Pods['memory'];
+  readonly memory?: KubernetesPodFacts['memory'];
   /** The process's home folder, which holds the store by default; null if only the image knows it. */
   readonly home: string | null;
 }
 
 export interface Subnet {
   readonly cidr: string;
-  /** Null: the first address of the subnet. */
+  /** The gateway's address; null for the default, which is the first address of the subnet. */
   readonly gateway: string | null;
 }
 
 export interface ClientContainer extends FileLocation {
   readonly name: string;
-  /** True for a dashboard or an exporter, whose connection failures lose no messages. */
+  /** True if the client is a dashboard or an exporter. No messages are lost if such a tool fails to connect. */
   readonly isTool: boolean;
-  readonly environment: readonly PlacedLine[];
+  readonly environment: readonly LocatedSetting[];
   /** The client's NameServer address, if its environment sets one. */
-  readonly namesrvAddr: PlacedLine | null;
+  readonly namesrvAddr: LocatedSetting | null;
 }
 
 /** Which configuration the process in a container reads. */
-export interface ConfReading {
+export interface ContainerConfSource {
   /**
    * - `file`: a mounted file, or one that the command writes.
    * - `absent`: a mounted file that was not given.
@@ -183,7 +204,7 @@ export interface ConfReading {
 }
 
 /** How Kubernetes runs the containers of a workload. */
-export interface Pods {
+export interface KubernetesPodFacts {
   /** Kind of the resource: `StatefulSet`, `Deployment`, `Broker` of the operator. */
   readonly resource: string;
   /** The resource's name. It equals the workload's name unless the pods read different configurations. */
@@ -192,13 +213,19 @@ export interface Pods {
   readonly image: string;
   /** Name of the container in its pod; absent where the operator chooses it. */
   readonly container?: string;
-  /** `terminationGracePeriodSeconds`; absent: the default. */
+  /** The pod's `terminationGracePeriodSeconds`; absent if the default applies. */
   readonly graceSeconds?: number;
   /** True if a recreated pod runs on the same node. */
   readonly keepsNode: boolean;
-  /** Where `whenScaled: Delete` is written: scaling down deletes the claims of `volumeClaimTemplates`. */
+  /**
+   * The location of `whenScaled: Delete`, if it is set. With that policy, scaling down deletes the claims created from
+   * `volumeClaimTemplates`.
+   */
   readonly deletesClaims?: FileLocation;
-  /** A StatefulSet's `updateStrategy`, at its `type` if it has one; absent if the manifest leaves it to the default. */
+  /**
+   * A StatefulSet's `updateStrategy`; absent if the manifest does not set one. The location is that of the strategy's
+   * `type` key, if there is one.
+   */
   readonly strategy?: FileLocation & { readonly type: string | null; readonly hasOptions: boolean };
   /** The location of the replica count, or else of the resource. */
   readonly size: FileLocation;
@@ -224,7 +251,7 @@ export interface Pods {
   /** The location of `allowRestart`, which lets the operator restart brokers when the NameServers change. */
   readonly restarts?: FileLocation;
   /** The user's settings that the operator overrides. */
-  readonly replaced?: readonly PlacedLine[];
+  readonly replaced?: readonly LocatedSetting[];
   readonly probes: readonly (FileLocation & { readonly port: number })[];
 }
 
@@ -233,7 +260,7 @@ export interface Service extends FileLocation {
   readonly namespace: string | null;
   /** The Service's ports. A headless Service reaches every port of its pods. */
   readonly ports: readonly number[];
-  /** The single pod that the Service selects; null if it selects all. */
+  /** The name of the single pod that the Service selects; null if it selects all pods of the workload. */
   readonly pod: string | null;
   readonly type: 'ClusterIP' | 'NodePort' | 'LoadBalancer' | 'ExternalName';
   /** True if the name resolves to every pod's address instead of one virtual IP. */
@@ -248,7 +275,8 @@ export interface PublishedPort extends FileLocation {
 }
 
 /**
- * `absent`: the folder does not exist. `unknown`: local ownership does not apply in containers, as on Docker Desktop.
+ * The owner and permissions of a mounted folder. `absent` means that the folder does not exist. `unknown` means that
+ * local ownership does not apply in containers, as on Docker Desktop.
  */
 export type FolderOwner =
   | 'absent'
@@ -259,15 +287,18 @@ export interface Mount extends FileLocation {
   /** A host path, or the name of a volume or ConfigMap. */
   readonly source: string;
   readonly target: string;
-  /** A `scratch` mount is deleted with its container. */
+  /**
+   * What is mounted: a host path (`file`), a `volume`, a ConfigMap or similar (`configuration`), or `scratch` space
+   * that is deleted with its container.
+   */
   readonly kind: 'file' | 'volume' | 'configuration' | 'scratch';
   readonly owner?: FolderOwner;
   readonly isReadOnly?: boolean;
   /** True for a claim from `volumeClaimTemplates`. */
   readonly isClaimOfSet?: boolean;
-  /** The name of the entry of `volumeClaimTemplates`, with which the name of each pod's claim begins. */
+  /** The name of the mount's entry in `volumeClaimTemplates`. The name of each pod's claim begins with it. */
   readonly claimTemplate?: string;
-  /** The name of a claim that the pod template names itself. */
+  /** The name of the PersistentVolumeClaim, if the pod template refers to one directly. */
   readonly claimName?: string;
   /** True if a recreated pod may get different storage: an inline CSI volume, or a folder named after the pod. */
   readonly isPerPod?: boolean;
@@ -288,30 +319,36 @@ export interface ReaderResult {
   readonly workloads: readonly Workload[];
   readonly starts?: readonly StartCommand[];
   readonly scripts?: readonly Script[];
-  readonly leftOut: readonly LeftOut[];
+  readonly leftOut: readonly UncheckedInput[];
 }
 
-/** Commands that may change configurations: those of a script, or of a container. */
+/** The commands of a script or of a container, which may change configuration files. */
 export interface Script {
   readonly path: string;
   readonly commands: readonly ShellCommand[];
-  /** The server whose container or pod runs the commands. They then change no other server's configuration. */
+  /**
+   * The server in whose container or pod the commands run. If this is set, the commands cannot change any other
+   * server's configuration.
+   */
   readonly workload?: Workload;
 }
 
-export interface LeftOut extends FileLocation {
+export interface UncheckedInput extends FileLocation {
   readonly why: string;
-  /** True if the item may start servers, so that the files do not show which ones run, or what they read. */
+  /**
+   * True if the unchecked item may start servers. It is then unknown which servers run, or which configurations they
+   * read.
+   */
   readonly isUnresolved?: true;
   /** Set if the item is a container that may run a broker or a controller. */
-  readonly container?: UnreadContainer;
+  readonly container?: UnrecognizedContainer;
 }
 
-export interface UnreadContainer {
+export interface UnrecognizedContainer {
   readonly name: string;
   readonly replicas: number;
   /** The release according to the image; null if unknown. */
   readonly release: string | null;
-  /** The user's files and folders that it mounts. */
+  /** The user's files and folders that the container mounts. */
   readonly sources: readonly string[];
 }

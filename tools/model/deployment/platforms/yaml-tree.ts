@@ -1,9 +1,12 @@
 import { type Alias, isAlias, isMap, isNode, isScalar, isSeq, LineCounter, type Scalar } from 'yaml';
-import { parseWithinLimits } from '../../../base/input/yaml-documents.ts';
+import { parseYamlWithinLimits } from '../../../base/input/yaml-documents.ts';
 
 type Entries = readonly (readonly [string, YamlTree])[];
 
-/** A YAML node with its line. A missing node has no text and no items, and the line of its nearest parent. */
+/**
+ * A YAML node with its line number. A missing node is represented too: it has no text and no items, and has the line
+ * number of its nearest existing parent.
+ */
 export class YamlTree {
   readonly line: number;
   /** Compose's `!reset` or `!override` tag, which stops the value from being merged with that of earlier files. */
@@ -39,7 +42,7 @@ export class YamlTree {
     return typeof scalar.value === 'string' ? scalar.value : (scalar.source ?? null);
   }
 
-  /** `nothing` also stands for a key without value. */
+  /** The kind of node. `nothing` means either a missing node or a key without a value. */
   get form(): 'map' | 'list' | 'text' | 'nothing' {
     if (isMap(this.#node)) return 'map';
     if (isSeq(this.#node)) return 'list';
@@ -67,7 +70,8 @@ export class YamlTree {
     if (!isSeq(this.#node) && !isMap(this.#node)) return [];
     const { entries } = this.#in;
     if (!entries.has(this.#node)) {
-      // A map that merges itself gets nothing from that merge.
+      // Cache an empty list first, so that a map that merges itself gets no entries from that merge, instead of
+      // recursing forever.
       entries.set(this.#node, []);
       entries.set(this.#node, this.#read());
     }
@@ -126,19 +130,20 @@ interface Source {
   readonly text: string;
   readonly lines: LineCounter;
   readonly targets: ReadonlyMap<Alias, unknown>;
-  /** By node, so that a collection is read once however many aliases refer to it. */
+  /** Caches the entries of each node, so that a collection is read only once, however many aliases refer to it. */
   readonly entries: Map<unknown, Entries>;
 }
 
 /**
- * Parses the documents of a YAML or JSON file, tolerating copy-and-paste artifacts. Returns the first error instead.
+ * Parses the documents of a YAML or JSON file, tolerating copy-and-paste artifacts. If the file is invalid, returns the
+ * line and description of the first error.
  */
 export function readYamlTrees(written: string): readonly YamlTree[] | { readonly line: number; readonly why: string } {
   // Normalize line endings, and remove Markdown code fences copied from a web page.
   const text = written.replaceAll(/\r\n?/g, '\n').replaceAll(/^```.*$/gm, '');
   const lines = new LineCounter();
-  const parsed = parseWithinLimits(text, lines, { uniqueKeys: false });
-  // The message may quote the text, which can be a secret.
+  const parsed = parseYamlWithinLimits(text, lines, { uniqueKeys: false });
+  // Remove the quoted text from the error message, because it may be a secret.
   if ('why' in parsed) return { line: parsed.line, why: parsed.why.replace(/: ".*/s, '') };
   const source: Source = { text, lines, targets: parsed.targets, entries: new Map() };
   return parsed.documents.map(
@@ -146,7 +151,7 @@ export function readYamlTrees(written: string): readonly YamlTree[] | { readonly
   );
 }
 
-/** Kubernetes and Compose accept the booleans of YAML 1.1. */
+/** Whether the text is a true value in YAML 1.1, whose booleans Kubernetes and Compose accept. */
 export function isYamlTrue(text: string | null | undefined): boolean {
   return /^(true|y|yes|on)$/i.test(text ?? '');
 }

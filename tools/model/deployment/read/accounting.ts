@@ -1,26 +1,29 @@
-// Invariant: every input file is either checked, or listed with the reason why it was not. This does not depend on the
-// readers: the module compares the files that were found with those that the readers' results refer to, and lists the
-// rest.
+// Ensures that every input file is either checked, or listed with the reason why it was not. To be independent of the
+// readers, this module compares the files that were found with the files that the readers' results refer to, and lists
+// the rest.
 import path from 'node:path';
-import { namesDistribution, namesServer, namesServerSetting } from '../platforms/mentions.ts';
-import { flattened, isDistributionScript } from '../platforms/shell/commands.ts';
-import { commandsIn, isScriptName } from '../platforms/shell/script-text.ts';
-import type { FileLocation, LeftOut, Script, Workload } from '../platforms/workload.ts';
+import { mentionsBinaryDistribution, mentionsServer, mentionsServerSetting } from '../platforms/mentions.ts';
+import { expandNestedCommands, isDistributionScript } from '../platforms/shell/commands.ts';
+import { parseScriptCommands, isScriptName } from '../platforms/shell/script-text.ts';
+import type { FileLocation, UncheckedInput, Script, Workload } from '../platforms/workload.ts';
 import { isConfName } from './find-files.ts';
-import type { Ignored, InputFiles } from './input-files.ts';
-import type { NamedFile } from './named-file.ts';
-import type { Sources } from './read-sources.ts';
+import type { IgnoredInput, InputFiles } from './input-files.ts';
+import type { DiscoveredConf } from './named-file.ts';
+import type { CombinedReaderResults } from './read-sources.ts';
 
-export interface Remainder {
+export interface RemainingInputFiles {
   /** The files other than configurations from which something was read. */
   readonly sources: readonly string[];
-  readonly leftOut: readonly LeftOut[];
-  readonly ignored: readonly Ignored[];
+  readonly leftOut: readonly UncheckedInput[];
+  readonly ignored: readonly IgnoredInput[];
   /** The remaining files that may change a configuration. All are parsed as shell scripts, whatever their language. */
   readonly scripts: readonly Script[];
 }
 
-/** Files that deploy nothing, whatever they mention. */
+/**
+ * File name patterns for files that never deploy a server, whatever their text mentions, each with a description of
+ * that kind of file.
+ */
 const byExtension: readonly (readonly [RegExp, string])[] = [
   [
     /\.(md|markdown|rst|adoc|html?|pdf|docx?|png|jpe?g|gif|svg)$|^(readme|licen[cs]e|notice)(\.txt)?$/i,
@@ -35,16 +38,16 @@ const backupName =
   /\.[a-z]+(~|[._-](bak|bk|backup|copy|old|orig|origin(al)?|saved?|swp|rpm(save|new|orig)|dpkg-[a-z]+|\d+)[\d._-]*)$/i;
 
 /**
- * Lists the files of `found` that are neither checked nor in `listed`.
- * @param found all files that were given, directly or in a folder
+ * Classifies the files in `found` that were neither checked nor already reported in `listed`.\n@param found all files
+ * that were given, directly or in a folder
  */
-export function remainderOf(
+export function classifyRemainingFiles(
   found: readonly string[],
-  files: readonly NamedFile[],
-  sources: Sources,
-  listed: readonly LeftOut[],
+  files: readonly DiscoveredConf[],
+  sources: CombinedReaderResults,
+  listed: readonly UncheckedInput[],
   input: InputFiles,
-): Remainder {
+): RemainingInputFiles {
   const placesOf = (all: Iterable<string>) => new Set([...all].map((file) => input.place(file)));
   const referred = [...files.flatMap(({ pairs }) => pairs), ...placesIn(sources)].flatMap((place) => place?.path ?? []);
   const used = placesOf([...new Set(referred), ...sources.consulted]);
@@ -78,7 +81,7 @@ export function remainderOf(
 
   const rest = {
     sources: [] as string[],
-    leftOut: [] as LeftOut[],
+    leftOut: [] as UncheckedInput[],
     ignored: [...input.ignored],
     scripts: [] as Script[],
   };
@@ -87,7 +90,7 @@ export function remainderOf(
     known.add(input.place(file));
     const verdict = verdictOn(file);
     if (verdict.text !== undefined)
-      rest.scripts.push({ path: file, commands: flattened(commandsIn(file, verdict.text)) });
+      rest.scripts.push({ path: file, commands: expandNestedCommands(parseScriptCommands(file, verdict.text)) });
     if (verdict.as === 'source') rest.sources.push(file);
     else if (verdict.as === 'ignored') rest.ignored.push({ path: file, why: verdict.why });
     else
@@ -110,19 +113,19 @@ type Verdict = (
 };
 
 function isAboutServers(name: string, text: string, confNames: ReadonlySet<string>): boolean {
-  if (namesServer(text)) return true;
+  if (mentionsServer(text)) return true;
   // Ignore JSON files: reports and store files quote settings and file names, but deploy nothing.
   if (/\.json(\.bak)?$/.test(name)) return false;
   const code = text.replaceAll(/^[^\S\n]*#.*/gm, '');
-  if (!isScriptName(name) && namesDistribution(code)) return true;
-  return namesServerSetting(code) || code.split(/[^\w.@-]+/).some((word) => confNames.has(word));
+  if (!isScriptName(name) && mentionsBinaryDistribution(code)) return true;
+  return mentionsServerSetting(code) || code.split(/[^\w.@-]+/).some((word) => confNames.has(word));
 }
 
 function placesIn({
   workloads,
   starts = [],
   auxiliaryFiles = [],
-}: Sources): (Partial<FileLocation> | null | undefined)[] {
+}: CombinedReaderResults): (Partial<FileLocation> | null | undefined)[] {
   // The containers of one network share the same list object, so the set removes the duplicates.
   const shared = new Set(workloads.map(({ docker, pods }) => docker?.clients ?? pods?.idleServices ?? []));
   return [

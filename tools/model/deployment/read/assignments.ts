@@ -10,7 +10,7 @@ interface Named {
   readonly workload?: { readonly name: string } | null;
 }
 
-export interface Assignment {
+export interface PerFileArgument {
   /** The argument as typed. */
   readonly text: string;
   readonly value: string;
@@ -19,8 +19,8 @@ export interface Assignment {
 /**
  * The `file=value` arguments of one option. A file is identified by its path, its unique base name, or its container.
  */
-export class Assignments {
-  readonly #byFile = new Map<Named, Assignment>();
+export class PerFileArguments {
+  readonly #byFile = new Map<Named, PerFileArgument>();
 
   /**
    * Throws `SetupError` for an invalid argument.
@@ -32,14 +32,15 @@ export class Assignments {
     files: readonly Named[],
     takes: { readonly roles?: boolean; readonly all?: boolean } = {},
   ) {
-    // Apply the broadest first, so that a file overrides its role, and a role overrides a value for all.
+    // Apply the least specific arguments first, so that a value for a file overrides a value for its role, which
+    // overrides a value for all files.
     const widths = texts.map((text) => ({ text, ...select(option, text, files, takes) }));
     for (const { text, value, chosen } of widths.sort((a, b) => b.width - a.width)) {
       for (const file of chosen) this.#byFile.set(file, { text, value });
     }
   }
 
-  of(file: Named): Assignment | null {
+  of(file: Named): PerFileArgument | null {
     return this.#byFile.get(file) ?? null;
   }
 }

@@ -1,14 +1,14 @@
 import path from 'node:path';
-import type { ConfFacts } from '../conf-file.ts';
+import type { ConfFileFacts } from '../conf-file.ts';
 
-type NamedFile = Pick<ConfFacts, 'path' | 'pairs'>;
+type NamedFile = Pick<ConfFileFacts, 'path' | 'pairs'>;
 
 /**
- * The files that a BrokerContainer lists in `brokerConfigPaths` (`/conf/a.conf:/conf/b.conf`). Their brokers share its
- * connections. The paths are those of another machine, so files are matched by base name: in the container's folder, or
- * else anywhere if unique.
+ * Returns the broker configurations that a BrokerContainer lists in `brokerConfigPaths` (`/conf/a.conf:/conf/b.conf`).
+ * These brokers share the container's connections. The listed paths are on another machine, so files are matched by
+ * base name: in the container's folder, or else anywhere if the name is unique.
  */
-export function containedFiles(files: readonly NamedFile[]): ReadonlySet<NamedFile> {
+export function brokerContainerConfFiles(files: readonly NamedFile[]): ReadonlySet<NamedFile> {
   const byName = Map.groupBy(files, (file) => path.basename(file.path));
   const listed = files.flatMap((container) => {
     const list = container.pairs.findLast(({ key }) => key === 'brokerConfigPaths')?.value ?? '';

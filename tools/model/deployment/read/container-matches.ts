@@ -1,33 +1,37 @@
-// Finds the container to which the saved settings of a server belong. A server reports its address, but not its pod.
+// Matches the settings that were saved from a running server to the container that runs it. This is needed because a
+// server reports its address, but not its pod.
 import path from 'node:path';
 import type { ConfFile } from '../conf-file.ts';
 import { ownAddress } from '../controllers.ts';
 import { hasFixedRole } from '../fixed-roles.ts';
 import { announcedHost, parseEndpoint } from '../host.ts';
 import { expandPodVariables } from '../platforms/kubernetes/kubernetes-pods.ts';
-import { withPodName } from '../platforms/kubernetes/kubernetes-scripts.ts';
+import { substitutePodName } from '../platforms/kubernetes/kubernetes-scripts.ts';
 import type { Workload } from '../platforms/workload.ts';
-import type { NamedFile } from './named-file.ts';
+import type { DiscoveredConf } from './named-file.ts';
 
 /** One of the containers of a workload. */
-export interface Instance {
+export interface ContainerInstance {
   readonly name: string;
   readonly workload: Workload;
-  /** What the user's files show of its configuration. */
-  readonly declared: NamedFile | undefined;
+  /** The container's configuration, as far as the user's files show it. */
+  readonly declared: DiscoveredConf | undefined;
 }
 
 /**
- * Matches files by the name of their container, and the others by their settings. An ambiguous match is left out,
- * because the runbook would stop the wrong server.
+ * Matches saved configuration files to containers: by the container's name where possible, and otherwise by their
+ * settings. An ambiguous match is left out, because the runbook might otherwise stop the wrong server.
  */
-export function matchContainers(files: readonly ConfFile[], instances: readonly Instance[]): Map<Instance, ConfFile> {
-  const candidates = (file: ConfFile, among: readonly Instance[]) => {
-    const named = instances.filter((instance) => isNamedAfter(file, instance));
+export function matchContainers(
+  files: readonly ConfFile[],
+  instances: readonly ContainerInstance[],
+): Map<ContainerInstance, ConfFile> {
+  const candidates = (file: ConfFile, among: readonly ContainerInstance[]) => {
+    const named = instances.filter((instance) => isFileNamedAfterContainer(file, instance));
     if (named.length === 1) return named;
     return (named.length > 0 || file.facts.host !== null ? named : among).filter((container) => fits(file, container));
   };
-  const unnamed = instances.filter((instance) => !files.some((file) => isNamedAfter(file, instance)));
+  const unnamed = instances.filter((instance) => !files.some((file) => isFileNamedAfterContainer(file, instance)));
   const claims = files.flatMap((file) =>
     candidates(file, unnamed).map((instance, _, all) => ({ instance, file, isOnly: all.length === 1 })),
   );
@@ -39,8 +43,11 @@ export function matchContainers(files: readonly ConfFile[], instances: readonly 
   );
 }
 
-/** Whether --host, or else the file's name or the server's address, names the container. */
-export function isNamedAfter(file: ConfFile, { name, workload }: Instance): boolean {
+/**
+ * Whether the file identifies this container by name: through --host if that was given, and otherwise through the
+ * file's name or the server's address.
+ */
+export function isFileNamedAfterContainer(file: ConfFile, { name, workload }: ContainerInstance): boolean {
   if (file.role !== workload.role) return false;
   if (file.facts.host !== null) return file.facts.host === name;
   const host = file.role === 'broker' ? announcedHost(file) : parseEndpoint(ownAddress(file) ?? '')?.host;
@@ -51,9 +58,10 @@ export function isNamedAfter(file: ConfFile, { name, workload }: Instance): bool
 }
 
 /**
- * Whether the identity in `file` is one that the container may have. A value that cannot be filled in excludes nothing.
+ * Whether the settings that identify the server in `file`, such as `brokerName`, agree with the container's declared
+ * configuration. A declared value that cannot be resolved matches anything.
  */
-function fits(file: ConfFile, { name, workload, declared }: Instance): boolean {
+function fits(file: ConfFile, { name, workload, declared }: ContainerInstance): boolean {
   if (file.role !== workload.role) return false;
   const variables = workload.environment.map(({ key, value, line, isUnresolved }) => ({
     name: key,
@@ -63,7 +71,7 @@ function fits(file: ConfFile, { name, workload, declared }: Instance): boolean {
   }));
   return identityKeys(file).every((key) => {
     const lines = declared?.pairs.filter((pair) => pair.key === key) ?? [];
-    const values = lines.map(({ value }) => expandPodVariables(withPodName(value.trim(), name), variables));
+    const values = lines.map(({ value }) => expandPodVariables(substitutePodName(value.trim(), name), variables));
     return (
       values.length === 0 || values.some((value) => value === null || /[$`]/.test(value) || value === file.text(key))
     );

@@ -1,16 +1,16 @@
 import { SwitchlabError } from '../../../../reference-impl/base/errors.ts';
 import { SetupError } from '../../../base/errors.ts';
-import type { ConfFacts } from '../conf-file.ts';
+import type { ConfFileFacts } from '../conf-file.ts';
 
-type Named = Pick<ConfFacts, 'path' | 'role' | 'pairs'>;
+type Named = Pick<ConfFileFacts, 'path' | 'role' | 'pairs'>;
 
 /** Throws `SetupError` if RocketMQ can parse none of the files, which leaves nothing to check. */
-export function refuseAllDamaged(files: readonly Named[]): void {
-  if (files.every(({ pairs }) => pairs.some(({ damage }) => damage !== undefined))) refuseDamaged(files);
+export function throwIfAllUnparsable(files: readonly Named[]): void {
+  if (files.every(({ pairs }) => pairs.some(({ damage }) => damage !== undefined))) throwIfAnyUnparsable(files);
 }
 
 /** Throws `SetupError` listing every file that RocketMQ cannot parse. */
-export function refuseDamaged(files: readonly Named[]): void {
+export function throwIfAnyUnparsable(files: readonly Named[]): void {
   const damages = files.flatMap(({ path, role, pairs }) => {
     const damaged = pairs.find(({ damage }) => damage !== undefined);
     if (damaged === undefined) return [];

@@ -4,18 +4,18 @@ import { SetupError } from '../../../base/errors.ts';
 import { readErrorText } from '../../../base/input/input-file.ts';
 import { inputLimits } from '../../../base/input/input-limits.ts';
 import type { InputFiles } from './input-files.ts';
-import { isSourceName } from './read-sources.ts';
+import { mayBeDeploymentFileName } from './read-sources.ts';
 import type { Role } from '../role.ts';
 
 export const isConfName = (name: string) => /\.(conf|properties)$/i.test(name) || /^rmq-proxy.*\.json$/.test(name);
 export const isTemplateName = (name: string) => /\.(conf|properties)\.(j2|jinja2?|tmpl|tpl|template|erb)$/i.test(name);
 
-const isOfInterest = (name: string) => isConfName(name) || isTemplateName(name) || isSourceName(name);
+const isOfInterest = (name: string) => isConfName(name) || isTemplateName(name) || mayBeDeploymentFileName(name);
 
 /** Folders of development tools, and the `..data` folders behind the links of a mounted ConfigMap. */
 const toolFolder = /^(\.(git|github|svn|hg|idea|vscode|mvn|gradle|cache)|\.\..*|node_modules)$/;
 
-interface Asked {
+interface SearchRequest {
   readonly base: string;
   /** An example command on sample files, suggested when a path does not exist. */
   readonly sample?: string;
@@ -33,8 +33,8 @@ export interface RequestedFile {
  * Expands the given files and folders into files. Entries that cannot be searched are recorded in `input`. Throws
  * `SetupError` for a path that does not exist or cannot be opened.
  */
-export function filesOf(
-  request: Asked,
+export function expandInputPaths(
+  request: SearchRequest,
   names: readonly string[],
   role: Role | null,
   input: InputFiles,
@@ -50,7 +50,7 @@ export function filesOf(
   });
 }
 
-function statOfNamed({ base, sample }: Asked, name: string): Stats {
+function statOfNamed({ base, sample }: SearchRequest, name: string): Stats {
   try {
     return statSync(path.resolve(base, name));
   } catch (thrown) {
@@ -76,7 +76,8 @@ class FolderSearch {
   }
 
   filesIn(folder: string, depth: number): string[] {
-    // Hidden folders come last, so that a file is known by its visible name if it has both.
+    // Visit hidden entries last, so that a file that can be reached under both a visible and a hidden path is reported
+    // under the visible path.
     const { visible = [], hidden = [] } = Object.groupBy(this.#list(folder), ({ name }) =>
       name.startsWith('.') ? 'hidden' : 'visible',
     );

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { folderHosts } from './folder-hosts.ts';
+import { inferHostsFromFolders } from './folder-hosts.ts';
 
 /** The folders with files, and their hosts. A question mark stands for an assumption. */
 const layouts = {
@@ -29,7 +29,7 @@ for (const [folders, expected] of Object.entries(layouts))
   test(`the hosts of ${folders} are ${expected}`, () => {
     const files = folders.split(' ').map((folder) => `/home/me/collected/${folder}/x.conf`);
     for (const given of [['/home/me/collected'], files]) {
-      const hosts = [...folderHosts(files, given).values()];
+      const hosts = [...inferHostsFromFolders(files, given).values()];
       assert.equal(
         hosts.map(({ host, hostFolder }) => `${host}${hostFolder === 'assumed' ? '?' : ''}`).join(' '),
         expected,

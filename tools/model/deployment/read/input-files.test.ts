@@ -4,9 +4,9 @@ import path from 'node:path';
 import { test } from 'node:test';
 import { gzipSync } from 'node:zlib';
 import { execaSync } from 'execa';
-import { readReferences } from '../../../cli/doctor/references.ts';
+import { readRuleReferences } from '../../../cli/doctor/references.ts';
 import { projectRoot } from '../../../base/paths/project-root.ts';
-import { inputLimits, limitText } from '../../../base/input/input-limits.ts';
+import { inputLimits, formatByteLimit } from '../../../base/input/input-limits.ts';
 import { folderWith, readDeploymentIn } from '../folder.fixture.ts';
 import { renderGithub, renderJson } from '../../../operate/doctor/output/render-machine.ts';
 import { renderText } from '../../../operate/doctor/output/render-text.ts';
@@ -77,13 +77,13 @@ test('entries that a folder search cannot read are reported with the reason', as
 test('the summary says that the check is incomplete', async () => {
   await using folder = await folderWith({ ...namesrv, 'all.yaml': `${manifest}x: [` });
   const found = readDeploymentIn(folder.base, { paths: ['.'] });
-  const text = renderText(found, [], readReferences(), { colour: false, columns: 120 });
+  const text = renderText(found, [], readRuleReferences(), { colour: false, columns: 120 });
   assert.match(
     text,
     /^Not checked: all\.yaml:5 .*\n\nResult: 1 file: no findings\. The check is incomplete: 1 item was not/,
   );
   assert.match(renderGithub([], found.leftOut), /^::warning title=The check is incomplete::Not checked: all\.yaml/);
-  assert.equal((JSON.parse(renderJson(found, [], readReferences())) as { complete: boolean }).complete, false);
+  assert.equal((JSON.parse(renderJson(found, [], readRuleReferences())) as { complete: boolean }).complete, false);
 });
 
 test('a manifest larger than 2 MB is read completely', async () => {
@@ -126,6 +126,8 @@ test('the documentation lists every limit', () => {
   const section = page.split('## Input files')[1]!.split('\n## ')[0]!;
   assert.deepEqual(
     [...section.matchAll(/\| (\d[^|]*) \|$/gm)].map(([, limit]) => limit),
-    Object.entries(inputLimits).map(([name, limit]) => (name.endsWith('Bytes') ? limitText(limit) : String(limit))),
+    Object.entries(inputLimits).map(([name, limit]) =>
+      name.endsWith('Bytes') ? formatByteLimit(limit) : String(limit),
+    ),
   );
 });

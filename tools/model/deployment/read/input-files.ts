@@ -2,26 +2,32 @@ import { readdirSync, type Stats, statSync } from 'node:fs';
 import path from 'node:path';
 import { parseAllProperties, type PropertyLine } from '../../../../reference-impl/config/properties.ts';
 import { decodeText } from '../../../base/input/decoded.ts';
-import { readErrorText, readInput, type UnreadableInput } from '../../../base/input/input-file.ts';
+import { readErrorText, readInputFile, type UnreadableInput } from '../../../base/input/input-file.ts';
 import { inputLimits } from '../../../base/input/input-limits.ts';
-import { proxyLines } from './proxy-file.ts';
-import type { FolderOwner, LeftOut } from '../platforms/workload.ts';
-import { savedReleaseIn } from './saved-release.ts';
+import { parseProxyConfig } from './proxy-file.ts';
+import type { FolderOwner, UncheckedInput } from '../platforms/workload.ts';
+import { parseReleaseComment } from './saved-release.ts';
 
-/** A file or folder that has no bearing on the servers. Unlike `LeftOut`, it does not make a check incomplete. */
-export interface Ignored {
+/**
+ * A file or folder that is irrelevant to the servers. Unlike an `UncheckedInput`, it does not make the check
+ * incomplete.
+ */
+export interface IgnoredInput {
   readonly path: string;
   readonly why: string;
 }
 
-/** Reads the user's files within the limits, each once, and keeps a list of those that exist but were not read. */
+/**
+ * Reads the user's files, each only once and subject to size limits. Also records the files that exist but were not
+ * read.
+ */
 export class InputFiles {
   readonly #base: string;
   readonly #contents = new Map<string, Buffer | UnreadableInput>();
-  readonly #skipped = new Map<string, LeftOut>();
+  readonly #skipped = new Map<string, UncheckedInput>();
   readonly #names = new Map<string, readonly string[]>();
   /** The entries of the given folders that were not searched or opened, because they cannot matter. */
-  readonly ignored: Ignored[] = [];
+  readonly ignored: IgnoredInput[] = [];
   /** The files in the given folders whose names suggest neither a configuration nor a deployment. */
   readonly others: string[] = [];
 
@@ -29,7 +35,7 @@ export class InputFiles {
     this.#base = base;
   }
 
-  get skipped(): readonly LeftOut[] {
+  get skipped(): readonly UncheckedInput[] {
     return [...this.#skipped.values()];
   }
 
@@ -62,20 +68,23 @@ export class InputFiles {
       return null;
     }
     const isJson = isProxy || file.endsWith('.json');
-    return isJson ? proxyLines(content.toString('utf8')) : parseAllProperties(content.toString('latin1'));
+    return isJson ? parseProxyConfig(content.toString('utf8')) : parseAllProperties(content.toString('latin1'));
   }
 
-  /** The release that a saved configuration names; null for any other file. */
+  /** Returns the release that is recorded in a configuration saved from a running server; null for any other file. */
   savedRelease(file: string): string | null {
     const content = this.#content(file, inputLimits.settingsBytes);
-    return Buffer.isBuffer(content) ? savedReleaseIn(content.toString('latin1')) : null;
+    return Buffer.isBuffer(content) ? parseReleaseComment(content.toString('latin1')) : null;
   }
 
-  /** The text of a file that may be anything, or why it has none. Unlike `text`, it neither caches nor records. */
+  /**
+   * Returns the text of a file of unknown kind, or the reason why it cannot be read. Unlike `text`, this method neither
+   * caches the content nor records the file as skipped.
+   */
   preview(file: string): string | UnreadableInput {
     const place = this.place(file);
     const content =
-      this.#contents.get(`${inputLimits.deploymentBytes} ${place}`) ?? readInput(place, inputLimits.settingsBytes);
+      this.#contents.get(`${inputLimits.deploymentBytes} ${place}`) ?? readInputFile(place, inputLimits.settingsBytes);
     return Buffer.isBuffer(content) ? decodeText(content) : content;
   }
 
@@ -116,7 +125,7 @@ export class InputFiles {
 
   #content(file: string, bytesMax: number): Buffer | UnreadableInput {
     const key = `${bytesMax} ${this.place(file)}`;
-    const content = this.#contents.get(key) ?? readInput(this.place(file), bytesMax);
+    const content = this.#contents.get(key) ?? readInputFile(this.place(file), bytesMax);
     this.#contents.set(key, content);
     return content;
   }

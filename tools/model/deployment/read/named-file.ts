@@ -3,18 +3,21 @@ import path from 'node:path';
 import { lt, valid } from 'semver';
 import { errorText } from '../../../../reference-impl/base/errors.ts';
 import { SetupError } from '../../../base/errors.ts';
-import { type Assignment, Assignments } from './assignments.ts';
-import { ConfFile, type ConfFacts } from '../conf-file.ts';
-import { containedFiles } from './contained.ts';
+import { type PerFileArgument, PerFileArguments } from './assignments.ts';
+import { ConfFile, type ConfFileFacts } from '../conf-file.ts';
+import { brokerContainerConfFiles } from './contained.ts';
 import { hasEmbeddedController } from '../deployment.ts';
 import type { Workload } from '../platforms/workload.ts';
 import { readBrokerStore, readControllerStore } from '../store/store-facts.ts';
-import { type FolderHost, folderHosts } from './folder-hosts.ts';
-import { isWithin } from '../../../base/paths/real-path.ts';
+import { type FolderHost, inferHostsFromFolders } from './folder-hosts.ts';
+import { isWithinFolder } from '../../../base/paths/real-path.ts';
 
 export const defaultVersion = '5.3.3';
 
-/** The command-line arguments that add facts to files. Relative paths start at `base`. */
+/**
+ * The command-line arguments that name the input files and supply facts about them, such as releases and hosts.
+ * Relative paths are resolved against `base`.
+ */
 export interface FileOptions {
   readonly base: string;
   /** Files and folders whose roles are inferred from their names and keys. */
@@ -22,17 +25,23 @@ export interface FileOptions {
   readonly stores: readonly string[];
   readonly controllerStores: readonly string[];
   readonly versions: readonly string[];
-  /** The current releases. If the list is present, even empty, `versions` can be the targets of an upgrade. */
+  /**
+   * The values of `--from`: the releases that run now. If this list is present, even if it is empty, `versions` may be
+   * treated as the targets of an upgrade.
+   */
   readonly from?: readonly string[];
   readonly hosts: readonly string[];
   readonly hostsByFolder?: boolean;
-  /** The absolute path of a folder that Switchlab wrote, and whose name is therefore not that of a host. */
+  /**
+   * The absolute path of a folder that Switchlab generated. --hosts-by-folder does not take host names from that
+   * folder.
+   */
   readonly generated?: string;
 }
 
 /** A configuration as it was found, before the options of the command line apply. */
-export type NamedFile = Pick<
-  ConfFacts,
+export type DiscoveredConf = Pick<
+  ConfFileFacts,
   | 'path'
   | 'role'
   | 'pairs'
@@ -51,12 +60,12 @@ export type NamedFile = Pick<
   readonly host?: string;
 };
 
-export function withFacts(request: FileOptions, named: readonly NamedFile[]): ConfFile[] {
-  const versions = new Assignments('--version', request.versions, named, { roles: true, all: true });
-  const before = new Assignments('--from', request.from ?? [], named, { roles: true, all: true });
-  const hosts = new Assignments('--host', request.hosts, named);
-  const stores = new Assignments('--store', request.stores, named);
-  const controllerStores = new Assignments('--controller-store', request.controllerStores, named);
+export function applyFileOptions(request: FileOptions, named: readonly DiscoveredConf[]): ConfFile[] {
+  const versions = new PerFileArguments('--version', request.versions, named, { roles: true, all: true });
+  const before = new PerFileArguments('--from', request.from ?? [], named, { roles: true, all: true });
+  const hosts = new PerFileArguments('--host', request.hosts, named);
+  const stores = new PerFileArguments('--store', request.stores, named);
+  const controllerStores = new PerFileArguments('--controller-store', request.controllerStores, named);
   const workloads = named.flatMap(({ workload }) => workload ?? []);
   const filesWith = Map.groupBy(workloads, ({ name }) => name);
   const isInSeveral = new Set(
@@ -65,7 +74,7 @@ export function withFacts(request: FileOptions, named: readonly NamedFile[]): Co
     ),
   );
   const byFolder = hostsOfFolders(request, named);
-  const contained = containedFiles(named);
+  const contained = brokerContainerConfFiles(named);
   return named.map((file) => {
     const { release = null, ...facts } = file;
     const host = hosts.of(file)?.value ?? file.host ?? containerHost(file.workload ?? null, isInSeveral);
@@ -85,7 +94,7 @@ export function withFacts(request: FileOptions, named: readonly NamedFile[]): Co
   });
 }
 
-function versionFacts(given: Assignment | null, release: string | null) {
+function versionFacts(given: PerFileArgument | null, release: string | null) {
   const version = valid(given?.value ?? release ?? defaultVersion);
   if (version === null) throw new SetupError(`--version ${given!.text}: expected a release such as 5.3.3.`);
   return { version, versionGiven: given !== null || release !== null };
@@ -95,7 +104,7 @@ function versionFacts(given: Assignment | null, release: string | null) {
  * Parses `--from`. It also sets `versionGiven`, because a user who plans an upgrade needs the findings about the target
  * release.
  */
-function fromFacts(given: Assignment | null): Pick<ConfFacts, 'from' | 'versionGiven'> | null {
+function fromFacts(given: PerFileArgument | null): Pick<ConfFileFacts, 'from' | 'versionGiven'> | null {
   if (given === null) return null;
   const from = valid(given.value);
   if (from === null) throw new SetupError(`--from ${given.text}: expected your current release, such as 4.9.7.`);
@@ -103,32 +112,40 @@ function fromFacts(given: Assignment | null): Pick<ConfFacts, 'from' | 'versionG
 }
 
 /**
- * A `--version` above the release that the files name is probably an upgrade, but it may only correct a misleading
- * name.
+ * Assumes an upgrade from the release that the files name, if `--version` is higher. This is marked as an assumption,
+ * because the option may only be correcting a misleading name.
  */
-function impliedFrom(release: string | null, version: string): Pick<ConfFacts, 'from' | 'isFromAssumed'> {
+function impliedFrom(release: string | null, version: string): Pick<ConfFileFacts, 'from' | 'isFromAssumed'> {
   const from = valid(release);
   return from !== null && lt(from, version) ? { from, isFromAssumed: true } : {};
 }
 
-/** A container counts as a host of its own, named after the container, unless it uses the host's network. */
+/**
+ * Returns the host name for a server in a container. Each container counts as a separate host, named after the
+ * container. Returns null if it uses the host's network.
+ */
 function containerHost(workload: Workload | null, isInSeveral: ReadonlySet<string>): string | null {
   if (workload === null || workload.onHostNetwork) return null;
   return isInSeveral.has(workload.name) ? `${workload.name} of ${workload.path}` : workload.name;
 }
 
-function hostsOfFolders(request: FileOptions, named: readonly NamedFile[]): ReadonlyMap<string, FolderHost> {
+function hostsOfFolders(request: FileOptions, named: readonly DiscoveredConf[]): ReadonlyMap<string, FolderHost> {
   const { hostsByFolder, base, paths, generated } = request;
   if (!hostsByFolder) return new Map();
   const files = named.map((file) => path.resolve(base, file.path));
-  return folderHosts(
-    files.filter((file) => generated === undefined || !isWithin(file, generated)),
+  return inferHostsFromFolders(
+    files.filter((file) => generated === undefined || !isWithinFolder(file, generated)),
     paths.map((relative) => path.resolve(base, relative)),
   );
 }
 
-function storeFacts(base: string, file: ConfFile, store: Assignment | null, controllerStore: Assignment | null) {
-  const facts: Partial<Pick<ConfFacts, 'store' | 'controllerStore'>>[] = [];
+function storeFacts(
+  base: string,
+  file: ConfFile,
+  store: PerFileArgument | null,
+  controllerStore: PerFileArgument | null,
+) {
+  const facts: Partial<Pick<ConfFileFacts, 'store' | 'controllerStore'>>[] = [];
   if (store !== null) {
     if (file.role !== 'broker') throw new SetupError(`--store ${store.text}: ${file.path} configures a ${file.role}.`);
     const folder = path.resolve(base, store.value);
@@ -151,10 +168,10 @@ function storeFacts(base: string, file: ConfFile, store: Assignment | null, cont
     const read = readable('--controller-store', controllerStore, () => readControllerStore(folder));
     facts.push({ controllerStore: { ...read, path: controllerStore.value } });
   }
-  return Object.assign({}, ...facts) as Partial<ConfFacts>;
+  return Object.assign({}, ...facts) as Partial<ConfFileFacts>;
 }
 
-function readable<T>(option: string, { text }: Assignment, read: () => T): T {
+function readable<T>(option: string, { text }: PerFileArgument, read: () => T): T {
   try {
     return read();
   } catch (thrown) {

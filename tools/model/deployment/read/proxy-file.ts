@@ -1,14 +1,14 @@
-import { everyKeyOf } from '../../../../reference-impl/config/keys-at.ts';
+import { keysOfAllReleases } from '../../../../reference-impl/config/keys-at.ts';
 import type { PropertyLine } from '../../../../reference-impl/config/properties.ts';
-import { isSecret } from '../../../base/secrets.ts';
+import { isSecretKey } from '../../../base/secrets.ts';
 import { readFastjson } from '../text/fastjson.ts';
 
 /** Normalizes a key: the proxy ignores case, dashes and underscores. */
-const plain = (name: string) => name.toLowerCase().replaceAll(/[_-]/g, '');
-const keys = new Map(Object.keys(everyKeyOf('proxy')).map((name) => [plain(name), name]));
+const normalizeProxyKey = (name: string) => name.toLowerCase().replaceAll(/[_-]/g, '');
+const keys = new Map(Object.keys(keysOfAllReleases('proxy')).map((name) => [normalizeProxyKey(name), name]));
 
 /** Parses `rmq-proxy.json` into settings with line numbers. An unparsable file yields one line with `damage`. */
-export function proxyLines(text: string): PropertyLine[] {
+export function parseProxyConfig(text: string): PropertyLine[] {
   const read = readFastjson(text);
   if ('why' in read) return [{ key: '', value: '', line: read.line, damage: read.why }];
   const { content } = read;
@@ -17,9 +17,9 @@ export function proxyLines(text: string): PropertyLine[] {
   return Object.entries(content).flatMap(([key, value]) => {
     const isObject = typeof value === 'object' && value !== null;
     // Keep objects only for credentials: the proxy converts an object to JSON text where it expects a string.
-    if (isObject && !isSecret(key)) return [];
+    if (isObject && !isSecretKey(key)) return [];
     const place = [`"${key}"`, `'${key}'`, key].map((name) => read.plain.indexOf(name)).find((found) => found >= 0);
-    const name = keys.get(plain(key)) ?? key;
+    const name = keys.get(normalizeProxyKey(key)) ?? key;
     return [
       {
         key: name,

@@ -1,26 +1,26 @@
 import path from 'node:path';
 import { SetupError } from '../../../base/errors.ts';
 import { inputLimits } from '../../../base/input/input-limits.ts';
-import { isWithin } from '../../../base/paths/real-path.ts';
-import { remainderOf } from './accounting.ts';
-import { clustersOf } from '../clusters.ts';
-import { refuseAllDamaged } from './damaged-files.ts';
+import { isWithinFolder } from '../../../base/paths/real-path.ts';
+import { classifyRemainingFiles } from './accounting.ts';
+import { splitIntoClusters } from '../clusters.ts';
+import { throwIfAllUnparsable } from './damaged-files.ts';
 import { type Role, roles } from '../role.ts';
 import { Deployment } from '../deployment.ts';
-import { type RequestedFile, filesOf, isTemplateName } from './find-files.ts';
-import { isSourceName, readSources } from './read-sources.ts';
-import type { FoundConf, LeftOut, Workload } from '../platforms/workload.ts';
-import { type Ignored, InputFiles } from './input-files.ts';
-import { type FileOptions, type NamedFile, withFacts } from './named-file.ts';
-import { foldersAround, withRewrites } from './rewritten.ts';
+import { type RequestedFile, expandInputPaths, isTemplateName } from './find-files.ts';
+import { mayBeDeploymentFileName, readDeploymentFiles } from './read-sources.ts';
+import type { FoundConf, UncheckedInput, Workload } from '../platforms/workload.ts';
+import { type IgnoredInput, InputFiles } from './input-files.ts';
+import { type FileOptions, type DiscoveredConf, applyFileOptions } from './named-file.ts';
+import { enclosingFolders, markRewrittenConfs } from './rewritten.ts';
 import { inferRole } from './roles.ts';
-import { oneLine } from '../../../base/text/one-line.ts';
-import { ignoredConfPath, ConfConsumers } from './unread.ts';
+import { toPrintableLine } from '../../../base/text/one-line.ts';
+import { ignoredConfPath, UnusedConfDetector } from './unread.ts';
 import type { ConfFile } from '../conf-file.ts';
 import { unfilledTemplates } from './templates.ts';
 
 export { defaultVersion } from './named-file.ts';
-import { joinedWithContainers, joinedWithStarts } from './saved-settings.ts';
+import { attachContainersToSavedFiles, attachStartsToSavedFiles } from './saved-settings.ts';
 
 /** The command-line arguments that describe a deployment. Relative paths start at `base`. */
 export interface DeploymentRequest extends FileOptions {
@@ -28,26 +28,28 @@ export interface DeploymentRequest extends FileOptions {
   readonly probes: readonly string[];
   /** An example command on sample files, suggested when a path does not exist. */
   readonly sample?: string;
-  /** A file of Switchlab's own, which may be in a given folder but is no part of the deployment. */
+  /**
+   * A file that belongs to Switchlab. It may be in one of the given folders, but is not read as part of the deployment.
+   */
   readonly excluded?: string;
 }
 
 export interface DeploymentReading {
-  /** All files together. */
+  /** A single deployment that contains all of the files. */
   readonly deployment: Deployment;
   /** The same files, split into one deployment per cluster. */
   readonly clusters: readonly Deployment[];
-  readonly leftOut: readonly LeftOut[];
+  readonly leftOut: readonly UncheckedInput[];
   /** The scripts, manifests and other files that were read besides the configurations. Absent for a running cluster. */
   readonly sources?: readonly string[];
-  /** The remaining input files. Absent for a running cluster. */
-  readonly ignored?: readonly Ignored[];
-  /** The templates among `leftOut`. */
+  /** The input files that were ignored as irrelevant. Absent for a running cluster. */
+  readonly ignored?: readonly IgnoredInput[];
+  /** The unfilled configuration templates among the files in `leftOut`. */
   readonly templates?: readonly ConfFile[];
 }
 
-/** The files may describe a deployment, but none of them could be read as one. */
-export class NothingReadable extends SetupError {
+/** Thrown when the input files may describe a deployment, but none of them could be read as one. */
+export class NoReadableDeploymentError extends SetupError {
   readonly reading: DeploymentReading;
 
   constructor(message: string, unread: Pick<DeploymentReading, 'leftOut' | 'templates'>) {
@@ -75,21 +77,21 @@ export function readDeployment(
   const isIncluded = (file: string) =>
     request.excluded === undefined || path.resolve(request.base, file) !== path.resolve(request.base, request.excluded);
   const named = [
-    ...filesOf(request, request.paths, null, input),
-    ...roles.flatMap((role) => filesOf(request, request.byRole[role] ?? [], role, input)),
+    ...expandInputPaths(request, request.paths, null, input),
+    ...roles.flatMap((role) => expandInputPaths(request, request.byRole[role] ?? [], role, input)),
   ].filter(({ file }) => isIncluded(file));
   const isNamed = ({ role, inFolder }: RequestedFile) => !inFolder || role !== null;
   const byName = new Set(named.filter(isNamed).map(({ file }) => path.resolve(request.base, file)));
-  const sourced = named.filter(({ file, role }) => role === null || isSourceName(file));
-  const sources = readSources(request.base, sourced, input);
-  const leftOut: LeftOut[] = [...sources.leftOut];
+  const sourced = named.filter(({ file, role }) => role === null || mayBeDeploymentFileName(file));
+  const sources = readDeploymentFiles(request.base, sourced, input);
+  const leftOut: UncheckedInput[] = [...sources.leftOut];
   const alone = named
     .filter((file) => isNamed(file) || !byName.has(path.resolve(request.base, file.file)))
     .filter(({ file }) => !sources.taken.has(path.resolve(request.base, file)))
-    .flatMap((file) => readAlone(input, file, leftOut));
+    .flatMap((file) => readStandaloneConf(input, file, leftOut));
   leftOut.push(
     ...input.skipped.map((skipped) =>
-      isSourceName(skipped.path) ? { ...skipped, isUnresolved: true as const } : skipped,
+      mayBeDeploymentFileName(skipped.path) ? { ...skipped, isUnresolved: true as const } : skipped,
     ),
   );
   const known = new Set<string>();
@@ -99,7 +101,7 @@ export function readDeployment(
   }
   const declared = sources.confs.flatMap(confFacts);
   const all = [...alone, ...declared];
-  const rest = remainderOf(
+  const rest = classifyRemainingFiles(
     [...named.map(({ file }) => file), ...input.others.filter(isIncluded)],
     all,
     sources,
@@ -107,9 +109,9 @@ export function readDeployment(
     input,
   );
   leftOut.push(...rest.leftOut);
-  const readers = new ConfConsumers(sources, leftOut);
+  const readers = new UnusedConfDetector(sources, leftOut);
   const folders = new Map(named.map(({ file, asked }) => [file, asked]));
-  const isRead = (file: NamedFile) => {
+  const isRead = (file: DiscoveredConf) => {
     const why = readers.whyUnread(file, folders.get(file.path)!);
     if (why !== null) leftOut.push({ path: file.path, line: file.begins ?? 1, why });
     return why === null;
@@ -124,24 +126,27 @@ export function readDeployment(
   });
   const templates = unfilledTemplates(leftOut, input, request.versions);
   if (files.length === 0 && sources.workloads.length === 0) {
-    const reasons = leftOut.map(({ path: file, line, why }) => `\n${oneLine(`${file}:${line}: ${why}`)}.`).join('');
-    if (reasons !== '') throw new NothingReadable(`Nothing here can be checked:${reasons}`, { leftOut, templates });
+    const reasons = leftOut
+      .map(({ path: file, line, why }) => `\n${toPrintableLine(`${file}:${line}: ${why}`)}.`)
+      .join('');
+    if (reasons !== '')
+      throw new NoReadableDeploymentError(`Nothing here can be checked:${reasons}`, { leftOut, templates });
     const paths = [...new Set(request.paths)].join(', ');
     const empty = `${paths}: nothing there configures or runs a NameServer, a controller or a broker.`;
     const answer = paths === '' ? 'No configuration file was given. Specify files or a folder.' : empty;
     throw new SetupError(`${answer} --help has examples.`);
   }
-  if (sources.workloads.length === 0) refuseAllDamaged(files);
-  const rewritten = withRewrites(files, [...sources.scripts, ...rest.scripts]);
-  const found = joinedWithStarts(
+  if (sources.workloads.length === 0) throwIfAllUnparsable(files);
+  const rewritten = markRewrittenConfs(files, [...sources.scripts, ...rest.scripts]);
+  const found = attachStartsToSavedFiles(
     { files: rewritten, workloads: sources.workloads, leftOut, hosts: request.hosts },
     sources.starts ?? [],
   );
-  const joined = joinedWithContainers(found);
+  const joined = attachContainersToSavedFiles(found);
   const unresolved = joined.leftOut.filter(({ isUnresolved }) => isUnresolved);
   const marked = withCompletable(joined.files, unresolved);
   const deployment = new Deployment(
-    withFacts({ ...request, hosts: joined.hosts }, withReleaseOfMounts(marked, unresolved, request.base)),
+    applyFileOptions({ ...request, hosts: joined.hosts }, withReleaseOfMounts(marked, unresolved, request.base)),
     request.probes,
     joined.workloads,
     sources.auxiliaryFiles,
@@ -159,8 +164,13 @@ export function readDeployment(
   };
 }
 
-/** Marks the files whose own start command is unresolved, or that an unresolved command near them may read. */
-function withCompletable(files: readonly NamedFile[], unresolved: readonly LeftOut[]): readonly NamedFile[] {
+/**
+ * Sets `isCompletable` on each file whose start command is unresolved, or that an unresolved command nearby may read.
+ */
+function withCompletable(
+  files: readonly DiscoveredConf[],
+  unresolved: readonly UncheckedInput[],
+): readonly DiscoveredConf[] {
   if (unresolved.length === 0) return files;
   const places = new Set(unresolved.map(({ path: file, line }) => `${file}:${line}`));
   const byRole = Map.groupBy(files, ({ role }) => role);
@@ -171,38 +181,43 @@ function withCompletable(files: readonly NamedFile[], unresolved: readonly LeftO
     const reader = file.start ?? file.workload;
     const isCompletable =
       reader == null
-        ? foldersAround(file.path).some((folder) => scopes.get(file.role)!.has(folder))
+        ? enclosingFolders(file.path).some((folder) => scopes.get(file.role)!.has(folder))
         : places.has(`${reader.path}:${reader.line}`);
     return isCompletable ? { ...file, isCompletable } : file;
   });
 }
 
 /**
- * For each unresolved item, the innermost folder that contains it and one of `files` that no known command reads. With
- * a folder for each host, a script of one host thus leaves the files of the others certain.
+ * Returns the folders that the unresolved commands may affect. For each command, that is the innermost folder
+ * containing both the command and a file that no known command reads. So if each host has its own folder, one host's
+ * script does not make the other hosts' files uncertain.
  */
-function foldersConcerned(unresolved: readonly LeftOut[], files: readonly NamedFile[]): Set<string> {
+function foldersConcerned(unresolved: readonly UncheckedInput[], files: readonly DiscoveredConf[]): Set<string> {
   const unread = files.filter((file) => (file.start ?? file.workload) == null);
-  const folders = new Set(unread.flatMap((file) => foldersAround(file.path)));
-  return new Set(unresolved.flatMap((item) => foldersAround(item.path).find((folder) => folders.has(folder)) ?? []));
+  const folders = new Set(unread.flatMap((file) => enclosingFolders(file.path)));
+  return new Set(unresolved.flatMap((item) => enclosingFolders(item.path).find((folder) => folders.has(folder)) ?? []));
 }
 
 /**
- * Gives a file that no known process reads the release of the unread containers that mount it, if they have the same
- * one.
+ * Infers the release of each file that no known process reads from the unrecognized containers that mount it, provided
+ * that they all have the same release.
  */
-function withReleaseOfMounts(files: readonly NamedFile[], unresolved: readonly LeftOut[], base: string): NamedFile[] {
+function withReleaseOfMounts(
+  files: readonly DiscoveredConf[],
+  unresolved: readonly UncheckedInput[],
+  base: string,
+): DiscoveredConf[] {
   const containers = unresolved.flatMap(({ container }) => container ?? []);
   return files.map((file) => {
     if (file.release != null || file.workload != null) return file;
-    const mounts = (source: string) => isWithin(path.resolve(base, file.path), path.resolve(base, source));
+    const mounts = (source: string) => isWithinFolder(path.resolve(base, file.path), path.resolve(base, source));
     const releases = new Set(containers.flatMap(({ sources, release }) => (sources.some(mounts) ? [release] : [])));
     return releases.size === 1 ? { ...file, release: [...releases][0] } : file;
   });
 }
 
 function clustersIn(deployment: Deployment): Deployment[] {
-  const clusters = clustersOf(deployment.files);
+  const clusters = splitIntoClusters(deployment.files);
   if (clusters.length < 2) return [deployment];
   const clusterOf = new Map(
     clusters.flatMap((cluster, i) =>
@@ -216,8 +231,13 @@ function clustersIn(deployment: Deployment): Deployment[] {
 const networkOf = ({ network, path: file }: Workload) => network ?? file;
 
 /** Reads a standalone configuration file. Skips any other file found in a folder, and rejects one named explicitly. */
-function readAlone(input: InputFiles, { file, role, inFolder }: RequestedFile, leftOut: LeftOut[]): NamedFile[] {
-  const pairs = role === null && isSourceName(path.basename(file)) ? null : input.settings(file, role === 'proxy');
+function readStandaloneConf(
+  input: InputFiles,
+  { file, role, inFolder }: RequestedFile,
+  leftOut: UncheckedInput[],
+): DiscoveredConf[] {
+  const pairs =
+    role === null && mayBeDeploymentFileName(path.basename(file)) ? null : input.settings(file, role === 'proxy');
   if (pairs === null) {
     if (inFolder) return [];
     const why = input.whySkipped(file) ?? 'nothing in it configures or runs a NameServer, a controller or a broker';
@@ -256,13 +276,13 @@ function isDeploymentYaml(keys: readonly string[]): boolean {
 }
 
 /** Converts an embedded configuration; returns nothing if it belongs to another program. */
-function confFacts({ line, version, ...conf }: FoundConf): NamedFile[] {
+function confFacts({ line, version, ...conf }: FoundConf): DiscoveredConf[] {
   const keys = conf.pairs.map(({ key }) => key);
   const role = conf.role ?? inferRole(conf.within ?? conf.path, keys);
   return role === null ? [] : [{ ...conf, role, begins: line, release: version }];
 }
 
-function withIgnored(file: NamedFile, all: readonly NamedFile[]): NamedFile {
+function withIgnored(file: DiscoveredConf, all: readonly DiscoveredConf[]): DiscoveredConf {
   const { start } = file;
   if (start?.reads !== 'nothing') return file;
   const ignored = ignoredConfPath(start, all);

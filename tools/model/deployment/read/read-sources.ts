@@ -1,7 +1,7 @@
 import path from 'node:path';
 import type { InputFiles } from './input-files.ts';
-import { readers } from '../platforms/index.ts';
-import { isJinjaName } from '../platforms/ansible/ansible.ts';
+import { sourceReaders } from '../platforms/index.ts';
+import { isJinjaTemplateName } from '../platforms/ansible/ansible.ts';
 import { isStartFile, readJavaOptions } from '../auxiliary-files/java-options.ts';
 import type { JavaOptions } from '../auxiliary-files/auxiliary-file.ts';
 import { isScriptName } from '../platforms/shell/script-text.ts';
@@ -11,36 +11,42 @@ import type { ReaderResult, FoundConf, Script, SourceText } from '../platforms/w
 /**
  * The combined results of all source readers, and the files that they account for, so that each is checked only once.
  */
-export interface Sources extends ReaderResult {
+export interface CombinedReaderResults extends ReaderResult {
   /** The absolute paths of files that a reader accepted or that a container mounts. */
   readonly taken: ReadonlySet<string>;
-  /** The files from which a reader took values on behalf of another, such as `.env` or an inventory. */
+  /**
+   * The files that a reader consulted for values while reading another file, such as `.env` or an Ansible inventory.
+   */
   readonly consulted: ReadonlySet<string>;
   readonly scripts: readonly Script[];
 }
 
-/** Whether a file with this name may describe a deployment. Its content decides. */
-export function isSourceName(name: string): boolean {
+/** Whether a file with this name may describe a deployment. Only the file's content determines whether it does. */
+export function mayBeDeploymentFileName(name: string): boolean {
   return (
     /\.(ya?ml|bash)$/i.test(name) ||
     isStartFile(name) ||
-    isJinjaName(name) ||
+    isJinjaTemplateName(name) ||
     /^tls[\w.-]*\.properties$/i.test(name) ||
     (/\.json$/i.test(name) && !/^(package(-lock)?|tsconfig.*|rmq-proxy.*)\.json$/.test(name))
   );
 }
 
-export function readSources(
+export function readDeploymentFiles(
   base: string,
   files: readonly { readonly file: string; readonly inFolder: boolean }[],
   input: InputFiles,
-): Sources {
+): CombinedReaderResults {
   const consulted = new Set<string>();
   const around: FileAccess = {
-    given: files.flatMap(({ file }) => (isSourceName(path.basename(file)) ? [] : [file])),
-    others: [...input.others, ...files.flatMap(({ file }) => (isSourceName(path.basename(file)) ? [file] : []))],
+    given: files.flatMap(({ file }) => (mayBeDeploymentFileName(path.basename(file)) ? [] : [file])),
+    others: [
+      ...input.others,
+      ...files.flatMap(({ file }) => (mayBeDeploymentFileName(path.basename(file)) ? [file] : [])),
+    ],
     text(file) {
-      // Readers search all nearby scripts for a command, so reading one does not mean that it was understood.
+      // Do not count scripts as consulted. Readers search all nearby scripts for a command, so reading a script does
+      // not mean that it was understood.
       if (!isScriptName(path.basename(file))) consulted.add(file);
       return input.text(file);
     },
@@ -48,25 +54,27 @@ export function readSources(
     names: (folder) => input.names(folder),
     pairs: (file) => (input.isFile(file) ? input.settings(file) : null),
   };
-  const byReader = new Map(readers.map((reader) => [reader, [] as SourceText[]]));
+  const byReader = new Map(sourceReaders.map((reader) => [reader, [] as SourceText[]]));
   const startOptions: JavaOptions[] = [];
-  for (const { file, inFolder } of files.filter((file) => isSourceName(path.basename(file.file)))) {
+  for (const { file, inFolder } of files.filter((file) => mayBeDeploymentFileName(path.basename(file.file)))) {
     const text = input.text(file);
     const options = text === null || !isStartFile(file) ? null : readJavaOptions({ path: file, text });
     if (options !== null) startOptions.push(options);
-    const reader = text === null ? undefined : readers.find((reader) => reader.accepts(path.basename(file), text));
+    const reader =
+      text === null ? undefined : sourceReaders.find((reader) => reader.accepts(path.basename(file), text));
     if (reader !== undefined) byReader.get(reader)!.push({ path: file, text: text!, isNamed: !inFolder });
   }
   const found = [...byReader].flatMap(([reader, readerFiles]) =>
     readerFiles.length === 0 ? [] : [reader.read(readerFiles, around)],
   );
-  const confs = eachOnce(
+  const confs = withoutDuplicateConfs(
     base,
     found.flatMap((part) => part.confs),
   );
   const workloads = found.flatMap((part) => part.workloads);
   const read = [...[...byReader.values()].flat(), ...confs.filter(({ within }) => within === null)];
-  // A file mounted where its process does not read it is not a standalone configuration either.
+  // Count every file that a Docker container mounts as taken. Even if the container's process does not read it, it is
+  // not a standalone configuration.
   const mounted = workloads.flatMap(({ docker, mounts }) =>
     docker === undefined ? [] : mounts.map(({ source }) => source),
   );
@@ -83,9 +91,10 @@ export function readSources(
 }
 
 /**
- * Removes duplicates, since several scripts may start the same process. Without a file, there is one per host and role.
+ * Removes duplicate configurations, which arise when several scripts start the same process. Of the processes without a
+ * configuration file, one is kept per host and role.
  */
-function eachOnce(base: string, confs: readonly FoundConf[]): FoundConf[] {
+function withoutDuplicateConfs(base: string, confs: readonly FoundConf[]): FoundConf[] {
   const known = new Set(
     confs.flatMap(({ path: file, role, start }) =>
       start === undefined ? [`${role} ${path.resolve(base, file)}`] : [],

@@ -2,20 +2,20 @@
 // configuration that a command may change, on any platform; `assumptions.ts` qualifies the findings that depend on one.
 import path from 'node:path';
 import { keysOfRole } from '../conf-file.ts';
-import { programOf } from '../platforms/program.ts';
-import { mayName, type Rewrite, rewritesIn } from '../platforms/shell/rewrites.ts';
-import type { FileLocation, PlacedLine, Script } from '../platforms/workload.ts';
-import type { NamedFile } from './named-file.ts';
+import { programInCommand } from '../platforms/program.ts';
+import { mayMatchFileName, type FileEditingPipeline, findFileEditingPipelines } from '../platforms/shell/rewrites.ts';
+import type { FileLocation, LocatedSetting, Script } from '../platforms/workload.ts';
+import type { DiscoveredConf } from './named-file.ts';
 
-type PlacedRewrite = Rewrite & FileLocation;
+type PlacedRewrite = FileEditingPipeline & FileLocation;
 
-export function withRewrites(files: readonly NamedFile[], scripts: readonly Script[]): NamedFile[] {
-  const rewrites = new Map<NamedFile, PlacedRewrite[]>(files.map((file) => [file, []]));
+export function markRewrittenConfs(files: readonly DiscoveredConf[], scripts: readonly Script[]): DiscoveredConf[] {
+  const rewrites = new Map<DiscoveredConf, PlacedRewrite[]>(files.map((file) => [file, []]));
   const byWorkload = Map.groupBy(files, ({ workload }) => workload);
   const nearest = nearestFiles(files);
   const nearestTemplates = nearestFiles(files.filter((file) => (file.start ?? file.workload) == null));
   for (const script of scripts)
-    for (const rewrite of rewritesIn(script.commands)) {
+    for (const rewrite of findFileEditingPipelines(script.commands)) {
       const { workload } = script;
       const search = workload === undefined ? nearest : nearestTemplates;
       const workloadFiles = workload === undefined ? [] : (byWorkload.get(workload) ?? []);
@@ -33,17 +33,17 @@ export function withRewrites(files: readonly NamedFile[], scripts: readonly Scri
 }
 
 /** Whether the file's parsed settings already include the literal text that the script writes into it. */
-function hasLiteralText({ within, start }: NamedFile, script: Script): boolean {
+function hasLiteralText({ within, start }: DiscoveredConf, script: Script): boolean {
   return within != null || script.workload !== undefined || start?.path === script.path;
 }
 
-function rewritten(file: NamedFile, rewrites: readonly PlacedRewrite[]): NamedFile {
+function rewritten(file: DiscoveredConf, rewrites: readonly PlacedRewrite[]): DiscoveredConf {
   const at = rewrites[0] ?? file.rewrittenAt;
   if (at === undefined) return file;
   const words = [...new Set(rewrites.flatMap((rewrite) => rewrite.words))];
   // Mark the values that the script probably replaces as unresolved, because any finding about them would be noise.
-  const isReplaced = ({ key, value }: PlacedLine) =>
-    marker.test(value) || words.some((word) => word === key || value.includes(word));
+  const isReplaced = ({ key, value }: LocatedSetting) =>
+    placeholderPattern.test(value) || words.some((word) => word === key || value.includes(word));
   const pairs = file.pairs.map((pair) => (isReplaced(pair) ? { ...pair, isUnresolved: true } : pair));
   const isPartial = file.isPartial === true || rewrites.length > 0;
   const keys = keysOfRole[file.role];
@@ -58,19 +58,21 @@ function rewritten(file: NamedFile, rewrites: readonly PlacedRewrite[]): NamedFi
   return { ...file, pairs, isPartial, addsNoKey, rewrittenAt: { path: at.path, line: at.line } };
 }
 
-/** `${NAME}`, `$NAME`, `{{ name }}`, `__NAME__`, `@NAME@`, `<name>`. */
-const marker = /\$\{?\w|\{\{|__\w+__|@\w+@|<[\w-]+>/;
+/**
+ * Matches placeholders that a script may replace: `${NAME}`, `$NAME`, `{{ name }}`, `__NAME__`, `@NAME@` and `<name>`.
+ */
+const placeholderPattern = /\$\{?\w|\{\{|__\w+__|@\w+@|<[\w-]+>/;
 
-const names = new WeakMap<NamedFile, readonly string[]>();
+const names = new WeakMap<DiscoveredConf, readonly string[]>();
 
 /**
  * Whether `written` may refer to the file: by its local name, its name in a ConfigMap, or the path at which its process
  * reads it.
  */
-function isNamed(file: NamedFile, written: string): boolean {
+function isNamed(file: DiscoveredConf, written: string): boolean {
   if (!names.has(file)) {
     const { within, start, workload } = file;
-    const asked = start?.conf ?? workload?.docker?.reads.path ?? programOf(workload?.command?.words ?? [])?.conf;
+    const asked = start?.conf ?? workload?.docker?.reads.path ?? programInCommand(workload?.command?.words ?? [])?.conf;
     const readsNothing = start?.reads === 'nothing' || workload?.docker?.reads.from === 'nothing';
     const sourcePaths = readsNothing ? [] : [within ?? file.path, asked ?? []].flat();
     names.set(
@@ -78,22 +80,22 @@ function isNamed(file: NamedFile, written: string): boolean {
       sourcePaths.map((name) => path.basename(name)),
     );
   }
-  return names.get(file)!.some((name) => mayName(written, name));
+  return names.get(file)!.some((name) => mayMatchFileName(written, name));
 }
 
 /**
  * Returns a function that resolves a file name in a script. It searches the script's folder tree and then each
  * parent's, and stops at the first with a match.
  */
-function nearestFiles(files: readonly NamedFile[]): (name: string, script: string) => readonly NamedFile[] {
+function nearestFiles(files: readonly DiscoveredConf[]): (name: string, script: string) => readonly DiscoveredConf[] {
   const below = Map.groupBy(
     files.flatMap((file) => {
       const places = [file.path, (file.start ?? file.workload ?? file).path];
-      return [...new Set(places.flatMap(foldersAround))].map((folder) => ({ folder, file }));
+      return [...new Set(places.flatMap(enclosingFolders))].map((folder) => ({ folder, file }));
     }),
     ({ folder }) => folder,
   );
-  const found = new Map<string, readonly NamedFile[]>();
+  const found = new Map<string, readonly DiscoveredConf[]>();
   const inFolder = (folder: string, name: string) => {
     const key = `${folder}\0${name}`;
     if (!found.has(key))
@@ -101,13 +103,13 @@ function nearestFiles(files: readonly NamedFile[]): (name: string, script: strin
     return found.get(key)!;
   };
   return (name, script) => {
-    const folder = foldersAround(script).find((folder) => inFolder(folder, name).length > 0);
+    const folder = enclosingFolders(script).find((folder) => inFolder(folder, name).length > 0);
     return folder === undefined ? [] : inFolder(folder, name);
   };
 }
 
 /** The folders that contain a file, innermost first. */
-export function foldersAround(file: string): string[] {
+export function enclosingFolders(file: string): string[] {
   const parts = path.resolve(file).split(path.sep);
   return parts.slice(1).map((_, i) => parts.slice(0, -1 - i).join(path.sep));
 }

@@ -40,7 +40,10 @@ function byName(name: string): Role | null {
   return matches.length === 1 ? matches[0]![0] : null;
 }
 
-/** NameServer keys take precedence, because a NameServer's file may also configure an embedded controller. */
+/**
+ * Infers a file's role from the keys that belong to only one role; null if they do not decide it. NameServer keys take
+ * precedence, because a NameServer's file may also configure an embedded controller.
+ */
 export function roleByKeys(keys: readonly string[]): Role | null {
   const owners = keys.flatMap((key) => {
     const known = (Object.keys(tables) as (keyof typeof tables)[]).filter((role) => Object.hasOwn(tables[role], key));

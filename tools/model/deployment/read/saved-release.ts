@@ -5,10 +5,10 @@ import { valid } from 'semver';
 
 const comment = /^# switchlab: release (\S+) *$\r?\n?/m;
 
-export const savedReleaseLine = (release: string) => `# switchlab: release ${release}\n`;
+export const releaseCommentLine = (release: string) => `# switchlab: release ${release}\n`;
 
-export function savedReleaseIn(text: string): string | null {
+export function parseReleaseComment(text: string): string | null {
   return valid(comment.exec(text)?.[1]);
 }
 
-export const withoutSavedRelease = (text: string) => text.replace(comment, '');
+export const stripReleaseComment = (text: string) => text.replace(comment, '');

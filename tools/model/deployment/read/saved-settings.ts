@@ -1,41 +1,45 @@
-// Joins two sources where a script or template generates the configurations: each server's settings come from a file of
-// `doctor --live --save`, and its start command from the manifest, Compose file, script or unit.
+// Combines two sources for deployments in which a script or template generates the configurations. Each server's
+// settings come from a file saved by `doctor --live --save`, and its start command comes from the manifest, Compose
+// file, script or systemd unit.
 import path from 'node:path';
 import { ConfFile } from '../conf-file.ts';
-import type { FileLocation, LeftOut, PlacedLine, StartCommand, Workload } from '../platforms/workload.ts';
-import { Assignments } from './assignments.ts';
-import { type Instance, isNamedAfter, matchContainers } from './container-matches.ts';
-import { defaultVersion, type NamedFile } from './named-file.ts';
+import type { FileLocation, UncheckedInput, LocatedSetting, StartCommand, Workload } from '../platforms/workload.ts';
+import { PerFileArguments } from './assignments.ts';
+import { type ContainerInstance, isFileNamedAfterContainer, matchContainers } from './container-matches.ts';
+import { defaultVersion, type DiscoveredConf } from './named-file.ts';
 import { releaseOfImage } from '../platforms/image.ts';
 import { isIpAddress } from '../host.ts';
 import { ownAddressKeys } from '../assumed-keys.ts';
 
 interface Found {
-  readonly files: readonly NamedFile[];
+  readonly files: readonly DiscoveredConf[];
   readonly workloads: readonly Workload[];
-  readonly leftOut: readonly LeftOut[];
-  /** The arguments of --host, except those that have assigned a file to its container. */
+  readonly leftOut: readonly UncheckedInput[];
+  /** The arguments of --host, except those already used to assign a file to its container. */
   readonly hosts: readonly string[];
 }
 
-const isStandalone = ({ workload, start, within, role }: NamedFile) =>
+const isStandalone = ({ workload, start, within, role }: DiscoveredConf) =>
   (workload ?? start ?? within) == null && role !== 'proxy';
 const isAt = (first: FileLocation, second: FileLocation) => first.path === second.path && first.line === second.line;
 
-/** A saved file names its release. If the server reported none, the file is recognized by its name and folder. */
-function savedAmong(files: readonly NamedFile[]): Set<NamedFile> {
+/**
+ * Returns the files that `doctor --live --save` wrote. Such a file normally names its release. If the server reported
+ * no release, the file is recognized by its name and folder.
+ */
+function savedAmong(files: readonly DiscoveredConf[]): Set<DiscoveredConf> {
   const alone = files.filter(isStandalone);
   const folders = new Set(alone.flatMap((file) => (file.release == null ? [] : path.dirname(file.path))));
-  const isBeside = ({ path: file, role }: NamedFile) =>
+  const isBeside = ({ path: file, role }: DiscoveredConf) =>
     role !== 'broker' && folders.has(path.dirname(file)) && path.basename(file).startsWith(`${role}-`);
   return new Set(alone.filter((file) => file.release != null || isBeside(file)));
 }
 
 /**
- * Gives saved files the only start command of their role, if its own file is missing: every host has a copy of that
- * command.
+ * Attaches a start command to the saved files of a role, if it is the only start command for that role and the file
+ * that it names is missing. Every host is assumed to have a copy of that command.
  */
-export function joinedWithStarts(found: Found, starts: readonly StartCommand[]): Found {
+export function attachStartsToSavedFiles(found: Found, starts: readonly StartCommand[]): Found {
   const saved = savedAmong(found.files);
   const used = [...Map.groupBy(saved, ({ role }) => role)].flatMap(([role, roleFiles]) => {
     const [start, other] = starts.filter((candidate) => candidate.role === role);
@@ -45,7 +49,7 @@ export function joinedWithStarts(found: Found, starts: readonly StartCommand[]):
       ? [{ ...start, reads: 'file' as const }]
       : [];
   });
-  const withStart = (file: NamedFile) => {
+  const withStart = (file: DiscoveredConf) => {
     const start = saved.has(file) ? used.find(({ role }) => role === file.role) : undefined;
     return start === undefined ? file : { ...file, start };
   };
@@ -54,14 +58,14 @@ export function joinedWithStarts(found: Found, starts: readonly StartCommand[]):
 }
 
 /**
- * Replaces the generated configuration of each workload whose containers all have a saved file. A copy of the generated
- * file that is named after its pod counts as saved.
+ * Replaces a workload's generated configuration with saved files, if each of its containers has a saved file. A copy of
+ * the generated file that is named after its pod also counts as a saved file.
  */
-export function joinedWithContainers(found: Found): Found {
+export function attachContainersToSavedFiles(found: Found): Found {
   const instances = instancesOf(found);
   const generated = instances.filter(isGenerated);
   if (generated.length === 0) return found;
-  const given = new Assignments('--host', found.hosts, found.files);
+  const given = new PerFileArguments('--host', found.hosts, found.files);
   const saved = savedFor(generated, found.files, given);
   if (saved.size === 0) return found;
   const matches = matchContainers([...saved.keys()], instances);
@@ -82,7 +86,7 @@ export function joinedWithContainers(found: Found): Found {
   return { ...result, hosts: found.hosts.filter((text) => !used.has(text)) };
 }
 
-function instancesOf({ files, workloads }: Found): Instance[] {
+function instancesOf({ files, workloads }: Found): ContainerInstance[] {
   const declared = new Map(files.map((file) => [file.workload, file]));
   return workloads.flatMap((workload) => {
     const { kind, role, name, replicas, pods } = workload;
@@ -94,7 +98,7 @@ function instancesOf({ files, workloads }: Found): Instance[] {
   });
 }
 
-function isGenerated({ declared }: Instance): boolean {
+function isGenerated({ declared }: ContainerInstance): boolean {
   return (
     declared === undefined ||
     declared.isPartial === true ||
@@ -104,26 +108,29 @@ function isGenerated({ declared }: Instance): boolean {
 }
 
 function savedFor(
-  generated: readonly Instance[],
-  files: readonly NamedFile[],
-  given: Assignments,
-): Map<ConfFile, NamedFile> {
+  generated: readonly ContainerInstance[],
+  files: readonly DiscoveredConf[],
+  given: PerFileArguments,
+): Map<ConfFile, DiscoveredConf> {
   const saved = savedAmong(files);
   const pods = generated.filter(({ name, workload }) => workload.pods?.names.includes(name));
   return new Map(
     files.filter(isStandalone).flatMap((file) => {
       const host = given.of(file)?.value ?? null;
       const conf = new ConfFile({ ...file, host, version: file.release ?? defaultVersion, versionGiven: false });
-      return saved.has(file) || pods.some((pod) => isNamedAfter(conf, pod)) ? [[conf, file] as const] : [];
+      return saved.has(file) || pods.some((pod) => isFileNamedAfterContainer(conf, pod)) ? [[conf, file] as const] : [];
     }),
   );
 }
 
-/** NameServers with equal settings need not be told apart, if one workload can run them all. */
+/**
+ * Whether the saved files are of NameServers that need not be matched to individual containers: all have equal
+ * settings, and a single workload can run them all.
+ */
 function areInterchangeable(
-  files: readonly NamedFile[],
-  workloadInstances: readonly Instance[],
-  all: readonly Instance[],
+  files: readonly DiscoveredConf[],
+  workloadInstances: readonly ContainerInstance[],
+  all: readonly ContainerInstance[],
 ): boolean {
   const { workload } = workloadInstances[0]!;
   const settings = new Set(
@@ -138,11 +145,14 @@ function areInterchangeable(
   return workload.role === 'namesrv' && isOnly && settings.size === 1 && files.length <= workload.replicas;
 }
 
-/** @param saved the file of each instance, followed by any that repeat it */
+/**
+ * Replaces the generated configuration of one workload with the saved files of its containers.
+ * @param saved the file of each instance, followed by any further files that describe the same servers
+ */
 function joined(
   { files, workloads, leftOut, hosts }: Found,
-  instances: readonly Instance[],
-  saved: readonly NamedFile[],
+  instances: readonly ContainerInstance[],
+  saved: readonly DiscoveredConf[],
 ): Found {
   const { workload, declared } = instances[0]!;
   const containerFiles = isGenerated(instances[0]!)
@@ -152,8 +162,9 @@ function joined(
   const repeated = saved.slice(containerFiles.length).map((file) => ({ path: file.path, line: 1, why }));
   const others = files.filter((file) => !saved.includes(file));
   if (containerFiles.length === 0) return { hosts, files: others, workloads, leftOut: [...leftOut, ...repeated] };
-  // A ConfigMap entry that only a script reads is an input of the generated file, and not a further server.
-  const isSource = (file: NamedFile) =>
+  // Drop a ConfigMap entry that only a script reads: it is the template of the generated file, not the configuration of
+  // another server.
+  const isSource = (file: DiscoveredConf) =>
     file === declared ||
     (file.role === workload.role &&
       file.workload === null &&
@@ -170,10 +181,14 @@ function joined(
   };
 }
 
-function inContainer(file: NamedFile, { name, workload, declared }: Instance, isOneOfSeveral: boolean): NamedFile {
-  // A broker reports its container's address by default. That changes with each restart, so the steps must use the
-  // name.
-  const isOwnAddress = ({ key, value }: PlacedLine) =>
+function inContainer(
+  file: DiscoveredConf,
+  { name, workload, declared }: ContainerInstance,
+  isOneOfSeveral: boolean,
+): DiscoveredConf {
+  // Drop the container's own IP address, which a broker reports by default. That address changes with each restart, so
+  // the upgrade steps must use the container's name.
+  const isOwnAddress = ({ key, value }: LocatedSetting) =>
     ownAddressKeys.has(key) &&
     isIpAddress(value) &&
     !workload.onHostNetwork &&
@@ -189,7 +204,7 @@ function inContainer(file: NamedFile, { name, workload, declared }: Instance, is
   };
 }
 
-function withUnmatched(found: Found, instances: readonly Instance[]): Found {
+function withUnmatched(found: Found, instances: readonly ContainerInstance[]): Found {
   const { name, workload } = instances[0]!;
   const lookup = workload.pods === undefined ? 'docker inspect' : 'kubectl get pods -o wide';
   const why = `no saved file clearly belongs to ${instances.map((instance) => instance.name).join(', ')}. Look up the addresses with ${lookup}, and assign each file with an option such as --host FILE=${name}`;

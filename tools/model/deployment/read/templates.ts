@@ -1,7 +1,7 @@
 import { valid } from 'semver';
 import { ConfFile } from '../conf-file.ts';
-import type { LeftOut } from '../platforms/workload.ts';
-import { hasExpression } from '../text/known-parts.ts';
+import type { UncheckedInput } from '../platforms/workload.ts';
+import { hasTemplateExpression } from '../text/known-parts.ts';
 import { isPlaceholder } from '../text/placeholder.ts';
 import { inputLimits } from '../../../base/input/input-limits.ts';
 import { isTemplateName } from './find-files.ts';
@@ -13,11 +13,11 @@ import { inferRole } from './roles.ts';
 const statement = /\{%|%\{|<%(?!=)|\{\{-? *(?:[#^>]|(?:if|range|with|include|template)\b)|<#|#(?:if|foreach|parse) *\(/;
 
 /**
- * Reads the templates that could not be filled in. They stand for no particular server, but their fixed text can be
- * checked.
+ * Reads the configuration templates that could not be filled in. They do not describe any particular server, but their
+ * literal text can still be checked.
  */
 export function unfilledTemplates(
-  leftOut: readonly LeftOut[],
+  leftOut: readonly UncheckedInput[],
   input: InputFiles,
   versions: readonly string[],
 ): ConfFile[] {
@@ -27,13 +27,13 @@ export function unfilledTemplates(
     const settings = input.settings(path) ?? [];
     const inTags = linesInTags(text);
     const pairs = settings
-      .filter(({ key, line }) => /^\w+$/.test(key) && !hasExpression(key) && !inTags.has(line))
+      .filter(({ key, line }) => /^\w+$/.test(key) && !hasTemplateExpression(key) && !inTags.has(line))
       .map(({ key, value, line }) => ({
         key,
         value,
         line,
-        // A statement on the next line can supply an empty value's text.
-        isUnresolved: value === '' || hasExpression(value) || mayBeMarker(key, value),
+        // An empty value counts as unresolved too, because a template statement on the next line may supply its text.
+        isUnresolved: value === '' || hasTemplateExpression(value) || mayBeMarker(key, value),
       }));
     const role = inferRole(
       path,
@@ -59,8 +59,8 @@ function linesInTags(text: string): Set<number> {
 }
 
 /**
- * Whether `sed` or the like may replace the value, as in `brokerId=BROKER_ID`. Roles and flush types are in capitals
- * anyway.
+ * Whether the value may be a placeholder that `sed` or a similar tool replaces, as in `brokerId=BROKER_ID`. Broker
+ * roles and flush types do not count, because they are always in capitals.
  */
 function mayBeMarker(key: string, value: string): boolean {
   return isPlaceholder(key, value) || (/[A-Z]{2}/.test(value) && !/^(A?SYNC|(SLAVE|MASTER)\b)/.test(value));

@@ -1,7 +1,14 @@
 import path from 'node:path';
-import { containedFiles } from './contained.ts';
+import { brokerContainerConfFiles } from './contained.ts';
 import type { Role } from '../role.ts';
-import type { ReaderResult, FoundConf, FileLocation, LeftOut, StartCommand, Workload } from '../platforms/workload.ts';
+import type {
+  ReaderResult,
+  FoundConf,
+  FileLocation,
+  UncheckedInput,
+  StartCommand,
+  Workload,
+} from '../platforms/workload.ts';
 
 const nouns = { namesrv: 'NameServer', controller: 'controller', broker: 'broker', proxy: 'proxy' };
 
@@ -13,16 +20,18 @@ interface Reader extends FileLocation {
   readonly mayReadAny: boolean;
 }
 
-/** The processes that containers and scripts start, used to find nearby configurations that none of them reads. */
-export class ConfConsumers {
+/**
+ * Finds configuration files that lie near a container or start script, but that none of the started processes reads.
+ */
+export class UnusedConfDetector {
   readonly #readers: readonly Reader[];
   readonly #confs: readonly FoundConf[];
-  /** The starts that are unresolved, and that belong to no known process. */
+  /** The locations of unresolved start commands that belong to no known process. */
   readonly #unknown: readonly FileLocation[];
 
   constructor(
     { confs, workloads, starts = [] }: Pick<ReaderResult, 'confs' | 'workloads' | 'starts'>,
-    leftOut: readonly LeftOut[],
+    leftOut: readonly UncheckedInput[],
   ) {
     this.#confs = confs;
     const confOf = new Map(confs.toReversed().map((conf) => [conf.start ?? conf.workload, conf]));
@@ -32,7 +41,8 @@ export class ConfConsumers {
     );
     const containers = workloads.flatMap((workload) => {
       const conf = confOf.get(workload);
-      // A pod configured from its manifest says nothing about standalone files, which belong to other hosts.
+      // Skip a pod that is configured from its manifest. It is no evidence that standalone files are unused, because
+      // those belong to other hosts.
       if (workload.docker === undefined && conf?.within !== null) return [];
       return [{ ...workload, folder: folderOf(workload, conf), mayReadAny: mayReadAny(workload) }];
     });
@@ -53,7 +63,7 @@ export class ConfConsumers {
     const [first] = enclosing;
     if (first === undefined || enclosing.some((reader) => reader.mayReadAny)) return null;
     if (this.#unknown.some((start) => isBelow(file.path, folderOf(start, undefined)))) return null;
-    if (containedFiles([file, ...this.#confs]).has(file)) return null;
+    if (brokerContainerConfFiles([file, ...this.#confs]).has(file)) return null;
     return `it is unused: ${first.path}:${first.line} starts a ${nouns[file.role]} without it. Pass it with --${file.role} to check it anyway`;
   }
 }

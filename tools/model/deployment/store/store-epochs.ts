@@ -1,5 +1,6 @@
-// epochFileCheckpoint:       count | CRC-32 & 0x7fffffff of the entries, or 0 | one `epoch-startOffset` line per entry
-// epochFileCheckpoint.bak:   the previous contents
+// Reads a broker's epoch files, which have this layout:
+// epochFileCheckpoint: count | CRC-32 & 0x7fffffff of the entries, or 0 | one `epoch-startOffset` line per entry
+// epochFileCheckpoint.bak: the previous contents
 import { readFileSync, statSync } from 'node:fs';
 import { javaCrc32 } from '../../../../reference-impl/base/bytes.ts';
 
@@ -8,13 +9,16 @@ export interface EpochStart {
   readonly startOffset: number;
 }
 
-/** Damage to an epoch file. `folder`: it is a folder. `stops`: the broker exits. `lost`: it runs without its epochs. */
+/**
+ * How an epoch file is damaged. `folder`: a folder exists in place of the file. `stops`: the damage makes the broker
+ * exit. `lost`: the broker runs, but without its epochs.
+ */
 export type EpochDamage = 'folder' | 'stops' | 'lost';
 
 export interface StoredEpochs {
-  /** Ascending; empty without an epoch file. */
+  /** The epochs in ascending order; empty if there is no epoch file. */
   readonly epochs: readonly EpochStart[];
-  /** Null if the file is valid or does not exist yet. */
+  /** How the epoch file is damaged; null if it is valid or does not exist yet. */
   readonly epochDamage: EpochDamage | null;
 }
 

@@ -1,8 +1,8 @@
-// brokerIdentity:  cluster#broker name#id                                     (no line end)
+// The content of a store's `brokerIdentity` file, which has the form `cluster#broker name#id`, without a line ending.
 import { existsSync, openSync, closeSync, readdirSync, readFileSync, readSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { type StoredEpochs, readEpochs } from './store-epochs.ts';
-import { type DamagedTable, hasTopicAttributes, readTables } from './store-tables.ts';
+import { type DamagedTable, hasTopicAttributes, findDamagedTables } from './store-tables.ts';
 
 export interface StoreIdentity {
   readonly cluster: string;
@@ -24,16 +24,16 @@ const parts = {
   mappedFileSizeConsumeQueueExt: 'consumequeue_ext',
   mappedFileSizeTimerLog: 'timerlog',
 } as const;
-export type SizeKey = keyof typeof parts;
+export type SegmentSizeKey = keyof typeof parts;
 
 export interface BrokerStore extends StoredEpochs {
   readonly path: string;
-  /** Null if no broker in controller mode has used the store. */
+  /** The content of the `brokerIdentity` file; null if no broker in controller mode has used the store. */
   readonly identity: StoreIdentity | null;
   /** Name of the folder of a DLedger commit log, null when there is none. */
   readonly dledgerFolder: string | null;
   /** The actual segment sizes. A part that has no files, or is stored elsewhere, is omitted. */
-  readonly sizes: Readonly<Partial<Record<SizeKey, SegmentFacts>>>;
+  readonly sizes: Readonly<Partial<Record<SegmentSizeKey, SegmentFacts>>>;
   readonly damagedTables: readonly DamagedTable[];
   readonly hasTopicAttributes: boolean;
   readonly hasRocksDbQueues: boolean;
@@ -71,7 +71,7 @@ export function readBrokerStore(
     ...(isCopy && outside.length > 0 && { unreadFiles: outside }),
     identity: readIdentity(located(places.identity, 'brokerIdentity')),
     ...readEpochs(located(places.epochs, 'epochFileCheckpoint')),
-    damagedTables: readTables(folder),
+    damagedTables: findDamagedTables(folder),
     hasTopicAttributes: hasTopicAttributes(folder),
     dledgerFolder: readdirSync(folder).find((name) => /^dledger-n\d+$/.test(name)) ?? null,
     sizes: Object.fromEntries(
@@ -86,10 +86,10 @@ export function readBrokerStore(
 }
 
 /** Segments are at most two folders deep, in `topic/queue/`. */
-const segmentsDeep = 2;
+const segmentDepthMax = 2;
 
 /** The first non-empty segment below a folder, or null. Empty ones are left by crashes, and brokers delete them. */
-function readSegments(folder: string, deep = segmentsDeep): SegmentFacts | null {
+function readSegments(folder: string, deep = segmentDepthMax): SegmentFacts | null {
   if (!existsSync(folder)) return null;
   const entries = readdirSync(folder, { withFileTypes: true });
   for (const entry of entries) {
@@ -110,11 +110,11 @@ function readIdentity(file: string): StoreIdentity | null {
 }
 
 /** The search depth for a controller's log, which is in `dledger-n0/data` or `<group>/<id>/log`. */
-const foldersDeep = 5;
+const controllerLogDepthMax = 5;
 
 export function readControllerStore(folder: string): ControllerStore {
   const exists = existsSync(folder);
-  return { path: folder, exists, empty: !exists || !holdsData(folder, foldersDeep) };
+  return { path: folder, exists, empty: !exists || !holdsData(folder, controllerLogDepthMax) };
 }
 
 /** Whether any file below `folder` starts with non-zero bytes. Segments are preallocated with zeros. */

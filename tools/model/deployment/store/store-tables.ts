@@ -5,7 +5,7 @@ import path from 'node:path';
 import { errorText } from '../../../../reference-impl/base/errors.ts';
 import { readFastjson } from '../text/fastjson.ts';
 
-/** Tables that a broker reads at its start, each with the first release that has it. */
+/** The tables that a broker loads at startup, each mapped to the first release that has it. */
 const tables: Readonly<Record<string, string>> = {
   'topics.json': '4.0.0',
   'topicQueueMapping.json': '5.0.0',
@@ -21,12 +21,12 @@ const tables: Readonly<Record<string, string>> = {
 export interface DamagedTable {
   readonly name: string;
   readonly since: string;
-  /** The broker's fallback: the .bak copy, an empty table, or `nothing`, in which case it exits. */
+  /** What the broker loads instead: the .bak file (`copy`), an `empty` table, or `nothing`, in which case it exits. */
   readonly takes: 'copy' | 'empty' | 'nothing';
   readonly why: string;
 }
 
-export function readTables(store: string): DamagedTable[] {
+export function findDamagedTables(store: string): DamagedTable[] {
   return Object.entries(tables).flatMap(([name, since]): DamagedTable[] => {
     const file = path.join(store, 'config', name);
     const main = contentOf(file);
@@ -39,8 +39,8 @@ export function readTables(store: string): DamagedTable[] {
 }
 
 /**
- * Whether a topic has an attribute, such as a message type. False if the table is unreadable, which `readTables`
- * reports.
+ * Whether any topic in the store has an attribute, such as a message type. False if the topic table is unreadable,
+ * which `findDamagedTables` reports.
  */
 export function hasTopicAttributes(store: string): boolean {
   const file = path.join(store, 'config/topics.json');

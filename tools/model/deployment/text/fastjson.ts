@@ -6,7 +6,8 @@ export type JsonFile =
   | { readonly why: string; readonly line: number };
 
 /**
- * Matches strings, comments and control characters. The latter count as whitespace, like zeros left by a power failure.
+ * Matches strings, comments and control characters. Control characters, such as the zero bytes that a power failure
+ * leaves in a file, are treated as whitespace.
  */
 const stringOrOther = /"[^"\\]*(?:\\[^][^"\\]*)*"|'[^'\\]*(?:\\[^][^'\\]*)*'|\/\/.*|\/\*[^]*?\*\/|(?!\s)\p{Cc}/gu;
 

@@ -1,4 +1,7 @@
-/** What a shell or a template engine replaces. Forms that can nest extend to the last closing mark, or to the end. */
+/**
+ * Matches the expressions that a shell or a template engine replaces. An expression that can be nested extends to the
+ * last closing delimiter, or to the end of the text.
+ */
 const expression = new RegExp(
   [
     /\$\{[^{}]*\}|\$\([^()]*\)/,
@@ -12,12 +15,12 @@ const expression = new RegExp(
     .join('|'),
 );
 
-export const hasExpression = (text: string): boolean => expression.test(text);
+export const hasTemplateExpression = (text: string): boolean => expression.test(text);
 
 /**
- * The literal text around the expressions of an unresolved value. Without an expression, any part of it may be
- * replaced.
+ * Returns the pieces of literal text around the expressions in an unresolved value. If the value has no expression, the
+ * list is empty, because any part of it may be replaced.
  */
-export function knownPartsOf(value: string): string[] {
-  return hasExpression(value) ? value.split(expression) : [];
+export function literalPartsOf(value: string): string[] {
+  return hasTemplateExpression(value) ? value.split(expression) : [];
 }

@@ -2,7 +2,7 @@ import { decodedForDisplay } from './readable.ts';
 
 /** Placeholders as used in templates and manuals. `$NAME` and `~` are not included: they are meant to be expanded. */
 const patterns: readonly RegExp[] = [
-  // xxx.xxx.xxx.xxx, 192.168.1.x, 10.0.0.*
+  // IP addresses with wildcards, such as xxx.xxx.xxx.xxx, 192.168.1.x and 10.0.0.*
   /(?<![\w.])(?=[\d.]*[xX*])(?:\d{1,3}|[xX]{1,3}|\*)(?:\.(?:\d{1,3}|[xX]{1,3}|\*)){3}(?![\w.])/,
   /<[^<>]+>/,
   /\{\{.*\}\}/,

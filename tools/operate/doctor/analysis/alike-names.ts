@@ -2,7 +2,7 @@ const roleWord = /^(m|s|master|slave|backup|bak|replica|standby|follower)\d*$/;
 
 /** A lookup by approximate name: `broker-a-s`, `Broker_A` and `borker-a` all find `broker-a`. */
 export class FuzzyNameIndex<T> {
-  /** Keyed by the sorted letters of the normalized name. */
+  /** The indexed entries, keyed by the sorted letters of their normalized names. */
   readonly #byLetters = new Map<string, { readonly bare: string; readonly value: T }[]>();
 
   constructor(named: readonly (readonly [name: string, value: T])[]) {

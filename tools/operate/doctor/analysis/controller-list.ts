@@ -1,4 +1,4 @@
-import { commaList, isJRaft, memberAddresses } from '../../../model/deployment/controllers.ts';
+import { splitCommaList, isJRaft, memberAddresses } from '../../../model/deployment/controllers.ts';
 import type { ConfFile } from '../../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../../model/deployment/deployment.ts';
 import { parseEndpoint, isIpAddress, isLoopback, normalizedAddress } from '../../../model/deployment/host.ts';
@@ -9,20 +9,20 @@ export interface ConfiguredControllerList {
   readonly items: readonly string[];
   /** The addresses that the broker should list; empty if no file describes its controllers. */
   readonly wanted: readonly string[];
-  /** True if a single DNS name stands for all controllers. */
+  /** True if the list is a single DNS name that is meant to resolve to all controllers. */
   readonly isDomain: boolean;
   /** Raft addresses of jRaft controllers, which brokers must not use. */
   readonly raftOnly: readonly string[];
 }
 
-export function controllerList(broker: ConfFile, deployment: Deployment): ConfiguredControllerList {
+export function analyzeControllerList(broker: ConfFile, deployment: Deployment): ConfiguredControllerList {
   const text = broker.text('controllerAddr');
   const items = text === '' ? [] : text.split(';').filter((item) => item.trim() !== '');
   const group = groupOf(items, deployment.controllerGroups);
   const wanted = [...new Set(group.flatMap(memberAddresses).map(normalizedAddress))];
   const raftOnly = group
     .filter(isJRaft)
-    .flatMap((file) => commaList(file.text('jRaftInitConf')).map(normalizedAddress));
+    .flatMap((file) => splitCommaList(file.text('jRaftInitConf')).map(normalizedAddress));
   const only = items.length === 1 && !text.includes(',') ? items[0]! : '';
   const host = (parseEndpoint(only)?.host ?? only).trim();
   const isName = host !== '' && !isIpAddress(host) && !isLoopback(host);

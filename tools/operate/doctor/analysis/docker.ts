@@ -28,8 +28,8 @@ export function dockerBrokers({ brokers }: Deployment): DockerBroker[] {
   });
 }
 
-/** The file in which the user should put a container's setting, worded for a remedy. */
-export function confName({ facts: { path, within, workload } }: ConfFile): string {
+/** Returns a phrase for a remedy that names the file in which the user should put a container's setting. */
+export function fileToEditText({ facts: { path, within, workload } }: ConfFile): string {
   const reads = workload?.docker?.reads.from;
   if (reads === 'nothing' || reads === 'image') return 'a file that you mount and pass with -c';
   return within ? `${within} in ${path}` : path;
@@ -46,7 +46,7 @@ export function diagnosticAtPlace(
 }
 
 /** All client containers, without duplicates: every workload of a network lists the same ones. */
-export function clientsIn({ workloads }: Pick<Deployment, 'workloads'>): ClientContainer[] {
+export function clientContainersIn({ workloads }: Pick<Deployment, 'workloads'>): ClientContainer[] {
   const all = workloads.flatMap(({ docker }) => docker?.clients ?? []);
   return [...new Map(all.map((client) => [`${client.path} ${client.name}`, client])).values()];
 }

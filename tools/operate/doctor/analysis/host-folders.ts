@@ -1,2 +1,2 @@
 /** Folders that are emptied at reboot or by a cleanup job. */
-export const temporaryFolder = /^(\/tmp|\/var\/tmp|\/dev\/shm|\/run|\/var\/run)(?:\/|$)/;
+export const temporaryFolderPattern = /^(\/tmp|\/var\/tmp|\/dev\/shm|\/run|\/var\/run)(?:\/|$)/;

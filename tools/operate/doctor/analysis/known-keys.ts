@@ -1,11 +1,11 @@
 import { gt, lt } from 'semver';
-import { isDefault } from '../../../../reference-impl/config/key-table.ts';
-import { type FileRole, releasesWith, specOf } from '../../../../reference-impl/config/keys-at.ts';
+import { isDefaultInAnyRelease } from '../../../../reference-impl/config/key-table.ts';
+import { type ConfigFileRole, releasesAcceptingKey, findKeySpec } from '../../../../reference-impl/config/keys-at.ts';
 import type { ConfFile } from '../../../model/deployment/conf-file.ts';
 import type { Role } from '../../../model/deployment/role.ts';
 
 /** Misspellings that occur in documentation, issues and logs, mapped to the key that RocketMQ reads. */
-export const misspelled: ReadonlyMap<string, string> = new Map([
+export const knownKeyMisspellings: ReadonlyMap<string, string> = new Map([
   ['slaveActingMaster', 'enableSlaveActingMaster'],
   ['isProcessReadEvent', 'processReadEvent'],
   ['isInBrokerContainer', 'inBrokerContainer'],
@@ -37,27 +37,32 @@ export const misspelled: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** AuthConfig keys that a process overwrites at startup, mapped to the key that supplies the value. */
-const replaced: Readonly<Partial<Record<Role, Readonly<Record<string, string>>>>> = {
+const overwrittenAuthKeys: Readonly<Partial<Record<Role, Readonly<Record<string, string>>>>> = {
   broker: { clusterName: 'brokerClusterName', configName: 'brokerName' },
   proxy: { clusterName: 'rocketMQClusterName', configName: 'proxyName' },
 };
 
-export function replacedBy({ role }: Pick<ConfFile, 'role'>, key: string): string | undefined {
-  const keys = replaced[role] ?? {};
+export function overridingKeyFor({ role }: Pick<ConfFile, 'role'>, key: string): string | undefined {
+  const keys = overwrittenAuthKeys[role] ?? {};
   return Object.hasOwn(keys, key) ? keys[key] : undefined;
 }
 
-/** The correct key for one that is known to have no effect. Misspellings are matched case-insensitively. */
+/**
+ * Returns the key to use instead of `key`, if `key` is a known misspelling or is overwritten at startup. Misspellings
+ * are matched case-insensitively.
+ */
 export function correctKeyFor(file: Pick<ConfFile, 'role'>, key: string): string | undefined {
-  const counting = replacedBy(file, key);
+  const counting = overridingKeyFor(file, key);
   if (counting !== undefined) return counting;
   const wanted = key.toLowerCase();
-  return misspelled.get(key) ?? [...misspelled].find(([wrong]) => wrong.toLowerCase() === wanted)?.[1];
+  return (
+    knownKeyMisspellings.get(key) ?? [...knownKeyMisspellings].find(([wrong]) => wrong.toLowerCase() === wanted)?.[1]
+  );
 }
 
 /** Explains why `version` lacks a key that other releases support, for example `the key was added in 5.3.0`. */
-export function keyAvailabilityText(role: FileRole, key: string, version: string): string {
-  const releases = releasesWith(role, key);
+export function keyAvailabilityText(role: ConfigFileRole, key: string, version: string): string {
+  const releases = releasesAcceptingKey(role, key);
   const next = releases.find((release) => gt(release, version));
   const last = releases.findLast((release) => lt(release, version));
   if (last === undefined) return `the key was added in ${next}`;
@@ -65,7 +70,7 @@ export function keyAvailabilityText(role: FileRole, key: string, version: string
 }
 
 /** Path keys that no release honours, mapped to the fixed location below `storePathRootDir` that is used instead. */
-export const fixedPlaces: ReadonlyMap<string, string> = new Map([
+export const ignoredPathKeys: ReadonlyMap<string, string> = new Map([
   ['storePathConsumeQueue', 'consumequeue'],
   ['storePathConsumerQueue', 'consumequeue'],
   ['storePathIndex', 'index'],
@@ -75,10 +80,11 @@ export const fixedPlaces: ReadonlyMap<string, string> = new Map([
 ]);
 
 /**
- * Fields of the configuration classes that no key sets, but that a process writes when it persists its configuration,
- * as after `updateBrokerConfig`. Each maps to a pattern for its constant value, or to the key that sets it.
+ * Fields of RocketMQ's configuration classes that cannot be set from a file, but that a server writes when it saves its
+ * configuration, as after `updateBrokerConfig`. Each field maps either to a pattern for its constant value, or to the
+ * key that really sets it.
  */
-export const writtenFields: ReadonlyMap<string, RegExp | string> = new Map<string, RegExp | string>([
+export const writeOnlyConfigFields: ReadonlyMap<string, RegExp | string> = new Map<string, RegExp | string>([
   ['brokerContainerIP', /./],
   ['delayLevelTable', /./],
   ['isBrokerContainer', /^(true|false)$/],
@@ -96,14 +102,14 @@ export const writtenFields: ReadonlyMap<string, RegExp | string> = new Map<strin
 ]);
 
 /** Whether the line is one that RocketMQ writes itself and never reads. */
-export function isWrittenField(file: ConfFile, key: string, value: string): boolean {
-  const field = writtenFields.get(key);
+export function isWriteOnlyField(file: ConfFile, key: string, value: string): boolean {
+  const field = writeOnlyConfigFields.get(key);
   if (typeof field !== 'string') return field?.test(value) === true;
   const fieldPair = file.facts.pairs.findLast((pair) => pair.key === field);
   if (fieldPair !== undefined) return fieldPair.value.trim() === value.trim();
-  const spec = specOf(file.reader, field);
-  return spec !== undefined && isDefault(spec, value.trim());
+  const spec = findKeySpec(file.reader, field);
+  return spec !== undefined && isDefaultInAnyRelease(spec, value.trim());
 }
 
 /** Broker keys that are not in the configuration classes, but become system properties for the address server. */
-export const readElsewhere: ReadonlySet<string> = new Set(['rmqAddressServerDomain', 'rmqAddressServerSubGroup']);
+export const addressServerKeys: ReadonlySet<string> = new Set(['rmqAddressServerDomain', 'rmqAddressServerSubGroup']);

@@ -4,11 +4,11 @@ import type { ConfFile } from '../../../model/deployment/conf-file.ts';
 import { Deployment } from '../../../model/deployment/deployment.ts';
 import { hostLossesOf } from '../../../model/deployment/host-losses.ts';
 import { broker, controller, type Keys } from '../testing/cluster.fixture.ts';
-import { effectsText } from './loss-text.ts';
+import { hostLossEffectsText } from './loss-text.ts';
 
 const brokers = (numbers: number[], keys: Keys = {}) => numbers.map((i) => broker(i, keys));
 const lossOf = (host: string, files: ConfFile[]) =>
-  effectsText(hostLossesOf(new Deployment(files, [])).find(({ domain }) => domain.name === host)!.effects);
+  hostLossEffectsText(hostLossesOf(new Deployment(files, [])).find(({ domain }) => domain.name === host)!.effects);
 
 test('no failover is promised if the files do not show the controllers', () => {
   for (const keys of [{ controllerAddr: '10.0.1.1:9878' }, { fetchControllerAddrByDnsLookup: true }] as Keys[])

@@ -1,8 +1,8 @@
 import { t } from '../../../base/text/language.ts';
 import type { FailureDomain } from '../../../model/deployment/failure-domains.ts';
-import type { EffectKind, LossEffect } from '../../../model/deployment/host-losses.ts';
+import type { HostLossEffectKind, LossEffect } from '../../../model/deployment/host-losses.ts';
 
-const clauses: Readonly<Record<EffectKind, (group: string | null) => string>> = {
+const clauses: Readonly<Record<HostLossEffectKind, (group: string | null) => string>> = {
   'only-replica': (group) => t`${group} stops, because it has no other replica`,
   'all-replicas': (group) => t`all replicas of ${group} stop together`,
   'no-successor': (group) => t`writes to ${group} stop, because only learners remain`,
@@ -24,11 +24,11 @@ const clauses: Readonly<Record<EffectKind, (group: string | null) => string>> = 
   'all-namesrvs': () => t`all NameServers stop, so clients get no new routes`,
 };
 
-export function effectsText(effects: readonly LossEffect[]): string {
+export function hostLossEffectsText(effects: readonly LossEffect[]): string {
   return effects.length === 0 ? t`nothing stops` : effects.map(({ kind, group }) => clauses[kind](group)).join('; ');
 }
 
-export function domainsText(domains: readonly FailureDomain[]): string {
+export function failureDomainsText(domains: readonly FailureDomain[]): string {
   return domains
     .map(({ kind, name }) => ({ host: t`host ${name}`, pod: t`pod ${name}`, 'host of': t`the host of ${name}` })[kind])
     .join(t` or `);

@@ -3,23 +3,27 @@ import type { ConfFile } from '../../../model/deployment/conf-file.ts';
 import { hasEmbeddedController } from '../../../model/deployment/deployment.ts';
 import { diagnosticAt, type Diagnostic } from '../rule.ts';
 import { settingText } from '../../../model/deployment/shown.ts';
-import { oneLine } from '../../../base/text/one-line.ts';
+import { toPrintableLine } from '../../../base/text/one-line.ts';
 import { defaultStoreOf, mayBeDefaultStore } from '../../../model/deployment/home-folder.ts';
-import { fromSource } from '../../../model/known-issues/advice-basis.ts';
+import { markAdviceFromSource } from '../../../model/known-issues/advice-basis.ts';
 
 /** The first release that spells `mapedFileSize…` as `mappedFileSize…`. */
-const sizesRenamed = '4.5.2';
+const sizeKeysRenamedRelease = '4.5.2';
 const sizes = [
   ['mapedFileSizeCommitLog', 'mappedFileSizeCommitLog'],
   ['mapedFileSizeConsumeQueue', 'mappedFileSizeConsumeQueue'],
 ] as const;
 
-/** `key` is the setting with which the new release finds the data. */
+/**
+ * A diagnostic about data that the new release would not find. `key` is the setting that tells the new release where it
+ * is.
+ */
 type MovedData = Diagnostic & { readonly key: string };
 
 /** The keys that a file must set before an upgrade from `from`, so that its server finds its data afterwards. */
-export function dataKeysOf(file: ConfFile, from: string): string[] {
-  // The plans from before 5.1.1 discard the epochs and the controllers' data.
+export function dataKeysToSetBeforeUpgrade(file: ConfFile, from: string): string[] {
+  // Upgrade plans that start from a release before 5.1.1 discard the epochs and the controllers' data, so those need no
+  // keys.
   const ofController = lt(from, '5.1.1') ? [] : movedControllerDataDiagnostics(file, from);
   const ofBroker = movedDataDiagnostics(file, from).filter((diagnostic) => diagnostic.case !== 'epochs-left');
   return [...ofBroker, ...ofController].map(({ key }) => key);
@@ -34,7 +38,8 @@ export function movedDataDiagnostics(file: ConfFile, from: string): MovedData[] 
   const found: MovedData[] = [];
   const add = (name: string, unsetKey: string, text: string) =>
     found.push(orPossiblyUnset(diagnosticAt(name, file, 'storePathRootDir', text), file, unsetKey));
-  // Possible defaults of a running broker prove that its paths are outside the root, whatever the root looks like.
+  // If a running broker reports possibly default paths, these paths are known to be outside its store root, even if the
+  // root looks like the default store.
   const isElsewhere = !mayBeDefaultStore(file, folder) || (file.facts.possibleDefaults?.size ?? 0) > 0;
   const isMoved = file.role === 'broker' && isElsewhere && !file.flag('enableDLegerCommitLog');
   // No risk if the given store already contains its commit log.
@@ -58,7 +63,7 @@ export function movedDataDiagnostics(file: ConfFile, from: string): MovedData[] 
       'storePathEpochFile',
       `storePathEpochFile is not set: ${from} keeps the file in ~/store, but ${file.version} looks for it in ${folder}`,
     );
-  for (const [former, now] of file.role === 'broker' && crosses(sizesRenamed) ? sizes : []) {
+  for (const [former, now] of file.role === 'broker' && crosses(sizeKeysRenamedRelease) ? sizes : []) {
     const line = file.facts.pairs.findLast(({ key }) => key === former);
     if (line === undefined || Number(line.value) === file.number(now)) continue;
     const diagnostic = diagnosticAt(
@@ -70,7 +75,7 @@ export function movedDataDiagnostics(file: ConfFile, from: string): MovedData[] 
     found.push({
       ...diagnostic,
       key: now,
-      remedy: fromSource(
+      remedy: markAdviceFromSource(
         `Check that the store's files have this size, and set ${settingText(now, line.value)} instead.`,
       ),
     });
@@ -88,7 +93,10 @@ export function movedControllerDataDiagnostics(file: ConfFile, from: string): Mo
   return [orPossiblyUnset(diagnosticAt('controller-left', file, key, text), file, key)];
 }
 
-/** A running server does not show whether its file sets `key`, so reword the finding to ask the user to check. */
+/**
+ * Adds `key` to the diagnostic. If the settings come from a running server, which does not show whether its file sets
+ * `key`, the diagnostic is also reworded to ask the user to check the file.
+ */
 function orPossiblyUnset(diagnostic: Diagnostic, file: ConfFile, key: string): MovedData {
   const value = file.facts.possibleDefaults?.get(key);
   if (value === undefined) return { ...diagnostic, key };
@@ -96,7 +104,9 @@ function orPossiblyUnset(diagnostic: Diagnostic, file: ConfFile, key: string): M
   return {
     ...diagnostic,
     key,
-    text: oneLine(`${line} may be the default of ${file.facts.from}, and ${file.version} has a different default`),
+    text: toPrintableLine(
+      `${line} may be the default of ${file.facts.from}, and ${file.version} has a different default`,
+    ),
     remedy: `Check that this server's configuration file sets ${key} to the path shown, and add the line before the upgrade if it does not. To check the file, pass it together with --live.`,
   };
 }

@@ -2,6 +2,9 @@
 export const twoReplicaCaveat =
   'a group of two brokers then refuses writes after a failover until its second replica is back';
 
-/** What minInSyncReplicas=2 costs a larger group, because of the known issue `slave-stays-with-former-master`. */
+/**
+ * A caveat about minInSyncReplicas=2 in a group of three brokers. The outage is caused by the known issue
+ * `slave-stays-with-former-master`.
+ */
 export const threeReplicaCaveat =
   'With three replicas, that setting can stop writes for over a minute after a failover: see docs/concepts.md.';

@@ -2,7 +2,7 @@ import type { ConfFile } from '../../../model/deployment/conf-file.ts';
 import type { Peer } from '../../../model/deployment/controllers.ts';
 import { isLoopback, normalizedHost } from '../../../model/deployment/host.ts';
 import type { DockerFacts, Workload } from '../../../model/deployment/platforms/workload.ts';
-import { membersOf, ownMember, raftKeys } from '../../../model/deployment/raft-members.ts';
+import { raftMembersOf, ownRaftMember, raftConfigKeysOf } from '../../../model/deployment/raft-members.ts';
 import { type Diagnostic, diagnosticAt } from '../rule.ts';
 
 /** A member of a Raft group that runs in a Docker container with its own network. */
@@ -14,7 +14,7 @@ interface Member {
 }
 
 /** Compares the peer list of one Raft group with the names of the containers. Returns at most one diagnostic. */
-export function peersWithoutContainer(files: readonly ConfFile[], workloads: readonly Workload[]): Diagnostic[] {
+export function peerContainerMismatches(files: readonly ConfFile[], workloads: readonly Workload[]): Diagnostic[] {
   const members = files.flatMap(memberOf);
   const [first] = members;
   // Skip groups with a duplicate id: that is reported separately, and makes it unclear which entry belongs to which
@@ -30,14 +30,14 @@ export function peersWithoutContainer(files: readonly ConfFile[], workloads: rea
     ...misplaced.map(({ entry, workload }) => `${entry.id} runs in ${workload.name}, but is listed at ${at(entry)}`),
     ...vacant.map((entry) => `${entry.id} is listed at ${entry.host}, and no container has that name`),
   ];
-  const key = raftKeys(first.file).members;
+  const key = raftConfigKeysOf(first.file).members;
   const text = `${key} does not match the containers: ${clauses.join('; ')}`;
   const places = members.slice(1).map(({ file }) => file.place(key));
   return [{ ...diagnosticAt('container', first.file, key, text), places }];
 }
 
 function memberOf(file: ConfFile): Member[] {
-  const entry = ownMember(file);
+  const entry = ownRaftMember(file);
   const workload = file.facts.workload;
   if (entry === null || workload?.docker === undefined || workload.onHostNetwork) return [];
   const { docker } = workload;
@@ -56,7 +56,7 @@ function isMisplaced(member: Member, members: readonly Member[], workloads: read
   // name.
   const isPublished = docker.hasUnresolvedPorts || workload.ports.some(({ published }) => published === entry.port);
   const hosts = new Set(near.map((other) => other.entry.host));
-  return !isPublished || (near.length === membersOf(file).length && hosts.size === near.length);
+  return !isPublished || (near.length === raftMembersOf(file).length && hosts.size === near.length);
 }
 
 /**
@@ -72,11 +72,12 @@ function vacantEntries(first: Member, members: readonly Member[]): Peer[] {
   // If the peer ports are published, the remaining members may run on another machine.
   if (members.some(({ workload, entry }) => workload.ports.some(({ target }) => target === entry.port))) return [];
   const claimed = new Set(members.map(({ entry }) => entry.id));
-  return membersOf(first.file).filter(({ id, host }) => !claimed.has(id) && isUnknownName(host, first, []));
+  return raftMembersOf(first.file).filter(({ id, host }) => !claimed.has(id) && isUnknownName(host, first, []));
 }
 
 /**
- * Whether `host` is a name of the container, including the name `<project>-<service>-<number>` that Compose generates.
+ * Whether `host` is one of the container's names, including the name `<project>-<service>-<number>` that Compose
+ * generates.
  */
 function isNamed({ name, docker }: Workload, host: string): boolean {
   const wanted = normalizedHost(host);

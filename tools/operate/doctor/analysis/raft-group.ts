@@ -7,13 +7,13 @@ import {
   normalizedAddress,
   normalizedHost,
 } from '../../../model/deployment/host.ts';
-import { membersOf, ownMember, raftKeys } from '../../../model/deployment/raft-members.ts';
+import { raftMembersOf, ownRaftMember, raftConfigKeysOf } from '../../../model/deployment/raft-members.ts';
 import { diagnosticAt, type Diagnostic } from '../rule.ts';
 
 /** Inconsistencies between the files of one Raft group: `group-differs`, `peers-differ`, `address`, `self-id-twice`. */
 export function raftGroupInconsistencies(files: readonly ConfFile[]): Diagnostic[] {
   const [first, ...others] = files as [ConfFile, ...ConfFile[]];
-  const keys = raftKeys(first);
+  const keys = raftConfigKeysOf(first);
   const diagnostics = others.flatMap((file) => {
     const found: Diagnostic[] = [];
     const group = file.text(keys.group);
@@ -44,8 +44,8 @@ export function raftGroupInconsistencies(files: readonly ConfFile[]): Diagnostic
 
 /** A canonical member list for comparison. The order matters to jRaft, but not to DLedger. */
 function membersText(file: ConfFile): string {
-  const members = membersOf(file);
-  if (raftKeys(file).members === 'jRaftInitConf') return members.map(({ address }) => address).join(',');
+  const members = raftMembersOf(file);
+  if (raftConfigKeysOf(file).members === 'jRaftInitConf') return members.map(({ address }) => address).join(',');
   return members
     .map(({ id, address }) => `${id}-${normalizedAddress(address)}`)
     .sort()
@@ -54,13 +54,13 @@ function membersText(file: ConfFile): string {
 
 /** Reports two ids with the same address, usually from a copied entry. */
 function sharedAddress(file: ConfFile, files: readonly ConfFile[]): Diagnostic[] {
-  const members = membersOf(file);
+  const members = raftMembersOf(file);
   const byAddress = Map.groupBy(members, ({ address }) => normalizedAddress(address));
   const shared = [...byAddress.values()].find((same) => same.length > 1);
   if (shared === undefined) return [];
-  const key = raftKeys(file).members;
+  const key = raftConfigKeysOf(file).members;
   const meant = shared.flatMap((member) => {
-    const memberFile = files.find((other) => ownMember(other)?.id === member.id);
+    const memberFile = files.find((other) => ownRaftMember(other)?.id === member.id);
     const host = memberFile === undefined ? null : statedHost(memberFile);
     return host === null || host === normalizedHost(member.host) ? [] : [{ member, host, path: memberFile!.path }];
   });
@@ -73,8 +73,8 @@ function sharedAddress(file: ConfFile, files: readonly ConfFile[]): Diagnostic[]
 
 /** Reports an id that several processes use, usually from a copied file. */
 function sharedId(files: readonly ConfFile[]): Diagnostic[] {
-  const key = raftKeys(files[0]!).selfId;
-  const byId = Map.groupBy(files, (file) => ownMember(file)?.id);
+  const key = raftConfigKeysOf(files[0]!).selfId;
+  const byId = Map.groupBy(files, (file) => ownRaftMember(file)?.id);
   return [...byId].flatMap(([id, [first, ...copies]]) => {
     if (id === undefined || copies.length === 0) return [];
     const meant = copies.flatMap((file) => {
@@ -98,16 +98,16 @@ function sharedId(files: readonly ConfFile[]): Diagnostic[] {
  * Reports files whose host differs from that of their own peer entry, which means that ids or addresses were mixed up.
  */
 function misplaced(files: readonly ConfFile[]): Diagnostic[] {
-  const key = raftKeys(files[0]!).members;
+  const key = raftConfigKeysOf(files[0]!).members;
   const byHost = Map.groupBy(files, statedHost);
-  const byId = Map.groupBy(files, (file) => ownMember(file)?.id);
+  const byId = Map.groupBy(files, (file) => ownRaftMember(file)?.id);
   const members = files.flatMap((file) => {
-    const selfMember = ownMember(file);
+    const selfMember = ownRaftMember(file);
     const host = statedHost(file);
     const isClear = selfMember !== null && host !== null && isIpAddress(host) && isIpAddress(selfMember.host);
     // Duplicate addresses and ids are reported separately.
     if (!isClear || byHost.get(host)!.length > 1 || byId.get(selfMember.id)!.length > 1) return [];
-    const shared = membersOf(file).filter(
+    const shared = raftMembersOf(file).filter(
       ({ address }) => normalizedAddress(address) === normalizedAddress(selfMember.address),
     );
     return selfMember.host === host || shared.length > 1 ? [] : [{ file, selfMember, host, other: memberAt(file) }];
@@ -136,7 +136,7 @@ function network(address: string): string {
 /** The peer entry on the file's stated host; null unless there is exactly one. */
 function memberAt(file: ConfFile): Peer | null {
   const host = statedHost(file);
-  const members = membersOf(file).filter((member) => normalizedHost(member.host) === host);
+  const members = raftMembersOf(file).filter((member) => normalizedHost(member.host) === host);
   return members.length === 1 ? members[0]! : null;
 }
 

@@ -6,8 +6,11 @@ export function withSemicolons(file: ConfFile, key: string): SuggestedSetting {
   return [key, list.replaceAll(/\s*[;,]\s*/g, ';')];
 }
 
-/** Splits an address list as RocketMQ does, at semicolons only. `joined` has the entries that a comma makes invalid. */
-export function readEntries(list: string): { readonly whole: string; readonly joined: string } {
+/**
+ * Splits an address list as RocketMQ does, at semicolons only. Returns the entries as text for a message: `whole` has
+ * those without a comma, and `joined` has those that a comma makes invalid.
+ */
+export function partitionEntriesByComma(list: string): { readonly whole: string; readonly joined: string } {
   const items = list.split(';').flatMap((item) => item.trim() || []);
   const [joined, whole] = [true, false].map((has) => items.filter((item) => item.includes(',') === has));
   return { whole: whole!.join(' and '), joined: joined!.join(' and ') };
@@ -20,7 +23,7 @@ export function commaSeparatorDiagnostic(broker: ConfFile, key: string, harm: (w
     ...diagnosticAt('commas', broker, key, `commas in ${key} = ${text}`, ','),
     lacks: withSemicolons(broker, key),
   };
-  const { whole, joined } = readEntries(text);
+  const { whole, joined } = partitionEntriesByComma(text);
   if (whole === '') return diagnostic;
   const consequence = `Only ${whole} works: RocketMQ reads ${joined} as one address, which does not exist. ${harm(whole)}`;
   return { ...diagnostic, consequence };
@@ -28,8 +31,8 @@ export function commaSeparatorDiagnostic(broker: ConfFile, key: string, harm: (w
 
 /** Reports an entry of an address list that is not in the form host:port. */
 export function invalidAddressDiagnostic(broker: ConfFile, key: string, entry: string): Diagnostic {
-  // A space between two addresses is wrong whatever the hosts are, unless a template's statement follows, which can
-  // remove it.
+  // Find a space between two addresses, which is wrong whatever the hosts are. A space before a template statement does
+  // not count, because the statement can remove it.
   const wrongPart = /:\d+ +(?![ %]|[{<][%#]|\{\{-)(?=.*:\d)/.exec(entry)?.[0] ?? entry;
   return diagnosticAt('port', broker, key, `"${entry.trim()}" in ${key} is not in the form host:port`, wrongPart);
 }

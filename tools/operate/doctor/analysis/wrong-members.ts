@@ -1,30 +1,30 @@
-import { commaList, readPeers } from '../../../model/deployment/controllers.ts';
+import { splitCommaList, readPeers } from '../../../model/deployment/controllers.ts';
 import type { ConfFile } from '../../../model/deployment/conf-file.ts';
-import { misspelled } from './known-keys.ts';
-import { raftKeys } from '../../../model/deployment/raft-members.ts';
+import { knownKeyMisspellings } from './known-keys.ts';
+import { raftConfigKeysOf } from '../../../model/deployment/raft-members.ts';
 import type { SuggestedSetting } from '../rule.ts';
 import { withSemicolons } from './separators.ts';
 
 /** An error that keeps a Raft member from starting: a malformed peer list, or a self id that is not in it. */
-export interface WrongMembers {
+export interface RaftMembershipError {
   readonly what: 'peers' | 'self-id' | 'no-number';
   readonly key: string;
   readonly text: string;
   /** The corrected setting, if it is certain. */
   readonly lacks?: SuggestedSetting;
-  /** See `Diagnostic.wrongPart`. */
+  /** The part of the value that is wrong, such as a comma. See `Diagnostic.wrongPart`. */
   readonly part?: string;
 }
 
 /** Checks a file's peer list and self id. Null if they are valid, or if the key is misspelt, which D6 reports. */
-export function wrongMembers(file: ConfFile): WrongMembers | null {
-  const wrong = raftKeys(file).members === 'jRaftInitConf' ? wrongJRaft(file) : wrongDLedger(file);
-  const isMisspelt = file.facts.pairs.some(({ key }) => misspelled.get(key) === wrong?.key);
+export function findRaftMembershipError(file: ConfFile): RaftMembershipError | null {
+  const wrong = raftConfigKeysOf(file).members === 'jRaftInitConf' ? wrongJRaft(file) : wrongDLedger(file);
+  const isMisspelt = file.facts.pairs.some(({ key }) => knownKeyMisspellings.get(key) === wrong?.key);
   return isMisspelt ? null : wrong;
 }
 
-function wrongDLedger(file: ConfFile): WrongMembers | null {
-  const { members: key, selfId } = raftKeys(file);
+function wrongDLedger(file: ConfFile): RaftMembershipError | null {
+  const { members: key, selfId } = raftConfigKeysOf(file);
   const list = file.text(key);
   const { peers, bad } = readPeers(list);
   const self = file.text(selfId);
@@ -45,9 +45,9 @@ function wrongDLedger(file: ConfFile): WrongMembers | null {
   return { what: 'self-id', key: selfId, text };
 }
 
-function wrongJRaft(file: ConfFile): WrongMembers | null {
+function wrongJRaft(file: ConfFile): RaftMembershipError | null {
   const self = file.text('jRaftServerId');
   const list = file.text('jRaftInitConf');
-  if (commaList(list).includes(self)) return null;
+  if (splitCommaList(list).includes(self)) return null;
   return { what: 'self-id', key: 'jRaftServerId', text: `jRaftServerId ${self} is not in jRaftInitConf = ${list}` };
 }

@@ -4,14 +4,14 @@ import { addressOf, healthySnapshot, namesrvWith, recordOf, replica } from '../.
 import type { Snapshot } from '../../../model/cluster/snapshot.ts';
 import type { ConfFile } from '../../../model/deployment/conf-file.ts';
 import { Deployment } from '../../../model/deployment/deployment.ts';
-import { diagnose, placesOf } from '../diagnose.ts';
+import { diagnose, findingLocations } from '../diagnose.ts';
 import { renderText } from '../output/render-text.ts';
-import type { References } from '../references.ts';
+import type { ReferenceResolver } from '../references.ts';
 import { file } from '../testing/cluster.fixture.ts';
-import { confOf, runningFiles } from './running-files.ts';
+import { toConfFile, reconstructConfs } from './running-files.ts';
 
 function findingsOf(id: string, running: Snapshot, kept: readonly ConfFile[] = []) {
-  const confs = runningFiles(running, kept).map((file) => confOf(file, file.server.address, null));
+  const confs = reconstructConfs(running, kept).map((file) => toConfFile(file, file.server.address, null));
   return diagnose(new Deployment(confs, [], [], [], running, kept)).filter(({ rule }) => rule.id === id);
 }
 
@@ -50,7 +50,7 @@ test('the ratio that a slave lowers at startup is neither a finding nor saved', 
   assert.deepEqual(findingsOf('D36', running('30'), kept), []);
   assert.match(findingsOf('D36', running('20'), kept)[0]!.text, /accessMessageInMemoryMaxRatio = 30/);
   assert.doesNotMatch(
-    runningFiles(running('30'))
+    reconstructConfs(running('30'))
       .flatMap(({ lines }) => lines)
       .join(),
     /InMemoryMaxRatio/,
@@ -61,12 +61,12 @@ test('the text names each server once, and has no placeholders', () => {
   const unknownKeys = Object.fromEntries(['one', 'two', 'three'].map((key) => [`${key}OfOurOwn`, '1']));
   const running = alone({ brokerRole: 'SYNC_MASTER', ...unknownKeys }, '4.9.7');
   const findings = [...findingsOf('D6', running), ...findingsOf('D18', running)];
-  assert.ok(findings.some((finding) => placesOf(finding).length > 1));
+  assert.ok(findings.some((finding) => findingLocations(finding).length > 1));
   const references = {
     requirement: () => ({ id: '', text: '', url: null }),
     scenario: () => 'a.feature:3',
     title: () => 'a scenario',
-  } as unknown as References;
+  } as unknown as ReferenceResolver;
   const text = renderText({ clusters: [], leftOut: [] }, findings, references, {
     colour: false,
     columns: 200,

@@ -1,15 +1,15 @@
-import { keysAt } from '../../../../reference-impl/config/keys-at.ts';
+import { keysInRelease } from '../../../../reference-impl/config/keys-at.ts';
 import { tabledReleases } from '../../../../reference-impl/config/keys/tabled-releases.ts';
 import type { Role } from '../../../model/deployment/role.ts';
 
 /**
- * The release as which to read the settings of a server that reports none, as standalone controllers do. The keys
- * narrow it down to a few releases. Of these, one that other servers run is preferred, and otherwise the oldest, from
- * which an upgrade changes the most.
+ * Guesses the release of a server that does not report it, such as a standalone controller. The keys that the server
+ * reports narrow the choice to a few releases. Among these, a release that other servers run is preferred. Otherwise
+ * the oldest is chosen, because an upgrade from it changes the most.
  */
 export function assumedRelease(role: Role, settings: ReadonlyMap<string, string>, ofOthers: readonly string[]): string {
   const distances = [...ofOthers, ...tabledReleases].map((release) => {
-    const keys = keysAt(role, release);
+    const keys = keysInRelease(role, release);
     const unknown = [...settings.keys()].filter((key) => !keys.has(key));
     // A server reports only some of its configuration classes: a controller omits NettyClientConfig and JraftConfig.
     const reported = new Set(Array.from(settings.keys(), (key) => keys.get(key)?.configClass));

@@ -1,9 +1,13 @@
 import type { ServerSnapshot } from '../../../model/cluster/snapshot.ts';
 import type { Diagnostic } from '../rule.ts';
-import { oneLine } from '../../../base/text/one-line.ts';
+import { toPrintableLine } from '../../../base/text/one-line.ts';
 
-export function atServer(name: string, { address }: Pick<ServerSnapshot, 'address'>, text: string): Diagnostic {
-  return { case: name, file: { path: address }, line: 1, text: oneLine(text) };
+export function diagnosticAtServer(
+  name: string,
+  { address }: Pick<ServerSnapshot, 'address'>,
+  text: string,
+): Diagnostic {
+  return { case: name, file: { path: address }, line: 1, text: toPrintableLine(text) };
 }
 
 export function abbreviatedList(names: readonly string[], shown = 3): string {

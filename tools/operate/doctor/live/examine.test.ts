@@ -12,7 +12,7 @@ import {
   response,
 } from '../../../model/cluster/fake-server.fixture.ts';
 import { Deployment } from '../../../model/deployment/deployment.ts';
-import { diagnose, findingKeysOf, placesOf } from '../diagnose.ts';
+import { diagnose, findingKeysOf, findingLocations } from '../diagnose.ts';
 import { examineLiveCluster, secondPollDelayMs } from './examine.ts';
 import {
   stoppedServerFields,
@@ -83,7 +83,7 @@ test('a finding is reported only for the servers that still have it in the secon
   const running = newTopic();
   const lasting = new Set(foundIn(running).flatMap(findingKeysOf));
   const [master, first, second] = running.brokers;
-  const places = (now: typeof running) => foundIn({ ...now, lasting }).flatMap(placesOf);
+  const places = (now: typeof running) => foundIn({ ...now, lasting }).flatMap(findingLocations);
   assert.equal(places(running).length, 2);
   const copied = { ...first!, tables: master!.tables };
   assert.deepEqual(places({ ...running, brokers: [master!, copied, second!] }), [{ path: second!.address, line: 1 }]);

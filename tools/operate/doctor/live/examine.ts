@@ -1,44 +1,44 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { ReadOnlyClient } from '../../../model/cluster/read-only-client.ts';
-import { assertListed, ClusterReader } from '../../../model/cluster/reader.ts';
+import { assertBrokerListAvailable, ClusterReader } from '../../../model/cluster/reader.ts';
 import { type BrokerSnapshot, runsInControllerMode, type Snapshot } from '../../../model/cluster/snapshot.ts';
 import { SetupError } from '../../../base/errors.ts';
 import type { ConfFile } from '../../../model/deployment/conf-file.ts';
 import { Deployment, inControllerMode } from '../../../model/deployment/deployment.ts';
-import { diagnose, type Finding, findingKeysOf, placesOf } from '../diagnose.ts';
+import { diagnose, type Finding, findingKeysOf, findingLocations } from '../diagnose.ts';
 import type { DeploymentReading } from '../../../model/deployment/read/read-deployment.ts';
-import { oneLine } from '../../../base/text/one-line.ts';
-import { notChecked } from './not-checked.ts';
-import { uncheckedAt } from '../../../model/cluster/unchecked.ts';
-import { confOf, type RunningFile, runningFiles } from './running-files.ts';
+import { toPrintableLine } from '../../../base/text/one-line.ts';
+import { uncheckedServerItems } from './not-checked.ts';
+import { uncheckedTextsForServer } from '../../../model/cluster/unchecked.ts';
+import { toConfFile, type ReconstructedConf, reconstructConfs } from './running-files.ts';
 
 export interface ExamineOptions {
   readonly client: ReadOnlyClient;
   readonly namesrvAddrs: readonly string[];
-  /** Receives progress messages, such as the servers that it is about to contact. */
+  /** Receives progress messages, such as the list of servers that are about to be contacted. */
   readonly say: (line: string) => void;
   /** The target release of an upgrade to check; null for none. */
   readonly to: string | null;
   /** Saves the live settings and returns each file's path; null to write nothing. */
-  readonly save: ((files: readonly RunningFile[]) => ReadonlyMap<RunningFile, string>) | null;
+  readonly save: ((files: readonly ReconstructedConf[]) => ReadonlyMap<ReconstructedConf, string>) | null;
   /** The user's own configuration files for these servers. Default: none. */
   readonly kept?: readonly ConfFile[];
   /** The time between the two polls. Default: `secondPollDelayMs`. */
   readonly pauseMs?: number;
 }
 
-export interface Examined {
+export interface LiveClusterDiagnosis {
   readonly read: DeploymentReading;
   readonly findings: readonly Finding[];
 }
 
 /**
- * How long to wait for transient findings to clear. Controllers scan for dead brokers every 5 s, and brokers register
- * with NameServers every 30 s. Every 3 s, slaves sync tables older than 10 s, or than a minute with fixed roles since
- * 5.0.
+ * Returns how long to wait before the second poll, so that transient findings can clear. Controllers scan for dead
+ * brokers every 5 s, and brokers register with NameServers every 30 s. Slaves check every 3 s whether to copy their
+ * master's tables, and do so if the last copy is older than 10 s (older than a minute with fixed roles, since 5.0).
  */
 export function secondPollDelayMs(findings: readonly Finding[], { brokers }: Snapshot): number {
-  const placesBy = (name: string) => findings.filter(({ rule }) => rule.name === name).flatMap(placesOf);
+  const placesBy = (name: string) => findings.filter(({ rule }) => rule.name === name).flatMap(findingLocations);
   const lacking = new Set(placesBy('copied-tables').map(({ path }) => path));
   if (brokers.some((broker) => lacking.has(broker.address) && copiesRarely(broker))) return 66_000;
   if (placesBy('registered-brokers').length > 0) return 33_000;
@@ -51,7 +51,7 @@ function copiesRarely(slave: BrokerSnapshot): boolean {
 }
 
 /** Diagnoses a running cluster. A finding that could be transient counts only if a second poll confirms it. */
-export async function examineLiveCluster(options: ExamineOptions): Promise<Examined> {
+export async function examineLiveCluster(options: ExamineOptions): Promise<LiveClusterDiagnosis> {
   const { say } = options;
   const { reader, first } = await discover(options);
   const [refusing] = first.brokers.every(isRefusing) ? first.brokers : [];
@@ -59,7 +59,7 @@ export async function examineLiveCluster(options: ExamineOptions): Promise<Exami
     const account =
       'To authenticate as mqadmin does, set ROCKETMQ_HOME to a folder whose conf/tools.yml has an account.';
     throw new SetupError(
-      `No broker returns its settings: ${refusing.address}, ${oneLine(uncheckedAt(first.unchecked, refusing.address)[0]!)}. ${account}`,
+      `No broker returns its settings: ${refusing.address}, ${toPrintableLine(uncheckedTextsForServer(first.unchecked, refusing.address)[0]!)}. ${account}`,
     );
   }
   const now = deploymentOf(first, { ...options, save: null });
@@ -74,14 +74,15 @@ export async function examineLiveCluster(options: ExamineOptions): Promise<Exami
   }
   const deployment = deploymentOf(seen, options);
   return {
-    read: { deployment, clusters: [deployment], leftOut: notChecked(seen) },
+    read: { deployment, clusters: [deployment], leftOut: uncheckedServerItems(seen) },
     findings: diagnose(deployment),
   };
 }
 
 /**
- * Brokers of a group without a master do not register, so only the user's files can name such a group and its
- * controllers.
+ * Polls the cluster for the first time, and returns the reader and its snapshot. The brokers of a group without a
+ * master do not register with NameServers, so such a group and its controllers can be found only through the user's
+ * files.
  */
 async function discover({ client, namesrvAddrs, say, kept = [] }: ExamineOptions) {
   const elected = kept.filter((file) => file.role === 'broker' && inControllerMode(file));
@@ -91,15 +92,15 @@ async function discover({ client, namesrvAddrs, say, kept = [] }: ExamineOptions
     return { reader, first: await reader.poll() };
   };
   const listed = await pollWith([]);
-  assertListed(listed.first);
+  assertBrokerListAvailable(listed.first);
   const named = elected.flatMap((file) => file.text('controllerAddr').match(/[^\s;]+:\d+/g) ?? []);
   return listed.first.brokers.length > 0 || named.length === 0 ? listed : await pollWith(named);
 }
 
 function deploymentOf(running: Snapshot, { save, to, kept }: ExamineOptions): Deployment {
-  const files = runningFiles(running, kept);
+  const files = reconstructConfs(running, kept);
   const places = save?.(files);
-  const confs = files.map((file) => confOf(file, places?.get(file) ?? file.server.address, to));
+  const confs = files.map((file) => toConfFile(file, places?.get(file) ?? file.server.address, to));
   return new Deployment(confs, [], [], [], running, kept);
 }
 

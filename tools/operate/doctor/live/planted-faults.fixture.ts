@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { after, type TestContext } from 'node:test';
-import { directDial } from '../../../../reference-impl/base/address.ts';
+import { directAddressBook } from '../../../../reference-impl/base/address.ts';
 import { silentLog } from '../../../../reference-impl/base/log.ts';
 import { createOperator } from '../../../../reference-impl/client/operator.ts';
 import { startTestNamesrv } from '../../../../reference-impl/namesrv/test-namesrv.fixture.ts';
@@ -114,7 +114,12 @@ async function slaveOf(cluster: Cluster): Promise<string> {
 }
 
 async function setRatio({ brokers: [first] }: Cluster, percent: string): Promise<void> {
-  await using operator = createOperator({ namesrvAddrs: [], release: 'new', log: silentLog, addressBook: directDial });
+  await using operator = createOperator({
+    namesrvAddrs: [],
+    release: 'new',
+    log: silentLog,
+    addressBook: directAddressBook,
+  });
   await operator.updateConfig('broker', first!.address, 'diskMaxUsedSpaceRatio', percent);
 }
 

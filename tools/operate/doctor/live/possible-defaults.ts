@@ -1,5 +1,5 @@
-import { defaultAt } from '../../../../reference-impl/config/key-table.ts';
-import { keyAt } from '../../../../reference-impl/config/keys-at.ts';
+import { unevaluatedKeyDefault } from '../../../../reference-impl/config/key-table.ts';
+import { findKeyInRelease } from '../../../../reference-impl/config/keys-at.ts';
 import type { Role } from '../../../model/deployment/role.ts';
 
 /** Paths whose default is below the home directory in older releases, and elsewhere in newer ones. */
@@ -7,9 +7,9 @@ const movedKeys = ['storePathCommitLog', 'storePathEpochFile', 'controllerStoreP
 const anyHome = { home: '', cores: 1, hostName: '', address: '', env: {} };
 
 /**
- * Settings of a running server that may be defaults which an upgrade moves. A server reports defaults and configured
- * values alike, and does not report its home directory, so any path that ends like the default may be missing from its
- * file.
+ * Returns the path settings of a running server that may be defaults which change in an upgrade. A server reports
+ * defaults and configured values alike, and does not report its home directory. So any path that ends like the default
+ * may not be set in its file.
  */
 export function possibleDefaults(
   role: Role,
@@ -18,8 +18,8 @@ export function possibleDefaults(
 ): Map<string, string> {
   const root = normalized(settings.get('storePathRootDir') ?? '');
   const isPossibleDefault = (key: string) => {
-    const spec = keyAt(role, release, key)?.spec;
-    const byDefault = spec === undefined ? undefined : defaultAt(spec, release);
+    const spec = findKeyInRelease(role, release, key)?.spec;
+    const byDefault = spec === undefined ? undefined : unevaluatedKeyDefault(spec, release);
     if (typeof byDefault !== 'function') return false;
     const suffix = String(byDefault(anyHome));
     const value = normalized(settings.get(key) ?? '');

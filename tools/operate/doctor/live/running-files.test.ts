@@ -13,9 +13,9 @@ import {
   namesrvWith,
   replica,
 } from '../../../model/cluster/snapshot.fixture.ts';
-import { confOf, runningFiles } from './running-files.ts';
-import { settingsLines } from './settings-lines.ts';
-import type { Unreachable } from '../../../model/cluster/unreachable.ts';
+import { toConfFile, reconstructConfs } from './running-files.ts';
+import { nonDefaultSettings } from './settings-lines.ts';
+import type { UnreachableReason } from '../../../model/cluster/unreachable.ts';
 
 const settingsIn = (file: string) =>
   new Map(readProperties(file, parseAllProperties).map(({ key, value }) => [key, value]));
@@ -35,9 +35,9 @@ test('the live settings of the production sample yield no findings', () => {
       return replica(0, { address: `${host}:${settings.get('listenPort') ?? 10911}`, brokerName, settings });
     }),
   });
-  const files = runningFiles(running);
+  const files = reconstructConfs(running);
   assert.equal(files.length, 11);
-  const found = diagnose(new Deployment(files.map((file) => confOf(file, file.server.address, null))));
+  const found = diagnose(new Deployment(files.map((file) => toConfFile(file, file.server.address, null))));
   assert.deepEqual(
     found.filter(({ about }) => about.harm !== 'release').map(({ file, text }) => `${file}: ${text}`),
     [],
@@ -46,7 +46,7 @@ test('the live settings of the production sample yield no findings', () => {
 
 test('a server without a route from this machine is not reported as dead', () => {
   const noRoute = { kind: 'no-route', detail: 'not connected in 3000 ms' } as const;
-  const toldOf = (unreachable: Unreachable) => {
+  const toldOf = (unreachable: UnreachableReason) => {
     const running = healthySnapshot({ brokers: [replica(0, { ...stoppedServerFields, unreachable }), replica(1)] });
     return diagnose(new Deployment([], [], [], [], running)).map(({ about }) => about.consequence);
   };
@@ -59,7 +59,7 @@ const chosen = ['defaultTopicQueueNums', 'mappedFileSizeCommitLog', 'mappedFileS
 
 for (const release of ['4.9.7', '5.3.3'])
   test(`only the non-default settings of a ${release} broker are kept`, () => {
-    const lines = settingsLines('broker', release, settingsIn(path.join(writtenBy, `broker-${release}.conf`)));
+    const lines = nonDefaultSettings('broker', release, settingsIn(path.join(writtenBy, `broker-${release}.conf`)));
     const keys = lines.map(([key]) => key).filter((key) => !/^(broker\w+|listenPort|timerWheelEnable)$/.test(key));
     assert.deepEqual(keys.toSorted(), chosen);
   });

@@ -4,17 +4,17 @@ import type { Role } from '../../../model/deployment/role.ts';
 import type { SuggestedSetting } from '../rule.ts';
 import { assumedRelease } from './assumed-release.ts';
 import { possibleDefaults } from './possible-defaults.ts';
-import { serversOf } from './servers-of.ts';
-import { asConfigured, settingsLines } from './settings-lines.ts';
+import { serversMatchingFile } from './servers-of.ts';
+import { undoSlaveRatioAdjustment, nonDefaultSettings } from './settings-lines.ts';
 
 /** A configuration file reconstructed from the settings of a running server. */
-export interface RunningFile {
+export interface ReconstructedConf {
   readonly role: Role;
   readonly server: ServerSnapshot;
   /** The server's release, or an assumed one if it reports none. */
   readonly release: string;
   readonly lines: readonly SuggestedSetting[];
-  /** Settings omitted from `lines` because they may be defaults: see `ConfFacts.possibleDefaults`. */
+  /** Settings omitted from `lines` because they may be defaults. See `ConfFileFacts.possibleDefaults`. */
   readonly possibleDefaults: ReadonlyMap<string, string>;
 }
 
@@ -22,10 +22,10 @@ export interface RunningFile {
  * Reconstructs a file for every server that returned its settings. An embedded controller shares its NameServer's file.
  * @param kept the user's own files, which show whether a path is configured or a default
  */
-export function runningFiles(running: Snapshot, kept: readonly ConfFile[] = []): RunningFile[] {
+export function reconstructConfs(running: Snapshot, kept: readonly ConfFile[] = []): ReconstructedConf[] {
   const { namesrvs, controllers, brokers } = running;
   const releases = [...new Set([...brokers, ...namesrvs].flatMap(({ release }) => release ?? []))];
-  const fileOf = (role: Role, server: ServerSnapshot): RunningFile[] => {
+  const fileOf = (role: Role, server: ServerSnapshot): ReconstructedConf[] => {
     const { settings } = server;
     if (settings === null) return [];
     const release = server.release ?? assumedRelease(role, settings, releases);
@@ -35,7 +35,7 @@ export function runningFiles(running: Snapshot, kept: readonly ConfFile[] = []):
       [...possibleDefaults(role, release, settings)].filter((candidate) => !isConfigured(candidate)),
     );
     const configuredRole = runsInControllerMode(server) ? undefined : settings.get('brokerRole');
-    const lines = settingsLines(role, release, asConfigured(settings, release, configuredRole)).filter(
+    const lines = nonDefaultSettings(role, release, undoSlaveRatioAdjustment(settings, release, configuredRole)).filter(
       ([key]) => !doubtful.has(key),
     );
     return [{ role, server, release, lines, possibleDefaults: doubtful }];
@@ -57,7 +57,7 @@ function memberOf(settings: ServerSnapshot['settings']): string {
 }
 
 function isOnlyOf(server: ServerSnapshot, file: ConfFile, running: Snapshot): boolean {
-  const [first, ...others] = serversOf(file, running);
+  const [first, ...others] = serversMatchingFile(file, running);
   return first === server && others.length === 0;
 }
 
@@ -66,7 +66,7 @@ function isOnlyOf(server: ServerSnapshot, file: ConfFile, running: Snapshot): bo
  * @param path the saved file's path, or the server's address
  * @param to the target release of an upgrade to check; null for none
  */
-export function confOf(file: RunningFile, path: string, to: string | null): ConfFile {
+export function toConfFile(file: ReconstructedConf, path: string, to: string | null): ConfFile {
   const { role, server, release, lines } = file;
   const pairs = lines.map(([key, value], i) => ({ key, value, line: i + 1 }));
   const host = server.address.slice(0, server.address.lastIndexOf(':'));

@@ -6,10 +6,10 @@ import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import { readDeployment } from '../../../model/deployment/read/read-deployment.ts';
 import type { SuggestedSetting } from '../rule.ts';
 import { replica } from '../../../model/cluster/snapshot.fixture.ts';
-import type { RunningFile } from './running-files.ts';
-import { assertEmpty, saveSite } from './save-site.ts';
+import type { ReconstructedConf } from './running-files.ts';
+import { assertSaveFolderEmpty, saveReconstructedConfs } from './save-site.ts';
 
-const fileOf = (address: string, ...lines: readonly SuggestedSetting[]): RunningFile => {
+const fileOf = (address: string, ...lines: readonly SuggestedSetting[]): ReconstructedConf => {
   const named: SuggestedSetting[] = [['brokerName', 'orders'], ...lines];
   return {
     role: 'broker',
@@ -23,11 +23,11 @@ const fileOf = (address: string, ...lines: readonly SuggestedSetting[]): Running
 test('each server is saved to a file named after it, readable only by its owner if it has a secret', async () => {
   await using folder = await temporaryFolder();
   const site = path.join(folder.path, 'site');
-  assertEmpty(site, 'site');
+  assertSaveFolderEmpty(site, 'site');
   const secret: SuggestedSetting = ['innerClientAuthenticationCredentials', '{"accessKey":"broker","secretKey":"s"}'];
   const files = [fileOf('10.0.1.1:10911', secret), fileOf('10.0.1.2:10911'), fileOf('10.0.1.2:10921')];
   const names = ['10.0.1.1', '10.0.1.2-10911', '10.0.1.2-10921'].map((place) => `broker-orders-${place}.conf`);
-  const saved = saveSite(files, site, 'site');
+  const saved = saveReconstructedConfs(files, site, 'site');
   assert.deepEqual(
     files.map((file) => saved.get(file)),
     names.map((name) => path.join('site', name)),
@@ -39,7 +39,7 @@ test('each server is saved to a file named after it, readable only by its owner 
     readFileSync(path.join(site, names[0]!), 'utf8'),
     /^brokerName=orders\ninnerClient.*"secretKey":"s"\}\n# switchlab/,
   );
-  assert.throws(() => assertEmpty(site, 'site'), /--save site: the folder already contains files/);
+  assert.throws(() => assertSaveFolderEmpty(site, 'site'), /--save site: the folder already contains files/);
 });
 
 test('a saved file carries the release that its server reported, but not an assumed one', async () => {
@@ -48,7 +48,7 @@ test('a saved file carries the release that its server reported, but not an assu
     ...fileOf(address),
     server: replica(0, { address, release }),
   });
-  saveSite([on('10.0.1.1:10911', '5.1.4'), on('10.0.1.2:10911', null)], folder.path, '.');
+  saveReconstructedConfs([on('10.0.1.1:10911', '5.1.4'), on('10.0.1.2:10911', null)], folder.path, '.');
   const releases = (...versions: string[]) =>
     readDeployment({ base: folder.path, paths: ['.'], versions }).deployment.files.map(({ facts }) =>
       facts.versionGiven ? facts.version : null,

@@ -1,7 +1,7 @@
 import type { ServerSnapshot, Snapshot } from '../../../model/cluster/snapshot.ts';
 import type { ConfFile } from '../../../model/deployment/conf-file.ts';
 
-export function serversIn({
+export function serversByRole({
   brokers,
   controllers,
   namesrvs,
@@ -9,7 +9,7 @@ export function serversIn({
   return { broker: brokers, controller: controllers, namesrv: namesrvs, proxy: [] };
 }
 
-export function serversOf(file: ConfFile, running: Snapshot): ServerSnapshot[] {
+export function serversMatchingFile(file: ConfFile, running: Snapshot): ServerSnapshot[] {
   const keys = {
     broker: ['brokerClusterName', 'brokerName', 'brokerIP1', 'listenPort'],
     controller: ['controllerDLegerSelfId', 'controllerDLegerPeers', 'jRaftServerId'],
@@ -17,7 +17,7 @@ export function serversOf(file: ConfFile, running: Snapshot): ServerSnapshot[] {
     proxy: [],
   }[file.role];
   const reported = keys.flatMap((key) => file.given(key) ?? []);
-  return serversIn(running)[file.role].filter(({ settings }) =>
+  return serversByRole(running)[file.role].filter(({ settings }) =>
     reported.every(({ key }) => settings?.get(key) === file.text(key).trim()),
   );
 }

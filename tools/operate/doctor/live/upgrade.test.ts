@@ -3,21 +3,21 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { test } from 'node:test';
-import { keysAt } from '../../../../reference-impl/config/keys-at.ts';
+import { keysInRelease } from '../../../../reference-impl/config/keys-at.ts';
 import type { Snapshot } from '../../../model/cluster/snapshot.ts';
 import { file } from '../testing/cluster.fixture.ts';
 import type { ConfFile } from '../../../model/deployment/conf-file.ts';
-import { coverageOf } from '../output/coverage.ts';
+import { describeCoverage } from '../output/coverage.ts';
 import { Deployment } from '../../../model/deployment/deployment.ts';
 import { diagnose } from '../diagnose.ts';
 import { assumedRelease } from './assumed-release.ts';
-import { notChecked } from './not-checked.ts';
+import { uncheckedServerItems } from './not-checked.ts';
 import { controllerAt, healthySnapshot, replica } from '../../../model/cluster/snapshot.fixture.ts';
-import { confOf, runningFiles } from './running-files.ts';
-import { saveSite } from './save-site.ts';
+import { toConfFile, reconstructConfs } from './running-files.ts';
+import { saveReconstructedConfs } from './save-site.ts';
 
 function deploymentOf(running: Snapshot, to: string | null, kept: readonly ConfFile[] = []): Deployment {
-  const files = runningFiles(running, kept).map((file) => confOf(file, file.server.address, to));
+  const files = reconstructConfs(running, kept).map((file) => toConfFile(file, file.server.address, to));
   return new Deployment(files, [], [], [], running);
 }
 
@@ -51,22 +51,24 @@ test('a path is not reported if it cannot be a default, does not move, or is in 
 test('a saved file has a possible default only as a comment', (t) => {
   const folder = mkdtempSync(path.join(tmpdir(), 'saved-'));
   t.after(() => rmSync(folder, { recursive: true }));
-  const saved = [...saveSite(runningFiles(withBroker('4.9.3', moved)), folder, folder).values()].at(-1)!;
+  const saved = [...saveReconstructedConfs(reconstructConfs(withBroker('4.9.3', moved)), folder, folder).values()].at(
+    -1,
+  )!;
   assert.match(readFileSync(saved, 'utf8'), /^#storePathCommitLog=\/home\/mq\/store\/commitlog$/m);
 });
 
 /** A snapshot with brokers of 5.3.3 and a standalone controller that reports the keys of `release` but no version. */
 function withController(release: string): Snapshot {
-  const settings = new Map(Array.from(keysAt('controller', release).keys(), (key) => [key, '']));
+  const settings = new Map(Array.from(keysInRelease('controller', release).keys(), (key) => [key, '']));
   settings.set('controllerStorePath', '/home/mq/DledgerController');
   return healthySnapshot({ controllers: [controllerAt(0, { release: null, settings })] });
 }
 
 test('the release of a standalone controller is inferred from its keys, and reported as an assumption', () => {
   const running = withController('5.1.4');
-  assert.match(notChecked(running)[0]!.why, /^its release, which it does not report: 5\.1\.\d/);
+  assert.match(uncheckedServerItems(running)[0]!.why, /^its release, which it does not report: 5\.1\.\d/);
   assert.match(
-    coverageOf([deploymentOf(running, null)]).checked.join(),
+    describeCoverage([deploymentOf(running, null)]).checked.join(),
     /controller as release 5\.1\.\d \(assumed for 1 of/,
   );
   assert.match(upgradeErrors(running).join(), /^controller-left: .* may be the default/);
@@ -78,7 +80,7 @@ test('the release of a standalone controller is inferred from its keys, and repo
 test('the release is inferred although controllers omit whole classes of keys and add some of their own', () => {
   for (const release of ['5.1.4', '5.3.3', '5.5.0']) {
     // These are the keys that real controllers of these releases report.
-    const reported = [...keysAt('controller', release).values()]
+    const reported = [...keysInRelease('controller', release).values()]
       .filter(({ configClass }) => configClass !== 'NettyClientConfig' && configClass !== 'JraftConfig')
       .map(({ key }) => key.replace('processReadEvent', 'isProcessReadEvent'));
     const settings = new Map([...reported, 'metricsExporterType'].map((key) => [key, '']));

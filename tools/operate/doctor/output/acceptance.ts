@@ -1,24 +1,27 @@
-import { oneLine } from '../../../base/text/one-line.ts';
-import { type Acceptance, type AcceptedFinding, findingId } from '../accepted.ts';
-import { type Finding, placesOf } from '../diagnose.ts';
-import { placeText } from '../place-text.ts';
-import { abridged } from './not-checked.ts';
+import { toPrintableLine } from '../../../base/text/one-line.ts';
+import { type AcceptanceEntry, type AcceptedFinding, findingId } from '../accepted.ts';
+import { type Finding, findingLocations } from '../diagnose.ts';
+import { locationText } from '../place-text.ts';
+import { abridgedList } from './not-checked.ts';
 
-export function acceptedText({ finding, reason }: AcceptedFinding): string {
-  const places = abridged(placesOf(finding).map(placeText), 3);
-  return oneLine(`Accepted: ${finding.severity} ${findingId(finding)} at ${places}: ${finding.text} (${reason})`);
+export function acceptedFindingText({ finding, reason }: AcceptedFinding): string {
+  const places = abridgedList(findingLocations(finding).map(locationText), 3);
+  return toPrintableLine(
+    `Accepted: ${finding.severity} ${findingId(finding)} at ${places}: ${finding.text} (${reason})`,
+  );
 }
 
-export function unusedText({ finding, file }: Acceptance, list: string): string {
-  return oneLine(
+export function unusedAcceptanceText({ finding, file }: AcceptanceEntry, list: string): string {
+  return toPrintableLine(
     `${list}: ${finding}${file === undefined ? '' : ` in ${file}`} matches no finding. Correct or remove the entry.`,
   );
 }
 
 /**
- * The entries that would accept the warnings. Their reasons are empty, so they are refused until someone writes them.
+ * Returns output lines with sample `--accept` entries for the warnings. The entries have empty reasons, so they are
+ * rejected until the user fills those in.
  */
-export function acceptanceOffer(findings: readonly Finding[]): string[] {
+export function acceptanceSuggestionLines(findings: readonly Finding[]): string[] {
   const ids = new Set(
     findings.filter(({ severity, about }) => severity === 'warning' && !about.hidesFile).map(findingId),
   );

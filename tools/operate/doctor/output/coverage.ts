@@ -1,12 +1,12 @@
 import path from 'node:path';
 import type { ConfFile } from '../../../model/deployment/conf-file.ts';
 import type { Role } from '../../../model/deployment/role.ts';
-import { oneLine } from '../../../base/text/one-line.ts';
+import { toPrintableLine } from '../../../base/text/one-line.ts';
 import type { Workload } from '../../../model/deployment/platforms/workload.ts';
 import { type Deployment, inControllerMode, hasEmbeddedController } from '../../../model/deployment/deployment.ts';
-import { folderHostsLines } from '../../../model/deployment/read/folder-hosts.ts';
+import { describeFolderHosts } from '../../../model/deployment/read/folder-hosts.ts';
 
-/** Further clusters are only counted. */
+/** The maximum number of clusters that are listed by name. The rest are only counted. */
 const clustersShown = 8;
 
 const nouns: Readonly<Record<Role, readonly [one: string, several: string]>> = {
@@ -17,7 +17,7 @@ const nouns: Readonly<Record<Role, readonly [one: string, several: string]>> = {
 };
 
 /** Says what was checked, assumed and not checked, because an absence of findings does not prove a cluster safe. */
-export function coverageOf(clusters: readonly Deployment[]): { checked: string[]; notChecked: string[] } {
+export function describeCoverage(clusters: readonly Deployment[]): { checked: string[]; notChecked: string[] } {
   if (clusters.length === 0) return { checked: ['Checked: only the fixed text of templates.'], notChecked: [] };
   const files = clusters.flatMap((cluster) => cluster.files);
   const containers = clusters.flatMap((cluster) => cluster.workloads);
@@ -25,16 +25,20 @@ export function coverageOf(clusters: readonly Deployment[]): { checked: string[]
   const isLive = clusters.some(({ running }) => running !== null);
   const lacks = isLive ? ['stores, accounts and certificates'] : missing(files, containers);
   return {
-    checked: [...apart(clusters), assumed(files, containers, isLive), ...folderHostsLines(files)].map(oneLine),
+    checked: [
+      ...clusterListLines(clusters),
+      checkedServersLine(files, containers, isLive),
+      ...describeFolderHosts(files),
+    ].map(toPrintableLine),
     notChecked: [...lacks, ...unknownIssues(files)],
   };
 }
 
 /**
- * Known issues are reported only for a release that is known, so the same files can have more findings with
- * `--version`.
+ * Returns a line saying that known issues were not checked, if some file's release is unknown. Known issues are
+ * reported only for a known release, so the same files may have more findings with `--version`.
  */
-export function uncheckedIssues(files: readonly ConfFile[]): string[] {
+export function uncheckedIssuesLines(files: readonly ConfFile[]): string[] {
   return unknownIssues(files).map((clause) => `Not checked: ${clause}.`);
 }
 
@@ -45,7 +49,7 @@ function unknownIssues(files: readonly ConfFile[]): string[] {
   return [`known issues of the release${scope}. Some lose messages; name your release with --version`];
 }
 
-function apart(clusters: readonly Deployment[]): string[] {
+function clusterListLines(clusters: readonly Deployment[]): string[] {
   if (clusters.length < 2) return [];
   const shown = clusters.slice(0, clustersShown).map(({ files }) => {
     const [first] = files;
@@ -59,7 +63,7 @@ function apart(clusters: readonly Deployment[]): string[] {
   return [`Clusters: ${shown.join(', ')}${more}.`];
 }
 
-function assumed(files: readonly ConfFile[], containers: readonly Workload[], isLive: boolean): string {
+function checkedServersLine(files: readonly ConfFile[], containers: readonly Workload[], isLive: boolean): string {
   if (files.length === 0)
     return `Checked: the definitions of ${containers.length} containers, whose settings are not known.`;
   const byVersion = Map.groupBy(files, ({ version }) => version);

@@ -1,24 +1,27 @@
-import { wrap } from '../../../base/text/wrap.ts';
+import { wrapWithIndent } from '../../../base/text/wrap.ts';
 import { titleWithEvidence } from '../../../model/known-issues/evidence.ts';
 import { type KnownIssue, workaroundText } from '../../../model/known-issues/known-issue.ts';
 import type { Advice } from '../releases/advice.ts';
-import { bySeverity, classOf } from '../releases/severity.ts';
-import type { ReleaseHits } from '../releases/release-hits.ts';
+import { issuesBySeverity, issueClassOf } from '../releases/severity.ts';
+import type { ReleaseIssues } from '../releases/release-hits.ts';
 
-/** What `releases --all` adds: the issues of the running release and of the target, the gravest first. */
+/**
+ * Renders the extra output of `releases --all`: the known issues of the running release and of the target release, the
+ * most severe first.
+ */
 export function renderIssues({ target }: Advice, columns: number): string {
   return issueLists(target)
-    .map((line) => wrap(line, columns, '  '))
+    .map((line) => wrapWithIndent(line, columns, '  '))
     .join('\n');
 }
 
-function issueLists(target: ReleaseHits): string[] {
-  const issues = bySeverity(target);
-  const before = bySeverity(target.current);
-  const isUnseen = (issue: KnownIssue) => classOf(issue) === 'unseen';
+function issueLists(target: ReleaseIssues): string[] {
+  const issues = issuesBySeverity(target);
+  const before = issuesBySeverity(target.current);
+  const isUnseen = (issue: KnownIssue) => issueClassOf(issue) === 'unseen';
   const withWorkaround = (issue: KnownIssue) => {
     const isNew = !before.includes(issue);
-    const severity = isUnseen(issue) ? null : `[${classOf(issue)}]`;
+    const severity = isUnseen(issue) ? null : `[${issueClassOf(issue)}]`;
     return [isNew ? '(new)' : null, severity, titleWithEvidence(issue), workaroundText(issue)]
       .filter(Boolean)
       .join(' ');

@@ -1,13 +1,13 @@
-import { printable } from '../../../base/text/printable.ts';
+import { escapeUnprintable } from '../../../base/text/printable.ts';
 import { originsOf } from '../../../model/deployment/assumptions.ts';
 import type { ConfFile, FactOrigin } from '../../../model/deployment/conf-file.ts';
-import { type Finding, hasOwnRemedy, placesOf, remedyOf } from '../diagnose.ts';
-import { liveOffer, notCheckedText } from './not-checked.ts';
+import { type Finding, hasOwnRemedy, findingLocations, remedyOf } from '../diagnose.ts';
+import { liveSuggestionIfNeeded, notCheckedText } from './not-checked.ts';
 import { isServerAddress } from '../place-text.ts';
 import type { DeploymentReading } from '../../../model/deployment/read/read-deployment.ts';
-import { basisOf, type References } from '../references.ts';
+import { justificationOf, type ReferenceResolver } from '../references.ts';
 import { inReportOrder } from './report-order.ts';
-import { adviceOn } from '../releases/advice.ts';
+import { adviceForNamedReleases } from '../releases/advice.ts';
 import { adviceText } from '../releases/advice-text.ts';
 import { severities } from '../rule.ts';
 import type { AcceptedFinding } from '../accepted.ts';
@@ -15,7 +15,7 @@ import type { AcceptedFinding } from '../accepted.ts';
 export function renderJson(
   { clusters, leftOut, sources = [], ignored = [] }: Omit<DeploymentReading, 'deployment'>,
   found: readonly Finding[],
-  references: References,
+  references: ReferenceResolver,
   accepted: readonly AcceptedFinding[] = [],
 ): string {
   const findings = inReportOrder(found);
@@ -40,16 +40,16 @@ export function renderJson(
     passedOver: leftOut.map(({ path }) => path),
     leftOut,
     ignored,
-    advice: liveOffer({ clusters, leftOut }) ?? undefined,
+    advice: liveSuggestionIfNeeded({ clusters, leftOut }) ?? undefined,
     releaseAdvice: clusters.flatMap((cluster, i) => {
-      const advice = adviceOn(cluster);
+      const advice = adviceForNamedReleases(cluster);
       return advice === null
         ? []
         : { cluster: i + 1, from: advice.from, take: advice.target.version, text: adviceText(advice) };
     }),
     findings: findings.map((finding) => {
       const { rule, caseName, severity, file, line, text, about, follows } = finding;
-      const { requirement, text: reason, url } = basisOf(about, references);
+      const { requirement, text: reason, url } = justificationOf(about, references);
       return {
         rule: rule.id,
         name: rule.name,
@@ -57,7 +57,7 @@ export function renderJson(
         severity,
         file,
         line,
-        places: placesOf(finding),
+        places: findingLocations(finding),
         text,
         assumption: finding.assumption ?? undefined,
         consequence: about.consequence,
@@ -76,7 +76,7 @@ export function renderJson(
       rule: finding.rule.id,
       case: finding.caseName,
       severity: finding.severity,
-      places: placesOf(finding),
+      places: findingLocations(finding),
       text: finding.text,
       reason,
     })),
@@ -103,7 +103,7 @@ export function renderGithub(findings: readonly Finding[], leftOut: DeploymentRe
     .flatMap((finding) => {
       const { rule, severity, text, about } = finding;
       const basis = about.requirement === undefined ? '' : ` [${about.requirement}]`;
-      return placesOf(finding).map(({ path, line }) => {
+      return findingLocations(finding).map(({ path, line }) => {
         const at = isServerAddress(path) ? '' : `file=${property(path)},line=${line},`;
         const place = `${at}title=${property(`${rule.id} ${rule.title}`)}`;
         const where = isServerAddress(path) ? `${path}: ` : '';
@@ -115,7 +115,7 @@ export function renderGithub(findings: readonly Finding[], leftOut: DeploymentRe
 }
 
 function data(text: string): string {
-  return printable(text.replaceAll('%', '%25').replaceAll('\r', '%0D').replaceAll('\n', '%0A'));
+  return escapeUnprintable(text.replaceAll('%', '%25').replaceAll('\r', '%0D').replaceAll('\n', '%0A'));
 }
 
 function property(text: string): string {

@@ -1,26 +1,26 @@
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Location, Log, ReportingDescriptor, Result } from 'sarif';
-import { type Finding, placesOf, remedyOf } from '../diagnose.ts';
+import { type Finding, findingLocations, remedyOf } from '../diagnose.ts';
 import { notCheckedText } from './not-checked.ts';
 import { isServerAddress } from '../place-text.ts';
-import { basisOf, proofText, type References } from '../references.ts';
+import { justificationOf, proofScenarioText, type ReferenceResolver } from '../references.ts';
 import { inReportOrder } from './report-order.ts';
 import { rules } from '../rules/index.ts';
-import type { LeftOut, FileLocation } from '../../../model/deployment/platforms/workload.ts';
+import type { UncheckedInput, FileLocation } from '../../../model/deployment/platforms/workload.ts';
 
 const schema = 'https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json';
 
 /** Renders findings as a SARIF 2.1.0 log. Each case of a rule becomes a SARIF rule, such as `D4/commas`. */
 export function renderSarif(
   findings: readonly Finding[],
-  references: References,
-  leftOut: readonly LeftOut[] = [],
+  references: ReferenceResolver,
+  leftOut: readonly UncheckedInput[] = [],
 ): string {
   const descriptors = rules.flatMap((rule) =>
     Object.entries(rule.cases).map(([name, about]): ReportingDescriptor => {
-      const basis = basisOf(about, references);
-      const help = `${about.remedy} ${basis.text} Proof: ${proofText(about, references)}`;
+      const basis = justificationOf(about, references);
+      const help = `${about.remedy} ${basis.text} Proof: ${proofScenarioText(about, references)}`;
       return {
         id: `${rule.id}/${name}`,
         name: pascal(`${rule.name}-${name}`),
@@ -57,7 +57,7 @@ export function renderSarif(
             ruleIndex: places.get(ruleId)!,
             level: finding.severity,
             message: { text: `${finding.text}. ${finding.about.consequence} ${remedyOf(finding)}` },
-            locations: placesOf(finding).map(locationOf),
+            locations: findingLocations(finding).map(locationOf),
           };
         }),
       },
@@ -67,8 +67,8 @@ export function renderSarif(
 }
 
 /**
- * GitHub's code scanning requires a physical location without a scheme other than `file`, so a server gets a relative
- * path.
+ * Returns the SARIF location of a finding. GitHub's code scanning requires a physical location with no scheme other
+ * than `file`, so a server's address is turned into a relative path.
  */
 function locationOf({ path: file, line }: FileLocation): Location {
   if (!isServerAddress(file))

@@ -1,39 +1,48 @@
 import { dirname } from 'node:path';
 import { styleText } from 'node:util';
 import { listText } from '../../../base/text/list.ts';
-import { wrap } from '../../../base/text/wrap.ts';
-import { commonFolder, releasesCommand, unsavedFolder } from '../releases/compared-releases.ts';
-import { coverageOf } from './coverage.ts';
+import { wrapWithIndent } from '../../../base/text/wrap.ts';
+import { commonFolder, releasesCommand, suggestedSaveFolder } from '../releases/compared-releases.ts';
+import { describeCoverage } from './coverage.ts';
 import type { Deployment } from '../../../model/deployment/deployment.ts';
-import { type Finding, placesOf } from '../diagnose.ts';
-import { issueCount } from '../releases/known-issues.ts';
-import { abridged, ignoredLines, incompleteText, liveOffer, notCheckedLines } from './not-checked.ts';
+import { type Finding, findingLocations } from '../diagnose.ts';
+import { knownIssueCountSummary } from '../releases/known-issues.ts';
+import {
+  abridgedList,
+  ignoredLines,
+  incompleteCheckText,
+  liveSuggestionIfNeeded,
+  notCheckedLines,
+} from './not-checked.ts';
 import { settingsIgnoredByOwnServer } from '../releases/own-server.ts';
-import { isServerAddress, placeText } from '../place-text.ts';
+import { isServerAddress, locationText } from '../place-text.ts';
 import type { DeploymentReading } from '../../../model/deployment/read/read-deployment.ts';
-import { basisOf, basisText, type References } from '../references.ts';
+import { justificationOf, justificationText, type ReferenceResolver } from '../references.ts';
 import { type Severity, severities } from '../rule.ts';
-import { oneLine } from '../../../base/text/one-line.ts';
+import { toPrintableLine } from '../../../base/text/one-line.ts';
 import { proceduresText } from '../../../model/procedures/instructions.ts';
 import type { AcceptedFinding } from '../accepted.ts';
 import { inReportOrder } from './report-order.ts';
-import { adviceOn } from '../releases/advice.ts';
+import { adviceForNamedReleases } from '../releases/advice.ts';
 import { adviceText } from '../releases/advice-text.ts';
-import { acceptedText } from './acceptance.ts';
+import { acceptedFindingText } from './acceptance.ts';
 import { type NextStep, resultText } from '../../../base/text/result.ts';
-import { clusterOffer } from '../../../base/text/cluster-offer.ts';
+import { clusterTestSuggestion } from '../../../base/text/cluster-offer.ts';
 
 const colours = { error: 'red', warning: 'yellow', note: 'cyan' } as const;
-/** Further locations, and further notes below a finding, are only counted. */
+/**
+ * The maximum number of extra locations (`placesShown`) and of notes (`notesShown`) that are listed below a finding.
+ * The rest are only counted.
+ */
 const placesShown = 5;
 const notesShown = 8;
-/** Further warnings and notes get one paragraph each. */
+/** The number of root causes that are shown in full. After these, warnings and notes get only one paragraph each. */
 const detailedMax = 3;
 
 export interface TextStyle {
   readonly colour: boolean;
   readonly columns: number;
-  /** Explain every finding, with its source and the scenario that shows it. */
+  /** If true, every finding is explained in full, with its source and the scenario that demonstrates it. */
   readonly isVerbose?: boolean;
 }
 
@@ -43,7 +52,7 @@ export interface TextStyle {
 export function renderText(
   { clusters, leftOut, ignored = [], templates = [] }: Omit<DeploymentReading, 'deployment'>,
   findings: readonly Finding[],
-  references: References,
+  references: ReferenceResolver,
   style: TextStyle,
   accepted: readonly AcceptedFinding[] = [],
 ): string {
@@ -51,7 +60,8 @@ export function renderText(
   const byCause = Map.groupBy(inReportOrder(findings), ({ follows }) => follows);
   const roots = byCause.get(null) ?? [];
   const { isVerbose = false } = style;
-  // The summary of a release's issues has the comparison of releases.
+  // Choose the findings to show in full. The summary of a release's issues is always among them, because it contains
+  // the comparison of releases.
   const detailed = roots.filter(
     (root, i) => isVerbose || i < detailedMax || root.severity === 'error' || root.caseName === 'release',
   );
@@ -65,24 +75,25 @@ export function renderText(
           .join('\n');
   });
   const procedures = detailed.flatMap((finding) => finding.procedures);
-  // Not findings: these settings are valid, but a rehearsal on Switchlab's own server does not test them.
+  // List the settings that Switchlab's own server ignores. They are valid and so are not findings, but a rehearsal on
+  // that server does not test them.
   const lacks = settingsIgnoredByOwnServer(clusters.flatMap(({ files, running }) => (running === null ? files : [])));
   const notRehearsed = lacks.map((setting) => {
-    return wrap(`Switchlab's own server ignores ${oneLine(setting)}.`, style.columns, '  ');
+    return wrapWithIndent(`Switchlab's own server ignores ${toPrintableLine(setting)}.`, style.columns, '  ');
   });
   const known = findings.some(({ caseName }) => caseName === 'release')
     ? []
     : clusters.flatMap((cluster) => issuesOf(cluster, style.columns));
-  const { checked, notChecked } = coverageOf(clusters);
+  const { checked, notChecked } = describeCoverage(clusters);
   const result = {
     details: [
       blocks.join('\n').replaceAll('\n\n\n', '\n\n').trim(),
       ...proceduresText(procedures, style.columns),
-      [...accepted.map(acceptedText), ...notCheckedLines(leftOut), ...ignoredLines(ignored)].join('\n'),
+      [...accepted.map(acceptedFindingText), ...notCheckedLines(leftOut), ...ignoredLines(ignored)].join('\n'),
       [...known, ...notRehearsed].join('\n'),
     ],
     verdict: lossText(findings) + summary({ clusters, leftOut, templates }, findings, accepted.length),
-    evidence: checked.concat(liveOffer({ clusters, leftOut }) ?? []),
+    evidence: checked.concat(liveSuggestionIfNeeded({ clusters, leftOut }) ?? []),
     notTested: notChecked,
     next: nextStep(roots, clusters, isVerbose),
   };
@@ -90,42 +101,48 @@ export function renderText(
 }
 
 function nextStep(roots: readonly Finding[], [cluster]: readonly Deployment[], isVerbose: boolean): NextStep {
-  // An edit of the files does not remove a bug of the release.
+  // Suggest fixing the first error or warning. Skip warnings about a bug of the release, which editing the files cannot
+  // remove.
   const first = roots.find(
     ({ severity, about }) => severity === 'error' || (severity === 'warning' && about.harm !== 'release'),
   );
   if (first !== undefined) {
     const more = isVerbose ? '' : ' --verbose explains every finding.';
-    return [`Fix ${first.rule.id} at ${placeText(placesOf(first)[0]!)} first, and run the doctor again.${more}`];
+    return [
+      `Fix ${first.rule.id} at ${locationText(findingLocations(first)[0]!)} first, and run the doctor again.${more}`,
+    ];
   }
   const files = cluster?.files ?? [];
   const [folder = 'conf/', other] = new Set(files.map(({ path }) => dirname(path)));
   const release = files.find(({ facts }) => facts.versionGiven)?.version ?? null;
-  if (!cluster?.running) return clusterOffer(other === undefined ? folder : commonFolder(files), release);
-  const [text, ...command] = clusterOffer(unsavedFolder, release);
-  return [`Write the settings with --save ${unsavedFolder}. ${text}`, ...command];
+  if (!cluster?.running) return clusterTestSuggestion(other === undefined ? folder : commonFolder(files), release);
+  const [text, ...command] = clusterTestSuggestion(suggestedSaveFolder, release);
+  return [`Write the settings with --save ${suggestedSaveFolder}. ${text}`, ...command];
 }
 
 /** A finding in one paragraph, with its fix but without its effect. */
 function briefFinding(finding: Finding, style: TextStyle): string {
   const { severity, rule, text, follows, about } = finding;
   const fix = follows === null ? ` ${about.remedy}` : '';
-  const places = abridged([...new Set(placesOf(finding).map(placeText))], 1);
-  return `${paint(style, colours[severity], severity.padEnd(8))} ${wrap(`${rule.id}: ${text} (${places}).${fix}`, style.columns - indent.length, indent)}`;
+  const places = abridgedList([...new Set(findingLocations(finding).map(locationText))], 1);
+  return `${paint(style, colours[severity], severity.padEnd(8))} ${wrapWithIndent(`${rule.id}: ${text} (${places}).${fix}`, style.columns - indent.length, indent)}`;
 }
 
-/** The comparison of releases and a count of the known issues, which are not findings about the files. */
+/**
+ * Returns lines that compare the releases and count the known issues. These are shown separately, because they are not
+ * findings about the files.
+ */
 function issuesOf(cluster: Deployment, columns: number): string[] {
-  const count = issueCount(cluster);
+  const count = knownIssueCountSummary(cluster);
   if (count === null) return [];
-  const advice = adviceOn(cluster);
+  const advice = adviceForNamedReleases(cluster);
   const command = releasesCommand(cluster, advice?.hasOlderServers ? advice.from : count.version);
   const first = cluster.files.some(({ path }) => isServerAddress(path))
-    ? `--save ${unsavedFolder} writes the files, and `
+    ? `--save ${suggestedSaveFolder} writes the files, and `
     : '';
   return [
-    ...(advice === null ? [] : [wrap(adviceText(advice), columns, '  ')]),
-    oneLine(`${count.text}: ${first}${command} --all lists them.`),
+    ...(advice === null ? [] : [wrapWithIndent(adviceText(advice), columns, '  ')]),
+    toPrintableLine(`${count.text}: ${first}${command} --all lists them.`),
   ];
 }
 
@@ -138,18 +155,18 @@ function renderFinding(
   finding: Finding,
   consequences: readonly Finding[],
   explained: Set<string>,
-  references: References,
+  references: ReferenceResolver,
   style: TextStyle,
 ): string[] {
   const { rule, caseName, severity, text, about } = finding;
   const label = (severity: Severity) => paint(style, colours[severity], severity.padEnd(8));
-  const [first, ...others] = new Set(placesOf(finding).map(placeText));
+  const [first, ...others] = new Set(findingLocations(finding).map(locationText));
   const row = (name: string, value: string) =>
-    `${indent}${paint(style, 'dim', name.padEnd(6))} ${wrap(value, style.columns - 16, ' '.repeat(16))}`;
+    `${indent}${paint(style, 'dim', name.padEnd(6))} ${wrapWithIndent(value, style.columns - 16, ' '.repeat(16))}`;
   const head = [
     `${label(severity)} ${paint(style, 'bold', first!)}`,
-    `${indent}${wrap(`${rule.id}: ${text}`, style.columns - indent.length, indent)}`,
-    ...(others.length === 0 ? [] : [row('also', abridged(others, placesShown))]),
+    `${indent}${wrapWithIndent(`${rule.id}: ${text}`, style.columns - indent.length, indent)}`,
+    ...(others.length === 0 ? [] : [row('also', abridgedList(others, placesShown))]),
   ];
   const hidden = consequences
     .filter((consequence) => consequence.severity === 'note')
@@ -157,20 +174,20 @@ function renderFinding(
   const below = consequences
     .filter((consequence) => !hidden.includes(consequence))
     .map(({ rule: { id }, severity: level, text: wording, file, line }) => {
-      const where = file === finding.file && line === finding.line ? '' : ` at ${placeText({ path: file, line })}`;
+      const where = file === finding.file && line === finding.line ? '' : ` at ${locationText({ path: file, line })}`;
       const sentence = `${about.summarizes === true ? 'This includes' : 'The same fix resolves'} finding ${id}${where}: ${wording}.`;
-      return `${label(level)} ${wrap(sentence, style.columns - indent.length, indent)}`;
+      return `${label(level)} ${wrapWithIndent(sentence, style.columns - indent.length, indent)}`;
     });
   if (hidden.length > 0) below.push(`${label('note')} and ${hidden.length} more: --verbose lists them`);
   const kind = `${rule.id}/${caseName}: ${about.consequence} ${about.remedy}`;
   if (explained.has(kind)) return [...head, ...below];
   explained.add(kind);
-  const basis = basisOf(about, references);
+  const basis = justificationOf(about, references);
   return [
     ...head,
     row('effect', about.consequence),
     row('fix', about.remedy),
-    ...(style.isVerbose ? [row(basis.text === '' ? 'see' : 'why', basisText(basis))] : []),
+    ...(style.isVerbose ? [row(basis.text === '' ? 'see' : 'why', justificationText(basis))] : []),
     ...(!style.isVerbose || typeof about.proof === 'string'
       ? []
       : [row('demo', demoText(references.scenario(about.proof)))]),
@@ -178,7 +195,7 @@ function renderFinding(
   ];
 }
 
-/** Opens the verdict if an error or a warning is about data loss. */
+/** Returns the first sentence of the verdict if an error or a warning is about data loss; otherwise an empty string. */
 function lossText(findings: readonly Finding[]): string {
   const losing = inReportOrder(findings).filter(
     ({ severity, about }) => severity !== 'note' && (about.losesData ?? about.harm === 'data'),
@@ -201,7 +218,7 @@ function summary(
   );
   const [count, noun] = servers.length > 0 ? [servers.length, 'server'] : [files.size, 'file'];
   const judged = `${count} ${noun}${count === 1 ? '' : 's'}${apart}`;
-  const incomplete = skipped === 0 ? '' : ` ${incompleteText(skipped)}`;
+  const incomplete = skipped === 0 ? '' : ` ${incompleteCheckText(skipped)}`;
   if (findings.length + accepted === 0)
     return `${judged}: ${skipped === 0 ? 'no problems found' : 'no findings'}.${incomplete}`;
   const counts = severities.map((severity) => countOf(findings, severity)).filter((text) => text !== null);

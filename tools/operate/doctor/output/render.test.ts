@@ -5,14 +5,14 @@ import type { Log } from 'sarif';
 import { broker, controller, file } from '../testing/cluster.fixture.ts';
 import { Deployment } from '../../../model/deployment/deployment.ts';
 import { diagnose } from '../diagnose.ts';
-import type { References } from '../references.ts';
+import type { ReferenceResolver } from '../references.ts';
 import { renderGithub, renderJson } from './render-machine.ts';
 import { renderSarif } from './render-sarif.ts';
 import { renderText } from './render-text.ts';
 import { severities } from '../rule.ts';
 import { addressOf, stoppedServerFields, healthySnapshot, replica } from '../../../model/cluster/snapshot.fixture.ts';
 
-const references: References = {
+const references: ReferenceResolver = {
   requirement: (id) => ({ id, text: 'what it says', page: 'deploy', url: 'https://example.com/deploy' }),
   title: ({ scenario }) => scenario,
   scenario: ({ scenario }) => `features/x.feature:7 ${scenario}`.slice(0, 20),

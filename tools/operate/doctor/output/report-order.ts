@@ -2,8 +2,9 @@ import type { Finding } from '../diagnose.ts';
 import { severities } from '../rule.ts';
 
 /**
- * The findings as every format lists them: root causes by severity, each followed by its consequences. The remedy of a
- * summary does not resolve its details, so one that is more severe becomes a root.
+ * Sorts findings as every output format lists them: root causes by severity, each followed by its consequences. A
+ * finding that is more severe than the summary that it follows is listed as a root cause, because the summary's remedy
+ * does not resolve it.
  */
 export function inReportOrder(findings: readonly Finding[]): Finding[] {
   const byCause = Map.groupBy(findings.map(detached), ({ follows }) => follows);

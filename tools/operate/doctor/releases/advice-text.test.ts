@@ -13,8 +13,8 @@ import { diagnose } from '../diagnose.ts';
 import { broker, type Facts, file, fixedBroker, type Keys, store } from '../testing/cluster.fixture.ts';
 import { comparisonOf, releaseAdvice, screenOf } from './advice.fixture.ts';
 import { adviceFor } from './advice.ts';
-import { changesOf } from './hazard-changes.ts';
-import { showsUsage } from './shown-usages.ts';
+import { hazardChangesFromCurrent } from './hazard-changes.ts';
+import { usageDetectors } from './shown-usages.ts';
 
 const pair = (facts: Facts) => [0, 1].map((i) => broker(i, { allAckInSyncStateSet: true }, facts));
 const withProxy = (facts: Facts, keys: Keys = {}) =>
@@ -69,7 +69,7 @@ test('an embedded Proxy or a store shows typed topics, and a Proxy that checks n
     new Deployment(pair({ version, store: store({ hasTopicAttributes: true }) })),
     withProxy({ version }, { enableTopicMessageTypeCheck: false }),
   ];
-  assert.deepEqual(clusters.map(showsUsage['typed-topics']), [true, true, false]);
+  assert.deepEqual(clusters.map(usageDetectors['typed-topics']), [true, true, false]);
 });
 
 test('a store has typed topics only if its table lists an attribute', async () => {
@@ -100,7 +100,7 @@ test('the issues of controller mode count as added for a cluster that enters it'
   const version = '5.1.4';
   const present = new Deployment([0, 1].map((i) => fixedBroker(i, {}, { version })));
   const { target } = adviceFor(present, version, 'controller-mode')!;
-  assert.ok(changesOf(target).added.some(({ id }) => id === 'truncated-messages-come-back'));
+  assert.ok(hazardChangesFromCurrent(target).added.some(({ id }) => id === 'truncated-messages-come-back'));
 });
 
 test('a finding that names a fixed release names the grave hazard that this release adds', () => {

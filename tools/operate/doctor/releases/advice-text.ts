@@ -1,94 +1,101 @@
-// The sentences in which every command states an `Advice`.
+// Builds the sentences with which every command presents an `Advice`.
 import { satisfies } from 'semver';
 import { t, translated, translatedCount } from '../../../base/text/language.ts';
 import type { Deployment } from '../../../model/deployment/deployment.ts';
 import { titleWithEvidence } from '../../../model/known-issues/evidence.ts';
 import type { KnownIssue } from '../../../model/known-issues/known-issue.ts';
 import { usageWarning } from '../../../model/known-issues/usages.ts';
-import { type Advice, adviceOn } from './advice.ts';
+import { type Advice, adviceForNamedReleases } from './advice.ts';
 import { releasesCommand } from './compared-releases.ts';
-import { changesOf } from './hazard-changes.ts';
-import { openAccessOf } from './hazards.ts';
-import { hitsWithSlaves } from './known-issues.ts';
-import { graveIssues, isFixedHole, isTested, needsNoCoincidence } from './severity.ts';
-import type { Migration, ReleaseHits } from './release-hits.ts';
+import { hazardChangesFromCurrent } from './hazard-changes.ts';
+import { openAccessIssueOf } from './hazards.ts';
+import { issuesIfSlavesExist } from './known-issues.ts';
+import { graveIssues, isFixedSecurityHole, hasPublishedResults, harmsWithoutCoincidence } from './severity.ts';
+import type { RequiredMigration, ReleaseIssues } from './release-hits.ts';
 import type { PlanGap } from './plan-gaps.ts';
 import { unprovedKeysOf } from './proved-settings.ts';
 import { advisedSettingsOf } from './upgraded-files.ts';
 
 /**
- * The hazards that the target adds, removes and keeps, what to change, and the limits of the comparison.
+ * Returns the full text of the advice: the hazards that the target release adds, removes and keeps, what to change, and
+ * the limits of the comparison.
  * @param described the issues that the same output describes elsewhere
  */
 export function adviceText(advice: Advice, described: readonly KnownIssue[] = []): string {
   return [
     hazardsText(advice, described),
     ...limitTexts(advice),
-    ...dataTexts(advice),
-    ...changeTexts(advice.target),
+    ...dataKeyWarnings(advice),
+    ...requiredChangeSentences(advice.target),
     ...cautionTexts(advice),
-  ].reduce(followedBy);
+  ].reduce(joinSentences);
 }
 
-/** `adviceText` with the command that explains it; null if the running release is unknown. */
+/**
+ * Returns `adviceText`, followed by the `releases` command that gives the details; null if the running release is
+ * unknown.
+ */
 export function adviceWithCommand(deployment: Deployment, described: readonly KnownIssue[] = []): string | null {
-  const advice = adviceOn(deployment);
+  const advice = adviceForNamedReleases(deployment);
   if (advice === null) return null;
   const otherMode =
     advice.controllerMode === 'unused' ? ' Controller mode has other hazards: add --goal controller-mode.' : '';
   return `${adviceText(advice, described)} ${releasesCommand(deployment, advice.from)} compares the releases.${otherMode}`;
 }
 
-/** The hazards that the target adds, removes and keeps, the gravest of each by name. */
+/** Describes the hazards that the target release adds, removes and keeps, naming the most severe of each group. */
 export function hazardsText(advice: Advice, described: readonly KnownIssue[] = []): string {
   const { target } = advice;
-  const { added, removed, kept } = changesOf(target);
+  const { added, removed, kept } = hazardChangesFromCurrent(target);
   const remaining = keptTexts(target, kept, described);
-  if (!isChange(advice)) return [nothingLaterText(advice), ...remaining].reduce(followedBy);
+  if (!changesReleaseOrMode(advice)) return [nothingLaterText(advice), ...remaining].reduce(joinSentences);
   return [
     t`Compared with ${advice.from}, ${targetText(advice)} adds ${countText(added)}.`,
     ...gravestTexts(added),
     t`It removes ${countText(removed)}.`,
-    ...gravestRemovedOf(target).map((issue) => t`Among them: ${issueClause(issue)}`),
+    ...removedIssuesToMention(target).map((issue) => t`Among them: ${issueClause(issue)}`),
     ...remaining,
-  ].reduce(followedBy);
+  ].reduce(joinSentences);
 }
 
-/** The counts of `hazardsText`, for an output that lists the issues itself. */
-export function answerText(advice: Advice): string {
-  const { added, removed } = changesOf(advice.target);
-  const counts = isChange(advice)
+/** Like `hazardsText`, but gives only the counts. It is for output that lists the issues separately. */
+export function hazardCountsText(advice: Advice): string {
+  const { added, removed } = hazardChangesFromCurrent(advice.target);
+  const counts = changesReleaseOrMode(advice)
     ? t`Compared with ${advice.from}, ${targetText(advice)} adds ${countText(added)} and removes ${countText(removed)}.`
     : nothingLaterText(advice);
-  return [counts, ...limitTexts(advice)].reduce(followedBy);
+  return [counts, ...limitTexts(advice)].reduce(joinSentences);
 }
 
-/** Whether the target has another release or mode than the brokers have now. */
-export const isChange = ({ target, from, controllerMode }: Advice): boolean =>
+/** Whether the target has a different release or mode than the brokers have now. */
+export const changesReleaseOrMode = ({ target, from, controllerMode }: Advice): boolean =>
   target.version !== from || controllerMode === 'entered';
 
-/** Missing controllers take only an option of `rehearse`. */
+/**
+ * Whether `rehearse` can rehearse the advised upgrade. Missing controllers are no obstacle, because an option of
+ * `rehearse` supplies them.
+ */
 export const canRehearse = (advice: Advice): boolean =>
-  (isChange(advice) || advice.hasOlderServers) &&
+  (changesReleaseOrMode(advice) || advice.hasOlderServers) &&
   advice.planGaps.every((gap) => gap === 'controllers' || gap === 'controller files');
 
-/** The issues of a list that are named: all that need no coincidence, or else the first. */
-export function gravestOf(issues: readonly KnownIssue[]): KnownIssue[] {
-  return issues.filter((issue, i) => i === 0 || needsNoCoincidence(issue));
+/** Selects the issues to mention by name from a sorted list: the first, and all others that need no rare timing. */
+export function issuesToMention(issues: readonly KnownIssue[]): KnownIssue[] {
+  return issues.filter((issue, i) => i === 0 || harmsWithoutCoincidence(issue));
 }
 
 /**
- * The removed issue that is named. If a release still has an issue, only a setting or the mode removes it, which is no
- * fix.
+ * Selects the removed issue to mention by name. It prefers an issue that the target release fixes over one that is only
+ * avoided by a setting or the mode.
  */
-export function gravestRemovedOf(release: ReleaseHits): KnownIssue[] {
-  const { removed } = changesOf(release);
+export function removedIssuesToMention(release: ReleaseIssues): KnownIssue[] {
+  const { removed } = hazardChangesFromCurrent(release);
   const fixed = removed.filter(({ affected }) => !satisfies(release.version, affected));
   return (fixed.length > 0 ? fixed : removed).slice(0, 1);
 }
 
 function gravestTexts(issues: readonly KnownIssue[]): string[] {
-  return gravestOf(issues).map((issue, i) =>
+  return issuesToMention(issues).map((issue, i) =>
     i === 0 ? t`The gravest: ${issueClause(issue)}` : t`Also: ${issueClause(issue)}`,
   );
 }
@@ -103,18 +110,22 @@ function countText(issues: readonly KnownIssue[]): string {
   return `${translatedCount(issues.length, 'confirmed issue')}${losing === 0 ? '' : t` (${losing} with data loss)`}`;
 }
 
-/** The gravest issue that both releases have, and their security holes that a later release fixes. */
-function keptTexts(release: ReleaseHits, kept: readonly KnownIssue[], described: readonly KnownIssue[]): string[] {
+/**
+ * Describes the most severe issue that both releases have, and their common security holes that a later release fixes.
+ */
+function keptTexts(release: ReleaseIssues, kept: readonly KnownIssue[], described: readonly KnownIssue[]): string[] {
   const grave = graveIssues(release).filter((issue) => kept.includes(issue));
-  const holes = kept.filter((issue) => isFixedHole(issue) && issue !== grave[0]);
+  const holes = kept.filter((issue) => isFixedSecurityHole(issue) && issue !== grave[0]);
   return [
-    ...graveTexts(release.version, grave.slice(0, 1), described),
+    ...severeIssueSentences(release.version, grave.slice(0, 1), described),
     ...holes.map((issue) => t`${release.version} has a security issue: ${issueClause(issue)}`),
   ];
 }
 
-/** One sentence for each issue that needs at most one failure. */
-export function graveTexts(
+/**
+ * Returns one sentence for each of the given severe issues, which occur in normal operation or after a single failure.
+ */
+export function severeIssueSentences(
   version: string,
   issues: readonly KnownIssue[],
   described: readonly KnownIssue[] = [],
@@ -130,23 +141,26 @@ export function graveTexts(
     );
 }
 
-/** The counts mostly show how much each release was tested, so they must not read as a ranking. */
+/**
+ * Returns sentences about the limits of the comparison. The issue counts mostly reflect how much each release was
+ * tested, so they must not be read as a ranking.
+ */
 function limitTexts({ target: { version } }: Advice): string[] {
-  const untested = isTested(version) ? [] : [t`Switchlab has no published results for ${version}.`];
+  const untested = hasPublishedResults(version) ? [] : [t`Switchlab has no published results for ${version}.`];
   return [...untested, t`No release is known to be safe.`];
 }
 
-export function dataTexts({ dataKeys, target: { version }, from }: Advice): string[] {
+export function dataKeyWarnings({ dataKeys, target: { version }, from }: Advice): string[] {
   return dataKeys.map(
     (key) => t`First set ${key}, or the data may be lost: see doctor --from ${from} --version ${version}.`,
   );
 }
 
-export function changeTexts(release: ReleaseHits): string[] {
+export function requiredChangeSentences(release: ReleaseIssues): string[] {
   const { migrations, current } = release;
-  const texts: Record<Migration, string> = {
+  const texts: Record<RequiredMigration, string> = {
     accounts:
-      openAccessOf(current) === undefined
+      openAccessIssueOf(current) === undefined
         ? t`Move the accounts to users and rules in the upgrade, which disables aclEnable.`
         : t`Every client has access today, despite aclEnable: move the accounts now (docs/reference/rehearse.md).`,
     'synchronous-master': t`Set inSyncReplicas = 2 and totalReplicas, or a SYNC_MASTER stops waiting.`,
@@ -154,7 +168,7 @@ export function changeTexts(release: ReleaseHits): string[] {
   return [...migrations.map((name) => texts[name]), ...settingTexts(release)];
 }
 
-function settingTexts(release: ReleaseHits): string[] {
+function settingTexts(release: ReleaseIssues): string[] {
   const settings = advisedSettingsOf(release);
   const advised = Object.entries(settings).map(([key, value]) => `${key} = ${value}`);
   if (advised.length === 0) return [];
@@ -171,7 +185,7 @@ function settingTexts(release: ReleaseHits): string[] {
   ];
 }
 
-/** What the comparison does not cover, and what `rehearse` lacks for this upgrade. */
+/** Returns sentences that say what the comparison does not cover, and what `rehearse` would need for this upgrade. */
 export function cautionTexts(advice: Advice): string[] {
   return [
     ...(advice.hasBrokers ? [] : [t`This comparison does not cover brokers. Add their files.`]),
@@ -186,7 +200,7 @@ export const unknownReleaseText = (): string =>
 function loneMasterTexts({ loneMasters, from, target }: Advice): string[] {
   if (loneMasters.length === 0) return [];
   const warnings = [...new Set([target.version, from])].flatMap((version) =>
-    graveIssues({ hits: hitsWithSlaves(loneMasters, version) }).map(
+    graveIssues({ hits: issuesIfSlavesExist(loneMasters, version) }).map(
       (issue) => t`With a slave, ${version} has this issue: ${issueClause(issue)}`,
     ),
   );
@@ -207,20 +221,25 @@ function gapText(gap: PlanGap): string {
   return texts[gap];
 }
 
-/** The sentences that must follow the statement that `version` fixes an issue: the grave hazards that it adds. */
-export function cautionsAbout(version: string, { from, releases }: Advice): string[] {
+/**
+ * Returns warnings about the severe hazards that `version` adds. They must follow any statement that this version fixes
+ * an issue.
+ */
+export function addedHazardWarnings(version: string, { from, releases }: Advice): string[] {
   const release = releases.find((release) => release.version === version);
   if (release === undefined) return [];
   const conditional = release.hits.filter(({ isConditional }) => isConditional).map(({ issue }) => issue);
-  const added = changesOf(release).added.filter((issue) => needsNoCoincidence(issue) && !conditional.includes(issue));
+  const added = hazardChangesFromCurrent(release).added.filter(
+    (issue) => harmsWithoutCoincidence(issue) && !conditional.includes(issue),
+  );
   return [
     ...conditional.map((issue) => usageWarning(version, issue)),
     ...added.map((issue) => `Compared with ${from}, ${version} adds this issue: ${issueClause(issue)}`),
   ];
 }
 
-/** Chinese has no space between sentences. */
-export const followedBy = (text: string, sentence: string): string => t`${text} ${sentence}`;
+/** Joins two sentences. The separator is translated, because Chinese has no space between sentences. */
+export const joinSentences = (text: string, sentence: string): string => t`${text} ${sentence}`;
 
 /** The title of an issue, for use after a colon. */
 const issueClause = (issue: KnownIssue) =>

@@ -1,6 +1,6 @@
 import type { Deployment } from '../../../model/deployment/deployment.ts';
 import { renderReleases } from '../output/render-releases.ts';
-import { adviceText, answerText } from './advice-text.ts';
+import { adviceText, hazardCountsText } from './advice-text.ts';
 import { adviceFor } from './advice.ts';
 
 export const releaseAdvice = (cluster: Deployment, from: string) => adviceText(adviceFor(cluster, from)!);
@@ -8,7 +8,7 @@ export const releaseAdvice = (cluster: Deployment, from: string) => adviceText(a
 /** The verdict of `releases` and then its details, without line breaks in their sentences. */
 export function screenOf(cluster: Deployment, from: string): string {
   const advice = adviceFor(cluster, from)!;
-  return `${answerText(advice)}\n${renderReleases(advice, 10_000)}`;
+  return `${hazardCountsText(advice)}\n${renderReleases(advice, 10_000)}`;
 }
 
 export const comparisonOf = (cluster: Deployment, from: string, to: string) =>

@@ -12,7 +12,7 @@ import {
 } from '../testing/cluster.fixture.ts';
 import { adviceText, canRehearse } from './advice-text.ts';
 import { comparisonOf, releaseAdvice, screenOf } from './advice.fixture.ts';
-import { adviceOn } from './advice.ts';
+import { adviceForNamedReleases } from './advice.ts';
 
 const pair = (version: string, keys: Keys = {}) => [
   fixedBroker(0, { brokerRole: 'SYNC_MASTER', ...keys }, { version }),
@@ -21,13 +21,13 @@ const pair = (version: string, keys: Keys = {}) => [
 
 test('an older controller does not lead to a downgrade of the brokers', () => {
   const brokers = [0, 1].map((i) => broker(i, {}, { version: '5.5.1' }));
-  const advice = adviceOn(new Deployment([controller(0, {}, { version: '5.1.4' }), ...brokers]))!;
+  const advice = adviceForNamedReleases(new Deployment([controller(0, {}, { version: '5.1.4' }), ...brokers]))!;
   assert.match(adviceText(advice), /^Switchlab knows no release after 5\.5\.1\./);
   assert.ok(canRehearse(advice));
 });
 
 test('an older NameServer can be upgraded, and its brokers are not compared with its release', () => {
-  const advice = adviceOn(new Deployment([namesrv({}, { version: '4.9.4' }), ...pair('5.5.1')]))!;
+  const advice = adviceForNamedReleases(new Deployment([namesrv({}, { version: '4.9.4' }), ...pair('5.5.1')]))!;
   assert.match(adviceText(advice), /^Switchlab knows no release after 5\.5\.1\./);
   assert.ok(canRehearse(advice));
 });
@@ -53,8 +53,8 @@ test('files that are already edited for controller mode are told to wait, becaus
 
 test('brokers of an unknown release do not take that of the NameServer', () => {
   const known = namesrv({}, { version: '4.9.4' });
-  assert.equal(adviceOn(new Deployment([known, fixedBroker(0), fixedBroker(1)]))?.from, undefined);
-  assert.equal(adviceOn(new Deployment([known]))?.from, '4.9.4');
+  assert.equal(adviceForNamedReleases(new Deployment([known, fixedBroker(0), fixedBroker(1)]))?.from, undefined);
+  assert.equal(adviceForNamedReleases(new Deployment([known]))?.from, '4.9.4');
 });
 
 test('the advice for a lone master states that it assumes no slave, and the grave issue that one would bring', () => {
@@ -73,7 +73,7 @@ test('lasting harm in the upgrade itself is named, although it is not the graves
 });
 
 test('the advice names each key without which the new release would not find the data', () => {
-  const keysOf = (...files: ReturnType<typeof pair>) => adviceOn(new Deployment(files))!.dataKeys;
+  const keysOf = (...files: ReturnType<typeof pair>) => adviceForNamedReleases(new Deployment(files))!.dataKeys;
   const moved = { storePathRootDir: '/data/store', storePathCommitLog: '' };
   assert.match(releaseAdvice(new Deployment(pair('4.9.2', moved)), '4.9.2'), /First set storePathCommitLog/);
   assert.match(screenOf(new Deployment(pair('4.9.2', moved)), '4.9.2'), /^Change +First set storePathCommitLog/m);

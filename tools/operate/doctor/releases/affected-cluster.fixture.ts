@@ -1,6 +1,6 @@
 import type { ConfFile } from '../../../model/deployment/conf-file.ts';
 import { Deployment } from '../../../model/deployment/deployment.ts';
-import type { KnownIssue, Mode } from '../../../model/known-issues/known-issue.ts';
+import type { KnownIssue, ReplicationMode } from '../../../model/known-issues/known-issue.ts';
 import {
   broker,
   controller,
@@ -21,7 +21,7 @@ function keysFor({ hits }: KnownIssue): Keys {
 }
 
 /** The smallest cluster that meets the conditions of an issue. */
-export function clusterFor(issue: KnownIssue, mode: Mode, version: string): Deployment {
+export function clusterFor(issue: KnownIssue, mode: ReplicationMode, version: string): Deployment {
   const { role, hits } = issue;
   const issueKeys = keysFor(issue);
   const facts = { version };
@@ -29,7 +29,7 @@ export function clusterFor(issue: KnownIssue, mode: Mode, version: string): Depl
   const learner: Keys = hits.beside === 'learner' ? { asyncLearner: true } : {};
   const slaves = Array.from({ length: (hits.replicas ?? 2) - 1 }, (_, i) => i + 1);
   const waiting: Keys = hits.awaited === undefined ? {} : { brokerRole: 'SYNC_MASTER', inSyncReplicas: hits.awaited };
-  const brokers: Readonly<Record<Mode, () => ConfFile[]>> = {
+  const brokers: Readonly<Record<ReplicationMode, () => ConfFile[]>> = {
     controller: () => [broker(0, { ...ofBroker, ...learner }, facts), ...slaves.map((i) => broker(i, ofBroker, facts))],
     'fixed-roles': () => [
       fixedBroker(0, { ...waiting, ...ofBroker }, facts),

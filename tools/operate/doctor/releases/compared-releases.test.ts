@@ -2,15 +2,15 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Deployment } from '../../../model/deployment/deployment.ts';
 import { knownIssues } from '../../../model/known-issues/known-issue.ts';
-import { wrap } from '../../../base/text/wrap.ts';
+import { wrapWithIndent } from '../../../base/text/wrap.ts';
 import { renderReleases } from '../output/render-releases.ts';
 import { rules } from '../rules/index.ts';
 import { broker, dledgerGroup, file, fixedBroker } from '../testing/cluster.fixture.ts';
 import { releaseAdvice, screenOf } from './advice.fixture.ts';
 import { adviceFor } from './advice.ts';
-import { adviceWithCommand, answerText, changeTexts } from './advice-text.ts';
+import { adviceWithCommand, hazardCountsText, requiredChangeSentences } from './advice-text.ts';
 import { renderIssues } from '../output/render-issues.ts';
-import { laterReleases } from './compared-releases.ts';
+import { issuesOfLaterReleases } from './compared-releases.ts';
 
 const recommendation = /minInSyncReplicas ?= ?2/;
 const cost = /refuses writes after a failover until its second replica is back/;
@@ -22,7 +22,8 @@ function groupOf(size: number, learners = 0, more = {}): Deployment {
   return new Deployment(Array.from({ length: size + learners }, (_, i) => broker(i, keys(i), { version: '5.3.3' })));
 }
 
-const recommendations = (cluster: Deployment) => changeTexts(laterReleases(cluster, '5.5.1')[0]!).flatMap(sentencesOf);
+const recommendations = (cluster: Deployment) =>
+  requiredChangeSentences(issuesOfLaterReleases(cluster, '5.5.1')[0]!).flatMap(sentencesOf);
 const issuesOf = (cluster: Deployment, from: string) => renderIssues(adviceFor(cluster, from)!, 1000);
 
 test('minInSyncReplicas=2 is recommended only to a group with a spare replica', () => {
@@ -52,7 +53,7 @@ test('the answer fits on a screen of 80 by 24, and states the risk', () => {
   ] as const)
     for (const from of ['4.9.7', '5.1.0', '5.3.3', '5.5.0']) {
       const advice = adviceFor(cluster, from, goal)!;
-      const text = `${wrap(answerText(advice), 80, '')}\n${renderReleases(advice, 80, ['One line.'])}`;
+      const text = `${wrapWithIndent(hazardCountsText(advice), 80, '')}\n${renderReleases(advice, 80, ['One line.'])}`;
       const lines = text.split('\n');
       // The workaround for the lost topics of 5.3.3 takes three more lines.
       const linesMax = from === '5.3.3' ? 27 : 24;

@@ -1,13 +1,17 @@
-// What a change of release or mode does to the hazards. `releases`, the doctor and `rehearse` all print this result.
+// Computes how a change of release or mode changes the hazards. `releases`, the doctor and `rehearse` all print this
+// result.
 import type { KnownIssue } from '../../../model/known-issues/known-issue.ts';
-import type { IssueHit } from './known-issues.ts';
-import type { ReleaseHits } from './release-hits.ts';
-import { bySeverity, classOf } from './severity.ts';
+import type { ApplicableIssue } from './known-issues.ts';
+import type { ReleaseIssues } from './release-hits.ts';
+import { issuesBySeverity, issueClassOf } from './severity.ts';
 
-/** Each list begins with its gravest issue. Issues that were only read in the source are left out. */
+/**
+ * The known issues that an upgrade adds, removes and keeps. Each list begins with its most severe issue. Issues that
+ * were found only in the source code are left out.
+ */
 export type HazardChanges = Readonly<Record<'added' | 'removed' | 'kept', readonly KnownIssue[]>>;
 
-export function hazardChangesOf(before: readonly IssueHit[], after: readonly IssueHit[]): HazardChanges {
+export function hazardChangesOf(before: readonly ApplicableIssue[], after: readonly ApplicableIssue[]): HazardChanges {
   const present = hazardsAmong(before);
   const future = hazardsAmong(after);
   return {
@@ -17,9 +21,10 @@ export function hazardChangesOf(before: readonly IssueHit[], after: readonly Iss
   };
 }
 
-/** Compares a release with the one that the user runs. */
-export const changesOf = ({ current, hits }: ReleaseHits): HazardChanges => hazardChangesOf(current.hits, hits);
+/** Compares the hazards of a release with those of the release that the user runs. */
+export const hazardChangesFromCurrent = ({ current, hits }: ReleaseIssues): HazardChanges =>
+  hazardChangesOf(current.hits, hits);
 
-function hazardsAmong(hits: readonly IssueHit[]): KnownIssue[] {
-  return bySeverity({ hits }).filter((issue) => classOf(issue) !== 'unseen');
+function hazardsAmong(hits: readonly ApplicableIssue[]): KnownIssue[] {
+  return issuesBySeverity({ hits }).filter((issue) => issueClassOf(issue) !== 'unseen');
 }

@@ -1,8 +1,8 @@
 import { minVersion } from 'semver';
 import { titleWithEvidence } from '../../../model/known-issues/evidence.ts';
 import { type KnownIssue, workaroundText } from '../../../model/known-issues/known-issue.ts';
-import { classOf, remainingIssues } from './severity.ts';
-import type { ReleaseHits } from './release-hits.ts';
+import { issueClassOf, remainingIssues } from './severity.ts';
+import type { ReleaseIssues } from './release-hits.ts';
 
 /** The most serious issue of one or more releases for a user's files. These fields appear in the JSON output. */
 export interface Hazard {
@@ -12,10 +12,10 @@ export interface Hazard {
   readonly remedy: string;
 }
 
-type Release = ReleaseHits['current'];
+type Release = ReleaseIssues['current'];
 
 export const hazardsOf = (releases: readonly Release[]): Hazard[] => [
-  ...hazardsBy(releases, openAccessOf),
+  ...hazardsBy(releases, openAccessIssueOf),
   ...dataHazardsOf(releases),
 ];
 
@@ -28,34 +28,35 @@ function hazardsBy(releases: readonly Release[], issueOf: (release: Release) => 
       versions: [...new Set(same.map(({ version }) => version))],
       id: issue.id,
       text: titleWithEvidence(issue),
-      remedy: remedyOf(issue),
+      remedy: issueRemedyText(issue),
     };
   });
 }
 
-export function remedyOf(issue: KnownIssue): string {
+export function issueRemedyText(issue: KnownIssue): string {
   const workaround =
     workaroundText(issue) ??
     `No workaround is known${issue.harm === 'lost' ? ': be ready to resend messages, and to get duplicates' : ''}.`;
-  // The first release with the fix is not named, because it can have a worse hazard.
+  // Do not name the first release that has the fix, because that release may have a worse hazard.
   return issue.fixed === null ? workaround : `${workaround} The newest release has the fix.`;
 }
 
 /**
- * The issue by which a server admits everybody. It is listed apart, because it ranks first and would hide the threats
- * to the data.
+ * Returns the issue, if any, that makes a server accept every client. It is reported separately, because it would
+ * otherwise rank first and hide the threats to the data.
  */
-export const openAccessOf = (release: Release): KnownIssue | undefined =>
+export const openAccessIssueOf = (release: Release): KnownIssue | undefined =>
   remainingIssues(release).find(({ always, harm }) => always === true && harm === 'exposed');
 
 /**
- * Within the worst class, the latest regression that has a fix comes first, because it sets this release apart.
- * One that a scenario reproduces precedes the others.
+ * Chooses the issue to report as a release's main hazard. Within the most serious class, it prefers the most recently
+ * introduced issue that has a fix, because that distinguishes this release from others. Among such issues, one that a
+ * scenario reproduces is preferred.
  */
 function mainIssueOf(release: Release): KnownIssue | undefined {
-  const issues = remainingIssues(release).filter((issue) => issue !== openAccessOf(release));
+  const issues = remainingIssues(release).filter((issue) => issue !== openAccessIssueOf(release));
   const fixed = issues
-    .filter((issue) => issue.fixed !== null && classOf(issue) === classOf(issues[0]!))
+    .filter((issue) => issue.fixed !== null && issueClassOf(issue) === issueClassOf(issues[0]!))
     .toSorted((a, b) => minVersion(b.affected)!.compare(minVersion(a.affected)!));
   return fixed.find(({ proof }) => proof !== undefined) ?? fixed[0] ?? issues[0];
 }

@@ -2,10 +2,10 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Deployment } from '../../../model/deployment/deployment.ts';
 import { fixedBroker, type Keys } from '../testing/cluster.fixture.ts';
-import { issueHitsOf } from './known-issues.ts';
+import { applicableIssuesOf } from './known-issues.ts';
 
 const hasIssue = (id: string, version: string) => (keys: Keys) =>
-  issueHitsOf(new Deployment([fixedBroker(0, keys, { version })])).some(({ issue }) => issue.id === id);
+  applicableIssuesOf(new Deployment([fixedBroker(0, keys, { version })])).some(({ issue }) => issue.id === id);
 
 test("a master's file alone has the issues of replication if its settings imply a slave", () => {
   const losesOffsets = hasIssue('consumer-offsets-not-copied', '5.5.0');

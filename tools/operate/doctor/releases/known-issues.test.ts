@@ -1,15 +1,15 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { compare, satisfies } from 'semver';
-import { knownIssues, type Mode } from '../../../model/known-issues/known-issue.ts';
+import { knownIssues, type ReplicationMode } from '../../../model/known-issues/known-issue.ts';
 import { listedReleases } from '../../../model/known-issues/apache-releases.ts';
 import { releaseAdvice } from './advice.fixture.ts';
-import { laterReleases, releasesCommand } from './compared-releases.ts';
+import { issuesOfLaterReleases, releasesCommand } from './compared-releases.ts';
 import { broker, fixedBroker, type Keys, namesrv } from '../testing/cluster.fixture.ts';
 import { clusterFor } from './affected-cluster.fixture.ts';
 import { ConfFile } from '../../../model/deployment/conf-file.ts';
 import { Deployment } from '../../../model/deployment/deployment.ts';
-import { issueHitsOf } from './known-issues.ts';
+import { applicableIssuesOf } from './known-issues.ts';
 import { rules } from '../rules/index.ts';
 import { diagnose } from '../diagnose.ts';
 
@@ -17,8 +17,8 @@ const releases = listedReleases().toSorted(compare);
 
 for (const issue of knownIssues().filter(({ hits }) => hits.during === undefined)) {
   test(`${issue.id} is reported for exactly the affected releases`, () => {
-    const isReported = (version: string) => (mode: Mode) =>
-      issueHitsOf(clusterFor(issue, mode, version)).some((hit) => hit.issue === issue);
+    const isReported = (version: string) => (mode: ReplicationMode) =>
+      applicableIssuesOf(clusterFor(issue, mode, version)).some((hit) => hit.issue === issue);
     const reported = releases.filter((version) => issue.hits.modes.some(isReported(version)));
     assert.deepEqual(
       reported,
@@ -29,7 +29,7 @@ for (const issue of knownIssues().filter(({ hits }) => hits.during === undefined
 
 test('an issue is still reported if a setting only reduces its harm', () => {
   const lone = (keys: Keys) =>
-    issueHitsOf(new Deployment([0, 1].map((i) => broker(i, keys, { version: '5.5.1' })))).some(
+    applicableIssuesOf(new Deployment([0, 1].map((i) => broker(i, keys, { version: '5.5.1' })))).some(
       ({ issue }) => issue.id === 'lone-master-acknowledges',
     );
   assert.equal(lone({}), true);
@@ -38,16 +38,16 @@ test('an issue is still reported if a setting only reduces its harm', () => {
 
 test('a release older than the listed ones has its issues, and is compared with the others', () => {
   const old = new Deployment([fixedBroker(0, {}, { version: '4.4.0' }), namesrv({}, { version: '4.4.0' })]);
-  const exposed = issueHitsOf(old).flatMap(({ issue: { id, harm } }) => (harm === 'exposed' ? [id] : []));
+  const exposed = applicableIssuesOf(old).flatMap(({ issue: { id, harm } }) => (harm === 'exposed' ? [id] : []));
   assert.deepEqual(exposed, ['advisory-cve-2019-17572', 'advisory-cve-2023-33246', 'advisory-cve-2023-37582']);
-  assert.equal(laterReleases(old, '4.4.0').at(-1)!.version, '4.4.0');
+  assert.equal(issuesOfLaterReleases(old, '4.4.0').at(-1)!.version, '4.4.0');
   assert.match(releaseAdvice(old, '4.4.0'), /^Compared with 4\.4\.0, /);
-  assert.ok(!laterReleases(old, '4.4.9').some(({ version }) => version === '4.4.9'));
+  assert.ok(!issuesOfLaterReleases(old, '4.4.9').some(({ version }) => version === '4.4.9'));
 });
 
 test('an upgrade issue is reported only when upgrading from an unaffected release', () => {
   const reported = (from: string) =>
-    issueHitsOf(new Deployment([0, 1].map((i) => fixedBroker(i, {}, { version: '5.4.0', from })))).some(
+    applicableIssuesOf(new Deployment([0, 1].map((i) => fixedBroker(i, {}, { version: '5.4.0', from })))).some(
       ({ issue }) => issue.id === 'slave-misses-topics-of-older-master',
     );
   assert.equal(reported('5.3.3'), true);
@@ -83,7 +83,7 @@ test('the doctor warns about every loss that one failure causes, with or without
 test('an issue of three replicas needs three that can be in sync, and a master that waits for them', () => {
   const facts = { version: '5.1.0' };
   const isHit = (...brokers: ConfFile[]) =>
-    issueHitsOf(new Deployment(brokers)).some(({ issue }) => issue.id === 'third-replica-delays-sends');
+    applicableIssuesOf(new Deployment(brokers)).some(({ issue }) => issue.id === 'third-replica-delays-sends');
   const pair = [0, 1].map((i) => broker(i, {}, facts));
   assert.equal(isHit(...pair, broker(2, {}, facts)), true);
   assert.equal(isHit(pair[0]!), true, 'the size of the group is unknown');

@@ -5,13 +5,18 @@ import type { ConfFile } from '../../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../../model/deployment/deployment.ts';
 import { folderWith } from '../../../model/deployment/folder.fixture.ts';
 import { knownIssues } from '../../../model/known-issues/known-issue.ts';
-import { deploymentsOf } from '../../upgrade/runbook/planned-deployments.ts';
+import { deploymentsBeforeAndAfter } from '../../upgrade/runbook/planned-deployments.ts';
 import { planForServers } from '../../upgrade/testing/planned.fixture.ts';
 import { sampleServers } from '../../upgrade/testing/samples.fixture.ts';
 import { broker, controller, dledgerGroup, fixedBroker, type Keys } from '../testing/cluster.fixture.ts';
-import { laterReleases } from './compared-releases.ts';
+import { issuesOfLaterReleases } from './compared-releases.ts';
 import { standIn, textOf } from './plan-inputs.fixture.ts';
-import { asControllerModeDeployment, configured, entersControllerMode, upgradedTo } from './upgraded-files.ts';
+import {
+  asControllerModeDeployment,
+  withSettingsAdded,
+  entersControllerMode,
+  predictUpgradedDeployment,
+} from './upgraded-files.ts';
 
 const controllers = [0, 1, 2].map((i) => controller(i));
 const accounts = { aclEnable: true };
@@ -55,8 +60,8 @@ const valuesIn = (file: ConfFile) =>
 
 /** A plan may already set the advised minimum, so both sides get it. */
 function outcomeOf(deployment: Deployment, version: string) {
-  const { minInSyncReplicas } = laterReleases(deployment, version).at(-1)!.settings;
-  const advised = configured(deployment, deployment.brokers, minInSyncReplicas ? { minInSyncReplicas } : {});
+  const { minInSyncReplicas } = issuesOfLaterReleases(deployment, version).at(-1)!.settings;
+  const advised = withSettingsAdded(deployment, deployment.brokers, minInSyncReplicas ? { minInSyncReplicas } : {});
   return advised.brokers.map(valuesIn);
 }
 
@@ -72,8 +77,8 @@ for (const [plan, from, files] of upgrades)
       });
       const servers = sampleServers(['.'], { base: folder.base });
       const planned = await planForServers(servers, plan, standIn(to), standIn(from));
-      const { before, after } = deploymentsOf(planned);
+      const { before, after } = deploymentsBeforeAndAfter(planned);
       const inNewMode = entersControllerMode(before) ? asControllerModeDeployment(before) : before;
       assert.ok(after.brokers.length > 1);
-      assert.deepEqual(outcomeOf(upgradedTo(inNewMode, to, from).upgraded, to), outcomeOf(after, to));
+      assert.deepEqual(outcomeOf(predictUpgradedDeployment(inNewMode, to, from).upgraded, to), outcomeOf(after, to));
     });

@@ -21,7 +21,7 @@ import {
 } from '../testing/cluster.fixture.ts';
 import { adviceText } from './advice-text.ts';
 import { adviceFor } from './advice.ts';
-import { asRelease } from './known-issues.ts';
+import { deploymentOnRelease } from './known-issues.ts';
 import { standIn, textOf } from './plan-inputs.fixture.ts';
 
 const controllers = [0, 1, 2].map((i) => controller(i));
@@ -59,7 +59,7 @@ for (const [name, filesWith] of Object.entries(layouts))
       await using folder = await folderWith(Object.fromEntries(files.map((file) => [file.path, textOf(file)])));
       const servers = sampleServers(['.'], { base: folder.base });
       const wrong = ['4.9.7', '5.1.0', '5.1.4', '5.3.3', '5.5.0'].flatMap((from) => {
-        const advice = adviceFor(asRelease(new Deployment(files), from), from)!;
+        const advice = adviceFor(deploymentOnRelease(new Deployment(files), from), from)!;
         const { version, migrations } = advice.target;
         const stays = version === from && advice.controllerMode !== 'entered' && migrations.length === 0;
         const upgrade = { servers, from: standIn(from), to: standIn(version) };

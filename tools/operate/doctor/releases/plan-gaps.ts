@@ -1,9 +1,10 @@
-// Why no plan in matrix/plans makes a recommended move. `plan-gaps.test.ts` compares these conditions with the plans.
+// A reason why no plan in matrix/plans can perform a recommended upgrade. `plan-gaps.test.ts` compares these conditions
+// with the plans.
 import { lt, major } from 'semver';
 import { type Deployment, hasEmbeddedController, inControllerMode } from '../../../model/deployment/deployment.ts';
 import { inDLedgerMode } from '../../../model/deployment/dledger-groups.ts';
-import { asRelease } from './known-issues.ts';
-import type { ReleaseHits } from './release-hits.ts';
+import { deploymentOnRelease } from './known-issues.ts';
+import type { ReleaseIssues } from './release-hits.ts';
 
 export type PlanGap =
   | 'controllers'
@@ -15,24 +16,27 @@ export type PlanGap =
   | 'unedited files'
   | 'accounts';
 
-/** @param enters whether the move also takes the brokers into controller mode */
+/**
+ * Returns the reasons why no plan can upgrade this deployment to the given release.
+ * @param enters whether the upgrade also takes the brokers into controller mode
+ */
 export function planGapsOf(
   present: Deployment,
-  { version, current, migrations }: ReleaseHits,
+  { version, current, migrations }: ReleaseIssues,
   enters: boolean,
 ): PlanGap[] {
   const movesAccounts = migrations.includes('accounts');
   const keepsRelease = version === current.version;
   if (keepsRelease && !enters && !movesAccounts) return [];
   // Plans take the mode from the files, even if the running release ignores it.
-  const { controllers, groups } = asRelease(present, version);
+  const { controllers, groups } = deploymentOnRelease(present, version);
   const modes = Map.groupBy(groups, ({ replicas }) =>
     replicas.some(inControllerMode) ? 'elected' : replicas.some(inDLedgerMode) ? 'dledger' : 'fixed',
   );
   const hasFewer = (count: number, some: typeof groups = []) => some.some(({ replicas }) => replicas.length < count);
   const isElected = modes.has('elected');
   if (isElected && major(current.version) < 5) return ['unedited files'];
-  // Later controllers cannot read the data of these releases.
+  // Controllers from before 5.1.1 must be replaced, because later controllers cannot read their data.
   const replacesControllers = isElected && lt(current.version, '5.1.1');
   const gaps: Record<Exclude<PlanGap, 'unedited files'>, boolean> = {
     controllers: enters && controllers.length === 0,

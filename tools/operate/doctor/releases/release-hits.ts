@@ -1,31 +1,37 @@
-import type { Layout } from '../../../model/known-issues/failovers.ts';
+import type { MeasuredLayout } from '../../../model/known-issues/failovers.ts';
 import type { KnownIssue } from '../../../model/known-issues/known-issue.ts';
-import type { IssueHit } from './known-issues.ts';
+import type { ApplicableIssue } from './known-issues.ts';
 
-export type Settings = NonNullable<NonNullable<KnownIssue['avoid']>['settings']>;
+export type AdvisedSettings = NonNullable<NonNullable<KnownIssue['avoid']>['settings']>;
 
-/** A change without which a new release would read the files differently. */
-export type Migration = 'accounts' | 'synchronous-master';
+/**
+ * A configuration change that an upgrade requires, because the new release would otherwise interpret the files
+ * differently.
+ */
+export type RequiredMigration = 'accounts' | 'synchronous-master';
 
 /** The known issues that one release has with the user's files. */
-export interface ReleaseHits {
+export interface ReleaseIssues {
   readonly version: string;
-  /** For the files as a runbook leaves them, with `migrations` and `assumed`. */
-  readonly hits: readonly IssueHit[];
-  /** True if it precedes the release that the user runs. */
+  /** The issues that apply to the files after a runbook has applied `migrations` and `assumed`. */
+  readonly hits: readonly ApplicableIssue[];
+  /** True if this release is older than the release that the user runs. */
   readonly isOlder?: boolean;
   /** The settings that the files lack, and that prevent or reduce the harm of some issues. */
-  readonly settings: Settings;
+  readonly settings: AdvisedSettings;
   /** The advised settings that a runbook for this release adds to the files. */
-  readonly assumed: Settings;
+  readonly assumed: AdvisedSettings;
   /**
-   * The measured layout that the files have once `assumed` is applied. Null if none, and absent outside controller
-   * mode.
+   * The layout of the failover measurements that the files match once `assumed` is applied. Null if they match none,
+   * and absent outside controller mode.
    */
-  readonly layout?: Layout | null;
-  /** What the user runs now. */
-  readonly current: Pick<ReleaseHits, 'version' | 'hits'>;
-  readonly migrations: readonly Migration[];
-  /** True if a broker in controller mode lacks `SYNC_FLUSH`. It is advised, although no known issue names it. */
+  readonly layout?: MeasuredLayout | null;
+  /** The release that the user runs now, and its issues. */
+  readonly current: Pick<ReleaseIssues, 'version' | 'hits'>;
+  readonly migrations: readonly RequiredMigration[];
+  /**
+   * True if a broker in controller mode does not use `SYNC_FLUSH`. That setting is advised, although it is not the
+   * workaround of any known issue.
+   */
   readonly lacksSyncFlush?: boolean;
 }

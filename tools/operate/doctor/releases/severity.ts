@@ -1,14 +1,19 @@
-// How serious the issues of a release are. Their number decides nothing, because it mostly shows how much a release was
-// tested.
-import { memoized } from '../../../base/memoized.ts';
+// Ranks the issues of a release by how serious they are. The number of issues is not used, because it mostly reflects
+// how much a release was tested.
+import { memoizeByIdentity } from '../../../base/memoized.ts';
 import { isConfirmed, isWorkaroundProven } from '../../../model/known-issues/evidence.ts';
-import { type HarmLevel, hasLastingHarm, isGrave, type KnownIssue } from '../../../model/known-issues/known-issue.ts';
+import {
+  type HarmLevel,
+  hasLastingHarm,
+  occursWithoutCoincidence,
+  type KnownIssue,
+} from '../../../model/known-issues/known-issue.ts';
 import { recordedRuns } from '../../../model/known-issues/recorded-results.ts';
-import type { IssueHit } from './known-issues.ts';
+import type { ApplicableIssue } from './known-issues.ts';
 
 /**
- * Issue classes, the most serious first. `1 fault` is a loss after one failure, whatever its timing; `data loss` needs
- * a coincidence.
+ * The classes of issues, the most serious first. `1 fault` is a loss after a single failure, whatever its timing.
+ * `data loss` is a loss that needs rare timing.
  */
 const graveClasses = ['always', '1 fault'] as const;
 const lesserClasses = ['data loss', 'security', 'corruption', 'outage', 'other', 'unseen'] as const;
@@ -26,25 +31,25 @@ const classOfHarm: Readonly<Record<HarmLevel, IssueClass>> = {
 };
 
 interface Release {
-  readonly hits: readonly IssueHit[];
+  readonly hits: readonly ApplicableIssue[];
 }
 
 /**
- * An issue that was only found in the source code is `unseen`,
- * unless it always occurs. A usage that no file can rule out, such as typed topics, is assumed.
+ * Returns the severity class of an issue. An issue that was found only in the source code is `unseen`, unless it always
+ * occurs. If the issue needs a usage that no file can rule out, such as typed topics, that usage is assumed.
  */
-export function classOf(issue: KnownIssue): IssueClass {
+export function issueClassOf(issue: KnownIssue): IssueClass {
   if (issue.always === true) return 'always';
   if (!isConfirmed(issue)) return 'unseen';
   return issue.trigger === undefined ? classOfHarm[issue.harm] : '1 fault';
 }
 
 /** The issues of a release, the most serious first. Within a class, those that have a scenario come first. */
-export function bySeverity(release: Release): KnownIssue[] {
+export function issuesBySeverity(release: Release): KnownIssue[] {
   const issues = release.hits
     .map(({ issue }) => issue)
     .toSorted((a, b) => Number(b.proof !== undefined) - Number(a.proof !== undefined));
-  const byClass = Map.groupBy(issues, classOf);
+  const byClass = Map.groupBy(issues, issueClassOf);
   return issueClasses.flatMap((name) => byClass.get(name) ?? []);
 }
 
@@ -52,28 +57,38 @@ export function bySeverity(release: Release): KnownIssue[] {
  * Whether an issue does lasting harm without a coincidence: in normal operation, through one failure, an attack or an
  * upgrade.
  */
-export function needsNoCoincidence(issue: KnownIssue): boolean {
-  return isGrave(issue) || isFixedHole(issue) || (issue.hits.during === 'upgrade' && hasLastingHarm(issue));
+export function harmsWithoutCoincidence(issue: KnownIssue): boolean {
+  return (
+    occursWithoutCoincidence(issue) ||
+    isFixedSecurityHole(issue) ||
+    (issue.hits.during === 'upgrade' && hasLastingHarm(issue))
+  );
 }
 
-/** A security hole that Apache has fixed is public, so an attacker needs no luck. */
-export const isFixedHole = ({ harm, fixed }: KnownIssue): boolean => harm === 'exposed' && fixed !== null;
+/**
+ * Whether the issue is a security hole that Apache has fixed. Such a hole is public, so an attacker can exploit it
+ * deliberately.
+ */
+export const isFixedSecurityHole = ({ harm, fixed }: KnownIssue): boolean => harm === 'exposed' && fixed !== null;
 
-/** Whether a setting always fails, and no release will fix that. The answer is to change the setting. */
+/**
+ * Whether the issue is that a setting always fails, and no release fixes it. The remedy for such an issue is to change
+ * the setting.
+ */
 function isUnsupportedSetting({ always, fixed, avoid }: KnownIssue): boolean {
   return always === true && fixed === null && avoid?.settings !== undefined;
 }
 
 /** The issues that the recommended settings are not proven to prevent, the most serious first. */
-export const remainingIssues = memoized((release: Release): readonly KnownIssue[] =>
-  bySeverity(release).filter((issue) => !isWorkaroundProven(issue) && !isUnsupportedSetting(issue)),
+export const remainingIssues = memoizeByIdentity((release: Release): readonly KnownIssue[] =>
+  issuesBySeverity(release).filter((issue) => !isWorkaroundProven(issue) && !isUnsupportedSetting(issue)),
 );
 
-/** The remaining issues that need no failure, or only one. */
+/** Returns those of the `remainingIssues` that occur in normal operation, or after a single failure. */
 export function graveIssues(release: Release): KnownIssue[] {
-  return remainingIssues(release).filter((issue) => graveClasses.some((name) => name === classOf(issue)));
+  return remainingIssues(release).filter((issue) => graveClasses.some((name) => name === issueClassOf(issue)));
 }
 
-export function isTested(version: string): boolean {
+export function hasPublishedResults(version: string): boolean {
   return recordedRuns().some((run) => run.purpose === 'suite' && run.release === version);
 }

@@ -1,9 +1,12 @@
 import type { ConfFile } from '../../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../../model/deployment/deployment.ts';
-import type { Usage } from '../../../model/known-issues/known-issue.ts';
+import type { ClusterUsageId } from '../../../model/known-issues/known-issue.ts';
 
-/** Whether the input shows a usage. False means unknown: no input can rule one out. */
-export const showsUsage: Readonly<Record<Usage, (deployment: Deployment) => boolean>> = {
+/**
+ * For each usage, a function that says whether the input shows it. A result of false means unknown, because no input
+ * can rule a usage out.
+ */
+export const usageDetectors: Readonly<Record<ClusterUsageId, (deployment: Deployment) => boolean>> = {
   'typed-topics': (deployment) =>
     requiresMessageTypes(deployment) ||
     deployment.brokers.some(({ facts }) => facts.store?.hasTopicAttributes === true),
@@ -11,7 +14,8 @@ export const showsUsage: Readonly<Record<Usage, (deployment: Deployment) => bool
 
 function requiresMessageTypes({ files, workloads }: Deployment): boolean {
   const proxies = files.filter(({ role }) => role === 'proxy');
-  // The line is read as written, because the release that reads the files may have no Proxy yet.
+  // Look at the raw lines instead of the effective values, because the release that reads the files may have no Proxy
+  // yet.
   if (proxies.length > 0) return proxies.some((proxy) => !proxy.facts.pairs.some(turnsTypeCheckOff));
   return workloads.some(({ role }) => role === 'proxy') || files.some(embedsProxy);
 }

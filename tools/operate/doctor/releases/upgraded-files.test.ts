@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { projectRoot } from '../../../base/paths/project-root.ts';
 import { readDeployment } from '../../../model/deployment/read/read-deployment.ts';
 import { releaseAdvice } from './advice.fixture.ts';
-import { laterReleases } from './compared-releases.ts';
+import { issuesOfLaterReleases } from './compared-releases.ts';
 import { sampleControllers } from '../../upgrade/testing/samples.fixture.ts';
 import { asControllerModeDeployment, entersControllerMode } from './upgraded-files.ts';
 
@@ -24,12 +24,12 @@ test('before a migration, the advice is for controller mode', () => {
 
 test('later releases are evaluated for the mode that the cluster will have after the migration', () => {
   const now = read(['production-4.9', ...sampleControllers]);
-  const later = laterReleases(asControllerModeDeployment(now), '4.9.7');
+  const later = issuesOfLaterReleases(asControllerModeDeployment(now), '4.9.7');
   const hasIssueOfMode = (releases: typeof later) =>
     releases
       .find(({ version }) => version === '5.5.1')!
       .hits.some(({ issue }) => issue.id === 'lone-master-acknowledges');
-  assert.equal(hasIssueOfMode(laterReleases(now, '4.9.7')), false);
+  assert.equal(hasIssueOfMode(issuesOfLaterReleases(now, '4.9.7')), false);
   assert.equal(hasIssueOfMode(later), true);
   assert.ok(later.every(({ version }) => version.startsWith('5.')));
 });

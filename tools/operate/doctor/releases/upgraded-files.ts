@@ -1,25 +1,28 @@
-// The changes that the plans in matrix/plans make to brokers' files, as far as they decide which known issues apply.
-// `plan-agreement.test.ts` compares them with the plans.
+// Predicts the changes that the plans in matrix/plans make to brokers' files, as far as these determine which known
+// issues apply. `plan-agreement.test.ts` compares the predictions with the plans.
 import { gte, major } from 'semver';
 import { firstReleaseWithoutAcl1 } from '../../../model/deployment/access-control.ts';
-import { acknowledgementsOf } from '../../../model/deployment/acknowledgements.ts';
+import { replicaAckRequirements } from '../../../model/deployment/acknowledgements.ts';
 import { ConfFile } from '../../../model/deployment/conf-file.ts';
 import { type Deployment, inControllerMode, isLearner } from '../../../model/deployment/deployment.ts';
 import { inDLedgerMode } from '../../../model/deployment/dledger-groups.ts';
 import { defaultVersion } from '../../../model/deployment/read/read-deployment.ts';
-import { asRelease } from './known-issues.ts';
-import type { Migration, ReleaseHits, Settings } from './release-hits.ts';
+import { deploymentOnRelease } from './known-issues.ts';
+import type { RequiredMigration, ReleaseIssues, AdvisedSettings } from './release-hits.ts';
 
 interface MigrationRule {
-  /** @param broker as the new release reads it */
+  /**
+   * Whether the broker needs this migration.
+   * @param broker the broker's file as the new release reads it
+   */
   readonly isNeeded: (broker: ConfFile, from: string, deployment: Deployment) => boolean;
-  readonly settings: Settings;
+  readonly settings: AdvisedSettings;
 }
 
 const stopsWaiting = (broker: ConfFile) =>
   broker.text('brokerRole') === 'SYNC_MASTER' && broker.number('inSyncReplicas') < 2;
 
-const migrationRules: Readonly<Record<Migration, MigrationRule>> = {
+const migrationRules: Readonly<Record<RequiredMigration, MigrationRule>> = {
   accounts: {
     isNeeded: (broker) =>
       gte(broker.version, firstReleaseWithoutAcl1) && broker.flag('aclEnable') && !broker.flag('authenticationEnabled'),
@@ -36,49 +39,65 @@ const migrationRules: Readonly<Record<Migration, MigrationRule>> = {
   },
 };
 
-/** The deployment as an upgrade from `from` to `version` leaves it, and the migrations that this takes. */
-export function upgradedTo(deployment: Deployment, version: string, from: string) {
-  let upgraded = asRelease(deployment, version, from);
-  const migrations: Migration[] = [];
+/**
+ * Returns the deployment as it is after an upgrade from `from` to `version`, and the migrations that this upgrade
+ * requires.
+ */
+export function predictUpgradedDeployment(deployment: Deployment, version: string, from: string) {
+  let upgraded = deploymentOnRelease(deployment, version, from);
+  const migrations: RequiredMigration[] = [];
   for (const [name, { isNeeded, settings }] of Object.entries(migrationRules)) {
     const before = upgraded;
     const brokers = before.brokers.filter((broker) => isNeeded(broker, from, before));
     if (brokers.length === 0) continue;
-    upgraded = configured(before, brokers, settings);
-    migrations.push(name as Migration);
+    upgraded = withSettingsAdded(before, brokers, settings);
+    migrations.push(name as RequiredMigration);
   }
   return { upgraded, migrations };
 }
 
-/** Everything that the files lack for a release. */
+/** Returns all settings that are advised for a release and that the files lack. */
 export function advisedSettingsOf({
   settings,
   lacksSyncFlush,
-}: Pick<ReleaseHits, 'settings' | 'lacksSyncFlush'>): Settings {
+}: Pick<ReleaseIssues, 'settings' | 'lacksSyncFlush'>): AdvisedSettings {
   return { ...settings, ...(lacksSyncFlush === true && { flushDiskType: 'SYNC_FLUSH' }) };
 }
 
-/** A runbook sets these keys only where a file lacks them, because a value in the file is the user's decision. */
+/**
+ * Whether `key` is a replication setting. A runbook sets these only where a file lacks them, because an existing value
+ * is the user's decision.
+ */
 export const isReplicationKey = (key: string): boolean => key === 'allAckInSyncStateSet' || key === 'minInSyncReplicas';
 
-/** A runbook leaves it to the user to turn a feature off, such as authorization. */
-export const isLeftToUser = (value: Settings[string]): boolean => value === false;
+/**
+ * Whether a runbook leaves an advised value for the user to set. That applies to turning a feature off, such as
+ * authorization.
+ */
+export const isLeftToUser = (value: AdvisedSettings[string]): boolean => value === false;
 
-/** The deployment with those of the advised settings that a runbook adds, and these settings. */
-export function withRunbookSettings(deployment: Deployment, advised: Settings) {
+/**
+ * Applies the advised settings that a runbook would add. Returns the changed deployment and the settings that were
+ * added.
+ */
+export function withRunbookSettings(deployment: Deployment, advised: AdvisedSettings) {
   let changed = deployment;
-  const added: Settings = {};
+  const added: AdvisedSettings = {};
   for (const [key, value] of Object.entries(advised)) {
     const isOpen = (broker: ConfFile) => !isReplicationKey(key) || broker.given(key) === undefined;
     const brokers = changed.brokers.filter((broker) => broker.keys.has(key) && isOpen(broker));
     if (isLeftToUser(value) || brokers.length === 0) continue;
-    changed = configured(changed, brokers, { [key]: value });
+    changed = withSettingsAdded(changed, brokers, { [key]: value });
     added[key] = value;
   }
   return { changed, added };
 }
 
-export function configured(deployment: Deployment, changed: readonly ConfFile[], settings: Settings): Deployment {
+export function withSettingsAdded(
+  deployment: Deployment,
+  changed: readonly ConfFile[],
+  settings: AdvisedSettings,
+): Deployment {
   return deployment.with(
     deployment.files.map((file) =>
       changed.includes(file)
@@ -93,30 +112,36 @@ export function entersControllerMode({ controllers, brokers, controllerModeBroke
   return controllers.length > 0 && brokers.length > 0 && controllerModeBrokers.length === 0;
 }
 
-/** 4.x ignores `enableControllerMode`, so files that already have the line enter that mode with any upgrade to 5.x. */
-export function withPreparedMode(deployment: Deployment): Deployment {
+/**
+ * Returns the deployment on a 5.x release if that would put its brokers in controller mode, and otherwise unchanged.
+ * 4.x ignores `enableControllerMode`, so files that already have this line enter the mode with any upgrade to 5.x.
+ */
+export function withPreconfiguredControllerMode(deployment: Deployment): Deployment {
   if (deployment.brokers.every(({ release }) => release === 'new')) return deployment;
-  const upgraded = asRelease(deployment, defaultVersion);
+  const upgraded = deploymentOnRelease(deployment, defaultVersion);
   return upgraded.controllerModeBrokers.length > 0 ? upgraded : deployment;
 }
 
 /**
- * The deployment after a migration to controller mode, before a release is chosen: synchronous groups stay synchronous.
+ * Returns the deployment as it would be after a migration to controller mode, before a release is chosen. Synchronous
+ * groups stay synchronous.
  */
 export function asControllerModeDeployment(deployment: Deployment): Deployment {
   const migrated = new Map(
     deployment.groups
       .filter(({ replicas }) => !replicas.every(inControllerMode))
-      .flatMap(({ replicas }) => replicas.map((file) => [file, elected(file, waitingSettings(replicas))] as const)),
+      .flatMap(({ replicas }) =>
+        replicas.map((file) => [file, toControllerModeFile(file, waitingSettings(replicas))] as const),
+      ),
   );
   return deployment.with(deployment.files.map((file) => migrated.get(file) ?? file));
 }
 
-function waitingSettings(replicas: readonly ConfFile[]): Settings {
-  // No plan edits files that already enable the mode, although 4.x ignores that line.
+function waitingSettings(replicas: readonly ConfFile[]): AdvisedSettings {
+  // Add nothing to files that already enable controller mode. No plan edits them, even though 4.x ignores that line.
   if (replicas.every(({ facts }) => inControllerMode(new ConfFile({ ...facts, version: defaultVersion })))) return {};
   const size = replicas.filter((replica) => !isLearner(replica)).length;
-  const awaited = Math.max(...replicas.map((replica) => acknowledgementsOf(replica, size).awaited));
+  const awaited = Math.max(...replicas.map((replica) => replicaAckRequirements(replica, size).awaited));
   if (size < 2 || awaited < 2) return {};
   return {
     allAckInSyncStateSet: true,
@@ -132,12 +157,15 @@ const replacedKeys = new Set([
   'enableControllerMode',
 ]);
 
-/** Adds `defaults` before the user's own settings, so that the user's values take precedence. */
-function elected({ facts }: ConfFile, defaults: Settings): ConfFile {
+/**
+ * Converts a broker's file to controller mode. `defaults` are added before the user's own settings, so that the user's
+ * values take precedence.
+ */
+function toControllerModeFile({ facts }: ConfFile, defaults: AdvisedSettings): ConfFile {
   const keptPairs = facts.pairs.filter(({ key }) => !replacedKeys.has(key));
   const pairs = [...pairsOf({ enableControllerMode: true, ...defaults }), ...keptPairs];
   return new ConfFile({ ...facts, pairs, version: gte(facts.version, '5.0.0') ? facts.version : defaultVersion });
 }
 
-const pairsOf = (settings: Settings) =>
+const pairsOf = (settings: AdvisedSettings) =>
   Object.entries(settings).map(([key, value]) => ({ key, value: String(value), line: 1 }));

@@ -2,7 +2,10 @@ import { readdirSync } from 'node:fs';
 import { moduleExtension } from '../../../base/paths/project-root.ts';
 import type { KnownRule, Rule } from '../rule.ts';
 
-/** Every folder here is a rule: `D04-controller-addr` has the id D4 and the name controller-addr. */
+/**
+ * The names of the rule folders, one for each rule. For example, the folder `D04-controller-addr` holds the rule with
+ * the id D4 and the name controller-addr.
+ */
 export const ruleFolders = readdirSync(import.meta.dirname)
   .filter((name) => /^D\d+-/.test(name))
   .sort();

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { basisSentence } from '../../../model/known-issues/advice-basis.ts';
+import { adviceBasisSentence } from '../../../model/known-issues/advice-basis.ts';
 import { rules } from '../rules/index.ts';
 import { cases } from './cases.fixture.ts';
 import { clusterWithBrokerKeys } from './cluster.fixture.ts';
@@ -9,7 +9,7 @@ import { Deployment } from '../../../model/deployment/deployment.ts';
 
 /** A switch, number or enumeration with its value. An id or a port only corrects a mistake. */
 const settingWithValue = /\b(?!brokerId|listenPort)[a-z]+[A-Z]\w+ ?= ?(true|false|\d+\b(?![.:])|[A-Z_]{4})/;
-const sentences = [basisSentence('proved'), basisSentence('source')];
+const sentences = [adviceBasisSentence('proved'), adviceBasisSentence('source')];
 
 test('every remedy that gives a setting a value says whether runs have proved it', () => {
   const ofCases = rules.flatMap((rule) => Object.values(rule.cases));

@@ -1,6 +1,6 @@
 import { parseProperties } from '../../../../reference-impl/config/properties.ts';
 import type { Snapshot } from '../../../model/cluster/snapshot.ts';
-import { ConfFile, type ConfFacts } from '../../../model/deployment/conf-file.ts';
+import { ConfFile, type ConfFileFacts } from '../../../model/deployment/conf-file.ts';
 import type { Role } from '../../../model/deployment/role.ts';
 import { Deployment } from '../../../model/deployment/deployment.ts';
 import { diagnose } from '../diagnose.ts';
@@ -12,12 +12,12 @@ import type { BrokerStore } from '../../../model/deployment/store/store-facts.ts
 /** The settings of a test file. Null removes a key that the fixture sets by default. */
 export type Keys = Readonly<Record<string, string | number | boolean | null>>;
 
-export interface Facts extends Partial<Pick<ConfFacts, 'store' | 'controllerStore' | 'host' | 'from'>> {
+export interface Facts extends Partial<Pick<ConfFileFacts, 'store' | 'controllerStore' | 'host' | 'from'>> {
   readonly version?: string;
   /** Treats the version as not given by the user, which suppresses its known issues. */
   readonly assumed?: boolean;
   /** Extra lines, appended after those from the keys. */
-  readonly more?: ConfFacts['pairs'];
+  readonly more?: ConfFileFacts['pairs'];
 }
 
 export function file(path: string, role: Role, keys: Keys, facts: Facts = {}): ConfFile {

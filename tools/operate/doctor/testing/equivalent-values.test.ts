@@ -3,9 +3,9 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
 import { folderWith, readDeploymentIn } from '../../../model/deployment/folder.fixture.ts';
-import { findingId, readAcceptances, triage } from '../accepted.ts';
+import { findingId, readAcceptances, separateAcceptedFindings } from '../accepted.ts';
 import { diagnose } from '../diagnose.ts';
-import { issueHitsOf } from '../releases/known-issues.ts';
+import { applicableIssuesOf } from '../releases/known-issues.ts';
 
 const textOf = (name: string) => readFileSync(path.join(import.meta.dirname, 'cases', name), 'utf8');
 
@@ -87,7 +87,11 @@ test('only the initial heap kills a broker at its start', async () => {
 test('an accepted finding stays accepted under the name that it had before', async () => {
   await using folder = await folderWith({ 'mq.yaml': manifest });
   const found = diagnose(...readDeploymentIn(folder.base, { paths: ['.'] }).clusters);
-  const { accepted, unused } = triage(found, [{ finding: 'D47/heap', reason: 'little traffic' }], folder.base);
+  const { accepted, unused } = separateAcceptedFindings(
+    found,
+    [{ finding: 'D47/heap', reason: 'little traffic' }],
+    folder.base,
+  );
   assert.deepEqual([accepted.map(({ finding }) => findingId(finding)), unused], [['D47/growth'], []]);
 });
 
@@ -95,7 +99,7 @@ test('a disabled exporter has no issues of metrics', async () => {
   const issuesWith = async (line: string) => {
     await using folder = await folderWith({ 'broker.conf': broker + line });
     const { deployment } = readDeploymentIn(folder.base, { paths: ['.'], versions: ['5.1.4'] });
-    return issueHitsOf(deployment).map(({ issue }) => issue.id);
+    return applicableIssuesOf(deployment).map(({ issue }) => issue.id);
   };
   const usual = await issuesWith('');
   for (const off of ['DISABLE', '0']) assert.deepEqual(await issuesWith(`metricsExporterType=${off}`), usual);

@@ -3,8 +3,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
 import { parse } from 'yaml';
-import { readReferences } from '../../../cli/doctor/references.ts';
-import { coverageOf } from '../output/coverage.ts';
+import { readRuleReferences } from '../../../cli/doctor/references.ts';
+import { describeCoverage } from '../output/coverage.ts';
 import { diagnose, type Finding } from '../diagnose.ts';
 import { readDeployment } from '../../../model/deployment/read/read-deployment.ts';
 import { renderJson } from '../output/render-machine.ts';
@@ -23,7 +23,7 @@ interface Expected {
 
 const folder = path.join(import.meta.dirname, 'cases');
 const expected = parse(readFileSync(path.join(folder, 'expected.yaml'), 'utf8')) as Record<string, Expected>;
-const references = readReferences();
+const references = readRuleReferences();
 const options = { '--version': 'versions', '--store': 'stores', '--from': 'from' } as const;
 
 function findingsIn(paths: string[], args: readonly string[] = []) {
@@ -61,7 +61,7 @@ for (const [name, wanted] of Object.entries(expected)) {
     assert.equal(unchecked.length, wanted.unchecked?.length ?? 0, unchecked.join('\n'));
     for (const [i, text] of (wanted.unchecked ?? []).entries()) assert.match(unchecked[i]!, new RegExp(text));
     if (wanted.checked !== undefined)
-      assert.match(Object.values(coverageOf(read.clusters)).flat().join('\n'), new RegExp(wanted.checked));
+      assert.match(Object.values(describeCoverage(read.clusters)).flat().join('\n'), new RegExp(wanted.checked));
     const all = findings.map(wording);
     for (const also of wanted.also ?? [])
       assert.ok(

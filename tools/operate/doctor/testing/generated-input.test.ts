@@ -7,7 +7,7 @@ import { inputLimits } from '../../../base/input/input-limits.ts';
 import { parseYaml } from '../../../base/input/yaml-file.ts';
 import { diagnose } from '../diagnose.ts';
 import { folderWith, readDeploymentIn } from '../../../model/deployment/folder.fixture.ts';
-import { readVariables } from '../../../model/deployment/platforms/docker/compose-variables.ts';
+import { parseEnvFile } from '../../../model/deployment/platforms/docker/compose-variables.ts';
 import { readShell } from '../../../model/deployment/platforms/shell/shell-text.ts';
 import { readYamlTrees, type YamlTree } from '../../../model/deployment/platforms/yaml-tree.ts';
 
@@ -124,7 +124,7 @@ test('generated variables stay within the limit of expansion', () => {
         const limit = text.length + inputLimits.expandedBytes;
         const expanded = readShell(text).flatMap((command) => command.words);
         assert(expanded.reduce((sum, word) => sum + word.text.length, 0) <= limit);
-        for (const { value } of readVariables(text, '.env')) assert(value.length <= limit);
+        for (const { value } of parseEnvFile(text, '.env')) assert(value.length <= limit);
       },
     ),
     runs(100),

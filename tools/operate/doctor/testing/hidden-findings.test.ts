@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import path from 'node:path';
 import { test } from 'node:test';
-import { readReferences } from '../../../cli/doctor/references.ts';
+import { readRuleReferences } from '../../../cli/doctor/references.ts';
 import { Deployment } from '../../../model/deployment/deployment.ts';
 import { folderWith, readDeploymentIn } from '../../../model/deployment/folder.fixture.ts';
 import { diagnose } from '../diagnose.ts';
@@ -10,7 +10,7 @@ import { renderText } from '../output/render-text.ts';
 import { severities } from '../rule.ts';
 import { cases } from './cases.fixture.ts';
 
-const references = readReferences();
+const references = readRuleReferences();
 const plain = { colour: false, columns: 200 };
 const lines = (...all: readonly string[]) => `${all.join('\n')}\n`;
 

@@ -1,19 +1,19 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { fc } from '../../../../reference-impl/base/fast-check.fixture.ts';
-import { readReferences } from '../../../cli/doctor/references.ts';
+import { readRuleReferences } from '../../../cli/doctor/references.ts';
 import { folderWith, readDeploymentIn } from '../../../model/deployment/folder.fixture.ts';
 import { diagnose } from '../diagnose.ts';
 import { renderJson } from '../output/render-machine.ts';
 import { renderText } from '../output/render-text.ts';
-import { withUnresolved } from '../unresolved-values.ts';
+import { addUnresolvedToUnchecked } from '../unresolved-values.ts';
 import { type Files, foreignStarts, platforms, unfollowedCommands } from './platforms.fixture.ts';
 
-const references = readReferences();
+const references = readRuleReferences();
 
 async function check(files: Files) {
   await using folder = await folderWith(files);
-  const read = withUnresolved(readDeploymentIn(folder.base, { paths: ['.'], versions: ['5.3.3'] }));
+  const read = addUnresolvedToUnchecked(readDeploymentIn(folder.base, { paths: ['.'], versions: ['5.3.3'] }));
   const findings = diagnose(...read.clusters);
   const errors = findings.filter(({ severity }) => severity === 'error');
   const text = renderText(read, findings, references, { colour: false, columns: 200 });

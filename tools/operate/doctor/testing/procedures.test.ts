@@ -4,11 +4,11 @@ import type { ConfFile } from '../../../model/deployment/conf-file.ts';
 import { Deployment } from '../../../model/deployment/deployment.ts';
 import { diagnose } from '../diagnose.ts';
 import { renderText } from '../output/render-text.ts';
-import type { References } from '../references.ts';
+import type { ReferenceResolver } from '../references.ts';
 import { broker, dledgerBroker, fixedBroker } from './cluster.fixture.ts';
 
 const keys = { storePathRootDir: '/tmp/store' };
-const references: References = {
+const references: ReferenceResolver = {
   title: () => '',
   scenario: () => '',
   requirement: (id) => ({ id, text: '', page: '', url: null }),

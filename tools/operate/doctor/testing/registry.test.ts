@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { readReferences } from '../../../cli/doctor/references.ts';
-import { basisOf, basisText } from '../references.ts';
+import { readRuleReferences } from '../../../cli/doctor/references.ts';
+import { justificationOf, justificationText } from '../references.ts';
 import { renderRules } from '../output/rules-table.ts';
 import { rules } from '../rules/index.ts';
 
-const references = readReferences();
+const references = readRuleReferences();
 
 test('rule ids and names are unique', () => {
   assert.equal(new Set(rules.map(({ id }) => id)).size, rules.length);
@@ -17,7 +17,7 @@ for (const { id, cases } of rules) {
     for (const [name, about] of Object.entries(cases)) {
       const { requirement, link, reason, proof } = about;
       assert.ok(requirement ?? link ?? reason, `${name}: nothing tells why it is a mistake`);
-      assert.doesNotThrow(() => basisText(basisOf(about, references)));
+      assert.doesNotThrow(() => justificationText(justificationOf(about, references)));
       if (typeof proof !== 'string') assert.match(references.scenario(proof), /^features\/.+\.feature:\d+$/);
     }
   });

@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
 import { cases } from './cases.fixture.ts';
-import { diagnose, placesOf } from '../diagnose.ts';
+import { diagnose, findingLocations } from '../diagnose.ts';
 import { readDeployment, type DeploymentRequest } from '../../../model/deployment/read/read-deployment.ts';
 import { issueCases } from '../rules/D19-versions/issues.ts';
 import { ruleFolders, rules } from '../rules/index.ts';
@@ -24,7 +24,12 @@ function read(base: string, args: Partial<DeploymentRequest> = {}) {
   if (!findings.some(({ rule }) => ['D31', 'D34'].includes(rule.id))) assert.deepEqual(leftOut, []);
   return findings
     .flatMap((finding) =>
-      placesOf(finding).map(({ path: file, line }) => ({ rule: finding.rule.id, case: finding.caseName, file, line })),
+      findingLocations(finding).map(({ path: file, line }) => ({
+        rule: finding.rule.id,
+        case: finding.caseName,
+        file,
+        line,
+      })),
     )
     .sort((a, b) => (sortKey(a) < sortKey(b) ? -1 : 1));
 }

@@ -6,7 +6,7 @@ import { Deployment } from '../../../model/deployment/deployment.ts';
 import { diagnose } from '../diagnose.ts';
 import { renderGithub } from '../output/render-machine.ts';
 import { settingText } from '../../../model/deployment/shown.ts';
-import { withoutSecrets } from '../../../base/secrets.ts';
+import { maskSecretsInMessage } from '../../../base/secrets.ts';
 
 const settings = {
   initAuthenticationUser: '{"username":"operator","password":"hidden-word"}',
@@ -43,8 +43,8 @@ test('no finding shows a secret, however its line is damaged', () => {
 });
 
 test('credentials in JVM options, in URLs and under keys such as pwd are masked', () => {
-  assert.equal(withoutSecrets('-Da.accessKey=hidden-word -Db=1'), '-Da.accessKey=**** -Db=1');
-  assert.equal(withoutSecrets('= http://me:hidden-word@10.0.0.1:9876'), '= http://me:****@10.0.0.1:9876');
+  assert.equal(maskSecretsInMessage('-Da.accessKey=hidden-word -Db=1'), '-Da.accessKey=**** -Db=1');
+  assert.equal(maskSecretsInMessage('= http://me:hidden-word@10.0.0.1:9876'), '= http://me:****@10.0.0.1:9876');
   assert.equal(settingText('db.pwd', 'hidden-word'), 'db.pwd = ****');
 });
 

@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { dir } from 'tmp-promise';
 import { javaCrc32 } from '../../../../reference-impl/base/bytes.ts';
 import { readEpochs } from '../../../model/deployment/store/store-epochs.ts';
-import { readTables } from '../../../model/deployment/store/store-tables.ts';
+import { findDamagedTables } from '../../../model/deployment/store/store-tables.ts';
 
 /** Runs `read` on a temporary folder with these files. A null content creates a subfolder. */
 async function reading<T>(files: Readonly<Record<string, string | null>>, read: (folder: string) => T): Promise<T> {
@@ -39,7 +39,7 @@ for (const [what, main, copy, takes] of tables)
       ...(main !== undefined && { 'config/delayOffset.json': main }),
       ...(copy !== undefined && { 'config/delayOffset.json.bak': copy }),
     };
-    const damaged = await reading(files, readTables);
+    const damaged = await reading(files, findDamagedTables);
     assert.deepEqual(
       damaged.map((table) => table.takes),
       takes,

@@ -1,3 +1,3 @@
 /** Byte-order marks as they appear when RocketMQ decodes a file as Latin-1. */
-export const utf8Mark = 'ï»¿';
-export const utf16Mark = /^(ÿþ|þÿ)/;
+export const utf8ByteOrderMark = 'ï»¿';
+export const utf16ByteOrderMarkPattern = /^(ÿþ|þÿ)/;

@@ -1,15 +1,18 @@
 import { stripVTControlCharacters } from 'node:util';
-import { convertValue } from '../../../../reference-impl/config/convert.ts';
-import { specOf } from '../../../../reference-impl/config/keys-at.ts';
+import { convertSettingValue } from '../../../../reference-impl/config/convert.ts';
+import { findKeySpec } from '../../../../reference-impl/config/keys-at.ts';
 import type { PropertyLine } from '../../../../reference-impl/config/properties.ts';
 import type { ConfFile } from '../../../model/deployment/conf-file.ts';
-import { utf16Mark, utf8Mark } from './byte-order-marks.ts';
+import { utf16ByteOrderMarkPattern, utf8ByteOrderMark } from './byte-order-marks.ts';
 import { decodedForDisplay } from '../../../model/deployment/text/readable.ts';
-import { strayIn, withoutStrays } from './stray.ts';
+import { findStrayCharacter, replaceStrayCharacters } from './stray.ts';
 
 /** A textual flaw that makes RocketMQ read a line differently than its author intended. */
 export interface LineDamage {
-  /** `put-out` is a line commented out with markers that Java does not know. It sets nothing, as intended. */
+  /**
+   * The kind of damage. `put-out` means that the line was commented out with a marker that Java does not recognize;
+   * such a line still sets nothing, as intended.
+   */
   readonly kind: 'put-out' | 'stray' | 'quotes' | 'comment' | 'swallowed' | 'second' | 'prefix' | 'mark';
   readonly line: PropertyLine;
   readonly key: string;
@@ -23,30 +26,30 @@ export interface LineDamage {
 
 type Detect = (file: ConfFile, line: PropertyLine) => Omit<LineDamage, 'line'> | null;
 
-const found = new WeakMap<ConfFile, readonly LineDamage[]>();
+const damagesByFile = new WeakMap<ConfFile, readonly LineDamage[]>();
 
 /** The damaged lines of a file, each with the first kind of damage that matches. */
-export function damagesOf(file: ConfFile): readonly LineDamage[] {
-  const known = found.get(file);
+export function findDamagedLines(file: ConfFile): readonly LineDamage[] {
+  const known = damagesByFile.get(file);
   if (known !== undefined) return known;
-  const isUtf16 = utf16Mark.test(file.facts.pairs[0]?.key ?? '');
+  const isUtf16 = utf16ByteOrderMarkPattern.test(file.facts.pairs[0]?.key ?? '');
   const damages = file.facts.pairs.flatMap((line) => {
-    if (isUtf16 || looksRight(line) || line.key.startsWith(utf8Mark)) return [];
+    if (isUtf16 || looksRight(line) || line.key.startsWith(utf8ByteOrderMark)) return [];
     for (const detect of detects) {
       const damage = detect(file, line);
       if (damage !== null) return [{ ...damage, line }];
     }
     return [];
   });
-  found.set(file, damages);
+  damagesByFile.set(file, damages);
   return damages;
 }
 
 export function damageAt(file: ConfFile, { key, line }: Pick<PropertyLine, 'key' | 'line'>): LineDamage | undefined {
-  return damagesOf(file).find((damage) => damage.line.line === line && damage.line.key === key);
+  return findDamagedLines(file).find((damage) => damage.line.line === line && damage.line.key === key);
 }
 
-/** A fast path for ordinary lines, which cannot be damaged. */
+/** Whether a line is so ordinary that it cannot be damaged. This fast check avoids running the detectors on it. */
 function looksRight({ key, value, written }: PropertyLine): boolean {
   return (
     /^[\w.]+$/.test(key) &&
@@ -57,33 +60,35 @@ function looksRight({ key, value, written }: PropertyLine): boolean {
 }
 
 const isKey = (file: ConfFile, name: string | undefined): name is string =>
-  name !== undefined && specOf(file.reader, name) !== undefined;
+  name !== undefined && findKeySpec(file.reader, name) !== undefined;
 
 const nameAtStart = /^\s*([A-Za-z]\w*)/;
 /** Keys that take a single name, path or address, so that a trailing semicolon is not a separator. */
-const single =
+const singleValueKeyPattern =
   /^(broker(Name|ClusterName|IP\d)|storePath\w+|\w*[sS]torePath|haMasterAddress|dLegerGroup|dLegerSelfId)$/;
 
 const detects: readonly Detect[] = [
   function commentedOut(_file, { key }) {
-    const isCommentedOut = /^\s*(#|!|\/\/|;|--|\/\*|\*|<!--|\[)/.test(withoutStrays(decodedForDisplay(key)));
+    const isCommentedOut = /^\s*(#|!|\/\/|;|--|\/\*|\*|<!--|\[)/.test(replaceStrayCharacters(decodedForDisplay(key)));
     return isCommentedOut ? { kind: 'put-out', key, what: '', meant: '', isLost: true } : null;
   },
   function strayInKey(file, { key, value }) {
     const text = decodedForDisplay(key);
-    const stray = strayIn(text);
-    const name = nameAtStart.exec(withoutStrays(text))?.[1];
+    const stray = findStrayCharacter(text);
+    const name = nameAtStart.exec(replaceStrayCharacters(text))?.[1];
     if (stray === null || !isKey(file, name)) return null;
     const place = stray.at === 0 ? 'before' : 'after';
     const isSeparator = value === '' && text.length > name.length + 1;
-    const meant = isSeparator ? withoutStrays(text).replace(/^\s*\w+\s*[=:]?\s*/, '') : stripVTControlCharacters(value);
+    const meant = isSeparator
+      ? replaceStrayCharacters(text).replace(/^\s*\w+\s*[=:]?\s*/, '')
+      : stripVTControlCharacters(value);
     const what = isSeparator ? `${stray.name} instead of = after ${name}` : `${stray.name} ${place} ${name}`;
     return { kind: 'stray', key: name, what, meant, isLost: true };
   },
   function quotes(file, { key, value }) {
     const name = key.replaceAll(/^["']|["']$/g, '');
     if (!isKey(file, name)) return null;
-    const text = withoutStrays(decodedForDisplay(value)).trim();
+    const text = replaceStrayCharacters(decodedForDisplay(value)).trim();
     const meant = /^(["'`])(.*)\1[,;]?$/s.exec(text)?.[2];
     if (meant === undefined && name === key) return null;
     return { kind: 'quotes', key: name, what: 'quotes', meant: meant ?? text, isLost: name !== key };
@@ -112,26 +117,27 @@ const detects: readonly Detect[] = [
     return { kind: 'prefix', key: name, what: key, meant: value.replace(/^\w+\s*[=:]\s*/, ''), isLost: true };
   },
   function strayInValue(file, { key, value }) {
-    const spec = specOf(file.reader, key);
+    const spec = findKeySpec(file.reader, key);
     const text = decodedForDisplay(value);
-    const stray = strayIn(text);
+    const stray = findStrayCharacter(text);
     if (stray === null || spec === undefined) return null;
-    const meant = withoutStrays(text).trim();
-    // A value in a non-Latin script may legitimately use that script's punctuation.
+    const meant = replaceStrayCharacters(text).trim();
+    // Do not report a value in a non-Latin script, which may legitimately use that script's punctuation.
     if (/[^\s!-~]/.test(meant)) return null;
     // Java reads any text but `true` as false, so a stray character matters only if true was intended.
     const isRight =
-      spec.kind === 'boolean' ? !/^true$/i.test(meant) : convertValue(spec, value, file.version) !== undefined;
+      spec.kind === 'boolean' ? !/^true$/i.test(meant) : convertSettingValue(spec, value, file.version) !== undefined;
     if (spec.kind !== 'string' && isRight) return null;
     const place = stray.at === 0 ? 'before' : stray.at === text.trimEnd().length - 1 ? 'after' : 'in';
     return { kind: 'stray', key, what: `${stray.name} ${place} ${meant}`, meant, isLost: false };
   },
   function mark(file, { key, value }) {
-    const spec = specOf(file.reader, key);
+    const spec = findKeySpec(file.reader, key);
     if (spec === undefined) return null;
     const meant = value.replace(/^[=>:]+\s*/, '').replace(/[;,\s]+$/, '');
     const isLast = value.startsWith(meant);
-    if (meant === value.trimEnd() || (isLast && spec.kind === 'string' && !single.test(key))) return null;
+    if (meant === value.trimEnd() || (isLast && spec.kind === 'string' && !singleValueKeyPattern.test(key)))
+      return null;
     const what = isLast ? `the trailing "${value.trimEnd().at(-1)}"` : `the second ${value[0]}`;
     return { kind: 'mark', key, what, meant, isLost: false };
   },

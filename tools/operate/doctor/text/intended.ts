@@ -1,18 +1,24 @@
 import { gt } from 'semver';
-import { convertValue } from '../../../../reference-impl/config/convert.ts';
+import { convertSettingValue } from '../../../../reference-impl/config/convert.ts';
 import { tabledReleases } from '../../../../reference-impl/config/keys/tabled-releases.ts';
 import type { KeySpec } from '../../../../reference-impl/config/key-table.ts';
-import { nearest } from '../../../../reference-impl/config/nearest.ts';
+import { findClosestWord } from '../../../../reference-impl/config/nearest.ts';
 import { parseAllProperties, type PropertyLine } from '../../../../reference-impl/config/properties.ts';
 import type { ConfFile } from '../../../model/deployment/conf-file.ts';
-import { replacedBy, correctKeyFor } from '../analysis/known-keys.ts';
-import type { PlacedLine } from '../../../model/deployment/platforms/workload.ts';
+import { overridingKeyFor, correctKeyFor } from '../analysis/known-keys.ts';
+import type { LocatedSetting } from '../../../model/deployment/platforms/workload.ts';
 import { damageAt } from './damage.ts';
 
-/** A cache: a cluster's files repeat the same typos, and each guess compares against every key. */
+/**
+ * Caches the guesses of `intendedKey`, because a cluster's files repeat the same typos, and each guess compares the
+ * typo with every known key.
+ */
 const guesses = new Map<string, string | undefined>();
 
-/** The intended key for a misspelled one. Undefined if uncertain, since a wrong guess is worse than none. */
+/**
+ * Returns the key that a misspelled key was meant to be. Returns undefined if that is uncertain, since a wrong guess is
+ * worse than none.
+ */
 export function intendedKey(file: ConfFile, key: string): string | undefined {
   const known = correctKeyFor(file, key);
   if (known !== undefined && file.keys.has(known)) return known;
@@ -20,13 +26,17 @@ export function intendedKey(file: ConfFile, key: string): string | undefined {
   // A release newer than the key tables may have added the key, so only a difference in case counts as a typo.
   const isNewer = gt(file.version, tabledReleases.at(-1)!);
   const editsMax = isNewer ? 0 : key.length < 10 ? 1 : 2;
-  const guess = () => nearest(key, [...file.keys.keys()], editsMax) ?? (isNewer ? undefined : switchLike(file, key));
+  const guess = () =>
+    findClosestWord(key, [...file.keys.keys()], editsMax) ?? (isNewer ? undefined : similarBooleanKey(file, key));
   if (!guesses.has(question)) guesses.set(question, guess());
   return guesses.get(question);
 }
 
-/** The only boolean key with the same words apart from `enable` and the like: `enableAcl` finds aclEnable. */
-function switchLike(file: ConfFile, key: string): string | undefined {
+/**
+ * Returns the boolean key that has the same words as `key`, ignoring words such as `enable`, if there is exactly one.
+ * For example, `enableAcl` gives aclEnable.
+ */
+function similarBooleanKey(file: ConfFile, key: string): string | undefined {
   const subject = (name: string) => name.replaceAll(/^is(?=[A-Z])|enabled?|mode|switch/gi, '').toLowerCase();
   const phrase = subject(key);
   if (phrase === '') return undefined;
@@ -48,27 +58,33 @@ export function intendedValue(value: string, words: readonly string[]): string |
   return /^\d+$/.test(digits) ? digits : undefined;
 }
 
-/** The settings that a line was intended to make: one, or several that ran together. */
-export function intendedLines(file: ConfFile, line: PlacedLine): PlacedLine[] {
+/**
+ * Returns the settings that the author of a line intended. There can be several, if they were accidentally joined into
+ * one line.
+ */
+export function intendedLines(file: ConfFile, line: LocatedSetting): LocatedSetting[] {
   const { line: number, path = file.path } = line;
-  return apart(file, line).map(({ key, value }) => {
-    const isRead = file.keys.has(key) && replacedBy(file, key) === undefined;
+  return splitIntoSettings(file, line).map(({ key, value }) => {
+    const isRead = file.keys.has(key) && overridingKeyFor(file, key) === undefined;
     const name = isRead ? key : (intendedKey(file, key) ?? key);
     const text = value.trim();
     const spec = file.keys.get(name)?.spec;
     const isRight =
-      spec === undefined || (spec.kind !== 'boolean' && convertValue(spec, text, file.version) !== undefined);
-    const meant = isRight ? text : (intendedValue(text, spec.words ?? []) ?? likely(text, spec));
+      spec === undefined || (spec.kind !== 'boolean' && convertSettingValue(spec, text, file.version) !== undefined);
+    const meant = isRight ? text : (intendedValue(text, spec.words ?? []) ?? guessValue(text, spec));
     return { key: name, value: meant, line: number, path };
   });
 }
 
-/** Guesses a value. A malformed boolean was probably meant as true, since few write a line to leave a flag off. */
-function likely(text: string, { kind, words = [] }: KeySpec<unknown>): string {
-  return kind === 'boolean' ? 'true' : (nearest(text, words, 2) ?? text);
+/**
+ * Guesses what a malformed value was meant to be. A malformed boolean was probably meant as true, since few people add
+ * a line to leave a flag off.
+ */
+function guessValue(text: string, { kind, words = [] }: KeySpec<unknown>): string {
+  return kind === 'boolean' ? 'true' : (findClosestWord(text, words, 2) ?? text);
 }
 
-function apart(file: ConfFile, line: PlacedLine): Pick<PropertyLine, 'key' | 'value'>[] {
+function splitIntoSettings(file: ConfFile, line: LocatedSetting): Pick<PropertyLine, 'key' | 'value'>[] {
   const damage = damageAt(file, line);
   if (damage === undefined) return [line];
   const correction = { key: damage.key, value: damage.meant };

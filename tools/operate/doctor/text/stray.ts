@@ -1,5 +1,5 @@
-/** A character that looks like an ASCII one, or is invisible, but differs for RocketMQ. */
-export interface Stray {
+/** A character that is invisible or looks like an ASCII character, but that RocketMQ reads as a different character. */
+export interface StrayCharacter {
   /** For example `a no-break space (U+00A0)` or `a full-width ＝ (U+FF1D)`. */
   readonly name: string;
   readonly at: number;
@@ -7,7 +7,7 @@ export interface Stray {
 
 interface Kind {
   readonly characters: RegExp;
-  /** The description in findings. A visible character is appended to it. */
+  /** How findings describe this kind of character. If the character is visible, it is appended to this description. */
   readonly name: string;
   readonly isVisible?: true;
   /** The intended ASCII text. */
@@ -37,8 +37,11 @@ const kinds: readonly Kind[] = [
   { characters: /[\u0000-\u0008\u000b\u000e-\u001f\u007f]/, name: 'a control character', means: '' },
 ];
 
-/** Expects text that `decodedForDisplay` has decoded. */
-export function strayIn(text: string): Stray | null {
+/**
+ * Returns a stray character in the text, or null if there is none. The text must already have been decoded by
+ * `decodedForDisplay`.
+ */
+export function findStrayCharacter(text: string): StrayCharacter | null {
   for (const { characters, name, isVisible } of kinds) {
     const at = text.search(characters);
     if (at < 0) continue;
@@ -48,7 +51,7 @@ export function strayIn(text: string): Stray | null {
   return null;
 }
 
-export function withoutStrays(text: string): string {
+export function replaceStrayCharacters(text: string): string {
   return kinds.reduce(
     (result, { characters, means }) =>
       result.replaceAll(new RegExp(characters, 'g'), (it) => (typeof means === 'string' ? means : means(it))),

@@ -5,13 +5,13 @@ import { type Remedy, withProcedures } from '../../../model/procedures/reference
 import type { RootCause } from './causes.ts';
 import { issueOf, type LogLineSignature } from './signatures.ts';
 import { isOverruledByResponse, type Symptom } from './symptom.ts';
-import { textWithBasis } from '../../../model/known-issues/known-issue.ts';
+import { workaroundTextWithBasis } from '../../../model/known-issues/known-issue.ts';
 
 export interface Diagnosis extends RootCause, Remedy {
   readonly confirm: string;
   /**
-   * The causes among which the reader has to decide; empty if the input decides. `remedy` and `confirm` then join
-   * theirs.
+   * The possible causes among which the user has to decide; empty if the input identifies the cause. If there are
+   * options, `remedy` and `confirm` combine their remedies and checks.
    */
   readonly options: readonly CauseOption[];
 }
@@ -24,39 +24,39 @@ export interface CauseOption extends Remedy {
 
 export function causeText({ signature, verdict }: Symptom): string {
   const symptom = signature.cause ?? issueOf(signature)!.title;
-  return filledIn(verdict.shown === null ? symptom : `${symptom} ${verdict.shown.cause}`, verdict.values);
+  return fillPlaceholders(verdict.shown === null ? symptom : `${symptom} ${verdict.shown.cause}`, verdict.values);
 }
 
-export function filledIn(template: string, values: Readonly<Record<string, string>>): string {
+export function fillPlaceholders(template: string, values: Readonly<Record<string, string>>): string {
   return template.replaceAll(/\{(\w+)\|([^}]*)\}/g, (_, name: string, absent: string) => values[name] ?? absent);
 }
 
-const noneLeft = {
+const allCausesRuledOutAdvice = {
   remedy: 'The input rules out the causes that Switchlab knows. Read the exception, and the lines before it.',
   confirm: 'Look for errors at the same time in the logs of the other servers.',
 };
 
-const answered = {
+const serverRespondedAdvice = {
   remedy: 'The server responded, so it is running and can be reached. Fix the problem that its response states.',
   confirm: 'Read the log of that server at the same time.',
 };
 
-const contradicted = (setting: string) => ({
+const contradictedAdvice = (setting: string) => ({
   remedy: `The server has ${setting}, so this bug does not apply.`,
   confirm: 'Check that the setting was not changed in a period that these logs lack.',
 });
 
 export async function withAdvice(cause: RootCause, { mode, release }: RepairScope): Promise<Diagnosis> {
   const { signature, verdict, findings, certainty, contradictedBy } = cause;
-  if (isOverruledByResponse(cause)) return { ...cause, ...answered, procedures: [], options: [] };
-  if (contradictedBy !== null) return { ...cause, ...contradicted(contradictedBy), procedures: [], options: [] };
+  if (isOverruledByResponse(cause)) return { ...cause, ...serverRespondedAdvice, procedures: [], options: [] };
+  if (contradictedBy !== null) return { ...cause, ...contradictedAdvice(contradictedBy), procedures: [], options: [] };
   const { values } = verdict;
   const scope = { mode: signature.mode ?? mode, release };
   const options = verdict.candidates.map(({ id, cause: text, check, remedy, procedures }) =>
-    Object.assign(withProcedures(filledIn(remedy, values), procedures, scope), {
+    Object.assign(withProcedures(fillPlaceholders(remedy, values), procedures, scope), {
       id,
-      text: filledIn(text, values),
-      check: filledIn(check, values),
+      text: fillPlaceholders(text, values),
+      check: fillPlaceholders(check, values),
     }),
   );
   const hasCandidates = signature.candidates.length > 0;
@@ -64,7 +64,7 @@ export async function withAdvice(cause: RootCause, { mode, release }: RepairScop
   const checks = isSetting
     ? 'The line stops once the setting is corrected.'
     : options.map(({ check }) => check).join(' ');
-  const confirm = filledIn(signature.confirm ?? (checks || noneLeft.confirm), values);
+  const confirm = fillPlaceholders(signature.confirm ?? (checks || allCausesRuledOutAdvice.confirm), values);
   const first = findings.find(({ severity }) => !hasCandidates || (isSetting && severity === 'error'));
   if (first !== undefined)
     return { ...cause, remedy: first.about.remedy, procedures: first.procedures, confirm, options: [] };
@@ -74,7 +74,13 @@ export async function withAdvice(cause: RootCause, { mode, release }: RepairScop
     .map((option) => (isDecided ? option.remedy : `Possibly: ${option.text} ${option.remedy}`))
     .join(' ');
   const procedures = options.flatMap((option) => option.procedures);
-  return { ...cause, remedy: remedy || noneLeft.remedy, procedures, confirm, options: isDecided ? [] : options };
+  return {
+    ...cause,
+    remedy: remedy || allCausesRuledOutAdvice.remedy,
+    procedures,
+    confirm,
+    options: isDecided ? [] : options,
+  };
 }
 
 async function remedyOf(
@@ -83,7 +89,7 @@ async function remedyOf(
   scope: RepairScope,
 ): Promise<Remedy> {
   if (signature.remedy !== undefined)
-    return withProcedures(filledIn(signature.remedy, values), signature.procedures, scope);
+    return withProcedures(fillPlaceholders(signature.remedy, values), signature.procedures, scope);
   const issue = issueOf(signature);
   if (issue !== undefined) {
     const upgrade =
@@ -91,7 +97,7 @@ async function remedyOf(
         ? 'No release has a fix yet.'
         : `It is fixed in ${issue.fixed}. That release can have worse issues: the releases command compares it with yours.`;
     if (issue.avoid === null) return { remedy: upgrade, procedures: [] };
-    const { remedy, procedures } = withProcedures(textWithBasis(issue.avoid), issue.avoid.procedures, scope);
+    const { remedy, procedures } = withProcedures(workaroundTextWithBasis(issue.avoid), issue.avoid.procedures, scope);
     return { remedy: `${remedy} ${upgrade}`, procedures };
   }
   const [id, name] = signature.rules[0]!.split('/');

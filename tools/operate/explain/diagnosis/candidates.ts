@@ -2,19 +2,19 @@
 import { satisfies } from 'semver';
 import type { KnownIssue } from '../../../model/known-issues/known-issue.ts';
 import type { LogEvidence } from '../input/evidence.ts';
-import { isProcessOf } from '../input/writers.ts';
+import { isProcessOfKind } from '../input/writers.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 import type { SignatureMatch } from './course.ts';
 import {
   type CauseCandidate,
-  differenceOf,
+  operandDifference,
   type EvidenceCondition,
   issueOf,
   type LogLineSignature,
 } from './signatures.ts';
 import type { Finding } from '../../doctor/diagnose.ts';
 
-export interface Verdict {
+export interface CauseVerdict {
   /** The remaining causes: those that the input confirms or, if it confirms none, all that it does not rule out. */
   readonly candidates: readonly CauseCandidate[];
   /**
@@ -27,24 +27,31 @@ export interface Verdict {
   /** The doctor's finding that establishes `shown`, if no condition does. */
   readonly finding?: Finding;
   readonly ruledOut: readonly { readonly candidate: CauseCandidate; readonly because: string }[];
-  /** The values captured from the matching line, and from the marks that the conditions refer to. */
+  /**
+   * The values captured from the matching log line, and from the marks (supporting log lines) that the candidates'
+   * conditions refer to.
+   */
   readonly values: Readonly<Record<string, string>>;
 }
 
 type Known = Pick<LogEvidence, 'marks'> & Pick<ClusterState, 'servers' | 'scope'>;
 
-export function verdictOn({ candidates }: LogLineSignature, match: SignatureMatch, known: Known): Verdict {
+export function weighCandidateCauses(
+  { candidates }: LogLineSignature,
+  match: SignatureMatch,
+  known: Known,
+): CauseVerdict {
   const processes = new Set(match.episodes.map(({ process }) => process));
   const marksOf = (id: string) => [...(known.marks.get(id)?.values() ?? [])];
   const ownMark = (id: string) => marksOf(id).find(({ process }) => processes.has(process));
   const named = candidates
     .flatMap(({ ruledOutBy, shownBy }) => [...ruledOutBy, ...shownBy])
     .flatMap(({ seen }) => seen ?? []);
-  const ofMarks = Object.assign({}, ...named.map((id) => ownMark(id)?.values)) as Verdict['values'];
+  const ofMarks = Object.assign({}, ...named.map((id) => ownMark(id)?.values)) as CauseVerdict['values'];
   const values = { ...ofMarks, ...match.values };
   const holds = ({ entry, log, release, settings = {}, same, seen, anywhere, greater, repeats }: EvidenceCondition) =>
     (entry === undefined || match.episodes.every(({ inEveryEntry }) => inEveryEntry.has(entry))) &&
-    (log === undefined || match.episodes.every(({ process }) => isProcessOf(process, log))) &&
+    (log === undefined || match.episodes.every(({ process }) => isProcessOfKind(process, log))) &&
     (release === undefined || (known.scope.release !== null && satisfies(known.scope.release, release))) &&
     Object.entries(settings).every(([key, pattern]) => allMatch(settingValues(key, known), pattern)) &&
     (same === undefined || areSame(same.map((key) => settingValues(key, known)))) &&
@@ -53,7 +60,8 @@ export function verdictOn({ candidates }: LogLineSignature, match: SignatureMatc
     (repeats === undefined || match.isRepeating) &&
     (greater === undefined ||
       match.episodes.every(
-        (episode) => !episode.contradicted.has(greater) && differenceOf(greater, { ...ofMarks, ...episode.values }) > 0,
+        (episode) =>
+          !episode.contradicted.has(greater) && operandDifference(greater, { ...ofMarks, ...episode.values }) > 0,
       ));
 
   const ruledOut = candidates.flatMap((candidate) => {
@@ -74,8 +82,14 @@ export function verdictOn({ candidates }: LogLineSignature, match: SignatureMatc
   };
 }
 
-/** The known issue of a signature, or those of its remaining causes. */
-export function issuesBehind({ signature, verdict }: { signature: LogLineSignature; verdict: Verdict }): KnownIssue[] {
+/** Returns the known issues of a signature and of its remaining candidate causes. */
+export function knownIssuesOfSymptom({
+  signature,
+  verdict,
+}: {
+  signature: LogLineSignature;
+  verdict: CauseVerdict;
+}): KnownIssue[] {
   return [signature, ...verdict.candidates].flatMap((cause) => issueOf(cause) ?? []);
 }
 
@@ -86,7 +100,10 @@ function whyUnaffected(candidate: CauseCandidate, { scope: { release } }: Known)
     : `${release} does not have this bug`;
 }
 
-/** The values of a key such as `broker.brokerRole` on the servers for which the input shows it. */
+/**
+ * Returns the values of a setting such as `broker.brokerRole`: one for each server of that role whose value appears in
+ * the input.
+ */
 function settingValues(name: string, { servers }: Known): string[] {
   const [wanted, key] = name.split('.');
   return servers.flatMap(({ role, valueOf }) => (role === wanted ? (valueOf(key!) ?? []) : []));

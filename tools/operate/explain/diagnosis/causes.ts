@@ -1,33 +1,34 @@
 import type { Finding } from '../../doctor/diagnose.ts';
 import type { LogEvidence } from '../input/evidence.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
-import { settlingMs } from '../timeline/disturbances.ts';
+import { clusterSettlingMs } from '../timeline/disturbances.ts';
 import type { LogTimeline } from '../timeline/timeline.ts';
-import { issuesBehind, verdictOn } from './candidates.ts';
+import { knownIssuesOfSymptom, weighCandidateCauses } from './candidates.ts';
 import { uncheckedMatch } from './coverage.ts';
-import { Courses } from './course.ts';
-import { modeAgainst, settingAgainst } from './issue-settings.ts';
-import { impacts } from './signatures.ts';
-import { isOverruledByResponse, type Symptom, tableSymptom } from './symptom.ts';
-import { decidedByIssue } from './issue-responses.ts';
+import { SymptomCourseClassifier } from './course.ts';
+import { modeThatRulesOutIssue, settingThatRulesOutIssue } from './issue-settings.ts';
+import { faultImpacts } from './signatures.ts';
+import { isOverruledByResponse, type Symptom, symptomFromTableFinding } from './symptom.ts';
+import { attributeToCertainIssue } from './issue-responses.ts';
 
 /**
+ * How certain the diagnosis of a cause is.
  * - `likely`: the input supports one cause.
- * - `possible`: it allows several, does not show the reason, could come from a healthy cluster, or is from an unchecked
- * release or client.
+ * - `possible`: the input allows several causes, does not show the reason, could come from a healthy cluster, or is
+ *   from an unchecked release or client.
  * - `ended`: a later line shows that the fault is over.
  */
 export type Certainty = 'likely' | 'possible' | 'ended' | 'harmless';
 
-/** A symptom that no other explains, with those that it explains. */
+/** A symptom that is not the consequence of another symptom, together with its own consequences. */
 export interface RootCause extends Symptom {
   readonly certainty: Certainty;
   readonly consequences: readonly Symptom[];
-  /** The doctor's findings that produce this symptom. */
+  /** The doctor's findings about misconfigurations that produce this symptom. */
   readonly findings: readonly Finding[];
 }
 
-export interface Ranking {
+export interface CauseRanking {
   /** The causes, most likely first. */
   readonly causes: readonly RootCause[];
   /** Harmless lines, and the side effects of restarts and failovers. */
@@ -37,7 +38,7 @@ export interface Ranking {
 /** A symptom that ended more than this long before another began is not its consequence. */
 const relatedMs = 60 * 60_000;
 
-export function rankCauses(evidence: LogEvidence, timeline: LogTimeline, state: ClusterState): Ranking {
+export function rankCauses(evidence: LogEvidence, timeline: LogTimeline, state: ClusterState): CauseRanking {
   const symptoms = symptomsOf(evidence, timeline, state);
   const bySide = Map.groupBy(symptoms, ({ match }) => match.course === 'side effect');
   const logged = [...bySide.values()].flatMap((ofSide) => withConsequences(ofSide, state.findings));
@@ -50,9 +51,14 @@ export function rankCauses(evidence: LogEvidence, timeline: LogTimeline, state: 
       symptom.signature.impact === 'degraded');
   const isNotice = (root: RootCause) => isMinor(root) && root.consequences.every(isMinor);
   const printed = state.inTables.map(
-    (found): RootCause => ({ ...tableSymptom(found), certainty: 'possible', consequences: [], findings: [] }),
+    (found): RootCause => ({
+      ...symptomFromTableFinding(found),
+      certainty: 'possible',
+      consequences: [],
+      findings: [],
+    }),
   );
-  const roots = [...logged, ...printed].sort(byLikelihood);
+  const roots = [...logged, ...printed].sort(compareByLikelihood);
   const causes = roots.filter((root) => !isNotice(root));
   const notices = roots.filter(isNotice);
   // Report harmless lines as causes only if the logs show nothing else.
@@ -69,20 +75,28 @@ function symptomsOf(
   const hasLoss = timeline.otherLosses.length > 0 || timeline.groups.some(({ losses }) => losses.length > 0);
   const hasMore =
     formats.size > 0 || unexplained.ERROR.size > 0 || [...matches.keys()].some(({ lastResort }) => !lastResort);
-  const courses = new Courses(evidence);
+  const courses = new SymptomCourseClassifier(evidence);
   return [...matches]
     .filter(([signature]) => hasLoss || signature.onlyAfterLoss !== true)
     .filter(([signature]) => !hasMore || signature.lastResort !== true)
     .map(([signature, { all }]) => {
       const match = courses.matchOf(signature, all);
-      const verdict = decidedByIssue(verdictOn(signature, match, { marks, servers, scope }), match, certainIssues);
+      const verdict = attributeToCertainIssue(
+        weighCandidateCauses(signature, match, { marks, servers, scope }),
+        match,
+        certainIssues,
+      );
       const unchecked = uncheckedMatch(signature, match, verdict, scope.release);
-      const contradictedBy = settingAgainst(signature, all, evidence) ?? modeAgainst(signature, scope.mode);
+      const contradictedBy =
+        settingThatRulesOutIssue(signature, all, evidence) ?? modeThatRulesOutIssue(signature, scope.mode);
       return { signature, match, verdict, unchecked, contradictedBy };
     });
 }
 
-/** The healthy clusters in golden/scenarios repeat a line for up to a minute after a restart or an election. */
+/**
+ * Whether a line keeps repeating for longer than a restart or an election can explain. The healthy clusters in
+ * golden/scenarios repeat a line for up to a minute after either.
+ */
 function outlastsElection({ match: { isRepeating, episodes } }: Symptom): boolean {
   return isRepeating && episodes.some(({ atMs, lastMs }) => lastMs! - atMs! > 60_000);
 }
@@ -111,14 +125,19 @@ function withConsequences(symptoms: readonly Symptom[], all: readonly Finding[])
   );
 }
 
-/** The exception below a line gives its reason, whatever else the logs contain. */
+/**
+ * Returns the other symptoms that may have caused this one. For a vague line, the exception in its own log entry takes
+ * precedence over anything else in the logs.
+ */
 function possibleCausesOf({ signature, match }: Symptom, byId: ReadonlyMap<string, Symptom>): Symptom[] {
   const known = (ids: readonly string[]) =>
     ids.flatMap((id) => byId.get(id) ?? []).filter((related) => !match.isAnswered || !isSilence(related));
   const usual = known(signature.follows);
-  // A failed start is followed by exceptions of its own, which hide the reason.
+  // Use only the signature's `follows` list for a specific line, and for a failed start. A failed start is followed by
+  // secondary exceptions, which would hide the real reason.
   if (signature.impact === 'start' || (signature.vague !== true && signature.unreachable !== true)) return usual;
-  // One entry is one finding, even if the exception below the line is vague too.
+  // Collect the symptoms that matched further down in the same log entry. An entry is reported as a single finding,
+  // even if the exception below its first line is also vague.
   const below = known(match.episodes[0]!.below ?? []).filter(
     (related) =>
       !isHarmless(related) &&
@@ -137,16 +156,19 @@ function isSilence({ signature, match }: Symptom): boolean {
   return signature.unreachable === true && !match.isAnswered;
 }
 
-/** A wrong setting is logged once at startup but has lasting effects, so a cause has no end unless a line shows one. */
+/**
+ * Whether the timing allows the first symptom to have caused the second. A cause is assumed to persist unless a log
+ * line shows its end, because a wrong setting is logged once at startup but has lasting effects.
+ */
 function canCause({ match: cause }: Symptom, { match: consequence }: Symptom): boolean {
   if (cause.atMs === null || consequence.lastMs === null) return true;
-  const isOver = cause.course === 'ended' && consequence.lastMs > cause.lastMs! + settlingMs;
+  const isOver = cause.course === 'ended' && consequence.lastMs > cause.lastMs! + clusterSettlingMs;
   return !isOver && consequence.lastMs >= cause.atMs - relatedMs;
 }
 
 /**
- * Many mistakes could make some connection fail, so a finding explains a vague line about an address only if it has
- * that address.
+ * Returns the doctor's findings that explain a symptom. Many mistakes can make a connection fail, so a vague line about
+ * an address is explained only by findings that mention that address.
  */
 function findingsOf({ signature: { rules, vague }, match, verdict }: Symptom, all: readonly Finding[]): Finding[] {
   if (verdict.finding !== undefined) return [verdict.finding];
@@ -159,7 +181,8 @@ function findingsOf({ signature: { rules, vague }, match, verdict }: Symptom, al
 }
 
 /**
- * Whether the settings have a mistake that produces the symptom. A vague line of a running process is too weak a link.
+ * Whether the doctor found a configuration error that produces the symptom. A vague line from a running process is too
+ * weak evidence for this, unless it names an address.
  */
 function isConfirmed({ signature: { vague, impact }, match }: Symptom, findings: readonly Finding[]): boolean {
   const isLinked = vague !== true || impact === 'start' || match.values.address !== undefined;
@@ -179,10 +202,10 @@ function certaintyOf(symptom: Symptom, findings: readonly Finding[]): Certainty 
 }
 
 /**
- * Current before ended, confirmed before others, specific before vague; then by impact, known issues first,
- * consequences, recency and frequency.
+ * Orders root causes, most likely first: current before ended, confirmed before unconfirmed, and specific before vague.
+ * Ties are decided by impact, then in favor of known issues, then by the number of consequences, recency and frequency.
  */
-function byLikelihood(a: RootCause, b: RootCause): number {
+function compareByLikelihood(a: RootCause, b: RootCause): number {
   const keysOf = (root: RootCause) => [
     Number(root.certainty === 'ended'),
     Number(root.contradictedBy !== null),
@@ -190,8 +213,8 @@ function byLikelihood(a: RootCause, b: RootCause): number {
     Number(!isConfirmed(root, root.findings)),
     Number(root.signature.impact === 'notice'),
     Number(root.signature.vague === true && root.verdict.shown === null),
-    Math.min(...[root, ...root.consequences].map(({ signature }) => impacts.indexOf(signature.impact))),
-    Number(issuesBehind(root).length === 0),
+    Math.min(...[root, ...root.consequences].map(({ signature }) => faultImpacts.indexOf(signature.impact))),
+    Number(knownIssuesOfSymptom(root).length === 0),
     -root.consequences.length,
     -(root.match.lastMs ?? 0),
     -root.match.count,

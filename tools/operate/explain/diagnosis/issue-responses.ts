@@ -1,15 +1,18 @@
-// A known issue records the response with which its scenario fails. That links a logged response to the issue, without
-// a signature.
+// Each known issue records the error response with which its scenario fails. This file uses that record to attribute a
+// logged response to the issue, so that the issue needs no signature.
 import type { CertainIssue } from '../state/cluster-state.ts';
-import type { Verdict } from './candidates.ts';
+import type { CauseVerdict } from './candidates.ts';
 import type { SignatureMatch } from './course.ts';
 
-/** Decides an open verdict for the issue that the settings always cause, if the matched line has its response. */
-export function decidedByIssue(
-  verdict: Verdict,
+/**
+ * If the verdict has no established cause, attributes it to a known issue that the cluster's settings always trigger,
+ * provided that the matched line contains that issue's error response.
+ */
+export function attributeToCertainIssue(
+  verdict: CauseVerdict,
   { places }: SignatureMatch,
   certain: readonly CertainIssue[],
-): Verdict {
+): CauseVerdict {
   const isLogged = (remark: string | undefined) =>
     remark !== undefined && places.some(({ text }) => new RegExp(remark).test(text));
   const found = certain.find(({ issue }) =>

@@ -3,20 +3,23 @@ import type { Episode } from '../input/episodes.ts';
 import type { LogEvidence } from '../input/evidence.ts';
 import { issueOf, type LogLineSignature } from './signatures.ts';
 
-/** The mark of a change at run time. Its `address` is the key. */
-export const settingChanged = 'setting-changed';
+/**
+ * The id of the mark for a log line that reports a setting changed at run time. The mark's `address` value holds the
+ * setting's key.
+ */
+export const settingChangedMarkId = 'setting-changed';
 
 /**
- * A switch, as `key=value`, that rules out the signature's known issue; null if there is none. Only a value that each
- * writer of the line logged at its latest start counts, and only for later lines. A configuration file may belong to
- * another server or time.
+ * Returns a boolean setting, as `key=value`, that rules out the signature's known issue; null if there is none. The
+ * value counts only if every process that logged the signature also logged that value at its latest start, before the
+ * matched lines. Configuration files are not used, because they may belong to another server or another time.
  */
-export function settingAgainst(
+export function settingThatRulesOutIssue(
   signature: LogLineSignature,
   episodes: readonly Episode[],
   { settings, marks }: LogEvidence,
 ): string | null {
-  const changes = [...(marks.get(settingChanged)?.values() ?? [])];
+  const changes = [...(marks.get(settingChangedMarkId)?.values() ?? [])];
   const valueIn = ({ process, atMs }: Episode, key: string) => {
     const start = settings.get(process);
     const startMs = start?.atMs ?? Infinity;
@@ -32,10 +35,10 @@ export function settingAgainst(
 }
 
 /**
- * The same for an issue of DLedger, if no broker of the input uses it: the ordinary store logs the same lines for other
- * reasons.
+ * Returns `enableDLegerCommitLog=false` if the signature indicates a known issue of DLedger, but no broker in the input
+ * uses DLedger; otherwise null. The ordinary store logs the same lines for other reasons.
  */
-export function modeAgainst(signature: LogLineSignature, mode: BrokerMode | null): string | null {
+export function modeThatRulesOutIssue(signature: LogLineSignature, mode: BrokerMode | null): string | null {
   const needsDledger = signature.issue !== undefined && signature.mode === 'dledger';
   return needsDledger && mode !== null && mode !== 'dledger' ? 'enableDLegerCommitLog=false' : null;
 }

@@ -1,10 +1,10 @@
-import { fragmentMin, isSignature, type LogFragment, type LogLineSignature, type LogMark } from './signatures.ts';
+import { minFragmentLength, isSignature, type LogFragment, type LogLineSignature, type LogMark } from './signatures.ts';
 
 export interface FragmentHit {
   readonly text: string;
   /** The signatures with this fragment, in the order in which they are tried. The first whose pattern matches wins. */
   readonly signatures: readonly Owner<LogLineSignature>[];
-  /** The marks with this fragment. Each is tried. */
+  /** The marks that have this fragment. Unlike the signatures, all of them are tried. */
   readonly marks: readonly Owner<LogMark>[];
 }
 
@@ -22,10 +22,10 @@ export interface FragmentOccurrence {
 
 const sampleLength = 8;
 /** The distance between samples. It guarantees that every fragment contains a whole sample. */
-const stride = fragmentMin - sampleLength + 1;
+const stride = minFragmentLength - sampleLength + 1;
 const hashBits = 18;
 
-/** The low byte of each character, so that indexes are those of the string. */
+/** Returns the low byte of each character, so that a byte's index equals its character's index in the string. */
 function bytesOf(text: string): DataView {
   const bytes = Buffer.from(text, 'latin1');
   return new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
@@ -41,7 +41,7 @@ function hashAt(bytes: DataView, at: number): number {
  * only the fragments that have such a sample near their beginning, so the time hardly depends on the size of the
  * catalogue.
  */
-export class Matcher {
+export class FragmentMatcher {
   /** A bitmap of the keys of `#samples`, small enough for the CPU cache. */
   readonly #filter = new Uint8Array(2 ** hashBits / 8);
   readonly #samples: ReadonlyMap<number, readonly { readonly hit: FragmentHit; readonly offset: number }[]>;
@@ -53,7 +53,8 @@ export class Matcher {
         return { text, owner, fragment, pattern: pattern === undefined ? undefined : new RegExp(pattern) };
       }),
     );
-    // The most specific first: known issues, patterns of precise faults, other patterns, the bare fragment.
+    // Rank the signatures so that the most specific is tried first: known issues, then precise faults with a pattern,
+    // then other patterns, and last those without a pattern.
     const order = ({ owner: signature, pattern }: Owner<LogLineSignature>) =>
       signature.issue !== undefined
         ? 0
@@ -75,7 +76,7 @@ export class Matcher {
     for (const { hash } of samples) this.#filter[hash >> 3]! |= 1 << (hash & 7);
   }
 
-  /** Every occurrence, ordered by `at`. */
+  /** Returns every occurrence of a fragment in the text, ordered by `at`. */
   find(text: string): FragmentOccurrence[] {
     const bytes = bytesOf(text);
     const found: FragmentOccurrence[] = [];
@@ -93,8 +94,8 @@ export class Matcher {
 }
 
 /**
- * The next sample that passes the filter, or -1. This loop sees every byte of the logs, and is fastest in a function of
- * its own.
+ * Returns the position of the next sample that passes the filter, or -1. This loop scans all of the logs, and runs
+ * fastest as a separate function.
  */
 function nextSample(bytes: DataView, filter: Uint8Array, from: number): number {
   const last = bytes.byteLength - sampleLength;

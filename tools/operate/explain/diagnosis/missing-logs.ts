@@ -3,7 +3,7 @@ import type { LogEvidence } from '../input/evidence.ts';
 import type { LogTimeline } from '../timeline/timeline.ts';
 import type { Diagnosis } from './advice.ts';
 
-export const whereLogsAre =
+export const logLocationHint =
   'Servers write their logs to ~/logs/rocketmqlogs of the user that runs them, in a container too: `docker logs` and `kubectl logs` ' +
   'show only standard output. Java clients write ~/logs/rocketmqlogs/rocketmq_client.log.';
 

@@ -1,10 +1,10 @@
-import { hasLastingHarm, isGrave, type KnownIssue } from '../../../model/known-issues/known-issue.ts';
+import { hasLastingHarm, occursWithoutCoincidence, type KnownIssue } from '../../../model/known-issues/known-issue.ts';
 import { lossTraces } from '../../../model/known-issues/traces.ts';
 import { signatures } from './signatures.ts';
 
 /**
- * A known issue that the release and the settings allow. Logs can be incomplete, so a missing line does not rule it
- * out.
+ * A known issue that can occur with the cluster's release and settings. Logs can be incomplete, so the absence of its
+ * log lines does not rule it out.
  */
 export interface PossibleIssue {
   readonly issue: KnownIssue;
@@ -13,11 +13,12 @@ export interface PossibleIssue {
 }
 
 /**
- * The issues with lasting harm: first the grave ones, then those that are specific to fewer modes and that a release
- * fixes.
+ * Returns the issues that do lasting harm, each with a way to check for it. Grave issues come first; among the others,
+ * an issue ranks higher if it affects fewer modes and if a release fixes it.
  */
 export function possibleIssues(ofCluster: readonly KnownIssue[]): PossibleIssue[] {
-  const rank = (issue: KnownIssue) => (isGrave(issue) ? 0 : issue.hits.modes.length + (issue.fixed === null ? 2 : 0));
+  const rank = (issue: KnownIssue) =>
+    occursWithoutCoincidence(issue) ? 0 : issue.hits.modes.length + (issue.fixed === null ? 2 : 0);
   return ofCluster
     .filter(hasLastingHarm)
     .sort((a, b) => rank(a) - rank(b))

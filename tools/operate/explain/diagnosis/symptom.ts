@@ -1,17 +1,17 @@
-import { responseText } from '../input/reasons.ts';
+import { serverResponsePattern } from '../input/reasons.ts';
 import type { TableFinding } from '../state/cluster-state.ts';
-import type { Verdict } from './candidates.ts';
-import type { Unchecked } from './coverage.ts';
+import type { CauseVerdict } from './candidates.ts';
+import type { UncheckedLogSource } from './coverage.ts';
 import type { SignatureMatch } from './course.ts';
 import type { LogLineSignature } from './signatures.ts';
 
 export interface Symptom {
   readonly signature: LogLineSignature;
   readonly match: SignatureMatch;
-  readonly verdict: Verdict;
+  readonly verdict: CauseVerdict;
   /** Set if the signature was not checked on the release or client that wrote the line. */
-  readonly unchecked: Unchecked | null;
-  /** A setting with which the signature's known issue does not apply. */
+  readonly unchecked: UncheckedLogSource | null;
+  /** A setting of the cluster, as `key=value`, that rules out the signature's known issue; null if there is none. */
   readonly contradictedBy: string | null;
 }
 
@@ -21,7 +21,7 @@ export interface Symptom {
  */
 export function isOverruledByResponse({ signature, match }: Symptom): boolean {
   if (!match.isAnswered || signature.candidates.length > 0) return false;
-  const isBelow = !match.places.every(({ text }) => responseText.test(text));
+  const isBelow = !match.places.every(({ text }) => serverResponsePattern.test(text));
   return signature.unreachable === true || (signature.vague === true && isBelow);
 }
 
@@ -29,7 +29,10 @@ export function isOverruledByResponse({ signature, match }: Symptom): boolean {
  * Converts a doctor finding in mqadmin output into a symptom. It is marked as vague, so that log lines with a specific
  * reason rank higher.
  */
-export function tableSymptom({ finding: { rule, caseName, severity, text, about }, places }: TableFinding): Symptom {
+export function symptomFromTableFinding({
+  finding: { rule, caseName, severity, text, about },
+  places,
+}: TableFinding): Symptom {
   const id = `${rule.id}/${caseName}`;
   return {
     signature: {

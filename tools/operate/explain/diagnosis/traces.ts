@@ -7,8 +7,11 @@ import type { TimedLine } from '../input/mark-history.ts';
 import type { QuotedLine } from '../input/quote.ts';
 import type { LogTimeline } from '../timeline/timeline.ts';
 
-/** The first occurrence of a trace in the logs of one process. */
-export interface FoundTrace {
+/**
+ * The first occurrence, in the logs of one process, of a trace: the sequence of log lines that a known cause of message
+ * loss leaves behind.
+ */
+export interface FoundLossTrace {
   readonly issue: KnownIssue;
   readonly text: string;
   readonly atMs: number | null;
@@ -17,12 +20,15 @@ export interface FoundTrace {
 
 type LinesOf = (mark: string) => readonly TimedLine[];
 
-/** @param release null to search for the issues of all releases */
-export function findTraces(
+/**
+ * Searches the logs of each process for the line sequences that known causes of message loss leave behind.
+ * @param release the cluster's release, or null to search for the issues of all releases
+ */
+export function findLossTraces(
   { history, facts, settings }: LogEvidence,
   timeline: LogTimeline,
   release: string | null,
-): FoundTrace[] {
+): FoundLossTrace[] {
   const losses = [...timeline.otherLosses, ...timeline.groups.flatMap((group) => group.losses)];
   const quoted = new Set(losses.flatMap(({ places }) => places));
   const factsByProcess = Map.groupBy(facts, ({ process }) => process);
@@ -42,7 +48,10 @@ export function findTraces(
   });
 }
 
-/** @param ofLosses the lines with which the timeline shows that data was removed */
+/**
+ * Returns the lines of the two marks that are derived from log truncations: `truncated` and
+ * `truncation-undone`.\n@param ofLosses the lines that the timeline quotes as evidence that data was removed
+ */
 function truncationMarks(facts: readonly LogEvent[], ofLosses: ReadonlySet<QuotedLine>): Record<string, TimedLine[]> {
   const ends = facts.filter(({ what }) => what === 'logEnds').sort(compare);
   return {
@@ -67,11 +76,14 @@ function linesOfStep({ mark, notAfter }: TraceStep, linesOf: LinesOf): readonly 
 
 function sequencesOf([first, ...rest]: readonly TraceStep[], linesOf: LinesOf): TimedLine[][] {
   const starts = first === undefined ? [] : linesOfStep(first, linesOf).map((line) => [line]);
-  return rest.reduce((sequences, step) => extended(sequences, step, linesOf), starts);
+  return rest.reduce((sequences, step) => extendSequences(sequences, step, linesOf), starts);
 }
 
-/** Appends each line of a step to the latest sequence before it, if the conditions of the step allow that. */
-function extended(sequences: readonly TimedLine[][], step: TraceStep, linesOf: LinesOf): TimedLine[][] {
+/**
+ * Extends the partial sequences by one step. Each line that matches the step is appended to the latest sequence that
+ * ends before it, if the step's conditions allow that.
+ */
+function extendSequences(sequences: readonly TimedLine[][], step: TraceStep, linesOf: LinesOf): TimedLine[][] {
   const { withinSeconds, unless } = step;
   const obstacles = unless.flatMap(linesOf);
   return linesOfStep(step, linesOf).flatMap((line) => {
@@ -84,10 +96,16 @@ function extended(sequences: readonly TimedLine[][], step: TraceStep, linesOf: L
   });
 }
 
-/** NaN if a line has no time, so that no comparison holds. */
+/**
+ * Returns the time between two lines, or NaN if either has no timestamp, so that every comparison with the result is
+ * false.
+ */
 const elapsedMs = (from: TimedLine, to: TimedLine) => (to.atMs ?? Number.NaN) - (from.atMs ?? Number.NaN);
 
-/** Most logs have whole seconds, so lines of one time are ordered only if they are in the same file. */
+/**
+ * Orders lines by time. Most logs have timestamps in whole seconds, so lines with the same timestamp can be ordered
+ * only if they are in the same file.
+ */
 function compare(a: TimedLine, b: TimedLine): number {
   const ms = elapsedMs(b, a);
   return a.place.file === b.place.file ? ms || a.place.line - b.place.line : ms;

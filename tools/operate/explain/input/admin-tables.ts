@@ -1,10 +1,10 @@
-// The output of mqadmin. Pasting turns tabs into spaces, so any white space separates columns.
+// Parses the output of these mqadmin commands. Pasting turns tabs into spaces, so any white space separates columns.
 //
-// clusterList             #Cluster Name  #Broker Name  #BID  #Addr  #Version  …  #SPACE  [#ACTIVATED], and a row per broker
-// getSyncStateSet         #brokerName, #MasterBrokerId, #MasterAddr, #MasterEpoch, #SyncStateSetEpoch, and a line per replica
+// clusterList #Cluster Name #Broker Name #BID #Addr #Version … #SPACE [#ACTIVATED], and a row per broker
+// getSyncStateSet #brokerName, #MasterBrokerId, #MasterAddr, #MasterEpoch, #SyncStateSetEpoch, and a line per replica
 // getControllerMetaData   #ControllerGroup, #ControllerLeaderId, #ControllerLeaderAddress, and a line per peer
 // brokerStatus            [address] key : value
-import { detachedCopy, placeOf, type QuotedLine } from './quote.ts';
+import { detachedCopy, createQuotedLine, type QuotedLine } from './quote.ts';
 
 export interface ListedBroker {
   readonly cluster: string;
@@ -27,7 +27,7 @@ export interface PrintedReplica {
   readonly place: QuotedLine;
 }
 
-/** Output that consists of named values. */
+/** The output of an mqadmin command that prints named values instead of a table. */
 export interface PrintedRecord {
   readonly values: Map<string, string>;
   readonly place: QuotedLine;
@@ -36,10 +36,10 @@ export interface PrintedRecord {
 /** The mqadmin tables found in the input. If a table occurs twice, the one that is read last is kept. */
 export class AdminTables {
   clusterList: { readonly brokers: ListedBroker[]; readonly place: QuotedLine } | null = null;
-  /** By `brokerName`. */
+  /** The output of getSyncStateSet, keyed by `brokerName`. */
   readonly syncStateSets = new Map<string, PrintedRecord & { readonly replicas: PrintedReplica[] }>();
   controllers: (PrintedRecord & { readonly peers: string[] }) | null = null;
-  /** By address or, if the lines have none, by file. */
+  /** The output of brokerStatus, keyed by the broker's address or, if the lines have no address, by the file name. */
   readonly statuses = new Map<string, PrintedRecord>();
 
   get isEmpty(): boolean {
@@ -53,11 +53,11 @@ const listHeading = /^#Cluster Name\s+#Broker Name\s+#BID\s/;
 const listRow = /^(\S+)\s+(\S+)\s+(-?\d+)\s+(\S+:\d+)(.*)$/;
 const namedValue = /^#(\w+):?\s+(\S+)$/;
 const replica = /^(Not)?InSyncReplica:\s.*brokerId=(\d+), brokerAddress='([^']+)'(?:, alive=(\w+))?/;
-/** Only the values that the doctor's rules read. */
+/** Matches a line of brokerStatus output, but only for the values that the doctor's rules read. */
 const status = /^(?:(\S+:\d+)\s+)?(brokerVersionDesc|commitLogDiskRatio|consumeQueueDiskRatio)\s*: (\S+)$/;
 
-/** The release of a name such as `V5_3_3`; null for any other text. */
-export function releaseNamed(name: string | undefined): string | null {
+/** Converts a version name such as `V5_3_3` to a release number. Returns null for any other text. */
+export function parseVersionName(name: string | undefined): string | null {
   return (
     /^V(\d{1,3})_(\d{1,3})_(\d{1,3})/
       .exec(name ?? '')
@@ -68,7 +68,7 @@ export function releaseNamed(name: string | undefined): string | null {
 }
 
 /** Collects the mqadmin tables in the output of one process. */
-export class TableReader {
+export class AdminTableReader {
   readonly #file: string;
   readonly #tables: AdminTables;
   #list: ListedBroker[] | null = null;
@@ -79,12 +79,15 @@ export class TableReader {
     this.#tables = tables;
   }
 
-  /** Takes a trimmed line without a log header. Returns null unless it is part of a table. */
+  /**
+   * Processes one trimmed line that has no log header. Returns which part of a table the line is, or null if it is not
+   * part of a table.
+   */
   take(text: string, line: number): 'heading' | 'row' | null {
     const isOpen = this.#list !== null || this.#record !== null;
     if (text.length > lineMax || !(isOpen || text.startsWith('#') || status.test(text))) return null;
     const copy = detachedCopy(text);
-    const place = () => placeOf(this.#file, line, copy.replaceAll(/\s+/g, ' '));
+    const place = () => createQuotedLine(this.#file, line, copy.replaceAll(/\s+/g, ' '));
     if (this.#begins(copy, place)) return 'heading';
     return this.#addBroker(copy, place) || this.#addToRecord(copy, place) || this.#addStatus(copy, place)
       ? 'row'
@@ -108,7 +111,7 @@ export class TableReader {
   #addBroker(text: string, place: () => QuotedLine): boolean {
     const [, cluster, brokerName, id, address, rest] = (this.#list && listRow.exec(text)) ?? [];
     if (rest === undefined) return false;
-    const release = releaseNamed(rest.trim());
+    const release = parseVersionName(rest.trim());
     const space = /\s(\d\.\d{4})(?:\s+(?:true|false))?$/.exec(rest)?.[1] ?? null;
     const isSilent = /^\s+0\.00\(/.test(rest);
     const broker = { cluster: cluster!, brokerName: brokerName!, brokerId: Number(id), address: address! };

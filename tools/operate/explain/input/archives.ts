@@ -1,4 +1,5 @@
-// The members of tar and zip archives. Nothing is unpacked to disk, and memory does not depend on the size of a member.
+// Reads the members of tar and zip archives. Nothing is unpacked to disk, and memory use does not depend on the size of
+// a member.
 import { pipeline } from 'node:stream';
 import { crc32 } from 'node:zlib';
 import { extract, type Header } from 'tar-stream';
@@ -8,7 +9,10 @@ import { type Bytes, tarBlockBytes } from './byte-reader.ts';
 /** Anything in an archive except a folder. */
 export interface ArchiveMember {
   readonly name: string;
-  /** The content, which can be read until the next member is requested. Throws with the reason if there is none. */
+  /**
+   * Returns the member's content, which can be read until the next member is requested. Throws an error that gives the
+   * reason if the content is unavailable.
+   */
   readonly bytes: () => Bytes;
 }
 
@@ -23,7 +27,10 @@ function unreadable(name: string, reason: string): ArchiveMember {
   };
 }
 
-/** Reads past the end marker, because archives of several hosts are often concatenated. */
+/**
+ * Yields the members of a tar archive. It reads past the end marker, because the archives of several hosts are often
+ * concatenated.
+ */
 export async function* tarMembers(bytes: Bytes): AsyncGenerator<ArchiveMember> {
   const archive = extract({ allowUnknownFormat: true } as Parameters<typeof extract>[0]);
   // An error of the source destroys `archive`, whose iterator then throws it.
@@ -48,7 +55,10 @@ function tarMember({ name, type, pax }: Header, content: Bytes): ArchiveMember {
   return { name: extended['GNU.sparse.name'] ?? name, bytes: () => (hasMap ? withoutSparseMap(content) : content) };
 }
 
-/** A sparse file in pax format begins with a count and that many pairs of numbers, one per line, padded to a block. */
+/**
+ * Skips the map at the start of a sparse file in pax format. The map is a count and that many pairs of numbers, one
+ * number per line, padded to a whole block.
+ */
 async function* withoutSparseMap(content: Bytes): AsyncGenerator<Buffer> {
   let count = 0;
   let lines = 0;
@@ -64,9 +74,13 @@ async function* withoutSparseMap(content: Bytes): AsyncGenerator<Buffer> {
   }
 }
 
-/** A zip archive cannot be read from a stream, because its directory is at the end. */
+/**
+ * Yields the members of a zip archive. It needs a file instead of a stream, because the archive's directory is at its
+ * end.
+ */
 export async function* zipMembers(file: string): AsyncGenerator<ArchiveMember> {
-  // With `decodeStrings`, one name such as ../store.log would end the archive. Names are only printed, never opened.
+  // Turn off `decodeStrings`, with which a single name such as ../store.log would abort reading the archive. This is
+  // safe because names are only printed, never opened.
   const archive = await openPromise(file, { decodeStrings: false });
   for await (const entry of archive.eachEntry()) {
     const name = entry.fileNameRaw.toString().replaceAll('\\', '/');
@@ -74,13 +88,16 @@ export async function* zipMembers(file: string): AsyncGenerator<ArchiveMember> {
     const isLink = entry.externalFileAttributes >>> 28 === 0xa;
     if (isLink) yield unreadable(name, linkReason);
     else if (entry.isEncrypted()) yield unreadable(name, 'it is encrypted; unpack the archive first');
-    else if (entry.canDecodeFileData()) yield { name, bytes: () => verified(archive, entry) };
+    else if (entry.canDecodeFileData()) yield { name, bytes: () => readWithCrcCheck(archive, entry) };
     else yield unreadable(name, 'it is compressed with a method other than deflate; unpack the archive first');
   }
 }
 
-/** yauzl checks the size of a member, but not its CRC. */
-async function* verified(archive: ZipFile, entry: Entry): AsyncGenerator<Buffer> {
+/**
+ * Yields the content of a zip member, and throws at the end if its CRC is wrong. yauzl checks the size of a member, but
+ * not its CRC.
+ */
+async function* readWithCrcCheck(archive: ZipFile, entry: Entry): AsyncGenerator<Buffer> {
   let crc = 0;
   for await (const chunk of (await archive.openReadStreamPromise(entry)) as Bytes) {
     crc = crc32(chunk, crc);

@@ -40,8 +40,8 @@ export class ByteReader {
   }
 }
 
-/** Returns `reader` itself unless its content is compressed with gzip. */
-export async function decompressed(reader: ByteReader): Promise<ByteReader> {
+/** Returns a reader of the decompressed content if `reader` holds gzip data, and `reader` itself otherwise. */
+export async function gunzipIfCompressed(reader: ByteReader): Promise<ByteReader> {
   const [first, second] = await reader.peek(2);
   if (first !== 0x1f || second !== 0x8b) return reader;
   // The callback can ignore errors: `pipeline` destroys the gunzip stream with the error, so its reader gets it.
@@ -51,7 +51,7 @@ export async function decompressed(reader: ByteReader): Promise<ByteReader> {
 /** Magic numbers of gzip, xz, bzip2, zstd, 7z, rar, and the first part of a split zip, in hexadecimal. */
 const otherPacking = /^(?:1f8b|fd377a585a|425a683[1-9]3141|28b52ffd|377abcaf|526172211a|504b0708)/;
 
-export async function formatOf(reader: ByteReader): Promise<'text' | 'tar' | 'zip' | 'unsupported'> {
+export async function detectStreamFormat(reader: ByteReader): Promise<'text' | 'tar' | 'zip' | 'unsupported'> {
   const start = await reader.peek(tarBlockBytes);
   if (start.toString('latin1', 0, 4) === 'PK\u0003\u0004') return 'zip';
   if (isTarHeader(start)) return 'tar';
@@ -59,7 +59,8 @@ export async function formatOf(reader: ByteReader): Promise<'text' | 'tar' | 'zi
 }
 
 /**
- * The oldest tar format has no magic number, so a valid checksum counts too. The checksum field is summed as spaces.
+ * Whether a block is a tar header. The oldest tar format has no magic number, so a valid checksum is accepted too. The
+ * checksum field itself is summed as if it held spaces.
  */
 function isTarHeader(block: Buffer): boolean {
   if (!block.includes(0)) return false;

@@ -1,27 +1,27 @@
 import type { FragmentHit, FragmentOccurrence } from '../diagnosis/matcher.ts';
 import type { LogFragment, LogLineSignature, LogMark } from '../diagnosis/signatures.ts';
-import { type Episode, Episodes } from './episodes.ts';
+import { type Episode, SignatureEpisodes } from './episodes.ts';
 import type { LogEvidence, MarkLine } from './evidence.ts';
-import { exceptionLine, type Level } from './line-format.ts';
-import { detachedCopy, placeOf, type Occurrences, type QuotedLine } from './quote.ts';
+import { exceptionLinePattern, type LogEntryLevel } from './line-format.ts';
+import { detachedCopy, createQuotedLine, type LogOccurrences, type QuotedLine } from './quote.ts';
 import {
   hasUnexpectedException,
-  isOfOtherClient,
-  isReason,
+  isFromOtherClient,
+  hasExceptionOrResponse,
   namesException,
-  reasonKind,
-  releaseIn,
-  responseText,
+  normalizeReasonLine,
+  releaseInStackTrace,
+  serverResponsePattern,
 } from './reasons.ts';
-import type { Origin } from './unexplained.ts';
+import type { ExceptionOrigin } from './unexplained.ts';
 
 /** The most lines in one entry. Further lines start a new entry. */
 const linesMax = 300;
 /** Patterns are matched against this many characters of a line. */
 const matchedMax = 4000;
-/** The most lines that are kept of one mark. */
+/** The maximum number of log lines that are kept for each mark. */
 const markLinesMax = 500;
-/** The most kinds of exceptions and responses that are kept of one episode. */
+/** The maximum number of different kinds of exceptions and responses that are kept for each episode. */
 const reasonsMax = 8;
 const retryNumber = /\bretry ?(?:times|count) ?[:=] ?(\d{1,9})\b/i;
 
@@ -32,8 +32,11 @@ interface FragmentMatch {
   readonly found: RegExpExecArray | undefined;
 }
 
-/** An `event` of the timeline needs an explanation only for an unexpected exception, and null needs none. */
-type EntryLevel = Level | 'event' | null;
+/**
+ * The level at which an entry is reported if no signature explains it. An `event` (a line of the timeline) is reported
+ * only if it has an unexpected exception, and an entry with null is never reported.
+ */
+type EntryLevel = LogEntryLevel | 'event' | null;
 
 /** The current log entry: a line and its stack trace. One instance is reused for all entries of a stream. */
 export class LogEntry {
@@ -67,19 +70,25 @@ export class LogEntry {
   takesException(line: string): boolean {
     if (this.#length === 0) return false;
     return (
-      (this.#length === 1 && this.#headerLength > 0) || /^\s*(Caused by|Suppressed):/.test(line) || this.#lacksReason()
+      (this.#length === 1 && this.#headerLength > 0) ||
+      /^\s*(Caused by|Suppressed):/.test(line) ||
+      this.#endsWithUnexplainedFailure()
     );
   }
 
-  /** Whether the last line reports a failure without its reason. Pasted lines have no header that marks an entry. */
-  #lacksReason(): boolean {
+  /**
+   * Whether the entry's last line reports a failure without giving its reason, so that a following exception belongs to
+   * it. This is needed for pasted lines, which have no header to mark the start of an entry.
+   */
+  #endsWithUnexplainedFailure(): boolean {
     const last = this.#hits.at(-1);
-    // Mail programs and a repeated conversion of line ends put a blank line after each line.
+    // Ignore a trailing blank line. Mail programs, and converting line ends twice, put a blank line after each line.
     const end = this.#length - (this.#lines[this.#length - 1]!.trim() === '' ? 2 : 1);
     if (last === undefined || last.index !== end || this.#reasons().length > 0) return false;
     const isFailure = ({ vague, unreachable, impact }: LogLineSignature) =>
       impact !== 'start' && (vague === true || unreachable === true);
-    // A specific signature can share the fragment, and needs the exception to match.
+    // Check every signature of the fragment, because a specific signature can share it with a vague one, and matches
+    // only if the exception is in the entry.
     return last.hit.signatures.some(({ owner }) => isFailure(owner));
   }
 
@@ -98,7 +107,7 @@ export class LogEntry {
     this.#length = 0;
   }
 
-  #reportedLevel(): Level | null {
+  #reportedLevel(): LogEntryLevel | null {
     if (this.#level !== 'event') return this.#level;
     return this.#reasons().some((at) => at > 0 && hasUnexpectedException(this.#lines[at]!)) ? 'ERROR' : null;
   }
@@ -119,7 +128,8 @@ export class LogEntry {
         if (!matched.has(signature)) matched.set(signature, { index, fragment, found });
         // A vague exception deep in a stack trace does not explain an unknown message above it.
         isExplained ||= index === 0 || signature.vague !== true;
-        // A conditional signature may be dropped later, so the next one must count the entry too.
+        // Stop at the first matching signature, unless it is an `onlyAfterLoss` signature. That one may be dropped
+        // later, so the next signature must count the entry too.
         if (signature.onlyAfterLoss !== true) break;
       }
     }
@@ -127,22 +137,22 @@ export class LogEntry {
     const reasons = matched.size === 0 ? [] : this.#reasons();
     for (const [signature, { index, fragment, found }] of matched) {
       this.#evidence.onMatch?.({ file: this.#file, line: this.#numbers[0]!, signature, values: valuesOf(found) });
-      const episodes = this.#evidence.matches.get(signature) ?? new Episodes(signature);
+      const episodes = this.#evidence.matches.get(signature) ?? new SignatureEpisodes(signature);
       this.#evidence.matches.set(signature, episodes);
       const episode = episodes.at(this.#process, found?.groups?.address, this.#atMs, fragment);
       const row = found?.groups?.row === undefined ? index : lineIndexAt(text, found.index + found[0].length);
       if (this.#count(episode, row)) {
-        const release = releaseIn(text);
+        const release = releaseInStackTrace(text);
         episode.values = valuesOf(found);
         episode.fragment = fragment;
         episode.release = release === null ? null : detachedCopy(release);
-        episode.isOtherClient = isOfOtherClient(text);
+        episode.isOtherClient = isFromOtherClient(text);
       }
       if (this.#atMs === episode.lastMs) episode.lastLine = { file: this.#file, line: this.#numbers[0]! };
       episodes.compare(episode, found?.groups ?? {});
       episode.attempts = Math.max(episode.attempts, Number(retryNumber.exec(this.#lines[index]!)?.[1] ?? 0));
-      // A response that reports a failed connection, as that of a proxy can, does not come from the server that is
-      // missing.
+      // If the signature means that a server is unreachable, ignore a response on the matched line itself. That
+      // response reports the failed connection, as a proxy's can, and does not come from the unreachable server.
       this.#recordReasons(episode, reasons, signature.unreachable === true ? index + 1 : index);
       const below = [...matched].flatMap(([{ id }, other]) => (other.index > index ? [id] : []));
       episode.below = episode.below?.filter((id) => below.includes(id)) ?? below;
@@ -155,14 +165,17 @@ export class LogEntry {
     return isExplained;
   }
 
-  /** @param from the first line on which a response shows that the server answered */
+  /**
+   * Records the entry's exceptions and responses in the episode, and whether the remote server answered.
+   * @param from the index of the first line on which a response counts as the remote server's answer
+   */
   #recordReasons(episode: Episode, indexes: readonly number[], from: number): void {
     const innermost = indexes.at(-1);
     if (innermost === undefined) return;
-    const isAnswered = indexes.some((index) => index >= from && responseText.test(this.#lines[index]!));
+    const isAnswered = indexes.some((index) => index >= from && serverResponsePattern.test(this.#lines[index]!));
     episode.reply = isAnswered && episode.reply !== 'unanswered' ? 'answered' : 'unanswered';
     for (const index of indexes) {
-      const kind = reasonKind(this.#message(index));
+      const kind = normalizeReasonLine(this.#message(index));
       if (episode.reasons.size < reasonsMax && !episode.reasons.has(kind))
         episode.reasons.set(detachedCopy(kind), this.#placeOf(index));
     }
@@ -180,14 +193,14 @@ export class LogEntry {
     lines.set(detachedCopy(key), line);
   }
 
-  #recordUnexplained(level: Level): void {
+  #recordUnexplained(level: LogEntryLevel): void {
     const exception = this.#innermostException();
     if (level === 'INFO' && exception < 0) return this.#recordRoutine();
     const { text, origin } =
       exception < 0 ? { text: this.#messageKind(), origin: null } : this.#exceptionKind(exception, level);
     const seen = this.#evidence.unexplained[level].counterOf(text, origin);
     if (seen === null) return;
-    if (seen.count === 0) this.#evidence.hasOtherClient ||= this.#lines.slice(0, this.#length).some(isOfOtherClient);
+    if (seen.count === 0) this.#evidence.hasOtherClient ||= this.#lines.slice(0, this.#length).some(isFromOtherClient);
     this.#count(seen, 0);
   }
 
@@ -203,23 +216,24 @@ export class LogEntry {
       .slice(0, 60);
   }
 
-  #exceptionKind(index: number, level: Level): { text: string; origin: Origin } {
+  #exceptionKind(index: number, level: LogEntryLevel): { text: string; origin: ExceptionOrigin } {
     const line = this.#lines[index]!;
-    const name = exceptionLine.exec(line)![1]!;
+    const name = exceptionLinePattern.exec(line)![1]!;
     const start = line.indexOf(name);
     const frame = index + 1 < this.#length ? /^\s*at \S+/.exec(this.#lines[index + 1]!)?.[0] : undefined;
     const message = this.#messageKind(index === 0 ? start : Infinity);
-    // At level INFO only a repetition is reported, which a topic or an id in the message would hide.
+    // Leave out the log message at level INFO. Such an exception is reported only if it repeats, and a topic or an id
+    // in the message would make the repetitions look different.
     const prefix = level === 'INFO' ? '' : message;
-    const site = [name, responseText.exec(line)?.[0], frame].join('\n');
+    const site = [name, serverResponsePattern.exec(line)?.[0], frame].join('\n');
     return {
-      text: prefix + reasonKind(line.slice(start)).slice(0, 80),
+      text: prefix + normalizeReasonLine(line.slice(start)).slice(0, 80),
       // A one-line entry has no stack frame, so its message stands in for the throw site.
       origin: { site, message: index === 0 && frame === undefined ? message : prefix },
     };
   }
 
-  /** The index of its line, or -1. */
+  /** Returns the index of the line that names the entry's innermost exception, or -1 if there is none. */
   #innermostException(): number {
     let index = this.#length - 1;
     while (index >= 0 && !namesException(this.#lines[index]!)) index--;
@@ -227,7 +241,7 @@ export class LogEntry {
   }
 
   /** Counts an occurrence, and returns whether it is the earliest so far. Rotated files are not read in time order. */
-  #count(seen: Occurrences, index: number): boolean {
+  #count(seen: LogOccurrences, index: number): boolean {
     const atMs = this.#atMs;
     const isEarliest = seen.count++ === 0 || (atMs !== null && atMs < (seen.atMs ?? Infinity));
     if (atMs !== null && atMs > (seen.lastMs ?? -Infinity)) seen.lastMs = atMs;
@@ -238,7 +252,7 @@ export class LogEntry {
     return isEarliest;
   }
 
-  /** The line that matched, and the entry's reasons. */
+  /** Returns the lines to quote: the line that matched, and the entry's last response and innermost exception. */
   #quote(index: number): QuotedLine[] {
     return [...new Set([index, ...this.#reasons()])].sort((a, b) => a - b).map((i) => this.#placeOf(i));
   }
@@ -246,9 +260,9 @@ export class LogEntry {
   /** The indexes of the entry's last response and of its innermost exception, in ascending order. */
   #reasons(): number[] {
     const lines = this.#lines.slice(0, this.#length);
-    const innermost = lines.findLastIndex(isReason);
+    const innermost = lines.findLastIndex(hasExceptionOrResponse);
     if (innermost < 0) return [];
-    const response = lines.findLastIndex((line) => responseText.test(line));
+    const response = lines.findLastIndex((line) => serverResponsePattern.test(line));
     return response < 0 || response >= innermost ? [innermost] : [response, innermost];
   }
 
@@ -257,7 +271,7 @@ export class LogEntry {
   }
 
   #placeOf(index: number): QuotedLine {
-    return placeOf(this.#file, this.#numbers[index]!, this.#message(index));
+    return createQuotedLine(this.#file, this.#numbers[index]!, this.#message(index));
   }
 }
 
@@ -267,7 +281,7 @@ function lineIndexAt(text: string, at: number): number {
 
 function valuesOf(found: RegExpExecArray | undefined): Record<string, string> {
   const values = Object.entries<string | undefined>(found?.groups ?? {}).flatMap(([name, value]) =>
-    value === undefined ? [] : [[name, placeOf('', 0, value).text] as const],
+    value === undefined ? [] : [[name, createQuotedLine('', 0, value).text] as const],
   );
   return Object.fromEntries(values);
 }

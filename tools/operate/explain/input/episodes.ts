@@ -1,28 +1,28 @@
 import {
-  type Comparison,
-  conditionsOf,
-  differenceOf,
+  type GreaterThanOperands,
+  candidateConditions,
+  operandDifference,
   entryPatternsOf,
   type LogFragment,
   type LogLineSignature,
 } from '../diagnosis/signatures.ts';
-import { detachedCopy, type Occurrences, type QuotedLine } from './quote.ts';
+import { detachedCopy, type LogOccurrences, type QuotedLine } from './quote.ts';
 
 /** Occurrences of a signature that one process logged about one address, without a long pause. */
-export interface Episode extends Occurrences {
+export interface Episode extends LogOccurrences {
   readonly process: string;
   /** Named groups of the signature's pattern, in the earliest entry. */
   values: Readonly<Record<string, string>>;
   /**
-   * The fragment that the earliest entry matched. `release` and `isOtherClient` describe the program that logged that
-   * entry.
+   * The text fragment that the episode's earliest log entry matched. The fields `release` and `isOtherClient` describe
+   * the program that logged that entry.
    */
   fragment: LogFragment;
   release: string | null;
   isOtherClient: boolean;
   /** The highest retry count that any entry reports. */
   attempts: number;
-  /** One line of each kind of exception or response in the entries. */
+  /** One example line for each kind of exception or response in the episode's entries. */
   readonly reasons: Map<string, QuotedLine>;
   /**
    * `unanswered` if any entry has an exception without a response; otherwise `answered` if any quotes a response;
@@ -30,22 +30,31 @@ export interface Episode extends Occurrences {
    */
   reply: 'answered' | 'unanswered' | null;
   /**
-   * The ids of the signatures that match a later line of every entry, such as a nested exception. Null before the first
-   * entry.
+   * The ids of the signatures that, in every entry of the episode, match a line below this signature's line, such as a
+   * nested exception. Null until the first entry is recorded.
    */
   below: readonly string[] | null;
-  /** The ids of other signatures in the same entries, such as that of a nested exception. */
+  /**
+   * The ids of the other signatures that match anywhere in any of the episode's entries, such as the signature of a
+   * nested exception.
+   */
   readonly beside: Set<string>;
   /** True if every entry has an exception below the matching line that no signature recognizes. */
   hasUnknownReason: boolean;
   /** True if any entry has an exception below the matching line that no start or stop of a server explains. */
   hasUnexpectedException: boolean;
-  /** Where the entry at `lastMs` begins, which orders it among the lines of the same second. */
+  /**
+   * The file and line at which the episode's latest entry begins. It is used to order that entry among lines with the
+   * same timestamp.
+   */
   lastLine?: { readonly file: string; readonly line: number };
-  /** The `entry` patterns of the candidate causes that match every entry. */
+  /** Those `entry` patterns of the signature's candidate causes that have matched every log entry of the episode. */
   readonly inEveryEntry: Map<string, RegExp>;
-  /** The comparisons of the candidate causes that the numbers of some entry contradict. */
-  readonly contradicted: Set<Comparison>;
+  /**
+   * Those `greater` conditions of the signature's candidate causes that were false for at least one log entry of the
+   * episode.
+   */
+  readonly contradicted: Set<GreaterThanOperands>;
 }
 
 /**
@@ -53,27 +62,38 @@ export interface Episode extends Occurrences {
  * minute.
  */
 const pauseMs = 90_000;
-/** Beyond this limit, occurrences are added to existing episodes, so that memory does not grow with the log. */
+/**
+ * The maximum number of episodes of one signature. Further occurrences are added to existing episodes, so that memory
+ * does not grow with the log.
+ */
 const episodesMax = 2000;
 
 /** All occurrences of one signature. */
-export class Episodes {
+export class SignatureEpisodes {
   readonly all: Episode[] = [];
   readonly #latest = new Map<string, Episode>();
   readonly #patterns: ReadonlyMap<string, RegExp>;
-  readonly #comparisons: readonly Comparison[];
+  readonly #comparisons: readonly GreaterThanOperands[];
 
   constructor(signature: LogLineSignature) {
-    this.#comparisons = conditionsOf(signature).flatMap(({ greater }) => (greater === undefined ? [] : [greater]));
+    this.#comparisons = candidateConditions(signature).flatMap(({ greater }) =>
+      greater === undefined ? [] : [greater],
+    );
     this.#patterns = new Map(entryPatternsOf(signature).map((source) => [source, new RegExp(source)]));
   }
 
-  /** Records which comparisons the values of one entry contradict. */
+  /**
+   * Evaluates the `greater` conditions on the values of one log entry, and records in the episode those that are false.
+   */
   compare({ contradicted }: Episode, values: Episode['values']): void {
-    for (const comparison of this.#comparisons) if (differenceOf(comparison, values) <= 0) contradicted.add(comparison);
+    for (const comparison of this.#comparisons)
+      if (operandDifference(comparison, values) <= 0) contradicted.add(comparison);
   }
 
-  /** Returns the episode to which an entry belongs. Entries without a time have episodes of their own. */
+  /**
+   * Returns the episode to which a log entry belongs, creating it if necessary. Entries without a timestamp never share
+   * an episode with those that have one.
+   */
   at(process: string, address: string | undefined, atMs: number | null, fragment: LogFragment): Episode {
     const key = `${process}\n${address ?? ''}\n${atMs === null}`;
     const latest = this.#latest.get(key);

@@ -1,38 +1,46 @@
 // Parses the start of a log line: the prefixes that log collectors add, and the headers that loggers write.
-import { plainText } from './plain-text.ts';
+import { restorePlainText } from './plain-text.ts';
 
-export type Level = 'INFO' | 'WARN' | 'ERROR';
+export type LogEntryLevel = 'INFO' | 'WARN' | 'ERROR';
 
 /** The start of a log entry. */
-export interface Header {
+export interface LogLineHeader {
   readonly format: 'release' | 'other';
-  /** `2026-12-22 16:35:43`, or `16:35:43.123` without a date. */
+  /** The timestamp, such as `2026-12-22 16:35:43`, or `16:35:43.123` in a format without a date. */
   readonly time: string | null;
   readonly ms: number;
-  readonly level: Level;
+  readonly level: LogEntryLevel;
   /** The header's length, which is the index at which the message starts. */
   readonly length: number;
 }
 
 const dateTime = String.raw`\d{4}-\d\d-\d\d[ T]\d\d:\d\d:\d\d`;
-/** `2026-12-22 16:35:43 INFO thread - message` */
+/** The pattern of a header in Apache RocketMQ's default format: `2026-12-22 16:35:43 INFO thread - message`. */
 const release = String.raw`(${dateTime})(?:[.,](\d{3}))?(?: (DEBUG|INFO|WARN|ERROR)(?: .{0,200}?)?)? - `;
-const ofRelease = new RegExp(`^${release}`);
+const defaultHeaderPattern = new RegExp(`^${release}`);
 const behindUnknownPrefix = new RegExp(`^.{1,120}?${release}`);
-/** `16:35:43.123 INFO logger message`, as the lab configures releases. */
-const ofLab = /^(\d\d:\d\d:\d\d\.\d{3}) (DEBUG|INFO|WARN|ERROR) \S+ /;
+/**
+ * Matches a header in the log format that the lab configures for Apache releases: `16:35:43.123 INFO logger message`.
+ */
+const labHeaderPattern = /^(\d\d:\d\d:\d\d\.\d{3}) (DEBUG|INFO|WARN|ERROR) \S+ /;
 /** Matches a log level anywhere, for an application's logger or a line pasted without its timestamp. */
 const anyLevel =
   /(?:^|[\s[|])(DEBUG|INFO|WARN|ERROR|FATAL|SEVERE)(?:ING)?(?:[\s\]:|]|$)|\blevel=(debug|info|warn|error|fatal)(?:ing)?\b/;
-/** A level in such a line is part of the exception's text. */
+/**
+ * Matches a line that begins with an exception. A word such as ERROR in that line is part of the exception's text, not
+ * a log level.
+ */
 const beginsWithException = /^\s*(?:Caused by: )?[a-z][\w.$]*(?:Exception|Error|Throwable): /;
 const anyTime = new RegExp(dateTime);
-/** `thread - `, or `[thread] logger : ` with the optional process id of Spring Boot's layout. */
+/**
+ * Matches the rest of a header after the level: `thread - `, or `[thread] logger : ` with the optional process id of
+ * Spring Boot's layout.
+ */
 const afterLevel = /^\s*(?:\S+ - |(?:\d+ --- )?(?:\[[^\]]*\] +)+\S+ +[-:] )?/;
 const headerMax = 140;
 
 /** Parses a header in Apache RocketMQ's default format. This is the fast path for nearly all lines of a large log. */
-export function releaseHeader(line: string, pattern = ofRelease): Header | null {
+export function parseDefaultHeader(line: string, pattern = defaultHeaderPattern): LogLineHeader | null {
   const found = pattern.exec(line);
   if (found === null) return null;
   const ms = found[2] === undefined ? 0 : Number(found[2]);
@@ -40,12 +48,12 @@ export function releaseHeader(line: string, pattern = ofRelease): Header | null 
 }
 
 /** The header of a line in any format; null if the line has none, as in a stack trace. */
-export function anyHeader(line: string): Header | null {
-  const known = releaseHeader(line);
+export function parseAnyHeader(line: string): LogLineHeader | null {
+  const known = parseDefaultHeader(line);
   if (known !== null) return known;
-  const lab = ofLab.exec(line);
+  const lab = labHeaderPattern.exec(line);
   if (lab !== null) return { format: 'other', time: lab[1]!, ms: 0, level: levelOf(lab[2]), length: lab[0].length };
-  const prefixed = releaseHeader(line, behindUnknownPrefix);
+  const prefixed = parseDefaultHeader(line, behindUnknownPrefix);
   if (prefixed !== null) return prefixed;
   const start = line.slice(0, headerMax);
   const level = anyLevel.exec(start);
@@ -56,56 +64,60 @@ export function anyHeader(line: string): Header | null {
   return { format: 'other', time, ms: 0, level: levelOf((level[1] ?? level[2]!).toUpperCase()), length };
 }
 
-function levelOf(word: string | undefined): Level {
+function levelOf(word: string | undefined): LogEntryLevel {
   if (word === undefined || word === 'INFO' || word === 'DEBUG') return 'INFO';
   return word === 'WARN' ? 'WARN' : 'ERROR';
 }
 
 /** Matches a line that names a Java exception and is not a stack frame. Captures the class. */
-export const exceptionLine =
+export const exceptionLinePattern =
   /^(?!\s*at ).{0,200}?\b([a-z]\w{0,40}\.(?:[A-Z][\w$]{0,80})?(?:Exception|Error|Throwable))(?::|\s*$)/;
 
 /**
- * Captures pod, service, two forms of a path, and host. The groups are unnamed, because names would cost an object per
- * line.
+ * Matches the prefix that a log collector adds to a line. The groups capture the pod, the Compose service, a path (in
+ * two forms) and the host. They are unnamed, because named groups would allocate an object for every line.
  */
 const prefix = new RegExp(
   `^(?:${[
     String.raw`\[pod/([^/\]]+/[^/\]]+)\] ?`, // kubectl logs --prefix
     String.raw`([a-z][\w.-]*) +\|(?: |$)`, // docker compose logs; lower case only, to exclude a logger's own columns
-    // The context lines of grep -r have dashes for colons. A dash can also begin the date of a rotated file.
+    // Context lines of grep -r, which have dashes instead of colons. The lookahead excludes a dash that begins the date
+    // in a rotated file's name.
     String.raw`([^\s:]+?\.(?:log|out)(?:\.\d+)?)-(?![\d-]+(?:\.\w+)?:)(?:(?!${dateTime})\d+-)?`,
     String.raw`([^\s:]+\.(?:log|out)[^\s:]*):(?:\d+:)?`, // grep -r
     String.raw`[A-Z][a-z]{2} [ \d-]{2,10} [\d:]{8} (?:[A-Z+\d]{2,5} )?(\S+ [^\s[]+)\[\d+\]: ?`, // journalctl
   ].join('|')})?` +
-    // --timestamps, and the files of container runtimes
+    // The timestamp that the `--timestamps` option adds, and that container runtimes write in their log files.
     String.raw`(?:\d{4}-\d\d-\d\dT[\d:]{8}\.\d{4,9}(?:Z|[+-]\d\d:\d\d)(?: std(?:out|err) [FP])? ?)?`,
 );
 
-export interface Unwrapped {
+export interface UnwrappedLogLine {
   readonly text: string;
   readonly container?: string | undefined;
   readonly path?: string | undefined;
 }
 
 /**
- * A line as its process wrote it, without what Docker, Kubernetes, journalctl or grep added. JSON can hold several
- * lines.
+ * Returns a line as its process wrote it, without what Docker, Kubernetes, journalctl or grep added. If the input is a
+ * JSON record, the result can have several lines.
  */
-export function unwrapped(line: string): Unwrapped {
+export function unwrapLogLine(line: string): UnwrappedLogLine {
   if (line.startsWith('{"')) return { text: jsonMessage(line) };
   const found = prefix.exec(line)!;
   return { text: line.slice(found[0].length), container: found[1] ?? found[2] ?? found[5], path: found[3] ?? found[4] };
 }
 
-/** Docker and Fluent Bit keep the line in `log`, Filebeat and Vector in `message`, and journalctl in `MESSAGE`. */
+/**
+ * Extracts the log text from a JSON record. Docker and Fluent Bit put it in `log`, Filebeat and Vector in `message`,
+ * and journalctl in `MESSAGE`.
+ */
 function jsonMessage(line: string): string {
   try {
     const fields = JSON.parse(line) as JsonFields;
     const text = [logstashEntry(fields), fields.log, fields.message, fields.MESSAGE].find(
       (value) => typeof value === 'string',
     );
-    return text === undefined ? line : plainText(text).trimEnd();
+    return text === undefined ? line : restorePlainText(text).trimEnd();
   } catch {
     // A truncated JSON line is still searched for signatures.
     return line;
@@ -114,7 +126,10 @@ function jsonMessage(line: string): string {
 
 type JsonFields = Readonly<Record<string, unknown>>;
 
-/** Logback's Logstash encoder writes the header and the stack trace as fields of their own. */
+/**
+ * Rebuilds a log entry from a record of Logback's Logstash encoder, which writes the header and the stack trace as
+ * separate fields. Returns null for any other record.
+ */
 function logstashEntry(fields: JsonFields): string | null {
   const parts = [fields['@timestamp'], fields.level, fields.thread_name, fields.message, fields.stack_trace ?? ''];
   if (!parts.every((part) => typeof part === 'string')) return null;

@@ -3,12 +3,12 @@ import path from 'node:path';
 import { SetupError } from '../../../base/errors.ts';
 import { logFileNamePattern } from './writers.ts';
 
-export const standardInput = '-';
+export const standardInputPath = '-';
 
 /** A log, or an archive of logs. */
 export interface LogFile {
   readonly path: string;
-  /** Relative to `FoundFiles.base`. */
+  /** The file's path relative to `FoundFiles.base`. */
   readonly name: string;
 }
 
@@ -22,24 +22,26 @@ export interface FoundFiles {
   readonly unread: readonly string[];
 }
 
-export const archiveName = /\.(tar|tgz|zip)\b[^/]*$/i;
-export const unsupportedArchive = /\.(7z|rar|zst|t?xz|t?bz2|z\d\d)$/i;
-export const unsupportedReason = 'unpack it first (only gzip, tar and zip archives in one piece are read directly)';
-export const configurationName = /(\.(conf|properties|ya?ml)|proxy[^/]*\.json)$/i;
+export const archiveNamePattern = /\.(tar|tgz|zip)\b[^/]*$/i;
+export const unsupportedArchivePattern = /\.(7z|rar|zst|t?xz|t?bz2|z\d\d)$/i;
+export const unsupportedArchiveReason =
+  'unpack it first (only gzip, tar and zip archives in one piece are read directly)';
+export const configFileNamePattern = /(\.(conf|properties|ya?ml)|proxy[^/]*\.json)$/i;
 
 /** Whether to read a file found in a folder or archive. Skips the `._` attribute files that macOS adds. */
 export function isLogName(name: string): boolean {
-  return (logFileNamePattern.test(name) || archiveName.test(name)) && !path.basename(name).startsWith('._');
+  return (logFileNamePattern.test(name) || archiveNamePattern.test(name)) && !path.basename(name).startsWith('._');
 }
 
-const isWanted = (name: string) => isLogName(name) || configurationName.test(name) || unsupportedArchive.test(name);
+const isWanted = (name: string) =>
+  isLogName(name) || configFileNamePattern.test(name) || unsupportedArchivePattern.test(name);
 
-/** All logs in files and folders, each once. Throws `SetupError` when there is none. */
+/** Finds all logs in the given files and folders, and lists each once. Throws `SetupError` if there is none. */
 export function findLogs(asked: readonly string[]): FoundFiles {
-  const paths = asked.filter((argument) => argument !== standardInput).map((argument) => path.resolve(argument));
+  const paths = asked.filter((argument) => argument !== standardInputPath).map((argument) => path.resolve(argument));
   const base =
     paths.length === 0 ? '' : folderAbove(paths.map((input) => (isFolder(input) ? input : path.dirname(input))));
-  const logs: LogFile[] = asked.includes(standardInput) ? [{ path: standardInput, name: 'stdin' }] : [];
+  const logs: LogFile[] = asked.includes(standardInputPath) ? [{ path: standardInputPath, name: 'stdin' }] : [];
   const configuration = new Set<string>();
   const unread: string[] = [];
   const skip: Skip = (place, reason) => unread.push(`${path.relative(base, place) || place} was not read: ${reason}`);
@@ -49,8 +51,8 @@ export function findLogs(asked: readonly string[]): FoundFiles {
     ),
   );
   for (const [file, origin] of origins) {
-    if (configurationName.test(file)) configuration.add(origin);
-    else if (unsupportedArchive.test(file)) skip(file, unsupportedReason);
+    if (configFileNamePattern.test(file)) configuration.add(origin);
+    else if (unsupportedArchivePattern.test(file)) skip(file, unsupportedArchiveReason);
     else logs.push({ path: file, name: path.relative(base, file) });
   }
   if (logs.length > 0) return { base, logs, configuration: [...configuration], unread };

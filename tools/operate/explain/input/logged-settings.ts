@@ -1,6 +1,6 @@
-// The settings that a server lists when it starts (`INFO main - brokerRole=SLAVE`), and those that
+// Parses the settings that a server logs when it starts (`INFO main - brokerRole=SLAVE`), and those that
 // `mqadmin getBrokerConfig` prints.
-import { everyKeyOf } from '../../../../reference-impl/config/keys-at.ts';
+import { keysOfAllReleases } from '../../../../reference-impl/config/keys-at.ts';
 import { type Role, roles } from '../../../model/deployment/role.ts';
 import { detachedCopy } from './quote.ts';
 
@@ -19,10 +19,13 @@ const listingMs = 10_000;
 const valueMax = 4000;
 const serversMax = 2000;
 
-const keysByRole = new Map(roles.map((role) => [role, new Set(Object.keys(everyKeyOf(role)))]));
+const keysByRole = new Map(roles.map((role) => [role, new Set(Object.keys(keysOfAllReleases(role)))]));
 const allKeys = new Set([...keysByRole.values()].flatMap((keys) => Array.from(keys)));
 
-/** RocketMQ reports `enableBatchPush` as `isEnableBatchPush`, for example. */
+/**
+ * Returns the configuration key for a logged Java field name. For example, RocketMQ reports the key `enableBatchPush`
+ * as `isEnableBatchPush`.
+ */
 export function keyOfField(field: string): string {
   return allKeys.has(field) ? field : field.replace(/^is([A-Z])/, (_, first: string) => first.toLowerCase());
 }
@@ -31,7 +34,7 @@ export function keyOfField(field: string): string {
  * Guesses the server's role from the number of keys that each role knows; null for a tie. The roles overlap:
  * NameServers know a controller's keys, and proxies some of a broker's.
  */
-export function roleOf({ fields }: LoggedSettings): Role | null {
+export function guessRoleFromSettings({ fields }: LoggedSettings): Role | null {
   const known = (role: Role) =>
     [...fields.keys()].filter((field) => keysByRole.get(role)!.has(keyOfField(field))).length;
   const most = Math.max(...roles.map(known));
@@ -42,7 +45,7 @@ export function roleOf({ fields }: LoggedSettings): Role | null {
 }
 
 /** Collects the settings that one process logged. If it started several times, those of the latest start are kept. */
-export class SettingsReader {
+export class LoggedSettingsReader {
   readonly #file: string;
   readonly #process: string;
   readonly #all: Map<string, LoggedSettings>;
@@ -55,7 +58,7 @@ export class SettingsReader {
     this.#all = all;
   }
 
-  /** Takes a log line whose message begins at `start`. */
+  /** Records the setting in a log line, if the line has one. The line's message begins at index `start`. */
   takeLogged(text: string, start: number, line: number, atMs: number | null): void {
     logged.lastIndex = start;
     const [, field, value] = logged.exec(text) ?? [];
@@ -69,7 +72,7 @@ export class SettingsReader {
     add(this.#ofStart!, field, value!, line);
   }
 
-  /** Takes a line without a log header, and returns whether it belongs to the output of `getBrokerConfig`. */
+  /** Processes a line without a log header, and returns whether it is part of the output of `getBrokerConfig`. */
   takePrinted(text: string, line: number): boolean {
     const address = banner.exec(text)?.[1];
     if (address !== undefined) {
@@ -81,7 +84,10 @@ export class SettingsReader {
     return field !== undefined;
   }
 
-  /** Rotated files are not read in time order, so an earlier start may be read after a later one. */
+  /**
+   * Begins a new list of settings for a server. It replaces the stored list only if it is at least as recent, because
+   * rotated files are not read in time order.
+   */
   #begin(server: string, atMs: number | null): LoggedSettings {
     const settings = { file: this.#file, atMs, fields: new Map() };
     const known = this.#all.get(server);

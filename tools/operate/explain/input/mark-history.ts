@@ -6,12 +6,18 @@ export interface TimedLine {
   readonly place: QuotedLine;
 }
 
-/** The most lines that are kept of one mark and process. Beyond that, each line replaces the last. */
+/**
+ * The maximum number of lines that are kept for one mark of one process. Beyond that, each new line replaces the last
+ * one.
+ */
 const linesMax = 1000;
 
-/** The lines of the marks that traces refer to. Of a burst, one line per second is kept. */
+/**
+ * Keeps the timed log lines of the marks that occur in loss traces (the line sequences that known causes of message
+ * loss leave). From a burst of lines, only one per second is kept.
+ */
 export class MarkHistory {
-  /** By process, and then by mark. */
+  /** The kept lines, keyed by process and then by mark id. */
   readonly lines = new Map<string, Map<string, TimedLine[]>>();
   readonly #wanted = tracedMarks();
 

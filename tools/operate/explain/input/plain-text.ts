@@ -1,7 +1,10 @@
 const escape = '\u001b';
 const colors = new RegExp(String.raw`${escape}\[[\d;]*[mK]`, 'g');
 
-/** What web pages and chat programs put in place of plain characters. */
+/**
+ * Patterns for the characters and HTML entities that web pages and chat programs put in place of plain characters, each
+ * with the original text.
+ */
 const substitutes: readonly (readonly [RegExp, string])[] = [
   [/[\u00a0\u2000-\u200a\u202f\u205f\u3000]|&(?:nbsp|#160|#x[aA]0);/g, ' '],
   [/[\u00ad\u200b-\u200f\u2060\ufeff]/g, ''],
@@ -16,13 +19,17 @@ const substitutes: readonly (readonly [RegExp, string])[] = [
 const anySubstitute = new RegExp(substitutes.map(([{ source }]) => source).join('|'));
 
 /**
- * Matches a logged setting, in which a stray character comes from the configuration, and a JSON line, which a replaced
- * quote would break. The message in a JSON line is converted after parsing.
+ * Matches the lines that must not be converted: a logged setting, in which an unusual character really comes from the
+ * configuration, and a JSON line, which replacing a quote would break. The message in a JSON line is converted after
+ * parsing.
  */
 const verbatim = /^(?:[ -~]{1,200} - )?\w+ *=|^\{"/;
 
-/** Log lines as their process wrote them, without what a terminal or a web page changed. */
-export function plainText(text: string): string {
+/**
+ * Restores log lines to what their process wrote, by removing terminal color codes and undoing the substitutions of web
+ * pages.
+ */
+export function restorePlainText(text: string): string {
   const lines = text.includes(escape) ? text.replaceAll(colors, '') : text;
   return anySubstitute.test(lines) ? lines.split('\n').map(plainLine).join('\n') : lines;
 }

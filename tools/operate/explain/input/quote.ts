@@ -1,4 +1,4 @@
-import { quotableLine } from '../../../base/secrets.ts';
+import { maskLogLine } from '../../../base/secrets.ts';
 
 export interface QuotedLine {
   readonly file: string;
@@ -8,14 +8,14 @@ export interface QuotedLine {
 }
 
 /** Log entries of one kind. Only the earliest is kept, so that memory does not grow with the log. */
-export interface Occurrences {
+export interface LogOccurrences {
   count: number;
   /** The time of the earliest entry; null if it has no timestamp. */
   atMs: number | null;
   lastMs: number | null;
-  /** Lines of the earliest entry. */
+  /** The lines to quote from the earliest entry. */
   places: readonly QuotedLine[];
-  /** True if the entries have one exception with different texts. */
+  /** True if the entries have the same exception, but with different message texts. */
   varies?: boolean;
 }
 
@@ -26,6 +26,6 @@ export function detachedCopy(part: string): string {
   return Buffer.from(part).toString();
 }
 
-export function placeOf(file: string, line: number, text: string): QuotedLine {
-  return { file, line, text: detachedCopy(quotableLine(text.slice(0, quotedMax)).trim()) };
+export function createQuotedLine(file: string, line: number, text: string): QuotedLine {
+  return { file, line, text: detachedCopy(maskLogLine(text.slice(0, quotedMax)).trim()) };
 }

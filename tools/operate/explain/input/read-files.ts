@@ -3,18 +3,18 @@ import { createReadStream, statSync } from 'node:fs';
 import path from 'node:path';
 import { TextDecoder } from 'node:util';
 import { encodingOf } from '../../../base/input/decoded.ts';
-import type { Matcher } from '../diagnosis/matcher.ts';
+import type { FragmentMatcher } from '../diagnosis/matcher.ts';
 import { type ArchiveMember, tarMembers, zipMembers } from './archives.ts';
-import { ByteReader, type Bytes, chunkBytes, decompressed, formatOf } from './byte-reader.ts';
+import { ByteReader, type Bytes, chunkBytes, gunzipIfCompressed, detectStreamFormat } from './byte-reader.ts';
 import { LogEvidence } from './evidence.ts';
 import {
-  archiveName,
-  configurationName,
+  archiveNamePattern,
+  configFileNamePattern,
   type FoundFiles,
   isLogName,
-  standardInput,
-  unsupportedArchive,
-  unsupportedReason,
+  standardInputPath,
+  unsupportedArchivePattern,
+  unsupportedArchiveReason,
 } from './log-files.ts';
 import { LogReader } from './read-log.ts';
 
@@ -25,14 +25,14 @@ const zipName = /\.zip$/i;
 interface Input {
   readonly name: string;
   readonly open: () => Bytes;
-  /** Null for a pipe and for a member of an archive. */
+  /** The path of the file on disk; null for a pipe or a member of an archive. */
   readonly file: string | null;
   readonly modified: Date;
   readonly depth: number;
 }
 
 /** Reads all logs as streams. A file that cannot be read is recorded as a problem, and the others are still read. */
-export async function readFiles({ base, logs, unread }: FoundFiles, matcher: Matcher): Promise<LogEvidence> {
+export async function readLogFiles({ base, logs, unread }: FoundFiles, matcher: FragmentMatcher): Promise<LogEvidence> {
   const evidence = new LogEvidence();
   evidence.problems.push(...unread);
 
@@ -42,19 +42,20 @@ export async function readFiles({ base, logs, unread }: FoundFiles, matcher: Mat
     let isArchive = false;
     try {
       await using stored = new ByteReader(open());
-      await using bytes = await decompressed(stored);
-      const found = await formatOf(bytes);
-      // The last part of a split zip archive has the name of one, but begins in the middle of a member.
+      await using bytes = await gunzipIfCompressed(stored);
+      const found = await detectStreamFormat(bytes);
+      // Treat a file named *.zip as a zip archive even without the magic number: the last part of a split archive has
+      // such a name, but begins in the middle of a member.
       const format = found === 'text' && zipName.test(name) ? 'zip' : found;
       if (format === 'text') {
         const start = await bytes.peek(2);
-        if (start.length === 0 && archiveName.test(name)) throw new Error('it is empty');
+        if (start.length === 0 && archiveNamePattern.test(name)) throw new Error('it is empty');
         if (start.length === 0) evidence.emptyFiles++;
         const decode = decoderOf(encodingOf(start));
         for await (const chunk of bytes.rest()) log.take(decode(chunk));
         return;
       }
-      if (format === 'unsupported') throw new Error(unsupportedReason);
+      if (format === 'unsupported') throw new Error(unsupportedArchiveReason);
       if (depth === nestingMax || (format === 'zip' && (file === null || bytes !== stored)))
         throw new Error('unpack it first');
       isArchive = true;
@@ -70,16 +71,16 @@ export async function readFiles({ base, logs, unread }: FoundFiles, matcher: Mat
   async function readMembers({ name, modified, depth }: Input, members: AsyncIterable<ArchiveMember>): Promise<void> {
     for await (const member of members) {
       const inner = path.join(name, path.join('/', member.name));
-      if (isLogName(member.name) || unsupportedArchive.test(inner))
+      if (isLogName(member.name) || unsupportedArchivePattern.test(inner))
         await read({ name: inner, open: member.bytes, file: null, modified, depth: depth + 1 });
-      else if (configurationName.test(inner))
+      else if (configFileNamePattern.test(inner))
         evidence.problems.push(`${inner} was not checked: configuration files are read only when unpacked`);
       else evidence.skipped.push(inner);
     }
   }
 
   for (const { path: file, name } of logs) {
-    if (file === standardInput)
+    if (file === standardInputPath)
       await read({ name, open: () => process.stdin, file: null, modified: new Date(), depth: 0 });
     else {
       const stats = statSync(file);

@@ -1,20 +1,26 @@
-import type { FragmentOccurrence, Matcher } from '../diagnosis/matcher.ts';
+import type { FragmentOccurrence, FragmentMatcher } from '../diagnosis/matcher.ts';
 import { LogActivity } from '../timeline/activity.ts';
-import { type EventLine, eventLines, type EventName } from '../timeline/event-lines.ts';
-import { TableReader } from './admin-tables.ts';
+import { type EventLine, eventLines, type TimelineEventName } from '../timeline/event-lines.ts';
+import { AdminTableReader } from './admin-tables.ts';
 import { LogEntry } from './entry.ts';
 import type { LogEvidence } from './evidence.ts';
-import { anyHeader, exceptionLine, type Header, releaseHeader, unwrapped } from './line-format.ts';
-import { SettingsReader } from './logged-settings.ts';
-import { detachedCopy, placeOf } from './quote.ts';
-import { processWriter, type LogWriter, writerOf } from './writers.ts';
-import { plainText } from './plain-text.ts';
+import {
+  parseAnyHeader,
+  exceptionLinePattern,
+  type LogLineHeader,
+  parseDefaultHeader,
+  unwrapLogLine,
+} from './line-format.ts';
+import { LoggedSettingsReader } from './logged-settings.ts';
+import { detachedCopy, createQuotedLine } from './quote.ts';
+import { logWriterNamed, type LogWriter, inferLogWriter } from './writers.ts';
+import { restorePlainText } from './plain-text.ts';
 
 /**
  * Maximum number of characters read from one line, because a damaged file may have no line breaks. A line that lists
  * 3000 epochs still fits.
  */
-export const lineMax = 256 * 1024;
+export const maxLogLineLength = 256 * 1024;
 /**
  * Maximum number of line prefixes (container names or paths) distinguished in one file. Lines with further prefixes are
  * attributed to the file itself.
@@ -25,11 +31,14 @@ const none: readonly FragmentOccurrence[] = [];
  * Matches a stack frame or a class name in a message, but not a main class or provider in a script or configuration.
  */
 const traceOfRocketMq = /(?:\bat |")org\.apache\.rocketmq\.[\w.$<>]+\(/;
-/** A mark can be a single word, such as the name of a setting, which any document may contain. */
-const isOfLog = ({ hit }: FragmentOccurrence) => hit.signatures.length > 0 || hit.text.includes(' ');
+/**
+ * Whether a fragment match shows that the file is a log. A mark that is a single word, such as the name of a setting,
+ * does not, because any document may contain that word.
+ */
+const indicatesLogContent = ({ hit }: FragmentOccurrence) => hit.signatures.length > 0 || hit.text.includes(' ');
 const dayMs = 24 * 60 * 60 * 1000;
 
-const eventsByInitial = Map.groupBy(Object.entries(eventLines) as [EventName, EventLine][], ([, { begins }]) =>
+const eventsByInitial = Map.groupBy(Object.entries(eventLines) as [TimelineEventName, EventLine][], ([, { begins }]) =>
   begins.charCodeAt(0),
 );
 
@@ -40,13 +49,13 @@ interface Log {
   readonly modified: Date;
 }
 
-/** The lines of one writer. A merged file interleaves several. */
+/** The reading state for the lines that one process wrote. A merged file interleaves several such streams. */
 interface Stream extends LogWriter {
   readonly id: string;
   readonly activity: LogActivity;
   readonly entry: LogEntry;
-  readonly settings: SettingsReader;
-  readonly tables: TableReader;
+  readonly settings: LoggedSettingsReader;
+  readonly tables: AdminTableReader;
   /** Messages of repeating events that have already been recorded, so that each is recorded once. */
   readonly recorded: Set<string>;
   /** Cache of the last timestamp, as text and parsed: most lines have the same timestamp as the previous line. */
@@ -57,7 +66,7 @@ interface Stream extends LogWriter {
 export class LogReader {
   line = 0;
   readonly #log: Log;
-  readonly #matcher: Matcher;
+  readonly #matcher: FragmentMatcher;
   readonly #evidence: LogEvidence;
   readonly #streams = new Map<string, Stream>();
   #fileStream: Stream | undefined;
@@ -66,7 +75,7 @@ export class LogReader {
   #isRecognized = false;
   #hasTruncated = false;
 
-  constructor(log: Log, matcher: Matcher, evidence: LogEvidence) {
+  constructor(log: Log, matcher: FragmentMatcher, evidence: LogEvidence) {
     this.#log = log;
     this.#matcher = matcher;
     this.#evidence = evidence;
@@ -90,7 +99,7 @@ export class LogReader {
   }
 
   #readLines(text: string): void {
-    const plain = plainText(text);
+    const plain = restorePlainText(text);
     const found = this.#matcher.find(plain);
     let start = 0;
     let next = 0;
@@ -99,27 +108,33 @@ export class LogReader {
       while (next < found.length && found[next]!.at < end) next++;
       this.#read(plain.slice(start, end), next === first ? none : found.slice(first, next));
     }
-    // Keep one character more than `lineMax`, so that an overlong line can be detected.
-    this.#rest = plain.slice(start, start + lineMax + 1);
+    // Keep one character more than `maxLogLineLength`, so that an overlong line can be detected.
+    this.#rest = plain.slice(start, start + maxLogLineLength + 1);
   }
 
   #read(whole: string, found: readonly FragmentOccurrence[]): void {
     this.line++;
-    const isCut = whole.length > lineMax;
-    const text = isCut ? whole.slice(0, lineMax) : whole;
-    const fileStream = (this.#fileStream ??= this.#stream('', writerOf(this.#log.name, this.#log.top)));
-    const header = releaseHeader(text);
+    const isCut = whole.length > maxLogLineLength;
+    const text = isCut ? whole.slice(0, maxLogLineLength) : whole;
+    const fileStream = (this.#fileStream ??= this.#stream('', inferLogWriter(this.#log.name, this.#log.top)));
+    const header = parseDefaultHeader(text);
     if (header !== null || text.startsWith('\t')) return this.#add(fileStream, text, header, found, isCut);
-    const { text: inner, container, path } = unwrapped(text);
+    const { text: inner, container, path } = unwrapLogLine(text);
     const stream = this.#prefixed(container, path) ?? fileStream;
     for (const line of inner.split(/\r?\n/)) {
       // Search the unwrapped text again, because JSON escapes can hide a fragment.
       const hits = text.startsWith('{') ? this.#matcher.find(line) : found;
-      this.#add(stream, line, line.startsWith('\t') ? null : anyHeader(line), hits, isCut);
+      this.#add(stream, line, line.startsWith('\t') ? null : parseAnyHeader(line), hits, isCut);
     }
   }
 
-  #add(stream: Stream, text: string, header: Header | null, hits: readonly FragmentOccurrence[], isCut: boolean): void {
+  #add(
+    stream: Stream,
+    text: string,
+    header: LogLineHeader | null,
+    hits: readonly FragmentOccurrence[],
+    isCut: boolean,
+  ): void {
     const { entry } = stream;
     if (header !== null) {
       const atMs = this.#timeOf(header, stream);
@@ -128,7 +143,7 @@ export class LogReader {
       stream.settings.takeLogged(text, header.length, this.line, atMs);
       entry.open(isEvent ? 'event' : header.level, atMs, header.length);
       this.#isRecognized = true;
-    } else if (!text.startsWith('\t') && exceptionLine.test(text) && !entry.takesException(text)) {
+    } else if (!text.startsWith('\t') && exceptionLinePattern.test(text) && !entry.takesException(text)) {
       entry.open('ERROR', null, 0);
       this.#isRecognized = true;
     } else if (!text.startsWith('\t')) {
@@ -136,8 +151,9 @@ export class LogReader {
       if (part === 'heading') entry.open(null, null, 0);
       if (part !== null || stream.settings.takePrinted(text.trim(), this.line)) this.#isRecognized = true;
     }
-    // People paste any part of a stack trace.
-    this.#isRecognized ||= hits.some(isOfLog) || traceOfRocketMq.test(text);
+    // A single fragment or RocketMQ stack frame is enough to recognize the file as a log, because people paste
+    // arbitrary parts of stack traces.
+    this.#isRecognized ||= hits.some(indicatesLogContent) || traceOfRocketMq.test(text);
     entry.add(text, this.line, hits);
   }
 
@@ -147,7 +163,7 @@ export class LogReader {
     const known = this.#streams.get(prefix);
     if (known !== undefined || this.#streams.size > streamsMax) return known;
     const name = detachedCopy(prefix);
-    return this.#stream(name, path === undefined ? processWriter(name) : writerOf(name, this.#log.top));
+    return this.#stream(name, path === undefined ? logWriterNamed(name) : inferLogWriter(name, this.#log.top));
   }
 
   #stream(prefix: string, writer: LogWriter): Stream {
@@ -157,8 +173,8 @@ export class LogReader {
     if (writer.log !== null)
       sourcesByLog.set(writer.log, (sourcesByLog.get(writer.log) ?? new Set()).add(writer.source));
     const entry = new LogEntry(this.#log.name, writer.process, this.#evidence);
-    const settings = new SettingsReader(this.#log.name, writer.process, this.#evidence.settings);
-    const tables = new TableReader(this.#log.name, this.#evidence.tables);
+    const settings = new LoggedSettingsReader(this.#log.name, writer.process, this.#evidence.settings);
+    const tables = new AdminTableReader(this.#log.name, this.#evidence.tables);
     const id = `${this.#log.name}\n${prefix}`;
     const stream = {
       ...writer,
@@ -176,22 +192,22 @@ export class LogReader {
   }
 
   /**
-   * Reports a truncated line, at most once per file and only if it is a timeline event: servers also log whole tables
-   * on one line.
+   * Reports a truncated line, at most once per file. Only a timeline event is reported, because servers also log whole
+   * tables on one line, and truncating those does not matter.
    */
   #noteTruncated(message: string): void {
     const matters = eventsByInitial.get(message.charCodeAt(0))?.some(([, { begins }]) => message.startsWith(begins));
     if (!matters || this.#hasTruncated) return;
     this.#hasTruncated = true;
     const where = `${this.#log.name}:${this.line}`;
-    this.#evidence.problems.push(`${where} is longer than ${lineMax} characters: only its beginning was read`);
+    this.#evidence.problems.push(`${where} is longer than ${maxLogLineLength} characters: only its beginning was read`);
   }
 
   /** Returns null if the line has no timestamp or an invalid one. */
-  #timeOf({ time, ms, format }: Header, stream: Stream): number | null {
+  #timeOf({ time, ms, format }: LogLineHeader, stream: Stream): number | null {
     if (time === null) return null;
     if (time !== stream.time) {
-      const timeMs = time.length > 12 ? Date.parse(`${time.replace(' ', 'T')}Z`) : this.#dated(time);
+      const timeMs = time.length > 12 ? Date.parse(`${time.replace(' ', 'T')}Z`) : this.#timeWithInferredDate(time);
       if (Number.isNaN(timeMs)) return null;
       stream.time = time;
       stream.timeMs = timeMs;
@@ -202,7 +218,7 @@ export class LogReader {
   }
 
   /** Completes a time without a date, assuming that it lies within the 24 hours before the file was last modified. */
-  #dated(time: string): number {
+  #timeWithInferredDate(time: string): number {
     const { modified } = this.#log;
     const modifiedMs = modified.getTime() - modified.getTimezoneOffset() * 60_000;
     const atMs = Date.parse(`${new Date(modifiedMs).toISOString().slice(0, 10)}T${time}Z`);
@@ -225,7 +241,7 @@ export class LogReader {
       const words = Object.fromEntries(
         Object.entries(found?.groups ?? {}).map(([name, word]) => [name, detachedCopy(word)]),
       );
-      const place = placeOf(this.#log.name, this.line, message);
+      const place = createQuotedLine(this.#log.name, this.line, message);
       this.#evidence.facts.push({ what, atMs, words, source, process, stream: id, place });
       return true;
     }

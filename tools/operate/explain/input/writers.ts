@@ -4,7 +4,7 @@ import path from 'node:path';
 export interface LogWriter {
   /** The machine or container: processes of one source share a clock. */
   readonly source: string;
-  /** The process on that machine. For a broker it equals `source`. */
+  /** The name of the process on that machine. For a broker, it equals `source`. */
   readonly process: string;
   /** Apache RocketMQ's name for this log, such as `store` or `broker_default`; null for any other file. */
   readonly log: string | null;
@@ -34,12 +34,15 @@ const besideBrokers = new Set(['controller', 'dledger', 'jraft', 'namesrv', 'pro
 /** Apache RocketMQ's default log folders, whose names do not identify a machine. */
 const usualFolders = new Set(['rocketmqlogs', 'otherdays', 'logs']);
 
-/** @param top used as the machine name when `name` contains neither a folder nor a host */
-export function writerOf(name: string, top: string): LogWriter {
+/**
+ * Infers from a log file's name which machine and process wrote it.
+ * @param top used as the machine name when `name` contains neither a folder nor a host
+ */
+export function inferLogWriter(name: string, top: string): LogWriter {
   const named = namings
     .map((naming) => naming.exec(path.basename(name))?.groups)
     .find((groups) => groups !== undefined);
-  if (named === undefined) return processWriter(name.replace(logFileNamePattern, ''));
+  if (named === undefined) return logWriterNamed(name.replace(logFileNamePattern, ''));
   const folders = path.dirname(name).split(path.sep);
   while (usualFolders.has(folders.at(-1) ?? '')) folders.pop();
   const parts = named.host!.replace(/\b\d+(\.\d+){3}\b/, (ip) => ip.replaceAll('.', '_')).split('.');
@@ -48,11 +51,14 @@ export function writerOf(name: string, top: string): LogWriter {
   return { source, process: besideBrokers.has(named.kind!) ? `${source} ${named.kind}` : source, log: named.log! };
 }
 
-export function processWriter(name: string): LogWriter {
+export function logWriterNamed(name: string): LogWriter {
   return { source: name, process: name, log: null };
 }
 
-/** @param kind one of the logs that brokers do not write, such as `tools` */
-export function isProcessOf(process: string, kind: string): boolean {
+/**
+ * Whether a process name belongs to the writer of the given kind of log.
+ * @param kind one of the logs that brokers do not write, such as `tools`
+ */
+export function isProcessOfKind(process: string, kind: string): boolean {
   return process.endsWith(` ${kind}`);
 }

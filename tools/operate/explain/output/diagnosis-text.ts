@@ -1,29 +1,41 @@
-import { oneLine } from '../../../base/text/one-line.ts';
-import { wrap } from '../../../base/text/wrap.ts';
-import { harmLevels, rangeText } from '../../../model/known-issues/known-issue.ts';
+import { toPrintableLine } from '../../../base/text/one-line.ts';
+import { wrapWithIndent } from '../../../base/text/wrap.ts';
+import { harmLevels, releaseRangeText } from '../../../model/known-issues/known-issue.ts';
 import type { Finding } from '../../doctor/diagnose.ts';
-import { causeText, type Diagnosis, filledIn } from '../diagnosis/advice.ts';
-import { issuesBehind } from '../diagnosis/candidates.ts';
+import { causeText, type Diagnosis, fillPlaceholders } from '../diagnosis/advice.ts';
+import { knownIssuesOfSymptom } from '../diagnosis/candidates.ts';
 import { isOverruledByResponse, type Symptom } from '../diagnosis/symptom.ts';
-import type { Course } from '../diagnosis/course.ts';
+import type { SymptomCourse } from '../diagnosis/course.ts';
 import type { QuotedLine } from '../input/quote.ts';
-import { linesOf, occurrencesText, quoteIndent, quoteLogLines, uncheckedText, width } from './layout.ts';
+import {
+  quotedLinesOfMatch,
+  occurrencesText,
+  quoteIndent,
+  quoteLogLines,
+  describeUncheckedSource,
+  explainTextWidth,
+} from './layout.ts';
 
-const courseNotes: Partial<Record<Course, string>> = {
+const courseNotes: Partial<Record<SymptomCourse, string>> = {
   'side effect': 'It occurred only around a start, a stop or an election, and then stopped.',
   settling:
     'Healthy clusters log this around a start, a stop or an election, and the logs end too soon to show whether it stops.',
   brief: 'A restart or an election can cause this for up to two minutes. It matters most if it continues.',
 };
 
-const row = (label: string, text: string) => `  ${label.padEnd(8)}${wrap(oneLine(text), width, quoteIndent)}`;
+const row = (label: string, text: string) =>
+  `  ${label.padEnd(8)}${wrapWithIndent(toPrintableLine(text), explainTextWidth, quoteIndent)}`;
 
 export function diagnosisText(diagnosis: Diagnosis, rank: number): string {
   const { match, consequences, findings, certainty, unchecked } = diagnosis;
   const note = certainty === 'likely' ? undefined : noteOn(diagnosis);
   return [
-    wrap(`${titleOf(diagnosis, rank)}: ${oneLine(causeText(diagnosis))}`, width + quoteIndent.length, '  '),
-    row('seen', occurrencesText(match)) + quoteLogLines(linesOf(match)),
+    wrapWithIndent(
+      `${titleOf(diagnosis, rank)}: ${toPrintableLine(causeText(diagnosis))}`,
+      explainTextWidth + quoteIndent.length,
+      '  ',
+    ),
+    row('seen', occurrencesText(match)) + quoteLogLines(quotedLinesOfMatch(match)),
     ...(note === undefined ? [] : [row('note', note)]),
     ...(match.endedBy === null ? [] : [row('over', 'as a later line shows') + quoteLogLines([match.endedBy.place])]),
     ...findings.map((finding) =>
@@ -32,10 +44,10 @@ export function diagnosisText(diagnosis: Diagnosis, rank: number): string {
         findingText(finding === diagnosis.verdict.finding ? { ...finding, text: 'this setting causes it' } : finding),
       ),
     ),
-    ...issuesBehind(diagnosis).map((issue) =>
+    ...knownIssuesOfSymptom(diagnosis).map((issue) =>
       row(
         'bug',
-        `${issue.id}, in ${rangeText(issue.affected)}: ${harmLevels[issue.harm]}. ${issue.cause} ${issue.references[0]}`,
+        `${issue.id}, in ${releaseRangeText(issue.affected)}: ${harmLevels[issue.harm]}. ${issue.cause} ${issue.references[0]}`,
       ),
     ),
     ...consequences.map(
@@ -43,7 +55,7 @@ export function diagnosisText(diagnosis: Diagnosis, rank: number): string {
         row('effect', symptom.signature.asEffect ?? causeText(symptom)) + quoteLogLines(newPlaces(symptom, diagnosis)),
     ),
     ...adviceRows(diagnosis),
-    ...(unchecked === null ? [] : [row('limit', uncheckedText(unchecked, 'This signature was'))]),
+    ...(unchecked === null ? [] : [row('limit', describeUncheckedSource(unchecked, 'This signature was'))]),
   ].join('\n');
 }
 
@@ -83,7 +95,7 @@ function adviceRows(diagnosis: Diagnosis): string[] {
   const doctor = rules === '' || isFromDoctor || hasReason ? '' : `The doctor checks for it (${rules}).`;
   const ruledOut = (verdict.shown === null && certainty !== 'likely' ? verdict.ruledOut : []).map(
     ({ candidate, because }) =>
-      row('not', `${filledIn(candidate.cause, verdict.values)} Ruled out, because ${because}.`),
+      row('not', `${fillPlaceholders(candidate.cause, verdict.values)} Ruled out, because ${because}.`),
   );
   if (options.length === 0) return [...ruledOut, row('confirm', `${confirm} ${doctor}`.trim()), row('fix', remedy)];
   const open = options.flatMap(({ text, check, remedy: fix }) => [
@@ -99,11 +111,11 @@ function adviceRows(diagnosis: Diagnosis): string[] {
 }
 
 function newPlaces({ match }: Symptom, cause: Symptom): QuotedLine[] {
-  return linesOf(match).filter(
-    (quoted) => !linesOf(cause.match).some(({ file, line }) => file === quoted.file && line === quoted.line),
+  return quotedLinesOfMatch(match).filter(
+    (quoted) => !quotedLinesOfMatch(cause.match).some(({ file, line }) => file === quoted.file && line === quoted.line),
   );
 }
 
 export function findingText({ file, line, text, rule }: Finding): string {
-  return `line ${line} of ${oneLine(file)}: ${text} (${rule.id})`;
+  return `line ${line} of ${toPrintableLine(file)}: ${text} (${rule.id})`;
 }

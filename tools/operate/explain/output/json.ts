@@ -1,15 +1,16 @@
-import { causeText, filledIn } from '../diagnosis/advice.ts';
-import { issuesBehind } from '../diagnosis/candidates.ts';
+import { causeText, fillPlaceholders } from '../diagnosis/advice.ts';
+import { knownIssuesOfSymptom } from '../diagnosis/candidates.ts';
 import type { Symptom } from '../diagnosis/symptom.ts';
 import type { Finding } from '../../doctor/diagnose.ts';
 import type { Incident } from '../explain.ts';
-import type { Occurrences } from '../input/quote.ts';
+import type { LogOccurrences } from '../input/quote.ts';
 import { clockTimeText, dateText, type LoggedEvent } from '../timeline/cluster-logs.ts';
 
 /**
- * Builds the output of `--json`. Like the times in the logs, its times have no time zone. `candidates` are the open
- * causes of a symptom, `laterReasons` the exceptions and responses of later entries than the quoted one, and
- * `otherLosses` truncations by unidentified brokers. `traces` has the first occurrence per broker.
+ * Builds the output of `--json`. Its times have no time zone, like those in the logs. `candidates` are the causes of a
+ * symptom that remain possible. `laterReasons` are the exceptions and responses in entries after the quoted one.
+ * `otherLosses` are log truncations by unidentified brokers. `traces` has the first occurrence of each loss trace for
+ * each broker.
  */
 export function incidentJson(incident: Incident) {
   const { causes, notices, groups, clocks, formats } = incident;
@@ -24,7 +25,7 @@ export function incidentJson(incident: Incident) {
         confirm: cause.confirm,
         candidates: cause.options.map(({ id, text, check, remedy }) => ({ id, text, check, remedy })),
         ruledOut: cause.verdict.ruledOut.map(({ candidate, because }) => {
-          return { id: candidate.id, text: filledIn(candidate.cause, cause.verdict.values), because };
+          return { id: candidate.id, text: fillPlaceholders(candidate.cause, cause.verdict.values), because };
         }),
         endedBy: cause.match.endedBy?.place ?? null,
         rules: cause.signature.rules,
@@ -52,7 +53,7 @@ export function incidentJson(incident: Incident) {
     })),
     otherLosses: incident.otherLosses.map(event),
     knownIssues: symptoms.flatMap((symptom) =>
-      issuesBehind(symptom).map(({ id, title, references }) =>
+      knownIssuesOfSymptom(symptom).map(({ id, title, references }) =>
         Object.assign({ id, title, references }, occurrences(symptom.match)),
       ),
     ),
@@ -91,7 +92,7 @@ function finding({ rule, caseName, file, line, text }: Finding) {
   return { rule: rule.id, case: caseName, file, line, text };
 }
 
-function occurrences({ atMs, count, places }: Occurrences) {
+function occurrences({ atMs, count, places }: LogOccurrences) {
   return { at: atMs === null ? null : time(atMs), count, lines: places };
 }
 

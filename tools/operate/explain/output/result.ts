@@ -1,10 +1,10 @@
-// The lines with which `explain` ends.
-import { clusterOffer } from '../../../base/text/cluster-offer.ts';
-import { oneLine } from '../../../base/text/one-line.ts';
+// Builds the summary at the end of the output of `explain`: the verdict, the evidence and the next step.
+import { clusterTestSuggestion } from '../../../base/text/cluster-offer.ts';
+import { toPrintableLine } from '../../../base/text/one-line.ts';
 import type { CommandResult, NextStep } from '../../../base/text/result.ts';
-import { counted } from '../../../base/text/units.ts';
+import { countWithNoun } from '../../../base/text/units.ts';
 import { causeText } from '../diagnosis/advice.ts';
-import { whereLogsAre } from '../diagnosis/missing-logs.ts';
+import { logLocationHint } from '../diagnosis/missing-logs.ts';
 import type { Incident } from '../explain.ts';
 import { hasOutage } from '../timeline/timeline.ts';
 import { groupSummary } from './timeline-text.ts';
@@ -16,7 +16,7 @@ export function incidentResult(incident: Incident, isVerbose: boolean): CommandR
   const quiet = groups.filter((group) => !hasOutage(group));
   const events = outages.map(groupSummary);
   const cause = causeLines(incident);
-  // A failover is a fact, and comes before guesses.
+  // Unless a cause is likely, list the failovers first, because they are facts and the causes are only guesses.
   const answers = causes[0]?.certainty === 'likely' ? [...cause, ...events] : [...events, ...cause];
   const none = recognizedFiles === 0 ? 'The input has no log lines.' : 'No line matches a known cause.';
   const [verdict = none, ...rest] = [...answers, ...lossLines(incident)];
@@ -25,11 +25,11 @@ export function incidentResult(incident: Incident, isVerbose: boolean): CommandR
     evidence: [
       ...rest,
       ...quiet.map(groupSummary),
-      `Read ${counted(recognizedFiles, 'log')}.${isVerbose ? '' : foldedText(incident)}`,
+      `Read ${countWithNoun(recognizedFiles, 'log')}.${isVerbose ? '' : foldedText(incident)}`,
       ...zoneLines(incident),
     ],
     notTested: [
-      ...(missingLogs.length === 0 ? [] : [oneLine(`missing logs (${missingLogs.join('; ')})`)]),
+      ...(missingLogs.length === 0 ? [] : [toPrintableLine(`missing logs (${missingLogs.join('; ')})`)]),
       ...(version === null ? ['the known issues of your release (--version)'] : []),
       'faults that leave no known line',
     ],
@@ -48,19 +48,19 @@ function causeLines({ causes: [first, ...others] }: Incident): string[] {
   if (first === undefined) return [];
   const likely = others.filter(({ certainty }) => certainty === 'likely');
   return [`${leads[first.certainty]} ${causeText(first)}`, ...likely.map((cause) => `Also: ${causeText(cause)}`)].map(
-    oneLine,
+    toPrintableLine,
   );
 }
 
-/** The losses that no summary of a group counts. */
+/** Returns sentences about the possible message losses that no broker group's summary includes. */
 function lossLines({ otherLosses, traces }: Incident): string[] {
   return [
     ...(otherLosses.length === 0
       ? []
-      : [`Unidentified brokers may have lost messages in ${counted(otherLosses.length, 'place')}.`]),
+      : [`Unidentified brokers may have lost messages in ${countWithNoun(otherLosses.length, 'place')}.`]),
     ...(traces.length === 0
       ? []
-      : [`The logs have ${counted(traces.length, 'trace')} of known causes of message loss.`]),
+      : [`The logs have ${countWithNoun(traces.length, 'trace')} of known causes of message loss.`]),
   ];
 }
 
@@ -88,7 +88,7 @@ function nextStep({
   missingLogs,
   version,
 }: Incident): NextStep {
-  if (recognizedFiles === 0) return [`Collect the logs. ${whereLogsAre}`];
+  if (recognizedFiles === 0) return [`Collect the logs. ${logLocationHint}`];
   const steps = [
     otherLosses.length + traces.length + groups.flatMap(({ losses }) => losses).length > 0 &&
       'Check that the messages sent just before each possible loss have arrived, and resend those that have not.',
@@ -98,8 +98,8 @@ function nextStep({
       'Run the checks that the first finding lists before you apply a fix.',
     otherFindings.length > 0 && 'Correct the errors that the doctor found.',
   ].filter((step) => step !== false);
-  const collect = missingLogs.length === 0 ? [] : [`Add the missing logs. ${whereLogsAre}`];
+  const collect = missingLogs.length === 0 ? [] : [`Add the missing logs. ${logLocationHint}`];
   if (steps.length > 0) return [[...steps, ...collect].join(' ')];
-  const [offer, ...command] = clusterOffer('conf/', version);
+  const [offer, ...command] = clusterTestSuggestion('conf/', version);
   return [[...collect, offer].join(' '), ...command];
 }

@@ -6,7 +6,7 @@ import type { LogEvidence } from '../input/evidence.ts';
 import type { QuotedLine } from '../input/quote.ts';
 import type { FoundFiles } from '../input/log-files.ts';
 
-/** What the input shows about the cluster, apart from its log lines. */
+/** What the input's configuration files, logged settings and mqadmin tables show about the cluster. */
 export interface ClusterState {
   /** The doctor's findings in the configuration files and in the logged settings. */
   readonly findings: readonly Finding[];
@@ -36,10 +36,10 @@ export interface ServerSettings {
 }
 
 /**
- * The doctor is imported only if there is something to judge, because loading its rules takes longer than reading a
- * small log.
+ * Runs the doctor on the settings and mqadmin tables in the input. The doctor is imported only if there are any,
+ * because loading its rules takes longer than reading a small log.
  */
-export async function clusterState(
+export async function deriveClusterState(
   found: FoundFiles,
   evidence: LogEvidence,
   version: string | null,

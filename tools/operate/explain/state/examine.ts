@@ -7,25 +7,28 @@ import { Deployment } from '../../../model/deployment/deployment.ts';
 import { readDeployment } from '../../../model/deployment/read/read-deployment.ts';
 import { diagnose, type Finding } from '../../doctor/diagnose.ts';
 import { isConfirmed } from '../../../model/known-issues/evidence.ts';
-import { issueHitsOf } from '../../doctor/releases/known-issues.ts';
-import { scopeOf } from '../../doctor/procedure-scope.ts';
+import { applicableIssuesOf } from '../../doctor/releases/known-issues.ts';
+import { commonRepairScope } from '../../doctor/procedure-scope.ts';
 import type { LogEvidence } from '../input/evidence.ts';
 import type { FoundFiles } from '../input/log-files.ts';
-import { keyOfField, type LoggedSettings, roleOf } from '../input/logged-settings.ts';
+import { keyOfField, type LoggedSettings, guessRoleFromSettings } from '../input/logged-settings.ts';
 import type { ClusterState, ServerSettings, TableFinding } from './cluster-state.ts';
-import { loggedFiles } from './logged-files.ts';
-import { type PrintedState, stateOf } from './snapshots.ts';
-import { caseOf } from '../../doctor/rules/D19-versions/issues.ts';
+import { confFilesFromLoggedSettings } from './logged-files.ts';
+import { type MqadminSnapshots, snapshotsFromAdminTables } from './snapshots.ts';
+import { caseNameOfIssue } from '../../doctor/rules/D19-versions/issues.ts';
 
-/** A setup error in the configuration files is added to the problems of `evidence`. */
+/**
+ * Derives the cluster's state by running the doctor on the input. If reading the configuration files throws a
+ * `SetupError`, its message is added to `evidence.problems`.
+ */
 export function examine(found: FoundFiles, evidence: LogEvidence, version: string | null): ClusterState {
-  const printed = stateOf(evidence.tables);
+  const printed = snapshotsFromAdminTables(evidence.tables);
   const release = version ?? sharedRelease(printed);
   const clusters = configuredClusters(found, release, evidence.problems);
-  const logged = loggedFiles(evidence, release);
+  const logged = confFilesFromLoggedSettings(evidence, release);
   const files = clusters.flatMap((cluster) => cluster.files);
   const configured = clusters.flatMap(({ brokers }) => brokers);
-  const scope = scopeOf(configured.length > 0 ? configured : logged.filter(({ role }) => role === 'broker'));
+  const scope = commonRepairScope(configured.length > 0 ? configured : logged.filter(({ role }) => role === 'broker'));
   const ofFiles = diagnose(...clusters);
   const kinds = new Set(ofFiles.map(kindOf));
   const findings = [
@@ -39,7 +42,7 @@ export function examine(found: FoundFiles, evidence: LogEvidence, version: strin
     findings,
     issues,
     certainIssues: findings.flatMap((finding) => {
-      const issue = issues.find((issue) => kindOf(finding) === `D19/${caseOf(issue)}`);
+      const issue = issues.find((issue) => kindOf(finding) === `D19/${caseNameOfIssue(issue)}`);
       return issue !== undefined && finding.severity === 'error' ? { issue, finding } : [];
     }),
     inTables: tableFindings(printed),
@@ -49,13 +52,15 @@ export function examine(found: FoundFiles, evidence: LogEvidence, version: strin
 }
 
 function issuesOf(clusters: readonly Deployment[]): ClusterState['issues'] {
-  const hits = clusters.flatMap(issueHitsOf).filter(({ files }) => files.some(({ facts }) => facts.versionGiven));
+  const hits = clusters
+    .flatMap(applicableIssuesOf)
+    .filter(({ files }) => files.some(({ facts }) => facts.versionGiven));
   return [...new Set(hits.map(({ issue }) => issue))].filter(isConfirmed);
 }
 
 const kindOf = ({ rule, caseName }: Finding) => `${rule.id}/${caseName}`;
 
-function sharedRelease({ snapshots }: PrintedState): string | null {
+function sharedRelease({ snapshots }: MqadminSnapshots): string | null {
   const releases = new Set(snapshots.flatMap(({ brokers }) => brokers.flatMap(({ release }) => release ?? [])));
   return releases.size === 1 ? [...releases][0]! : null;
 }
@@ -80,7 +85,7 @@ function configuredClusters(
  * Rules that logged settings cannot decide: a server never logs the unknown keys that D6 checks, nor the contents of
  * its accounts file.
  */
-export const undecidable = ['D6', 'D63/no-accounts'];
+export const rulesUndecidableFromLogs = ['D6', 'D63/no-accounts'];
 
 /**
  * Returns the doctor's findings in the logged settings, except those that depend on information that the logs may lack.
@@ -96,7 +101,7 @@ function loggedFindings(files: readonly ConfFile[], settings: LogEvidence['setti
     return { ...finding, file, line, places: [] };
   };
   const isUndecidable = (finding: Finding) =>
-    undecidable.includes(finding.rule.id) || undecidable.includes(kindOf(finding));
+    rulesUndecidableFromLogs.includes(finding.rule.id) || rulesUndecidableFromLogs.includes(kindOf(finding));
   // The logs rarely cover every server, so declare an unresolved start command. The doctor then reports no server as
   // missing.
   const unresolvedStarts = [{ path: files[0]!.path, line: 1 }];
@@ -106,7 +111,7 @@ function loggedFindings(files: readonly ConfFile[], settings: LogEvidence['setti
   return certain.filter((finding) => settings.has(finding.file) && !isUndecidable(finding)).map(placed);
 }
 
-function tableFindings({ snapshots, places }: PrintedState): TableFinding[] {
+function tableFindings({ snapshots, places }: MqadminSnapshots): TableFinding[] {
   return snapshots
     .flatMap((snapshot) => diagnose(new Deployment([], [], [], [], snapshot)))
     .flatMap((finding) => {
@@ -124,7 +129,7 @@ function settingsOfFile(file: ConfFile): ServerSettings {
 }
 
 function settingsOfLog(logged: LoggedSettings): ServerSettings[] {
-  const role = roleOf(logged);
+  const role = guessRoleFromSettings(logged);
   const values = new Map(Array.from(logged.fields, ([field, { value }]) => [keyOfField(field), value.trim()]));
   return role === null ? [] : [{ role, valueOf: (key) => values.get(key) }];
 }

@@ -9,12 +9,12 @@ import {
   type ReplicasInfo,
   type Snapshot,
 } from '../../../model/cluster/snapshot.ts';
-import { type AdminTables, releaseNamed } from '../input/admin-tables.ts';
+import { type AdminTables, parseVersionName } from '../input/admin-tables.ts';
 import type { QuotedLine } from '../input/quote.ts';
 
-export interface PrintedState {
+export interface MqadminSnapshots {
   readonly snapshots: readonly Snapshot[];
-  /** The line that describes each server, by its address in the snapshots. */
+  /** Maps each server's address in the snapshots to the line of mqadmin output that describes the server. */
   readonly places: ReadonlyMap<string, QuotedLine>;
 }
 
@@ -23,7 +23,7 @@ const namesrvName = 'the NameServer';
 
 const server = (address: string) => ({ name: address, address, release: null, unreachable: null, settings: null });
 
-export function stateOf(tables: AdminTables): PrintedState {
+export function snapshotsFromAdminTables(tables: AdminTables): MqadminSnapshots {
   const places = new Map<string, QuotedLine>();
   const brokers = new Map<string, BrokerSnapshot>();
   const known = (address: string, brokerName: string, place: QuotedLine): BrokerSnapshot => {
@@ -52,10 +52,11 @@ export function stateOf(tables: AdminTables): PrintedState {
     brokers: [...brokers.values()],
     records: recordsOf(tables),
   };
-  // brokerStatus names no group, so each broker is judged alone, as the master of a group of its own.
+  // The output of brokerStatus does not name the broker's group, so put each broker in a separate snapshot, as the
+  // master of a group with one member.
   const alone = Array.from(tables.statuses, ([address, { values, place }]) => {
     const name = `brokerStatus of ${address}`;
-    const release = releaseNamed(values.get('brokerVersionDesc'));
+    const release = parseVersionName(values.get('brokerVersionDesc'));
     return {
       ...emptySnapshot,
       brokers: [{ ...known(name, name, place), brokerId: 0, release, runtime: Object.fromEntries(values) }],
@@ -79,8 +80,8 @@ function namesrvsOf({ clusterList }: AdminTables, places: Map<string, QuotedLine
 }
 
 /**
- * Applies one controller's response to all of its peers. Returns nothing if the output was truncated before the
- * leader's address.
+ * Returns a snapshot for each controller peer, all based on the one response that mqadmin printed. Returns none if the
+ * output was truncated before the leader's address.
  */
 function controllersOf({ controllers }: AdminTables, places: Map<string, QuotedLine>): ControllerSnapshot[] {
   if (controllers === null || !controllers.values.has('ControllerLeaderAddress')) return [];
@@ -98,7 +99,10 @@ function controllersOf({ controllers }: AdminTables, places: Map<string, QuotedL
   });
 }
 
-/** Ignores a record that lists fewer replicas than its SyncStateSet has, because the output was truncated. */
+/**
+ * Converts the output of getSyncStateSet into the controllers' group records. A record that lists fewer replicas than
+ * its SyncStateSet has is ignored, because the output was truncated.
+ */
 function recordsOf({ syncStateSets }: AdminTables): Snapshot['records'] {
   const whole = [...syncStateSets].filter(
     ([, { values, replicas }]) => replicas.length >= Number(values.get('SyncStateSetNums')),

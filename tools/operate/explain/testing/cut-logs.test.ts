@@ -3,14 +3,14 @@ import { globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
 import { projectRoot } from '../../../base/paths/project-root.ts';
-import { Matcher } from '../diagnosis/matcher.ts';
+import { FragmentMatcher } from '../diagnosis/matcher.ts';
 import { LogEvidence } from '../input/evidence.ts';
 import { LogReader } from '../input/read-log.ts';
 import { groupSummary } from '../output/timeline-text.ts';
 import { type GroupTimeline, timelineOf } from '../timeline/timeline.ts';
 import { caseText } from './text.fixture.ts';
 
-const matcher = new Matcher([]);
+const matcher = new FragmentMatcher([]);
 
 function groupOf(log: string): GroupTimeline {
   const evidence = new LogEvidence();

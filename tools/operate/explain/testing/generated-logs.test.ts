@@ -10,16 +10,16 @@ import { projectRoot } from '../../../base/paths/project-root.ts';
 import { explain } from '../explain.ts';
 import { incidentJson } from '../output/json.ts';
 import { findLogs } from '../input/log-files.ts';
-import { Matcher } from '../diagnosis/matcher.ts';
-import { readFiles } from '../input/read-files.ts';
-import { lineMax } from '../input/read-log.ts';
+import { FragmentMatcher } from '../diagnosis/matcher.ts';
+import { readLogFiles } from '../input/read-files.ts';
+import { maxLogLineLength } from '../input/read-log.ts';
 import { verboseText } from './text.fixture.ts';
 
 /** Returns the golden logs of a release, reduced to the lines that `explain` records as events. */
 async function realLogs(release: string): Promise<{ name: string; lines: string[] }[]> {
   const logs = [];
   for (const log of findLogs([path.join(projectRoot, 'golden/logs', release)]).logs) {
-    const evidence = await readFiles(findLogs([log.path]), new Matcher([]));
+    const evidence = await readLogFiles(findLogs([log.path]), new FragmentMatcher([]));
     const lines = readFileSync(log.path, 'utf8').split('\n');
     logs.push({ name: log.name, lines: evidence.facts.map(({ place }) => lines[place.line - 1]!) });
   }
@@ -52,7 +52,7 @@ const damage = fc.oneof(
     (line) => `${line}\n${line}`,
     (line) => line.slice(11),
     (line) => line.replaceAll('broker-a', '__proto__'),
-    (line) => line.padEnd(lineMax + 1, 'x'),
+    (line) => line.padEnd(maxLogLineLength + 1, 'x'),
   ),
 );
 

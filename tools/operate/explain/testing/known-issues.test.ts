@@ -4,7 +4,7 @@ import { maxSatisfying } from 'semver';
 import { tabledReleases } from '../../../../reference-impl/config/keys/tabled-releases.ts';
 import type { Deployment } from '../../../model/deployment/deployment.ts';
 import { isConfirmed } from '../../../model/known-issues/evidence.ts';
-import { hasLastingHarm, isGrave, knownIssues } from '../../../model/known-issues/known-issue.ts';
+import { hasLastingHarm, occursWithoutCoincidence, knownIssues } from '../../../model/known-issues/known-issue.ts';
 import { lossTraces } from '../../../model/known-issues/traces.ts';
 import { renderIssues } from '../../doctor/output/render-issues.ts';
 import { adviceFor } from '../../doctor/releases/advice.ts';
@@ -41,7 +41,7 @@ for (const issue of knownIssues().filter(
     assert.ok(knownIssueDiagnostics(cluster).some(({ text }) => text.includes(title)));
   });
 
-  if (isGrave(issue))
+  if (occursWithoutCoincidence(issue))
     test(`${issue.id} has log lines or a check, and releases and explain name it`, async () => {
       assert.ok([...signatures(), ...lossTraces()].some((signature) => signature.issue === issue.id));
       // These commands take one release for all servers.

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { parseStoredEvent } from '../../../lab/run/timeline.ts';
 import type { ElectionCause, LoggedMasterTerm } from '../timeline/terms.ts';
 import type { Incident } from '../explain.ts';
-import type { Timed, RecordEvent } from '../../../lab/judge/history/events.ts';
+import type { TimedEvent, ControllerRecordEvent } from '../../../lab/judge/history/events.ts';
 
 interface SeenMaster {
   readonly group: string;
@@ -57,11 +57,15 @@ function mastersSeen(folder: string): SeenMaster[] {
   return seen;
 }
 
-function isOfMaster(event: Timed): event is Timed<RecordEvent> & { readonly master: string } {
+function isOfMaster(event: TimedEvent): event is TimedEvent<ControllerRecordEvent> & { readonly master: string } {
   return event.kind === 'record' && event.master !== null;
 }
 
-function causeOf(events: readonly Timed[], { group, atMs }: Timed<RecordEvent>, former: string): ElectionCause | null {
+function causeOf(
+  events: readonly TimedEvent[],
+  { group, atMs }: TimedEvent<ControllerRecordEvent>,
+  former: string,
+): ElectionCause | null {
   const near = events.filter((event) => event.atMs <= atMs && event.atMs > atMs - afterFaultMs);
   if (near.some((seenEvent) => seenEvent.kind === 'request' && seenEvent.group === group)) return 'asked';
   const fault = near.findLast(

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
-import { plainText } from '../input/plain-text.ts';
+import { restorePlainText } from '../input/plain-text.ts';
 import { causeIds, explainFiles } from './text.fixture.ts';
 
 const pasted = readFileSync(path.join(import.meta.dirname, 'cases/no-break-spaces.log'), 'utf8');
@@ -17,12 +17,12 @@ test('lines that were copied from a web page have the same cause', async () => {
 
 test('a stray character in a logged setting is kept', () => {
   const lines = '2026-05-11 08:15:02 INFO main - brokerName=a\u00a0\nbrokerName=a\u200b\n';
-  assert.equal(plainText(lines), lines);
+  assert.equal(restorePlainText(lines), lines);
 });
 
 test('escapes of Markdown are removed, and a Windows path is kept', () => {
   assert.equal(
-    plainText(String.raw`\[TIMEOUT\_CLEAN\_QUEUE\] in D:\[mq]\_Data`),
+    restorePlainText(String.raw`\[TIMEOUT\_CLEAN\_QUEUE\] in D:\[mq]\_Data`),
     String.raw`[TIMEOUT_CLEAN_QUEUE] in D:\[mq]\_Data`,
   );
 });

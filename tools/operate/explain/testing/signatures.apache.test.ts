@@ -5,7 +5,7 @@ import { buffer } from 'node:stream/consumers';
 import { test } from 'node:test';
 import { satisfies } from 'semver';
 import { installApache } from '../../../lab/targets/apache-installation.ts';
-import { jarsOfArtifact } from '../../../lab/targets/apache-library.ts';
+import { fetchArtifactJars } from '../../../lab/targets/apache-library.ts';
 import { checkedReleases } from '../diagnosis/coverage.ts';
 import { marks, signatures } from '../diagnosis/signatures.ts';
 import { zipMembers } from '../input/archives.ts';
@@ -39,7 +39,7 @@ for (const version of verified) {
     const jars = globSync([`rocketmq-*-${version}.jar`, 'dledger*.jar'].map((name) => path.join(lib, name)));
     if (version === withProxy)
       jars.push(
-        path.join(await jarsOfArtifact({ artifact: 'rocketmq-proxy', version }), `rocketmq-proxy-${version}.jar`),
+        path.join(await fetchArtifactJars({ artifact: 'rocketmq-proxy', version }), `rocketmq-proxy-${version}.jar`),
       );
     const fragments = [...signatures(), ...marks()]
       .flatMap((signature) => signature.fragments)

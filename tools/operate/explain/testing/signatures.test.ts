@@ -4,10 +4,10 @@ import { keysOfRole } from '../../../model/deployment/conf-file.ts';
 import type { Role } from '../../../model/deployment/role.ts';
 import { tracedMarks } from '../../../model/known-issues/traces.ts';
 import { rules } from '../../doctor/rules/index.ts';
-import { settingChanged } from '../diagnosis/issue-settings.ts';
-import { Matcher } from '../diagnosis/matcher.ts';
+import { settingChangedMarkId } from '../diagnosis/issue-settings.ts';
+import { FragmentMatcher } from '../diagnosis/matcher.ts';
 import { entryPatternsOf, issueOf, marks, signatures } from '../diagnosis/signatures.ts';
-import { undecidable } from '../state/examine.ts';
+import { rulesUndecidableFromLogs } from '../state/examine.ts';
 
 const all = signatures();
 const byId = new Map(all.map((signature) => [signature.id, signature]));
@@ -28,7 +28,7 @@ test('signatures have unique ids, and refer to existing signatures, rules and kn
       .flat()
       .map((reference) => `${signature.id}: ${reference}`),
   );
-  assert.deepEqual([...broken, ...undecidable.filter((id) => !cases.has(id))], []);
+  assert.deepEqual([...broken, ...rulesUndecidableFromLogs.filter((id) => !cases.has(id))], []);
 });
 
 test('conditions refer to existing marks and settings, and every mark is used', () => {
@@ -41,7 +41,7 @@ test('conditions refer to existing marks and settings, and every mark is used', 
     ...conditions.flatMap(({ seen, anywhere }) => seen ?? anywhere ?? []),
   ];
   assert.deepEqual(
-    new Set([...named, 'started', settingChanged, ...tracedMarks()]),
+    new Set([...named, 'started', settingChangedMarkId, ...tracedMarks()]),
     markIds.add('truncated').add('truncation-undone'),
   );
   for (const name of conditions.flatMap(({ settings = {}, same = [] }) => Object.keys(settings).concat(same))) {
@@ -86,7 +86,7 @@ test('the cause-and-consequence relation between signatures has no cycles', () =
 });
 
 test('the prefilter finds exactly the fragments that a line contains, at any position', () => {
-  const matcher = new Matcher(all);
+  const matcher = new FragmentMatcher(all);
   const texts = [...new Set(all.flatMap(({ fragments }) => fragments.map(({ text }) => text)))];
   for (const [i, text] of texts.entries())
     for (const line of [text, text.slice(0, -1), `${'错x'.repeat(6).slice(i % 12)}${text}${texts[i - 1] ?? ''}`])

@@ -19,8 +19,8 @@ import { projectRoot } from '../../../base/paths/project-root.ts';
 import { explain } from '../explain.ts';
 import { findLogs } from '../input/log-files.ts';
 import { type EventLine, eventLines } from '../timeline/event-lines.ts';
-import { lineMax } from '../input/read-log.ts';
-import { writerOf } from '../input/writers.ts';
+import { maxLogLineLength } from '../input/read-log.ts';
+import { inferLogWriter } from '../input/writers.ts';
 import { groupSummary } from '../output/timeline-text.ts';
 import { assertMatchesLabTimeline } from './lab-timeline.fixture.ts';
 import { verboseText } from './text.fixture.ts';
@@ -56,7 +56,7 @@ test('symbolic links are followed, and dangling or circular ones are harmless', 
   await using temporary = await temporaryFolder();
   const link = (to: string, name: string) => symlinkSync(to, path.join(temporary.path, name));
   for (const { path: file, name } of findLogs([folder]).logs) {
-    const { source } = writerOf(name, '');
+    const { source } = inferLogWriter(name, '');
     mkdirSync(path.join(temporary.path, source), { recursive: true });
     link(file, path.join(source, path.basename(file)));
   }
@@ -338,7 +338,7 @@ test('a damaged file is read up to the damage, and files without log lines are r
 
 test('a very long line is truncated, which is reported only if the line is a timeline event', async () => {
   await using logs = await changed((file, text) => {
-    const padding = 'x'.repeat(lineMax);
+    const padding = 'x'.repeat(maxLogLineLength);
     const cut = `2026-12-22 16:38:20 INFO main - local epoch entries is ${padding} endOffset=1}]`;
     if (file.includes('broker-a-0') && file.endsWith('store.log'))
       writeFileSync(file, `2026-12-22 16:38:20 INFO main - ${padding.repeat(9)}\n${cut}\n${text}`);

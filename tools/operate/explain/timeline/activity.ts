@@ -1,4 +1,4 @@
-import { firstIndex } from './time-search.ts';
+import { binarySearchFirstIndex } from './time-search.ts';
 
 const secondsPerHour = 3600;
 
@@ -7,7 +7,10 @@ const secondsPerHour = 3600;
  */
 export class LogActivity {
   readonly #hours = new Map<number, Uint8Array>();
-  /** Keys of `#hours`, ascending. Searches skip the hours between them: a damaged date can be millennia away. */
+  /**
+   * The keys of `#hours` in ascending order. Searches use them to skip hours without log lines, because a damaged date
+   * can be millennia away from the others.
+   */
   #sortedHours: readonly number[] = [];
   #firstMs = Infinity;
   #lastMs = -Infinity;
@@ -71,7 +74,9 @@ export class LogActivity {
     const second = Math.floor(fromMs / 1000);
     const startHour = Math.floor(second / secondsPerHour);
     const start =
-      step === 1 ? firstIndex(hours, (hour) => hour >= startHour) : firstIndex(hours, (hour) => hour > startHour) - 1;
+      step === 1
+        ? binarySearchFirstIndex(hours, (hour) => hour >= startHour)
+        : binarySearchFirstIndex(hours, (hour) => hour > startHour) - 1;
     for (let i = start; i >= 0 && i < hours.length; i += step) {
       const begin = hours[i]! * secondsPerHour;
       const bits = this.#hours.get(hours[i]!)!;

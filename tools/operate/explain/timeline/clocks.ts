@@ -1,5 +1,5 @@
 import type { LogEvent, LogEvidence } from '../input/evidence.ts';
-import { firstAfter, firstIndex, lastUpTo } from './time-search.ts';
+import { firstAfter, binarySearchFirstIndex, lastAtOrBefore } from './time-search.ts';
 
 /** The clock skew of one machine: how far its clock is ahead of the controllers' clock. */
 export interface ClockSkew {
@@ -7,7 +7,9 @@ export interface ClockSkew {
   readonly aheadMs: number;
 }
 
-/** Maximum normal delay until a broker learns of its election; brokers poll the controller every few seconds. */
+/**
+ * The longest normal delay until a broker learns that it was elected. Brokers poll the controller every few seconds.
+ */
 const usualMs = 10_000;
 /** Tolerance for rounding, because most logs have timestamps in whole seconds. */
 const roundingMs = 1500;
@@ -25,31 +27,33 @@ export function detectClockSkews({ facts }: LogEvidence): ClockSkew[] {
   for (const fact of facts) {
     const { what, source, atMs } = fact;
     if (what !== 'becomesMaster') continue;
-    // There can be several matches, because controllers that lost their data reuse epochs.
+    // Take the matching election that is nearest in time. There can be several, because controllers that lost their
+    // data reuse epochs.
     const same = elections.get(turnOf(fact)) ?? [];
-    const [election] = [lastUpTo(same, atMs) ?? [], firstAfter(same, atMs) ?? []]
+    const [election] = [lastAtOrBefore(same, atMs) ?? [], firstAfter(same, atMs) ?? []]
       .flat()
       .sort((a, b) => Math.abs(atMs - a.atMs) - Math.abs(atMs - b.atMs));
     if (election === undefined || election.source === source) continue;
-    if (leaderThatCommitted(leaders, election, fact) !== undefined) continue;
+    if (findCommittingLeaderChange(leaders, election, fact) !== undefined) continue;
     if (!apartMs.has(source)) apartMs.set(source, []);
     apartMs.get(source)!.push(atMs - election.atMs);
   }
   return [...apartMs]
-    .map(([source, each]) => ({ source, aheadMs: mostLikely(each) }))
+    .map(([source, each]) => ({ source, aheadMs: mostLikelySkewMs(each) }))
     .filter(({ aheadMs }) => aheadMs > usualMs || aheadMs < -roundingMs);
 }
 
 /**
- * A controller logs an election before it is committed. If it has just lost its majority, only the next leader commits
- * it. Returns that change of leader, if it can explain why the broker became master (`turn`) long after the election.
+ * Returns the change of controller leader that explains why a broker became master (`turn`) long after its election, if
+ * there is one. A controller logs an election before it is committed, and if that controller has just lost its
+ * majority, only the next leader commits the election.
  */
-export function leaderThatCommitted(
+export function findCommittingLeaderChange(
   leaders: readonly LogEvent[],
   election: LogEvent,
   turn: LogEvent,
 ): LogEvent | undefined {
-  const leader = lastUpTo(leaders, turn.atMs + roundingMs);
+  const leader = lastAtOrBefore(leaders, turn.atMs + roundingMs);
   if (leader === undefined || turn.atMs - election.atMs <= usualMs) return undefined;
   return turn.atMs - leader.atMs <= usualMs ? leader : undefined;
 }
@@ -58,10 +62,11 @@ export function leaderThatCommitted(
  * Returns the skew that fits the most elections. A single difference can be wrong if the log has only a later election
  * with the same epoch.
  */
-function mostLikely(apartMs: readonly number[]): number {
+function mostLikelySkewMs(apartMs: readonly number[]): number {
   const sorted = apartMs.toSorted((a, b) => a - b);
   const fitting = (aheadMs: number) =>
-    firstIndex(sorted, (ms) => ms > aheadMs + usualMs) - firstIndex(sorted, (ms) => ms >= aheadMs);
+    binarySearchFirstIndex(sorted, (ms) => ms > aheadMs + usualMs) -
+    binarySearchFirstIndex(sorted, (ms) => ms >= aheadMs);
   const [best] = apartMs
     .map((aheadMs) => ({ aheadMs, turns: fitting(aheadMs) }))
     .sort((a, b) => b.turns - a.turns || Math.abs(a.aheadMs) - Math.abs(b.aheadMs));

@@ -2,8 +2,8 @@ import type { ClockSkew } from './clocks.ts';
 import type { LogEvent, LogEvidence } from '../input/evidence.ts';
 import type { QuotedLine } from '../input/quote.ts';
 import type { LoggedBroker } from './servers.ts';
-import type { EventName } from './event-lines.ts';
-import { lastUpTo } from './time-search.ts';
+import type { TimelineEventName } from './event-lines.ts';
+import { lastAtOrBefore } from './time-search.ts';
 
 export interface LoggedEvent {
   readonly atMs: number;
@@ -11,9 +11,9 @@ export interface LoggedEvent {
   readonly places: readonly QuotedLine[];
 }
 
-/** The events of all logs, corrected for clock skew, with the queries that the timeline modules share. */
+/** Holds the events of all logs, corrected for clock skew, and provides the queries that the timeline modules share. */
 export class ClusterLogs {
-  readonly #facts: Map<EventName, LogEvent[]>;
+  readonly #facts: Map<TimelineEventName, LogEvent[]>;
   /** Indexes of events, keyed by the shape of the query and then by the queried values. Each is built on first use. */
   readonly #indexes = new Map<string, Map<string, LogEvent[]>>();
   readonly #bySource = new WeakMap<readonly LogEvent[], readonly (readonly LogEvent[])[]>();
@@ -42,7 +42,11 @@ export class ClusterLogs {
   }
 
   /** Returns the events of one kind that match `words` and `source`, sorted by time. */
-  of(what: EventName, words: Readonly<Record<string, string>> = {}, source: string | null = null): readonly LogEvent[] {
+  of(
+    what: TimelineEventName,
+    words: Readonly<Record<string, string>> = {},
+    source: string | null = null,
+  ): readonly LogEvent[] {
     const names = Object.keys(words);
     const keyOf = (fact: Pick<LogEvent, 'words'>, its: string | null) =>
       [source === null ? '' : its, ...names.map((name) => fact.words[name])].join('\n');
@@ -56,7 +60,7 @@ export class ClusterLogs {
   }
 
   /** Returns each server's last matching event up to `toMs`. */
-  lastOfEach(what: EventName, words: Readonly<Record<string, string>>, toMs: number): LogEvent[] {
+  lastOfEach(what: TimelineEventName, words: Readonly<Record<string, string>>, toMs: number): LogEvent[] {
     const facts = this.of(what, words);
     let ofEach = this.#bySource.get(facts);
     if (ofEach === undefined) {
@@ -64,15 +68,16 @@ export class ClusterLogs {
       ofEach = [...Map.groupBy(facts, ({ source }) => source).values()].sort((a, b) => rankOf(a) - rankOf(b));
       this.#bySource.set(facts, ofEach);
     }
-    return ofEach.flatMap((processEntries) => lastUpTo(processEntries, toMs) ?? []);
+    return ofEach.flatMap((processEntries) => lastAtOrBefore(processEntries, toMs) ?? []);
   }
 
   /**
-   * Returns a broker's events of a kind whose log line does not name the broker. Empty if several brokers share its
-   * logs.
+   * Returns the events of one kind that a broker logged itself. This is for log lines that do not name the broker, so
+   * the result is empty if several brokers share the same logs.
    */
-  ownOf(what: EventName, { source, address, group, id }: LoggedBroker): readonly LogEvent[] {
-    // A broker may restart with a new address, but keeps its id.
+  ownOf(what: TimelineEventName, { source, address, group, id }: LoggedBroker): readonly LogEvent[] {
+    // An entry with another address but the same group and id is the same broker: a broker may restart with a new
+    // address, but keeps its id.
     const isOther = (broker: LoggedBroker) =>
       broker.address !== address && (id === null || broker.id !== id || broker.group !== group);
     return source === null || this.#brokersBySource.get(source)?.some(isOther) ? [] : this.of(what, {}, source);
@@ -87,7 +92,10 @@ export class ClusterLogs {
     return this.membersOf(group).findLast((broker) => broker.id === id);
   }
 
-  /** Like `byId`, but describes the broker by its id if no line has its address. */
+  /**
+   * Finds a broker by id, like `byId`. If no log line has the broker's address, returns a placeholder that describes
+   * the broker by its id.
+   */
   withId(group: string, id: string): LoggedBroker {
     return this.byId(group, id) ?? { address: `the broker with id ${id}`, group, id, source: null };
   }

@@ -2,12 +2,12 @@ import { type ClusterLogs, clockTimeText, type LoggedEvent } from './cluster-log
 import { secondsText } from '../../../base/text/units.ts';
 import type { LogEvent } from '../input/evidence.ts';
 import type { LoggedBroker } from './servers.ts';
-import { findBetween, firstAfter, firstFrom, lastUpTo } from './time-search.ts';
+import { findBetween, firstAfter, firstAtOrAfter, lastAtOrBefore } from './time-search.ts';
 
 /** Why the controllers or a NameServer lost contact with a broker. */
 export interface Disconnect {
   readonly cause: 'silent' | 'ended';
-  /** Follows the broker's name in a sentence: `was killed or crashed`. */
+  /** The reason, worded to follow the broker's name in a sentence, such as `was killed or crashed`. */
   readonly reason: string;
   readonly places: LoggedEvent['places'];
 }
@@ -22,11 +22,12 @@ const stoppingMs = 60_000;
 
 /**
  * Returns the controllers' last loss of contact with a broker in the interval, or null if there was none or the broker
- * had reconnected by `toMs`. A loss just before `toMs` counts in any case, because the controllers act on it at once.
- * @param decidedBy the log source of the controller that acted. What it saw takes precedence, because others may have
- * been cut off.
+ * had reconnected by `toMs`. A loss just before `toMs` counts even if the broker reconnected, because the controllers
+ * act on it at once.
+ * @param decidedBy the log source of the controller that acted on the loss. That controller's log takes precedence,
+ * because the others may have been cut off.
  */
-export function disconnectOf(
+export function findLastDisconnect(
   logs: ClusterLogs,
   broker: LoggedBroker,
   fromMs: number,
@@ -43,7 +44,7 @@ export function disconnectOf(
     .filter(
       (missed) =>
         missed.atMs >= toMs - relatedEventsMs ||
-        !heard.some((again) => again.source === missed.source && isBefore(missed, again)),
+        !heard.some((again) => again.source === missed.source && isLoggedBefore(missed, again)),
     )
     .sort((a, b) => a.atMs - b.atMs);
   const last = losses.findLast(({ source }) => source === decidedBy) ?? losses.at(-1);
@@ -63,13 +64,16 @@ export function brokersLostAt(
   );
   return [...ids].flatMap((id) => {
     const broker = logs.withId(group, id);
-    const disconnect = disconnectOf(logs, broker, atMs - relatedEventsMs, atMs, source);
+    const disconnect = findLastDisconnect(logs, broker, atMs - relatedEventsMs, atMs, source);
     return disconnect === null ? [] : [{ ...broker, ...disconnect }];
   });
 }
 
-/** Within one log, line order is more exact than timestamps, which are whole seconds in most logs. */
-export function isBefore(a: LogEvent, b: LogEvent): boolean {
+/**
+ * Whether event `a` occurred before event `b`. Within one log, line numbers are compared, because most logs have
+ * timestamps in whole seconds.
+ */
+export function isLoggedBefore(a: LogEvent, b: LogEvent): boolean {
   return a.stream === b.stream ? a.place.line < b.place.line : a.atMs < b.atMs;
 }
 
@@ -97,14 +101,15 @@ export function closedConnectionReason(logs: ClusterLogs, broker: LoggedBroker, 
   const stopped = stoppedBy(logs, broker, missed);
   if (stopped !== null) return stopped;
   // A crash shows only at the broker's next start, which logs the abnormal shutdown.
-  const crash = firstFrom(logs.ownOf('killed', broker), atMs - relatedEventsMs);
+  const crash = firstAtOrAfter(logs.ownOf('killed', broker), atMs - relatedEventsMs);
   const start = firstAfter(logs.ownOf('started', broker), atMs);
   if (crash !== undefined && (start === undefined || crash.atMs <= start.atMs))
     return { cause: 'ended', reason: 'was killed or crashed', places: [place, crash.place] };
-  // No broker restarts this quickly.
+  // A heartbeat within `relatedEventsMs` of the closed connection shows that the broker kept running, because no broker
+  // restarts that quickly.
   const heartbeats =
     missed.what === 'closed' ? logs.of('heard', { group: broker.group, id: missed.words.id! }, missed.source) : [];
-  const again = findBetween(heartbeats, atMs, atMs + relatedEventsMs, (fact) => isBefore(missed, fact));
+  const again = findBetween(heartbeats, atMs, atMs + relatedEventsMs, (fact) => isLoggedBefore(missed, fact));
   if (again !== undefined) {
     const reason = `lost a connection but kept running, as its heartbeat at ${clockTimeText(again.atMs)} shows (possibly the known issue closed-old-connection-causes-failover)`;
     return { cause: 'ended', reason, places: [place, again.place] };
@@ -113,9 +118,9 @@ export function closedConnectionReason(logs: ClusterLogs, broker: LoggedBroker, 
 }
 
 function stoppedBy(logs: ClusterLogs, broker: LoggedBroker, { atMs, place }: LogEvent): Disconnect | null {
-  const stop = lastUpTo(logs.ownOf('stopped', broker), atMs + relatedEventsMs);
+  const stop = lastAtOrBefore(logs.ownOf('stopped', broker), atMs + relatedEventsMs);
   if (stop === undefined || stop.atMs < atMs - stoppingMs) return null;
-  const start = lastUpTo(logs.ownOf('begins', broker), atMs);
-  const isAgain = start !== undefined && isBefore(stop, start);
+  const start = lastAtOrBefore(logs.ownOf('begins', broker), atMs);
+  const isAgain = start !== undefined && isLoggedBefore(stop, start);
   return isAgain ? null : { cause: 'ended', reason: 'was stopped', places: [stop.place, place] };
 }

@@ -9,10 +9,11 @@ export interface EventLine {
   readonly has?: RegExp;
   /** The releases whose failover logs in `golden/logs` contain this line. */
   readonly seen: readonly string[];
-  /** The line is logged repeatedly, so only the first occurrence of each distinct message is recorded. */
+  /** True if the line is logged repeatedly, so that only the first occurrence of each distinct message is recorded. */
   readonly repeated?: true;
   /**
-   * The line is an error that can be ignored: healthy clusters log it too, or another line has the same information.
+   * True if the line is an error that can be ignored, because healthy clusters log it too or another line has the same
+   * information.
    */
   readonly idle?: true;
 }
@@ -22,7 +23,7 @@ const all = ['4.9.7', ...controllerMode];
 const identity = String.raw`BrokerIdentityInfo\{clusterName='[^']*', brokerName='(?<group>[^']*)', brokerId=(?<id>\d+)\}`;
 
 export const eventLines = {
-  // Controllers
+  // Lines that controllers log.
   elected: {
     begins: 'Event queue run event electMaster',
     has: /ElectMasterEvent\{newMasterElected=true, brokerName='(?<group>[^']*)', newMasterBrokerId=(?<id>\d+)\}.* masterAddress='(?<address>[^']*)', masterEpoch=(?<epoch>\d+)(?:, syncStateSetEpoch=)?(?<setEpoch>\d*)/,
@@ -65,8 +66,8 @@ export const eventLines = {
     seen: ['5.3.3', '5.5.0'],
   },
   /**
-   * The controller begins no election for a lost broker, because the broker is not the master or the controller is not
-   * the leader.
+   * The controller has lost contact with a broker but starts no election, because the broker is not the master or the
+   * controller is not the leader.
    */
   lossIgnored: {
     begins: 'The broker with brokerId: ',
@@ -81,7 +82,7 @@ export const eventLines = {
   leads: { begins: 'Controller ', has: /^Controller (?<controller>\S+) change role to leader/, seen: controllerMode },
   follows: { begins: 'Controller ', has: /^Controller \S+ change role to Follower/, seen: [] },
 
-  // Brokers
+  // Lines that brokers log.
   becomesMaster: {
     begins: 'Begin to change to master',
     has: /brokerName:(?<group>.*), replicas:(?<address>.*), new Epoch:(?<epoch>\d+)/,
@@ -135,10 +136,10 @@ export const eventLines = {
   },
   notElected: { begins: 'Failed to trigger elect-master', seen: ['5.5.0'], idle: true },
 
-  // NameServers and controllers
+  // Lines that both NameServers and controllers log.
   signalled: { begins: 'shutdown hook was invoked, 1', seen: [] },
 
-  // NameServers
+  // Lines that NameServers log.
   routeChanged: {
     begins: 'cluster [',
     has: /brokerName \[(?<group>[^\]]*)\] master address change from (?<from>\S+) to (?!\k<from>$)(?<address>\S+)$/,
@@ -161,4 +162,4 @@ export const eventLines = {
   },
 } satisfies Record<string, EventLine>;
 
-export type EventName = keyof typeof eventLines;
+export type TimelineEventName = keyof typeof eventLines;

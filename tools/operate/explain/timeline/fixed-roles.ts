@@ -2,11 +2,11 @@ import type { ClusterLogs, LoggedEvent } from './cluster-logs.ts';
 import { type Disconnect, closedConnectionReason } from './disconnects.ts';
 import type { LogEvent } from '../input/evidence.ts';
 import type { LoggedBroker } from './servers.ts';
-import { firstAfter, lastUpTo } from './time-search.ts';
+import { firstAfter, lastAtOrBefore } from './time-search.ts';
 
 /** A period in which the master of a group with fixed roles was unavailable. No slave takes over in such a group. */
 export interface MasterOutage extends LoggedEvent, Disconnect {
-  /** Null if the master had not returned by the end of the logs. */
+  /** The time at which the master was available again; null if it had not returned by the end of the logs. */
   readonly backMs: number | null;
 }
 
@@ -15,13 +15,17 @@ export interface FixedMaster {
   readonly absences: readonly MasterOutage[];
 }
 
-/** A starting broker writes a few lines before the one that identifies the start. They lie within this time. */
+/**
+ * A starting broker logs a few lines before the line that marks its start. This is the most by which they precede that
+ * line.
+ */
 const startingMs = 5000;
 
 /** Returns the master of a group with fixed roles and its outages. Null if the logs show no master, or several. */
-export function fixedMaster(logs: ClusterLogs, group: string): FixedMaster | null {
+export function findFixedMaster(logs: ClusterLogs, group: string): FixedMaster | null {
   const members = logs.membersOf(group);
-  // Brokers that elect their master still log the role of their configuration file.
+  // Rule out a group that elects its master first, because its brokers still log the `brokerRole` from their
+  // configuration files.
   const signsOfElections = ['dledgerMode', 'controllerMode', 'becomesSlave'] as const;
   if (members.some((broker) => signsOfElections.some((sign) => logs.ownOf(sign, broker).length > 0))) return null;
   const isMaster = (broker: LoggedBroker) => {
@@ -69,7 +73,7 @@ function findAbsences(logs: ClusterLogs, master: LoggedBroker): MasterOutage[] {
 function crashes(logs: ClusterLogs, master: LoggedBroker): LogEvent[] {
   const begins = logs.ownOf('begins', master);
   return logs.ownOf('killed', master).map((fact) => {
-    const start = lastUpTo(begins, fact.atMs) ?? fact;
+    const start = lastAtOrBefore(begins, fact.atMs) ?? fact;
     const pause = logs.silence(master, start.atMs - startingMs, start.atMs, 1000);
     return Object.assign({}, fact, { atMs: pause?.fromMs ?? start.atMs });
   });

@@ -1,6 +1,6 @@
 import type { LogEvent } from '../input/evidence.ts';
 import type { ClusterLogs, LoggedEvent } from './cluster-logs.ts';
-import { isBefore, relatedEventsMs } from './disconnects.ts';
+import { isLoggedBefore, relatedEventsMs } from './disconnects.ts';
 import type { LoggedBroker } from './servers.ts';
 import { storedSyncStateSets } from './sync-sets.ts';
 import { findLastUpTo } from './time-search.ts';
@@ -8,7 +8,7 @@ import { findLastUpTo } from './time-search.ts';
 /**
  * Returns a group's possible data losses: log truncations by replicas that joined a new master, and unclean elections.
  */
-export function lossesOf(logs: ClusterLogs, group: string): LoggedEvent[] {
+export function findPossibleDataLosses(logs: ClusterLogs, group: string): LoggedEvent[] {
   const brokers = logs
     .membersOf(group)
     .filter((broker) => broker.id === null || logs.byId(group, broker.id) === broker);
@@ -32,7 +32,7 @@ function cutsOf(logs: ClusterLogs, broker: LoggedBroker): LoggedEvent[] {
 
 function truncation(broker: string, cut: LogEvent, logs: ClusterLogs): LoggedEvent[] {
   const end = findLastUpTo(logs.of('logEnds', {}, cut.source), cut.atMs + relatedEventsMs, (fact) =>
-    isBefore(fact, cut),
+    isLoggedBefore(fact, cut),
   );
   const bytes = end === undefined ? 0 : Number(end.words.end) - Number(cut.words.offset);
   if (bytes <= 0) return [];
@@ -47,7 +47,7 @@ function truncation(broker: string, cut: LogEvent, logs: ClusterLogs): LoggedEve
 function uncleanElections(logs: ClusterLogs, group: string): LoggedEvent[] {
   return storedSyncStateSets(logs, group).flatMap(({ fact: { what, words, atMs, place } }, i, sets) => {
     const before = sets[i - 1];
-    // Logs can lack the set from which it was elected.
+    // Judge an election only if the logs have the SyncStateSet that directly preceded it, as the set's epoch shows.
     const isNext = Number(words.setEpoch) === Number(before?.fact.words.setEpoch) + 1;
     const isUnclean = what === 'elected' && isNext && !before!.members.includes(words.id!);
     const text = `${words.address} became master without being in the SyncStateSet: acknowledged messages that it lacked are lost`;

@@ -10,20 +10,20 @@ export interface LoggedBroker {
   readonly source: string | null;
 }
 
-interface Seen {
+interface PartialBrokerInfo {
   group?: string;
   id?: string;
   source?: string;
 }
 
-/** Lines that a broker writes about itself. */
+/** The events that a broker logs about itself, which therefore identify its log source. */
 const ownLines: ReadonlySet<LogEvent['what']> = new Set(['started', 'becomesMaster', 'hasRole']);
 
 /**
  * Returns every broker whose address appears in an event or that led a DLedger group. `facts` must be sorted by time.
  */
 export function brokersIn(facts: readonly LogEvent[]): LoggedBroker[] {
-  const seen = new Map<string, Seen>();
+  const seen = new Map<string, PartialBrokerInfo>();
   for (const { what, words, source } of facts) {
     const { address, group, id } = words;
     if (address === undefined) continue;

@@ -1,5 +1,5 @@
 import type { ClusterLogs, LoggedEvent } from './cluster-logs.ts';
-import { disconnectOf } from './disconnects.ts';
+import { findLastDisconnect } from './disconnects.ts';
 import type { LogEvent } from '../input/evidence.ts';
 
 /** Maximum time between a lost connection and the resulting shrink of the SyncStateSet. */
@@ -7,7 +7,7 @@ const togetherMs = 5000;
 
 interface StoredSet {
   readonly fact: LogEvent;
-  /** Broker ids. */
+  /** The ids of the brokers in the SyncStateSet. */
   readonly members: readonly string[];
 }
 
@@ -35,8 +35,9 @@ export function syncStateSetChanges(logs: ClusterLogs, group: string): LoggedEve
       formerMembers.add(id);
       if (change.what === 'elected') continue;
       const slave = logs.withId(group, id);
-      const disconnect = disconnectOf(logs, slave, atMs - togetherMs, atMs);
-      // A master removes a slow slave in a change of its own.
+      const disconnect = findLastDisconnect(logs, slave, atMs - togetherMs, atMs);
+      // The reason to give if the slave did not disconnect. A master removes a slow slave in a separate change, so a
+      // change that also adds a replica has a different explanation.
       const otherwise =
         joined.length > 0 ? 'was missing from a change that added another replica' : 'did not keep up with the master';
       const reason = disconnect?.reason ?? otherwise;

@@ -1,15 +1,15 @@
-import { leaderThatCommitted } from './clocks.ts';
+import { findCommittingLeaderChange } from './clocks.ts';
 import { type ClusterLogs, clockTimeText, type LoggedEvent } from './cluster-logs.ts';
-import { brokersLostAt, disconnectOf, isBefore, relatedEventsMs } from './disconnects.ts';
-import type { EventName } from './event-lines.ts';
+import { brokersLostAt, findLastDisconnect, isLoggedBefore, relatedEventsMs } from './disconnects.ts';
+import type { TimelineEventName } from './event-lines.ts';
 import { type MasterOutage, masterOutagesOf } from './fixed-roles.ts';
 import type { LogEvent } from '../input/evidence.ts';
 import type { LoggedBroker } from './servers.ts';
-import { findBetween, firstFrom, firstIndex, lastUpTo } from './time-search.ts';
+import { findBetween, firstAtOrAfter, binarySearchFirstIndex, lastAtOrBefore } from './time-search.ts';
 
 export type ElectionCause = 'first' | 'silent' | 'ended' | 'asked' | 'new controller' | 'no master' | 'unknown';
 
-/** The time from one broker's election to the next election. */
+/** One master's term, as the logs show it: the time from its election to the next election. */
 export interface LoggedMasterTerm {
   /** The master's address. */
   readonly master: string;
@@ -17,7 +17,7 @@ export interface LoggedMasterTerm {
   readonly id: string | null;
   readonly epoch: number;
   readonly atMs: number;
-  /** Null if the broker was already master when the logs begin. */
+  /** Why the election took place; null if the broker was already master when the logs begin. */
   readonly cause: ElectionCause | null;
   /** The reason, worded to follow "because". */
   readonly why: string;
@@ -63,11 +63,11 @@ export function masterTermsOf(logs: ClusterLogs, group: string): LoggedMasterTer
         : isElection
           ? reasonFor(logs, group, last, fact)
           : withoutControllers(logs, group, last, fact);
-    const turn = isElection ? firstFrom(turnsByEpoch.get(epoch) ?? [], atMs - relatedEventsMs) : undefined;
+    const turn = isElection ? firstAtOrAfter(turnsByEpoch.get(epoch) ?? [], atMs - relatedEventsMs) : undefined;
     const places = [...reason.places, place, ...(turn === undefined ? [] : [turn.place])];
     const id = isElection ? words.id! : (logs.byAddress(words.address!)?.id ?? null);
     const term = { master: words.address!, id, epoch, atMs, ...reason, places };
-    const leader = turn && leaderThatCommitted(logs.of('leads'), fact, turn);
+    const leader = turn && findCommittingLeaderChange(logs.of('leads'), fact, turn);
     terms.push(leader === undefined ? term : delayedUntil(leader, term));
   }
   return terms.length === 0 ? masterBefore(logs, group, Infinity) : terms;
@@ -78,7 +78,10 @@ function delayedUntil({ atMs, words, place }: LogEvent, term: LoggedMasterTerm):
   return { ...term, atMs, why, places: term.places.toSpliced(-1, 0, place) };
 }
 
-/** Returns the events in which a DLedger member became leader, adding its address, which the log line lacks. */
+/**
+ * Returns the events in which a DLedger member became leader. The member's address, which the log line lacks, is added
+ * to each event.
+ */
 function dledgerLeaders(logs: ClusterLogs, group: string): LogEvent[] {
   return logs.membersOf(group).flatMap((broker) => {
     const { address } = broker;
@@ -104,10 +107,11 @@ function masterBefore(logs: ClusterLogs, group: string, firstEpoch: number): Log
 }
 
 /**
- * What led to the first logged election: the failed attempts before it, and the brokers that were lost when they began.
+ * Returns what led to the first logged election: the failed attempts before it, and the brokers with which the
+ * controllers had lost contact at the first attempt.
  */
 function preludeOf(logs: ClusterLogs, group: string, election: LogEvent) {
-  const failed = logs.of('unelected', { group }).filter((fact) => isBefore(fact, election));
+  const failed = logs.of('unelected', { group }).filter((fact) => isLoggedBefore(fact, election));
   const attempt = failed[0] ?? election;
   const lost = brokersLostAt(logs, group, attempt).filter(({ id }) => mayHaveTriggered(logs, id!, attempt));
   return { failed, atMs: attempt.atMs, lost };
@@ -119,16 +123,19 @@ function mayHaveTriggered(logs: ClusterLogs, id: string, attempt: LogEvent): boo
   const ignored = logs.of('lossIgnored', { group: words.group!, id }, source);
   return (
     id !== words.id &&
-    findBetween(ignored, atMs - relatedEventsMs, atMs, (fact) => isBefore(fact, attempt)) === undefined
+    findBetween(ignored, atMs - relatedEventsMs, atMs, (fact) => isLoggedBefore(fact, attempt)) === undefined
   );
 }
 
-/** Infers a master that no line names. Controllers begin an election when they lose the master, but not a slave. */
+/**
+ * Infers the former master when no log line names it, from the broker that was lost just before the election.
+ * Controllers start an election when they lose contact with the master, but not with a slave.
+ */
 function masterLostBefore(logs: ClusterLogs, group: string, election: LogEvent): LoggedMasterTerm[] {
   const { failed, atMs, lost } = preludeOf(logs, group, election);
   if (lost.length !== 1) return [];
   const { address, id, places } = lost[0]!;
-  // A failed election uses up an epoch too.
+  // Subtract the failed elections too, because each of them also increments the epoch.
   const epoch = Math.max(1, Number(election.words.epoch) - 1 - failed.length);
   const why = 'inferred, because an election began when the controllers lost contact with it';
   return [{ master: address, id, epoch, atMs, cause: null, why, places: places.slice(0, 1) }];
@@ -148,7 +155,10 @@ function noMasterSince({ atMs, place }: LogEvent): Reason {
   return { cause: 'no master', why: `there had been no master since ${clockTimeText(atMs)}`, places: [place] };
 }
 
-/** For logs that lack the line which says how contact was lost. `masterId` is null if the former master is unknown. */
+/**
+ * Returns lost contact with a broker as the reason for an election, for logs that do not say how contact was lost; null
+ * if the logs show no such loss. `masterId` is null if the former master is unknown.
+ */
 function lostContact(logs: ClusterLogs, group: string, masterId: string | null, election: LogEvent): Reason | null {
   const { atMs } = election;
   const event = findBetween(
@@ -156,7 +166,7 @@ function lostContact(logs: ClusterLogs, group: string, masterId: string | null, 
     atMs - relatedEventsMs,
     atMs,
     (fact) =>
-      isBefore(fact, election) &&
+      isLoggedBefore(fact, election) &&
       (masterId === null ? mayHaveTriggered(logs, fact.words.id!, election) : fact.words.id === masterId),
   );
   if (event === undefined) return null;
@@ -180,7 +190,7 @@ function reasonFor(logs: ClusterLogs, group: string, last: LoggedMasterTerm | un
   if (last === undefined) return reasonAfterUnknownMaster(logs, group, election);
   const sinceMs = knownStartMs(last);
   const gone = findBetween(logs.of('unelected', { group }), sinceMs, atMs + relatedEventsMs, (fact) =>
-    isBefore(fact, election),
+    isLoggedBefore(fact, election),
   );
   const { atMs: neededMs, source } = gone ?? election;
   const former = logs.byAddress(last.master) ?? (last.id === null ? undefined : logs.withId(group, last.id));
@@ -188,7 +198,7 @@ function reasonFor(logs: ClusterLogs, group: string, last: LoggedMasterTerm | un
   const disconnect =
     asKnown === undefined
       ? null
-      : disconnectOf(logs, asKnown, Math.max(sinceMs, neededMs - electionMs), neededMs, source);
+      : findLastDisconnect(logs, asKnown, Math.max(sinceMs, neededMs - electionMs), neededMs, source);
   if (disconnect !== null) {
     const { cause, reason, places } = disconnect;
     const why = `${last.master} ${reason}`;
@@ -197,11 +207,12 @@ function reasonFor(logs: ClusterLogs, group: string, last: LoggedMasterTerm | un
     return { cause, why: until, places: [...places, gone.place] };
   }
   if (gone !== undefined) return noMasterSince(gone);
-  // The controller log may lack the disconnect: the line was dropped, or the controller started after the master had
-  // gone. The outage can be old, because controllers attempt no election while no replica is alive.
+  // Look for an outage of the master in its own or the NameServers' logs. The controller's log may lack the disconnect,
+  // because the line was dropped or the controller started after the master had gone. The outage can be long before the
+  // election, because controllers attempt no election while no replica is alive.
   const absence = former === undefined ? null : absenceAt(logs, former, sinceMs, election);
   if (absence !== null) return absence;
-  const leader = lastUpTo(logs.of('leads'), atMs);
+  const leader = lastAtOrBefore(logs.of('leads'), atMs);
   const isNear = leader !== undefined && leader.atMs >= sinceMs && atMs - leader.atMs < electionMs;
   if (isNear && !hasHeardOf(logs, leader, group, asKnown?.id ?? last.id, atMs)) {
     const why = `controller ${leader.words.controller} had just become leader and had received no heartbeat from ${last.master}`;
@@ -211,7 +222,7 @@ function reasonFor(logs: ClusterLogs, group: string, last: LoggedMasterTerm | un
   if (lost !== null) return lost;
   const lacksElections = Number(election.words.epoch) > last.epoch + 1 && logs.beginOf(election) > sinceMs;
   if (lacksElections || atMs - logs.beginOf(election) < relatedEventsMs) return tooLate;
-  // Controllers replace a live master only at an operator's request.
+  // The remaining explanation is an operator's request, because controllers replace a live master for no other reason.
   return {
     cause: 'asked',
     why: `an operator requested it (the controllers still considered ${last.master} alive)`,
@@ -224,9 +235,9 @@ function reasonFor(logs: ClusterLogs, group: string, last: LoggedMasterTerm | un
  * controllers too.
  */
 function hasHeardOf(logs: ClusterLogs, { source }: LogEvent, group: string, id: string | null, atMs: number): boolean {
-  const begin = lastUpTo(logs.of('begins', {}, source), atMs);
-  const last = id === null ? undefined : lastUpTo(logs.of('heard', { group, id }, source), atMs);
-  return last !== undefined && (begin === undefined || isBefore(begin, last));
+  const begin = lastAtOrBefore(logs.of('begins', {}, source), atMs);
+  const last = id === null ? undefined : lastAtOrBefore(logs.of('heard', { group, id }, source), atMs);
+  return last !== undefined && (begin === undefined || isLoggedBefore(begin, last));
 }
 
 function withoutControllers(
@@ -248,10 +259,10 @@ function withoutControllers(
  * id.
  */
 function dledgerReason(logs: ClusterLogs, group: string, fromMs: number, toMs: number): Reason {
-  const latest = (what: EventName) =>
+  const latest = (what: TimelineEventName) =>
     logs
       .membersOf(group)
-      .flatMap((broker) => lastUpTo(logs.ownOf(what, broker), toMs + relatedEventsMs) ?? [])
+      .flatMap((broker) => lastAtOrBefore(logs.ownOf(what, broker), toMs + relatedEventsMs) ?? [])
       .find(({ atMs }) => atMs >= fromMs);
   const transfer = latest('handsOver');
   const timeout = latest('leaderSilent');
@@ -264,7 +275,8 @@ function dledgerReason(logs: ClusterLogs, group: string, fromMs: number, toMs: n
 }
 
 /**
- * Returns the outage of a master as the reason for an election, if its own or the NameServers' logs show one.
+ * Returns an outage of the master as the reason for an election, if the master's logs or the NameServers' logs show
+ * one.
  * @param fromMs outages that began earlier are ignored
  */
 function absenceAt(logs: ClusterLogs, master: LoggedBroker, fromMs: number, election: LogEvent): Reason | null {
@@ -272,7 +284,7 @@ function absenceAt(logs: ClusterLogs, master: LoggedBroker, fromMs: number, elec
   const absences = masterOutagesOf(logs, master);
   const isCurrent = (outage: MasterOutage) =>
     outage.atMs >= fromMs - relatedEventsMs && (outage.backMs ?? Infinity) >= atMs;
-  const absence = absences[firstIndex(absences, isCurrent)];
+  const absence = absences[binarySearchFirstIndex(absences, isCurrent)];
   return absence === undefined || absence.atMs > atMs + relatedEventsMs || keptRunning(logs, master, absence, election)
     ? null
     : { cause: absence.cause, why: absence.text, places: absence.places };
@@ -287,7 +299,7 @@ function keptRunning(
   outage: MasterOutage,
   { atMs, words }: LogEvent,
 ): boolean {
-  const since = (what: EventName, fromMs: number) =>
+  const since = (what: TimelineEventName, fromMs: number) =>
     findBetween(logs.ownOf(what, master), fromMs, atMs + relatedEventsMs, () => true);
   return (
     since('becomesSlave', atMs - relatedEventsMs)?.words.epoch === words.epoch &&

@@ -5,10 +5,10 @@ interface Timed {
 }
 
 /**
- * Returns the index of the first item that satisfies `isReached`, or the length if none does. All later items must
- * satisfy it too.
+ * Returns the index of the first item that satisfies `isReached`, or the array's length if none does. The search is
+ * binary, so all later items must satisfy the predicate too.
  */
-export function firstIndex<T>(items: readonly T[], isReached: (item: T) => boolean): number {
+export function binarySearchFirstIndex<T>(items: readonly T[], isReached: (item: T) => boolean): number {
   let low = 0;
   let high = items.length;
   while (low < high) {
@@ -19,16 +19,16 @@ export function firstIndex<T>(items: readonly T[], isReached: (item: T) => boole
   return low;
 }
 
-export function lastUpTo<T extends Timed>(items: readonly T[], toMs: number): T | undefined {
-  return items[firstIndex(items, ({ atMs }) => atMs > toMs) - 1];
+export function lastAtOrBefore<T extends Timed>(items: readonly T[], toMs: number): T | undefined {
+  return items[binarySearchFirstIndex(items, ({ atMs }) => atMs > toMs) - 1];
 }
 
-export function firstFrom<T extends Timed>(items: readonly T[], fromMs: number): T | undefined {
-  return items[firstIndex(items, ({ atMs }) => atMs >= fromMs)];
+export function firstAtOrAfter<T extends Timed>(items: readonly T[], fromMs: number): T | undefined {
+  return items[binarySearchFirstIndex(items, ({ atMs }) => atMs >= fromMs)];
 }
 
 export function firstAfter<T extends Timed>(items: readonly T[], afterMs: number): T | undefined {
-  return items[firstIndex(items, ({ atMs }) => atMs > afterMs)];
+  return items[binarySearchFirstIndex(items, ({ atMs }) => atMs > afterMs)];
 }
 
 /** Returns the first item from `fromMs` to `toMs`, inclusive, that satisfies `fits`. */
@@ -38,7 +38,11 @@ export function findBetween<T extends Timed>(
   toMs: number,
   fits: (item: T) => boolean,
 ): T | undefined {
-  for (let i = firstIndex(items, ({ atMs }) => atMs >= fromMs); i < items.length && items[i]!.atMs <= toMs; i++)
+  for (
+    let i = binarySearchFirstIndex(items, ({ atMs }) => atMs >= fromMs);
+    i < items.length && items[i]!.atMs <= toMs;
+    i++
+  )
     if (fits(items[i]!)) return items[i];
   return undefined;
 }
@@ -48,6 +52,7 @@ export function findLastUpTo<T extends Timed>(
   toMs: number,
   fits: (item: T) => boolean,
 ): T | undefined {
-  for (let i = firstIndex(items, ({ atMs }) => atMs > toMs) - 1; i >= 0; i--) if (fits(items[i]!)) return items[i];
+  for (let i = binarySearchFirstIndex(items, ({ atMs }) => atMs > toMs) - 1; i >= 0; i--)
+    if (fits(items[i]!)) return items[i];
   return undefined;
 }

@@ -1,8 +1,8 @@
 import type { LogEvidence } from '../input/evidence.ts';
 import { type ClockSkew, detectClockSkews, sortByCorrectedTime } from './clocks.ts';
 import { ClusterLogs, type LoggedEvent } from './cluster-logs.ts';
-import { type FixedMaster, fixedMaster } from './fixed-roles.ts';
-import { lossesOf, unattributedLosses } from './losses.ts';
+import { type FixedMaster, findFixedMaster } from './fixed-roles.ts';
+import { findPossibleDataLosses, unattributedLosses } from './losses.ts';
 import { brokersIn } from './servers.ts';
 import { syncStateSetChanges } from './sync-sets.ts';
 import { type LoggedMasterTerm, masterTermsOf } from './terms.ts';
@@ -45,9 +45,9 @@ export function timelineOf(evidence: LogEvidence): LogTimeline {
     return {
       name,
       terms,
-      fixed: terms.length === 0 ? fixedMaster(logs, name) : null,
+      fixed: terms.length === 0 ? findFixedMaster(logs, name) : null,
       setChanges: syncStateSetChanges(logs, name),
-      losses: lossesOf(logs, name),
+      losses: findPossibleDataLosses(logs, name),
       withoutStoreLog: [...new Set(replaced.map(({ master }) => master))].filter((address) => !hasStoreLog(address)),
     };
   });

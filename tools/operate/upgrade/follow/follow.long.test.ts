@@ -10,12 +10,12 @@ import { parseOneTarget } from '../../../lab/targets/targets.ts';
 import { readPlan } from '../../../lab/upgrade/plan-file.ts';
 import { planForServers } from '../testing/planned.fixture.ts';
 import { sampleServers } from '../testing/samples.fixture.ts';
-import { type StepsFile, stepsFileName, stepsOf } from '../runbook/steps-file.ts';
+import { type StepsFile, stepsFileName, buildStepsFile } from '../runbook/steps-file.ts';
 import { type Machines, createMachines, startAll } from '../testing/stand-ins/machines.fixture.ts';
 import { onDistributions } from '../testing/stand-ins/samples.fixture.ts';
 import { copySamples, deadlineMs, startFollow, withLocalAddresses } from './followed.fixture.ts';
 import { execute } from '../testing/stand-ins/operator.fixture.ts';
-import { manualWork } from '../../../lab/upgrade/instructions/instruction.ts';
+import { manualWorkPart } from '../../../lab/upgrade/instructions/instruction.ts';
 
 const profile = readProfile('compressed');
 
@@ -34,14 +34,14 @@ async function running({ sample, plan, from }: Upgrade, scratch: string) {
   const { script } = await planForServers(sampleServers(['.'], { base: folder }), plan, next, old);
   const { setUp } = onDistributions(folder, { old: old.rocketmq!, new: next.rocketmq! });
   const machines = await createMachines({ folder, setUp, profile, scratch: path.join(scratch, 'lab') });
-  const steps = stepsOf({ plan: readPlan(plan), from: old, to: next }, script, null);
+  const steps = buildStepsFile({ plan: readPlan(plan), from: old, to: next }, script, null);
   return { machines, runbook: withLocalAddresses(steps, machines) };
 }
 
 async function doStep(machines: Machines, { verb, hand }: StepsFile['steps'][number]): Promise<void> {
   if (verb === 'upgrade')
     await execute(
-      hand.map(({ host }) => ({ host, parts: [manualWork('install', '')] })),
+      hand.map(({ host }) => ({ host, parts: [manualWorkPart('install', '')] })),
       machines,
     );
   await execute(hand, machines);

@@ -1,19 +1,19 @@
 import type { Interface } from 'node:readline';
 import { setTimeout as delay } from 'node:timers/promises';
 import { t } from '../../../base/text/language.ts';
-import { oneLine } from '../../../base/text/one-line.ts';
+import { toPrintableLine } from '../../../base/text/one-line.ts';
 import { SetupError } from '../../../base/errors.ts';
 import type { ReadOnlyClient } from '../../../model/cluster/read-only-client.ts';
-import { assertListed, ClusterReader } from '../../../model/cluster/reader.ts';
-import { responds, serverNamed, type Snapshot } from '../../../model/cluster/snapshot.ts';
+import { assertBrokerListAvailable, ClusterReader } from '../../../model/cluster/reader.ts';
+import { isResponding, serverNamed, type Snapshot } from '../../../model/cluster/snapshot.ts';
 import { uncheckedKey } from '../../../model/cluster/unchecked.ts';
 import type { StepsFile } from '../runbook/steps-file.ts';
 import { UpgradeTracker } from './tracker.ts';
 import type { OperatorMessage } from './text/operator-message.ts';
 import { equalOrUnknown } from './observe/expected-state.ts';
 import type { UpgradeProgress } from './progress.ts';
-import { hasContainers, ServerNames } from './observe/server-names.ts';
-import type { RollbackEnd } from './back/result.ts';
+import { hasContainers, ServerNameMatcher } from './observe/server-names.ts';
+import type { RollbackFinalState } from './back/result.ts';
 import { RollbackTracker } from './back/tracker.ts';
 
 export interface FollowOptions {
@@ -23,7 +23,10 @@ export interface FollowOptions {
   readonly progress: UpgradeProgress;
   /** Stops `follow` between two polls. */
   readonly signal: AbortSignal;
-  /** Called with a line that names the servers about to be contacted, or the names assigned to containers. */
+  /**
+   * Receives informational lines, which name the servers that are about to be contacted, or the names assigned to
+   * containers.
+   */
   readonly announce: (line: string) => void;
   readonly say: (atMs: number, line: OperatorMessage) => void;
   readonly save: (progress: UpgradeProgress) => void;
@@ -38,7 +41,10 @@ export interface FollowOptions {
   readonly quietMs?: number;
 }
 
-/** Any other line repeats the prompt: no poll can check a manual step, and the next step may stop a broker. */
+/**
+ * Maps each accepted answer to whether it confirms the step. Any other input repeats the prompt, because no poll can
+ * verify a manual step and the next step may stop a broker.
+ */
 const answers: ReadonlyMap<string, boolean> = new Map([
   ['', true],
   ['y', true],
@@ -57,8 +63,10 @@ export async function follow(options: FollowOptions): Promise<UpgradeProgress> {
   return tracker.progress;
 }
 
-/** Like `follow`, for the rollback. */
-export async function followBack(options: FollowOptions): Promise<RollbackEnd> {
+/**
+ * Polls a cluster until its rollback is done, and tells the operator what to do next, as `follow` does for the upgrade.
+ */
+export async function followBack(options: FollowOptions): Promise<RollbackFinalState> {
   const tracker = new RollbackTracker(options.runbook, options.progress, options.quietMs);
   await guide(tracker, options);
   return tracker;
@@ -68,12 +76,13 @@ async function guide(tracker: UpgradeTracker | RollbackTracker, options: FollowO
   const { client, namesrvAddrs, runbook, signal, announce, say, save, everyMs = 5000 } = options;
   const controllerAddrs =
     runbook.controllers ?? runbook.servers.filter(({ role }) => role === 'controller').map(({ address }) => address);
-  // Only a refused connection shows that an unlisted broker has stopped. Containers have no fixed address to try.
+  // Pass the runbook's brokers to the reader, because only a refused connection shows that a broker which no NameServer
+  // lists has stopped. Containers are left out, since they have no fixed address to connect to.
   const brokers = (hasContainers(runbook) ? [] : runbook.servers).flatMap(({ address, group }) =>
     group === null ? [] : [{ address, brokerName: group }],
   );
   const reader = new ClusterReader({ client, namesrvAddrs, controllerAddrs, brokers, detail: 'progress', announce });
-  const names = new ServerNames(runbook, announce);
+  const names = new ServerNameMatcher(runbook, announce);
   let pause = new AbortController();
   tracker.isInteractive = options.keyboard !== undefined;
   options.keyboard?.on('line', (line: string) => {
@@ -92,7 +101,10 @@ async function guide(tracker: UpgradeTracker | RollbackTracker, options: FollowO
     if (previous === null) assertSameCluster(runbook, now);
     const reported = new Set(previous?.unchecked.map(uncheckedKey));
     for (const gap of now.unchecked.filter((unchecked) => !reported.has(uncheckedKey(unchecked))))
-      say(now.atMs, { kind: 'waits', text: oneLine(t`Not checked: ${gap.subject} (${gap.what}: ${gap.reason})`) });
+      say(now.atMs, {
+        kind: 'waits',
+        text: toPrintableLine(t`Not checked: ${gap.subject} (${gap.what}: ${gap.reason})`),
+      });
     previous = now;
     for (const line of tracker.update(now).messages) say(now.atMs, line);
     save(tracker.progress);
@@ -103,8 +115,8 @@ async function guide(tracker: UpgradeTracker | RollbackTracker, options: FollowO
 }
 
 function assertSameCluster({ servers, from, to }: StepsFile, now: Snapshot): void {
-  assertListed(now);
-  const running = servers.filter(({ name }) => responds(serverNamed(now, name)));
+  assertBrokerListAvailable(now);
+  const running = servers.filter(({ name }) => isResponding(serverNamed(now, name)));
   if (running.length === 0) {
     const wanted = servers.map(({ address }) => address).join(', ');
     throw new SetupError(`This runbook is for another cluster: none of its servers responds here (${wanted}).`);

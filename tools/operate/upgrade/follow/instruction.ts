@@ -1,9 +1,9 @@
 // This is the only file of `follow` that looks inside the instructions of a step.
 import { t } from '../../../base/text/language.ts';
-import { isEdit, type StoredStep } from './observe/expected-state.ts';
+import { isFileEditStep, type StoredStep } from './observe/expected-state.ts';
 import { type Instruction, type InstructionPart, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import { instructionLines } from '../runbook/instruction-text.ts';
-import { byHost } from '../runbook/entries.ts';
+import { mergeInstructionsByHost } from '../runbook/entries.ts';
 
 type Instructions = StoredStep['hand'];
 
@@ -18,7 +18,7 @@ export function instructionBlock(instructions: readonly Instruction[]): string {
     .join('');
 }
 
-/** Every poll asks for the text of the pending action again. */
+/** Caches the formatted lines of each instruction, because every poll formats the pending action again. */
 const formatted = new WeakMap<Instruction, string[]>();
 
 function linesOf(instruction: Instruction): string[] {
@@ -75,20 +75,27 @@ export function hostsOf(instructions: Instructions): (string | null)[] {
  * common to all. An edit of a shared file is shown with only one of its servers, so edits are left out only for other
  * hosts.
  */
-export function instructionsFor(names: readonly string[], step: StoredStep, instructions: Instructions): Instructions {
+export function instructionsForServers(
+  names: readonly string[],
+  step: StoredStep,
+  instructions: Instructions,
+): Instructions {
   if (instructions.length !== step.servers.length) return instructions;
   const ofServers = instructions.filter((_, i) => names.includes(step.servers[i]!));
-  return isEdit(step) ? instructions.filter(({ host }) => hostsOf(ofServers).includes(host)) : ofServers;
+  return isFileEditStep(step) ? instructions.filter(({ host }) => hostsOf(ofServers).includes(host)) : ofServers;
 }
 
-/** Returns the instructions of a step, or of consecutive edits with one change per file, as the runbook has them. */
+/**
+ * Returns the instructions of one step, or of several consecutive edit steps merged into one change per file, as they
+ * appear in the runbook.
+ */
 export function mergedInstructions(
   names: readonly string[],
   steps: readonly StoredStep[],
   handOf: (step: StoredStep) => Instructions,
 ): readonly Instruction[] {
-  const all = steps.flatMap((step) => instructionsFor(names, step, handOf(step)));
-  return steps.length === 1 ? all : byHost(all);
+  const all = steps.flatMap((step) => instructionsForServers(names, step, handOf(step)));
+  return steps.length === 1 ? all : mergeInstructionsByHost(all);
 }
 
 export function installsPreparedFile({ hand }: StoredStep): boolean {

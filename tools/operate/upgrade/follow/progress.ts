@@ -18,7 +18,7 @@ const baseline = z.array(
  * For each broker: its guarantees before the upgrade, and the start and end offsets of its commit log before it
  * stopped.
  */
-export type Baseline = z.infer<typeof baseline>;
+export type PreUpgradeBaseline = z.infer<typeof baseline>;
 
 const position = z.strictObject({
   steps: z.array(
@@ -28,33 +28,36 @@ const position = z.strictObject({
       ran: z.array(z.string()),
       missed: z.array(z.string()),
       isShown: z.boolean(),
-      /** The step may have been run while `follow` was not running. */
+      /** True if the step may have been run while `follow` was not running. */
       isUncertain: z.boolean(),
-      /** The step was run on all of its servers, and its postconditions have held. */
+      /** True if the step was run on all of its servers, and its postconditions have held. */
       isComplete: z.boolean(),
     }),
   ),
-  /** The first step of the section that the operator was last directed to. */
+  /** The number of the first step of the section to which the operator was last directed. */
   current: z.number().int().nullable(),
-  /** The operator vouches for the steps up to this one, with `--done`. */
+  /** The step number given with `--done`: the operator has declared all steps up to this one complete. */
   accepted: z.number().int(),
   isPrepared: z.boolean(),
-  /** By server: the start time of the process that was seen last, or that it was seen stopped. */
+  /** For each server, the start time of its most recently seen process, or `stopped` if it was last seen stopped. */
   processes: z.array(z.tuple([z.string(), z.union([z.number(), z.literal('stopped')])])),
-  /** By stopped broker: where its commit log ended in the last poll before the stop. */
+  /** For each stopped broker, the offset at which its commit log ended in the last poll before the stop. */
   logEnds: z.array(z.tuple([z.string(), z.number()])),
 });
 
 export type StoredPosition = z.infer<typeof position>;
 
 const rollback = z.strictObject({
-  /** The steps to undo, in order. One that is not certain may have been run while `follow` was not looking. */
+  /**
+   * The steps to undo, in order. `isCertain` is false if it is unknown whether a step was run, because that may have
+   * happened while `follow` was not running.
+   */
   entries: z.array(
     z.strictObject({ number: z.number().int().min(1), servers: z.array(z.string()), isCertain: z.boolean() }),
   ),
-  /** How many of the moves that follow from `entries` are done. */
+  /** How many of the rollback moves that are derived from `entries` are done. */
   done: z.number().int().min(0),
-  /** Each broker as it ran just before the rollback of `step` stopped it. */
+  /** The state of each broker just before it was stopped to roll back `step`. */
   brokers: z.array(
     z.strictObject({
       name: z.string(),
@@ -69,13 +72,19 @@ export type RollbackProgress = z.infer<typeof rollback>;
 
 const progressFile = z.strictObject({
   version: z.literal(1),
-  /** The number of the last step up to which all are complete; 0 if none. */
+  /** The number of consecutive complete steps at the start of the runbook. */
   done: z.number().int().min(0),
-  /** Only in files without `position`: a later step that was run, and whose postconditions do not hold yet. */
+  /**
+   * The number of a step after `done` that was run, but whose postconditions do not hold yet. It is used only in files
+   * without `position`.
+   */
   executed: z.number().int().optional(),
-  /** If absent, exactly the steps up to `done` are complete. */
+  /** The detailed state of each step. If it is absent, exactly the steps up to `done` are complete. */
   position: position.optional(),
-  /** When each step was shown, when it was seen to have been run, and when it was done; ms since the epoch. */
+  /**
+   * When each step was shown (`offeredMs`), was seen to have been run (`typedMs`), and was complete (`heldMs`), in
+   * milliseconds since the epoch.
+   */
   times: z.array(
     z.strictObject({
       number: z.number().int(),
@@ -85,11 +94,11 @@ const progressFile = z.strictObject({
     }),
   ),
   baseline: baseline.optional(),
-  /** Present while a guided rollback is under way. */
+  /** The progress of the rollback; present only while `follow` guides one. */
   rollback: rollback.optional(),
   /** The steps that were complete when a rollback or `--done` reset the position. Not all of them have `times`. */
   formerSteps: z.array(z.number().int()).optional(),
-  /** The finished entries of every guided rollback, in order. */
+  /** The completed moves of all rollbacks that `follow` has guided, in order. */
   undone: z
     .array(
       z.strictObject({
@@ -109,8 +118,11 @@ export type UpgradeProgress = z.infer<typeof progressFile>;
 
 export const initialProgress: UpgradeProgress = { version: 1, done: 0, times: [], events: [] };
 
-/** The progress after `--done`: the steps up to `done` are complete, and nothing is known about later ones. */
-export function progressAfter(progress: UpgradeProgress, done: number): UpgradeProgress {
+/**
+ * Returns the progress as the option `--done` sets it: the steps up to `done` are complete, and nothing is known about
+ * later ones.
+ */
+export function progressWithDoneSteps(progress: UpgradeProgress, done: number): UpgradeProgress {
   const formerSteps = [...new Set([...(progress.formerSteps ?? []), ...completeSteps(progress)])];
   return { ...progress, done, formerSteps, executed: undefined, position: undefined, rollback: undefined };
 }

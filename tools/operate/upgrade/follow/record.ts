@@ -4,7 +4,10 @@ import type { StepsFile } from '../runbook/steps-file.ts';
 import { commandsOf, hostsOf } from './instruction.ts';
 import { completeSteps, type UpgradeProgress } from './progress.ts';
 
-/** The history of an upgrade: every step that was completed, even if it was undone later, and every rollback. */
+/**
+ * Formats the history of an upgrade as Markdown: every step that was completed, even if it was undone later, and every
+ * rollback.
+ */
 export function upgradeRecordMarkdown(runbook: StepsFile, progress: UpgradeProgress): string {
   const { title, from, to, steps, warnings = [] } = runbook;
   const { events } = progress;

@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { casesFolder } from '../testing/cases.fixture.ts';
 import { sampleServers } from '../testing/samples.fixture.ts';
-import type { Action } from './decide/action.ts';
+import type { OperatorAction } from './decide/action.ts';
 import { wrapMessage } from './text/operator-message.ts';
-import { initialProgress, progressAfter } from './progress.ts';
+import { initialProgress, progressWithDoneSteps } from './progress.ts';
 import { upgradeRecordMarkdown } from './record.ts';
 import { rollbackInstructions } from './decide/rollback.ts';
 import { referenceOf, settlingTicks } from './simulation/hazards.fixture.ts';
@@ -34,7 +34,8 @@ function after(done: number, site: SimulatedSite = orders) {
   return { run, printed: () => run.transcript.slice(from).join('\n') };
 }
 
-const summary = (action: Action) => ('servers' in action ? `${action.kind} ${action.servers.join()}` : action.kind);
+const summary = (action: OperatorAction) =>
+  'servers' in action ? `${action.kind} ${action.servers.join()}` : action.kind;
 
 function finish(run: SimulatedRun): void {
   run.obeyUntil();
@@ -162,7 +163,7 @@ test('--done accepts a broker that runs without a setting of the runbook', () =>
   run.obeyUntil(() => run.hasDone(start));
   run.idle(settlingTicks);
   assert.deepEqual(run.poll().actions.map(summary), [`stop ${master}`]);
-  run.startFollow(progressAfter(run.tracker.progress, start.number));
+  run.startFollow(progressWithDoneSteps(run.tracker.progress, start.number));
   assert.deepEqual(run.poll().actions.map(summary), [`run ${master}`]);
 });
 

@@ -9,11 +9,11 @@ import {
   nextLogEnd,
   noBrokerState,
   type ReplicasInfo,
-  responds,
+  isResponding,
   type ServerSnapshot,
   type Snapshot,
 } from '../../../model/cluster/snapshot.ts';
-import type { Unreachable } from '../../../model/cluster/unreachable.ts';
+import type { UnreachableReason } from '../../../model/cluster/unreachable.ts';
 
 interface Process {
   runs: boolean;
@@ -37,9 +37,9 @@ export class SimulatedCluster {
   /** Replicas that are running but have not caught up. */
   readonly behind = new Set<string>();
   /** Servers that are running but do not respond to `follow`. */
-  readonly unreachable = new Map<string, Unreachable>();
+  readonly unreachable = new Map<string, UnreachableReason>();
   /** How a request to a stopped server fails. */
-  whenStopped: Unreachable = { kind: 'stopped' };
+  whenStopped: UnreachableReason = { kind: 'stopped' };
   readonly withoutRelease = new Set<string>();
   /** Groups that store one more message although their writes are forbidden. */
   readonly lateWrites = new Set<string>();
@@ -150,12 +150,12 @@ export class SimulatedCluster {
       const observed = common(server);
       const logEnd = nextLogEnd(
         this.#reported.get(server.name) ?? null,
-        responds(observed) ? process.logEnd : null,
+        isResponding(observed) ? process.logEnd : null,
         atMs,
       );
       this.#reported.set(server.name, logEnd);
       const identity = { cluster: 'c', brokerName: server.group, brokerId: null };
-      const runtime = responds(observed) ? (this.runtime.get(server.name) ?? null) : null;
+      const runtime = isResponding(observed) ? (this.runtime.get(server.name) ?? null) : null;
       return [{ ...observed, ...noBrokerState, ...identity, settings, runtime, logEnd, bootMs: process.bootMs }];
     });
     const listed = new Map<string, BrokerData>();
@@ -178,16 +178,16 @@ export class SimulatedCluster {
     }
     const ofRole = (role: string) => servers.filter((server) => server.role === role).map(common);
     const namesrvs = ofRole('namesrv').map((namesrv) =>
-      Object.assign(namesrv, { groups: responds(namesrv) ? listed : null }),
+      Object.assign(namesrv, { groups: isResponding(namesrv) ? listed : null }),
     );
-    const leader = ofRole('controller').find(responds)?.address ?? null;
+    const leader = ofRole('controller').find(isResponding)?.address ?? null;
     const controllers = ofRole('controller').map((controller) => {
       const metadata = {
         ...controllerAt(0).metadata!,
         controllerLeaderAddress: leader,
         isLeader: controller.address === leader,
       };
-      return Object.assign(controller, { metadata: responds(controller) ? metadata : null });
+      return Object.assign(controller, { metadata: isResponding(controller) ? metadata : null });
     });
     // A runbook with no steps for NameServers does not list them, so add one.
     const listing = namesrvs.length > 0 ? namesrvs : [namesrvWith([], { groups: listed })];

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
-import { withoutLaunching } from '../../../lab/targets/target.ts';
+import { nonLaunchingTarget } from '../../../lab/targets/target.ts';
 import { parseOneTarget } from '../../../lab/targets/targets.ts';
 import { readPlan } from '../../../lab/upgrade/plan-file.ts';
 import { planForServers } from '../testing/planned.fixture.ts';
 import type { DeployedServer } from '../site/server.ts';
-import { type StepsFile, stepsOf } from '../runbook/steps-file.ts';
+import { type StepsFile, buildStepsFile } from '../runbook/steps-file.ts';
 import { UpgradeTracker } from './tracker.ts';
 import { initialProgress, type UpgradeProgress } from './progress.ts';
 import { SimulatedCluster } from './simulated-cluster.fixture.ts';
@@ -15,10 +15,10 @@ export async function runbookFor(
   planName: string,
   release: string,
 ): Promise<StepsFile> {
-  const from = withoutLaunching(parseOneTarget(release));
-  const to = withoutLaunching(parseOneTarget('5.3.3'));
+  const from = nonLaunchingTarget(parseOneTarget(release));
+  const to = nonLaunchingTarget(parseOneTarget('5.3.3'));
   const { script } = await planForServers(servers, planName, to, from);
-  return stepsOf({ plan: readPlan(planName), from, to }, script, null);
+  return buildStepsFile({ plan: readPlan(planName), from, to }, script, null);
 }
 
 export function simulateUpgrade(

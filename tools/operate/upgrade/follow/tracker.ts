@@ -1,38 +1,44 @@
-import { groupOf, lagOf } from '../../../model/cluster/groups.ts';
-import { allServers, brokerNamed, responds, type Snapshot } from '../../../model/cluster/snapshot.ts';
+import { groupOf, replicationLagBytes } from '../../../model/cluster/groups.ts';
+import { allServers, brokerNamed, isResponding, type Snapshot } from '../../../model/cluster/snapshot.ts';
 import { isStopped } from '../../../model/cluster/unreachable.ts';
 import type { StepsFile } from '../runbook/steps-file.ts';
-import { type Action, laterEditsOf, needsAnswer, type Wait } from './decide/action.ts';
-import { promptFor } from './text/action-text.ts';
+import { type OperatorAction, laterEditsOf, needsOperatorConfirmation, type WaitAction } from './decide/action.ts';
+import { confirmationPrompt } from './text/action-text.ts';
 import { currentSection } from './decide/current-section.ts';
-import type { Completion, Decision, Situation } from './decide/decision.ts';
-import { changesServerState, starts, stops } from './observe/expected-state.ts';
-import { uncomparedBrokerMessages, withBaseline } from './observe/live-guarantees.ts';
-import { RestartedLogs } from './observe/lost-store.ts';
-import { Narrator } from './text/narrator.ts';
+import type { StepCompletion, NextStepDecision, DecisionContext } from './decide/decision.ts';
+import { changesServerState, isSuccessfulStartStep, isStopStep } from './observe/expected-state.ts';
+import { uncomparedBrokerMessages, updateBaseline } from './observe/live-guarantees.ts';
+import { RestartedLogTracker } from './observe/lost-store.ts';
+import { GuidanceMessageBuilder } from './text/narrator.ts';
 import { nextAction } from './decide/next-action.ts';
 import type { OperatorMessage } from './text/operator-message.ts';
-import { Outline } from './outline.ts';
-import { Position } from './observe/position.ts';
-import type { Baseline, UpgradeProgress } from './progress.ts';
-import { Reachability } from './observe/reachability.ts';
+import { RunbookOutline } from './outline.ts';
+import { UpgradePosition } from './observe/position.ts';
+import type { PreUpgradeBaseline, UpgradeProgress } from './progress.ts';
+import { ReachabilityTracker } from './observe/reachability.ts';
 import { reconcile } from './observe/reconcile.ts';
 import { adviceDelayMs } from './text/remedies.ts';
-import { isPassed } from './decide/requirements.ts';
+import { hasOperatorMovedPast } from './decide/requirements.ts';
 import { leftoverWarnings, withoutStaleRecords } from './observe/stale-records.ts';
 import { restartProblems } from './observe/restart-problems.ts';
 import { checkRequirement, isManualStep } from './decide/step-conditions.ts';
 import { StepTimes } from './observe/step-times.ts';
 
-/** The runbook asks for a minute without writes. Producers refresh their routes every 30 s. */
+/**
+ * How long a commit log must stay unchanged before writes count as stopped. The runbook asks for a minute, and
+ * producers refresh their routes every 30 s.
+ */
 export const defaultQuietMs = 60_000;
-/** The number of polls after a step during which a commit log may still start to grow. */
+/**
+ * The number of polls after a step that `follow` waits for a commit log to start growing, before it concludes that the
+ * producers are idle.
+ */
 export const settlingPolls = 2;
 
-/** The result of one poll. `messages` say the same in words, without repeating what was printed before. */
-export interface Guidance {
+/** The result of one poll. `messages` describes the result in words, without repeating what was printed before. */
+export interface PollGuidance {
   /** What the operator should do, in order. With a terminal, there is exactly one action. */
-  readonly actions: readonly Action[];
+  readonly actions: readonly OperatorAction[];
   /** Unreachable servers that count as stopped. The operator has to verify that before acting. */
   readonly assumedStopped: readonly string[];
   readonly messages: readonly OperatorMessage[];
@@ -45,36 +51,39 @@ interface Checked {
 }
 
 /**
- * Guides an upgrade. For each snapshot it corrects the position (`observe`), and derives the next action from it
- * (`decide`). It does no I/O.
+ * Guides the operator through an upgrade. For each snapshot, it corrects the recorded position (the code in `observe`)
+ * and derives the next action from it (the code in `decide`). This class does no I/O.
  */
 export class UpgradeTracker {
   /** If true, the operator can answer, so manual steps are offered one at a time. */
   isInteractive = false;
-  readonly #position: Position;
+  readonly #position: UpgradePosition;
   readonly #quietMs: number;
-  readonly #reachability: Reachability;
-  readonly #narrator: Narrator;
+  readonly #reachability: ReachabilityTracker;
+  readonly #narrator: GuidanceMessageBuilder;
   readonly #history: Pick<UpgradeProgress, 'formerSteps' | 'undone'>;
   readonly #times: StepTimes;
-  readonly #restartedLogs = new RestartedLogs();
+  readonly #restartedLogs = new RestartedLogTracker();
   readonly #watched = new Set<string>();
-  #baseline: Baseline;
+  #baseline: PreUpgradeBaseline;
   #events: UpgradeProgress['events'];
   #previous: Snapshot | null = null;
   /** The controllers' records in the latest poll, including those of groups that have left controller mode. */
   #allRecords: Snapshot['records'] = null;
-  #actions: readonly Action[] = [];
+  #actions: readonly OperatorAction[] = [];
   #isAnswered = false;
-  /** By step and phase. An entry lasts while every poll checks its conditions. */
+  /**
+   * The condition checks in progress, keyed by step and phase. An entry is kept only as long as every poll checks its
+   * conditions.
+   */
   #checked = new Map<string, Checked>();
   #checkedBefore = new Map<string, Checked>();
   #waitingSinceMs = 0;
 
   constructor(runbook: StepsFile, progress: UpgradeProgress, quietMs = defaultQuietMs) {
-    this.#position = new Position(new Outline(runbook), progress);
-    this.#reachability = new Reachability(runbook);
-    this.#narrator = new Narrator(this.#position);
+    this.#position = new UpgradePosition(new RunbookOutline(runbook), progress);
+    this.#reachability = new ReachabilityTracker(runbook);
+    this.#narrator = new GuidanceMessageBuilder(this.#position);
     this.#history = { formerSteps: progress.formerSteps, undone: progress.undone };
     this.#times = new StepTimes(progress.times);
     this.#baseline = progress.baseline ?? [];
@@ -82,7 +91,7 @@ export class UpgradeTracker {
     this.#quietMs = quietMs;
   }
 
-  /** The number of the last step up to which all are complete. */
+  /** The number of consecutive complete steps at the start of the runbook. */
   get done(): number {
     return this.#position.done;
   }
@@ -112,12 +121,14 @@ export class UpgradeTracker {
   /** The prompt that is waiting for an answer; null if there is none. */
   get prompt(): string | null {
     const [action] = this.#actions;
-    return action === undefined || this.#isAnswered || !needsAnswer(action) ? null : promptFor(action);
+    return action === undefined || this.#isAnswered || !needsOperatorConfirmation(action)
+      ? null
+      : confirmationPrompt(action);
   }
 
   /**
-   * Records the operator's answer to the last action. Returns false if no such answer was expected.
-   * @param isDone false denies that a step was run
+   * Records the operator's answer to the current prompt. Returns false if no such answer was expected.
+   * @param isDone false if the operator answers that the step was not run
    */
   answer(isDone = true): boolean {
     const [action] = this.#actions;
@@ -126,19 +137,19 @@ export class UpgradeTracker {
     return (this.#isAnswered = true);
   }
 
-  update(polled: Snapshot): Guidance {
+  update(polled: Snapshot): PollGuidance {
     const position = this.#position;
     const { now: reached, notices, assumedStopped } = this.#reachability.apply(polled, this.#dueToBeDown());
     const now = withoutStaleRecords(reached);
     this.#allRecords = reached.records;
     const changes = reconcile(position, now, this.#watched);
-    for (const server of allServers(now)) if (responds(server)) this.#watched.add(server.name);
+    for (const server of allServers(now)) if (isResponding(server)) this.#watched.add(server.name);
     const stopped = position.outline.tracks.flatMap(({ name, steps }) =>
-      steps.some((step) => stops(step) && position.hasRun(step, name)) ? name : [],
+      steps.some((step) => isStopStep(step) && position.hasRun(step, name)) ? name : [],
     );
     const isUntouched = !position.outline.sections.some((section) => position.hasBegun(section));
     const isRenewed = this.#previous === null && isUntouched;
-    this.#baseline = withBaseline(position.outline.runbook, this.#baseline, new Set(stopped), now, isRenewed);
+    this.#baseline = updateBaseline(position.outline.runbook, this.#baseline, new Set(stopped), now, isRenewed);
     this.#restartedLogs.update(now);
     this.#checkedBefore = this.#checked;
     this.#checked = new Map();
@@ -151,7 +162,7 @@ export class UpgradeTracker {
     if (!isUntouched) position.isPrepared = true;
     const before = this.#actions;
     const settled = [] as OperatorMessage[];
-    const unasked = [] as Action[];
+    const unasked = [] as OperatorAction[];
     const first = this.#decide(position, now, (passed) => {
       if (passed.kind === 'complete') settled.push(...this.#completed(passed, now));
       else unasked.push(passed);
@@ -172,14 +183,14 @@ export class UpgradeTracker {
   }
 
   /**
-   * Returns the next action, after passing the steps that need none.
+   * Returns the next action, after marking as complete the steps that need no action.
    * @param onPassed is called for each completed step, and for each manual step that counts as done without an answer
    */
   #decide(
-    position: Position,
+    position: UpgradePosition,
     now: Snapshot,
-    onPassed?: (passed: Completion | (Action & { kind: 'ask' })) => void,
-  ): Action {
+    onPassed?: (passed: StepCompletion | (OperatorAction & { kind: 'ask' })) => void,
+  ): OperatorAction {
     const { preparation = [] } = position.outline.runbook;
     if (!position.isPrepared && preparation.length > 0) return { kind: 'prepare' };
     const situation = this.#situation(position, now);
@@ -192,20 +203,24 @@ export class UpgradeTracker {
         continue;
       }
       if (decision.kind !== 'ask' || this.isInteractive) return this.#timed(decision, now);
-      // Without a terminal, a restart is repeated, and any other step counts as done once a later one shows.
+      // Without a terminal, the question cannot be answered. A restart is then assumed not to have been run, so it is
+      // repeated; any other step counts as done once a later step is seen to be in effect.
       const isManual = isManualStep(decision.step);
-      if (isManual && !isPassed(position, decision.step)) return decision;
-      applyAnswer(position, decision, !stops(decision.step));
+      if (isManual && !hasOperatorMovedPast(position, decision.step)) return decision;
+      applyAnswer(position, decision, !isStopStep(decision.step));
       if (isManual) onPassed?.(decision);
     }
   }
 
-  /** Without a terminal, manual steps are offered together with the first action whose effect shows. */
-  #withFollowing(first: Action, now: Snapshot): Action[] {
-    if (!needsAnswer(first)) return [first];
+  /**
+   * Returns the actions to print when there is no terminal: the manual steps are offered together, up to the first
+   * action whose effect is visible in a snapshot.
+   */
+  #withFollowing(first: OperatorAction, now: Snapshot): OperatorAction[] {
+    if (!needsOperatorConfirmation(first)) return [first];
     const actions = [first];
     const assumed = this.#position.copy();
-    while (needsAnswer(actions.at(-1)!)) {
+    while (needsOperatorConfirmation(actions.at(-1)!)) {
       const last = actions.at(-1)!;
       applyAnswer(assumed, last, true);
       const next = this.#decide(assumed, now);
@@ -215,24 +230,25 @@ export class UpgradeTracker {
     return actions;
   }
 
-  #noteShown(action: Action): void {
+  #noteShown(action: OperatorAction): void {
     const position = this.#position;
     if (action.kind === 'run' || action.kind === 'ask') position.markShown(action.step, action.kind === 'run');
     for (const step of laterEditsOf(action)) position.markShown(step, true);
-    // A replica that is copied again on this advice has not lost its store.
+    // Forget the log end of a replica that the operator was advised to resynchronize, so that its new, shorter log is
+    // not reported as a lost store.
     if ('resync' in action && action.resync.length > 0)
       this.#baseline = this.#baseline.map((entry) =>
         action.resync.includes(entry.name) ? Object.assign({}, entry, { logEnd: null }) : entry,
       );
     if (action.kind !== 'start' && action.kind !== 'run') return;
-    // A start that undoes a stop must not be taken for the planned start.
+    // Record whether the coming start undoes a stop, so that it is not mistaken for the planned start.
     for (const name of action.servers)
       for (const { stop, start } of position.outline.track(name).restarts)
         if (action.kind === 'start' && stop === action.step) position.markMissed(start, name);
         else if (action.kind === 'run' && start === action.step) position.forget(start, name);
   }
 
-  #completed(passed: Completion, now: Snapshot): OperatorMessage[] {
+  #completed(passed: StepCompletion, now: Snapshot): OperatorMessage[] {
     const position = this.#position;
     return [
       ...uncomparedBrokerMessages(position.outline.runbook, passed.step, this.#baseline, now),
@@ -240,7 +256,7 @@ export class UpgradeTracker {
     ];
   }
 
-  #situation(position: Position, now: Snapshot): Situation {
+  #situation(position: UpgradePosition, now: Snapshot): DecisionContext {
     const previous = this.#previous ?? now;
     const quietMs = this.#quietMs;
     return {
@@ -265,13 +281,13 @@ export class UpgradeTracker {
         });
       },
       problemsAfter: (step) =>
-        starts(step) && !position.isUncertain(step)
+        isSuccessfulStartStep(step) && !position.isUncertain(step)
           ? restartProblems(position, { step, now, baseline: this.#baseline, restartedLogs: this.#restartedLogs })
           : [],
     };
   }
 
-  #timed(decision: Exclude<Decision, Completion>, now: Snapshot): Action {
+  #timed(decision: Exclude<NextStepDecision, StepCompletion>, now: Snapshot): OperatorAction {
     if (decision.kind !== 'wait') return decision;
     const last = this.#actions.at(-1);
     if (last?.kind !== 'wait' || last.step !== decision.step || last.phase !== decision.phase)
@@ -280,7 +296,10 @@ export class UpgradeTracker {
     return { ...decision, waitedMs, resync: waitedMs < adviceDelayMs ? [] : stalledReplicas(decision, now) };
   }
 
-  /** The servers that earlier steps have left stopped, and those that the operator stops next. */
+  /**
+   * Returns the servers that are expected to be down: those that earlier steps have left stopped, and those that the
+   * operator stops next.
+   */
   #dueToBeDown(): Set<string> {
     const position = this.#position;
     const { tracks, runbook } = position.outline;
@@ -289,13 +308,13 @@ export class UpgradeTracker {
     );
     return new Set([
       ...tracks.flatMap((track) => (position.runs(track) ? [] : track.name)),
-      ...(next !== undefined && stops(next) ? next.servers : []),
+      ...(next !== undefined && isStopStep(next) ? next.servers : []),
       ...this.#actions.flatMap((action) => (action.kind === 'stop' ? action.servers : [])),
     ]);
   }
 }
 
-function applyAnswer(position: Position, action: Action, isDone: boolean): void {
+function applyAnswer(position: UpgradePosition, action: OperatorAction, isDone: boolean): void {
   if (action.kind === 'prepare') position.isPrepared = true;
   if (!('servers' in action)) return;
   const { kind, step, servers } = action;
@@ -303,14 +322,18 @@ function applyAnswer(position: Position, action: Action, isDone: boolean): void 
     if (kind === 'undo') position.undo(step, name);
     else if (isDone) for (const doneStep of [step, ...laterEditsOf(action)]) position.markRun(doneStep, name);
     else position.markMissed(step, name);
-    // A question about a stop concerns a server that is running, so it was started again too.
+    // If the operator confirms a stop, mark the following start as run too. The question is asked only about a running
+    // server, so it must have been started again.
     const restart = position.outline.track(name).restarts.find(({ stop }) => stop === step);
     if (isDone && restart !== undefined) position.markRun(restart.start, name);
   }
 }
 
-/** Gives stopped brokers the log ends that an earlier run has seen, and removes those that a step has changed since. */
-function withKnownLogEnds(position: Position, now: Snapshot): Snapshot {
+/**
+ * Returns the snapshot with each stopped broker's log end taken from the recorded position, which may come from an
+ * earlier run of `follow`. The log end is null if a step has replaced the log since.
+ */
+function withKnownLogEnds(position: UpgradePosition, now: Snapshot): Snapshot {
   const brokers = now.brokers.map((broker) => {
     const track = position.outline.tracks.find(({ name }) => name === broker.name);
     if (track === undefined || !isStopped(broker)) return broker;
@@ -320,14 +343,17 @@ function withKnownLogEnds(position: Position, now: Snapshot): Snapshot {
   return { ...now, brokers };
 }
 
-/** The replicas that a step waits for in the SyncStateSet, and whose logs have stayed behind without growing. */
-function stalledReplicas({ unmet }: Pick<Wait, 'unmet'>, now: Snapshot): string[] {
+/**
+ * Returns the replicas that a step is waiting for to join the SyncStateSet, but whose commit logs lag behind and have
+ * stopped growing.
+ */
+function stalledReplicas({ unmet }: Pick<WaitAction, 'unmet'>, now: Snapshot): string[] {
   const awaited = unmet.filter(({ condition, answer }) => condition === 'in the SyncStateSet' && answer.value === 'no');
   return awaited
     .flatMap(({ step }) => step.servers)
     .filter((name) => {
       const broker = brokerNamed(now, name);
-      const lag = broker && lagOf(now, groupOf(now, broker.brokerName), broker);
+      const lag = broker && replicationLagBytes(now, groupOf(now, broker.brokerName), broker);
       return Number(lag) > 0 && now.atMs - broker!.logEnd!.sinceMs >= adviceDelayMs / 2;
     });
 }

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Snapshot } from '../../../model/cluster/snapshot.ts';
 import { namesrvWith } from '../../../model/cluster/snapshot.fixture.ts';
-import type { Unreachable } from '../../../model/cluster/unreachable.ts';
+import type { UnreachableReason } from '../../../model/cluster/unreachable.ts';
 import { sampleServers } from '../testing/samples.fixture.ts';
 import { initialProgress } from './progress.ts';
 import {
@@ -14,8 +14,8 @@ import {
 } from './simulated-upgrade.fixture.ts';
 import { storedRunbook } from './stored.fixture.ts';
 
-const noRoute: Unreachable = { kind: 'no-route', detail: 'connect EHOSTUNREACH' };
-const failures: readonly Unreachable[] = [noRoute, { kind: 'closed' }, { kind: 'wrong-protocol' }];
+const noRoute: UnreachableReason = { kind: 'no-route', detail: 'connect EHOSTUNREACH' };
+const failures: readonly UnreachableReason[] = [noRoute, { kind: 'closed' }, { kind: 'wrong-protocol' }];
 const kubernetes = storedRunbook('kubernetes');
 const times = (count: number, poll: () => string[]) => Array.from({ length: count }, poll).flat().join('\n');
 

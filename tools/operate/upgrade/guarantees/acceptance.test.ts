@@ -3,9 +3,9 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
-import { conclusionOf } from '../rehearsal/result/conclusion.ts';
+import { decideWhetherToGoAhead } from '../rehearsal/result/conclusion.ts';
 import { dryRunOf } from '../testing/dry-run.fixture.ts';
-import { settle, settlementNotes } from './acceptance.ts';
+import { applyAcceptances, acceptanceNotes } from './acceptance.ts';
 
 const autoscaled = path.join(import.meta.dirname, '../../doctor/testing/cases/replicas-from-an-autoscaler/mq.yaml');
 
@@ -33,9 +33,9 @@ test('--accept settles one question about a platform, and leaves the others open
 
 test('--accept shows in the conclusion, and says which entries are not for a rehearsal', () => {
   const entries = ['upgrade/trial-loss', 'upgrade/copies', 'D47/heap'].map((finding) => ({ finding, reason: 'logs' }));
-  const settlement = settle([{ name: 'copies', text: 'One copy.' }], entries);
+  const settlement = applyAcceptances([{ name: 'copies', text: 'One copy.' }], entries);
   const facts = { dangers: [], risks: [], fixFirst: [], decisions: [], ownServer: null, settlement };
-  assert.match(conclusionOf(facts, 'passed').text, /^Go ahead.* you accepted/);
-  assert.match(conclusionOf(facts, 'lossy').text, /^Go ahead.* lost acknowledged messages/);
-  assert.match(settlementNotes(settlement).join('\n'), /upgrade\/trial-loss \(logs\)[^]*only the doctor .*D47\/heap/);
+  assert.match(decideWhetherToGoAhead(facts, 'passed').text, /^Go ahead.* you accepted/);
+  assert.match(decideWhetherToGoAhead(facts, 'lossy').text, /^Go ahead.* lost acknowledged messages/);
+  assert.match(acceptanceNotes(settlement).join('\n'), /upgrade\/trial-loss \(logs\)[^]*only the doctor .*D47\/heap/);
 });

@@ -1,53 +1,65 @@
 import { t, translatedCount } from '../../../base/text/language.ts';
-import { type Acceptance, upgradePrefix } from '../../doctor/accepted.ts';
+import { type AcceptanceEntry, upgradeFindingPrefix } from '../../doctor/accepted.ts';
 
-/** A decision or a risk that an entry of `--accept` can settle. */
-export interface OpenPoint {
-  /** Users' files have it after `upgrade/`, so it must not change. */
+/** A risk or an open decision of an upgrade, which the user can accept with an entry in the `--accept` file. */
+export interface AcceptableRisk {
+  /** The name that follows `upgrade/` in an `--accept` entry. Users' files contain it, so it must not change. */
   readonly name: string;
   readonly text: string;
-  /** The name of an entry that settles this point together with others. It is the one that is offered. */
+  /**
+   * The name of a collective entry that accepts this risk together with others. Switchlab suggests that entry instead
+   * of the risk's own.
+   */
   readonly partOf?: string;
-  /** The point is offered under its own name, although `partOf` settles it too. */
+  /** If true, Switchlab suggests an entry with the risk's own name, although the `partOf` entry accepts it too. */
   readonly isGrave?: boolean;
-  /** The known issue that is the same risk. Its entry settles this point too, and is the one that is offered. */
+  /**
+   * The id of the known issue that is the same risk. That issue's entry accepts this risk too, and is the entry that
+   * Switchlab suggests.
+   */
   readonly sameAs?: string | undefined;
 }
 
-export interface Settlement {
-  /** The names of the points that no entry settles. */
+export interface AcceptanceResult {
+  /** The names of the risks that no `--accept` entry covers. */
   readonly open: readonly string[];
-  /** The fewest entries that would settle them. */
+  /** The names of the fewest `--accept` entries that would cover all open risks. */
   readonly missing: readonly string[];
-  readonly accepted: readonly (OpenPoint & Pick<Acceptance, 'reason'>)[];
-  /** The entries for upgrades that match no point. */
-  readonly unused: readonly Acceptance[];
-  /** The entries for the doctor, which have no effect here. */
-  readonly ofDoctor: readonly Acceptance[];
+  readonly accepted: readonly (AcceptableRisk & Pick<AcceptanceEntry, 'reason'>)[];
+  /** The `upgrade/` entries of the `--accept` file that match no risk. */
+  readonly unused: readonly AcceptanceEntry[];
+  /** The entries of the `--accept` file that are meant for the doctor, and have no effect on an upgrade. */
+  readonly ofDoctor: readonly AcceptanceEntry[];
   readonly acceptsTrialLoss: boolean;
 }
 
-/** A loss in a trial failover that the old settings allowed too. Any other must be accepted as a known issue. */
-export const trialLoss = 'trial-loss';
+/**
+ * The name under which a user accepts a message loss in a trial failover, if the old settings allowed that loss too.
+ * Any other loss must be accepted as a known issue.
+ */
+export const trialLossRiskName = 'trial-loss';
 
-/** @param existing what the cluster has already, and what therefore needs an entry only if a trial shows it */
-export function settle(
-  points: readonly OpenPoint[],
-  acceptances: readonly Acceptance[],
-  existing: readonly OpenPoint[] = [],
-): Settlement {
+/**
+ * Matches the entries of the `--accept` file with the risks and decisions of an upgrade.
+ * @param existing the risks that the cluster already has, which need an entry only if a trial failover triggers them
+ */
+export function applyAcceptances(
+  points: readonly AcceptableRisk[],
+  acceptances: readonly AcceptanceEntry[],
+  existing: readonly AcceptableRisk[] = [],
+): AcceptanceResult {
   const named = (name?: string) =>
-    acceptances.find(({ finding }) => name !== undefined && finding === upgradePrefix + name);
-  const entryOf = ({ name, partOf, sameAs }: OpenPoint) => named(name) ?? named(partOf) ?? named(sameAs);
+    acceptances.find(({ finding }) => name !== undefined && finding === upgradeFindingPrefix + name);
+  const entryOf = ({ name, partOf, sameAs }: AcceptableRisk) => named(name) ?? named(partOf) ?? named(sameAs);
   const known = new Set(
     [
       ...[...points, ...existing].flatMap(({ name, partOf = name, sameAs = name }) => [name, partOf, sameAs]),
-      trialLoss,
-    ].map((name) => upgradePrefix + name),
+      trialLossRiskName,
+    ].map((name) => upgradeFindingPrefix + name),
   );
   const open = points.filter((point) => entryOf(point) === undefined);
-  const ofTrial: OpenPoint = {
-    name: trialLoss,
+  const ofTrial: AcceptableRisk = {
+    name: trialLossRiskName,
     text: t`A failover can lose acknowledged messages, as the old settings allowed.`,
   };
   return {
@@ -64,25 +76,25 @@ export function settle(
             reason: entry.reason,
           };
     }),
-    unused: acceptances.filter(({ finding }) => finding.startsWith(upgradePrefix) && !known.has(finding)),
-    ofDoctor: acceptances.filter(({ finding }) => !finding.startsWith(upgradePrefix)),
-    acceptsTrialLoss: named(trialLoss) !== undefined,
+    unused: acceptances.filter(({ finding }) => finding.startsWith(upgradeFindingPrefix) && !known.has(finding)),
+    ofDoctor: acceptances.filter(({ finding }) => !finding.startsWith(upgradeFindingPrefix)),
+    acceptsTrialLoss: named(trialLossRiskName) !== undefined,
   };
 }
 
-export function acceptedTexts({ accepted }: Settlement): string[] {
-  // The runbook lists the risks of a release anyway, so an entry for all of them needs one line.
+export function acceptedTexts({ accepted }: AcceptanceResult): string[] {
+  // Print one line for all risks that a collective entry accepts, because the runbook lists them individually anyway.
   return [...Map.groupBy(accepted, ({ name, text, partOf }) => partOf ?? name + text).values()].map((same) => {
     const [{ name, text, reason, partOf }] = same as [(typeof accepted)[number]];
     const what =
       partOf === undefined
         ? text
         : t`${translatedCount(same.length, 'known issue')} that this upgrade adds, which the runbook lists under "Verification".`;
-    return t`Accepted, ${upgradePrefix + (partOf ?? name)} (${reason}): ${what}`;
+    return t`Accepted, ${upgradeFindingPrefix + (partOf ?? name)} (${reason}): ${what}`;
   });
 }
 
-export function settlementNotes(settlement: Settlement): string[] {
+export function acceptanceNotes(settlement: AcceptanceResult): string[] {
   const { unused, ofDoctor } = settlement;
   const ignored = [...new Set(ofDoctor.map(({ finding }) => finding))].join(', ');
   return [
@@ -95,14 +107,15 @@ export function settlementNotes(settlement: Settlement): string[] {
 }
 
 /**
- * The entries that would settle what is open. Their reasons are empty, so they are refused until someone writes them.
- * @param shown the names of what the trials have shown
+ * Returns the `--accept` entries that would cover the open risks, for the user to copy. Their reasons are empty, so the
+ * entries are refused until the user writes one.
+ * @param shown the names of the risks that the trial failovers have triggered
  */
-export function settlementOffer({ missing, accepted }: Settlement, shown: readonly string[] = []): string[] {
+export function suggestAcceptEntries({ missing, accepted }: AcceptanceResult, shown: readonly string[] = []): string[] {
   const names = [...new Set([...missing, ...shown.filter((name) => accepted.every((point) => point.name !== name))])];
   if (names.length === 0) return [];
   return [
     t`To accept a decision or a risk, copy its entry into a YAML file, write the reason, and pass the file with --accept:`,
-    ...names.map((name) => `- { finding: ${upgradePrefix}${name}, reason: "" }`),
+    ...names.map((name) => `- { finding: ${upgradeFindingPrefix}${name}, reason: "" }`),
   ];
 }

@@ -1,26 +1,27 @@
 import { t, translated } from '../../../base/text/language.ts';
 import type { Target } from '../../../lab/targets/target.ts';
-import { minimumInSync } from '../../../lab/upgrade/script/synchronous-replication.ts';
+import { requiredMinInSyncReplicas } from '../../../lab/upgrade/script/synchronous-replication.ts';
 import type { KnownIssue } from '../../../model/known-issues/known-issue.ts';
 import { threeReplicaCaveat, twoReplicaCaveat } from '../../doctor/analysis/pair-cost.ts';
-import type { Upgrade } from '../plan/fit.ts';
+import type { UpgradeInput } from '../plan/fit.ts';
 import type { PlannedFiles } from '../plan/new-files.ts';
-import type { OpenPoint } from './acceptance.ts';
+import type { AcceptableRisk } from './acceptance.ts';
 import { guaranteeDescriptions } from './guarantees.ts';
-import type { PlannedChange } from './planned-changes.ts';
+import type { PlannedGuaranteeChange } from './planned-changes.ts';
 
-type Files = Pick<PlannedFiles, 'members' | 'serverOf'> & Pick<Upgrade, 'to'>;
+type Files = Pick<PlannedFiles, 'members' | 'serverOf'> & Pick<UpgradeInput, 'to'>;
 
 /**
  * Returns one message per distinct change of a guarantee, listing all affected groups. The loss of synchronous
  * replication is a danger; other changes are decisions for the operator.
  */
 export function guaranteeChangeMessages(
-  changes: readonly PlannedChange[],
+  changes: readonly PlannedGuaranteeChange[],
   files: Files,
-): { dangers: string[]; decisions: OpenPoint[] } {
+): { dangers: string[]; decisions: AcceptableRisk[] } {
   const sizes = Map.groupBy(files.members, ({ group }) => group);
-  const isDanger = ({ guarantee, after }: PlannedChange) => guarantee === 'replication' && after === 'asynchronous';
+  const isDanger = ({ guarantee, after }: PlannedGuaranteeChange) =>
+    guarantee === 'replication' && after === 'asynchronous';
   const byText = Map.groupBy(
     changes.filter((change) => !isDanger(change)),
     (change) => {
@@ -47,13 +48,16 @@ export function guaranteeChangeMessages(
   };
 }
 
-/** The known issue through which a master that waits for all in-sync slaves acknowledges with fewer copies. */
-function issueOf({ guarantee, file }: PlannedChange, to: Target): KnownIssue | undefined {
+/**
+ * Returns the known issue, if it applies to this change, in which a master that waits for all in-sync slaves
+ * acknowledges a message with too few copies.
+ */
+function issueOf({ guarantee, file }: PlannedGuaranteeChange, to: Target): KnownIssue | undefined {
   const waitsForAll = file.flag('enableControllerMode') && file.flag('allAckInSyncStateSet');
-  return guarantee === 'copies' && waitsForAll ? minimumInSync(to)?.issue : undefined;
+  return guarantee === 'copies' && waitsForAll ? requiredMinInSyncReplicas(to)?.issue : undefined;
 }
 
-function adviceOn(change: PlannedChange, replicas: number, to: Target): string {
+function adviceOn(change: PlannedGuaranteeChange, replicas: number, to: Target): string {
   const { guarantee, before, after, file } = change;
   if (guarantee === 'slaveReads' && after === 'refused')
     return t`Consumers receive no messages while a group has no master. Rehearse again with --configure slaveReadEnable=true, or accept that.`;
@@ -76,9 +80,13 @@ function adviceOn(change: PlannedChange, replicas: number, to: Target): string {
   return `${choice} ${translated(threeReplicaCaveat)}`;
 }
 
-/** @param changes the changes of a single group */
-function missingSetting(changes: readonly PlannedChange[], { serverOf }: Files): string {
-  const [{ member: first, file }] = changes as [PlannedChange];
+/**
+ * Describes the setting that a group needs to keep synchronous replication, and the lines of the user's files that
+ * contradict it.
+ * @param changes the changes of a single group
+ */
+function missingSetting(changes: readonly PlannedGuaranteeChange[], { serverOf }: Files): string {
+  const [{ member: first, file }] = changes as [PlannedGuaranteeChange];
   const [key, value] = file.flag('enableControllerMode') ? ['allAckInSyncStateSet', 'true'] : ['inSyncReplicas', '2'];
   const places = changes.flatMap(({ member }) => {
     const ownFile = serverOf(member)!.file;

@@ -1,9 +1,10 @@
-// The servers of a rehearsal connect to each other directly, and a lost message would spoil the check of the rollback.
-// A master is therefore disconnected in a separate lab cluster, with the releases and settings of the upgraded one.
+// Tests what a disconnected master loses. The trial runs in a separate lab cluster with the releases and settings of
+// the upgraded cluster, because the servers of a rehearsal connect to each other directly, and a lost message would
+// spoil the check of the rollback.
 
 import { mkdirSync } from 'node:fs';
 import { errorText } from '../../../../reference-impl/base/errors.ts';
-import { type Settings, isOn } from '../../../base/input/settings-file.ts';
+import { type Settings, isSettingTrue } from '../../../base/input/settings-file.ts';
 import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
 import { isLabBug } from '../../../base/errors.ts';
 import { until } from '../../../base/waiting/until.ts';
@@ -20,32 +21,34 @@ import type { Targets } from '../../../lab/targets/targets.ts';
 import { Trial } from '../../../lab/trial/trial.ts';
 import { upgradeTargets } from '../../../lab/upgrade/scenarios/cluster-site.ts';
 import { type Site, type SiteMember, isRunning, roleModeOf } from '../../../lab/upgrade/site.ts';
-import { scenarioCopy } from '../../../lab/user-cluster/scenario-copy.ts';
-import { withOwnTimeouts } from '../../../lab/user-cluster/own-timeouts.ts';
+import { copySettingsForScenario } from '../../../lab/user-cluster/scenario-copy.ts';
+import { profileForClusterTimeouts } from '../../../lab/user-cluster/own-timeouts.ts';
 import { confFileOf } from '../site/conf-file-of.ts';
-import { GroupCheck, watchedGroup } from '../../../lab/assertions/group/group-check.ts';
+import { GroupTimelineCheck, watchedGroup } from '../../../lab/assertions/group/group-check.ts';
 import { compareReplicas } from '../../../lab/assertions/replication/replica-comparison.ts';
 import { realHost } from '../../../lab/host/real/real-host.ts';
-import { bySettings } from '../../../lab/assertions/messages/message-evidence.ts';
-import { readProcesses } from '../../../lab/audit/process-files.ts';
-import { creditFailures } from '../../../lab/judge/credit/credit.ts';
+import { lossAllowedBySettings } from '../../../lab/assertions/messages/message-evidence.ts';
+import { readProcessEvidence } from '../../../lab/audit/process-files.ts';
+import { attributeFailuresToIssues } from '../../../lab/judge/credit/credit.ts';
 import { violationFailure } from '../../../lab/run/violations.ts';
 import { type Target, inheritedRelease } from '../../../lab/targets/target.ts';
 import { knownIssues, releaseMayHaveIssue } from '../../../model/known-issues/known-issue.ts';
 
 /** The result of disconnecting a master. These fields appear in the JSON output. */
-export type Disconnection = {
-  /** Groups with the same settings share one trial. */
+export type DisconnectionTrialResult = {
+  /** The broker groups to which the result applies. Groups with the same settings share one trial. */
   readonly groups: readonly string[];
-  /** Whether their settings before the upgrade allowed no message loss. */
+  /** True if the groups' settings before the upgrade allowed no message loss. */
   readonly wasSynchronous: boolean;
-  /** The checks that failed. A loss that the final settings allow is not among them. */
+  /**
+   * The checks that failed. A message loss that the settings after the upgrade allow does not count as a failed check.
+   */
   readonly violations?: readonly Pick<Violation, 'check' | 'text'>[];
 } & (
   | {
       readonly acknowledged: number;
       readonly lost: number;
-      /** How long writes stopped. Null: until the old master was back. */
+      /** How long writes stopped; null if they did not resume until the old master was back. */
       readonly stoppedMs: number | null;
       /** The lost messages, by the kind of producer that sent them. */
       readonly losses?: readonly LossPeriod[];
@@ -57,13 +60,13 @@ export type Disconnection = {
 
 /** The time in which one kind of producer got acknowledgements for messages that were then lost. */
 export interface LossPeriod {
-  /** A producer with a stale route keeps sending to the old master after the election. */
+  /** The kind of producer. A producer with a stale route keeps sending to the old master after the election. */
   readonly producer: 'stale route' | 'current route';
   readonly lost: number;
   readonly ms: number;
 }
 
-export interface DisconnectionCase extends Pick<Disconnection, 'groups' | 'wasSynchronous'> {
+export interface DisconnectionCase extends Pick<DisconnectionTrialResult, 'groups' | 'wasSynchronous'> {
   readonly topology: Topology;
   readonly targets: Targets;
 }
@@ -76,7 +79,8 @@ interface DisconnectionOptions {
 }
 
 /**
- * Describes the running groups whose master the controllers can replace. Call it before the rollback.
+ * Returns the disconnection trials to run: one for each distinct configuration among the running groups whose master
+ * the controllers can replace. It must be called before the rollback.
  * @param before the result of `synchronousGroups` before the upgrade
  */
 export function disconnectionCasesOf(site: Site, before: ReadonlySet<string>): DisconnectionCase[] {
@@ -114,18 +118,18 @@ export function disconnectionCasesOf(site: Site, before: ReadonlySet<string>): D
         },
       ],
     };
-    // The rollback changes the targets of the site's processes.
+    // Copy each role's target now, because the rollback changes the targets of the site's processes.
     const byRole = new Map(Object.entries(servers).map(([role, { prepared }]) => [role, prepared.target]));
     const targets: Targets = { ...upgradeTargets(site.from, site.to), of: (role) => byRole.get(role)! };
     return { groups: same.map(({ group }) => group), wasSynchronous, topology, targets };
   });
 }
 
-const canBeElected = (config: Settings) => roleModeOf(config) === 'elected' && !isOn(config.asyncLearner);
+const canBeElected = (config: Settings) => roleModeOf(config) === 'elected' && !isSettingTrue(config.asyncLearner);
 
 function labSettingsOf({ prepared: { target, config } }: SiteMember, role: SiteMember['role']): Settings {
   const { brokerPermission: _, brokerId: _id, ...portable } = config;
-  return scenarioCopy(confFileOf(role, target, portable), role);
+  return copySettingsForScenario(confFileOf(role, target, portable), role);
 }
 
 /**
@@ -137,9 +141,9 @@ export async function runDisconnectionTrial(
   { topology, targets, ...subject }: DisconnectionCase,
   { profile: name, seed, evidenceFolder, onProgress }: DisconnectionOptions,
   resources: AsyncDisposableStack,
-): Promise<Disconnection> {
+): Promise<DisconnectionTrialResult> {
   const hasOwnTimeouts = name === 'documented';
-  const profile = hasOwnTimeouts ? withOwnTimeouts(readProfile(name), topology) : readProfile(name);
+  const profile = hasOwnTimeouts ? profileForClusterTimeouts(readProfile(name), topology) : readProfile(name);
   await using stack = resources.use(new AsyncDisposableStack());
   try {
     mkdirSync(evidenceFolder, { recursive: true });
@@ -165,7 +169,10 @@ export async function runDisconnectionTrial(
   }
 }
 
-/** @param hasOwnTimeouts the producer keeps its old route for as long as Apache's clients do */
+/**
+ * Disconnects the master while producers keep sending, and waits until another replica is master.
+ * @param hasOwnTimeouts if true, the pinned producer keeps its old route for as long as Apache's clients do
+ */
 async function disconnectMaster(trial: Trial, hasOwnTimeouts: boolean, onProgress: DisconnectionOptions['onProgress']) {
   const meter = trial.with(OutageMeter);
   const producer = trial.with(PinnedProducer);
@@ -185,20 +192,22 @@ async function disconnectMaster(trial: Trial, hasOwnTimeouts: boolean, onProgres
     await meter.measure();
     await (hasOwnTimeouts ? producer.stopAfterRouteRefresh() : producer.stop());
   } finally {
-    // This wait can take minutes, in which a running producer would lose more than a real client does.
-    await trial.with(GroupCheck).outlastFaults();
-    // The rehearsal's verdict takes the timeline's violations from the history. Ending the trial at one would hide a
-    // loss.
-    trial.with(GroupCheck).timeline();
+    // Wait out the fault only after the pinned producer has stopped. The wait can take minutes, in which that producer
+    // would lose more messages than a real client does.
+    await trial.with(GroupTimelineCheck).outlastFaults();
+    // Record the timeline's violations without throwing: the rehearsal's verdict reads them from the history, and
+    // ending the trial at a violation would hide a message loss.
+    trial.with(GroupTimelineCheck).timeline();
   }
 }
 
 async function countLoss(trial: Trial, explain: (violations: readonly Violation[]) => string[]) {
-  await healEverything(trial).finally(() => trial.with(GroupCheck).timeline());
+  await healEverything(trial).finally(() => trial.with(GroupTimelineCheck).timeline());
   const ledger = trial.with(LedgerCheck);
   await trial.traffic.stopProducing();
-  // The master is read first, because the consumer would wait for lost messages until its deadline.
-  const served = await ledger.checkServed(bySettings);
+  // Check what the master serves before checking deliveries, because the consumer would wait for lost messages until
+  // its deadline.
+  const served = await ledger.checkServed(lossAllowedBySettings);
   const { lost, violations, overload } = served.violations.length > 0 ? served : await ledger.checkDelivered();
   if (overload !== undefined) throw overload;
   const issues = explain(violations);
@@ -223,7 +232,10 @@ export function lossPeriodsOf(lost: readonly Pick<SendAttempt, 'producer' | 'sen
   }));
 }
 
-/** Each lost message must fit the mechanism of an issue, as the brokers' logs show it. */
+/**
+ * Returns the ids of the known issues that explain all of the violations, or an empty list. An issue explains a lost
+ * message only if the brokers' logs show that issue's mechanism.
+ */
 function issuesExplaining(violations: readonly Violation[], brokers: Target, evidenceFolder: string): string[] {
   const release = inheritedRelease(brokers);
   if (violations.length === 0 || release == null) return [];
@@ -231,6 +243,6 @@ function issuesExplaining(violations: readonly Violation[], brokers: Target, evi
     (issue) => issue.role === 'broker' && releaseMayHaveIssue(release, issue) && !brokers.patches?.includes(issue.id),
   );
   const failed = [{ texts: [], details: violationFailure(violations) }];
-  const [credit] = creditFailures({ failed }, candidates, readProcesses(evidenceFolder));
+  const [credit] = attributeFailuresToIssues({ failed }, candidates, readProcessEvidence(evidenceFolder));
   return credit!.isComplete ? [...credit!.issues] : [];
 }

@@ -2,15 +2,18 @@ import { ConditionFailure } from '../../../base/errors.ts';
 import { until } from '../../../base/waiting/until.ts';
 import type { Profile } from '../../../lab/settings/profile.ts';
 import { awaitCondition } from '../../../lab/upgrade/conditions/await-condition.ts';
-import { nextMaster, processOf, type Site } from '../../../lab/upgrade/site.ts';
+import { awaitGroupMaster, processOf, type Site } from '../../../lab/upgrade/site.ts';
 import { TimelineCheck } from '../../../lab/assertions/group/timeline-check.ts';
 import type { UpgradeLoad } from '../../../lab/upgrade/load/upgrade-load.ts';
 import { watchedSiteGroup } from '../../../lab/upgrade/load/watched-site.ts';
 
 /** The result of letting the controllers replace a killed master. These fields appear in the JSON output. */
-export interface Election {
+export interface ElectionTrialResult {
   readonly group: string;
-  /** From the kill to the next acknowledgement. Null: the new master acknowledged nothing without the old one. */
+  /**
+   * The time from killing the master to the next acknowledgement; null if the new master acknowledged nothing while the
+   * old master was down.
+   */
   readonly stoppedMs: number | null;
 }
 
@@ -23,11 +26,13 @@ export async function runElectionTrial(
   load: UpgradeLoad,
   groups: readonly string[],
   profile: Profile,
-): Promise<Election[]> {
+): Promise<ElectionTrialResult[]> {
   const { deadlines } = profile;
   await load.off();
   await awaitCondition('aligned', site, groups, profile);
-  const masters = await Promise.all(groups.map((group) => nextMaster(site, group, { deadlineMs: deadlines.online })));
+  const masters = await Promise.all(
+    groups.map((group) => awaitGroupMaster(site, group, { deadlineMs: deadlines.online })),
+  );
   const earlier = load.attempts.length;
   const killedMs = Date.now();
   await Promise.all(masters.map((master) => processOf(master).kill()));
@@ -56,7 +61,8 @@ export async function runElectionTrial(
     (all) => all.every(({ stoppedMs }) => stoppedMs !== null),
     { deadlineMs: deadlines.quiet },
   ).catch((thrown: unknown) => {
-    // Settings that require two copies stop the writes of a pair, which is a result and no failure.
+    // If writes do not resume, report that as the result instead of failing: settings that require two copies stop the
+    // writes of a group with two replicas.
     if (thrown instanceof ConditionFailure) return measure();
     throw thrown;
   });

@@ -1,43 +1,46 @@
 // What the cluster can lose after the upgrade, according to its settings and the known issues of its release.
-import { isGrave } from '../../../model/known-issues/known-issue.ts';
+import { occursWithoutCoincidence } from '../../../model/known-issues/known-issue.ts';
 import { translated, translatedCount, t } from '../../../base/text/language.ts';
 import { isSynchronous } from '../../../lab/upgrade/script/synchronous-replication.ts';
 import { listedReleases } from '../../../model/known-issues/apache-releases.ts';
 import type { KnownIssue } from '../../../model/known-issues/known-issue.ts';
-import { upgradePrefix } from '../../doctor/accepted.ts';
+import { upgradeFindingPrefix } from '../../doctor/accepted.ts';
 import { runsAtEnd } from '../plan/steps-on.ts';
 import type { UserFiles } from '../runbook/planned-deployments.ts';
-import type { Settlement } from './acceptance.ts';
+import type { AcceptanceResult } from './acceptance.ts';
 
-export interface KnownLoss {
+export interface KnownLossIssue {
   readonly id: string;
   readonly title: string;
-  /** It needs no coincidence. */
+  /** True if the issue can lose messages without any rare coincidence. */
   readonly isGrave: boolean;
-  /** The cluster does not have it before the upgrade. */
+  /** True if the upgrade introduces the issue: the cluster does not have it before. */
   readonly isAdded: boolean;
   readonly isAccepted: boolean;
 }
 
-/** These fields appear in the JSON output. */
-export interface Exposure {
-  /** Null if the new release is unknown, and its issues therefore are too. */
-  readonly knownLosses: readonly KnownLoss[] | null;
+/** The ways in which the upgraded cluster can lose messages. These fields appear in the JSON output. */
+export interface DataLossExposure {
+  /**
+   * The known issues that can lose messages; null if Switchlab does not know the new release, and therefore does not
+   * know its issues.
+   */
+  readonly knownLosses: readonly KnownLossIssue[] | null;
   /** The groups whose master acknowledges a message before a slave has it. */
   readonly asynchronousGroups: readonly string[];
 }
 
-export function exposureOf(
+export function assessDataLossExposure(
   { members, script, to }: UserFiles,
   { remaining, added }: Record<'remaining' | 'added', readonly KnownIssue[]>,
-  { accepted }: Settlement,
-): Exposure {
+  { accepted }: AcceptanceResult,
+): DataLossExposure {
   const knownLosses = remaining
     .filter(({ harm }) => harm === 'lost')
     .map((issue) => ({
       id: issue.id,
       title: translated(issue.title),
-      isGrave: isGrave(issue),
+      isGrave: occursWithoutCoincidence(issue),
       isAdded: added.includes(issue),
       isAccepted: accepted.some(({ name }) => name === issue.id),
     }));
@@ -55,8 +58,11 @@ export function exposureOf(
 
 const groupsNamedMax = 8;
 
-/** The answer in a few sentences. The losses that need no coincidence are named. */
-export function exposureSentences({ knownLosses, asynchronousGroups }: Exposure): string[] {
+/**
+ * Summarizes in a few sentences how the upgraded cluster can lose messages. Grave issues, which need no coincidence,
+ * are named individually.
+ */
+export function exposureSentences({ knownLosses, asynchronousGroups }: DataLossExposure): string[] {
   const groups =
     asynchronousGroups.length > groupsNamedMax
       ? translatedCount(asynchronousGroups.length, 'group')
@@ -65,12 +71,12 @@ export function exposureSentences({ knownLosses, asynchronousGroups }: Exposure)
     groups === '' ? [] : [t`The last messages of a lost master, because no slave confirms the sends to ${groups}.`];
   if (knownLosses === null) return [...bySettings, t`The known issues of this release are not recorded.`];
   const grave = knownLosses
-    .filter(({ isGrave }) => isGrave)
+    .filter(({ isGrave: occursWithoutCoincidence }) => occursWithoutCoincidence)
     .map(({ id, title, isAdded, isAccepted }) => {
       const status = isAccepted ? t`accepted` : isAdded ? t`new, and not accepted` : t`as before the upgrade`;
-      return `${title} (${upgradePrefix}${id}: ${status})`;
+      return `${title} (${upgradeFindingPrefix}${id}: ${status})`;
     });
-  const rare = knownLosses.filter(({ isGrave }) => !isGrave);
+  const rare = knownLosses.filter(({ isGrave: occursWithoutCoincidence }) => !occursWithoutCoincidence);
   const added = rare.filter(({ isAdded }) => isAdded).length;
   const ofRare =
     rare.length === 0

@@ -1,33 +1,33 @@
 import { t, translatedCount } from '../../../base/text/language.ts';
 import { secondsText } from '../../../base/text/units.ts';
-import type { Disconnection, LossPeriod } from './disconnection-trial.ts';
-import type { FailoverTrial, GroupFailover } from './failover-trial.ts';
-import { upgradePrefix } from '../../doctor/accepted.ts';
+import type { DisconnectionTrialResult, LossPeriod } from './disconnection-trial.ts';
+import type { FailoverTrialResults, GroupFailoverResult } from './failover-trial.ts';
+import { upgradeFindingPrefix } from '../../doctor/accepted.ts';
 
 /** Whether known issues explain all that a trial found, and the operator has accepted each of them. */
-export function isAccepted(trial: Disconnection, accepted: readonly string[]): boolean {
+export function areTrialIssuesAccepted(trial: DisconnectionTrialResult, accepted: readonly string[]): boolean {
   const issues = issuesShownBy(trial);
   return issues.length > 0 && issues.every((id) => accepted.includes(id));
 }
 
-export const issuesShownBy = (trial: Disconnection): readonly string[] =>
+export const issuesShownBy = (trial: DisconnectionTrialResult): readonly string[] =>
   trial.lost === null ? [] : (trial.knownIssues ?? []);
 
 /**
- * The groups that lost messages although their old settings allowed no loss.
+ * Returns the groups that lost messages in a trial although their settings before the upgrade allowed no loss.
  * @param accepted the ids of the accepted known issues
  */
-export function weakenedGroups(trial: FailoverTrial | null, accepted: readonly string[] = []): string[] {
+export function weakenedGroups(trial: FailoverTrialResults | null, accepted: readonly string[] = []): string[] {
   const killed = (trial?.groups ?? []).flatMap(({ group, wasSynchronous, lost }) =>
     wasSynchronous && lost ? group : [],
   );
   const cutOff = (trial?.disconnected ?? []).flatMap((result) =>
-    result.wasSynchronous && result.lost && !isAccepted(result, accepted) ? result.groups : [],
+    result.wasSynchronous && result.lost && !areTrialIssuesAccepted(result, accepted) ? result.groups : [],
   );
   return [...new Set([...killed, ...cutOff])];
 }
 
-export function failoverLines({ groups, skipped }: FailoverTrial): string[] {
+export function failoverLines({ groups, skipped }: FailoverTrialResults): string[] {
   const results = [
     ...groups.map((group) => ({
       group: group.group,
@@ -40,8 +40,11 @@ export function failoverLines({ groups, skipped }: FailoverTrial): string[] {
   );
 }
 
-/** How long the groups took to recover by themselves, which is what controller mode is for. */
-export function recoveryLines({ elections = [], disconnected = [] }: FailoverTrial): string[] {
+/**
+ * Returns sentences that say how long each group took to recover without an operator, which is the purpose of
+ * controller mode.
+ */
+export function recoveryLines({ elections = [], disconnected = [] }: FailoverTrialResults): string[] {
   const stop = (ms: number | null) =>
     ms === null ? t`writes did not resume without the old master` : t`writes resumed after ${secondsText(ms)}`;
   const lines = [
@@ -60,7 +63,7 @@ export function recoveryLines({ elections = [], disconnected = [] }: FailoverTri
     : [...lines, t`Apache's clients can take up to pollNameServerInterval (30 s) longer to find a new master.`];
 }
 
-export function disconnectionText(result: Disconnection): string {
+export function disconnectionText(result: DisconnectionTrialResult): string {
   const groups = result.groups.join(', ');
   if (result.lost === null)
     return t`It is unknown what a disconnected master of ${groups} loses, because that trial did not finish: ${result.reason}`;
@@ -73,7 +76,7 @@ export function disconnectionText(result: Disconnection): string {
       : t`what it sent for ${secondsText(period.ms)} (${translatedCount(period.lost, 'acknowledged message')})`;
   };
   const issues = issuesShownBy(result)
-    .map((id) => upgradePrefix + id)
+    .map((id) => upgradeFindingPrefix + id)
     .join(', ');
   const cause =
     issues !== ''
@@ -84,7 +87,7 @@ export function disconnectionText(result: Disconnection): string {
   return t`With the final settings of ${groups}, a disconnected master lost messages. A producer that kept its old route lost ${periodOf('stale route')}, and one that followed the routes lost ${periodOf('current route')}. ${cause}`;
 }
 
-function resultText({ wasSynchronous, sent, acknowledged, lost }: GroupFailover): string {
+function resultText({ wasSynchronous, sent, acknowledged, lost }: GroupFailoverResult): string {
   if (sent === 0) return t`The result is inconclusive, because no send reached the master.`;
   if (acknowledged === 0)
     return t`No message was acknowledged while the slaves were frozen, so no acknowledged message was lost.`;

@@ -6,35 +6,51 @@ import { keysInCommitLog } from '../../../lab/traffic/commit-log.ts';
 import { awaitCondition } from '../../../lab/upgrade/conditions/await-condition.ts';
 import { topic } from '../../../lab/upgrade/load/load-topic.ts';
 import type { Load } from '../../../lab/upgrade/load/load.ts';
-import { isRunning, processOf, roleModeOf, type Site, type SiteMember, nextMaster } from '../../../lab/upgrade/site.ts';
+import {
+  isRunning,
+  processOf,
+  roleModeOf,
+  type Site,
+  type SiteMember,
+  awaitGroupMaster,
+} from '../../../lab/upgrade/site.ts';
 import { commitLogFolders, logEndsOnDisk } from '../../../lab/upgrade/stores/stores.ts';
 import { isSynchronous } from '../../../lab/upgrade/script/synchronous-replication.ts';
-import type { Disconnection } from './disconnection-trial.ts';
-import type { Election } from './election-trial.ts';
+import type { DisconnectionTrialResult } from './disconnection-trial.ts';
+import type { ElectionTrialResult } from './election-trial.ts';
 import { absentKeys } from '../../../lab/judge/account.ts';
-import { arrivalsOf } from '../../../lab/judge/history/messages-reading.ts';
+import { arrivalEvidence } from '../../../lab/judge/history/messages-reading.ts';
 import { keyRows } from '../../../lab/judge/history/ledger.ts';
 import { judgeMessages } from '../../../lab/judge/messages/messages.ts';
 
 /** The result of killing a group's master after the upgrade. These fields appear in the JSON output. */
-export interface GroupFailover {
+export interface GroupFailoverResult {
   readonly group: string;
   /** Whether the group's settings before the upgrade allowed no message loss. */
   readonly wasSynchronous: boolean;
   /** The number of sends to the group while its slaves were frozen, and how many of them were acknowledged. */
   readonly sent: number;
   readonly acknowledged: number;
-  /** Acknowledged messages that a possible successor lacks. Null: no slave could have become master. */
+  /**
+   * The largest number of acknowledged messages that any possible new master lacks; null if no slave could have become
+   * master.
+   */
   readonly lost: number | null;
 }
 
-export interface FailoverTrial {
-  readonly groups: readonly GroupFailover[];
+export interface FailoverTrialResults {
+  readonly groups: readonly GroupFailoverResult[];
   readonly skipped: readonly { readonly group: string; readonly reason: string }[];
-  /** One entry for each kind of group in controller mode that has a slave. */
-  readonly disconnected?: readonly Disconnection[];
-  /** One entry for each such group, if the rollback is rehearsed. */
-  readonly elections?: readonly Election[];
+  /**
+   * The results of disconnecting a master: one for each distinct configuration of a group in controller mode that has a
+   * slave.
+   */
+  readonly disconnected?: readonly DisconnectionTrialResult[];
+  /**
+   * The results of killing a master and letting the controllers replace it: one for each group in controller mode that
+   * has a slave. Present only if the rollback is rehearsed.
+   */
+  readonly elections?: readonly ElectionTrialResult[];
 }
 
 interface Replicas {
@@ -74,16 +90,16 @@ export async function runFailoverTrial(
   load: Load,
   before: ReadonlySet<string>,
   profile: Profile,
-): Promise<{ readonly trial: FailoverTrial; readonly restart: () => Promise<void> }> {
+): Promise<{ readonly trial: FailoverTrialResults; readonly restart: () => Promise<void> }> {
   const running = Map.groupBy(site.brokers.filter(isRunning), ({ group }) => group!);
   const tested: Replicas[] = [];
-  const skipped: FailoverTrial['skipped'][number][] = [];
+  const skipped: FailoverTrialResults['skipped'][number][] = [];
   for (const [group, replicas] of running)
     if (replicas.length === 1) skipped.push({ group, reason: t`it has no slave` });
     else if (modeOf(replicas[0]!) === 'dledger')
       skipped.push({ group, reason: t`DLedger always waits for a majority` });
     else {
-      const master = await nextMaster(site, group, { deadlineMs: profile.deadlines.online });
+      const master = await awaitGroupMaster(site, group, { deadlineMs: profile.deadlines.online });
       tested.push({ group, master, slaves: replicas.filter((member) => member !== master) });
     }
   const restart = () => restartAll(site, tested, profile);
@@ -102,13 +118,14 @@ export async function runFailoverTrial(
   await Promise.all(tested.map(({ master }) => processOf(master).kill()));
 
   const sends = Map.groupBy(load.attempts.slice(earlier), ({ brokerName }) => brokerName);
-  const groups = tested.map(({ group, master }, i): GroupFailover => {
+  const groups = tested.map(({ group, master }, i): GroupFailoverResult => {
     const sent = sends.get(group) ?? [];
     const acknowledged = sent.filter(({ outcome }) => outcome === 'SEND_OK');
     const missing = successors[i]!.map((slave) => {
       const kept = keysInCommitLog(commitLogFolders(slave), topic, logEnds.get(slave));
-      // Not recorded, because the master keeps these messages: the loss is what an election would have cost.
-      return absentKeys(judgeMessages({ ...arrivalsOf(sent, keyRows(kept)), wait: 'full' })).size;
+      // Count the missing messages without recording them in the history. The master still has them; they would be lost
+      // only if this slave were elected.
+      return absentKeys(judgeMessages({ ...arrivalEvidence(sent, keyRows(kept)), wait: 'full' })).size;
     });
     return {
       group,
@@ -139,7 +156,7 @@ async function successorsIn(
   return slaves.filter(({ address }) => inSync.some(({ brokerAddress }) => brokerAddress === address));
 }
 
-/** Masters start first, so that they keep their role. */
+/** Restarts the brokers that the trial killed. Masters are started first, so that they keep their role. */
 async function restartAll(site: Site, tested: readonly Replicas[], profile: Profile): Promise<void> {
   const groups = tested.map(({ group }) => group);
   for (const wave of [tested.map(({ master }) => master), tested.flatMap(({ slaves }) => slaves)]) {

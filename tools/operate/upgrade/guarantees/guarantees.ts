@@ -2,7 +2,7 @@ import path from 'node:path';
 import { z } from 'zod';
 import { accessControlOf } from '../../../model/deployment/access-control.ts';
 import type { ConfFile } from '../../../model/deployment/conf-file.ts';
-import { portsOf } from '../../../model/deployment/ports.ts';
+import { listeningPortsOf } from '../../../model/deployment/ports.ts';
 import { isConfiguredMaster, roleModeOf } from '../../../lab/upgrade/site.ts';
 import { copiesGuaranteed, waitsForSlave } from '../../../lab/upgrade/script/synchronous-replication.ts';
 
@@ -21,40 +21,44 @@ export const guaranteeSchema = z.enum([
   'slaveReads',
   'heap',
 ]);
-export type Guarantee = z.infer<typeof guaranteeSchema>;
+export type GuaranteeName = z.infer<typeof guaranteeSchema>;
 
-/** A guarantee is absent if it is unknown, or does not apply to the broker's role. */
+/**
+ * The value of each guarantee for one broker. A guarantee is absent if its value is unknown, or if it does not apply to
+ * the broker's role.
+ */
 export const guaranteesSchema = z.partialRecord(guaranteeSchema, z.string());
-export type Guarantees = z.infer<typeof guaranteesSchema>;
+export type BrokerGuarantees = z.infer<typeof guaranteesSchema>;
 
-export const guaranteeDescriptions: Readonly<Record<Guarantee, { readonly title: string; readonly settings: string }>> =
-  {
-    replication: { title: 'replication', settings: 'brokerRole, inSyncReplicas and allAckInSyncStateSet' },
-    copies: {
-      title: 'the minimum number of copies of an acknowledged message',
-      settings: 'inSyncReplicas, minInSyncReplicas, allAckInSyncStateSet and enableAutoInSyncReplicas',
-    },
-    flush: { title: 'flushing', settings: 'flushDiskType' },
-    access: { title: 'access', settings: 'aclEnable, or from 5.3.3 on authenticationEnabled and authorizationEnabled' },
-    data: {
-      title: 'the location of the data',
-      settings: 'storePathRootDir, storePathCommitLog and the user of the process',
-    },
-    ports: { title: 'the list of ports', settings: 'listenPort, haListenPort and the firewall' },
-    tls: { title: 'TLS', settings: '-Dtls.server.mode' },
-    slaveReads: { title: 'reading from slaves', settings: 'slaveReadEnable' },
-    heap: { title: 'the maximum heap', settings: '-Xmx' },
-  };
+export const guaranteeDescriptions: Readonly<
+  Record<GuaranteeName, { readonly title: string; readonly settings: string }>
+> = {
+  replication: { title: 'replication', settings: 'brokerRole, inSyncReplicas and allAckInSyncStateSet' },
+  copies: {
+    title: 'the minimum number of copies of an acknowledged message',
+    settings: 'inSyncReplicas, minInSyncReplicas, allAckInSyncStateSet and enableAutoInSyncReplicas',
+  },
+  flush: { title: 'flushing', settings: 'flushDiskType' },
+  access: { title: 'access', settings: 'aclEnable, or from 5.3.3 on authenticationEnabled and authorizationEnabled' },
+  data: {
+    title: 'the location of the data',
+    settings: 'storePathRootDir, storePathCommitLog and the user of the process',
+  },
+  ports: { title: 'the list of ports', settings: 'listenPort, haListenPort and the firewall' },
+  tls: { title: 'TLS', settings: '-Dtls.server.mode' },
+  slaveReads: { title: 'reading from slaves', settings: 'slaveReadEnable' },
+  heap: { title: 'the maximum heap', settings: '-Xmx' },
+};
 
 export interface BrokerSetup {
   /** The broker's settings, as its release interprets them. */
   readonly file: ConfFile;
   readonly replicas: number;
-  /** Null if unknown, which is always the case for a running broker. */
+  /** The broker's JVM options; null if they are unknown, which is always the case for a running broker. */
   readonly javaOptions: string | null;
 }
 
-export function guaranteesOf({ file, replicas, javaOptions }: BrokerSetup): Guarantees {
+export function guaranteesOf({ file, replicas, javaOptions }: BrokerSetup): BrokerGuarantees {
   const config = Object.fromEntries(
     file.facts.pairs.filter(({ key }) => file.given(key) !== undefined).map(({ key, value }) => [key, value]),
   );
@@ -71,7 +75,7 @@ export function guaranteesOf({ file, replicas, javaOptions }: BrokerSetup): Guar
     flush: roleModeOf(config) === 'dledger' ? 'ASYNC_FLUSH' : file.text('flushDiskType'),
     access: accessOf(file),
     data: dataOf(file),
-    ports: portsOf(file)
+    ports: listeningPortsOf(file)
       .map(({ port }) => port)
       .toSorted((a, b) => a - b)
       .join(', '),
@@ -101,7 +105,7 @@ function dataOf(file: ConfFile): string {
 }
 
 export interface GuaranteeDifference {
-  readonly guarantee: Guarantee;
+  readonly guarantee: GuaranteeName;
   readonly before: string;
   readonly after: string;
 }
@@ -112,9 +116,9 @@ export interface GuaranteeDifference {
  * master guaranteed
  */
 export function guaranteeDifferences(
-  guarantees: Guarantees,
-  group: readonly Guarantees[],
-  now: Guarantees,
+  guarantees: BrokerGuarantees,
+  group: readonly BrokerGuarantees[],
+  now: BrokerGuarantees,
 ): GuaranteeDifference[] {
   const all = guaranteeSchema.options.flatMap((name) => {
     const inherited = name === 'replication' || name === 'copies' || name === 'slaveReads' ? group : [];

@@ -1,13 +1,19 @@
 import { t } from '../../../base/text/language.ts';
-import { type EffectKind, type HostLoss, hostLossesOf, isOneHost } from '../../../model/deployment/host-losses.ts';
-import { domainsText, effectsText } from '../../doctor/analysis/loss-text.ts';
+import {
+  type HostLossEffectKind,
+  type HostLoss,
+  hostLossesOf,
+  isSingleHostCluster,
+} from '../../../model/deployment/host-losses.ts';
+import { failureDomainsText, hostLossEffectsText } from '../../doctor/analysis/loss-text.ts';
 import { finalDeploymentOf, type UserFiles } from '../runbook/planned-deployments.ts';
 
-const ofControllers: readonly EffectKind[] = ['no-failover', 'only-controller', 'controller-majority'];
+const ofControllers: readonly HostLossEffectKind[] = ['no-failover', 'only-controller', 'controller-majority'];
 /**
- * The effects that the layout was meant to prevent. Others, such as the outage of a fixed master, come with the mode.
+ * The effects of losing a host that the cluster's layout was meant to prevent. Other effects, such as the outage of a
+ * fixed master, are inherent in the broker mode.
  */
-const flaws = new Set<EffectKind>([
+const flaws = new Set<HostLossEffectKind>([
   ...ofControllers,
   'all-replicas',
   'no-successor',
@@ -16,12 +22,15 @@ const flaws = new Set<EffectKind>([
   'all-namesrvs',
 ]);
 
-/** An open decision if one lost host or pod defeats the redundancy of the upgraded cluster. */
+/**
+ * Returns a decision for the operator to make if the loss of a single host or pod defeats the redundancy of the
+ * upgraded cluster.
+ */
 export function hostLossDecisions(files: UserFiles): string[] {
   const losses = hostLossesOf(finalDeploymentOf(files));
   const flawed = losses.filter(({ effects }) => effects.some(({ kind }) => flaws.has(kind)));
   const stopsElections = flawed.some(({ effects }) => effects.some(({ kind }) => ofControllers.includes(kind)));
-  if (flawed.length === 0 || (isOneHost(losses) && !stopsElections)) return [];
+  if (flawed.length === 0 || (isSingleHostCluster(losses) && !stopsElections)) return [];
   const remedy = stopsElections
     ? t`Run three controllers on three hosts, and each replica of a group on another host; or accept that.`
     : t`Spread these servers over more hosts, or accept that.`;
@@ -30,16 +39,17 @@ export function hostLossDecisions(files: UserFiles): string[] {
   ];
 }
 
-/** What the loss of each host or pod stops after the upgrade. */
+/** Returns a note that says what stops working after the upgrade if a host or pod is lost. */
 export function hostLossNotes(files: UserFiles): string[] {
   const losses = hostLossesOf(finalDeploymentOf(files));
   return losses.length === 0 ? [] : [t`After the upgrade: ${lossesText(losses)}`];
 }
 
 function lossesText(losses: readonly HostLoss[]): string {
-  const byEffects = Map.groupBy(losses, ({ effects }) => effectsText(effects));
+  const byEffects = Map.groupBy(losses, ({ effects }) => hostLossEffectsText(effects));
   return Array.from(
     byEffects,
-    ([effects, sameEffects]) => t`If ${domainsText(sameEffects.map(({ domain }) => domain))} is lost, ${effects}.`,
+    ([effects, sameEffects]) =>
+      t`If ${failureDomainsText(sameEffects.map(({ domain }) => domain))} is lost, ${effects}.`,
   ).join(' ');
 }

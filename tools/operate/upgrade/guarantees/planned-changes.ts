@@ -1,7 +1,7 @@
 import { ConfFile } from '../../../model/deployment/conf-file.ts';
 import type { Target } from '../../../lab/targets/target.ts';
 import type { SiteMember } from '../../../lab/upgrade/site.ts';
-import type { Upgrade } from '../plan/fit.ts';
+import type { UpgradeInput } from '../plan/fit.ts';
 import { type ConfLines, confLinesAfterPlan, type PlannedFiles } from '../plan/new-files.ts';
 import { isUpgraded } from '../plan/steps-on.ts';
 import { installationOf, launchOf } from '../platforms/launch.ts';
@@ -9,14 +9,19 @@ import type { DeployedServer } from '../site/server.ts';
 import { type GuaranteeDifference, guaranteeDifferences, guaranteesOf } from './guarantees.ts';
 
 /** A guarantee of a broker that differs after the last step. */
-export interface PlannedChange extends GuaranteeDifference {
+export interface PlannedGuaranteeChange extends GuaranteeDifference {
   readonly member: SiteMember;
   /** The broker's configuration after the last step. */
   readonly file: ConfFile;
 }
 
-/** Compares every broker before and after a plan. A group that replaces another is compared with that one. */
-export function plannedChanges(files: PlannedFiles & Pick<Upgrade, 'from' | 'to'>): PlannedChange[] {
+/**
+ * Compares the guarantees of every broker before and after a plan. A new group that replaces an old group is compared
+ * with the old group.
+ */
+export function plannedGuaranteeChanges(
+  files: PlannedFiles & Pick<UpgradeInput, 'from' | 'to'>,
+): PlannedGuaranteeChange[] {
   const { members, script, serverOf, from, to } = files;
   const groups = Map.groupBy(
     members.filter(({ group }) => group !== null),
@@ -28,7 +33,8 @@ export function plannedChanges(files: PlannedFiles & Pick<Upgrade, 'from' | 'to'
 
     return { file, guarantees: guaranteesOf({ file, replicas, javaOptions: javaOptionsOf(server) }) };
   };
-  // After a rehearsal, an upgraded process has the new release as its target.
+  // Returns a member's target before the upgrade. `prepared.target` cannot be used for an upgraded member, because it
+  // is the new release after a rehearsal.
   const firstTarget = (member: SiteMember) => (isUpgraded(script, member) ? from : member.prepared.target);
   return [...groups].flatMap(([name, replicas]) => {
     const old = groups.get(replicas[0]!.replaces ?? name)!.filter(({ joins }) => !joins);
@@ -53,7 +59,10 @@ export function plannedChanges(files: PlannedFiles & Pick<Upgrade, 'from' | 'to'
   });
 }
 
-/** A build that names no release is treated as the release that Switchlab's reference implementation models. */
+/**
+ * Returns a target's release number. A build that names no release is treated as the release that Switchlab's reference
+ * implementation models.
+ */
 function versionOf({ rocketmq, release }: Target): string {
   return rocketmq ?? (release === 'old' ? '4.9.7' : '5.3.3');
 }

@@ -1,11 +1,14 @@
 import { t, translated } from '../../../base/text/language.ts';
 import type { Deployment } from '../../../model/deployment/deployment.ts';
-import { deploymentsOf, type UserFiles } from '../runbook/planned-deployments.ts';
+import { deploymentsBeforeAndAfter, type UserFiles } from '../runbook/planned-deployments.ts';
 import { threeReplicaCaveat } from '../../doctor/analysis/pair-cost.ts';
 
-/** Announces the groups in which the plan raises `minInSyncReplicas`, because that can stop their writes. */
+/**
+ * Returns decisions for the operator about the groups in which the plan raises `minInSyncReplicas`, because that can
+ * stop their writes.
+ */
 export function spareReplicaDecisions(files: UserFiles): string[] {
-  const { before, after } = deploymentsOf(files);
+  const { before, after } = deploymentsBeforeAndAfter(files);
   const decision = (applies: MinimumTest, text: string) => {
     const already = new Set(groupsWith(before, applies));
     const groups = groupsWith(after, applies).filter((group) => !already.has(group));

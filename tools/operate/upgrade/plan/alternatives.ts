@@ -1,24 +1,24 @@
 import { gt, lt } from 'semver';
 import { switchlabCommand } from '../../../base/text/own-command.ts';
-import { isOn } from '../../../base/input/settings-file.ts';
+import { isSettingTrue } from '../../../base/input/settings-file.ts';
 import { listedReleases } from '../../../model/known-issues/apache-releases.ts';
 import type { Target } from '../../../lab/targets/target.ts';
 import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
 import { roleModeOf } from '../../../lab/upgrade/site.ts';
-import { settingsOf, type Upgrade } from './fit.ts';
+import { settingsOfConfFile, type UpgradeInput } from './fit.ts';
 import { rollbackLimitText } from './goal-text.ts';
 
 const controllersSince = '5.0.0';
 
-type PlanFor = (upgrade: Upgrade) => UpgradePlan | null;
+type PlanFor = (upgrade: UpgradeInput) => UpgradePlan | null;
 
 /** Returns advice for when no plan leads from one release to the other; empty if there is none. */
-export function alternativesAdvice(upgrade: Upgrade, planFor: PlanFor): string[] {
+export function alternativesAdvice(upgrade: UpgradeInput, planFor: PlanFor): string[] {
   const { servers, from, to } = upgrade;
   if (from.rocketmq === null || to.rocketmq === null) return [];
   if (from.rocketmq === to.rocketmq) {
     const hasFixedRoles = servers.some(
-      ({ role, file }) => role === 'broker' && roleModeOf(settingsOf(file)) === 'fixed',
+      ({ role, file }) => role === 'broker' && roleModeOf(settingsOfConfFile(file)) === 'fixed',
     );
     return hasFixedRoles ? [outOfNameservers(upgrade) ?? []].flat() : [];
   }
@@ -27,7 +27,7 @@ export function alternativesAdvice(upgrade: Upgrade, planFor: PlanFor): string[]
   if (gt(from.rocketmq, to.rocketmq)) return wayBack(upgrade, planFor);
   if (
     lt(from.rocketmq, controllersSince) &&
-    servers.some(({ file, joins }) => !joins && roleModeOf(settingsOf(file)) === 'elected')
+    servers.some(({ file, joins }) => !joins && roleModeOf(settingsOfConfFile(file)) === 'elected')
   )
     return [`Controller mode was added in ${controllersSince}. Specify your current release with --from.`];
   const way =
@@ -38,7 +38,7 @@ export function alternativesAdvice(upgrade: Upgrade, planFor: PlanFor): string[]
   return way === null ? [] : [way];
 }
 
-function wayBack({ servers, from, to }: Upgrade, planFor: PlanFor): string[] {
+function wayBack({ servers, from, to }: UpgradeInput, planFor: PlanFor): string[] {
   const plan = planFor({ servers, from: to, to: from });
   const said = 'An older release is not guaranteed to read data that a newer one has written.';
   if (plan === null) return [`${said} To be able to roll back, back up the stores before an upgrade.`];
@@ -51,7 +51,7 @@ function wayBack({ servers, from, to }: Upgrade, planFor: PlanFor): string[] {
  * Suggests a different target release that a plan can reach: the nearest before the requested one, otherwise the
  * nearest after it.
  */
-function byAnotherRelease({ servers, from, to }: Upgrade, planFor: PlanFor): string | null {
+function byAnotherRelease({ servers, from, to }: UpgradeInput, planFor: PlanFor): string | null {
   const start = from.rocketmq!;
   const end = to.rocketmq!;
   const others = listedReleases().filter((release) => gt(release, start) && release !== end);
@@ -68,25 +68,28 @@ function byAnotherRelease({ servers, from, to }: Upgrade, planFor: PlanFor): str
   return null;
 }
 
-function withoutControllers({ servers, from, to }: Upgrade, planFor: PlanFor): string | null {
+function withoutControllers({ servers, from, to }: UpgradeInput, planFor: PlanFor): string | null {
   const others = servers.filter(({ role }) => role !== 'controller');
   const plan = others.length === servers.length ? null : planFor({ servers: others, from, to });
   return plan === null ? null : `One plan fits if you leave out the controllers' files: ${plan.name}. ${plan.title}.`;
 }
 
 /**
- * Suggests moving controllers out of the NameServers. Plans for releases up to 5.1.0 start new controllers without the
- * old data, so these can run anywhere.
+ * Suggests moving embedded controllers out of the NameServers. Plans for releases up to 5.1.0 start new controllers
+ * without the old data, so the new controllers can run anywhere.
  */
-function outOfNameservers({ servers }: Upgrade): string | null {
+function outOfNameservers({ servers }: UpgradeInput): string | null {
   return servers.some(({ role, controllerAddress }) => role === 'namesrv' && controllerAddress !== null)
     ? "First move the controllers' settings to separate files, and remove enableControllerInNamesrv from the NameServers' files."
     : null;
 }
 
-/** Suggests migrating to users before the upgrade. Releases 5.3.0 to 5.3.2 support both kinds of access control. */
-function usersFirst({ servers }: Upgrade): string | null {
-  return servers.some(({ file }) => isOn(settingsOf(file).aclEnable))
+/**
+ * Suggests migrating from plain_acl.yml accounts to ACL 2.0 users before the upgrade. Releases 5.3.0 to 5.3.2 support
+ * both kinds of access control.
+ */
+function usersFirst({ servers }: UpgradeInput): string | null {
+  return servers.some(({ file }) => isSettingTrue(settingsOfConfFile(file).aclEnable))
     ? `Before the upgrade, switch the brokers to authentication with users: \`${switchlabCommand('doctor', '<files>')}\` lists the settings. Then rehearse again.`
     : null;
 }

@@ -1,13 +1,13 @@
-import { nearest } from '../../../base/input/schema-errors.ts';
+import { findClosestWord } from '../../../base/input/schema-errors.ts';
 import { SetupError } from '../../../base/errors.ts';
 import { switchlabCommand } from '../../../base/text/own-command.ts';
-import type { GivenCluster } from '../../../lab/upgrade/format/implied-start.ts';
+import type { UserClusterSummary } from '../../../lab/upgrade/format/implied-start.ts';
 import {
   planNames,
   readPlan,
   type UpgradePlan,
   demonstratesHarm,
-  readPlanFor,
+  readPlanForCluster,
 } from '../../../lab/upgrade/plan-file.ts';
 import { roleModeOf } from '../../../lab/upgrade/site.ts';
 import {
@@ -16,8 +16,8 @@ import {
   closestPlanFit,
   pluralRoleNames,
   planScopeOf,
-  type Upgrade,
-  settingsOf,
+  type UpgradeInput,
+  settingsOfConfFile,
 } from './fit.ts';
 import { goalText, otherPlansText } from './goal-text.ts';
 import { alternativesAdvice } from './alternatives.ts';
@@ -50,10 +50,10 @@ function harmlessPlans(): readonly UpgradePlan[] {
  * Returns the named plan, or else the recommended plan of the named goal or of the only goal that fits. A harmful plan
  * is chosen only by name. Throws `SetupError` that lists the goals to choose from or explains why no plan fits.
  */
-export function choosePlan({ plan: name, goal }: PlanRequest, upgrade: Upgrade): ChosenPlan {
+export function choosePlan({ plan: name, goal }: PlanRequest, upgrade: UpgradeInput): ChosenPlan {
   if (name !== undefined) {
     if (goal !== undefined) throw new SetupError('--plan and --goal cannot be used together.');
-    const { plan, reason } = planFitOf(readPlanFor(name, givenClusterOf(upgrade)), upgrade);
+    const { plan, reason } = planFitOf(readPlanForCluster(name, givenClusterOf(upgrade)), upgrade);
     if (reason !== null)
       throw new SetupError(
         [`The plan "${name}" does not fit: ${reason}`, ...alternativesAdvice(upgrade, planFor)].join('\n'),
@@ -78,13 +78,13 @@ type Goal = readonly [name: string, plans: readonly PlanFit[]];
 interface Goals {
   readonly fits: readonly PlanFit[];
   readonly goals: ReadonlyMap<string, readonly PlanFit[]>;
-  /** The goals that fit, or would fit with more files. */
+  /** The goals that have a plan that fits the user's files, or would fit if more files were given. */
   readonly open: readonly Goal[];
   /** Among the goals that fit now, those that upgrade the most of the cluster. */
   readonly ready: readonly Goal[];
 }
 
-function goalsFor(upgrade: Upgrade): Goals {
+function goalsFor(upgrade: UpgradeInput): Goals {
   const fits = harmlessPlans().map((plan) => planFitOf(plan, upgrade));
   const goals = Map.groupBy(fits, ({ plan }) => plan.goal ?? plan.name);
   const open = [...goals].filter(([, plans]) => plans.some(isPossible));
@@ -92,7 +92,7 @@ function goalsFor(upgrade: Upgrade): Goals {
 }
 
 /** Returns the plan chosen when the user names none; null if none fits or the user must choose. */
-function planFor(upgrade: Upgrade): UpgradePlan | null {
+function planFor(upgrade: UpgradeInput): UpgradePlan | null {
   const { ready } = goalsFor(upgrade);
   return ready.length === 1 ? recommendedOf(ready[0]!).plan : null;
 }
@@ -101,10 +101,10 @@ const fitsNow = ({ reason }: PlanFit) => reason === null;
 /** Whether a plan fits, or would fit with more files. */
 const isPossible = ({ reason, needs }: PlanFit) => reason === null || needs !== null;
 
-function ofGoal(name: string, goals: ReadonlyMap<string, readonly PlanFit[]>, upgrade: Upgrade): ChosenPlan {
+function ofGoal(name: string, goals: ReadonlyMap<string, readonly PlanFit[]>, upgrade: UpgradeInput): ChosenPlan {
   const plans = goals.get(name);
   if (plans === undefined) {
-    const near = nearest(name, [...goals.keys()]);
+    const near = findClosestWord(name, [...goals.keys()]);
     const hint = near === undefined ? '' : ` Did you mean ${near}?`;
     throw new SetupError(`There is no goal "${name}".${hint} Goals: ${[...goals.keys()].sort().join(', ')}.`);
   }
@@ -127,8 +127,8 @@ function recommendedOf([, plans]: Goal): ChosenPlan {
 }
 
 /**
- * Returns the goals that leave the fewest kinds of servers on the old release and, among those, expect the fewest to be
- * upgraded already.
+ * Returns the goals that upgrade the most: those that leave the fewest kinds of servers on the old release and, among
+ * those, expect the fewest kinds to be upgraded already.
  */
 function furthest(ready: readonly Goal[]): Goal[] {
   const restOf = ([, plans]: Goal) => {
@@ -151,7 +151,7 @@ function goalsText(goals: readonly Goal[]): string {
     .join('\n\n');
 }
 
-function noPlanText(upgrade: Upgrade, fits: readonly PlanFit[], open: readonly Goal[]): string {
+function noPlanText(upgrade: UpgradeInput, fits: readonly PlanFit[], open: readonly Goal[]): string {
   const { from, to } = upgrade;
   const said = `No upgrade plan fits these files from ${from.name} to ${to.name}`;
   const { plan, reasons, needs } = closestPlanFit(fits, upgrade);
@@ -176,11 +176,11 @@ function reasonsText(fits: readonly PlanFit[]): string {
     .join('\n');
 }
 
-function givenClusterOf({ servers }: Upgrade): GivenCluster {
+function givenClusterOf({ servers }: UpgradeInput): UserClusterSummary {
   const broker = servers.find(({ role, joins }) => role === 'broker' && !joins);
   const controllers = servers.filter(({ controllerAddress }) => controllerAddress !== null);
   return {
-    roles: roleModeOf(broker === undefined ? {} : settingsOf(broker.file)),
+    roles: roleModeOf(broker === undefined ? {} : settingsOfConfFile(broker.file)),
     controllers: controllers.length === 0 ? 'none' : controllers.every(({ joins }) => joins) ? 'new' : 'given',
     servers: nameableServersOf(servers),
   };

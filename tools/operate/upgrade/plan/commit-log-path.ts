@@ -2,7 +2,7 @@ import { gte, lt } from 'semver';
 import { SetupError } from '../../../base/errors.ts';
 import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
 import { isStoreInHome, knownHomeOf } from '../site/store-in-home.ts';
-import { planScopeOf, type Upgrade } from './fit.ts';
+import { planScopeOf, type UpgradeInput } from './fit.ts';
 
 /**
  * Since this release, the commit log defaults to a folder under `storePathRootDir`. Before, the default was under the
@@ -14,7 +14,7 @@ const logFollowsSince = '4.9.4';
  * Throws `SetupError` if the new release would look for the commit log in a different folder than the old one. It would
  * find none and delete the consume queues of every topic.
  */
-export function assertCommitLogPathKept(plan: UpgradePlan, { servers, from, to }: Upgrade): void {
+export function assertCommitLogPathKept(plan: UpgradePlan, { servers, from, to }: UpgradeInput): void {
   const isCrossed =
     from.rocketmq !== null &&
     to.rocketmq !== null &&

@@ -11,7 +11,7 @@ const levelsMost = 3;
  * Returns the first non-null result of `find` for the file's folder and its parents, each followed by its `conf`
  * subfolder; null if there is none.
  */
-export function findNearFile<T>(file: string, base: string, find: (folder: string) => T | null): T | null {
+export function searchFoldersNearFile<T>(file: string, base: string, find: (folder: string) => T | null): T | null {
   let around = path.dirname(file);
   for (let level = 0; level < levelsMost; level++, around = path.join(around, '..')) {
     if (level > 0 && !isOfSite(around, base)) continue;

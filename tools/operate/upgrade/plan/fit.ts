@@ -11,7 +11,12 @@ import {
 } from '../../../lab/upgrade/script/plan-requirements.ts';
 import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
 import { roleModeOf, type SiteMember } from '../../../lab/upgrade/site.ts';
-import { planAddsControllers, missingFiles, whyControllersCannotMove, whyAddedFilesDoNotFit } from '../site/joining.ts';
+import {
+  planAddsControllers,
+  describeMissingFiles,
+  whyControllersCannotMove,
+  whyAddedFilesDoNotFit,
+} from '../site/joining.ts';
 import type { DeployedServer } from '../site/server.ts';
 import type { PlannedFiles } from './new-files.ts';
 
@@ -25,13 +30,13 @@ export interface PlanFit {
   readonly needs: string | null;
 }
 
-export interface Upgrade {
+export interface UpgradeInput {
   readonly servers: readonly DeployedServer[];
   readonly from: Target;
   readonly to: Target;
 }
 
-export function planFitOf(plan: UpgradePlan, { servers, from, to }: Upgrade): PlanFit {
+export function planFitOf(plan: UpgradePlan, { servers, from, to }: UpgradeInput): PlanFit {
   const facts = factsOf(servers, planAddsControllers(plan), from, to);
   const { apart, within, joining } = facts.controllers;
   const lacksControllers = plan.start.controller !== 'none' && apart + within + joining === 0;
@@ -47,18 +52,18 @@ export function planFitOf(plan: UpgradePlan, { servers, from, to }: Upgrade): Pl
   ].filter((reason) => reason !== null);
   const missing = lacksControllers
     ? `the controllers' configuration files: --controller <files>${plan.start.roles === 'elected' ? '' : ', or --controllers <hosts> to generate them'}`
-    : missingFiles(plan, servers);
+    : describeMissingFiles(plan, servers);
   const reasons = missing === null ? misfits : [...misfits, `it needs ${missing}`];
   return { plan, reason: reasons[0] ?? null, reasons, needs: misfits.length === 0 ? missing : null };
 }
 
 /**
- * Returns the plan with the fewest reasons against it. A plan ranks last if it is for another way of assigning broker
- * roles, or keeps the release although an upgrade was requested.
+ * Returns the plan with the fewest reasons why it does not fit. A plan ranks last if it is for another way of assigning
+ * broker roles, or if it keeps the release although an upgrade was requested.
  */
-export function closestPlanFit(fits: readonly PlanFit[], { servers, from, to }: Upgrade): PlanFit {
+export function closestPlanFit(fits: readonly PlanFit[], { servers, from, to }: UpgradeInput): PlanFit {
   const roles = new Set(
-    servers.filter(({ role }) => role === 'broker').map(({ file }) => roleModeOf(settingsOf(file))),
+    servers.filter(({ role }) => role === 'broker').map(({ file }) => roleModeOf(settingsOfConfFile(file))),
   );
   const isOther = ({ start, stages }: UpgradePlan) =>
     !roles.has(start.roles) || (from.name !== to.name && upgradedRoles({ stages }).size === 0);
@@ -91,7 +96,7 @@ export function planScopeText({
   script,
   from,
   to,
-}: Pick<PlannedFiles, 'members' | 'script'> & Pick<Upgrade, 'from' | 'to'>): string[] {
+}: Pick<PlannedFiles, 'members' | 'script'> & Pick<UpgradeInput, 'from' | 'to'>): string[] {
   const states = script.at(-1)?.states;
   if (states === undefined || from.name === to.name) return [];
   const running = members.filter((member) => states.after(member).process !== null);
@@ -148,7 +153,7 @@ function factsOf(servers: readonly DeployedServer[], controllersJoin: boolean, f
   const within = namesrvs.filter(({ controllerAddress }) => controllerAddress !== null).length;
   const joining = servers.filter(({ role, joins }) => role === 'broker' && joins);
   const brokers = servers.filter(({ role, joins }) => role === 'broker' && !joins);
-  const factsOfBroker = ({ name, file }: DeployedServer) => brokerFacts(name, settingsOf(file));
+  const factsOfBroker = ({ name, file }: DeployedServer) => brokerFacts(name, settingsOfConfFile(file));
   return {
     from,
     to,
@@ -161,6 +166,6 @@ function factsOf(servers: readonly DeployedServer[], controllersJoin: boolean, f
   };
 }
 
-export function settingsOf({ facts }: DeployedServer['file']): Settings {
+export function settingsOfConfFile({ facts }: DeployedServer['file']): Settings {
   return Object.fromEntries(facts.pairs.map(({ key, value }) => [key, value]));
 }

@@ -1,7 +1,7 @@
 import { parseAddress } from '../../../../reference-impl/base/address.ts';
 import type { NameableServer } from '../../../lab/upgrade/format/server-names.ts';
 import type { StepSelector } from '../../../lab/upgrade/format/selectors.ts';
-import { standaloneFileOf, standaloneNameOf } from '../site/joining.ts';
+import { addedStandaloneController, standaloneControllerName } from '../site/joining.ts';
 import type { DeployedServer } from '../site/server.ts';
 
 /** The servers that a plan can name: those of the files, and the process that each embedded controller can become. */
@@ -10,7 +10,7 @@ export function nameableServersOf(servers: readonly DeployedServer[]): NameableS
   const kindOf = (server: DeployedServer): StepSelector => {
     if (server.role === 'namesrv') return 'NameServers';
     if (server.role === 'broker') return server.joins ? 'joining brokers' : 'replicas';
-    if (embedding.some((namesrv) => standaloneFileOf(namesrv, servers) === server)) return 'its controller';
+    if (embedding.some((namesrv) => addedStandaloneController(namesrv, servers) === server)) return 'its controller';
     return server.joins ? 'joining controllers' : 'controllers';
   };
   const hostsOf = ({ machine, address, file, joins }: DeployedServer) =>
@@ -22,7 +22,10 @@ export function nameableServersOf(servers: readonly DeployedServer[]): NameableS
     hosts: hostsOf(server),
   }));
   const generated = embedding
-    .filter((namesrv) => standaloneFileOf(namesrv, servers) === undefined)
-    .map((namesrv) => ({ name: standaloneNameOf(namesrv), kind: 'its controller', group: null, hosts: [] }) as const);
+    .filter((namesrv) => addedStandaloneController(namesrv, servers) === undefined)
+    .map(
+      (namesrv) =>
+        ({ name: standaloneControllerName(namesrv), kind: 'its controller', group: null, hosts: [] }) as const,
+    );
   return [...given, ...generated];
 }

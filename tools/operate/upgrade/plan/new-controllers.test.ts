@@ -6,7 +6,7 @@ import { readDeployment } from '../../../model/deployment/read/read-deployment.t
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import { parseOneTarget } from '../../../lab/targets/targets.ts';
 import { composeFiles, writeFiles } from '../testing/containers.fixture.ts';
-import { writeControllers } from './new-controllers.ts';
+import { writeNewControllerFiles } from './new-controllers.ts';
 
 const to = parseOneTarget('apache:5.3.3');
 
@@ -14,7 +14,7 @@ test("new controllers form one group, and are deployed the same way as the user'
   await using folder = await temporaryFolder();
   writeFiles(folder.path, composeFiles);
   const { deployment } = readDeployment({ base: folder.path, paths: ['.'] });
-  writeControllers('mq1, mq2:9900', path.join(folder.path, 'new'), deployment.brokers, to);
+  writeNewControllerFiles('mq1, mq2:9900', path.join(folder.path, 'new'), deployment.brokers, to);
   const read = readDeployment({ base: folder.path, paths: ['new'] }).deployment;
   assert.equal(read.controllerGroups.length, 1);
   assert.equal(read.controllerGroups[0]!.length, 2);
@@ -23,10 +23,10 @@ test("new controllers form one group, and are deployed the same way as the user'
   assert.match(compose, /ports: \["9900:9900"\]/);
   // Docker creates the data folder with root as its owner.
   assert.match(compose, /^ +user: root$/m);
-  writeControllers('mq1', path.join(folder.path, 'plain'), [], to);
+  writeNewControllerFiles('mq1', path.join(folder.path, 'plain'), [], to);
   assert.deepEqual(readdirSync(path.join(folder.path, 'plain/mq1')), ['controller.conf']);
   assert.throws(
-    () => writeControllers('mq1,,mq2', folder.path, [], to),
+    () => writeNewControllerFiles('mq1,,mq2', folder.path, [], to),
     /--controllers has "", which is not a host name/,
   );
 });

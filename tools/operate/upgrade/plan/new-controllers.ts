@@ -5,7 +5,7 @@ import { parseEndpoint } from '../../../model/deployment/host.ts';
 import { SetupError } from '../../../base/errors.ts';
 import { propertiesText } from '../../../base/text/properties-text.ts';
 import type { Target } from '../../../lab/targets/target.ts';
-import { changesController } from '../../../model/known-issues/patches.ts';
+import { doPatchesChangeController } from '../../../model/known-issues/patches.ts';
 import { apacheImageOf } from '../platforms/images.ts';
 
 const port = 9878;
@@ -16,7 +16,7 @@ const port = 9878;
  * contains the start file.
  * @param list hosts such as `mq1,mq2,mq3`, each with a port unless it is 9878
  */
-export function writeControllers(list: string, folder: string, brokers: readonly ConfFile[], to: Target): void {
+export function writeNewControllerFiles(list: string, folder: string, brokers: readonly ConfFile[], to: Target): void {
   const given = list.split(/[,;]/).map((item) => addressOf(item.trim()));
   const pods = brokers.find(({ facts }) => facts.workload?.kind === 'kubernetes')?.facts.workload!.pods;
   // A name that is not a valid Service name denotes a host outside Kubernetes.
@@ -49,7 +49,7 @@ export function writeControllers(list: string, folder: string, brokers: readonly
 
 function imageOf(to: Target): string {
   const image = apacheImageOf(to);
-  if (image !== null && !changesController(to.patches ?? [])) return image;
+  if (image !== null && !doPatchesChangeController(to.patches ?? [])) return image;
   const reason = image === null ? 'names no release for their image' : "has patches that Apache's image lacks";
   throw new SetupError(
     `--controllers writes containers, but ${to.name} ${reason}. Write their files yourself, and pass them with --add.`,
@@ -84,7 +84,10 @@ interface ControllerPod {
   readonly port: number;
 }
 
-/** A StatefulSet of one pod, so that each controller has its own configuration and is started by its own step. */
+/**
+ * Returns the Kubernetes manifest of one controller. It is a StatefulSet with a single pod, so that each controller has
+ * its own configuration and is started by its own step.
+ */
 function manifestText({ name, namespace, image, port: listen }: ControllerPod, conf: string): string {
   const metadata = `metadata: { name: ${name}${namespace === null ? '' : `, namespace: ${JSON.stringify(namespace)}`} }`;
   return `apiVersion: v1

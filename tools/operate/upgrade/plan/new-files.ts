@@ -2,7 +2,7 @@ import type { ConfFile } from '../../../model/deployment/conf-file.ts';
 import type { ScriptStep } from '../../../lab/upgrade/script/script.ts';
 import type { SiteMember } from '../../../lab/upgrade/site.ts';
 import type { DeployedServer } from '../site/server.ts';
-import { stepsOn } from './steps-on.ts';
+import { stepsOnMember } from './steps-on.ts';
 import { fillSettings } from '../../../lab/upgrade/instructions/placeholders.ts';
 import { changedKeys } from '../../../lab/upgrade/effects.ts';
 
@@ -14,14 +14,19 @@ export interface PlannedFiles {
 
 export type ConfLines = ConfFile['facts']['pairs'];
 
-/** Returns the lines of a member's file after the whole plan. Unchanged lines keep their object identity. */
+/**
+ * Returns the lines of a server's configuration file after the whole plan. Unchanged lines keep their object identity.
+ */
 export function confLinesAfterPlan(script: readonly ScriptStep[], member: SiteMember, file: ConfFile): ConfLines {
-  return linesBy(stepsOn(script, member), member, file);
+  return linesBy(stepsOnMember(script, member), member, file);
 }
 
-/** Returns the lines of a member's file at its last start. A later step may remove some of them. */
+/**
+ * Returns the lines of a server's configuration file at the time of its last start. A later step may remove some of
+ * them.
+ */
 export function confLinesAtLastStart(script: readonly ScriptStep[], member: SiteMember, file: ConfFile): ConfLines {
-  const steps = stepsOn(script, member);
+  const steps = stepsOnMember(script, member);
   const last = steps.findLastIndex(({ effects }) => effects.process === 'starts');
   return linesBy(last === -1 ? steps : steps.slice(0, last), member, file);
 }

@@ -1,6 +1,6 @@
 import type { PlanStep, UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
 import { type StageSelector, type StepSelector, namesSingleReplicas } from '../../../lab/upgrade/format/selectors.ts';
-import { templateOf, effectsOf } from '../../../lab/upgrade/verbs/verbs.ts';
+import { instructionTemplateOfStep, effectsOf } from '../../../lab/upgrade/verbs/verbs.ts';
 import type { PlatformContext } from '../platforms/platform.ts';
 import type { DeployedServer } from '../site/server.ts';
 import { editsFiles } from '../../../lab/upgrade/effects.ts';
@@ -48,7 +48,7 @@ export function restartPatternOf(
   const stops = (step: PlanStep) => effectsOf(step.do).process === 'stops';
   const steps = [...oneByOne, ...together];
   const commands = steps
-    .flatMap((step) => [templateOf(step, role), step.rollback?.hand ?? []].flat())
+    .flatMap((step) => [instructionTemplateOfStep(step, role), step.rollback?.hand ?? []].flat())
     .flatMap((part) =>
       typeof part === 'string' || 'use' in part || 'shell' in part ? [] : 'run' in part ? part.run : part.read,
     );

@@ -1,13 +1,13 @@
 import { t } from '../../../base/text/language.ts';
 import { confIdOf } from '../site/shared-conf.ts';
 import { confLinesAtLastStart, type PlannedFiles } from './new-files.ts';
-import { stepsOn } from './steps-on.ts';
+import { stepsOnMember } from './steps-on.ts';
 
 /** Returns, for each configuration shared by several servers, the keys for which the plan needs different values. */
 export function conflictingKeys({ members, script, serverOf }: PlannedFiles): Map<string, string[]> {
   const readers = members.flatMap((member) => {
     const server = serverOf(member);
-    if (server === null || stepsOn(script, member).length === 0) return [];
+    if (server === null || stepsOnMember(script, member).length === 0) return [];
     const old = server.file.facts.pairs;
     const lines = confLinesAtLastStart(script, member, server.file);
     const removed = old.filter(({ key }) => !lines.some((line) => line.key === key));

@@ -4,10 +4,10 @@ import type { SiteMember } from '../../../lab/upgrade/site.ts';
 const indexes = new WeakMap<readonly ScriptStep[], ReadonlyMap<SiteMember, readonly ScriptStep[]>>();
 
 /**
- * The steps that act on a member, in order. Each script is indexed once, so that asking for all members takes linear
- * time.
+ * Returns the steps that act on a member, in order. Each script is indexed once, so that asking for all members takes
+ * linear time.
  */
-export function stepsOn(script: readonly ScriptStep[], member: SiteMember): readonly ScriptStep[] {
+export function stepsOnMember(script: readonly ScriptStep[], member: SiteMember): readonly ScriptStep[] {
   if (!indexes.has(script)) {
     const index = new Map<SiteMember, ScriptStep[]>();
     for (const step of script)
@@ -18,7 +18,7 @@ export function stepsOn(script: readonly ScriptStep[], member: SiteMember): read
 }
 
 export function isUpgraded(script: readonly ScriptStep[], member: SiteMember): boolean {
-  return stepsOn(script, member).some(({ states }) => states.after(member).isSwitched);
+  return stepsOnMember(script, member).some(({ states }) => states.after(member).isSwitched);
 }
 
 /** Whether a member runs after the last step. */

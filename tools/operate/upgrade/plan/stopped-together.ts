@@ -18,7 +18,10 @@ export function assertStoppedAlone({ members, script, serverOf }: PlannedFiles):
   }
 }
 
-/** Equal for the servers of one pod or container. The operator gives each server a pod of its own. */
+/**
+ * Returns a key that is equal for the servers of one pod or container. Returns null outside containers, and for the
+ * Kubernetes operator, which gives each server its own pod.
+ */
 function unitOf({ container }: DeployedServer): string | null {
   if (container === null || container.workload.kind === 'operator') return null;
   const { path, line, pods } = container.workload;

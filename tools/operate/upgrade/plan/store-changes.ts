@@ -8,7 +8,7 @@ import { t } from '../../../base/text/language.ts';
 import type { Target } from '../../../lab/targets/target.ts';
 import { ConfFile } from '../../../model/deployment/conf-file.ts';
 import { type ConfLines, confLinesAtLastStart, type PlannedFiles } from './new-files.ts';
-import { stepsOn } from './steps-on.ts';
+import { stepsOnMember } from './steps-on.ts';
 
 export const hazardTexts = (): Readonly<Record<StoreHazard, string>> => ({
   'log truncated': t`Recovery would erase the commit log from the first message that lacks the expected property.`,
@@ -18,7 +18,10 @@ export const hazardTexts = (): Readonly<Record<StoreHazard, string>> => ({
   'pending messages': t`Pending messages could be delivered wrongly, or never.`,
 });
 
-/** Compares a file with other lines. One release reads both, because the doctor reports what a release changes. */
+/**
+ * Returns the changes from a file's current settings to `lines` that would damage its store. Both versions are
+ * interpreted with the same release, because the doctor already reports what a change of release alters.
+ */
 export function unsafeChangesOf({ facts }: ConfFile, lines: ConfLines, { rocketmq }: Target): UnsafeStoreChange[] {
   const valuesOf = (pairs: ConfLines) => {
     const file = new ConfFile({ ...facts, pairs, version: rocketmq ?? facts.version });
@@ -27,7 +30,10 @@ export function unsafeChangesOf({ facts }: ConfFile, lines: ConfLines, { rocketm
   return unsafeStoreChanges(valuesOf(facts.pairs), valuesOf(lines));
 }
 
-/** A new replica gets only the log, with its pending messages, and builds all other files itself. */
+/**
+ * The hazards that apply to a new replica. It copies only the commit log, including pending messages, and builds all
+ * other files itself.
+ */
 const ofCopiedLog: ReadonlySet<StoreHazard> = new Set(['log truncated', 'log unreadable', 'pending messages']);
 
 export function storeChangeDangers({
@@ -38,7 +44,7 @@ export function storeChangeDangers({
 }: PlannedFiles & { readonly to: Target }): string[] {
   const brokers = members.filter((member) => member.role === 'broker' && serverOf(member) !== null);
   const found = brokers.flatMap((member) => {
-    const changes = stepsOn(script, member).map(({ effects }) => effects.store);
+    const changes = stepsOnMember(script, member).map(({ effects }) => effects.store);
     if (changes.includes('empties') && !changes.includes('copies') && !changes.includes('seeds')) return [];
     const lines = confLinesAtLastStart(script, member, serverOf(member)!.file);
     const writers = member.joins ? brokers.filter(({ group, joins }) => group === member.group && !joins) : [member];

@@ -3,7 +3,7 @@ import { SetupError } from '../../../base/errors.ts';
 import type { Settings } from '../../../base/input/settings-file.ts';
 import { type RefusedSetting, refusedSettings } from '../../../lab/targets/refused-settings.ts';
 import type { Target } from '../../../lab/targets/target.ts';
-import type { Upgrade } from './fit.ts';
+import type { UpgradeInput } from './fit.ts';
 import type { DeployedServer } from '../site/server.ts';
 
 interface Refused {
@@ -16,7 +16,7 @@ interface Refused {
  * @param real the command that rehearses with the real releases, suggested in the error; null if those are already in
  * use
  */
-export function assertSettingsSupported(upgrade: Upgrade, overrides: Settings, real: string | null): void {
+export function assertSettingsSupported(upgrade: UpgradeInput, overrides: Settings, real: string | null): void {
   const brokers = upgrade.servers.filter(({ role }) => role === 'broker');
   const refused = Map.groupBy(
     brokers.flatMap((broker) => refusedOf(broker, upgrade, overrides)),
@@ -36,7 +36,7 @@ export function assertSettingsSupported(upgrade: Upgrade, overrides: Settings, r
 }
 
 /** Returns a broker's unsupported settings, each key once, with the reason from the first release that rejects it. */
-function refusedOf({ file, joins }: DeployedServer, { from, to }: Upgrade, overrides: Settings): Refused[] {
+function refusedOf({ file, joins }: DeployedServer, { from, to }: UpgradeInput, overrides: Settings): Refused[] {
   const found = (target: Target) => {
     const read = target.rocketmq === null ? file : new ConfFile({ ...file.facts, version: target.rocketmq });
     const valueOf = (key: string) => (overrides[key] === undefined ? read.text(key) : String(overrides[key]));

@@ -1,15 +1,15 @@
-import { convertValue } from '../../../../reference-impl/config/convert.ts';
+import { convertSettingValue } from '../../../../reference-impl/config/convert.ts';
 import type { KeySpec } from '../../../../reference-impl/config/key-table.ts';
 import { SetupError } from '../../../base/errors.ts';
-import { type Settings, isOn } from '../../../base/input/settings-file.ts';
+import { type Settings, isSettingTrue } from '../../../base/input/settings-file.ts';
 import { keepAllMessagesSettings } from '../../../lab/settings/keep-all-messages.ts';
 import type { PlanStage, PlanStep, UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
-import { replicaKeys, scenarioCopy } from '../../../lab/user-cluster/scenario-copy.ts';
+import { perReplicaKeys, copySettingsForScenario } from '../../../lab/user-cluster/scenario-copy.ts';
 import { upgradedRoles } from '../../../lab/upgrade/script/plan-requirements.ts';
 import { Deployment } from '../../../model/deployment/deployment.ts';
-import { laterReleases } from '../../doctor/releases/compared-releases.ts';
+import { issuesOfLaterReleases } from '../../doctor/releases/compared-releases.ts';
 import { confFileOf } from '../site/conf-file-of.ts';
-import type { Upgrade } from './fit.ts';
+import type { UpgradeInput } from './fit.ts';
 import {
   advisedSettingsOf,
   asControllerModeDeployment,
@@ -24,19 +24,21 @@ import { namesSingleReplicas } from '../../../lab/upgrade/format/selectors.ts';
  * Adds steps to a plan that give each broker the recommended settings, and those that the user chose, before it starts.
  * Throws `SetupError` if a chosen setting cannot be applied.
  */
-export function withWantedSettings(plan: UpgradePlan, upgrade: Upgrade, chosen: Settings): UpgradePlan {
+export function addConfigureSteps(plan: UpgradePlan, upgrade: UpgradeInput, chosen: Settings): UpgradePlan {
   for (const [key, value] of Object.entries(chosen)) assertValid(key, String(value), upgrade);
   assertSafeForStores(chosen, upgrade);
   assertRehearsable(chosen, upgrade);
-  if (Object.keys(chosen).length > 0 && plan.stages.every((stage) => placesIn(stage).length === 0))
+  if (Object.keys(chosen).length > 0 && plan.stages.every((stage) => stepsToConfigureBefore(stage).length === 0))
     throw new SetupError(
       `--configure: the plan ${plan.name} does not restart the brokers. Use --goal restart afterwards.`,
     );
   const { replication, others } = advisedSettings(plan, upgrade);
   const withSteps = (stage: PlanStage): PlanStage => {
-    const places = placesIn(stage);
+    const places = stepsToConfigureBefore(stage);
     const steps = stage.steps.flatMap((step): PlanStep[] => {
-      // How a procedure for a whole group replicates is its author's decision, which the rules about order check.
+      // Add the recommended replication settings only where the plan asks for them (`keep synchronous`) or restarts
+      // replicas one at a time. If a plan restarts a whole group at once, its author decides how the group replicates,
+      // and the rules about step order check that decision.
       const recommended =
         effectsOf(step.do).files === 'completes' || step.on === 'it' || namesSingleReplicas(step) ? replication : {};
       const of = { recommended, chosen: { ...others, ...chosen } };
@@ -54,7 +56,8 @@ export function withWantedSettings(plan: UpgradePlan, upgrade: Upgrade, chosen: 
   const first = stages.findIndex((stage) => /^each (slave|master)$/.test(stage.for));
   if (plan.start.roles !== 'dledger' || !sharesImage || first === -1 || Object.keys(early).length === 0)
     return { ...plan, stages };
-  // The pods of a DLedger group have a file each, but the first upgrade switches the image of all.
+  // Configure all replicas before the first one is upgraded. The pods of a DLedger group each have their own file, but
+  // upgrading the first pod switches the image of all of them.
   const step: PlanStep = {
     do: { verb: 'configure', of: { recommended: {}, chosen: early } },
     on: 'replicas',
@@ -67,10 +70,10 @@ export function withWantedSettings(plan: UpgradePlan, upgrade: Upgrade, chosen: 
 }
 
 /**
- * The steps before which a stage can configure its brokers. `keep synchronous` is preferred, because it keeps existing
- * values.
+ * Returns the steps of a stage before which a step that configures the brokers can be inserted. A `keep synchronous`
+ * step is preferred, because it keeps existing values.
  */
-function placesIn({ for: selector, steps }: PlanStage): PlanStep[] {
+function stepsToConfigureBefore({ for: selector, steps }: PlanStage): PlanStep[] {
   const synchronous = steps.filter((step) => effectsOf(step.do).files === 'completes');
   if (synchronous.length > 0) return synchronous;
   const isOnBrokers = ({ on }: PlanStep) =>
@@ -81,27 +84,28 @@ function placesIn({ for: selector, steps }: PlanStage): PlanStep[] {
 /** The settings that are advised for the new release and mode, except for keys that the plan sets itself. */
 function advisedSettings(
   plan: UpgradePlan,
-  { servers, from, to }: Upgrade,
+  { servers, from, to }: UpgradeInput,
 ): Record<'replication' | 'others', Settings> {
   const { start, stages } = plan;
   const settings: Settings = Object.assign(
     {},
     ...stages.flatMap(({ steps }) => steps.map((step) => effectsOf(step.do).setKeys)),
   );
-  const entersMode = start.roles !== 'elected' && (start.groupsJoin || isOn(settings.enableControllerMode));
+  const entersMode = start.roles !== 'elected' && (start.groupsJoin || isSettingTrue(settings.enableControllerMode));
   const isUpgrade = from.rocketmq !== to.rocketmq && upgradedRoles(plan).has('broker');
   if (to.rocketmq === null || !(entersMode || isUpgrade)) return { replication: {}, others: {} };
   const given = new Deployment(
     servers.flatMap(({ hasFile, file }) => (hasFile ? file : [])),
     [],
   );
-  const advice = laterReleases(entersMode ? asControllerModeDeployment(given) : given, to.rocketmq).find(
+  const advice = issuesOfLaterReleases(entersMode ? asControllerModeDeployment(given) : given, to.rocketmq).find(
     ({ version }) => version === to.rocketmq,
   );
   const { keys } = confFileOf('broker', to, {});
   const advised = Object.entries({
     ...(advice && advisedSettingsOf(advice)),
-    // A 4.x slave serves consumers whatever this key says.
+    // Turn on slaveReadEnable when fixed-role 4.x brokers enter controller mode, because a 4.x slave serves consumers
+    // regardless of this key.
     ...(entersMode && start.roles === 'fixed' && from.release === 'old' && { slaveReadEnable: true }),
   }).filter(([key, value]) => !isLeftToUser(value) && keys.has(key) && !Object.hasOwn(settings, key));
   const { replication = [], others = [] } = Object.groupBy(advised, ([key]) =>
@@ -110,13 +114,13 @@ function advisedSettings(
   return { replication: Object.fromEntries(replication), others: Object.fromEntries(others) };
 }
 
-function assertValid(key: string, value: string, { to }: Upgrade): void {
+function assertValid(key: string, value: string, { to }: UpgradeInput): void {
   const { keys, version } = confFileOf('broker', to, { [key]: value });
   const spec = keys.get(key)?.spec;
   if (spec === undefined) throw new SetupError(`--configure ${key}: brokers of ${version} have no such setting.`);
-  // A text can be a secret, so it is never quoted.
+  // Accept any string value. It can be a secret, so it must never be quoted in an error message.
   if (spec.kind === 'string') return;
-  const read = convertValue(spec, value, version);
+  const read = convertSettingValue(spec, value, version);
   if (read === undefined)
     throw new SetupError(`--configure ${key}=${value}: a broker would ignore that value. Use ${formOf(spec)}.`);
   if (read === false && value.toLowerCase() !== 'false')
@@ -129,7 +133,7 @@ function formOf({ kind, words, unit }: KeySpec<unknown>): string {
   return unit === undefined ? number : `${number}, without a suffix: the unit is ${unit}`;
 }
 
-function assertSafeForStores(chosen: Settings, { servers, to }: Upgrade): void {
+function assertSafeForStores(chosen: Settings, { servers, to }: UpgradeInput): void {
   const { pairs } = confFileOf('broker', to, chosen).facts;
   if (pairs.length === 0) return;
   for (const { file } of servers.filter(({ role, joins }) => role === 'broker' && !joins)) {
@@ -141,12 +145,18 @@ function assertSafeForStores(chosen: Settings, { servers, to }: Upgrade): void {
   }
 }
 
-/** A rehearsal applies the values unchanged, so none may be a path or an address that leads to the user's cluster. */
-function assertRehearsable(chosen: Settings, { to }: Upgrade): void {
-  const applied = { ...scenarioCopy(confFileOf('broker', to, chosen), 'broker'), ...keepAllMessagesSettings };
+/**
+ * Throws `SetupError` for a chosen setting that is not safe to rehearse. A rehearsal applies the values unchanged, so
+ * none may be a path or an address that leads to the user's cluster.
+ */
+function assertRehearsable(chosen: Settings, { to }: UpgradeInput): void {
+  const applied = {
+    ...copySettingsForScenario(confFileOf('broker', to, chosen), 'broker'),
+    ...keepAllMessagesSettings,
+  };
   const key = Object.keys(chosen).find(
     (chosenKey) =>
-      !Object.hasOwn(applied, chosenKey) || chosenKey === 'brokerPermission' || replicaKeys.includes(chosenKey),
+      !Object.hasOwn(applied, chosenKey) || chosenKey === 'brokerPermission' || perReplicaKeys.includes(chosenKey),
   );
   if (key !== undefined)
     throw new SetupError(

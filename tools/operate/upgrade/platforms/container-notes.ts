@@ -5,8 +5,11 @@ import { restartPatternOf } from '../plan/restarts.ts';
 import type { DeployedServer } from '../site/server.ts';
 import { effectsOf } from '../../../lab/upgrade/verbs/verbs.ts';
 
-/** Returns the brokers that must be masters, because the plan scales their StatefulSet down and they stop last. */
-export function podsThatMustLead(plan: UpgradePlan, servers: readonly DeployedServer[]): DeployedServer[] {
+/**
+ * Returns the broker pods that must be masters when the plan scales their StatefulSet down, because Kubernetes stops
+ * them last.
+ */
+export function podsThatMustBeMaster(plan: UpgradePlan, servers: readonly DeployedServer[]): DeployedServer[] {
   if (plan.start.roles !== 'elected' || !restartPatternOf(plan, 'broker').isStoppedTogether) return [];
   return servers.filter(
     ({ role, container }) =>
@@ -50,7 +53,7 @@ export function containerNotes(plan: UpgradePlan, servers: readonly DeployedServ
           t`RocketMQ's images do not include Switchlab. Convert the stores on a machine that has both Switchlab and the store volumes, using the paths on that machine.`,
         ]
       : []),
-    ...podsThatMustLead(plan, servers).map(
+    ...podsThatMustBeMaster(plan, servers).map(
       ({ name, container }) =>
         t`Kubernetes stops the pods of ${container!.workload.pods!.owner} with the highest numbers first, so ${name} must be the master. If it is not, elect it with mqadmin electMaster.`,
     ),

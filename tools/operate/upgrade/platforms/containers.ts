@@ -5,7 +5,7 @@ import { parseEndpoint, parseAddress } from '../../../model/deployment/host.ts';
 import { dnsLabelsOf } from '../../../model/deployment/service-names.ts';
 import type { Workload } from '../../../model/deployment/platforms/workload.ts';
 import { SetupError } from '../../../base/errors.ts';
-import { splitList } from '../site/namesrvs.ts';
+import { splitSemicolonList } from '../site/namesrvs.ts';
 
 /** One of the containers that a Compose file or manifest starts from the same configuration. */
 export interface ServerContainer {
@@ -88,7 +88,7 @@ function containersOf(workload: Workload, file: ConfFile, referenced: readonly s
   if (file.role !== 'namesrv' || hasEmbeddedController(file)) return containers;
   const byHost = Map.groupBy(containers, (container) => referencedName(container, referenced));
   if (byHost.size > 1) byHost.delete(null);
-  // Several NameServers behind one host name look like a single one to brokers.
+  // Merge the NameServers that share one host name into a single entry, because brokers see them as one server.
   return [...byHost.values()].map((same) => {
     const { index } = same[0]!;
     return {
@@ -119,7 +119,10 @@ function assertDistinct(file: ConfFile, { path, line, pods, replicas }: Workload
   );
 }
 
-/** Returns the host that the user specified, or null if it is the default, which is the workload's name. */
+/**
+ * Returns the host that the user specified for a file, or null if the host is only the default, which is the workload's
+ * name.
+ */
 function givenHost({ host, workload }: ConfFile['facts']): string | null {
   return host === null || host.split(' of ')[0] === workload?.name ? null : host;
 }
@@ -132,8 +135,8 @@ function fileOf(
 ): ConfFile {
   const { brokers } = deployment;
   const { workload, name } = container;
-  // Containers on other machines connect to a published port of this machine, whose address is the `brokerIP1` of the
-  // brokers in the same file.
+  // Returns the address of this machine, which is the `brokerIP1` of the brokers in the same file. Containers on other
+  // machines connect to a published port at that address.
   const addressOfMachine = () => {
     const beside = brokers.filter((broker) => broker.facts.workload?.path === workload.path);
     const named = beside.flatMap((broker) => broker.given('brokerIP1')?.value.trim() ?? []);
@@ -147,7 +150,10 @@ function fileOf(
   return new ConfFile({ ...facts, host, pairs, workload: { ...workload, name, replicas: 1 } });
 }
 
-/** Expands `controllerAddr` to all controller pods. The operator points brokers at a Service in front of them. */
+/**
+ * Replaces `controllerAddr` with the addresses of all controller pods. The RocketMQ operator points brokers at a
+ * Service in front of those pods.
+ */
 function withEachController(pairs: ConfFile['facts']['pairs'], deployment: Deployment): ConfFile['facts']['pairs'] {
   const controllers = operatorManagedPods(deployment, 'controller');
   const value = controllers.map(({ name, workload }) => `${name}.${workload.name}-svc-headless:9878`).join(';');
@@ -193,7 +199,7 @@ function referencedHosts({ files }: Deployment): string[] {
   const lists = files.flatMap((file) =>
     file.role === 'broker' ? [file.text('namesrvAddr'), file.text('controllerAddr')] : [],
   );
-  const hosts = lists.flatMap(splitList).flatMap((address) => parseEndpoint(address)?.host ?? []);
+  const hosts = lists.flatMap(splitSemicolonList).flatMap((address) => parseEndpoint(address)?.host ?? []);
   const peers = files.flatMap((file) => file.facts.pairs.filter(({ key }) => key === 'controllerDLegerPeers'));
   return [...new Set([...hosts, ...peers.flatMap(({ value }) => readPeers(value).peers.map(({ host }) => host))])];
 }

@@ -1,7 +1,12 @@
 import { t } from '../../../base/text/language.ts';
-import { command, type InstructionPart, manualWork, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
+import {
+  command,
+  type InstructionPart,
+  manualWorkPart,
+  textPart,
+} from '../../../lab/upgrade/instructions/instruction.ts';
 import type { DeployedServer } from '../site/server.ts';
-import { isBelow } from '../../../model/deployment/place-on-machine.ts';
+import { isPathWithin } from '../../../model/deployment/place-on-machine.ts';
 import { installationOf, launchOf } from './launch.ts';
 import { hasAccessControl, type PlatformTask } from './platform.ts';
 
@@ -25,10 +30,15 @@ export function copyConfFolderTasks(
   const heap = t`If you changed ${startScript}, for example its heap size, make the same changes in the new release`;
   if (homes === null) {
     const accounts = hasAccessControl(server)
-      ? [manualWork('copy', t`${samples}. Replace plain_acl.yml, acl/ and tools.yml in its conf folder with yours.`)]
+      ? [
+          manualWorkPart(
+            'copy',
+            t`${samples}. Replace plain_acl.yml, acl/ and tools.yml in its conf folder with yours.`,
+          ),
+        ]
       : [];
     const files = t`Copy every file that you added to conf or changed there, such as rmq-proxy.json and TLS files, over those of the new release`;
-    return [{ kind: 'carry over', parts: [...accounts, manualWork('copy', `${files}. ${heap}. ${rest}`)] }];
+    return [{ kind: 'carry over', parts: [...accounts, manualWorkPart('copy', `${files}. ${heap}. ${rest}`)] }];
   }
   const old = `${homes.old}/conf`;
   const next = `${homes.new}/conf`;
@@ -45,7 +55,7 @@ export function copyConfFolderTasks(
       : [
           textPart(t`${user.name} already uses ${homes.new}, so copy only the files that are missing there:`),
           run('cp', '-a', '-n', `${old}/.`, `${next}/`),
-          manualWork(
+          manualWorkPart(
             'copy',
             t`Of the files that differ, copy those that you changed for ${server.name}, such as rmq-proxy.json. ${samples}: replace ${accountFiles.join(', ')} with yours, or remove them.`,
           ),
@@ -56,12 +66,15 @@ export function copyConfFolderTasks(
     ...copy,
     textPart(t`Give the new release the owner of the old one:`),
     run('chown', '-R', `--reference=${homes.old}/bin`, homes.new),
-    manualWork('copy', rest),
+    manualWorkPart('copy', rest),
   ];
-  // The start script differs by role, so it is a separate task. The runbook can then show the first one once for all
-  // hosts.
+  // The start script differs by role, so editing it is a separate task. The runbook can then show the task that copies
+  // `conf` once for all hosts.
   const script = [
-    manualWork('edit', t`${heap}. To find them, compare both scripts; the other differences come from the release:`),
+    manualWorkPart(
+      'edit',
+      t`${heap}. To find them, compare both scripts; the other differences come from the release:`,
+    ),
     { ...run('diff', `${homes.old}/${startScript}`, `${homes.new}/${startScript}`), readOnly: true },
   ];
   return [
@@ -71,8 +84,9 @@ export function copyConfFolderTasks(
 }
 
 /**
- * Copies only the account files again, because servers may already have changed other files of the new release.
- * Undefined if that is left to the operator, as in `copyConfFolderTasks`.
+ * Returns the commands that copy the account files into the new release again. No other files are copied, because
+ * servers may already have changed those in the new release. Returns undefined if the copying is left to the operator,
+ * as in `copyConfFolderTasks`.
  */
 export function copyAccountsParts(
   server: DeployedServer,
@@ -89,5 +103,5 @@ function usesFolder(server: DeployedServer, folder: string): boolean {
   const launch = launchOf(server);
   if (launch === null) return false;
   const { home, conf } = installationOf(launch);
-  return home === folder || isBelow(conf ?? '', folder);
+  return home === folder || isPathWithin(conf ?? '', folder);
 }

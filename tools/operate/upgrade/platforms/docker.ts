@@ -1,20 +1,26 @@
 import path from 'node:path';
 import { t } from '../../../base/text/language.ts';
-import type { OpenPoint } from '../guarantees/acceptance.ts';
+import type { AcceptableRisk } from '../guarantees/acceptance.ts';
 import type { ComposeCall } from '../../../model/deployment/platforms/workload.ts';
 import { shellQuotedPath } from '../../../base/text/own-command.ts';
-import { mountAbove } from '../../../model/deployment/place-on-machine.ts';
+import { mountContaining } from '../../../model/deployment/place-on-machine.ts';
 import { hostPathOf } from './host-paths.ts';
 import {
   command,
   type CommandPart,
-  manualWork,
+  manualWorkPart,
   type InstructionPart,
   textPart,
 } from '../../../lab/upgrade/instructions/instruction.ts';
-import { confPlaceOf, type Platform, type PlatformContext, type PlatformTask, type RemainsQuery } from './platform.ts';
+import {
+  confPlaceOf,
+  type Platform,
+  type PlatformContext,
+  type PlatformTask,
+  type StillRunningQuery,
+} from './platform.ts';
 import type { DeployedServer } from '../site/server.ts';
-import { containerRelease } from './release-edits.ts';
+import { planContainerReleaseSwitch } from './release-edits.ts';
 import { inContainerShutdownCommand } from './shutdown-in-container.ts';
 import { adminImage } from './unread-inputs.ts';
 import type { ServerState } from '../../../lab/upgrade/instructions/operations.ts';
@@ -31,7 +37,7 @@ export function dockerPlatform(server: DeployedServer, context: PlatformContext)
   const { workload } = server.container!;
   const { compose, image: old } = workload.docker!;
   const host = server.machine;
-  const release = containerRelease(server, context);
+  const release = planContainerReleaseSwitch(server, context);
   const image = context.joins ? old : release.image;
   const commands = compose === undefined ? runCommands(server, context) : composeCommands(server, compose, context);
   const network = networkOf(server, context);
@@ -71,7 +77,7 @@ export function dockerPlatform(server: DeployedServer, context: PlatformContext)
             {
               kind: 'add',
               parts: [
-                manualWork(
+                manualWorkPart(
                   'copy',
                   t`Copy the folder ${path.dirname(workload.path)} to this host, unless it is already there.`,
                 ),
@@ -97,8 +103,9 @@ function engineOf({ container }: DeployedServer): string {
 }
 
 /**
- * With an init process, `docker stop` ends the start script at once, and the container with it, while the server still
- * flushes. The command then waits until the container has exited.
+ * Returns the command that shuts a server down inside its container. If the container has an init process, the command
+ * also waits until the container has exited, because `docker stop` would end the start script, and the container with
+ * it, while the server is still flushing.
  */
 function shutdownOf(server: DeployedServer, state: ServerState): string[] | null {
   const inside = inContainerShutdownCommand(server, state);
@@ -111,9 +118,9 @@ interface Commands extends Pick<Platform, 'inContainer'> {
   readonly start: InstructionPart[];
   /** Runs a script in a temporary container that has the volumes of the stopped one. */
   readonly onVolumes?: ((script: string) => CommandPart) | undefined;
-  readonly remains?: RemainsQuery;
+  readonly remains?: StillRunningQuery;
   readonly verify: readonly PlatformTask[];
-  readonly questions: readonly OpenPoint[];
+  readonly questions: readonly AcceptableRisk[];
 }
 
 function composeCommands(server: DeployedServer, call: ComposeCall, { joins }: PlatformContext): Commands {
@@ -124,12 +131,12 @@ function composeCommands(server: DeployedServer, call: ComposeCall, { joins }: P
     const usual = t`with the options and variables that ${script} passes to Compose`;
     return {
       stop: () => [
-        manualWork(
+        manualWorkPart(
           'stop',
           t`Stop the service ${service}, ${usual}.${server.role === 'namesrv' ? '' : t` Run mqshutdown ${server.role} in its container first.`}`,
         ),
       ],
-      start: [manualWork('start', t`Bring up only the service ${service}, without its dependencies, ${usual}.`)],
+      start: [manualWorkPart('start', t`Bring up only the service ${service}, without its dependencies, ${usual}.`)],
       verify: [],
       questions: [
         {
@@ -160,8 +167,8 @@ function composeCommands(server: DeployedServer, call: ComposeCall, { joins }: P
       ...(rest.length > 0 && { followedBy: rest.map((args) => call.argv.concat(args)) }),
     });
   const indexes = Array.from({ length: count }, (_, i) => (count === 1 ? [] : ['--index', String(i + 1)]));
-  // mqshutdown fails for a broker with a proxy although it stops it, and Docker may restart a container that has
-  // exited.
+  // Always follow mqshutdown with `compose stop`. mqshutdown reports failure for a broker with a proxy although it
+  // stops that broker, and Docker may restart a container that has exited.
   const stop = (inside: string[] | null) =>
     inside === null
       ? compose(['stop', service])
@@ -227,10 +234,13 @@ function inTemporaryContainer(server: DeployedServer, volumes: readonly string[]
   return command(server.machine, run);
 }
 
-/** For a container that does not exist while it is stopped. */
+/**
+ * Returns a command that runs a script on a store by mounting its volume in a temporary container. This is for servers
+ * whose own container is removed when it stops.
+ */
 function onMountedStore(server: DeployedServer, store: string, script: string): CommandPart | undefined {
   const { mounts, docker } = server.container!.workload;
-  const mount = mountAbove(store, mounts);
+  const mount = mountContaining(store, mounts);
   const isNamedVolume = mount?.kind === 'volume' && mount.source !== '' && docker!.compose === undefined;
   const source = isNamedVolume ? mount.source : mount && hostPathOf(mount.target, server).path;
   if (mount === undefined || source == null || source.startsWith('.')) return undefined;
@@ -239,8 +249,8 @@ function onMountedStore(server: DeployedServer, store: string, script: string): 
 }
 
 /**
- * Returns the Docker network in which all servers' addresses resolve. A command about one server also needs to reach
- * the NameServers.
+ * Returns the Docker network in which the addresses of all servers resolve. A command about one server also needs to
+ * reach the NameServers.
  */
 function networkOf({ container, machine }: DeployedServer, { servers }: PlatformContext): string {
   const { docker, path: file, onHostNetwork } = container!.workload;

@@ -1,6 +1,6 @@
 import { isSafeToQuote, wordSeparator } from './plain-values.ts';
 
-/** Stands for unchanged text that a diff leaves out. */
+/** The mark that replaces unchanged text that a diff leaves out. */
 export const omissionMark = '…';
 
 type Pair = readonly [before: string, after: string];

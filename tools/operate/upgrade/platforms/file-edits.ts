@@ -4,7 +4,10 @@ import type { Platform } from './platform.ts';
 import type { DeployedServer } from '../site/server.ts';
 import { abridgeChangedLine, omissionMark } from './excerpt.ts';
 
-/** The lines in which two versions of a file differ; none if they are equal. Both have the same number of lines. */
+/**
+ * Returns the edit that turns one version of a file into another, or an empty list if they are equal. Both versions
+ * must have the same number of lines.
+ */
 export function editBetween(file: string, before: string, after: string): FileEdit[] {
   const old = before.split('\n');
   const lines = after
@@ -13,7 +16,7 @@ export function editBetween(file: string, before: string, after: string): FileEd
   return lines.length === 0 ? [] : [{ kind: 'edit', file, lines }];
 }
 
-export function newFile(file: string, lines: readonly string[]): FileEdit {
+export function newFileEdit(file: string, lines: readonly string[]): FileEdit {
   return { kind: 'edit', file, lines: lines.map((after, i) => ({ line: i + 1, before: null, after })) };
 }
 
@@ -34,7 +37,10 @@ export function editPartsFor(release: 'old' | 'new', edits: readonly FileEdit[])
   return [...shown, ...(isAbridged ? [note] : [])];
 }
 
-/** Says where the host has the file of an edit, if the edit shows whole ASCII lines that a command can replace. */
+/**
+ * Adds to a file edit the information that locates the file on its host (`onHost`). This is done only if the edit
+ * consists of whole ASCII lines, which a command can replace.
+ */
 export function withPlaceOnHost(
   part: InstructionPart,
   unit: { readonly path: string; readonly name: string } | null,
@@ -44,7 +50,7 @@ export function withPlaceOnHost(
   return { ...part, onHost: { unit: part.file === unit?.path ? unit.name : null } };
 }
 
-export function othersText(others: readonly DeployedServer[]): string {
+export function describeOtherServers(others: readonly DeployedServer[]): string {
   return others.length > 3 ? t`${others.length} other servers` : others.map(({ name }) => name).join(', ');
 }
 
@@ -55,7 +61,7 @@ export function othersText(others: readonly DeployedServer[]): string {
 export function withSharedRelease<P extends Platform>(platform: P, others: readonly DeployedServer[]): P {
   if (others.length === 0) return platform;
   const shared = textPart(
-    t`These lines also apply to ${othersText(others)}, from their next start on. If you have already changed them, leave them as they are.`,
+    t`These lines also apply to ${describeOtherServers(others)}, from their next start on. If you have already changed them, leave them as they are.`,
   );
   return {
     ...platform,

@@ -26,7 +26,7 @@ export function hostPathOf(folder: string, { container, sources }: DeployedServe
   const relative = path.relative(path.dirname(workload.path), source);
   if (path.isAbsolute(source) && relative.startsWith('..')) return unresolved;
   const anchored = relative.startsWith('..') ? relative : `./${relative}`;
-  // A path that ends in a dot cannot take a suffix such as `.kept`.
+  // Give up on a path that ends in a dot, because a suffix such as `.kept` cannot be appended to it.
   if (/(^|\/)\.*$/.test(anchored)) return unresolved;
   return { path: anchored, beside: workload.path, description: t`${anchored} in the folder of ${workload.path}` };
 }

@@ -1,16 +1,22 @@
 import { gte } from 'semver';
 import { t, translated } from '../../../base/text/language.ts';
-import { command, type CommandPart, manualWork, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
-import { type HostServer, withoutStartFile } from '../../../lab/upgrade/instructions/operations.ts';
-import { isBelow } from '../../../model/deployment/place-on-machine.ts';
-import { type Installation, installationOf, type HostLaunch, newHomeOf, withNewReleaseFolder } from './launch.ts';
-import { buildText } from './build-text.ts';
+import { command, type CommandPart, manualWorkPart, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
+import { type HostServer, operationsWithoutStartFile } from '../../../lab/upgrade/instructions/operations.ts';
+import { isPathWithin } from '../../../model/deployment/place-on-machine.ts';
+import {
+  type Installation,
+  installationOf,
+  type HostLaunch,
+  newReleaseFolder,
+  withNewReleaseFolder,
+} from './launch.ts';
+import { describeNewBuild } from './build-text.ts';
 import { copyAccountsParts, copyConfFolderTasks } from './copy-conf-folder.ts';
 import { confPlaceOf, type Platform, type PlatformContext, type PlatformTask } from './platform.ts';
 import { isLoopback } from '../../../model/deployment/host.ts';
 import type { DeployedServer } from '../site/server.ts';
 import { hasPatchedJars, type Target } from '../../../lab/targets/target.ts';
-import { environmentEdits, environmentSharers, withHomeInUnit } from './shared-environment.ts';
+import { environmentEdits, serversSharingEnvironmentFile, withHomeInUnit } from './shared-environment.ts';
 import { editBetween, editPartsFor, withPlaceOnHost } from './file-edits.ts';
 import { dataPathsOf } from '../../../model/deployment/data-paths.ts';
 
@@ -33,7 +39,7 @@ export function hostServer(server: DeployedServer, { servers }: PlatformContext)
 
 const byHost = new WeakMap<readonly DeployedServer[], ReadonlyMap<string | null, readonly DeployedServer[]>>();
 
-/** The list is indexed once, so that querying all servers takes linear time. */
+/** Returns the servers on a host. The list is indexed once, so that querying for all servers takes linear time. */
 function onHost(servers: readonly DeployedServer[], host: string | null): readonly DeployedServer[] {
   if (!byHost.has(servers))
     byHost.set(
@@ -46,17 +52,20 @@ function onHost(servers: readonly DeployedServer[], host: string | null): readon
 /** Servers that reach each other at loopback addresses share one machine, even if those addresses differ. */
 const machineOf = (host: string | null) => (host !== null && isLoopback(host) ? 'localhost' : host);
 
-/** Returns the platform for a server for which only the configuration was given, without a start script or unit. */
+/**
+ * Returns the platform (the commands that operate a server) for a server whose configuration was given without a start
+ * script or systemd unit.
+ */
 export function unknownPlatform(server: DeployedServer, context: PlatformContext): Platform {
-  const operations = withoutStartFile(hostServer(server, context));
+  const operations = operationsWithoutStartFile(hostServer(server, context));
   const { joins } = context;
-  const copy = manualWork('copy', t`Copy ${server.file.path} to this host.`);
+  const copy = manualWorkPart('copy', t`Copy ${server.file.path} to this host.`);
   return {
     ...operations,
     ...(!server.hasFile && { conf: () => ({ file: t`its command line`, within: null, pathOnHost: null }) }),
     ...(joins && {
       start: () => [
-        manualWork(
+        manualWorkPart(
           'start',
           t`Run bin/mq${server.role} of the new release the way you start your other servers, with -c and the path of this host's copy of ${server.file.path}.`,
           server.file.path,
@@ -86,10 +95,10 @@ export function hostPlatform(server: DeployedServer, launch: HostLaunch, context
   const host = server.machine!;
   const { start } = launch;
   const old = installationOf(launch);
-  const newHome = old.home === null || context.joins ? old.home : newHomeOf(old.home, context.to);
+  const newHome = old.home === null || context.joins ? old.home : newReleaseFolder(old.home, context.to);
   const moved = old.home === null || context.joins ? null : withNewReleaseFolder(launch, old.home, newHome!);
   const next = moved === null ? old : installationOf(moved);
-  const sharers = moved === null ? [] : environmentSharers(launch, moved, onHost(context.servers, host));
+  const sharers = moved === null ? [] : serversSharingEnvironmentFile(launch, moved, onHost(context.servers, host));
   const inUnit = sharers.length === 0 ? null : withHomeInUnit(launch, moved!, newHome!);
   const edits =
     (inUnit ?? moved?.files)?.flatMap(({ path: file, text }, i) => editBetween(file, launch.files[i]!.text, text)) ??
@@ -106,7 +115,9 @@ export function hostPlatform(server: DeployedServer, launch: HostLaunch, context
   const javaHome = old.variables.get('JAVA_HOME') ?? '$';
   const files = launch.files.map((file) => file.path).join(', ');
   const inUse =
-    homes === null || context.joins ? [] : usedPaths(server, next).filter((usedPath) => isBelow(usedPath, homes.old));
+    homes === null || context.joins
+      ? []
+      : usedPaths(server, next).filter((usedPath) => isPathWithin(usedPath, homes.old));
   return {
     host,
     home,
@@ -122,14 +133,14 @@ export function hostPlatform(server: DeployedServer, launch: HostLaunch, context
     switchTo: (release) => [
       ...(edits === null
         ? [
-            manualWork(
+            manualWorkPart(
               `use ${release} release`,
               t`Point ${start.path}:${start.line}, and ROCKETMQ_HOME if it is set, to ${homes?.[release] ?? t`the folder of the ${translated(release)} release`}.`,
             ),
           ]
         : editPartsFor(release, edits).map((part) => withPlaceOnHost(part, launch.unit))),
       ...launch.missing.map((file) =>
-        manualWork(
+        manualWorkPart(
           'edit',
           t`If ${file} contains the path of a release, for example in ROCKETMQ_HOME, change it to the ${translated(release)} release.`,
         ),
@@ -149,7 +160,7 @@ export function hostPlatform(server: DeployedServer, launch: HostLaunch, context
         ? [
             {
               kind: 'add',
-              parts: [manualWork('copy', t`Put ${files} and ${server.file.path} in place on this host.`)],
+              parts: [manualWorkPart('copy', t`Put ${files} and ${server.file.path} in place on this host.`)],
             } as const,
           ]
         : []),
@@ -212,8 +223,8 @@ export function mqadminIn(
 }
 
 /**
- * Whether a release's start scripts ignore `JAVA_HOME`. Confirmed up to 5.3.3; the edit from `install` is harmless if a
- * later script is fixed.
+ * Whether a release's start scripts ignore `JAVA_HOME`. This is confirmed up to 5.3.3. If a later release fixes the
+ * scripts, the edit that `installReleaseTask` makes does no harm.
  */
 const ignoresJavaHome = ({ rocketmq }: Target) => rocketmq !== null && gte(rocketmq, '5.1.0');
 
@@ -224,11 +235,12 @@ export function installReleaseTask(
 ): PlatformTask {
   const changesJava = ignoresJavaHome(to) && !ignoresJavaHome(from);
   const why = t`From 5.1.0 on, the Linux start scripts may choose the wrong Java. They look for javac in PATH even if JAVA_HOME is set, and fail if they find no javac.`;
-  const release = to.rocketmq === null || hasPatchedJars(to) ? buildText(to) : t`the ${to.rocketmq} binary release`;
+  const release =
+    to.rocketmq === null || hasPatchedJars(to) ? describeNewBuild(to) : t`the ${to.rocketmq} binary release`;
   const likeOthers =
     joins && role === 'broker'
       ? [
-          manualWork(
+          manualWorkPart(
             'copy',
             t`Give its bin and conf folders the changes that your other brokers have, such as the choice of Java, the heap size and the accounts.`,
           ),
@@ -236,8 +248,8 @@ export function installReleaseTask(
       : [];
   if (home === null) {
     const java = t`${why} To keep using your current Java, remove the call to find_java_home from bin/runbroker.sh and bin/runserver.sh.`;
-    const unpack = manualWork('install', t`Unpack ${release} into a separate folder.`);
-    return { kind: 'install', parts: [unpack, ...(changesJava ? [manualWork('edit', java)] : []), ...likeOthers] };
+    const unpack = manualWorkPart('install', t`Unpack ${release} into a separate folder.`);
+    return { kind: 'install', parts: [unpack, ...(changesJava ? [manualWorkPart('edit', java)] : []), ...likeOthers] };
   }
   const scripts = ['runbroker.sh', 'runserver.sh'].map((name) => `${home}/bin/${name}`);
   const keepJava = [
@@ -248,7 +260,7 @@ export function installReleaseTask(
   return {
     kind: 'install',
     parts: [
-      manualWork('install', t`Unpack ${release} as ${home}. Check that it is in place:`, home),
+      manualWorkPart('install', t`Unpack ${release} as ${home}. Check that it is in place:`, home),
       check,
       ...(changesJava ? keepJava : []),
       ...likeOthers,

@@ -4,17 +4,20 @@ import { isApacheImageOrMirror } from '../../../model/deployment/platforms/image
 import type { Workload } from '../../../model/deployment/platforms/workload.ts';
 import type { DeployedServer } from '../site/server.ts';
 
-/** A release on Docker Hub under Apache's name or a former one, without a variant such as `-alpine`. */
+/**
+ * Matches the image of a release on Docker Hub under Apache's name or a former one, without a variant such as
+ * `-alpine`.
+ */
 const published =
   /^((?:index\.)?docker\.io\/)?(?:(?:apache|apacherocketmq)\/rocketmq:\d+\.\d+\.\d+|rocketmqinc\/rocketmq(?::[\w.-]+)?)(?:@.*)?$/;
 
-export const imageIn = ({ pods, docker }: Workload) => pods?.image ?? docker?.image ?? '';
+export const workloadImage = ({ pods, docker }: Workload) => pods?.image ?? docker?.image ?? '';
 
 /**
  * The name by which `--image` refers to a container's image. A service that is built without an image name uses its
  * service name.
  */
-export const imageKeyOf = (workload: Workload) => imageIn(workload) || workload.name;
+export const imageKeyOf = (workload: Workload) => workloadImage(workload) || workload.name;
 
 /** Apache's image of a release; null for a build that names no release. */
 export function apacheImageOf({ rocketmq }: Target): string | null {
@@ -26,7 +29,7 @@ export function apacheImageOf({ rocketmq }: Target): string | null {
  * repository other than Apache's cannot be derived from the old tag, and Apache's images have no patches.
  */
 export function newImageOf({ container, newImage }: DeployedServer, to: Target): string | null {
-  const match = published.exec(imageIn(container!.workload));
+  const match = published.exec(workloadImage(container!.workload));
   const isDerivable = match !== null && to.rocketmq !== null && !hasPatchedJars(to);
   return newImage ?? (isDerivable ? `${match[1] ?? ''}${apacheImageOf(to)}` : null);
 }
@@ -37,7 +40,10 @@ export function adminImageOf(server: DeployedServer, to: Target): string | null 
   return newImage !== null && (isApacheImageOrMirror(newImage) || to.rocketmq === null) ? newImage : apacheImageOf(to);
 }
 
-/** Applies the values of `--image`, each an old image and its replacement. Throws `SetupError` for an unused one. */
+/**
+ * Applies the values of `--image`, each of which maps an old image to its replacement. Throws `SetupError` if no server
+ * runs one of the old images.
+ */
 export function withNewImages(
   servers: readonly DeployedServer[],
   images: ReadonlyMap<string, string>,

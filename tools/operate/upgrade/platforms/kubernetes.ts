@@ -1,11 +1,17 @@
 import { t } from '../../../base/text/language.ts';
 import {
   type FileEdit,
-  manualWork,
+  manualWorkPart,
   type InstructionPart,
   textPart,
 } from '../../../lab/upgrade/instructions/instruction.ts';
-import { confPlaceOf, type Platform, type PlatformContext, type PlatformTask, type RemainsQuery } from './platform.ts';
+import {
+  confPlaceOf,
+  type Platform,
+  type PlatformContext,
+  type PlatformTask,
+  type StillRunningQuery,
+} from './platform.ts';
 import type { DeployedServer } from '../site/server.ts';
 import type { ServerState } from '../../../lab/upgrade/instructions/operations.ts';
 import { inContainerShutdownCommand } from './shutdown-in-container.ts';
@@ -13,12 +19,15 @@ import { adminImage, isScalable, stopsOtherGroups } from './unread-inputs.ts';
 import { onDeleteStrategy } from './update-strategy.ts';
 import { kubectl, kubectlOnManifests } from './kubectl.ts';
 import { inStoppedPodStore } from './stopped-pod.ts';
-import { containerRelease } from './release-edits.ts';
-import { programOf } from '../../../model/deployment/platforms/program.ts';
+import { planContainerReleaseSwitch } from './release-edits.ts';
+import { programInCommand } from '../../../model/deployment/platforms/program.ts';
 import { mountSourceOf } from '../../../model/deployment/platforms/docker/container-conf.ts';
 import { editBetween, editPartsFor, withSharedRelease } from './file-edits.ts';
 
-/** Long enough for a first probe after a minute, and for the recovery of a large store. */
+/**
+ * The timeout for `kubectl wait`. It is long enough for a pod whose first probe runs after a minute, and for the
+ * recovery of a large store.
+ */
 const readyTimeout = '--timeout=10m';
 const defaultGraceSeconds = 30;
 
@@ -29,7 +38,7 @@ export function commonPodPlatform(server: DeployedServer, context: PlatformConte
     mqadmin: (args: readonly string[]) => kubectl(server, ...run, '--', 'sh', 'mqadmin', ...args),
     conf: () => confPlaceOf(server),
     publishConf: publishConf(server),
-    // For a new server, applying the manifest would start it too early.
+    // Do not apply the manifest of a new server here, because that would start the server too early.
     applyConf:
       isInConfigMap(server) && !context.joins
         ? [textPart(t`Update the ConfigMap. No pod restarts:`), kubectlOnManifests(server, 'apply')]
@@ -59,7 +68,7 @@ function isInConfigMap(server: DeployedServer): boolean {
 function publishConf({ file, hasFile, container }: DeployedServer): InstructionPart[] {
   if (!hasFile || file.facts.within != null) return [];
   const { command: started, mounts } = container!.workload;
-  const conf = programOf(started?.words ?? [])?.conf;
+  const conf = programInCommand(started?.words ?? [])?.conf;
   const mounted = conf == null ? null : mountSourceOf(mounts, conf);
   const copy =
     mounted === null
@@ -68,7 +77,7 @@ function publishConf({ file, hasFile, container }: DeployedServer): InstructionP
         ? t`${mounted.source} on its node`
         : t`the ConfigMap or Secret ${mounted.mount.source}`;
   return [
-    manualWork(
+    manualWorkPart(
       'edit',
       t`The pod does not read that file, but its copy in ${copy}. Make the same change there before you continue, and in its manifest if it has one.`,
     ),
@@ -91,24 +100,37 @@ export function shutdownPod(
     textPart(
       t`Run this immediately. Kubernetes kills the server ${graceOf(server)} s after the last command (terminationGracePeriodSeconds):`,
     ),
-    inPod(server, pod, container, inside),
+    kubectlExecInPod(server, pod, container, inside),
   ];
 }
 
-/** @param selection the names of the pods, or a label selector with its option */
-export function untilGone(server: DeployedServer, name: string, selection: readonly string[]): InstructionPart[] {
+/**
+ * Returns the instructions to wait until the selected pods have been deleted.
+ * @param selection the names of the pods, or a label selector with its option
+ */
+export function waitForPodDeletionParts(
+  server: DeployedServer,
+  name: string,
+  selection: readonly string[],
+): InstructionPart[] {
   return [
     textPart(t`Wait until the old ${name} is gone:`),
     kubectl(server, 'wait', '--for=delete', readyTimeout, 'pod', ...selection),
   ];
 }
 
-/** @param selection the names of the pods, or a label selector with its option */
-export function remainingPods(server: DeployedServer, selection: readonly string[]): RemainsQuery {
+/**
+ * Returns the query that lists those of the selected pods that still exist.
+ * @param selection the names of the pods, or a label selector with its option
+ */
+export function remainingPodsQuery(server: DeployedServer, selection: readonly string[]): StillRunningQuery {
   return { listing: kubectl(server, 'get', 'pod', ...selection, '--ignore-not-found', '-o', 'name') };
 }
 
-/** Selects the pods of a workload whose pods have no fixed names. Null if its labels do not tell them from others. */
+/**
+ * Returns the kubectl label selector for a workload whose pods have no fixed names. Returns null if the labels do not
+ * distinguish its pods from those of other workloads.
+ */
 function labelSelection({ container }: DeployedServer, { servers }: PlatformContext): string[] | null {
   const { owner, labels = [] } = container!.workload.pods!;
   const selectsOthers = servers
@@ -117,7 +139,10 @@ function labelSelection({ container }: DeployedServer, { servers }: PlatformCont
   return labels.length === 0 || selectsOthers ? null : ['-l', labels.join(',')];
 }
 
-/** Waits for the pods that scaling down from `running` to `stopped` removes. */
+/**
+ * Returns the instructions to wait for the pods that are removed when the replica count goes from `running` to
+ * `stopped`.
+ */
 function untilScaledDown(
   server: DeployedServer,
   stopped: number,
@@ -126,15 +151,18 @@ function untilScaledDown(
 ): InstructionPart[] {
   const { workload, index, name } = server.container!;
   const { names } = workload.pods!;
-  // Only the last server waits, or the others would be killed before they get their shutdown commands.
+  // Wait only in the instructions for the last server. Otherwise Kubernetes would kill the other servers before they
+  // get their shutdown commands.
   if (server.role !== 'namesrv' && index < running - 1) return [];
   const removed = names.slice(stopped, running);
-  if (removed.length > 0) return untilGone(server, removed.join(', '), removed);
+  if (removed.length > 0) return waitForPodDeletionParts(server, removed.join(', '), removed);
   const selection = labelSelection(server, context);
-  return selection === null ? [manualWork('stop', t`Watch the pod of ${name}.`)] : untilGone(server, name, selection);
+  return selection === null
+    ? [manualWorkPart('stop', t`Watch the pod of ${name}.`)]
+    : waitForPodDeletionParts(server, name, selection);
 }
 
-export function inPod(
+export function kubectlExecInPod(
   server: DeployedServer,
   pod: string,
   container: string | undefined,
@@ -147,7 +175,7 @@ export function inPod(
  * Returns the operations that restart pods of a multi-pod StatefulSet one by one. Kubernetes recreates a deleted pod
  * with the StatefulSet's current image.
  */
-export function podsOneByOne(
+export function podByPodRestartOperations(
   server: DeployedServer,
   pods: readonly string[],
   container: string | undefined,
@@ -155,7 +183,8 @@ export function podsOneByOne(
 ) {
   // A NameServer needs no shutdown command, so its `kubectl delete` can wait until the pod is gone.
   const isAwaited = server.role === 'namesrv';
-  // A terminating pod can be Ready, and its replacement has the same name. The label tells the two apart.
+  // Label the old pod so that it can be distinguished from its replacement: a terminating pod can still be Ready, and
+  // the replacement has the same name.
   const label = (pod: string) => `switchlab-old-pod=${pod}`;
   const ready = (pod: string) => [
     textPart(t`Wait until Kubernetes has recreated ${pod}. If it is not found yet, repeat the command:`),
@@ -169,10 +198,10 @@ export function podsOneByOne(
           mark(pod),
           kubectl(server, 'delete', 'pod', pod, '--wait=false'),
           ...shutdownPod(server, pod, container, state),
-          ...untilGone(server, pod, ['-l', label(pod)]),
+          ...waitForPodDeletionParts(server, pod, ['-l', label(pod)]),
         ];
   return {
-    remains: () => remainingPods(server, ['-l', label(pods.at(-1)!)]),
+    remains: () => remainingPodsQuery(server, ['-l', label(pods.at(-1)!)]),
     stop: (state: ServerState) =>
       pods.flatMap((pod, i) => [...(i === 0 ? [] : ready(pods[i - 1]!)), ...remove(pod, state)]),
     start: ({ isSwitched }: ServerState) => [
@@ -188,16 +217,17 @@ export function podsOneByOne(
 }
 
 /**
- * Returns the platform for a pod from a manifest. It is stopped by editing `replicas` rather than with `kubectl scale`,
- * so that applying the file for one workload does not restart another that is stopped.
+ * Returns the platform for a pod from a manifest. The pod is stopped by editing `replicas` rather than with
+ * `kubectl scale`, so that applying the file for one workload does not restart another workload that is stopped.
  */
 export function kubernetesPlatform(server: DeployedServer, context: PlatformContext): Platform {
   const { workload, name, index, count, standsFor = [name] } = server.container!;
   const { resource, owner, names, container } = workload.pods!;
   const apply = kubectlOnManifests(server, 'apply');
-  const release = containerRelease(server, context);
+  const release = planContainerReleaseSwitch(server, context);
   const workloadName = `${resource.toLowerCase()}/${owner}`;
-  // A StatefulSet stops the pods with the highest numbers first, and starts them last.
+  // The replica counts at which this server is stopped and running. A StatefulSet stops the pods with the highest
+  // numbers first, and starts them last.
   const [stopped, running] = server.role === 'broker' ? [Math.min(index, 1), index === 0 ? 1 : count] : [0, count];
   const pod = names.length === 0 ? workloadName : name;
   const ending = (state: ServerState) => [
@@ -206,7 +236,8 @@ export function kubernetesPlatform(server: DeployedServer, context: PlatformCont
       ? untilScaledDown(server, 0, count, context)
       : untilScaledDown(server, stopped, running, context)),
   ];
-  const each = names.length > 1 && !context.joins ? podsOneByOne(server, standsFor, container, context) : null;
+  const each =
+    names.length > 1 && !context.joins ? podByPodRestartOperations(server, standsFor, container, context) : null;
   const single = ({ isWholeGroup }: ServerState) => (isWholeGroup ? null : each);
   const isInManifest = server.file.facts.within != null || server.file.facts.generatedBy !== undefined;
   const isEdited = context.isOneByOne || (context.isConfiguredOneByOne && server.hasFile && isInManifest);
@@ -224,7 +255,7 @@ export function kubernetesPlatform(server: DeployedServer, context: PlatformCont
   ];
   const scaledDown = () => {
     const selection = names.length > 0 ? standsFor : labelSelection(server, context);
-    return selection === null ? undefined : remainingPods(server, selection);
+    return selection === null ? undefined : remainingPodsQuery(server, selection);
   };
   const platform: Platform = {
     ...commonPodPlatform(server, context),
@@ -233,12 +264,12 @@ export function kubernetesPlatform(server: DeployedServer, context: PlatformCont
       context.joins
         ? [kubectl(server, 'scale', workloadName, '--replicas=0'), ...ending(state)]
         : ((single(state) && recreate(state)) ?? [...resized(server, running, stopped), apply, ...ending(state)]),
-    inContainer: (argv) => [inPod(server, pod, container, argv)],
+    inContainer: (argv) => [kubectlExecInPod(server, pod, container, argv)],
     inStoppedStore: (store, script) => inStoppedPodStore(server, pod, store, script),
     restartsAtOnce: (state) => single(state) !== null,
     start: (state) =>
       context.joins ? [apply] : (single(state)?.start(state) ?? [...resized(server, stopped, running), apply]),
-    switchTo: (to, state) => [...release.switchTo(to), ...(single(state) === null ? [] : [sharedByPods(owner)])],
+    switchTo: (to, state) => [...release.switchTo(to), ...(single(state) === null ? [] : [sharedImageNote(owner)])],
     switchedWith: each !== null && context.isOneByOne ? podsBeside(server, context) : [],
     tasks: (isUpgraded) => [
       ...(context.joins ? [] : [{ kind: 'verify', parts: diff } as const]),
@@ -255,8 +286,8 @@ export function kubernetesPlatform(server: DeployedServer, context: PlatformCont
   };
   const byHand = {
     remains: () => undefined,
-    stop: () => [manualWork('stop', t`Stop the pod of ${name}, and keep Kubernetes from recreating it.`)],
-    start: () => [manualWork('start', t`Let Kubernetes create the pod of ${name} from the current manifest.`)],
+    stop: () => [manualWorkPart('stop', t`Stop the pod of ${name}, and keep Kubernetes from recreating it.`)],
+    start: () => [manualWorkPart('start', t`Let Kubernetes create the pod of ${name} from the current manifest.`)],
   };
   return withSharedRelease(
     isScalable(server) && !stopsOtherGroups(server, context) ? platform : { ...platform, ...byHand },
@@ -264,7 +295,7 @@ export function kubernetesPlatform(server: DeployedServer, context: PlatformCont
   );
 }
 
-export function sharedByPods(owner: string): InstructionPart {
+export function sharedImageNote(owner: string): InstructionPart {
   return textPart(t`All pods of ${owner} share this image. If you have already changed it, leave it as it is.`);
 }
 
@@ -276,7 +307,7 @@ function podsBeside(server: DeployedServer, { servers }: PlatformContext): Deplo
 }
 
 export function checkImagePullTask(image: string): PlatformTask {
-  return { kind: 'install', parts: [manualWork('install', t`Make sure that the nodes can pull ${image}.`)] };
+  return { kind: 'install', parts: [manualWorkPart('install', t`Make sure that the nodes can pull ${image}.`)] };
 }
 
 function resized({ container, sources }: DeployedServer, from: number, to: number): InstructionPart[] {
@@ -284,7 +315,7 @@ function resized({ container, sources }: DeployedServer, from: number, to: numbe
   const line = sources.get(size.path)?.split('\n')[size.line - 1] ?? '';
   const number = /(?<=^\s*replicas:\s*)\d+/;
   if (!number.test(line))
-    return [manualWork('edit', t`Set spec.replicas of ${owner} to ${to} in ${size.path}:${size.line}.`)];
+    return [manualWorkPart('edit', t`Set spec.replicas of ${owner} to ${to} in ${size.path}:${size.line}.`)];
   const before = line.replace(number, String(from));
   const after = line.replace(number, String(to));
   return editPartsFor('new', [{ kind: 'edit', file: size.path, lines: [{ line: size.line, before, after }] }]);
@@ -306,7 +337,7 @@ function retainedClaims(server: DeployedServer): { task: PlatformTask; edits: Fi
   const parts = [
     textPart(t`The steps scale ${owner} down, which deletes its volume claims. Have it retain them; no pod restarts.`),
     ...(edits.length === 0
-      ? [manualWork('edit', t`Set whenScaled to Retain in ${place.path}:${place.line}.`)]
+      ? [manualWorkPart('edit', t`Set whenScaled to Retain in ${place.path}:${place.line}.`)]
       : editPartsFor('new', edits)),
     kubectlOnManifests(server, 'apply'),
     textPart(t`This must print Retain:`),

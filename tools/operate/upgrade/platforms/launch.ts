@@ -2,11 +2,11 @@ import path from 'node:path';
 import type { DeployedServer } from '../site/server.ts';
 import type { SourceText, StartCommand } from '../../../model/deployment/platforms/workload.ts';
 import type { Target } from '../../../lab/targets/target.ts';
-import { commandsIn, isSystemdUnit } from '../../../model/deployment/platforms/shell/script-text.ts';
+import { parseScriptCommands, isSystemdUnit } from '../../../model/deployment/platforms/shell/script-text.ts';
 import { environmentFiles, unitsIn } from './source-texts.ts';
 import { resolveUserPath } from '../../../base/paths/user-folder.ts';
 import { escapeRegExp } from './file-edits.ts';
-import { programOf } from '../../../model/deployment/platforms/program.ts';
+import { programInCommand } from '../../../model/deployment/platforms/program.ts';
 
 export interface HostLaunch {
   readonly start: StartCommand;
@@ -78,7 +78,7 @@ export function installationOf({ start, files, unit }: HostLaunch): Installation
   const exports = inherited
     .filter((line) => /^\s*"?\w+=/.test(line))
     .map((line) => `${isSystemdUnit(first.path) ? 'Environment=' : 'export '}${line}`);
-  const commands = commandsIn(first.path, [first.text, ...exports].join('\n'));
+  const commands = parseScriptCommands(first.path, [first.text, ...exports].join('\n'));
   const all = commands.flatMap(({ words }) => words);
   const variables = new Map(
     all.flatMap(({ text }) => {
@@ -111,7 +111,7 @@ export function installationOf({ start, files, unit }: HostLaunch): Installation
   ]);
   return {
     home: homes.size === 1 ? [...homes][0]! : null,
-    conf: absolute(programOf(args)?.conf, workingFolder),
+    conf: absolute(programInCommand(args)?.conf, workingFolder),
     workingFolder,
     userHome: absolute(/-Duser\.home=([^\s"']+)/.exec(all.map(({ text }) => text).join(' '))?.[1]),
     variables,
@@ -119,8 +119,8 @@ export function installationOf({ start, files, unit }: HostLaunch): Installation
 }
 
 /**
- * Returns the folder of the start file on its host; null if unknown. The given files may be copies. They count as the
- * originals only if the start command names the configuration by the same path that the user gave.
+ * Returns the folder of the start file on its host; null if unknown. The files that the user gave may be copies. They
+ * count as the originals only if the start command names the configuration file by the same path that the user gave.
  */
 export function startFolderOf({ file }: DeployedServer, launch: HostLaunch): string | null {
   return installationOf(launch).conf === resolveUserPath(file.path)
@@ -128,7 +128,7 @@ export function startFolderOf({ file }: DeployedServer, launch: HostLaunch): str
     : null;
 }
 
-export function newHomeOf(old: string, { rocketmq }: Target): string {
+export function newReleaseFolder(old: string, { rocketmq }: Target): string {
   const release = rocketmq ?? 'new';
   const named = path.posix.join(old, '..', path.posix.basename(old).replace(/\d+\.\d+\.\d+/, release));
   return named === old ? `${old}-${old.includes(release) ? 'new' : release}` : named;

@@ -1,16 +1,21 @@
 import path from 'node:path';
 import { t } from '../../../base/text/language.ts';
-import { command, manualWork, type InstructionPart, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
+import {
+  command,
+  manualWorkPart,
+  type InstructionPart,
+  textPart,
+} from '../../../lab/upgrade/instructions/instruction.ts';
 import { confPlaceOf, type Platform, type PlatformContext } from './platform.ts';
 import type { DeployedServer } from '../site/server.ts';
 import { hostServer, installReleaseTask, mqadminIn } from './host.ts';
-import { installationOf, launchOf, newHomeOf, startFolderOf } from './launch.ts';
-import { isBelow } from '../../../model/deployment/place-on-machine.ts';
+import { installationOf, launchOf, newReleaseFolder, startFolderOf } from './launch.ts';
+import { isPathWithin } from '../../../model/deployment/place-on-machine.ts';
 import { resolveUserPath } from '../../../base/paths/user-folder.ts';
 import { isSafeJavaOption } from './plain-values.ts';
-import { newFile } from './file-edits.ts';
+import { newFileEdit } from './file-edits.ts';
 import { shellQuoted } from '../../../base/text/own-command.ts';
-import { shutdownParts, withoutStartFile } from '../../../lab/upgrade/instructions/operations.ts';
+import { shutdownInstruction, operationsWithoutStartFile } from '../../../lab/upgrade/instructions/operations.ts';
 
 /**
  * Returns the platform for a new controller that has only a configuration. It gets a unit or script modeled on that of
@@ -21,10 +26,11 @@ export function newControllerPlatform(server: DeployedServer, context: PlatformC
   if (model === undefined) return null;
   const { launch, installation, other } = model;
   const host = server.machine!;
-  const home = newHomeOf(installation.home!, context.to);
-  const isApart = installation.conf !== null && !isBelow(installation.conf, installation.home!);
+  const home = newReleaseFolder(installation.home!, context.to);
+  const isApart = installation.conf !== null && !isPathWithin(installation.conf, installation.home!);
   const folder = isApart ? path.posix.dirname(installation.conf) : '/etc/rocketmq';
-  // Hosts that use the same names share their instructions.
+  // Name the file controller.conf, so that hosts can share the same instructions, unless the host has several
+  // controllers or the file is already in this folder.
   const keepsName =
     hostServer(server, context).neighbours.length > 0 || path.dirname(resolveUserPath(server.file.path)) === folder;
   const conf = `${folder}/${keepsName ? path.basename(server.file.path) : 'controller.conf'}`;
@@ -62,7 +68,7 @@ export function newControllerPlatform(server: DeployedServer, context: PlatformC
   const files: InstructionPart[] =
     launch.unit === null
       ? [
-          newFile(script, [
+          newFileEdit(script, [
             '#!/bin/sh',
             ...variables.map(([key, value]) => `export ${key}=${shellQuoted(value)}`),
             `nohup sh "$ROCKETMQ_HOME/bin/mqcontroller" -c ${shellQuoted(conf)} > ~/${name}.out 2>&1 &`,
@@ -70,7 +76,7 @@ export function newControllerPlatform(server: DeployedServer, context: PlatformC
           textPart(t`Make it run at boot, like your other start scripts.`),
         ]
       : [
-          newFile(`/etc/systemd/system/${unit}.service`, [
+          newFileEdit(`/etc/systemd/system/${unit}.service`, [
             ...'[Unit]|Description=RocketMQ controller|After=network-online.target||[Service]'.split('|'),
             ...account,
             ...variables.map(([key, value]) => `Environment=${inUnit(`${key}=${value}`)}`),
@@ -85,7 +91,7 @@ export function newControllerPlatform(server: DeployedServer, context: PlatformC
     ),
     run('mkdir', '-p', ...new Set([folder, startFolder ?? folder, ...owned])),
     ...(owned.length === 0 || user === undefined ? [] : [run('chown', user, ...owned)]),
-    ...(isInPlace ? [] : [manualWork('copy', t`Copy ${server.file.path} to ${conf} on this host.`)]),
+    ...(isInPlace ? [] : [manualWorkPart('copy', t`Copy ${server.file.path} to ${conf} on this host.`)]),
     textPart(t`The file below takes its Java settings from ${launch.start.path}. Check that they suit a controller.`),
     ...optionsByHand(
       options.filter((option) => !isSafeJavaOption(option)),
@@ -94,10 +100,10 @@ export function newControllerPlatform(server: DeployedServer, context: PlatformC
     ...files,
   ];
   return {
-    ...withoutStartFile(hostServer(server, context)),
+    ...operationsWithoutStartFile(hostServer(server, context)),
     stop: () =>
       launch.unit === null
-        ? shutdownParts(hostServer(server, context), `${home}/bin/mqshutdown`)
+        ? shutdownInstruction(hostServer(server, context), `${home}/bin/mqshutdown`)
         : [run('systemctl', 'disable', '--now', unit)],
     start: () => [launch.unit === null ? run('sh', script) : run('systemctl', 'enable', '--now', unit)],
     mqadmin: (args) => mqadminIn(host, home, new Map(inherited).get('JAVA_HOME') ?? null, args),
@@ -115,7 +121,7 @@ function optionsByHand(options: readonly string[], source: string): InstructionP
   const names = options.flatMap((option) => /^-(?:D[\w.-]+(?==)|[\w-]+(?=:))/.exec(option) ?? []);
   const listed = names.length === 0 ? '' : `: ${[...new Set(names)].join(', ')}`;
   return [
-    manualWork(
+    manualWorkPart(
       'edit',
       t`The file lacks the options of ${source} that may hold secrets${listed}. Add those that a controller needs to its JAVA_OPT_EXT, with your values.`,
     ),

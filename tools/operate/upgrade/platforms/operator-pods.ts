@@ -2,7 +2,7 @@ import { inControllerMode } from '../../../model/deployment/deployment.ts';
 import type { DeployedServer } from '../site/server.ts';
 
 /** The names that the RocketMQ operator gives a server's StatefulSet and pod. */
-export function setAndPod({ role, container, file }: DeployedServer): [set: string, pod: string] {
+export function statefulSetAndPodNames({ role, container, file }: DeployedServer): [set: string, pod: string] {
   const { workload, index } = container!;
   const { owner } = workload.pods!;
   if (role !== 'broker') return [owner, `${owner}-${index}`];

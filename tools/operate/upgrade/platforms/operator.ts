@@ -1,45 +1,45 @@
 import { t } from '../../../base/text/language.ts';
-import { manualWork, type InstructionPart, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
+import { manualWorkPart, type InstructionPart, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import type { Platform, PlatformContext, PlatformTask } from './platform.ts';
 import type { DeployedServer } from '../site/server.ts';
 import {
   checkImagePullTask,
   commonPodPlatform,
-  inPod,
-  podsOneByOne,
-  remainingPods,
+  kubectlExecInPod,
+  podByPodRestartOperations,
+  remainingPodsQuery,
   shutdownPod,
-  untilGone,
-  sharedByPods,
+  waitForPodDeletionParts,
+  sharedImageNote,
 } from './kubernetes.ts';
 import { kubectl, kubectlOnManifests } from './kubectl.ts';
 import { onDeleteStrategy } from './update-strategy.ts';
-import { containerRelease } from './release-edits.ts';
-import { imageIn } from './images.ts';
+import { planContainerReleaseSwitch } from './release-edits.ts';
+import { workloadImage } from './images.ts';
 import type { ServerState } from '../../../lab/upgrade/instructions/operations.ts';
 import { editPartsFor } from './file-edits.ts';
-import { setAndPod } from './operator-pods.ts';
+import { statefulSetAndPodNames } from './operator-pods.ts';
 import { inStoppedPodStore } from './stopped-pod.ts';
 
 /** Names that the RocketMQ operator gives the containers of its pods. */
 const containerNames = { namesrv: 'name-service', controller: 'controller', broker: 'broker' } as const;
 
 /**
- * Returns the platform for a pod managed by the RocketMQ operator. The operator creates one StatefulSet per broker, one
- * for all NameServers and one for all controllers. Afterwards it changes neither their images nor the size of a
- * broker's StatefulSet.
+ * Returns the platform for a pod managed by the RocketMQ Kubernetes operator. The operator creates one StatefulSet per
+ * broker, one for all NameServers and one for all controllers. Afterwards it changes neither their images nor the size
+ * of a broker's StatefulSet.
  */
 export function operatorPlatform(server: DeployedServer, context: PlatformContext): Platform {
   const { role } = server;
-  const [set, pod] = setAndPod(server);
+  const [set, pod] = statefulSetAndPodNames(server);
   const container = containerNames[role];
-  const old = imageIn(server.container!.workload);
-  const { image, questions } = containerRelease(server, context);
+  const old = workloadImage(server.container!.workload);
+  const { image, questions } = planContainerReleaseSwitch(server, context);
   const setImage = (release: 'old' | 'new'): InstructionPart[] => {
     const wanted = release === 'old' ? old : image;
     if (wanted === null)
       return [
-        manualWork('use new release', t`Give the container ${container} of the StatefulSet ${set} the new image.`),
+        manualWorkPart('use new release', t`Give the container ${container} of the StatefulSet ${set} the new image.`),
       ];
     return [kubectl(server, 'set', 'image', `statefulset/${set}`, `${container}=${wanted}`)];
   };
@@ -50,17 +50,17 @@ export function operatorPlatform(server: DeployedServer, context: PlatformContex
           stop: (state: ServerState) => [
             scale(0),
             ...shutdownPod(server, pod, container, state),
-            ...untilGone(server, pod, [pod]),
+            ...waitForPodDeletionParts(server, pod, [pod]),
           ],
-          remains: () => remainingPods(server, [pod]),
+          remains: () => remainingPodsQuery(server, [pod]),
           start: () => [kubectlOnManifests(server, 'apply'), scale(1)],
           switchTo: (release: 'old' | 'new') => [...setImage(release), ...setNamesrvs(server, set, context)],
         }
       : {
-          ...podsOneByOne(server, [pod], container, context),
-          switchTo: (release: 'old' | 'new') => [...setImage(release), sharedByPods(set)],
+          ...podByPodRestartOperations(server, [pod], container, context),
+          switchTo: (release: 'old' | 'new') => [...setImage(release), sharedImageNote(set)],
         };
-  const resources = manualWork(
+  const resources = manualWorkPart(
     'edit',
     t`Write the new images into the operator's resources. The operator uses them for pods that it adds.`,
   );
@@ -70,7 +70,7 @@ export function operatorPlatform(server: DeployedServer, context: PlatformContex
     remains: commands.remains,
     start: commands.start,
     switchTo: commands.switchTo,
-    inContainer: (argv) => [inPod(server, pod, container, argv)],
+    inContainer: (argv) => [kubectlExecInPod(server, pod, container, argv)],
     inStoppedStore: (store, script) => inStoppedPodStore(server, pod, store, script),
     restartsAtOnce: () => role !== 'broker',
     tasks: (isUpgraded) =>
@@ -104,7 +104,7 @@ function restartTasks({ servers }: PlatformContext): PlatformTask[] {
   const after = before.replace(/(?<=allowRestart:\s*)true/, 'false');
   const allow = (isAllowed: boolean) => [
     ...(after === before
-      ? [manualWork('edit', t`Set allowRestart to ${isAllowed} in ${file}:${line}.`)]
+      ? [manualWorkPart('edit', t`Set allowRestart to ${isAllowed} in ${file}:${line}.`)]
       : editPartsFor(isAllowed ? 'old' : 'new', [{ kind: 'edit', file, lines: [{ line, before, after }] }])),
     kubectlOnManifests(broker, 'apply'),
   ];

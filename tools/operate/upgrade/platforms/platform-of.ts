@@ -10,21 +10,24 @@ import { scriptPlatform } from './script.ts';
 import { systemdPlatform } from './systemd.ts';
 import { hostServer, unknownPlatform } from './host.ts';
 import { withSharedConf } from './shared-conf.ts';
-import { unreadInputsOf } from './unread-inputs.ts';
+import { unknownCommandInputsOf } from './unread-inputs.ts';
 import { unseenContainerPlatform } from './unseen-container.ts';
-import { outlining, withholdingGuesses } from './withhold-guesses.ts';
+import { createPlaceholderSubstitution, createGuessedCommandFilter } from './withhold-guesses.ts';
 
-/** Returns the platform of every server. All of them withhold the commands that depend on an unread input. */
+/**
+ * Returns the platform of every server. Every platform replaces a command with a manual step if the command depends on
+ * a value that the user's files do not provide.
+ */
 export function platformsOf(
   servers: readonly DeployedServer[],
   contextOf: (server: DeployedServer) => PlatformContext,
 ): Map<DeployedServer, Platform> {
   const serverPlatforms = servers.map((server) => {
     const context = contextOf(server);
-    return { server, context, unread: unreadInputsOf(server, context) };
+    return { server, context, unread: unknownCommandInputsOf(server, context) };
   });
-  const outlineOf = outlining(serverPlatforms.flatMap(({ unread }) => unread));
-  const withholdGuesses = withholdingGuesses(outlineOf);
+  const outlineOf = createPlaceholderSubstitution(serverPlatforms.flatMap(({ unread }) => unread));
+  const withholdGuesses = createGuessedCommandFilter(outlineOf);
   const contained = serverPlatforms.find(({ server, context }) => server.container !== null && !context.joins);
   const neighbour = contained === undefined ? null : byStartFiles(contained.server, contained.context);
   return new Map(

@@ -1,10 +1,10 @@
 import { gte, lt } from 'semver';
 import { t } from '../../../base/text/language.ts';
-import type { OpenPoint } from '../guarantees/acceptance.ts';
+import type { AcceptableRisk } from '../guarantees/acceptance.ts';
 import {
-  distinct,
+  distinctByJson,
   type FileEdit,
-  manualWork,
+  manualWorkPart,
   type InstructionPart,
 } from '../../../lab/upgrade/instructions/instruction.ts';
 import type { FileLocation, Workload } from '../../../model/deployment/platforms/workload.ts';
@@ -14,35 +14,41 @@ import type { DeployedServer } from '../site/server.ts';
 import type { Target } from '../../../lab/targets/target.ts';
 import { maskSecrets } from '../../../base/secrets.ts';
 import { isApacheImage, isApacheImageOrMirror, releaseOfImage } from '../../../model/deployment/platforms/image.ts';
-import { imageIn, newImageOf } from './images.ts';
-import { buildText } from './build-text.ts';
+import { workloadImage, newImageOf } from './images.ts';
+import { describeNewBuild } from './build-text.ts';
 import { editPartsFor, escapeRegExp } from './file-edits.ts';
 import { dataPathsOf } from '../../../model/deployment/data-paths.ts';
 
-export interface ContainerRelease {
-  /** Null if the new image is unknown. */
+export interface ContainerReleaseSwitch {
+  /** The image that the container runs after the upgrade; null if it is unknown. */
   readonly image: string | null;
-  /** Null if some changes cannot be expressed as line edits. */
+  /**
+   * The file edits that switch the container to the new release; null if some changes cannot be expressed as line
+   * edits.
+   */
   readonly edits: readonly FileEdit[] | null;
-  readonly questions: readonly OpenPoint[];
+  readonly questions: readonly AcceptableRisk[];
   switchTo(release: 'old' | 'new'): InstructionPart[];
   /** Servers of other services or workloads whose image is set on the same line. */
   readonly sharing: readonly DeployedServer[];
 }
 
-export function containerRelease(server: DeployedServer, { from, to, servers }: PlatformContext): ContainerRelease {
+export function planContainerReleaseSwitch(
+  server: DeployedServer,
+  { from, to, servers }: PlatformContext,
+): ContainerReleaseSwitch {
   const { workload } = server.container!;
-  const old = imageIn(workload);
+  const old = workloadImage(workload);
   const place = workload.imageAt ?? workload;
   const image = newImageOf(server, to);
   const moves = movedPaths(server, to);
-  // The new paths are known only if both images have Apache's folders.
+  // The new paths are known only if both images have the folder layout of Apache's image.
   const arePathsKnown = image !== null && (moves.length === 0 || [old, image].every(isApacheImageOrMirror));
   const edits = !arePathsKnown ? null : lineEdits(server, [{ ...place, from: old, to: image }, ...moves]);
-  const wanted = t`an image of ${buildText(to)}`;
+  const wanted = t`an image of ${describeNewBuild(to)}`;
   const byHand = (release: 'old' | 'new') => {
     const nextImage = release === 'new' ? (image ?? wanted) : old || t`the old one`;
-    const paths = distinct(
+    const paths = distinctByJson(
       moves.map(({ from: path, to: moved }) => {
         if (!arePathsKnown) return path;
         return release === 'new' ? t`${path} with ${moved}` : t`${moved} with ${path}`;
@@ -54,7 +60,7 @@ export function containerRelease(server: DeployedServer, { from, to, servers }: 
         ? t` Its command, mounts or variables name ${paths}: if you adapt such a path to the new image, do so in all of them.`
         : t` Restore ${paths} wherever you changed it.`;
     const text = t`In ${place.path}, set the image of ${workload.pods?.owner ?? workload.name} to ${nextImage}.`;
-    return [manualWork(`use ${release} release`, maskSecrets(paths === '' ? text : text + ofPaths))];
+    return [manualWorkPart(`use ${release} release`, maskSecrets(paths === '' ? text : text + ofPaths))];
   };
   const isAt = (other: Workload | undefined) =>
     other?.imageAt?.path === place.path && other.imageAt.line === place.line;
@@ -91,7 +97,7 @@ export function containerRelease(server: DeployedServer, { from, to, servers }: 
 /** The first release after September 2024, when rocketmq-docker (commit efda76d) gave its images a fixed heap size. */
 const fixedHeapSince = '5.3.1';
 
-function heapQuestions({ environment }: Workload, image: string | null, from: Target): OpenPoint[] {
+function heapQuestions({ environment }: Workload, image: string | null, from: Target): AcceptableRisk[] {
   const release = image !== null && isApacheImageOrMirror(image) ? releaseOfImage(image) : null;
   const isCrossed = release !== null && gte(release, fixedHeapSince) && lt(from.rocketmq ?? release, fixedHeapSince);
   const isSet = environment.some(({ key, value }) => /^(HEAP_OPTS|JAVA_OPT_EXT)$/.test(key) && value.includes('-Xmx'));
@@ -110,7 +116,10 @@ interface Replacement extends FileLocation {
   readonly to: string;
 }
 
-/** Returns the paths to change with the image, which has RocketMQ in a folder named after the release. */
+/**
+ * Returns the paths that must change together with the image, because the image has RocketMQ in a folder named after
+ * the release.
+ */
 function movedPaths({ container, file }: DeployedServer, { rocketmq }: Target): Replacement[] {
   if (rocketmq === null) return [];
   const { path: manifestPath, mounts, command: started, environment, workingFolder } = container!.workload;
@@ -130,7 +139,7 @@ function movedPaths({ container, file }: DeployedServer, { rocketmq }: Target): 
       Object.assign({ from, to: from.replaceAll(/(?<=rocketmq-)\d+\.\d+\.\d+/g, rocketmq) }, place),
     ),
   );
-  return distinct(replacements.filter(({ from, to }) => from !== to));
+  return distinctByJson(replacements.filter(({ from, to }) => from !== to));
 }
 
 const anyVariable = String.raw`\$\{\w+(?::?[-?][^}]*)?\}|\$\w+`;

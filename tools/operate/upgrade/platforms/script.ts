@@ -1,14 +1,19 @@
 import path from 'node:path';
 import { t } from '../../../base/text/language.ts';
-import type { OpenPoint } from '../guarantees/acceptance.ts';
+import type { AcceptableRisk } from '../guarantees/acceptance.ts';
 import { installationOf, type HostLaunch, startFolderOf } from './launch.ts';
-import { command, manualWork, type InstructionPart, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
+import {
+  command,
+  manualWorkPart,
+  type InstructionPart,
+  textPart,
+} from '../../../lab/upgrade/instructions/instruction.ts';
 import type { FileLocation } from '../../../model/deployment/platforms/workload.ts';
 import type { Platform, PlatformContext } from './platform.ts';
 import type { DeployedServer } from '../site/server.ts';
 import { hostPlatform, hostServer } from './host.ts';
 import { isWindowsScript } from '../../../model/deployment/platforms/shell/script-text.ts';
-import { shutdownParts } from '../../../lab/upgrade/instructions/operations.ts';
+import { shutdownInstruction } from '../../../lab/upgrade/instructions/operations.ts';
 import { withSharedRelease } from './file-edits.ts';
 
 export function scriptPlatform(server: DeployedServer, launch: HostLaunch, context: PlatformContext): Platform {
@@ -23,7 +28,7 @@ export function scriptPlatform(server: DeployedServer, launch: HostLaunch, conte
   const platform: Platform = {
     ...base,
     stop: ({ isSwitched }) =>
-      shutdownParts(hostServer(server, context), path.posix.join(base.home(isSwitched) ?? '', 'bin/mqshutdown')),
+      shutdownInstruction(hostServer(server, context), path.posix.join(base.home(isSwitched) ?? '', 'bin/mqshutdown')),
     start: ({ isSwitched }) => run(isSwitched).parts,
     questions: [...base.questions, ...run(false).questions],
   };
@@ -40,13 +45,13 @@ export function startByScript(
   start: FileLocation,
   env: Record<string, string>,
   folder: string | null = null,
-): { parts: InstructionPart[]; questions: OpenPoint[] } {
+): { parts: InstructionPart[]; questions: AcceptableRisk[] } {
   const text = server.sources.get(start.path) ?? '';
   const others = isWindowsScript(start.path) ? t`it is not a POSIX shell script` : otherStarts(text, start.line);
   if (typeof others === 'string')
     return {
       parts: [
-        manualWork(
+        manualWorkPart(
           'start',
           t`Run the command at ${start.path}:${start.line} as you usually do, without starting any other server.`,
           server.file.path,
@@ -76,7 +81,7 @@ export function startByScript(
   return { parts, questions: [] };
 }
 
-/** A line with its continuation lines. */
+/** A shell statement: a line of the script together with its continuation lines. */
 interface Statement {
   readonly first: number;
   readonly last: number;

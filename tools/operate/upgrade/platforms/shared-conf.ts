@@ -1,8 +1,8 @@
 import { t } from '../../../base/text/language.ts';
-import { manualWork, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
+import { manualWorkPart, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import type { DeployedServer } from '../site/server.ts';
 import { isGeneratedFromTemplate, serversSharingConf } from '../site/shared-conf.ts';
-import { othersText } from './file-edits.ts';
+import { describeOtherServers } from './file-edits.ts';
 import type { Platform } from './platform.ts';
 
 /**
@@ -30,13 +30,13 @@ export function withSharedConf(
     return {
       ...platform,
       conf: () => ({ file: generatedBy.path, within: t`the generated configuration`, pathOnHost: null }),
-      publishConf: [manualWork('edit', edit)],
+      publishConf: [manualWorkPart('edit', edit)],
     };
   }
   const others = serversSharingConf(server, servers);
   if (others.length === 0) return platform;
   const shared = textPart(
-    t`This configuration also applies to ${othersText(others)}, from their next start on. If you have already made this change, leave it as it is.`,
+    t`This configuration also applies to ${describeOtherServers(others)}, from their next start on. If you have already made this change, leave it as it is.`,
   );
   return { ...platform, sharesConf: true, publishConf: [shared, ...(platform.publishConf ?? [])] };
 }

@@ -6,8 +6,11 @@ import { type HostLaunch, launchOf } from './launch.ts';
 const environmentOf = ({ files, start, unit }: HostLaunch) =>
   files.filter(({ path }) => path !== start.path && path !== unit?.path);
 
-/** Returns the servers of other units that read an environment file that the switch to `moved` changes. */
-export function environmentSharers(
+/**
+ * Returns the servers of other systemd units that read an environment file which is changed by the switch from `launch`
+ * to `moved` (the start files for the new release).
+ */
+export function serversSharingEnvironmentFile(
   launch: HostLaunch,
   moved: HostLaunch,
   neighbours: readonly DeployedServer[],

@@ -2,7 +2,7 @@ import path from 'node:path';
 import type { ServerState } from '../../../lab/upgrade/instructions/operations.ts';
 import { isApacheImage } from '../../../model/deployment/platforms/image.ts';
 import type { DeployedServer } from '../site/server.ts';
-import { imageIn } from './images.ts';
+import { workloadImage } from './images.ts';
 
 /** The placeholder for the folder of `mqshutdown`, used if the user's files do not show it. */
 export const binFolderPlaceholder = "<RocketMQ's bin folder in the container>";
@@ -25,8 +25,8 @@ export function inContainerShutdownCommand(
 export function binFolderOf({ container, role }: DeployedServer, isSwitched: boolean): string | null {
   const { workload } = container!;
   if (workload.kind === 'operator') return '';
-  // Apache's images set ROCKETMQ_HOME, and work in its bin folder.
-  if (isApacheImage(imageIn(workload))) return workload.workingFolder === undefined ? '' : '$ROCKETMQ_HOME/bin';
+  // Apache's images set ROCKETMQ_HOME, and their default working folder is its bin folder.
+  if (isApacheImage(workloadImage(workload))) return workload.workingFolder === undefined ? '' : '$ROCKETMQ_HOME/bin';
   const words = (workload.command?.words ?? []).flatMap((word) => word.split(/[\s;&|]+/));
   const at = words.findIndex((word) => path.posix.basename(word) === `mq${role}`);
   const program = words[at];

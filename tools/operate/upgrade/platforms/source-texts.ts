@@ -34,7 +34,10 @@ export function readSourceTexts({ files, workloads }: Deployment, base: string):
 
 const lines = new WeakMap<SourceTexts, Map<string, readonly string[]>>();
 
-/** The lines of a file; none if it was not read. They are split only once, since one file may define all servers. */
+/**
+ * Returns the lines of a file, or an empty list if it was not read. The result is cached, since one file may define all
+ * servers.
+ */
 export function sourceLines(sources: SourceTexts, file: string): readonly string[] {
   const known = lines.get(sources) ?? new Map<string, readonly string[]>();
   if (!known.has(file)) lines.set(sources, known.set(file, sources.get(file)?.split('\n') ?? []));

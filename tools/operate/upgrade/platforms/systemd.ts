@@ -3,28 +3,31 @@ import { t } from '../../../base/text/language.ts';
 import { type HostLaunch, launchOf } from './launch.ts';
 import type { Platform, PlatformContext } from './platform.ts';
 import type { DeployedServer } from '../site/server.ts';
-import { command, manualWork, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
+import { command, manualWorkPart, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import { editBetween, editPartsFor, withSharedRelease } from './file-edits.ts';
 import { hostPlatform, hostServer } from './host.ts';
 import { stopSecondsOf, withRaisedStopLimit } from './unit-stop-limit.ts';
-import { roleExitWait } from '../../../lab/upgrade/instructions/exit-wait.ts';
+import { waitForRoleExitCommand } from '../../../lab/upgrade/instructions/exit-wait.ts';
 
-/** The server is stopped with `systemctl`, because systemd would restart it after `mqshutdown`. */
+/**
+ * Returns the platform for a server that systemd runs. The server is stopped with `systemctl`, because systemd would
+ * restart it after `mqshutdown`.
+ */
 export function systemdPlatform(server: DeployedServer, given: HostLaunch, context: PlatformContext): Platform {
   const { neighbours, host } = hostServer(server, context);
   const unit = given.unit!;
-  // mqshutdown stops every server of a role on its host. Without ExecStop, systemd signals only the processes of the
-  // unit.
+  // If the host has other servers of this role, comment out an ExecStop that runs mqshutdown, which would stop all of
+  // them. Without ExecStop, systemd signals only the processes of the unit.
   const { shutdown } = given.start;
   const stopsAll = (line: string, i: number) =>
     /^\s*ExecStop\s*=.*mqshutdown/.test(line) || (shutdown?.path === unit.path && shutdown.line === i + 1);
-  const patient = server.role === 'broker' ? withRaisedStopLimit(unit.text) : unit.text;
-  const raised = editBetween(unit.path, unit.text, patient);
-  const text = patient
+  const unitWithRaisedTimeout = server.role === 'broker' ? withRaisedStopLimit(unit.text) : unit.text;
+  const raised = editBetween(unit.path, unit.text, unitWithRaisedTimeout);
+  const text = unitWithRaisedTimeout
     .split('\n')
     .map((line, i) => (neighbours.length > 0 && stopsAll(line, i) ? `#${line}` : line))
     .join('\n');
-  const unstopped = editBetween(unit.path, patient, text);
+  const unstopped = editBetween(unit.path, unitWithRaisedTimeout, text);
   const stopSeconds = stopSecondsOf(text);
   const launch = { ...given, files: given.files.map((file) => (file.path === unit.path ? { ...file, text } : file)) };
   const base = hostPlatform(server, launch, context);
@@ -55,7 +58,7 @@ export function systemdPlatform(server: DeployedServer, given: HostLaunch, conte
   ];
   const isAlone = base.sharing.every((other) => launchOf(other)?.unit?.name !== unit.name);
   const byHand = (task: 'start' | 'stop') =>
-    manualWork(
+    manualWorkPart(
       task,
       t`The unit ${unit.name} runs several servers, so systemctl cannot ${task} just this one. Do it by hand.`,
       server.file.path,
@@ -67,7 +70,7 @@ export function systemdPlatform(server: DeployedServer, given: HostLaunch, conte
     ...locate,
     ...editPartsFor('new', unstopped),
     ...(/^\s*KillMode\s*=\s*(?!control-group)/m.test(text)
-      ? [manualWork('edit', t`Also remove KillMode: the signal has to reach the java process.`)]
+      ? [manualWorkPart('edit', t`Also remove KillMode: the signal has to reach the java process.`)]
       : []),
     reload,
   ];
@@ -75,19 +78,24 @@ export function systemdPlatform(server: DeployedServer, given: HostLaunch, conte
     textPart(t`This must match ${unit.path}, without drop-ins that change the start:`),
     query('cat', unit.name),
   ];
-  // A new server has to come back after a reboot, and must not after its rollback.
+  // Enable and disable the unit of a new server, because the server must start again after a reboot, but not once it
+  // has been rolled back.
   const [start, stop] = context.joins
     ? [
         ['enable', '--now'],
         ['disable', '--now'],
       ]
     : [['start'], ['stop']];
-  // With these modes, systemctl returns when the start script has exited, while its java process may still run.
+  // With these KillMode values, systemctl returns when the start script has exited, although its java process may still
+  // be running.
   const leavesChildren = /^\s*KillMode\s*=\s*(process|none)\b/m.test(text);
   const exitWait =
     neighbours.length === 0
-      ? command(host, roleExitWait(server.role))
-      : manualWork('stop', t`With the KillMode of this unit, systemctl can return while ${server.name} still runs.`);
+      ? command(host, waitForRoleExitCommand(server.role))
+      : manualWorkPart(
+          'stop',
+          t`With the KillMode of this unit, systemctl can return while ${server.name} still runs.`,
+        );
   const platform: Platform = {
     ...base,
     lastingEdits: editBetween(unit.path, unit.text, text),

@@ -6,17 +6,17 @@ import { shellQuoted } from '../../../base/text/own-command.ts';
 import { parseAddress } from '../../../model/deployment/host.ts';
 import type { DeployedServer } from '../site/server.ts';
 import { adminImageOf, imageKeyOf, newImageOf } from './images.ts';
-import { buildText } from './build-text.ts';
+import { describeNewBuild } from './build-text.ts';
 import { kubectl } from './kubectl.ts';
-import { setAndPod } from './operator-pods.ts';
+import { statefulSetAndPodNames } from './operator-pods.ts';
 import { installationOf, launchOf } from './launch.ts';
-import type { PlatformContext, UnreadInput } from './platform.ts';
+import type { PlatformContext, UnknownCommandInput } from './platform.ts';
 import { binFolderOf, binFolderPlaceholder } from './shutdown-in-container.ts';
-import { storePartKeys, storeKeyOf } from '../../../model/deployment/data-paths.ts';
+import { storePartKeys, storeFolderKey } from '../../../model/deployment/data-paths.ts';
 
-type Finder = (server: DeployedServer, context: PlatformContext) => UnreadInput[];
+type Finder = (server: DeployedServer, context: PlatformContext) => UnknownCommandInput[];
 
-export function unreadInputsOf(server: DeployedServer, context: PlatformContext): UnreadInput[] {
+export function unknownCommandInputsOf(server: DeployedServer, context: PlatformContext): UnknownCommandInput[] {
   const finders: readonly Finder[] = [
     platform,
     scaling,
@@ -44,7 +44,7 @@ export function adminImage(server: DeployedServer, { to }: PlatformContext): str
 
 export const mqadminPlaceholder = '<mqadmin of the new release>';
 
-function platform({ mayBeContainer, role }: DeployedServer): UnreadInput[] {
+function platform({ mayBeContainer, role }: DeployedServer): UnknownCommandInput[] {
   if (!mayBeContainer) return [];
   const servers = role === 'namesrv' ? 'NameServers' : `${role}s`;
   const question = t`Where do the ${servers} run? Your files point to containers, but do not show how these servers start, so their steps say "By hand". Add their manifest, Compose file, script or unit, with the command that runs mq${role}, and rehearse again.`;
@@ -56,7 +56,7 @@ export function isScalable({ container }: DeployedServer): boolean {
   return !['DaemonSet', 'Pod', 'Job'].includes(container?.workload.pods?.resource ?? '');
 }
 
-function scaling(server: DeployedServer): UnreadInput[] {
+function scaling(server: DeployedServer): UnknownCommandInput[] {
   if (isScalable(server)) return [];
   const { resource, owner } = server.container!.workload.pods!;
   const question = t`How do you stop and start the ${resource} ${owner}? It has no replicas to scale, so its steps say "By hand". Run it as a StatefulSet and rehearse again for exact commands.`;
@@ -76,20 +76,20 @@ export function stopsOtherGroups(
   });
 }
 
-function mixedGroups(server: DeployedServer, context: PlatformContext): UnreadInput[] {
+function mixedGroups(server: DeployedServer, context: PlatformContext): UnknownCommandInput[] {
   if (!stopsOtherGroups(server, context)) return [];
   const question = t`How do you keep one pod of ${server.container!.workload.pods!.owner} stopped? Scaling down would stop other groups too, so its steps say "By hand". Give each group its own StatefulSets and rehearse again for exact commands.`;
   return [{ name: 'mixed-groups', question }];
 }
 
-function autoscaling({ container }: DeployedServer): UnreadInput[] {
+function autoscaling({ container }: DeployedServer): UnknownCommandInput[] {
   const { autoscaler, owner } = container?.workload.pods ?? {};
   if (autoscaler === undefined) return [];
   const question = t`How many pods does ${owner} have now? The steps assume ${container!.count}. Keep the autoscaler ${autoscaler} from changing that number until the last step.`;
   return [{ name: 'autoscaler', question }];
 }
 
-function podCount(server: DeployedServer): UnreadInput[] {
+function podCount(server: DeployedServer): UnknownCommandInput[] {
   const { pods, otherCount } = server.container?.workload ?? {};
   if (server.joins || pods === undefined || otherCount === undefined) return [];
   if (pods.autoscaler !== undefined || !isScalable(server)) return [];
@@ -97,29 +97,29 @@ function podCount(server: DeployedServer): UnreadInput[] {
   return [{ name: 'pod-count', question }];
 }
 
-function image(server: DeployedServer, { to, joins, isUpgraded }: PlatformContext): UnreadInput[] {
+function image(server: DeployedServer, { to, joins, isUpgraded }: PlatformContext): UnknownCommandInput[] {
   if (server.container === null || joins || newImageOf(server, to) !== null) return [];
   if (!isUpgraded && adminImageOf(server, to) !== null) return [];
   const { workload } = server.container;
   const old = imageKeyOf(workload);
-  const question = t`Which image replaces ${old} in ${(workload.imageAt ?? workload).path}? The steps need an image of ${buildText(to)} whose user can write to the stores, and your files do not show that one exists. Rehearse again with --image ${shellQuoted(old)}=IMAGE.`;
+  const question = t`Which image replaces ${old} in ${(workload.imageAt ?? workload).path}? The steps need an image of ${describeNewBuild(to)} whose user can write to the stores, and your files do not show that one exists. Rehearse again with --image ${shellQuoted(old)}=IMAGE.`;
   return [{ question, placeholder: imagePlaceholder }];
 }
 
-function binFolder(server: DeployedServer, { isUpgraded }: PlatformContext): UnreadInput[] {
+function binFolder(server: DeployedServer, { isUpgraded }: PlatformContext): UnknownCommandInput[] {
   if (server.container === null || server.role === 'namesrv' || binFolderOf(server, isUpgraded) !== null) return [];
   const { workload } = server.container;
   const question = t`Where is mqshutdown in the containers of ${imageKeyOf(workload)}? The steps need it to stop a ${server.role} cleanly. Make the command in ${workload.path} run mq${server.role} from a folder that is the same in the old and the new image, such as $ROCKETMQ_HOME/bin, and rehearse again.`;
   return [{ name: 'shutdown-command', question, placeholder: binFolderPlaceholder }];
 }
 
-function address(server: DeployedServer): UnreadInput[] {
+function address(server: DeployedServer): UnknownCommandInput[] {
   const { name, file, container, address: guess, isHostKnown } = server;
   const { host, port } = parseAddress(guess);
   const placeholder = `<host of ${name}>:${port}`;
   if (container?.workload.kind === 'operator' && host === container.name) {
     const question = t`Which addresses do the pods of NameServers and brokers have? The operator gives them no DNS names, and a restart can change them. The commands look them up. For anything else, read them from kubectl get pods -o wide.`;
-    const [, pod] = setAndPod(server);
+    const [, pod] = statefulSetAndPodNames(server);
     const { argv: query } = kubectl(server, 'get', 'pod', pod, '-o', 'jsonpath={.status.podIP}');
     return [
       { name: 'pod-addresses', question, placeholder, guess, lookup: { placeholder: `<host of ${name}>`, query } },
@@ -140,20 +140,20 @@ function address(server: DeployedServer): UnreadInput[] {
   ];
 }
 
-function namesrvHost({ isAddressGuessed, container, file, address: guess }: DeployedServer): UnreadInput[] {
+function namesrvHost({ isAddressGuessed, container, file, address: guess }: DeployedServer): UnknownCommandInput[] {
   if (isAddressGuessed !== true || container !== null) return [];
   const question = t`Is ${file.path} the file of the NameServer ${guess}? It names no host, so it was matched with namesrvAddr by position. If not, rehearse again with --host ${shellQuoted(file.path)}=HOST.`;
   return [{ question }];
 }
 
 /** Reports a missing `brokerName`. The broker then uses its host name, which the files do not show. */
-function group({ role, file, group: guess, name }: DeployedServer): UnreadInput[] {
+function group({ role, file, group: guess, name }: DeployedServer): UnknownCommandInput[] {
   if (role !== 'broker' || file.facts.pairs.some(({ key }) => key === 'brokerName')) return [];
   const question = t`What is the brokerName of ${name}? ${file.path} does not set it. Add the name that mqadmin clusterList shows, and rehearse again.`;
   return [{ question, placeholder: '<brokerName>', guess: guess! }];
 }
 
-function settings({ file }: DeployedServer): UnreadInput[] {
+function settings({ file }: DeployedServer): UnknownCommandInput[] {
   const paths = ['storePathRootDir', ...storePartKeys, 'controllerStorePath'];
   return ['brokerName', 'namesrvAddr', 'controllerAddr', ...paths].flatMap((key) => {
     const guess = unresolvedValue({ file }, key);
@@ -171,7 +171,7 @@ function setAtStart(key: string, file: DeployedServer['file']): string {
   return t`What is ${key} in ${path}:${line}? Its value is filled in when the server starts. Rehearse again with a copy that has the value itself.`;
 }
 
-function controllerFile({ role, hasFile, container }: DeployedServer): UnreadInput[] {
+function controllerFile({ role, hasFile, container }: DeployedServer): UnknownCommandInput[] {
   if (role !== 'controller' || hasFile || container !== null) return [];
   const question = t`Which settings do the controllers have? No file was given for them, so the steps assume the default data folder. Rehearse again with --controller FILES.`;
   return [{ question }];
@@ -181,9 +181,9 @@ function controllerFile({ role, hasFile, container }: DeployedServer): UnreadInp
  * Reports a default store path under `~`. A shell would expand that to the operator's home folder, which may not be the
  * server's.
  */
-function homeFolder(server: DeployedServer, { commandValues }: PlatformContext): UnreadInput[] {
+function homeFolder(server: DeployedServer, { commandValues }: PlatformContext): UnknownCommandInput[] {
   const { role, file, container, controllerAddress } = server;
-  const key = storeKeyOf(role);
+  const key = storeFolderKey(role);
   const hasStore = role === 'broker' || controllerAddress !== null;
   if (!commandValues.has('store') || container !== null || !hasStore || file.given(key) !== undefined) return [];
   const launch = launchOf(server);
@@ -192,7 +192,7 @@ function homeFolder(server: DeployedServer, { commandValues }: PlatformContext):
   return [{ question, placeholder: "<home folder of the server's user>", guess: '~' }];
 }
 
-function confPath(server: DeployedServer, { commandValues }: PlatformContext): UnreadInput[] {
+function confPath(server: DeployedServer, { commandValues }: PlatformContext): UnknownCommandInput[] {
   const launch = launchOf(server);
   const isKnown = launch !== null && installationOf(launch).conf !== null;
   if (!commandValues.has('conf') || server.container !== null || isKnown) return [];

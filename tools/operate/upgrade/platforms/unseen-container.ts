@@ -1,5 +1,5 @@
 import { t, translated } from '../../../base/text/language.ts';
-import { command, manualWork } from '../../../lab/upgrade/instructions/instruction.ts';
+import { command, manualWorkPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import type { DeployedServer } from '../site/server.ts';
 import { confPlaceOf, type Platform } from './platform.ts';
 import { mqadminPlaceholder } from './unread-inputs.ts';
@@ -14,10 +14,15 @@ export function unseenContainerPlatform(server: DeployedServer, neighbour: Platf
   const flush = role === 'namesrv' ? '' : t` In a container, mqshutdown ${role} makes it flush its data first.`;
   return {
     host: null,
-    stop: () => [manualWork('stop', t`Stop ${name} in a way that keeps its platform from starting it again.${flush}`)],
-    start: () => [manualWork('start', t`Start ${name} the way you usually do, with the same volumes or folders.`)],
+    stop: () => [
+      manualWorkPart('stop', t`Stop ${name} in a way that keeps its platform from starting it again.${flush}`),
+    ],
+    start: () => [manualWorkPart('start', t`Start ${name} the way you usually do, with the same volumes or folders.`)],
     switchTo: (release) => [
-      manualWork(`use ${release} release`, t`Give ${name} the image or folder of the ${translated(release)} release.`),
+      manualWorkPart(
+        `use ${release} release`,
+        t`Give ${name} the image or folder of the ${translated(release)} release.`,
+      ),
     ],
     mqadmin: (args, isUpgraded) => neighbour?.mqadmin(args, isUpgraded) ?? command(null, [mqadminPlaceholder, ...args]),
     conf: () => (hasFile ? confPlaceOf(server) : { file: t`its command line`, within: null, pathOnHost: null }),

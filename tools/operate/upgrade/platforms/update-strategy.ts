@@ -1,5 +1,5 @@
 import { t } from '../../../base/text/language.ts';
-import { type FileEdit, manualWork, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
+import { type FileEdit, manualWorkPart, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import type { DeployedServer } from '../site/server.ts';
 import { editBetween, editPartsFor } from './file-edits.ts';
 import { kubectl } from './kubectl.ts';
@@ -15,7 +15,7 @@ export function onDeleteStrategy(server: DeployedServer): { tasks: PlatformTask[
   const patch = (updateStrategy: object) =>
     kubectl(server, 'patch', 'statefulset', owner, '-p', JSON.stringify({ spec: { updateStrategy } }));
   const edits = strategyEdits(server);
-  const byHand = (text: string) => [manualWork('edit', t`In ${strategy!.path}:${strategy!.line}, ${text}`)];
+  const byHand = (text: string) => [manualWorkPart('edit', t`In ${strategy!.path}:${strategy!.line}, ${text}`)];
   const protect = [
     textPart(
       t`Kubernetes restarts all pods of ${owner} when their image or command changes. With OnDelete, each takes the change only when it is deleted:`,
@@ -42,7 +42,10 @@ export function onDeleteStrategy(server: DeployedServer): { tasks: PlatformTask[
   };
 }
 
-/** Kubernetes rejects `OnDelete` next to the options of `rollingUpdate`, and a line edit cannot remove those. */
+/**
+ * Returns the manifest edit that changes the update strategy to `OnDelete`, or null if it must be made by hand.
+ * Kubernetes rejects `OnDelete` together with `rollingUpdate` options, and a line edit cannot remove those.
+ */
 function strategyEdits({ container, sources }: DeployedServer): FileEdit[] | null {
   const { strategy } = container!.workload.pods!;
   if (strategy === undefined) return [];

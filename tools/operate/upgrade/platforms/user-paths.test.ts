@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { normalizedAddress } from '../../../model/deployment/host.ts';
-import { labAddresses } from '../site/lab-addresses.ts';
+import { reserveLabAddresses } from '../site/lab-addresses.ts';
 import { sampleServers } from '../testing/samples.fixture.ts';
 import { userPathTranslator } from './user-paths.ts';
 
 test("addresses and paths of the rehearsal are replaced with the user's own", async () => {
   const servers = sampleServers(['production']);
-  const addresses = await labAddresses(servers);
+  const addresses = await reserveLabAddresses(servers);
   const withUserPaths = userPathTranslator({ servers, addresses, folder: '/run/site-7', evidenceFolder: '/run' });
   const lab = (address: string) => addresses.get(normalizedAddress(address))!;
   const ha = lab('mq-a-0.example.com:10911').replace(/\d+$/, (port) => String(Number(port) + 1));

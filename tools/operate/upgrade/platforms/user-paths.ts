@@ -1,8 +1,8 @@
 import { t } from '../../../base/text/language.ts';
 import { normalizedAddress } from '../../../model/deployment/host.ts';
-import { type LabAddresses, nextPort, peerAddress } from '../site/lab-addresses.ts';
+import { type LabAddresses, addressWithNextPort, peerAddress } from '../site/lab-addresses.ts';
 import type { DeployedServer } from '../site/server.ts';
-import { splitList } from '../site/namesrvs.ts';
+import { splitSemicolonList } from '../site/namesrvs.ts';
 
 export interface UserPathsOptions {
   readonly servers: readonly DeployedServer[];
@@ -15,7 +15,7 @@ export interface UserPathsOptions {
 
 /**
  * Returns a function that replaces the rehearsal's local addresses and paths in a text with the user's own. An address
- * is marked as a copy, so that no error seems to come from production.
+ * becomes "the local copy of" the user's address, so that no error seems to come from production.
  */
 export function userPathTranslator({
   servers,
@@ -29,7 +29,7 @@ export function userPathTranslator({
   // Replace longer names first, because one server's name can be a prefix of another's.
   const longestFirst = servers.toSorted((a, b) => b.name.length - a.name.length);
   const homes = longestFirst.flatMap(({ name, file: { path: conf } }): [string, string][] => [
-    // A configuration with secrets is kept here instead of in the evidence folder.
+    // A configuration file that contains secrets is kept at this path instead of in the evidence folder.
     [`${folder}/${name}/${name}.conf`, conf],
     // The user's absolute paths are mapped into this folder; see `pathInRehearsal`.
     [`${folder}/${name}/files/`, '/'],
@@ -45,7 +45,8 @@ export function userPathTranslator({
 }
 
 function addressesOf({ role, address, controllerAddress, file }: DeployedServer): string[] {
-  const peers = role === 'broker' && file.flag('enableDLegerCommitLog') ? splitList(file.text('dLegerPeers')) : [];
+  const peers =
+    role === 'broker' && file.flag('enableDLegerCommitLog') ? splitSemicolonList(file.text('dLegerPeers')) : [];
   return [address, ...(controllerAddress === null ? [] : [controllerAddress]), ...peers.map(peerAddress)];
 }
 
@@ -56,7 +57,7 @@ function addressesOf({ role, address, controllerAddress, file }: DeployedServer)
 function pairs(userAddress: string, addresses: LabAddresses): [string, string][] {
   const lab = addresses.get(normalizedAddress(userAddress))!;
   return [
-    [nextPort(lab), nextPort(userAddress)],
+    [addressWithNextPort(lab), addressWithNextPort(userAddress)],
     [lab, userAddress],
   ];
 }

@@ -1,18 +1,25 @@
 import { t } from '../../../base/text/language.ts';
-import { type CommandPart, type InstructionPart, manualWork } from '../../../lab/upgrade/instructions/instruction.ts';
+import {
+  type CommandPart,
+  type InstructionPart,
+  manualWorkPart,
+} from '../../../lab/upgrade/instructions/instruction.ts';
 import type { PlannedFiles } from '../plan/new-files.ts';
 import { commandLine, folderText } from '../runbook/instruction-text.ts';
 import { escapeRegExp } from './file-edits.ts';
-import { type Outline, platformIn, type UnreadInput } from './platform.ts';
+import { type CommandWithPlaceholders, platformOfMember, type UnknownCommandInput } from './platform.ts';
 
-export type WithholdGuesses = (parts: readonly InstructionPart[]) => InstructionPart[];
+export type GuessedCommandFilter = (parts: readonly InstructionPart[]) => InstructionPart[];
 
-export type OutlineOf = (part: CommandPart) => Outline;
+export type PlaceholderSubstitution = (part: CommandPart) => CommandWithPlaceholders;
 
-const unchanged: OutlineOf = (outline) => ({ outline, isOpen: false });
+const unchanged: PlaceholderSubstitution = (outline) => ({ outline, isOpen: false });
 
-/** @param inputs the unknown values of all servers, because a command for one server can refer to any other */
-export function outlining(inputs: readonly UnreadInput[]): OutlineOf {
+/**
+ * Returns a function that replaces the guessed values in a command with their placeholders.
+ * @param inputs the unknown values of all servers, because a command for one server can refer to any other
+ */
+export function createPlaceholderSubstitution(inputs: readonly UnknownCommandInput[]): PlaceholderSubstitution {
   const shown = inputs.filter(({ placeholder }) => placeholder !== undefined);
   if (shown.length === 0) return unchanged;
   const inputOf = new Map(shown.map((input) => [input.guess ?? input.placeholder!, input]));
@@ -21,7 +28,7 @@ export function outlining(inputs: readonly UnreadInput[]): OutlineOf {
   const unread = new RegExp(String.raw`(?<=^|[\s;=:])(?:${texts.join('|')})(?![\w-])`, 'g');
 
   return (part) => {
-    const used = new Set<UnreadInput>();
+    const used = new Set<UnknownCommandInput>();
     const filled = (argv: readonly string[]) =>
       argv.map((argument) =>
         argument.replaceAll(unread, (text) => {
@@ -48,25 +55,27 @@ export function outlining(inputs: readonly UnreadInput[]): OutlineOf {
  * Returns a filter for all instructions of a runbook. It turns each command that depends on a guessed value into a
  * manual step, with a placeholder for that value, unless the command can look the value up.
  */
-export function withholdingGuesses(outlineOf: OutlineOf): WithholdGuesses {
+export function createGuessedCommandFilter(outlineOf: PlaceholderSubstitution): GuessedCommandFilter {
   const withheld = (part: CommandPart): InstructionPart => {
     const { outline, isOpen } = outlineOf(part);
-    return isOpen ? toFillIn(commandLine(outline), folderText(part)) : outline;
+    return isOpen ? fillInPlaceholdersPart(commandLine(outline), folderText(part)) : outline;
   };
   return (parts) => parts.map((part) => (part.kind === 'command' ? withheld(part) : part));
 }
 
-export function toFillIn(line: string, folder: string | null): InstructionPart {
+export function fillInPlaceholdersPart(line: string, folder: string | null): InstructionPart {
   const where = folder === null ? '' : t` in ${folder}`;
-  return manualWork('edit', t`Fill in what is in angle brackets (see "Open decisions"), and run${where}: ${line}`);
+  return manualWorkPart('edit', t`Fill in what is in angle brackets (see "Open decisions"), and run${where}: ${line}`);
 }
 
-/** Returns the site's `outlining` function, which all of its platforms share. */
-export function outliningOf({ members: [first] }: Pick<PlannedFiles, 'members'>): OutlineOf {
-  return (first && platformIn(first)?.outlineOf) ?? unchanged;
+/** Returns the function that replaces guessed values with placeholders. All platforms of a site share it. */
+export function placeholderSubstitutionOf({
+  members: [first],
+}: Pick<PlannedFiles, 'members'>): PlaceholderSubstitution {
+  return (first && platformOfMember(first)?.outlineOf) ?? unchanged;
 }
 
-/** Returns the site's `withholdingGuesses` filter, which all of its platforms share. */
-export function withholdGuessesOf({ members }: Pick<PlannedFiles, 'members'>): WithholdGuesses {
+/** Returns the filter that turns commands with guessed values into manual steps. All platforms of a site share it. */
+export function guessedCommandFilterOf({ members }: Pick<PlannedFiles, 'members'>): GuessedCommandFilter {
   return members[0]?.operations?.withholdGuesses ?? ((parts) => [...parts]);
 }

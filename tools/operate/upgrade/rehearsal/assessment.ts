@@ -1,6 +1,6 @@
 import path from 'node:path';
-import { isGrave } from '../../../model/known-issues/known-issue.ts';
-import { caseOf } from '../../doctor/rules/D19-versions/issues.ts';
+import { occursWithoutCoincidence } from '../../../model/known-issues/known-issue.ts';
+import { caseNameOfIssue } from '../../doctor/rules/D19-versions/issues.ts';
 import { addedIssuesOf } from '../runbook/warnings/added-issues.ts';
 import { t } from '../../../base/text/language.ts';
 import { runbookSectionsOf, type RunbookSections } from '../runbook/around-steps.ts';
@@ -11,13 +11,13 @@ import { generalRunbookNotes, notRehearsedNotes } from './notes/notes.ts';
 import { type ReleaseAdvice, releaseAdviceFor } from './notes/release-advice.ts';
 import { planScopeText } from '../plan/fit.ts';
 import { writeNewConf } from '../plan/new-conf/new-conf.ts';
-import { settlementNotes } from '../guarantees/acceptance.ts';
+import { acceptanceNotes } from '../guarantees/acceptance.ts';
 import { hostLossNotes } from '../guarantees/host-losses.ts';
-import { busySlaveNotes } from '../runbook/warnings/busy-slaves.ts';
+import { slaveStoppedUnderLoadNotes } from '../runbook/warnings/busy-slaves.ts';
 
 /** What is known about an upgrade before anything runs. */
-export interface Assessment extends RunbookSections, ReleaseAdvice {
-  /** Errors in the files as they are before the upgrade. */
+export interface UpgradeAssessment extends RunbookSections, ReleaseAdvice {
+  /** The errors that the user's files already have before the upgrade, and that must be fixed first. */
   readonly fixFirst: readonly string[];
   readonly notes: readonly string[];
 }
@@ -27,13 +27,14 @@ export function assessUpgrade(
   { files, tlsNotes }: Pick<Rehearsal, 'files' | 'tlsNotes'>,
   { settings, leftOut, proxies, releaseQuestions, acceptances }: Omit<ResolvedRequest, 'introduction'>,
   argv: readonly string[],
-): Assessment {
+): UpgradeAssessment {
   const { plan, access, evidenceFolder, shown } = settings;
-  // The verdict already spells out these risks.
+  // The doctor's cases for the grave issues that the upgrade adds. Their warnings are left out of the notes, because
+  // the verdict already describes these risks.
   const amongRisks = new Set(
     addedIssuesOf(files)
-      .filter((issue) => issue.harm === 'lost' && isGrave(issue))
-      .map(caseOf),
+      .filter((issue) => issue.harm === 'lost' && occursWithoutCoincidence(issue))
+      .map(caseNameOfIssue),
   );
   const found = doctorNotes(files).filter(
     ({ caseName, severity }) => severity === 'error' || !amongRisks.has(caseName),
@@ -43,8 +44,8 @@ export function assessUpgrade(
   const sections = runbookSectionsOf({ ...files, proxies, releaseQuestions, acceptances });
   const newConf = path.join(evidenceFolder, 'new-conf');
   const notes = [
-    ...settlementNotes(sections.settlement),
-    ...busySlaveNotes(files),
+    ...acceptanceNotes(sections.settlement),
+    ...slaveStoppedUnderLoadNotes(files),
     ...planScopeText(files),
     ...leftOut,
     ...generalRunbookNotes(plan, settings),

@@ -1,7 +1,7 @@
 import { rehearsalCommand } from './command-line.ts';
 
 export interface RehearsalPosition {
-  /** A phrase such as `in step [3] …` or `after step 3`. */
+  /** How far the rehearsal has got, as a phrase such as `in step [3] …` or `after step 3`. */
   where: string;
   /** The run's results folder; null until it exists. */
   kept: string | null;

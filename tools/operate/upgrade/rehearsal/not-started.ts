@@ -1,5 +1,5 @@
 import path from 'node:path';
-import { lastLines } from '../../../lab/machine/processes.ts';
+import { lastLinesOfFile } from '../../../lab/machine/processes.ts';
 import { processOf, type Site, type SiteMember } from '../../../lab/upgrade/site.ts';
 
 /**
@@ -31,7 +31,7 @@ export async function clusterNotStartedError(
   const silent = await silentOf(site);
   const logs = silent.slice(0, shownMax).map((member) => {
     const { logFile } = processOf(member);
-    const lines = lastLines(logFile).split('\n').slice(-linesMost);
+    const lines = lastLinesOfFile(logFile).split('\n').slice(-linesMost);
     return [`Last lines of ${shown(logFile)}:`, ...lines.map((line) => `    ${line}`)].join('\n');
   });
   const names = silent.map(({ name }) => name).join(', ');

@@ -5,12 +5,12 @@ import { test } from 'node:test';
 import { projectRoot } from '../../../base/paths/project-root.ts';
 import type { SendAttempt } from '../../../lab/judge/history/ledger.ts';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
-import { writeGaps } from '../../../lab/upgrade/load/write-gaps.ts';
-import { settle } from '../guarantees/acceptance.ts';
+import { findWriteGaps } from '../../../lab/upgrade/load/write-gaps.ts';
+import { applyAcceptances } from '../guarantees/acceptance.ts';
 import { runbookForFiles } from '../testing/cases.fixture.ts';
 import { dryRunOf } from '../testing/dry-run.fixture.ts';
-import { conclusionOf } from './result/conclusion.ts';
-import { measuredOutages, surprisesIn } from './result/measured-outages.ts';
+import { decideWhetherToGoAhead } from './result/conclusion.ts';
+import { measuredOutages, unannouncedOutageMessages } from './result/measured-outages.ts';
 
 const broker = (id: number, role: string) =>
   `brokerName=a\nbrokerIP1=mq${id}\nbrokerId=${id}\nbrokerRole=${role}\nnamesrvAddr=ns:9876\nflushDiskType=ASYNC_FLUSH\n`;
@@ -62,11 +62,18 @@ test('a measured outage that the runbook does not announce prevents "go ahead"',
     }));
     const measured = measuredOutages({
       ...files,
-      run: { gaps: writeGaps(attempts as SendAttempt[], times) },
+      run: { gaps: findWriteGaps(attempts as SendAttempt[], times) },
       wayBack: null,
     });
-    const open = { dangers: [], risks: [], fixFirst: [], decisions: [], ownServer: null, settlement: settle([], []) };
-    return conclusionOf({ ...open, surprises: surprisesIn(measured) }, 'passed').kind;
+    const open = {
+      dangers: [],
+      risks: [],
+      fixFirst: [],
+      decisions: [],
+      ownServer: null,
+      settlement: applyAcceptances([], []),
+    };
+    return decideWhetherToGoAhead({ ...open, surprises: unannouncedOutageMessages(measured) }, 'passed').kind;
   };
   assert.deepEqual([2, ...runbook.outages.map(({ stops }) => stops)].map(conclusionWithGapIn), [
     'after changes',

@@ -12,26 +12,31 @@ import { PlanRunner } from '../../../lab/upgrade/run/plan-runner.ts';
 import type { PlanEvent, PlanResult } from '../../../lab/upgrade/run/plan-result.ts';
 import { ProductionLoad } from '../../../lab/upgrade/load/production-load.ts';
 import { demonstratesHarm, type UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
-import { unbatchedTransactions, type WorkloadPart } from '../../../lab/traffic/workload/kinds.ts';
-import { type Masters, type ScriptStep, scriptOf, expectedMasters } from '../../../lab/upgrade/script/script.ts';
+import { unbatchedTransactionSettings, type WorkloadPart } from '../../../lab/traffic/workload/kinds.ts';
+import {
+  type InitialMasters,
+  type ScriptStep,
+  expandPlanToScript,
+  expectedMasters,
+} from '../../../lab/upgrade/script/script.ts';
 import { isRunning, processOf } from '../../../lab/upgrade/site.ts';
 import type { Violation } from '../../../lab/judge/history/ledger.ts';
 import { auditNotes } from '../../../lab/audit/notes.ts';
 import { SiteAudit } from '../../../lab/upgrade/site-audit.ts';
 import { UpgradeLoad } from '../../../lab/upgrade/load/upgrade-load.ts';
 import {
-  type Disconnection,
+  type DisconnectionTrialResult,
   type DisconnectionCase,
   disconnectionCasesOf,
   runDisconnectionTrial,
 } from '../guarantees/disconnection-trial.ts';
 import type { SiteAccess } from '../site/access/site-access.ts';
 import { siteTlsOf } from '../site/tls/site-tls.ts';
-import { userFolder } from '../../../base/paths/user-folder.ts';
+import { userWorkingFolder } from '../../../base/paths/user-folder.ts';
 import { clusterNotStartedError } from './not-started.ts';
 import type { RehearsalPhase } from './terminal/progress.ts';
 import { compareOriginalLog, type OriginalLogComparison } from '../stores/original-log.ts';
-import { type PendingOutcome, awaitPendingOutcome } from '../stores/pending-outcome.ts';
+import { type PendingMessageOutcome, awaitPendingOutcome } from '../stores/pending-outcome.ts';
 import type { SettingChange } from '../../../lab/user-cluster/copy-settings.ts';
 import type { AuxiliaryFile } from '../../../model/deployment/auxiliary-files/auxiliary-file.ts';
 import type { DeployedServer } from '../site/server.ts';
@@ -39,9 +44,9 @@ import { doctorNotes, type UserFiles } from './notes/doctor-notes.ts';
 import { checkUserStores, copyUserStores } from '../stores/user-stores.ts';
 import { prepareUserSite, type UserSite } from '../site/user-site.ts';
 import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
-import { type FailoverTrial, runFailoverTrial, synchronousGroups } from '../guarantees/failover-trial.ts';
-import { createScratch, removeOwnedAsync } from '../../../lab/machine/ownership.ts';
-import { rehearseRollback, type RollbackResult, seedMessages } from './rollback.ts';
+import { type FailoverTrialResults, runFailoverTrial, synchronousGroups } from '../guarantees/failover-trial.ts';
+import { createScratchFolder, removeOwnedAsync } from '../../../lab/machine/ownership.ts';
+import { rehearseRollback, type RollbackResult, warmUpMessageCount } from './rollback.ts';
 import { lostCount, type MessageCheck } from '../../../lab/upgrade/load/message-check.ts';
 import { type RehearsalEvidence, judgeRehearsal, rehearsalHistories } from './result/history-verdict.ts';
 
@@ -63,12 +68,12 @@ export interface RehearsalOptions {
   /** Files other than server configurations, such as account files. */
   readonly auxiliaryFiles?: readonly AuxiliaryFile[];
   readonly proxies?: UserFiles['proxies'];
-  /** The parts of the production workload to leave out. */
+  /** The parts of the simulated production workload that the rehearsal does not run. */
   readonly without?: readonly WorkloadPart[];
   readonly showTheLoss: boolean;
-  /** Also rehearse the rollback of every step. Default: false. */
+  /** If true, the rollback of every step is rehearsed too. Default: false. */
   readonly wayBack?: boolean;
-  /** Ends the upgrade with a trial failover. Default: false. */
+  /** If true, the upgrade is followed by a trial failover. Default: false. */
   readonly failover?: boolean;
   readonly onEvent: (event: PlanEvent) => void;
   readonly onProgress: (text: string, phase?: RehearsalPhase) => void;
@@ -78,18 +83,21 @@ export interface RehearsalOptions {
 export interface RehearsalResult {
   readonly script: readonly ScriptStep[];
   /** The master of each group before the upgrade. */
-  readonly masters: Masters;
+  readonly masters: InitialMasters;
   readonly run: PlanResult;
   readonly messageCheck: MessageCheck | null;
   readonly ownLogs: readonly OriginalLogComparison[];
-  /** One entry per group whose store had pending messages. */
-  readonly pending: readonly PendingOutcome[];
+  /** What became of the messages that were pending in the user's stores, with one entry for each group that had any. */
+  readonly pending: readonly PendingMessageOutcome[];
   /** Null if no trial failover was requested, or the upgrade did not complete. */
-  readonly failover: FailoverTrial | null;
+  readonly failover: FailoverTrialResults | null;
   /** Null if no rollback was requested, or none was possible. */
   readonly wayBack: RollbackResult | null;
   readonly evidence?: RehearsalEvidence;
-  /** The ids of the known issues that explain violations, which `evidence` then lacks. */
+  /**
+   * The ids of the known issues that explain failed checks. The violations that they explain are left out of
+   * `evidence`.
+   */
   readonly shownIssues?: readonly string[];
 }
 
@@ -103,7 +111,7 @@ export class Rehearsal implements AsyncDisposable {
   readonly #userSite: UserSite;
   readonly #resources: AsyncDisposableStack;
   /** Aborted on disposal. After that, nothing more is copied, started or written. */
-  readonly #ending = new AbortController();
+  readonly #disposal = new AbortController();
   #script: ScriptStep[] | undefined;
 
   private constructor(
@@ -122,13 +130,13 @@ export class Rehearsal implements AsyncDisposable {
   static async prepare(options: RehearsalOptions): Promise<Rehearsal> {
     await using resources = new AsyncDisposableStack();
     // The folder is private, because the brokers' home folders contain secrets.
-    createScratch(options.folder);
+    createScratchFolder(options.folder);
     mkdirSync(options.evidenceFolder, { recursive: true });
     resources.defer(() => removeOwnedAsync(options.folder, 'private'));
-    const tls = siteTlsOf(options.servers, userFolder(), path.join(options.folder, 'tls'));
+    const tls = siteTlsOf(options.servers, userWorkingFolder(), path.join(options.folder, 'tls'));
     const { to, without = [] } = options;
     const batches = !to.isReference && to.release === 'new' && !without.includes('transactional');
-    const overrides = { ...(batches && unbatchedTransactions), ...options.overrides };
+    const overrides = { ...(batches && unbatchedTransactionSettings), ...options.overrides };
     const userSite = resources.use(
       await prepareUserSite({ ...options, overrides, tls, profile: readProfile(options.profile) }),
     );
@@ -145,11 +153,11 @@ export class Rehearsal implements AsyncDisposable {
    */
   script(): ScriptStep[] {
     const { site } = this.#userSite;
-    this.#script ??= scriptOf(this.#options.plan, site, expectedMasters(site));
+    this.#script ??= expandPlanToScript(this.#options.plan, site, expectedMasters(site));
     return this.#script;
   }
 
-  get expectedMasters(): Masters {
+  get expectedMasters(): InitialMasters {
     return expectedMasters(this.#userSite.site);
   }
 
@@ -184,7 +192,7 @@ export class Rehearsal implements AsyncDisposable {
     const { site, withUserPaths } = this.#userSite;
     const { deadlines } = readProfile(profile);
     const script = this.script();
-    const { signal } = this.#ending;
+    const { signal } = this.#disposal;
     const userStores = await copyUserStores({ ...this.#options, userSite: this.#userSite, script }, signal);
     onProgress('starting the cluster in its pre-upgrade state', 'start');
     const groups = site.groups(false);
@@ -192,11 +200,12 @@ export class Rehearsal implements AsyncDisposable {
     await using traffic = new AsyncDisposableStack();
     const shared = { site, seed, evidenceFolder, deadline };
     let production: ProductionLoad | undefined;
-    await this.#comesUp(async () => {
+    await this.#runStartupPart(async () => {
       await this.#startAll();
       await awaitCondition('online', site, groups, readProfile(profile));
       const { from, to, proxies = [] } = this.#options;
-      // Its topics come first, so that a slave that has copied the load's topic has them too.
+      // Create the production workload's topics before the rehearsal's main topic, so that a slave that has copied the
+      // main topic has the others too.
       if (!demonstratesHarm(plan))
         production = traffic.use(
           await ProductionLoad.start({ ...shared, plan, without, targets: [from, to], hasProxy: proxies.length > 0 }),
@@ -219,7 +228,7 @@ export class Rehearsal implements AsyncDisposable {
       }),
     );
     onProgress('sending and consuming');
-    await this.#comesUp(() => load.awaitFlow(groups, seedMessages));
+    await this.#runStartupPart(() => load.awaitFlow(groups, warmUpMessageCount));
     const synchronous = synchronousGroups(site);
     const shownIssues: string[] = [];
     const audit = new SiteAudit(site, plan, load, deadlines, (kind, value, text) => {
@@ -298,12 +307,12 @@ export class Rehearsal implements AsyncDisposable {
     };
   }
 
-  async #disconnectMasters(cases: readonly DisconnectionCase[]): Promise<Disconnection[]> {
-    // The trials depend on timing, so they get the machine to themselves.
+  async #disconnectMasters(cases: readonly DisconnectionCase[]): Promise<DisconnectionTrialResult[]> {
+    // Stop the rehearsal's cluster first. The trials depend on timing, so they must not share the machine with it.
     await this.#userSite[Symbol.asyncDispose]();
-    const results: Disconnection[] = [];
+    const results: DisconnectionTrialResult[] = [];
     for (const [i, trialCase] of cases.entries()) {
-      this.#ending.signal.throwIfAborted();
+      this.#disposal.signal.throwIfAborted();
       this.#options.onProgress(
         `trial failover: disconnecting a master with the settings of ${trialCase.groups.join(', ')}`,
         'disconnect',
@@ -315,16 +324,16 @@ export class Rehearsal implements AsyncDisposable {
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
-    this.#ending.abort();
+    this.#disposal.abort();
     await this.#resources.disposeAsync();
   }
 
   /** Runs a part of the cluster startup. Throws `ClusterNotStarted` if it fails. */
-  async #comesUp(work: () => Promise<void>): Promise<void> {
+  async #runStartupPart(work: () => Promise<void>): Promise<void> {
     try {
       await work();
     } catch (thrown) {
-      if (thrown instanceof SetupError || this.#ending.signal.aborted) throw thrown;
+      if (thrown instanceof SetupError || this.#disposal.signal.aborted) throw thrown;
       const { site, withUserPaths } = this.#userSite;
       const { evidenceFolder, shown } = this.#options;
       const faults = doctorNotes(this.files).flatMap(({ when, text }) => (when === 'before' ? [text] : []));

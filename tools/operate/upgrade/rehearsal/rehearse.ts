@@ -9,13 +9,13 @@ import { Rehearsal, type RehearsalResult } from './rehearsal.ts';
 import type { ScriptStep } from '../../../lab/upgrade/script/script.ts';
 import { estimateText } from '../../../base/text/estimates.ts';
 import { readWorkDurations } from '../../../lab/targets/work-durations.ts';
-import { phasesOf, RehearsalProgress } from './terminal/progress.ts';
+import { estimatePhaseDurations, RehearsalProgress } from './terminal/progress.ts';
 import { assessUpgrade } from './assessment.ts';
-import { settlementOffer } from '../guarantees/acceptance.ts';
-import { mistakeLines, obstacleLines, rehearsalResult, stepLine } from './terminal/summary.ts';
+import { suggestAcceptEntries } from '../guarantees/acceptance.ts';
+import { mistakeLines, obstacleLines, rehearsalCommandResult, stepLine } from './terminal/summary.ts';
 import { changesSummary, changesText, eventText, stepsText, stepText } from './terminal/terminal.ts';
 import { assertStoppedAlone } from '../plan/stopped-together.ts';
-import { createScratch } from '../../../lab/machine/ownership.ts';
+import { createScratchFolder } from '../../../lab/machine/ownership.ts';
 import { displayText } from '../runbook/pages/display-text.ts';
 import { prepareTargets } from '../../../lab/cluster/prepare-targets.ts';
 import { reapOrphans } from '../../../lab/machine/process-registry.ts';
@@ -23,11 +23,11 @@ import { type RehearseRequest, resolveRequest } from './request.ts';
 import { runbookOf } from '../runbook/runbook.ts';
 import { planScopeText } from '../plan/fit.ts';
 import { startCleanupProcess } from '../../../lab/machine/watcher.ts';
-import { userFolder } from '../../../base/paths/user-folder.ts';
-import { dryRunScope, rehearsalScopeOf, rehearsedParts } from './result/scope.ts';
+import { userWorkingFolder } from '../../../base/paths/user-folder.ts';
+import { dryRunScope, rehearsalScopeOf, summarizeRehearsedParts } from './result/scope.ts';
 import { within } from '../../../base/waiting/within.ts';
 import { writeRunbooks } from '../runbook/pages/write-runbooks.ts';
-import { writeSteps } from '../runbook/steps-file.ts';
+import { writeStepsFile } from '../runbook/steps-file.ts';
 import { runbookSectionsOf } from '../runbook/around-steps.ts';
 import { instructionText } from '../runbook/instruction-text.ts';
 import {
@@ -36,7 +36,7 @@ import {
   type RehearsalVerdict,
   unfinishedParts,
   isProcedureComplete,
-  shownRisks,
+  risksShownByRehearsal,
 } from './result/verdict.ts';
 import { resultText } from '../../../base/text/result.ts';
 import { actionText } from '../../../lab/upgrade/verbs/verbs.ts';
@@ -47,13 +47,16 @@ export interface RehearsalDialogue {
   /** Called before each step. Returning false stops the rehearsal there. */
   readonly confirm?: (() => Promise<boolean>) | undefined;
   readonly interrupted: AbortSignal;
-  /** Updated as the rehearsal proceeds, for the message after an interruption or error. */
+  /**
+   * How far the rehearsal has got. It is updated as the rehearsal proceeds, for the message that is printed after an
+   * interruption or an error.
+   */
   readonly reached: RehearsalPosition;
 }
 
 export interface RehearseOutcome {
   readonly exitCode: number;
-  /** What `--json` prints. */
+  /** The JSON text that `--json` prints. */
   readonly json: string;
 }
 
@@ -79,12 +82,12 @@ async function runRehearsal(
   // Interrupted work is abandoned. Whatever it started is stopped when the resources that own it are disposed.
   const untilInterrupted = <T>(work: Promise<T>) => within(work, Number.POSITIVE_INFINITY, interrupted);
   const resolved = await resolveRequest(request, held, () => {
-    reached.kept = path.relative(userFolder(), evidenceFolder);
+    reached.kept = path.relative(userWorkingFolder(), evidenceFolder);
   });
   const { settings, introduction, proxies, releaseQuestions, acceptances } = resolved;
   const { plan, from, to, folder, shown } = settings;
   await reapOrphans();
-  createScratch(folder);
+  createScratchFolder(folder);
   await using _watcher = startCleanupProcess([folder]);
   const { verbose = false } = options;
   const detail = (...lines: readonly string[]) => {
@@ -95,12 +98,13 @@ async function runRehearsal(
     `${options.dryRun ? t`This dry run starts nothing.` : t`The rehearsal runs on a local copy.`} ${t`Your hosts are not contacted.`}\n`,
   );
   detail(...introduction);
-  // The command line of a process is known only once its release is downloaded.
+  // Download the releases first, because the command line of a process is known only once its release is downloaded.
   if (!options.dryRun) await untilInterrupted(prepareTargets([from, to]));
   const total = (): number => rehearsal.script().length;
   await using rehearsal = await Rehearsal.prepare({
     ...settings,
-    // Ctrl-C stops the servers too, and the abandoned step must not report that as a failure.
+    // Report no events after an interruption: Ctrl-C also stops the servers, and the abandoned step must not report
+    // that as a failure.
     onEvent(event) {
       if (!interrupted.aborted) reportEvent(event, total(), verbose, dialogue, progress);
     },
@@ -122,13 +126,13 @@ async function runRehearsal(
     Number(
       rehearsal.files.members.find(({ role }) => role === 'broker')!.prepared.config.registerNameServerPeriod ?? 30_000,
     ) / 1000;
-  const phases = phasesOf(
+  const phases = estimatePhaseDurations(
     rehearsal.script(),
     { ...settings, hasControllers, registrationSeconds },
     readWorkDurations([from, to]),
   );
   using progress: RehearsalProgress = new RehearsalProgress(phases, (text) => {
-    // Each step has had its line already.
+    // Repeat the progress only in verbose mode, because each step has already printed its own line.
     if (verbose) say(text);
   });
   const assessment = assessUpgrade(rehearsal, resolved, request.argv);
@@ -166,16 +170,16 @@ async function runRehearsal(
     };
     const masters = result?.masters ?? rehearsal.expectedMasters;
     const runbook = runbookOf({ plan, files, masters, assessment: final, rehearsed });
-    writeSteps(evidenceFolder, settings, files.script, result, { ...final, outages: runbook.outages });
+    writeStepsFile(evidenceFolder, settings, files.script, result, { ...final, outages: runbook.outages });
     const { kind } = runbook.conclusion;
-    const seen = result === null || rehearsed === null ? [] : shownRisks(result, rehearsed.outcome);
+    const seen = result === null || rehearsed === null ? [] : risksShownByRehearsal(result, rehearsed.outcome);
     const isAcceptable = kind === 'after changes' || (rehearsed?.outcome === 'weakened' && seen.length > 0);
-    const offer = rehearsed !== null && isAcceptable ? settlementOffer(final.settlement, seen) : [];
+    const offer = rehearsed !== null && isAcceptable ? suggestAcceptEntries(final.settlement, seen) : [];
     const evidence = [...summary, ...planScopeText(files)];
     writeRunbooks(runbook, evidenceFolder);
-    const parts = result && rehearsedParts(settings, result);
+    const parts = result && summarizeRehearsedParts(settings, result);
     const place = { folder: shown(evidenceFolder), argv: request.argv };
-    say(resultText(rehearsalResult({ runbook, script: files.script, evidence, offer, parts, ...place })));
+    say(resultText(rehearsalCommandResult({ runbook, script: files.script, evidence, offer, parts, ...place })));
     return { conclusion: kind, procedure: runbook.procedure, exposure: runbook.exposure };
   };
 

@@ -1,15 +1,15 @@
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import type { Language } from '../../../base/text/language.ts';
-import { Assignments } from '../../../model/deployment/read/assignments.ts';
+import { PerFileArguments } from '../../../model/deployment/read/assignments.ts';
 import type { ConfFile } from '../../../model/deployment/conf-file.ts';
-import { type HeldFolder, holdResults } from '../../../lab/machine/held-folder.ts';
-import { withWantedSettings } from '../plan/wanted-settings.ts';
+import { type LockedResultFolder, lockResultFolder } from '../../../lab/machine/held-folder.ts';
+import { addConfigureSteps } from '../plan/wanted-settings.ts';
 import { ownServerNoticeOf } from './notes/own-server.ts';
 import type { RehearsalOptions } from './rehearsal.ts';
 import type { DeployedServer } from '../site/server.ts';
 import { SetupError } from '../../../base/errors.ts';
-import { withoutLaunching, type Target } from '../../../lab/targets/target.ts';
+import { nonLaunchingTarget, type Target } from '../../../lab/targets/target.ts';
 import { assertCommitLogPathKept } from '../plan/commit-log-path.ts';
 import {
   asAssumedRelease,
@@ -19,26 +19,26 @@ import {
 } from '../site/running-release.ts';
 import { assertSettingsSupported } from '../plan/unsupported-settings.ts';
 import { choosePlan } from '../plan/choose-plan.ts';
-import { resolveUserPath, samplePath, userFolder } from '../../../base/paths/user-folder.ts';
+import { resolveUserPath, samplePath, userWorkingFolder } from '../../../base/paths/user-folder.ts';
 import { isToolsFile } from '../site/access/tools-file.ts';
-import { isWithin } from '../../../base/paths/real-path.ts';
+import { isWithinFolder } from '../../../base/paths/real-path.ts';
 import { leftOutNotes } from './notes/notes.ts';
-import { namesrvOption } from '../site/namesrvs.ts';
+import { parseNamesrvOption } from '../site/namesrvs.ts';
 import { readAsOneCluster, withLiveAlternative } from '../site/one-cluster.ts';
 import { switchlabCommand } from '../../../base/text/own-command.ts';
 import { parseOneTarget, pathsOfTargets } from '../../../lab/targets/targets.ts';
-import { NothingReadable, readDeployment } from '../../../model/deployment/read/read-deployment.ts';
-import { refuseDamaged } from '../../../model/deployment/read/damaged-files.ts';
+import { NoReadableDeploymentError, readDeployment } from '../../../model/deployment/read/read-deployment.ts';
+import { throwIfAnyUnparsable } from '../../../model/deployment/read/damaged-files.ts';
 import { removeOwned } from '../../../lab/machine/ownership.ts';
 import { serversOf } from '../site/servers.ts';
 import { resolveNamedTargets, resolveTargets } from '../../../lab/targets/resolve-targets.ts';
 import { siteAccessOf } from '../site/access/site-access.ts';
 import { withNewImages } from '../platforms/images.ts';
 import { releaseQuestionsOf } from './notes/release-questions.ts';
-import { writeControllers } from '../plan/new-controllers.ts';
-import { type Acceptance, readAcceptances } from '../../doctor/accepted.ts';
-import { parseLeftOut } from '../../../lab/traffic/workload/kinds.ts';
-import { folderHostsLines } from '../../../model/deployment/read/folder-hosts.ts';
+import { writeNewControllerFiles } from '../plan/new-controllers.ts';
+import { type AcceptanceEntry, readAcceptances } from '../../doctor/accepted.ts';
+import { parseExcludedParts } from '../../../lab/traffic/workload/kinds.ts';
+import { describeFolderHosts } from '../../../model/deployment/read/folder-hosts.ts';
 
 export interface RehearseArguments {
   readonly goal?: string;
@@ -85,14 +85,14 @@ export interface RehearseRequest {
 
 export interface ResolvedRequest {
   readonly settings: Omit<RehearsalOptions, 'onEvent' | 'onProgress' | 'mayGoOn'>;
-  /** What the plan does, and why it was chosen. */
+  /** Lines that say what the plan does, and why it was chosen. */
   readonly introduction: readonly string[];
   /** Notes on input files that are not part of the rehearsal. */
   readonly leftOut: readonly string[];
   /** Proxy configurations. Proxies are not rehearsed, but one may run inside a broker. */
   readonly proxies: readonly ConfFile[];
   readonly releaseQuestions: readonly string[];
-  readonly acceptances: readonly Acceptance[];
+  readonly acceptances: readonly AcceptanceEntry[];
 }
 
 /**
@@ -105,13 +105,13 @@ export async function resolveRequest(
   held: AsyncDisposableStack,
   onEmptied: () => void,
 ): Promise<ResolvedRequest> {
-  const base = userFolder();
+  const base = userWorkingFolder();
   const acceptances = options.accept === undefined ? [] : readAcceptances(options.accept, base);
-  const without = (options.without ?? []).flatMap((list) => parseLeftOut(list));
+  const without = (options.without ?? []).flatMap((list) => parseExcludedParts(list));
   // `tools.yml` is not a server configuration: it contains the account for `mqadmin`.
   const tools = given.filter(isToolsFile);
   const paths = given.filter((name) => !isToolsFile(name));
-  const namesrvs = namesrvOption(options.namesrv ?? [], (name) => existsSync(path.resolve(base, name)));
+  const namesrvs = parseNamesrvOption(options.namesrv ?? [], (name) => existsSync(path.resolve(base, name)));
   const byRole = { namesrv: namesrvs.files, controller: options.controller, broker: options.broker };
   const sample = switchlabCommand('rehearse', `${samplePath('production-4.9')} --goal nameservers`);
   const newControllers = path.join(evidenceFolder, 'new-controllers');
@@ -129,18 +129,18 @@ export async function resolveRequest(
     });
   const resolve = options.dryRun ? resolveNamedTargets : resolveTargets;
   const targetOf = async (name: string) => parseOneTarget(await resolve(name));
-  const forThisRun = (target: Target) => (options.dryRun ? withoutLaunching(target) : target);
+  const forThisRun = (target: Target) => (options.dryRun ? nonLaunchingTarget(target) : target);
   const to = forThisRun(await targetOf(options.to));
   const inputs = namedInputs(given, options);
   const added = [...(options.add ?? [])];
-  let results: HeldFolder | undefined;
+  let results: LockedResultFolder | undefined;
   if (options.controllers !== undefined) {
     const { brokers, files } = readWith([]).deployment;
     results = held.use(
-      await holdResults(evidenceFolder, [...inputs, ...files.map((file) => resolveUserPath(file.path))]),
+      await lockResultFolder(evidenceFolder, [...inputs, ...files.map((file) => resolveUserPath(file.path))]),
     );
     removeOwned(newControllers, { results: evidenceFolder });
-    writeControllers(options.controllers, newControllers, brokers, to);
+    writeNewControllerFiles(options.controllers, newControllers, brokers, to);
     added.push(path.relative(base, newControllers));
   }
   const joining = {
@@ -155,7 +155,7 @@ export async function resolveRequest(
   const from = isAssumed ? asAssumedRelease(forThisRun(running.target)) : forThisRun(running.target);
   const read = readWith(added, from.rocketmq === null ? [] : [`broker=${from.rocketmq}`]);
   const { deployment } = read;
-  refuseDamaged(deployment.files.map(({ facts }) => facts));
+  throwIfAnyUnparsable(deployment.files.map(({ facts }) => facts));
   const servers = withNewImages(
     readAsOneCluster(read, () => serversOf(deployment, joining, namesrvs.addresses, base, read.leftOut)),
     new Map((options.image ?? []).map((text) => assigned('--image', text))),
@@ -163,18 +163,18 @@ export async function resolveRequest(
   const upgrade = { servers, from, to };
   const { plan: written, why } = choosePlanFrom(options, upgrade);
   const chosen = Object.fromEntries((options.configure ?? []).map((text) => assigned('--configure', text)));
-  const plan = withWantedSettings(written, upgrade, chosen);
+  const plan = addConfigureSteps(written, upgrade, chosen);
   const ownServer = ownServerNoticeOf(from, to, argv);
   if (!options.dryRun && ownServer !== null) assertRunnableOnOwnServer(running, plan, ownServer.command);
   const overrides = Object.fromEntries((options.set ?? []).map((text) => assigned('--set', text)));
   if (!options.showTheLoss) assertCommitLogPathKept(plan, upgrade);
   assertSettingsSupported(upgrade, { ...chosen, ...overrides }, ownServer?.command ?? null);
 
-  // A named run starts from an empty folder, so that logs of an earlier one are not mistaken for its own.
+  // Empty the result folder, so that the logs of an earlier run with the same name are not mistaken for this run's.
   const generated = options.controllers === undefined ? [] : [path.basename(newControllers)];
   const filesRead = deployment.files.map((file) => resolveUserPath(file.path));
-  inputs.push(...filesRead.filter((file) => generated.length === 0 || !isWithin(file, newControllers)));
-  results ??= held.use(await holdResults(evidenceFolder, inputs));
+  inputs.push(...filesRead.filter((file) => generated.length === 0 || !isWithinFolder(file, newControllers)));
+  results ??= held.use(await lockResultFolder(evidenceFolder, inputs));
   results.empty(inputs, generated);
   onEmptied();
 
@@ -202,7 +202,7 @@ export async function resolveRequest(
     shown: (place: string) => path.relative(base, place),
   };
   const introduction = [
-    ...folderHostsLines(deployment.files),
+    ...describeFolderHosts(deployment.files),
     ...(running.origin === null ? [] : [running.origin]),
     plan.about,
     ...why,
@@ -217,7 +217,7 @@ export async function resolveRequest(
   };
 }
 
-/** Like `choosePlan`, but a refusal also says that the current release is only assumed. */
+/** Calls `choosePlan`. If that fails and the current release was only assumed, the error says so too. */
 const choosePlanFrom: typeof choosePlan = (request, upgrade) => {
   try {
     return choosePlan(request, upgrade);
@@ -232,7 +232,7 @@ const readFiles: typeof readDeployment = (request) => {
   try {
     return readDeployment(request);
   } catch (thrown) {
-    throw thrown instanceof NothingReadable ? withLiveAlternative(thrown) : thrown;
+    throw thrown instanceof NoReadableDeploymentError ? withLiveAlternative(thrown) : thrown;
   }
 };
 
@@ -266,8 +266,8 @@ function storesOf(
   const byName = texts.filter((text) =>
     servers.some(({ container, name }) => container && text.startsWith(`${name}=`)),
   );
-  const ofContainers = new Assignments('--store', byName, [...named.values()]);
-  const ofFiles = new Assignments(
+  const ofContainers = new PerFileArguments('--store', byName, [...named.values()]);
+  const ofFiles = new PerFileArguments(
     '--store',
     texts.filter((text) => !byName.includes(text)),
     servers.map(({ file }) => file),

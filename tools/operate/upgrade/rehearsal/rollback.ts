@@ -1,12 +1,12 @@
 import { errorText } from '../../../../reference-impl/base/errors.ts';
 import { ConditionFailure, NotYet } from '../../../base/errors.ts';
 import type { Profile } from '../../../lab/settings/profile.ts';
-import { downtimes } from '../../../lab/upgrade/load/load.ts';
+import { longestDowntimes } from '../../../lab/upgrade/load/load.ts';
 import type { MessageCheck } from '../../../lab/upgrade/load/message-check.ts';
 import type { UpgradeLoad } from '../../../lab/upgrade/load/upgrade-load.ts';
 import type { WriteGap } from '../../../lab/upgrade/load/write-gaps.ts';
 import type { PlanRunner } from '../../../lab/upgrade/run/plan-runner.ts';
-import { type Election, runElectionTrial } from '../guarantees/election-trial.ts';
+import { type ElectionTrialResult, runElectionTrial } from '../guarantees/election-trial.ts';
 import type { UserSite } from '../site/user-site.ts';
 import type { RehearsalPhase } from './terminal/progress.ts';
 import type { SiteAudit } from '../../../lab/upgrade/site-audit.ts';
@@ -18,7 +18,7 @@ export interface RollbackResult {
   /** The longest time without an acknowledgement in any group. Absent if the rollback failed. */
   readonly stoppedMs?: number;
   readonly gaps?: readonly WriteGap[];
-  /** Covers both the upgrade and the rollback; null if the rollback failed. */
+  /** The check of the messages sent during both the upgrade and the rollback; null if the rollback failed. */
   readonly messageCheck: MessageCheck | null;
 }
 
@@ -39,19 +39,22 @@ interface OpenTrial {
   readonly electable: readonly string[];
 }
 
-/** A group serves once it has acknowledged and delivered this many messages. */
-export const seedMessages = 50;
+/** The number of messages that a group must have acknowledged and delivered before it counts as serving. */
+export const warmUpMessageCount = 50;
 
-/** Undoes every step. A rollback has more to do after a failover, so the trial ends with an election first. */
+/**
+ * Rehearses the rollback of every step. If a trial failover is in progress, it first ends with an election, because a
+ * rollback has more to do after a failover.
+ */
 export async function rehearseRollback(
   context: RollbackContext,
   trial: OpenTrial | null,
-): Promise<{ readonly result: RollbackResult; readonly elections?: readonly Election[] }> {
+): Promise<{ readonly result: RollbackResult; readonly elections?: readonly ElectionTrialResult[] }> {
   const { userSite, load, signal } = context;
-  let elections: Election[] | undefined;
+  let elections: ElectionTrialResult[] | undefined;
   try {
     elections = trial === null ? [] : await endTrial(context, trial);
-    await load.awaitFlow(userSite.site.groups(false), seedMessages);
+    await load.awaitFlow(userSite.site.groups(false), warmUpMessageCount);
   } catch (thrown) {
     if (signal.aborted || trial === null) throw thrown;
     const failure = `it could not begin, because the brokers did not recover from the trial failover. --no-failover skips the trial. ${userSite.withUserPaths(errorText(thrown))}`;
@@ -63,12 +66,12 @@ export async function rehearseRollback(
 async function endTrial(
   { userSite, load, audit, profile, onProgress }: RollbackContext,
   { restart, electable }: OpenTrial,
-): Promise<Election[]> {
+): Promise<ElectionTrialResult[]> {
   await restart();
   if (electable.length === 0) return [];
   onProgress('trial failover: killing the masters, and waiting for an election', 'elect');
   // Apache's brokers mix up their epochs if a master is replaced before it has written anything.
-  await load.awaitFlow(electable, seedMessages);
+  await load.awaitFlow(electable, warmUpMessageCount);
   await audit.awaitCopiedChanges();
   const elections = await runElectionTrial(userSite.site, load, electable, profile);
   await audit.check();
@@ -81,14 +84,14 @@ async function rollBack({ userSite, runner, load, onProgress }: RollbackContext)
   const fromMs = Date.now();
   try {
     await runner.rollBack();
-    await load.awaitFlow(groups, seedMessages);
+    await load.awaitFlow(groups, warmUpMessageCount);
   } catch (thrown) {
     if (!(thrown instanceof ConditionFailure || thrown instanceof NotYet)) throw thrown;
     return { ms: Date.now() - fromMs, failure: userSite.withUserPaths(thrown.message), messageCheck: null };
   }
   onProgress('comparing the messages again after the rollback', 'last check');
   const untilMs = Date.now();
-  const stoppedMs = Math.max(0, ...downtimes(load.attempts, fromMs, untilMs).map(({ ms }) => ms));
+  const stoppedMs = Math.max(0, ...longestDowntimes(load.attempts, fromMs, untilMs).map(({ ms }) => ms));
   return {
     ms: untilMs - fromMs,
     failure: null,

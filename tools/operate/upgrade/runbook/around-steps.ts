@@ -4,14 +4,14 @@ import { warningText, warningsOf } from '../../../lab/upgrade/rules/order-rule.t
 import { fileCommands } from './file-commands.ts';
 import { oldReleaseDecisions } from './warnings/old-release-lines.ts';
 import { type RollbackWarning, rollbackWarningsOf } from './warnings/rollback-warnings.ts';
-import { distinct, type Instruction, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
+import { distinctByJson, type Instruction, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import type { PlannedFiles } from '../plan/new-files.ts';
-import { type TaskSection, platformIn, type PlatformTask, taskTitles } from '../platforms/platform.ts';
-import type { Upgrade } from '../plan/fit.ts';
+import { type TaskSection, platformOfMember, type PlatformTask, taskTitles } from '../platforms/platform.ts';
+import type { UpgradeInput } from '../plan/fit.ts';
 import {
   addedIssuesOf,
   addedIssueTexts,
-  isRisk,
+  needsAcceptance,
   riskTexts,
   finalIssuesOf,
   auditedIssuesOf,
@@ -21,28 +21,28 @@ import { backupInstructions, dataLossDangers, storeQuestions } from './warnings/
 import { sharedSettingDangers } from '../plan/shared-settings.ts';
 import { storeChangeDangers } from '../plan/store-changes.ts';
 import { spareReplicaDecisions } from '../guarantees/spare-replicas.ts';
-import { isUpgraded, stepsOn } from '../plan/steps-on.ts';
+import { isUpgraded, stepsOnMember } from '../plan/steps-on.ts';
 import type { ConfFile } from '../../../model/deployment/conf-file.ts';
 import { unprotectedProxyDangers } from './warnings/unprotected-proxies.ts';
 import { unknownPlaceholderDecisions } from './warnings/unknown-placeholders.ts';
 import { portCheckInstructions } from './warnings/open-ports.ts';
 import { guaranteeChangeMessages } from '../guarantees/decisions.ts';
-import { type PlannedChange, plannedChanges } from '../guarantees/planned-changes.ts';
+import { type PlannedGuaranteeChange, plannedGuaranteeChanges } from '../guarantees/planned-changes.ts';
 import { earlySwitchDecisions } from './warnings/early-switches.ts';
-import { verificationOf } from './checks/verification.ts';
-import { withholdGuessesOf } from '../platforms/withhold-guesses.ts';
+import { verificationSections } from './checks/verification.ts';
+import { guessedCommandFilterOf } from '../platforms/withhold-guesses.ts';
 import { operationsOf } from '../../../lab/upgrade/site.ts';
 import { leftoverChecks } from './checks/leftover-checks.ts';
 import { plannedFailoverMessages } from './warnings/planned-failovers.ts';
-import { type Acceptance, upgradePrefix } from '../../doctor/accepted.ts';
-import { type OpenPoint, settle, type Settlement } from '../guarantees/acceptance.ts';
+import { type AcceptanceEntry, upgradeFindingPrefix } from '../../doctor/accepted.ts';
+import { type AcceptableRisk, applyAcceptances, type AcceptanceResult } from '../guarantees/acceptance.ts';
 import { hostLossDecisions } from '../guarantees/host-losses.ts';
-import { isGrave } from '../../../model/known-issues/known-issue.ts';
-import { type Exposure, exposureOf } from '../guarantees/exposure.ts';
+import { occursWithoutCoincidence } from '../../../model/known-issues/known-issue.ts';
+import { type DataLossExposure, assessDataLossExposure } from '../guarantees/exposure.ts';
 
 /** The parts of a runbook other than the numbered steps. */
 export interface RunbookSections {
-  /** The rules about order that the plan breaks, each with its line. */
+  /** The plan's violations of the rules about step order, each with the line of the plan that causes it. */
   readonly mistakes: readonly string[];
   /** The reasons not to begin: data or guarantees that the upgrade would lose with the current files. */
   readonly dangers: readonly string[];
@@ -50,14 +50,17 @@ export interface RunbookSections {
   readonly risks: readonly string[];
   /** What the user has to decide or answer before the first step. */
   readonly decisions: readonly string[];
-  /** What `--accept` has taken out of `risks` and `decisions`, and what it can still take. */
-  readonly settlement: Settlement;
+  /**
+   * Which risks and decisions the `--accept` file has removed from `risks` and `decisions`, and which it could still
+   * accept.
+   */
+  readonly settlement: AcceptanceResult;
   /** What the cluster can lose after the upgrade, as far as that is known without a trial. */
-  readonly exposure: Exposure;
+  readonly exposure: DataLossExposure;
   /** The serious known issues that the cluster has only after the upgrade, with their workarounds. */
   readonly addedIssues: readonly string[];
   /** The guarantees that the plan changes. `dangers` and `decisions` announce all of them. */
-  readonly changes: readonly PlannedChange[];
+  readonly changes: readonly PlannedGuaranteeChange[];
   /** Work before the first step. It causes no downtime. */
   readonly preparation: readonly TaskSection[];
   readonly verification: readonly TaskSection[];
@@ -66,29 +69,29 @@ export interface RunbookSections {
   readonly backWarnings: readonly RollbackWarning[];
 }
 
-interface SectionsInput extends PlannedFiles, Pick<Upgrade, 'from' | 'to'> {
+interface SectionsInput extends PlannedFiles, Pick<UpgradeInput, 'from' | 'to'> {
   readonly proxies?: readonly ConfFile[];
   /** Open decisions about the releases before and after the upgrade. */
   readonly releaseQuestions?: readonly string[];
-  readonly acceptances?: readonly Acceptance[];
+  readonly acceptances?: readonly AcceptanceEntry[];
 }
 
 export function runbookSectionsOf(files: SectionsInput): RunbookSections {
   const { members, script, releaseQuestions = [] } = files;
-  const withhold = withholdGuessesOf(files);
+  const withhold = guessedCommandFilterOf(files);
   const printable = ({ host, parts }: Instruction) => ({ host, parts: withhold(parts) });
   const sections = (all: readonly TaskSection[]) =>
     all.flatMap(({ title, hand }) => (hand.length === 0 ? [] : [{ title, hand: hand.map(printable) }]));
-  const unread = members.flatMap((member) => platformIn(member)?.unread ?? []);
+  const unread = members.flatMap((member) => platformOfMember(member)?.unread ?? []);
   const touched = members.flatMap((member) => {
-    const platform = stepsOn(script, member).length === 0 ? null : platformIn(member);
+    const platform = stepsOnMember(script, member).length === 0 ? null : platformOfMember(member);
     return platform === null ? [] : [{ platform, isSwitched: isUpgraded(script, member) }];
   });
   const tasks = touched.flatMap(({ platform, isSwitched }) =>
     platform.tasks(isSwitched).map(({ kind, parts }) => ({ kind, host: platform.host, parts })),
   );
   const handOf = (wanted: PlatformTask['kind']) =>
-    distinct(tasks.flatMap(({ kind, host, parts }) => (kind === wanted ? [{ host, parts }] : [])));
+    distinctByJson(tasks.flatMap(({ kind, host, parts }) => (kind === wanted ? [{ host, parts }] : [])));
   const preparation = [
     ...(['verify', 'install', 'carry over', 'start script', 'add'] as const).map((kind) => ({
       title: taskTitles()[kind],
@@ -111,14 +114,15 @@ export function runbookSectionsOf(files: SectionsInput): RunbookSections {
     },
   ];
   const issues = addedIssuesOf(files);
-  const changes = plannedChanges(files);
+  const changes = plannedGuaranteeChanges(files);
   const announced = guaranteeChangeMessages(changes, files);
   const ofFailovers = plannedFailoverMessages(files);
   const ofPlatforms = touched.flatMap(({ platform, isSwitched }) => (isSwitched ? (platform.dangers ?? []) : []));
   const named = (name: string, texts: Iterable<string>) => Array.from(texts, (text) => ({ name, text }));
-  const once = (points: readonly OpenPoint[]) => new Map(points.map((point) => [point.text, point])).values();
-  // Questions that an option or a file answers are not among these, because the steps depend on their answers.
-  const decisions: OpenPoint[] = [
+  const once = (points: readonly AcceptableRisk[]) => new Map(points.map((point) => [point.text, point])).values();
+  // Collect the decisions that `--accept` can accept. Questions that an option or a file must answer are not among
+  // them, because the steps depend on the answers.
+  const decisions: AcceptableRisk[] = [
     ...announced.decisions,
     ...ofFailovers.decisions,
     ...named('spare-replicas', spareReplicaDecisions(files)),
@@ -131,17 +135,17 @@ export function runbookSectionsOf(files: SectionsInput): RunbookSections {
     ...named('not-rehearsed', unrehearsedCommands(script)),
     ...once(unread.flatMap(({ name, question }) => (name === undefined ? [] : { name, text: question }))),
   ];
-  const risks = issues.filter(isRisk).map((issue) => ({
+  const risks = issues.filter(needsAcceptance).map((issue) => ({
     name: issue.id,
     text: translated(issue.title),
     partOf: `risks-of-${files.to.rocketmq}`,
-    isGrave: issue.harm === 'lost' && isGrave(issue),
+    isGrave: issue.harm === 'lost' && occursWithoutCoincidence(issue),
   }));
   const remaining = finalIssuesOf(files);
   const existing = [...new Set([...remaining, ...auditedIssuesOf(files)])]
     .filter(({ id }) => risks.every(({ name }) => name !== id) && decisions.every(({ name }) => name !== id))
     .map(({ id, title }) => ({ name: id, text: translated(title) }));
-  const settlement = settle([...decisions, ...risks], files.acceptances ?? [], existing);
+  const settlement = applyAcceptances([...decisions, ...risks], files.acceptances ?? [], existing);
   return {
     mistakes: warningsOf(script).map(warningText),
     risks: riskTexts(
@@ -162,15 +166,15 @@ export function runbookSectionsOf(files: SectionsInput): RunbookSections {
       ...releaseQuestions,
       ...decisions
         .filter(({ name }) => settlement.open.includes(name))
-        .map(({ name, text, sameAs = name }) => `${text} (${upgradePrefix}${sameAs})`),
+        .map(({ name, text, sameAs = name }) => `${text} (${upgradeFindingPrefix}${sameAs})`),
       ...new Set(unread.flatMap(({ name, question }) => (name === undefined ? question : []))),
     ],
     settlement,
-    exposure: exposureOf(files, { remaining, added: issues }, settlement),
+    exposure: assessDataLossExposure(files, { remaining, added: issues }, settlement),
     addedIssues: addedIssueTexts(issues),
     changes,
     preparation: sections(preparation),
-    verification: sections(verificationOf(files)),
+    verification: sections(verificationSections(files)),
     beforeRollback: handOf('before rollback').map(printable),
     cleanup: handOf('cleanup').map(printable),
     backWarnings: rollbackWarningsOf(files).map(({ instruction, steps }) => ({
@@ -180,14 +184,17 @@ export function runbookSectionsOf(files: SectionsInput): RunbookSections {
   };
 }
 
-/** A plan's own commands are only printed, so the result of a rehearsal says nothing about them. */
+/**
+ * Returns an open decision that lists the custom commands in the plan. They are only printed and never run, so the
+ * result of a rehearsal says nothing about them.
+ */
 function unrehearsedCommands(script: PlannedFiles['script']): string[] {
   const byLine = new Map(
     script.flatMap(({ unrehearsed }) =>
       unrehearsed?.programs.length ? [[unrehearsed.place, unrehearsed.programs] as const] : [],
     ),
   );
-  const lines = [...byLine].map(([place, programs]) => `${place()} ${distinct(programs).join(', ')}`);
+  const lines = [...byLine].map(([place, programs]) => `${place()} ${distinctByJson(programs).join(', ')}`);
   return lines.length === 0
     ? []
     : [
@@ -195,7 +202,10 @@ function unrehearsedCommands(script: PlannedFiles['script']): string[] {
       ];
 }
 
-/** Hosts with the same commands are adjacent, so that the runbook can show those once. */
+/**
+ * Returns the instructions that write or check the prepared files. Hosts with the same commands are placed next to each
+ * other, so that the runbook can show those commands once.
+ */
 function copyInstructions(script: PlannedFiles['script'], task: 'write' | 'check'): Instruction[] {
   const all = preparedCopiesOf(script).map(({ host, of }) => ({ host, parts: [{ kind: 'copy', task, of } as const] }));
   return [...Map.groupBy(all, ({ parts }) => fileCommands(parts[0]!).join()).values()].flat();

@@ -3,22 +3,23 @@ import {
   type Instruction,
   type InstructionPart,
   type SettingsEdit,
-  distinct,
+  distinctByJson,
 } from '../../../lab/upgrade/instructions/instruction.ts';
 import { mergedChanges } from '../../../lab/upgrade/instructions/key-changes.ts';
 import type { Runbook } from './runbook.ts';
-import { runsOf } from '../../../base/runs.ts';
+import { groupConsecutive } from '../../../base/runs.ts';
 import { editsFiles } from '../../../lab/upgrade/effects.ts';
 import type { RunbookStep } from './runbook-steps.ts';
 
 /**
- * One step, or consecutive steps that only change the files of the same servers. Steps keep their numbers for `follow`.
+ * An entry of the runbook: one step, or consecutive steps that only change the files of the same servers. The steps
+ * keep their numbers, because `follow` refers to them.
  */
 export interface RunbookEntry extends RunbookStep {
   readonly lastNumber: number;
 }
 
-export function entriesOf({ steps, outages }: Pick<Runbook, 'steps' | 'outages'>): RunbookEntry[] {
+export function groupStepsIntoEntries({ steps, outages }: Pick<Runbook, 'steps' | 'outages'>): RunbookEntry[] {
   const marked = new Set(outages.flatMap(({ stops, readsStop, resumes }) => [stops, readsStop, resumes]));
   const isMergeable = (step: RunbookStep) => isPlainEdit(step) && !marked.has(step.number);
   const continues = (run: readonly RunbookStep[], step: RunbookStep) => {
@@ -26,10 +27,13 @@ export function entriesOf({ steps, outages }: Pick<Runbook, 'steps' | 'outages'>
     const isNext = last.number + 1 === step.number && last.stage === step.stage && last.names === step.names;
     return isNext && isMergeable(last) && isMergeable(step) && step.before.length === 0;
   };
-  return runsOf(steps, continues).map((run) => (run.length === 1 ? single(run[0]!) : merged(run)));
+  return groupConsecutive(steps, continues).map((run) => (run.length === 1 ? single(run[0]!) : merged(run)));
 }
 
-/** Whether a step has nothing to announce or verify. Settings that a command publishes keep a step of their own. */
+/**
+ * Whether a step only edits files and has nothing to announce or verify, so that it can be merged with its neighbors. A
+ * change of settings that a command must publish remains a separate entry.
+ */
 function isPlainEdit({ effects, hand, after, rollbackAfter, rollbackDowntime, noReturn, harm }: RunbookStep): boolean {
   const isPublished =
     effects.release === undefined &&
@@ -50,18 +54,18 @@ function merged(run: readonly RunbookStep[]): RunbookEntry {
     ...first,
     lastNumber: last.number,
     title: t`Change the files of ${first.names}`,
-    hand: byHost(run.flatMap(({ hand }) => hand)),
+    hand: mergeInstructionsByHost(run.flatMap(({ hand }) => hand)),
     rehearsed: results.length === 0 ? null : results.join('; '),
     rollbackTitle: t`Revert the files of ${first.names}`,
     rollbackTasks: run.toReversed().flatMap(({ rollbackTasks = [] }) => rollbackTasks),
     rollbackWaitsFor: last.rollbackWaitsFor,
-    rollbackBefore: distinct(run.flatMap(({ rollbackBefore }) => rollbackBefore)),
-    rollback: byHost(run.toReversed().flatMap(({ rollback }) => rollback)),
+    rollbackBefore: distinctByJson(run.flatMap(({ rollbackBefore }) => rollbackBefore)),
+    rollback: mergeInstructionsByHost(run.toReversed().flatMap(({ rollback }) => rollback)),
   };
 }
 
-/** Returns one instruction per host, with one change of settings per file. */
-export function byHost(hand: readonly Instruction[]): Instruction[] {
+/** Merges instructions into one for each host, and merges their changes of settings into one for each file. */
+export function mergeInstructionsByHost(hand: readonly Instruction[]): Instruction[] {
   return [...Map.groupBy(hand, ({ host }) => host)].map(([host, ofHost]) => {
     const all = ofHost.flatMap(({ parts }) => parts);
     const placeOf = ({ file, within, pathOnHost }: SettingsEdit) => JSON.stringify([file, within, pathOnHost]);

@@ -3,7 +3,7 @@
 import path from 'node:path';
 import { shellQuoted, shellQuotedPath } from '../../../base/text/own-command.ts';
 import type { FileChange, InstructionPart } from '../../../lab/upgrade/instructions/instruction.ts';
-import { isPlainChange } from '../../../lab/upgrade/instructions/prepared-files.ts';
+import { isScriptableChange } from '../../../lab/upgrade/instructions/prepared-files.ts';
 
 type Copy = Extract<InstructionPart, { kind: 'copy' }>;
 
@@ -11,20 +11,20 @@ type Copy = Extract<InstructionPart, { kind: 'copy' }>;
 const copySuffix = '.next';
 
 /**
- * Returns the commands for a part, each of which requires the success of the previous one; none if it is left to the
- * operator.
+ * Returns the shell commands that carry out a file change or copy. Each command may run only if the previous one
+ * succeeded. The list is empty if the change is left to the operator.
  */
 export function fileCommands(part: FileChange | Copy): string[] {
   if (part.kind === 'copy') return copyCommands(part);
   const hasCommand =
-    part.kind === 'edit' ? part.prepared !== undefined : part.changes.length > 0 && isPlainChange(part);
+    part.kind === 'edit' ? part.prepared !== undefined : part.changes.length > 0 && isScriptableChange(part);
   if (!hasCommand) return [];
   const { locate, file, copy } = placeOf(part);
   return [...locate, part.prepared === 'install' ? `cp -p ${copy} ${file}` : `${sedOf(part)} ${file}`];
 }
 
 /** The file in whose folder the commands of a part must run; undefined if they work anywhere. */
-export function besideOf(part: FileChange | Copy): string | undefined {
+export function fileThatSetsWorkingFolder(part: FileChange | Copy): string | undefined {
   const change = part.kind === 'copy' ? part.of : part;
   return change.kind === 'edit' && change.onHost?.unit === null ? change.file : undefined;
 }
@@ -39,7 +39,7 @@ function copyCommands({ task, of }: Copy): string[] {
 function placeOf(change: FileChange): { locate: string[]; file: string; copy: string } {
   const unit = change.kind === 'edit' ? change.onHost?.unit : null;
   if (unit != null) {
-    // The option --value needs systemd 230, which CentOS 7 lacks.
+    // Use `cut` instead of the option --value, which needs systemd 230 and is therefore missing on CentOS 7.
     const locate = [`unit=$(systemctl show -p FragmentPath ${shellQuoted(unit)} | cut -d= -f2-)`];
     return { locate, file: '"$unit"', copy: `"$unit${copySuffix}"` };
   }
@@ -55,7 +55,8 @@ function sedOf(change: FileChange): string {
             `s#^${before!.replaceAll(/[\\^$.*+?()[{|#]/g, '\\$&')}(\\r?)$#${after.replaceAll(/[\\&#]/g, '\\$&')}\\1#`,
         )
       : [
-          // The appends come first, because `d` skips the rest of the script for the last line too.
+          // Put sed's append commands before the delete command, because `d` skips the rest of the script, even on the
+          // last line.
           ...change.changes.flatMap(({ key, to }) => (to === null ? [] : [`$a ${key}=${to}`])),
           `/^\\s*(${change.changes.map(({ key }) => key).join('|')})(\\s|[=:])/d`,
         ];

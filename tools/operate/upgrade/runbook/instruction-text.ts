@@ -12,17 +12,17 @@ import {
   isFileChange,
 } from '../../../lab/upgrade/instructions/instruction.ts';
 import { displayText } from './pages/display-text.ts';
-import { printable, printableLines } from '../../../base/text/printable.ts';
+import { escapeUnprintable, escapeUnprintableInLines } from '../../../base/text/printable.ts';
 import { shellQuoted, shellQuotedPath } from '../../../base/text/own-command.ts';
 import { wrapLines } from '../../../base/text/wrap.ts';
-import { besideOf, fileCommands } from './file-commands.ts';
-import { hidesFailure, mqadminIndex, successLineOf } from './checks/mqadmin-outcome.ts';
+import { fileThatSetsWorkingFolder, fileCommands } from './file-commands.ts';
+import { needsManualOutputCheck, mqadminIndex, successLineOf } from './checks/mqadmin-outcome.ts';
 
 type Runnable = Extract<InstructionPart, { kind: 'command' | 'shell' }>;
 
-/** A command for a POSIX shell. Only a plan's own script can have several lines. */
+/** Formats a command for a POSIX shell. The result is a single line, except for a custom script from the plan. */
 export function commandLine(part: Runnable): string {
-  if (part.kind === 'shell') return printableLines(part.line);
+  if (part.kind === 'shell') return escapeUnprintableInLines(part.line);
   const { argv, folder, env = {}, inherits = [], output, lastArgument, lookups = [], followedBy = [] } = part;
   const variables = [
     ...Object.entries(env).map(([name, value]) => `${name}=${shellQuoted(value)}`),
@@ -44,8 +44,9 @@ export function commandLine(part: Runnable): string {
 }
 
 /**
- * The command does not run if a lookup fails or prints nothing. Its angle brackets put each placeholder in single
- * quotes.
+ * Prefixes a command with its lookups, and replaces each placeholder with the value that was looked up. The command
+ * does not run if a lookup fails or prints nothing. Each placeholder is inside single quotes, because its angle
+ * brackets cause it to be quoted.
  */
 function withLookups(line: string, lookups: NonNullable<CommandPart['lookups']>): string {
   const assignments = lookups.map(({ query }, i) => `host${i}=$(${query.map((word) => shellQuoted(word)).join(' ')})`);
@@ -58,7 +59,7 @@ function withLookups(line: string, lookups: NonNullable<CommandPart['lookups']>)
 
 /** The sentence that has to follow a command, if any. */
 export function outputHints(part: InstructionPart): string[] {
-  return part.kind === 'command' && hidesFailure(part)
+  return part.kind === 'command' && needsManualOutputCheck(part)
     ? [t`Continue only if mqadmin printed no error: it exits with 0 even after one.`]
     : [];
 }
@@ -70,7 +71,8 @@ export function folderHint(part: Parameters<typeof folderText>[0]): string | nul
 }
 
 export function folderText(part: Exclude<InstructionPart, { kind: 'text' | 'manual' }>): string | null {
-  const beside = part.kind === 'shell' ? undefined : part.kind === 'command' ? part.beside : besideOf(part);
+  const beside =
+    part.kind === 'shell' ? undefined : part.kind === 'command' ? part.beside : fileThatSetsWorkingFolder(part);
   if (beside === undefined) return null;
   const name = displayText(path.basename(beside));
   const given = displayText(beside);
@@ -85,7 +87,7 @@ export function editCaption(part: FileEdit | SettingsEdit): string {
   return t`Edit ${place} as shown. If the file already has a line for the same key, replace it:`;
 }
 
-/** Says what the commands of `fileCommands` do. */
+/** Returns the caption that explains the commands of `fileCommands`. */
 export function fileCommandCaption(part: FileChange | Extract<InstructionPart, { kind: 'copy' }>): string {
   const change = part.kind === 'copy' ? part.of : part;
   const name = change.kind === 'edit' ? displayText(path.basename(change.file)) : settingsPlace(change);
@@ -127,7 +129,7 @@ export function diffLines(part: FileEdit | SettingsEdit): string[] {
   const lines = isNewFile(part)
     ? part.lines.map(({ after }) => after)
     : [`--- ${part.file}`, `+++ ${part.file}`, ...hunks];
-  return lines.map((line) => line.split('\t').map(printable).join('\t'));
+  return lines.map((line) => line.split('\t').map(escapeUnprintable).join('\t'));
 }
 
 /**
@@ -148,7 +150,8 @@ export function instructionLines(
     if (part.kind === 'text' || part.kind === 'manual') return [sentence(displayText(part.text))];
     const isCommand = part.kind === 'command' || part.kind === 'shell';
     const line = isCommand ? commandLine(part) : fileCommands(part).join(' && ');
-    // A dry run shows what changes, and `follow` how to change it.
+    // Show a file change as a diff, unless it is prepared and commands were requested. A dry run shows what changes,
+    // whereas `follow` shows how to make the change.
     if (isFileChange(part) && !(withEditCommands && part.prepared !== undefined && line !== '')) {
       const alternative = withEditCommands && line !== '' ? [sentence(t`Or run:`), verbatim(line)] : [];
       return [sentence(editCaption(part)), ...diffLines(part).map(verbatim), ...alternative];
@@ -168,7 +171,10 @@ export function instructionLines(
   return items.flatMap(({ text, isProse }) => (isProse ? wrapLines(text, width) : [indented(text)]));
 }
 
-/** A terminal indents a script, which changes a here document, or a word that continues on the next line. */
+/**
+ * Returns a warning for a multi-line script that must not be copied from the terminal. The terminal output indents the
+ * script, which would change a here document or a word that continues on the next line.
+ */
 function indentationHints(script: string): string[] {
   const dependsOnIndentation = script.includes('\n') && /<<|['"\\]/.test(script);
   return dependsOnIndentation ? [t`Copy these lines from the runbook, where they are not indented.`] : [];
@@ -191,7 +197,7 @@ function partText(part: InstructionPart): string {
   if (part.kind === 'command' || part.kind === 'shell') return commandLine(part);
   if (part.kind === 'copy') return `${fileCommandCaption(part)} ${fileCommands(part).join(' && ')}`;
   if (part.kind === 'edit') {
-    const lines = part.lines.map(({ line, after }) => t`line ${line} to ${printable(after.trim())}`);
+    const lines = part.lines.map(({ line, after }) => t`line ${line} to ${escapeUnprintable(after.trim())}`);
     return t`In ${displayText(part.file)}, set ${lines.join('; ')}`;
   }
   const place = settingsPlace(part);

@@ -4,10 +4,10 @@ import { resumesWrites } from '../../../lab/upgrade/script/planned-stops.ts';
 import type { ScriptStep } from '../../../lab/upgrade/script/script.ts';
 import { verbs } from '../../../lab/upgrade/verbs/verbs.ts';
 
-/** Installing a prepared file takes one pasted command. */
+/** The minimum and maximum time for an operator to install a prepared file, which takes one pasted command. */
 const installSeconds = [5, 15] as const;
-/** The runbook tells the operator to wait for a minute without writes. */
-const stillSeconds = 60;
+/** How long the runbook tells the operator to wait without seeing writes. */
+const noWritesWaitSeconds = 60;
 
 /**
  * Estimates the minimum and maximum seconds that an operator needs for the steps during which a group accepts no
@@ -33,7 +33,7 @@ export function manualOutageSeconds(
       const [low, high] = isPrepared && hand.length > 0 ? installSeconds : (verbs[action.verb].manualSeconds ?? [0, 0]);
       const still =
         effects.waits === 'until condition' && effects.condition === 'not written'
-          ? stillSeconds
+          ? noWritesWaitSeconds
           : (effects.pauseSeconds ?? 0);
       return [least + still + low * members.length, most + still + high * members.length];
     },

@@ -1,5 +1,5 @@
 import { t } from '../../../base/text/language.ts';
-import type { Masters, ScriptStep } from '../../../lab/upgrade/script/script.ts';
+import type { InitialMasters, ScriptStep } from '../../../lab/upgrade/script/script.ts';
 import { roleModeOf } from '../../../lab/upgrade/site.ts';
 import type { PlannedFiles } from '../plan/new-files.ts';
 import { durationRangeText, manualOutageSeconds } from './manual-duration.ts';
@@ -14,14 +14,17 @@ export interface Outage {
   readonly resumes: number | null;
   /** The step that stops the group's last running replica; null if one keeps running. */
   readonly readsStop: number | null;
-  /** The master stores the messages throughout, but answers SLAVE_NOT_AVAILABLE. */
+  /** True if the master still stores the messages throughout the outage, but responds with SLAVE_NOT_AVAILABLE. */
   readonly isUnconfirmed?: boolean;
   /** The minimum and maximum duration when an operator follows the runbook by hand. */
   readonly seconds: readonly [number, number];
 }
 
 /** The outages of each group, in the order of the steps. */
-export function outagesOf({ members, script }: Pick<PlannedFiles, 'members' | 'script'>, masters: Masters): Outage[] {
+export function outagesOf(
+  { members, script }: Pick<PlannedFiles, 'members' | 'script'>,
+  masters: InitialMasters,
+): Outage[] {
   const replicas = Map.groupBy(members, ({ group }) => group);
   const visits = script.flatMap((step) => step.groups.map((group) => ({ group, step })));
   const isStop = (step: ScriptStep) => stopsWrites(step, masters);
@@ -42,7 +45,7 @@ export function outagesOf({ members, script }: Pick<PlannedFiles, 'members' | 's
   return outages.toSorted((a, b) => a.stops - b.stops);
 }
 
-/** Splits off each run of steps from one that `begins` a period to the next that `ends` it. */
+/** Returns each run of consecutive steps from a step that `begins` a period to the next step that `ends` it. */
 function periodsIn(
   steps: readonly ScriptStep[],
   begins: (step: ScriptStep) => boolean,
@@ -59,8 +62,11 @@ function periodsIn(
   return periods;
 }
 
-/** Whether all of this many groups are in an outage at the same step. */
-export function overlapEverywhere(outages: readonly Outage[], groups: number): boolean {
+/**
+ * Whether there is a step during which all groups are in an outage at once.
+ * @param groups the number of groups in the cluster
+ */
+export function areAllGroupsDownAtOnce(outages: readonly Outage[], groups: number): boolean {
   const changes = outages.flatMap(({ stops, resumes }) => [
     { number: stops, change: 1 },
     { number: resumes ?? Number.MAX_SAFE_INTEGER, change: -1 },
@@ -69,14 +75,20 @@ export function overlapEverywhere(outages: readonly Outage[], groups: number): b
   return changes.toSorted((a, b) => a.number - b.number).some(({ change }) => (closed += change) === groups);
 }
 
-/** The downtime of the whole upgrade in one or two sentences. @param outages at least one */
+/**
+ * Describes the downtime of the whole upgrade in one or two sentences.
+ * @param outages must not be empty
+ */
 export function outageSummary(outages: readonly Outage[]): string {
   const [longest] = outages.filter(({ resumes }) => resumes !== null).toSorted((a, b) => b.seconds[1] - a.seconds[1]);
   if (outages.length === 1 || longest === undefined) return outageText(outages[0]!);
   return t`Writes to a group stop ${outages.length} times, first at step ${outages[0]!.stops}. Expect ${durationRangeText(longest.seconds)} for the longest stop.`;
 }
 
-/** Announces the pauses outside of the outages, if there are any. The faults of `hit` occur only in a rehearsal. */
+/**
+ * Returns a sentence about the steps at which writes can pause outside the outages, if there are any. Steps with the
+ * verb `hit` are ignored, because their faults are injected only in a rehearsal.
+ */
 export function pauseSummary({
   steps,
   outages,

@@ -3,24 +3,26 @@ import type { SiteMember } from '../../../lab/upgrade/site.ts';
 import type { AuxiliaryFile } from '../../../model/deployment/auxiliary-files/auxiliary-file.ts';
 import { ConfFile } from '../../../model/deployment/conf-file.ts';
 import { Deployment } from '../../../model/deployment/deployment.ts';
-import type { Upgrade } from '../plan/fit.ts';
+import type { UpgradeInput } from '../plan/fit.ts';
 import { type ConfLines, confLinesAfterPlan, type PlannedFiles } from '../plan/new-files.ts';
 import { isUpgraded, runsAtEnd } from '../plan/steps-on.ts';
 import { isReleaseAssumed } from '../site/running-release.ts';
 import { namesrvKeys } from '../../../lab/upgrade/run/move-controller.ts';
 
-export interface UserFiles extends PlannedFiles, Pick<Upgrade, 'from' | 'to'> {
+export interface UserFiles extends PlannedFiles, Pick<UpgradeInput, 'from' | 'to'> {
   /** Files other than server configurations, such as account files. */
   readonly auxiliaryFiles?: readonly AuxiliaryFile[] | undefined;
-  /** No plan changes a Proxy, but having one decides which known issues apply. */
+  /**
+   * The configurations of the user's proxies. No plan changes a proxy, but having one affects which known issues apply.
+   */
   readonly proxies?: readonly ConfFile[] | undefined;
 }
 
 /**
- * The user's deployment before the first step and after the last, each interpreted by the releases that run at that
- * time.
+ * Returns the user's deployment before the first step and after the last, each interpreted by the releases that run at
+ * that time.
  */
-export function deploymentsOf(files: UserFiles): Record<'before' | 'after', Deployment> {
+export function deploymentsBeforeAndAfter(files: UserFiles): Record<'before' | 'after', Deployment> {
   const { members, from, to, script, serverOf, auxiliaryFiles } = files;
   const begins = (member: SiteMember) => script[0]?.states.before(member).target ?? member.prepared.target;
   const given = members.flatMap((member) => {
@@ -29,14 +31,14 @@ export function deploymentsOf(files: UserFiles): Record<'before' | 'after', Depl
     return server?.hasFile ? [{ member, file: server.file }] : [];
   });
   // Servers that the plan expects to be upgraded already run the new release from the start.
-  const before = given.map(({ file, member }) => readBy(file, begins(member), file.facts.pairs));
+  const before = given.map(({ file, member }) => asReadByRelease(file, begins(member), file.facts.pairs));
   const remaining = given.filter(
     ({ member }) => member.role !== 'controller' || member.joins || runsAtEnd(script, member),
   );
   const after = remaining.map(({ file, member }) => {
     const pairs = confLinesAfterPlan(script, member, file);
-    if (!member.joins && !isUpgraded(script, member)) return readBy(file, begins(member), pairs);
-    return readBy(file, to, pairs, member.joins || isReleaseAssumed(from) ? null : from.rocketmq);
+    if (!member.joins && !isUpgraded(script, member)) return asReadByRelease(file, begins(member), pairs);
+    return asReadByRelease(file, to, pairs, member.joins || isReleaseAssumed(from) ? null : from.rocketmq);
   });
   // Use the original workloads, because the file of a single container does not have the replica count.
   const workloads = [...new Set(members.flatMap((member) => serverOf(member)?.container?.workload ?? []))];
@@ -46,7 +48,10 @@ export function deploymentsOf(files: UserFiles): Record<'before' | 'after', Depl
   };
 }
 
-/** The files of the controllers that have left their NameServers. The runbook has the operator copy their settings. */
+/**
+ * Returns configuration files for the controllers that the plan moves out of their NameServers. The runbook tells the
+ * operator to copy their settings from the NameServers' files.
+ */
 function movedControllerFiles({ members, script, serverOf, to }: UserFiles): ConfFile[] {
   const moved = members.filter(
     (member) => member.role === 'controller' && serverOf(member) === null && runsAtEnd(script, member),
@@ -71,11 +76,13 @@ function movedControllerFiles({ members, script, serverOf, to }: UserFiles): Con
 }
 
 /**
- * `deploymentsOf` for comparing known issues: with the Proxies, and without the added servers before they have joined.
+ * Returns the deployments before and after the upgrade, for comparing their known issues. Unlike in
+ * `deploymentsBeforeAndAfter`, both include the proxies, and the one before the upgrade excludes the servers that the
+ * plan adds.
  */
-export function comparedDeploymentsOf(files: UserFiles): Record<'before' | 'after', Deployment> {
+export function deploymentsForIssueComparison(files: UserFiles): Record<'before' | 'after', Deployment> {
   const { members, serverOf, proxies = [] } = files;
-  const { before, after } = deploymentsOf(files);
+  const { before, after } = deploymentsBeforeAndAfter(files);
   const joining = new Set(members.flatMap((member) => (member.joins ? (serverOf(member)?.file.path ?? []) : [])));
   return {
     before: before.with([...before.files.filter(({ path }) => !joining.has(path)), ...proxies]),
@@ -86,12 +93,23 @@ export function comparedDeploymentsOf(files: UserFiles): Record<'before' | 'afte
 /** The servers that run after the last step, with their workloads. */
 export function finalDeploymentOf(files: UserFiles): Deployment {
   const isRetired = (member: SiteMember) => !member.joins && !runsAtEnd(files.script, member);
-  const { before, after } = deploymentsOf({ ...files, members: files.members.filter((member) => !isRetired(member)) });
+  const { before, after } = deploymentsBeforeAndAfter({
+    ...files,
+    members: files.members.filter((member) => !isRetired(member)),
+  });
   return after.with(after.files, before.workloads);
 }
 
-/** @param from the release that ran before, if it is known */
-function readBy({ facts }: ConfFile, { rocketmq }: Target, pairs: ConfLines, from: string | null = null): ConfFile {
+/**
+ * Returns a configuration file with the given lines, as the target's release reads it.
+ * @param from the release that ran before, if it is known
+ */
+function asReadByRelease(
+  { facts }: ConfFile,
+  { rocketmq }: Target,
+  pairs: ConfLines,
+  from: string | null = null,
+): ConfFile {
   const before = from === null ? {} : { from };
   return new ConfFile({ ...facts, ...before, pairs, versionGiven: true, version: rocketmq ?? facts.version });
 }

@@ -1,36 +1,42 @@
 import { t } from '../../../base/text/language.ts';
 import type { PlanAction } from '../../../lab/upgrade/action.ts';
-import { type OperatorCheck, subjectFinderFor, type SubjectFinder, checksOf } from './checks/checks.ts';
+import { type OperatorCheck, subjectFinderFor, type SubjectFinder, checksForConditions } from './checks/checks.ts';
 import {
   type Instruction,
   type InstructionPart,
   type CommandPart,
   textPart,
-  distinct,
+  distinctByJson,
 } from '../../../lab/upgrade/instructions/instruction.ts';
-import type { Masters, ScriptStep } from '../../../lab/upgrade/script/script.ts';
+import type { InitialMasters, ScriptStep } from '../../../lab/upgrade/script/script.ts';
 import { type RollbackDowntime, rollbackDowntimeOf } from './outages.ts';
 import type { PlanResult, PlanStepResult } from '../../../lab/upgrade/run/plan-result.ts';
 import { type Condition, conditionMeanings } from '../../../lab/upgrade/conditions/condition.ts';
-import { type OutlineOf, outliningOf, toFillIn, withholdingGuesses } from '../platforms/withhold-guesses.ts';
-import { checksBeforeFreeze, checksBeforeStop, routeWaits } from './checks/stop-checks.ts';
+import {
+  type PlaceholderSubstitution,
+  placeholderSubstitutionOf,
+  fillInPlaceholdersPart,
+  createGuessedCommandFilter,
+} from '../platforms/withhold-guesses.ts';
+import { checksBeforeFreeze, checksBeforeStop, routeRefreshWaits } from './checks/stop-checks.ts';
 import { displayText } from './pages/display-text.ts';
 import { secondsText } from '../../../base/text/units.ts';
 import type { RollbackTask } from '../../../lab/upgrade/script/rollback-task.ts';
-import { skipText } from './task-triggers.ts';
+import { whenToSkipTaskText } from './task-triggers.ts';
 import type { Effects } from '../../../lab/upgrade/effects.ts';
 import { verbs, effectsOf } from '../../../lab/upgrade/verbs/verbs.ts';
-import type { CheckedFiles, Moment } from './checks/check-subject.ts';
+import type { CheckedFiles, BeforeOrAfterStep } from './checks/check-subject.ts';
 import { mqadminIndex } from './checks/mqadmin-outcome.ts';
-import { testLine } from './checks/output-test.ts';
+import { testCommandLine } from './checks/output-test.ts';
 import { folderHint, folderText } from './instruction-text.ts';
 
 /** A check as the operator reads it. */
 export interface PrintedCheck extends Pick<OperatorCheck, 'name' | 'expected' | 'remedy'> {
-  /** Where to run it; null for the operator's own terminal. */
+  /** The host on which to run the check; null for the operator's own terminal. */
   readonly host: string | null;
   /**
-   * The command that prints PASS or FAIL, or else the queries to read. Work by hand if it depends on an open decision.
+   * The command that prints PASS or FAIL or, if there is none, the queries whose output the operator reads. It is a
+   * manual instruction if it depends on an open decision.
    */
   readonly commands: readonly InstructionPart[];
   readonly printsResult: boolean;
@@ -45,7 +51,7 @@ export interface RunbookStep {
 
   /** The groups whose writes pause briefly. */
   readonly pauses?: readonly string[];
-  /** The names of its servers. */
+  /** The names of the step's servers, separated by commas. */
   readonly names: string;
   readonly title: string;
   readonly before: readonly PrintedCheck[];
@@ -62,27 +68,34 @@ export interface RunbookStep {
   readonly rollbackWaitsFor?: readonly string[];
   readonly noReturn: string | null;
   readonly harm: string | null;
-  /** Why the rehearsal ended at this step, or null. */
+  /** Why the rehearsal ended at this step; null if it did not. */
   readonly rehearsed: string | null;
 }
 
 export interface PrintedTask extends Pick<RollbackTask, 'title' | 'place' | 'hand'> {
-  /** When the task is not needed, and the downtime that it begins. */
+  /** Notices that say when the task can be skipped, and whether it begins a downtime. */
   readonly notices: readonly string[];
   readonly before: readonly PrintedCheck[];
   readonly after: readonly PrintedCheck[];
 }
 
-/** @param results those of the rehearsal; empty after a dry run */
-export function runbookStepsOf(files: CheckedFiles, masters: Masters, results: PlanResult['steps']): RunbookStep[] {
+/**
+ * Converts the steps of a plan into the runbook's printable steps.
+ * @param results the step results of the rehearsal; empty after a dry run
+ */
+export function runbookStepsOf(
+  files: CheckedFiles,
+  masters: InitialMasters,
+  results: PlanResult['steps'],
+): RunbookStep[] {
   const byNumber = new Map(results.map((result) => [result.step.number, result]));
   const changes = files.script.map(({ number, closes = [], opens = [] }) => ({ number, closes, opens }));
   const context: StepsContext = {
     subjectOf: subjectFinderFor(files),
-    outlineOf: outliningOf(files),
+    outlineOf: placeholderSubstitutionOf(files),
     masters,
-    routeWaits: routeWaits(changes),
-    rollbackRouteWaits: routeWaits(
+    routeWaits: routeRefreshWaits(changes),
+    rollbackRouteWaits: routeRefreshWaits(
       changes.toReversed().map(({ number, closes, opens }) => ({ number, closes: opens, opens: closes })),
     ),
   };
@@ -97,13 +110,13 @@ export function stageTitle({ stage, members }: ScriptStep): string {
 
 interface StepsContext {
   readonly subjectOf: SubjectFinder;
-  readonly outlineOf: OutlineOf;
-  readonly masters: Masters;
+  readonly outlineOf: PlaceholderSubstitution;
+  readonly masters: InitialMasters;
   readonly routeWaits: ReadonlyMap<number, OperatorCheck>;
   readonly rollbackRouteWaits: ReadonlyMap<number, OperatorCheck>;
 }
 
-/** A step, its rollback, or a task of that. */
+/** The fields that a step, its rollback and a rollback task have in common. */
 type Work = Pick<ScriptStep, 'action' | 'hand' | 'before' | 'after'>;
 type PrintedWork = Pick<RunbookStep, 'before' | 'hand' | 'after'>;
 
@@ -153,26 +166,29 @@ function failureText({ outcome, ms, reason }: PlanStepResult): string | null {
 function printedTask(task: RollbackTask, step: ScriptStep, context: StepsContext): PrintedTask {
   const { title, place, onlyIf, master, members } = task;
   const notices = [
-    ...(onlyIf === null ? [] : [skipText(onlyIf, master.labels.name ?? master.name)]),
+    ...(onlyIf === null ? [] : [whenToSkipTaskText(onlyIf, master.labels.name ?? master.name)]),
     ...(effectsOf(task.action).writes === 'suspends'
       ? [t`Downtime begins: writes to ${master.group} stop with this entry.`]
       : []),
   ];
-  // A task before the rollback of a step sees the state after that step.
+  // A task that runs before a step's rollback sees the cluster in its state after that step, and vice versa.
   const moment = place === 'before' ? 'after' : 'before';
   return { title, place, notices, ...printedWork(task, { ...step, members }, [moment, moment], context, []) };
 }
 
-/** @param more further preconditions */
+/**
+ * Returns the instructions of a step, rollback or task, with the checks before and after them.
+ * @param more further checks to make before the instructions
+ */
 function printedWork(
   { action, hand, before, after }: Work,
   step: ScriptStep,
-  [begin, end]: readonly [Moment, Moment],
+  [begin, end]: readonly [BeforeOrAfterStep, BeforeOrAfterStep],
   { subjectOf, outlineOf }: StepsContext,
   more: readonly OperatorCheck[],
 ): PrintedWork {
-  const checks = (moment: Moment, conditions: readonly Condition[]) =>
-    checksOf(subjectOf({ ...step, action }, moment), conditions);
+  const checks = (moment: BeforeOrAfterStep, conditions: readonly Condition[]) =>
+    checksForConditions(subjectOf({ ...step, action }, moment), conditions);
   const printed = (check: OperatorCheck) => printedCheck(check, outlineOf);
   const { condition } = effectsOf(action);
   const ofWait = condition === undefined ? [] : checks(begin, [condition]);
@@ -194,27 +210,34 @@ function printedWork(
 const isQuery = (part: InstructionPart): part is CommandPart => part.kind === 'command' && part.readOnly === true;
 const subcommandOf = (query: CommandPart) => query.argv[mqadminIndex(query) + 1];
 
-/** The check that follows replaces the queries of a wait. Its prose is kept once. */
+/**
+ * Removes the queries from the instructions of a wait, because the check that follows replaces them. Repeated prose is
+ * kept only once.
+ */
 function withoutQueries(hand: readonly Instruction[]): Instruction[] {
   const parts = hand.flatMap((instruction) => instruction.parts.filter((part) => !isQuery(part)));
   const prose = parts.map((part) =>
     part.kind === 'text' ? textPart(part.text.replace(/:$/, '.').replace(/：$/, '。')) : part,
   );
   return parts.every(({ kind }) => kind === 'text')
-    ? [{ host: hand[0]?.host ?? null, parts: distinct(prose) }]
+    ? [{ host: hand[0]?.host ?? null, parts: distinctByJson(prose) }]
     : [...hand];
 }
 
-function printedCheck({ name, expected, remedy, commands, test }: OperatorCheck, outlineOf: OutlineOf): PrintedCheck {
+function printedCheck(
+  { name, expected, remedy, commands, test }: OperatorCheck,
+  outlineOf: PlaceholderSubstitution,
+): PrintedCheck {
   const outlines = (test?.sources ?? commands).map(outlineOf);
   const sources = outlines.map(({ outline }) => outline);
   const host = sources.find((source) => source.host !== null)?.host ?? null;
   const isOpen = outlines.some((source) => source.isOpen);
   const about = { name, expected, remedy, host, printsResult: test !== null && !isOpen };
   if (test === null || (isOpen && commands.length > 0))
-    return { ...about, commands: withholdingGuesses(outlineOf)(commands) };
-  const line = testLine(name, { ...test, sources });
-  if (isOpen) return { ...about, commands: [toFillIn(line, sources.map(folderText).find(Boolean) ?? null)] };
-  const hints = distinct(sources.flatMap((source) => folderHint(source) ?? [])).map(textPart);
+    return { ...about, commands: createGuessedCommandFilter(outlineOf)(commands) };
+  const line = testCommandLine(name, { ...test, sources });
+  if (isOpen)
+    return { ...about, commands: [fillInPlaceholdersPart(line, sources.map(folderText).find(Boolean) ?? null)] };
+  const hints = distinctByJson(sources.flatMap((source) => folderHint(source) ?? [])).map(textPart);
   return { ...about, commands: [...hints, { kind: 'shell', line }] };
 }

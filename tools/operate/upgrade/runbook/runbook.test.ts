@@ -3,8 +3,8 @@ import path from 'node:path';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { adminCommands } from '../../../../reference-impl/admin/commands.ts';
-import { templateOf } from '../../../lab/upgrade/verbs/verbs.ts';
-import { checksOf, subjectFinderFor } from './checks/checks.ts';
+import { instructionTemplateOfStep } from '../../../lab/upgrade/verbs/verbs.ts';
+import { checksForConditions, subjectFinderFor } from './checks/checks.ts';
 import { command, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import { conditionSchema } from '../../../lab/upgrade/conditions/condition.ts';
 import { instructionLines } from './instruction-text.ts';
@@ -134,12 +134,14 @@ test('a version 1 steps.json is read without loss, and parts are derived for its
 const planSteps = () => planNames().flatMap((name) => readPlan(name).stages.flatMap(({ steps }) => steps));
 
 test('every mqadmin command in a plan or check exists and is given valid options', async () => {
-  const parts = planSteps().flatMap((step) => [templateOf(step, 'broker'), step.rollback?.hand ?? []].flat());
+  const parts = planSteps().flatMap((step) =>
+    [instructionTemplateOfStep(step, 'broker'), step.rollback?.hand ?? []].flat(),
+  );
   const ofPlans = parts.map((part) =>
     typeof part === 'string' || 'use' in part || 'shell' in part ? [] : 'run' in part ? part.run : part.read,
   );
   const { files } = await runbookFor(aligned);
-  const checks = checksOf(subjectFinderFor(files)(files.script[0]!, 'before'), conditionSchema.options);
+  const checks = checksForConditions(subjectFinderFor(files)(files.script[0]!, 'before'), conditionSchema.options);
   const ofChecks = checks.flatMap(({ commands }) => commands.map(({ argv }) => ['mqadmin', ...argv.slice(2)]));
   // Switchlab's mqadmin lacks brokerConsumeStats. checks.apache.test.ts runs it with Apache's.
   const calls = [...ofPlans, ...ofChecks].filter(

@@ -1,17 +1,21 @@
 import { t, translated } from '../../../base/text/language.ts';
-import type { Assessment } from '../rehearsal/assessment.ts';
-import { type Conclusion, conclusionOf, type RehearsalOutcome } from '../rehearsal/result/conclusion.ts';
-import { type MeasuredOutage, surprisesIn } from '../rehearsal/result/measured-outages.ts';
+import type { UpgradeAssessment } from '../rehearsal/assessment.ts';
+import {
+  type GoAheadConclusion,
+  decideWhetherToGoAhead,
+  type RehearsalOutcome,
+} from '../rehearsal/result/conclusion.ts';
+import { type MeasuredOutage, unannouncedOutageMessages } from '../rehearsal/result/measured-outages.ts';
 import type { RollbackResult } from '../rehearsal/rollback.ts';
-import type { Masters } from '../../../lab/upgrade/script/script.ts';
-import { type Outage, outagesOf, overlapEverywhere } from './outages.ts';
+import type { InitialMasters } from '../../../lab/upgrade/script/script.ts';
+import { type Outage, outagesOf, areAllGroupsDownAtOnce } from './outages.ts';
 import type { PlanResult } from '../../../lab/upgrade/run/plan-result.ts';
 import type { PlannedFiles } from '../plan/new-files.ts';
 import type { Target } from '../../../lab/targets/target.ts';
-import type { Upgrade } from '../plan/fit.ts';
+import type { UpgradeInput } from '../plan/fit.ts';
 import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
 import { isReleaseAssumed } from '../site/running-release.ts';
-import { overviewOf } from './pages/overview.ts';
+import { buildOverviewTable } from './pages/overview.ts';
 import { groupsOf } from '../../../lab/upgrade/site.ts';
 import { type ProcedureAnswer, procedureAnswerOf } from '../rehearsal/result/answers.ts';
 import { type RunbookStep, runbookStepsOf } from './runbook-steps.ts';
@@ -19,10 +23,10 @@ import { type RunbookStep, runbookStepsOf } from './runbook-steps.ts';
 /**
  * The document that an operator follows by hand: a plan's steps with the user's hosts and files.
  */
-export interface Runbook extends Omit<Assessment, 'settlement'> {
+export interface Runbook extends Omit<UpgradeAssessment, 'settlement'> {
   readonly title: string;
   readonly about: string;
-  readonly conclusion: Conclusion;
+  readonly conclusion: GoAheadConclusion;
   readonly procedure: ProcedureAnswer;
   /** What the trial failovers have shown; empty after a dry run. */
   readonly trials: readonly string[];
@@ -33,24 +37,24 @@ export interface Runbook extends Omit<Assessment, 'settlement'> {
   readonly scope: readonly string[];
   /** The lines of the rehearsal's verdict, overall result first; empty after a dry run. */
   readonly result: readonly string[];
-  /** Those of them that the verdict shows. Default: all. */
+  /** The lines of `result` that the "Verdict" chapter shows. Default: all of them. */
   readonly summary?: readonly string[];
   readonly outages: readonly Outage[];
   readonly hasOneGroup: boolean;
-  /** At some step, no group accepts writes. */
+  /** True if there is a step during which no group accepts writes. */
   readonly stopsAllGroups: boolean;
 
-  /** The table of what changes, with its headings. */
+  /** The overview table of what the upgrade changes. Its first row has the headings. */
   readonly overview: readonly (readonly string[])[];
   readonly steps: readonly RunbookStep[];
 }
 
 export interface RunbookInput {
   readonly plan: UpgradePlan;
-  readonly files: PlannedFiles & Pick<Upgrade, 'from' | 'to'>;
-  readonly masters: Masters;
-  readonly assessment: Assessment;
-  /** Null after a dry run. */
+  readonly files: PlannedFiles & Pick<UpgradeInput, 'from' | 'to'>;
+  readonly masters: InitialMasters;
+  readonly assessment: UpgradeAssessment;
+  /** The results of the rehearsal; null after a dry run. */
   readonly rehearsed: {
     readonly steps: PlanResult['steps'];
     readonly outcome: RehearsalOutcome;
@@ -71,8 +75,12 @@ export function runbookOf({ plan, files, masters, assessment, rehearsed }: Runbo
     ...assessment,
     title: translated(plan.title),
     about: translated(plan.about),
-    conclusion: conclusionOf(
-      { ...assessment, unfinished: rehearsed?.unfinished, surprises: surprisesIn(rehearsed?.outages ?? []) },
+    conclusion: decideWhetherToGoAhead(
+      {
+        ...assessment,
+        unfinished: rehearsed?.unfinished,
+        surprises: unannouncedOutageMessages(rehearsed?.outages ?? []),
+      },
       rehearsed?.outcome ?? 'not run',
     ),
     procedure: procedureAnswerOf(rehearsed?.outcome ?? 'not run', assessment.mistakes, rehearsed?.isComplete ?? false),
@@ -83,7 +91,7 @@ export function runbookOf({ plan, files, masters, assessment, rehearsed }: Runbo
     result: rehearsed?.lines ?? [],
     summary: rehearsed?.summary,
     outages,
-    overview: overviewOf({
+    overview: buildOverviewTable({
       script: files.script,
       masters,
       outages,
@@ -92,7 +100,7 @@ export function runbookOf({ plan, files, masters, assessment, rehearsed }: Runbo
       to: releaseOf(files.to),
     }),
     hasOneGroup: groupsOf(files.members).length === 1,
-    stopsAllGroups: overlapEverywhere(outages, groupsOf(files.members).length),
+    stopsAllGroups: areAllGroupsDownAtOnce(outages, groupsOf(files.members).length),
     steps: runbookStepsOf(files, masters, rehearsed?.steps ?? []),
   };
 }

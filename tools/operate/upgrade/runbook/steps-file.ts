@@ -19,8 +19,12 @@ import { type Instruction, instructionPartSchema } from '../../../lab/upgrade/in
 import { commandLine, instructionText } from './instruction-text.ts';
 import { displayText } from './pages/display-text.ts';
 import { parseLegacyInstruction } from '../../../lab/upgrade/instructions/legacy-sentences.ts';
-import { type RollbackTask, type ScriptRollback, taskTriggers } from '../../../lab/upgrade/script/rollback-task.ts';
-import { enteringControllerMode } from '../../../lab/upgrade/script/leaving-controller-mode.ts';
+import {
+  type RollbackTask,
+  type ScriptRollback,
+  rollbackTaskTriggers,
+} from '../../../lab/upgrade/script/rollback-task.ts';
+import { brokersEnteringControllerMode } from '../../../lab/upgrade/script/leaving-controller-mode.ts';
 import type { PlanAction } from '../../../lab/upgrade/action.ts';
 import { effectsOf } from '../../../lab/upgrade/verbs/verbs.ts';
 import { stageTitle } from './runbook-steps.ts';
@@ -34,17 +38,20 @@ const instructions = z.array(
     /** The host on which to run the instruction; null for the operator's own terminal. */
     host: z.string().nullable(),
     parts: z.array(instructionPartSchema),
-    /** Derived from `parts`: `text` is the instruction on one line, and `commands` are those that change something. */
+    /**
+     * `text` and `commands` are derived from `parts`: `text` is the instruction on one line, and `commands` lists those
+     * of its commands that change something.
+     */
     text: z.string(),
     commands: z.array(z.string()),
   }),
 );
 
-/** The fields are those of `RollbackTask`. */
+/** A rollback task as it is stored in `steps.json`. The fields are those of `RollbackTask`. */
 const rollbackTask = z.strictObject({
   title: z.string(),
   place: z.enum(['before', 'after']),
-  onlyIf: z.enum(taskTriggers).nullable(),
+  onlyIf: z.enum(rollbackTaskTriggers).nullable(),
   master: z.string(),
   servers: z.array(z.string()),
   verb: z.string(),
@@ -68,7 +75,7 @@ const content = z.strictObject({
       role: z.enum(roles),
       /** `brokerName` of a broker, null for others. */
       group: z.string().nullable(),
-      /** The `host:port` at which other servers reach it. */
+      /** The `host:port` at which other servers reach this server. */
       address: z.string(),
       runs: z.boolean(),
       release,
@@ -78,7 +85,7 @@ const content = z.strictObject({
   controllers: z.array(z.string()).optional(),
   steps: z.array(
     z.strictObject({
-      /** Consecutive, starting at 1. */
+      /** The step's number. Numbers are consecutive, and start at 1. */
       number: z.number().int(),
       /** The title of the step's stage. */
       title: z.string(),
@@ -89,7 +96,10 @@ const content = z.strictObject({
       /** The release that the step's servers run from their next start; null if unchanged. */
       release,
       servers: z.array(z.string()),
-      /** The changes of an edit that a running server can confirm. `value` is the one that is set, or removed. */
+      /**
+       * For a step that edits settings, the changes that can be confirmed by querying a running server. `value` is the
+       * value that is set or removed.
+       */
       settings: z.array(z.strictObject({ server: z.string(), key: z.string(), value: z.string() })).optional(),
       groups: z.array(z.string()),
       hand: instructions,
@@ -102,10 +112,12 @@ const content = z.strictObject({
       back: z
         .strictObject({
           hand: instructions,
-          /** Preconditions, unless the step itself has failed. Absent in older files. */
+          /**
+           * The preconditions of the rollback, which do not apply if the step itself has failed. Absent in older files.
+           */
           before: z.array(conditionSchema).optional(),
           after: z.array(conditionSchema),
-          /** These three are absent in older files too. */
+          /** `verb`, `condition` and `tasks` are absent in older files. */
           verb: z.string().optional(),
           condition: conditionSchema.nullable().optional(),
           tasks: z.array(rollbackTask).optional(),
@@ -113,7 +125,7 @@ const content = z.strictObject({
         .nullable(),
       /** How a rollback can lose data once this step has begun. Several steps can have the same warning. */
       backWarnings: z.array(z.string()).optional(),
-      /** The data that the step itself loses, in a plan that shows a wrong procedure. */
+      /** A description of the data that the step itself loses, in a plan that demonstrates a wrong procedure. */
       harm: z.string().optional(),
       /** The outages that begin with this step, as the runbook announces them. */
       outages: z
@@ -124,15 +136,18 @@ const content = z.strictObject({
     }),
   ),
   /**
-   * Work before the first step, before the first rollback, and when no rollback is needed any more. Absent in version
-   * 1.
+   * The work before the first step (`preparation`), before the first rollback (`beforeRollback`), and once no rollback
+   * is needed any more (`cleanup`). Absent in version 1.
    */
   preparation: instructions.optional(),
   beforeRollback: instructions.optional(),
   cleanup: instructions.optional(),
   /** The guarantees that the plan changes, with their new values. Absent in version 1. */
   changes: z.array(z.strictObject({ server: z.string(), guarantee: guaranteeSchema, after: z.string() })).optional(),
-  /** Reasons not to begin: the dangers, the risks that the upgrade adds, and what `--accept` has settled. */
+  /**
+   * Warnings to read before beginning: the dangers, the risks that the upgrade adds, and the risks that were accepted
+   * with `--accept`.
+   */
   warnings: z.array(z.string()).optional(),
   /** What the operator has to decide, and the errors to fix in the files, before the first step. */
   decisions: z.array(z.string()).optional(),
@@ -172,8 +187,11 @@ type Assessed = RunbookSections & {
   readonly outages?: readonly Outage[];
 };
 
-/** @param result null for a dry run */
-export function writeSteps(
+/**
+ * Writes `steps.json`, the machine-readable runbook, to a folder.
+ * @param result the result of the rehearsal; null for a dry run
+ */
+export function writeStepsFile(
   folder: string,
   upgrade: Upgrade,
   script: readonly ScriptStep[],
@@ -182,11 +200,11 @@ export function writeSteps(
 ): void {
   writeFileSync(
     path.join(folder, stepsFileName),
-    `${JSON.stringify(stepsOf(upgrade, script, result, around), null, 1)}\n`,
+    `${JSON.stringify(buildStepsFile(upgrade, script, result, around), null, 1)}\n`,
   );
 }
 
-export function stepsOf(
+export function buildStepsFile(
   { plan, from, to }: Upgrade,
   script: readonly ScriptStep[],
   result: RehearsalResult | null,
@@ -198,7 +216,7 @@ export function stepsOf(
   });
   const warningsOf = Map.groupBy(warnings, ({ number }) => number);
   const members = [...new Set(script.flatMap((step) => step.members))];
-  const controllers = script.flatMap(enteringControllerMode)[0]?.labels.controllers;
+  const controllers = script.flatMap(brokersEnteringControllerMode)[0]?.labels.controllers;
   return {
     version: 2,
     title: translated(plan.title),

@@ -1,8 +1,8 @@
 import { t } from '../../../base/text/language.ts';
-import type { TaskTrigger } from '../../../lab/upgrade/script/rollback-task.ts';
+import type { RollbackTaskTrigger } from '../../../lab/upgrade/script/rollback-task.ts';
 
 /** Tells the operator when a task of the rollback is not needed. */
-export function skipText(trigger: TaskTrigger, master: string): string {
+export function whenToSkipTaskText(trigger: RollbackTaskTrigger, master: string): string {
   return {
     'failed over': t`Skip this entry if mqadmin getSyncStateSet shows MasterEpoch 1: no failover has happened.`,
     'another is master': t`Skip this entry if ${master} is the master.`,

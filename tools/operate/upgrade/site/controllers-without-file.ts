@@ -2,7 +2,7 @@ import { ConfFile } from '../../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../../model/deployment/deployment.ts';
 import { parseEndpoint, parseAddress, normalizedHost } from '../../../model/deployment/host.ts';
 import type { AddressedNamesrv } from '../../../model/deployment/namesrvs.ts';
-import { splitList } from './namesrvs.ts';
+import { splitSemicolonList } from './namesrvs.ts';
 
 /**
  * Creates default configurations for the controllers that brokers connect to when no controller file was given. Returns
@@ -12,7 +12,7 @@ export function controllersWithoutFile(deployment: Deployment, namesrvs: readonl
   const { controllers, controllerModeBrokers } = deployment;
   const listing = controllerModeBrokers.filter((broker) => !broker.flag('fetchControllerAddrByDnsLookup'));
   if (controllers.length > 0 || listing.length === 0) return [];
-  const addresses = [...new Set(listing.flatMap((broker) => splitList(broker.text('controllerAddr'))))];
+  const addresses = [...new Set(listing.flatMap((broker) => splitSemicolonList(broker.text('controllerAddr'))))];
   const unknown = new Set(namesrvs.filter(({ hasFile }) => !hasFile).map(({ address }) => hostOf(address)));
   if (addresses.some((address) => parseEndpoint(address) === null || unknown.has(hostOf(address)))) return [];
   const isOperated = deployment.workloads.some(({ kind, role }) => kind === 'operator' && role === 'controller');

@@ -1,4 +1,4 @@
-import { isOn } from '../../../base/input/settings-file.ts';
+import { isSettingTrue } from '../../../base/input/settings-file.ts';
 import { parseAddress, normalizedHost } from '../../../model/deployment/host.ts';
 import { SetupError } from '../../../base/errors.ts';
 import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
@@ -18,9 +18,9 @@ export function planAddsControllers({ start }: UpgradePlan): boolean {
 }
 
 /**
- * Returns the running group that an added group replaces: the one named with `--replaces`, the only one, or the one
- * whose name is a prefix of the added group's. Returns null for a group that already runs, and throws `SetupError` if
- * none matches.
+ * Returns the running group that an added group replaces: the group named with `--replaces`, else the only running
+ * group, else the group whose name is a prefix of the added group's name. Returns null if the added group is already
+ * running, and throws `SetupError` if no group matches.
  */
 export function groupReplacedBy(added: string, running: readonly string[], { replaces }: AddedServers): string | null {
   if (running.includes(added)) return null;
@@ -42,7 +42,7 @@ export function groupReplacedBy(added: string, running: readonly string[], { rep
  * Describes the files that the plan needs for added servers but did not get, with the option to pass them; null if none
  * is missing.
  */
-export function missingFiles({ start }: UpgradePlan, servers: readonly DeployedServer[]): string | null {
+export function describeMissingFiles({ start }: UpgradePlan, servers: readonly DeployedServer[]): string | null {
   if (start.groupsJoin && !added(servers, 'broker'))
     return "the configuration files of the new groups' brokers: --add <files>";
   if (start.replicasJoin && !added(servers, 'broker'))
@@ -59,7 +59,7 @@ export function whyAddedFilesDoNotFit(plan: UpgradePlan, servers: readonly Deplo
   if (misfit !== undefined) return misfit;
   const takesOver = (server: DeployedServer) =>
     plan.start.controllersMove &&
-    servers.some((other) => other.role === 'namesrv' && standaloneFileOf(other, servers) === server);
+    servers.some((other) => other.role === 'namesrv' && addedStandaloneController(other, servers) === server);
   const unwanted =
     (groupsJoin || replicasJoin ? undefined : added(servers, 'broker')) ??
     (controllersJoin || planAddsControllers(plan)
@@ -82,9 +82,11 @@ function whyBrokerDoesNotFit({ start }: UpgradePlan, { name, group, replaces, fi
   const { enableControllerMode, asyncLearner } = Object.fromEntries(
     file.facts.pairs.map(({ key, value }) => [key, value]),
   );
-  if (!isOn(enableControllerMode))
+  if (!isSettingTrue(enableControllerMode))
     return `it adds replicas in controller mode, but ${name} lacks enableControllerMode=true.`;
-  return isOn(asyncLearner) ? `it waits until ${name} is in the SyncStateSet, which a learner never is.` : null;
+  return isSettingTrue(asyncLearner)
+    ? `it waits until ${name} is in the SyncStateSet, which a learner never is.`
+    : null;
 }
 
 function added(servers: readonly DeployedServer[], role: DeployedServer['role']): DeployedServer | undefined {
@@ -120,8 +122,11 @@ function hostOf({ address }: DeployedServer): string {
   return normalizedHost(parseAddress(address).host);
 }
 
-/** The added controller that takes over the address of the one in a NameServer, if the user has written its file. */
-export function standaloneFileOf(
+/**
+ * Returns the added standalone controller that takes over the address of a NameServer's embedded controller, if the
+ * user has provided a file for it.
+ */
+export function addedStandaloneController(
   namesrv: DeployedServer,
   servers: readonly DeployedServer[],
 ): DeployedServer | undefined {
@@ -130,5 +135,8 @@ export function standaloneFileOf(
   );
 }
 
-/** The name of that controller if the user has not. */
-export const standaloneNameOf = ({ name }: Pick<DeployedServer, 'name'>): string => `${name}-controller`;
+/**
+ * Returns the name of the standalone controller that replaces a NameServer's embedded controller, for the case that the
+ * user has provided no file for it.
+ */
+export const standaloneControllerName = ({ name }: Pick<DeployedServer, 'name'>): string => `${name}-controller`;

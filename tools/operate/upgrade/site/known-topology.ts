@@ -5,10 +5,10 @@ import { dirname } from 'node:path';
 import { SetupError } from '../../../base/errors.ts';
 import type { ConfFile } from '../../../model/deployment/conf-file.ts';
 import { type Deployment, inControllerMode } from '../../../model/deployment/deployment.ts';
-import type { LeftOut } from '../../../model/deployment/platforms/workload.ts';
+import type { UncheckedInput } from '../../../model/deployment/platforms/workload.ts';
 
 /** Throws `SetupError` unless the files show how many brokers and controllers there are. */
-export function assertServersCounted({ files, workloads }: Deployment, leftOut: readonly LeftOut[]): void {
+export function assertServersCounted({ files, workloads }: Deployment, leftOut: readonly UncheckedInput[]): void {
   const scaled = workloads.find(({ role, isCountUnknown }) => isCountUnknown === true && role !== 'proxy');
   if (scaled !== undefined)
     throw new SetupError(
@@ -30,8 +30,8 @@ export function assertServersCounted({ files, workloads }: Deployment, leftOut: 
 }
 
 /**
- * A saved broker without a pod contradicts an assumed number of pods. Steps that scale to that number would leave it
- * stopped.
+ * Throws `SetupError` if the saved configuration of a broker belongs to no pod. That contradicts the assumed number of
+ * pods, and steps that scale to that number would leave the broker stopped.
  */
 function assertSavedBrokersPlaced(brokers: readonly ConfFile[]): void {
   const assumed = brokers.filter(
@@ -52,8 +52,8 @@ function assertSavedBrokersPlaced(brokers: readonly ConfFile[]): void {
 }
 
 /**
- * Throws `SetupError` unless the files show the group of each broker, and its role if that is fixed. Two unknown values
- * are not equal, even if the same text stands for both.
+ * Throws `SetupError` unless the files show the group of each broker, and its role if that is fixed. Two unresolved
+ * values are never assumed to be equal, even if their text is the same.
  * @param brokers one file for each process
  */
 export function assertGroupsKnown(brokers: readonly ConfFile[]): void {
@@ -81,7 +81,8 @@ function isDecidedAtStart({ facts }: ConfFile, key: string): boolean {
   const lines = facts.pairs.filter((pair) => pair.key === key);
   const last = lines.at(-1);
   if (last?.isUnresolved !== true) return false;
-  // The reader can evaluate what a pod's script appends for each pod, but cannot tell which of several branches runs.
+  // A value that a pod's script appends can be evaluated for each pod, so it counts as known, unless the script has
+  // several branches and it is unclear which one runs.
   const appended = new Set(lines.flatMap(({ path, value }) => (path === undefined ? [] : [value])));
   return facts.workload?.pods === undefined || appended.size !== 1 || /[$`]/.test(last.value);
 }

@@ -3,7 +3,7 @@ import { parseAddress, normalizedAddress } from '../../../model/deployment/host.
 import { haPort } from '../../../model/deployment/ports.ts';
 import { clusterPorts } from '../../../lab/machine/ports.ts';
 import type { DeployedServer } from './server.ts';
-import { splitList } from './namesrvs.ts';
+import { splitSemicolonList } from './namesrvs.ts';
 import { replicationAddressesOf } from '../../../model/deployment/addresses.ts';
 
 /**
@@ -15,7 +15,10 @@ export type LabAddresses = ReadonlyMap<string, string>;
  * Reserves a loopback port for every address that the servers listen on.
  * @param ports the allocator that also supplies the rehearsal's other ports
  */
-export async function labAddresses(servers: readonly DeployedServer[], ports = clusterPorts()): Promise<LabAddresses> {
+export async function reserveLabAddresses(
+  servers: readonly DeployedServer[],
+  ports = clusterPorts(),
+): Promise<LabAddresses> {
   const port = () => ports.reserve();
   const brokerPorts = () => ports.reserveBroker();
   const places = new Map<string, string>();
@@ -28,9 +31,9 @@ export async function labAddresses(servers: readonly DeployedServer[], ports = c
     if (controllerAddress !== null) await place(controllerAddress, port);
     if (role === 'broker')
       for (const replication of [haAddressOf(address, file), ...replicationAddressesOf(file)])
-        places.set(normalizedAddress(replication), nextPort(places.get(normalizedAddress(address))!));
+        places.set(normalizedAddress(replication), addressWithNextPort(places.get(normalizedAddress(address))!));
     if (role === 'broker' && file.flag('enableDLegerCommitLog'))
-      for (const peer of splitList(file.text('dLegerPeers'))) await place(peerAddress(peer), port);
+      for (const peer of splitSemicolonList(file.text('dLegerPeers'))) await place(peerAddress(peer), port);
   }
   return places;
 }
@@ -41,7 +44,7 @@ function haAddressOf(address: string, file: ConfFile): string {
 }
 
 /** Returns the address with its port increased by one, which is the HA address in the rehearsal. */
-export function nextPort(address: string): string {
+export function addressWithNextPort(address: string): string {
   const { host, port } = parseAddress(address);
   return `${host}:${port + 1}`;
 }

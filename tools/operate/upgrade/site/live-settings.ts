@@ -1,13 +1,13 @@
 import { gte } from 'semver';
 import { t } from '../../../base/text/language.ts';
-import { isBelow } from '../../../model/deployment/place-on-machine.ts';
+import { isPathWithin } from '../../../model/deployment/place-on-machine.ts';
 import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
 import type { DeployedServer } from './server.ts';
 import { effectsOf } from '../../../lab/upgrade/verbs/verbs.ts';
 
 /**
- * The first release that updates its configuration file in place. Older ones replace the file, which fails if it is
- * mounted on its own.
+ * The first release that updates its configuration file in place. Older releases replace the file, which fails if the
+ * file itself is a mount point.
  */
 const writesInPlace = '5.1.0';
 
@@ -30,7 +30,7 @@ export function liveSettingsNotes({ stages }: UpgradePlan, servers: readonly Dep
 
 function isReadOnly({ container, file }: DeployedServer): boolean {
   const mounts = container?.workload.mounts ?? [];
-  const isMounted = mounts.some(({ source, isReadOnly }) => isReadOnly === true && isBelow(file.path, source));
+  const isMounted = mounts.some(({ source, isReadOnly }) => isReadOnly === true && isPathWithin(file.path, source));
   return container !== null && (isMounted || file.facts.within !== null);
 }
 

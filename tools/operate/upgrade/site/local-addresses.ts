@@ -15,7 +15,7 @@ export function withLabAddresses(value: string, addresses: LabAddresses, refuse:
     const known = addresses.get(normalizedAddress(place));
     if (known !== undefined) return text.replace(place, known);
     const host = parseEndpoint(place)?.host ?? (scheme === undefined ? '' : place);
-    // A time of day such as 04:30 has no host.
+    // Leave a time of day such as 04:30 unchanged, although it looks like `host:port`.
     return host === '' || /^\d+$/.test(host) || isLoopback(host) ? text : refuse(place);
   });
 }

@@ -4,15 +4,16 @@ import { parseEndpoint } from '../../../model/deployment/host.ts';
  * Splits the values of `--namesrv` into files and addresses.
  * @param exists whether there is a file of that name
  */
-export function namesrvOption(given: readonly string[], exists: (name: string) => boolean) {
-  const isAddress = (text: string) => !exists(text) && splitList(text).every((item) => parseEndpoint(item) !== null);
+export function parseNamesrvOption(given: readonly string[], exists: (name: string) => boolean) {
+  const isAddress = (text: string) =>
+    !exists(text) && splitSemicolonList(text).every((item) => parseEndpoint(item) !== null);
   return {
     files: given.filter((text) => !isAddress(text)),
-    addresses: given.filter(isAddress).flatMap(splitList),
+    addresses: given.filter(isAddress).flatMap(splitSemicolonList),
   };
 }
 
-export function splitList(text: string): string[] {
+export function splitSemicolonList(text: string): string[] {
   return text
     .split(';')
     .map((item) => item.trim())

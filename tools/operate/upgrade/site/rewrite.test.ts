@@ -8,14 +8,14 @@ import { propertiesText } from '../../../base/text/properties-text.ts';
 import type { Settings } from '../../../base/input/settings-file.ts';
 import { SetupError } from '../../../base/errors.ts';
 import { roleModeOf } from '../../../lab/upgrade/site.ts';
-import { changesOf } from '../../../lab/user-cluster/copy-settings.ts';
-import { labAddresses } from './lab-addresses.ts';
+import { settingChangesInCopy } from '../../../lab/user-cluster/copy-settings.ts';
+import { reserveLabAddresses } from './lab-addresses.ts';
 import { rewriteConfig } from './rewrite.ts';
 import { sampleServers } from '../testing/samples.fixture.ts';
 
 function copyOf(...[server, given]: Parameters<typeof rewriteConfig>) {
   const config = rewriteConfig(server, given);
-  return { config, changes: changesOf(server.file, config) };
+  return { config, changes: settingChangesInCopy(server.file, config) };
 }
 
 const options = (addresses: ReadonlyMap<string, string>) => ({
@@ -29,7 +29,7 @@ const options = (addresses: ReadonlyMap<string, string>) => ({
 
 test('addresses, ports and paths are rewritten, message expiry is disabled, and all other keys are kept', async () => {
   const all = sampleServers(['production']);
-  const addresses = await labAddresses(all);
+  const addresses = await reserveLabAddresses(all);
   const broker = all.find(({ name }) => name === 'broker-a-0')!;
   const { config, changes } = copyOf(broker, options(addresses));
   const untouched = broker.file.facts.pairs.filter(({ key }) => !changes.some((change) => change.key === key));
@@ -58,9 +58,9 @@ test('addresses, ports and paths are rewritten, message expiry is disabled, and 
 
 test('every server gets its own local address, and all brokers get the same NameServer list', async () => {
   const all = sampleServers(['production']);
-  const places = [...(await labAddresses(all)).values()];
+  const places = [...(await reserveLabAddresses(all)).values()];
   assert.equal(new Set(places).size, 2 + 3 + 6 + 6);
-  const addresses = await labAddresses(all);
+  const addresses = await reserveLabAddresses(all);
   const lists = all
     .filter(({ role }) => role === 'broker')
     .map((broker) => copyOf(broker, options(addresses)).config.namesrvAddr);
@@ -69,7 +69,7 @@ test('every server gets its own local address, and all brokers get the same Name
 
 test('a reference to a server without a configuration file is rejected, with file, line and key', async () => {
   const all = sampleServers(['production']);
-  const addresses = new Map([...(await labAddresses(all))].filter(([address]) => !address.includes('mq-ctl-2')));
+  const addresses = new Map([...(await reserveLabAddresses(all))].filter(([address]) => !address.includes('mq-ctl-2')));
   const broker = all.find(({ role }) => role === 'broker')!;
   assert.throws(
     () => copyOf(broker, options(addresses)),
@@ -87,7 +87,7 @@ test('haMasterAddress and a DNS name for all controllers are rewritten to local 
   const dns = { fetchControllerAddrByDnsLookup: true, controllerAddr: 'ctl.example.com:9878' };
   write('named.conf', { ...usual, enableControllerMode: true, brokerIP1: 'n', ...dns });
   const all = sampleServers([folder.path]);
-  const addresses = await labAddresses(all);
+  const addresses = await reserveLabAddresses(all);
   const configOf = (name: string) => copyOf(all.find((server) => server.name === name)!, options(addresses)).config;
   const master = addresses.get('m:10911')!;
   assert.equal(configOf('slave').haMasterAddress, `127.0.0.1:${Number(master.split(':')[1]) + 1}`);
@@ -106,7 +106,7 @@ test('any other key that points to another machine is rejected unless it is over
   writeFileSync(path.join(folder.path, 'broker.conf'), propertiesText(keys));
   writeFileSync(path.join(folder.path, 'namesrv.conf'), 'listenPort=9876\nkvConfigPath=/kv\n');
   const all = sampleServers([folder.path]);
-  const addresses = await labAddresses(all);
+  const addresses = await reserveLabAddresses(all);
   const broker = all.find(({ role }) => role === 'broker')!;
   assert.throws(
     () => copyOf(broker, options(addresses)),
@@ -122,7 +122,7 @@ async function withKey(key: string, value: string) {
   writeFileSync(path.join(folder.path, 'broker.conf'), propertiesText(keys));
   writeFileSync(path.join(folder.path, 'namesrv.conf'), 'listenPort=9876\nkvConfigPath=/kv\n');
   const all = sampleServers([folder.path]);
-  const addresses = await labAddresses(all);
+  const addresses = await reserveLabAddresses(all);
   return { addresses, ...copyOf(all.find(({ role }) => role === 'broker')!, options(addresses)) };
 }
 
@@ -184,7 +184,7 @@ test('every absolute path is moved into the rehearsal folder, regardless of its 
   }
   const all = sampleServers([folder.path]);
   const broker = all.find(({ role }) => role === 'broker')!;
-  const { config } = copyOf(broker, options(await labAddresses(all)));
+  const { config } = copyOf(broker, options(await reserveLabAddresses(all)));
   assert.equal(config.storeCheckpoint, '/site/broker-a-0/files/data/checkpoint');
   assert.equal(config.storePathCommitLog, '/site/broker-a-0/files/a/log,/site/broker-a-0/files/b/log');
   assert.equal(config.messageDelayLevel, '1s 5s');
@@ -198,7 +198,7 @@ test('every commit log folder in a list is moved into the rehearsal folder, with
     writeFileSync(path.join(folder.path, 'broker.conf'), propertiesText(keys));
     const all = sampleServers([folder.path]);
     const broker = all.find(({ role }) => role === 'broker')!;
-    return copyOf(broker, options(await labAddresses(all))).config.storePathCommitLog;
+    return copyOf(broker, options(await reserveLabAddresses(all))).config.storePathCommitLog;
   };
   const both = '/site/broker-a-0/files/data1/log,/site/broker-a-0/files/data2/log';
   assert.equal(await moved('/data1/log, /data2/log'), both);
@@ -214,7 +214,7 @@ test('spaces in values are preserved as RocketMQ reads them, and rocketmqHome is
   writeFileSync(path.join(folder.path, 'namesrv.conf'), 'listenPort=9876\nkvConfigPath=/kv\n');
   const all = sampleServers([folder.path]);
   const broker = all.find(({ role }) => role === 'broker')!;
-  const { config, changes } = copyOf(broker, options(await labAddresses(all)));
+  const { config, changes } = copyOf(broker, options(await reserveLabAddresses(all)));
   const read = Object.fromEntries(parseProperties(propertiesText(config), 'b').map(({ key, value }) => [key, value]));
   assert.deepEqual(
     [read.allAckInSyncStateSet, read.minInSyncReplicas, read.messageDelayLevel, read.rocketmqHome],
@@ -230,7 +230,7 @@ test('a rehearsal reproduces a space in an address list, but rejects one in a pe
     writeFileSync(path.join(folder.path, 'broker.conf'), propertiesText(keys));
     const all = sampleServers([folder.path]);
     const broker = all.find(({ role }) => role === 'broker')!;
-    return copyOf(broker, options(await labAddresses(all))).config.namesrvAddr;
+    return copyOf(broker, options(await reserveLabAddresses(all))).config.namesrvAddr;
   };
   assert.match(String(await written({})), /^127\.0\.0\.1:\d+ ; 127\.0\.0\.1:\d+$/);
   const dLegerPeers = 'n0-m:40911; n1-n:40911';

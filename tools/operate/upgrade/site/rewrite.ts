@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { parseAddress, normalizedAddress } from '../../../model/deployment/host.ts';
-import { isSecret } from '../../../base/secrets.ts';
+import { isSecretKey } from '../../../base/secrets.ts';
 import { keepAllMessagesSettings } from '../../../lab/settings/keep-all-messages.ts';
 import { copySettings } from '../../../lab/user-cluster/copy-settings.ts';
 import type { Settings } from '../../../base/input/settings-file.ts';
@@ -9,7 +9,7 @@ import { withLabAddresses } from './local-addresses.ts';
 import { type LabAddresses, peerAddress } from './lab-addresses.ts';
 import { isStoreInHome } from './store-in-home.ts';
 import type { DeployedServer } from './server.ts';
-import { splitList } from './namesrvs.ts';
+import { splitSemicolonList } from './namesrvs.ts';
 
 export interface RewriteOptions {
   readonly addresses: LabAddresses;
@@ -31,12 +31,15 @@ const peerLists = ['controllerDLegerPeers', 'dLegerPeers'];
 const ownHosts = ['brokerIP1', 'brokerIP2', 'bindAddress'];
 const loopback = '127.0.0.1';
 
-/** The copy of a user's file for a rehearsal, with local addresses, ports and paths. Throws `SetupError`. */
+/**
+ * Returns the settings of a user's file as the rehearsal uses them, with local addresses, ports and paths. Throws
+ * `SetupError`.
+ */
 export function rewriteConfig(server: DeployedServer, options: RewriteOptions): Settings {
   const config = copySettings(
     server.file,
     // Keep trailing spaces: they make RocketMQ read a boolean as false and a number as its default.
-    (key, value) => (isSecret(key) ? null : rewritten(server, key, value.trim(), options)) ?? value,
+    (key, value) => (isSecretKey(key) ? null : rewritten(server, key, value.trim(), options)) ?? value,
   );
   const overrides = Object.entries(server.role === 'broker' ? options.overrides : {});
   return {
@@ -57,14 +60,15 @@ function rewritten(server: DeployedServer, key: string, value: string, options: 
   // Keep spaces: RocketMQ reads them as part of the address, so they have the same effect here as in production.
   if (addressLists.includes(key)) return value.replaceAll(/[^;\s](?:[^;]*[^;\s])?/g, at);
   if (peerLists.includes(key))
-    return splitList(value)
+    return splitSemicolonList(value)
       .map((peer) => `${peer.slice(0, peer.indexOf('-') + 1)}${at(peerAddress(peer))}`)
       .join(';');
   if (ownHosts.includes(key)) return loopback;
   if (key === 'listenPort') return portOf(at(server.address));
   if (key === 'haListenPort') return String(Number(portOf(at(server.address))) + 1);
-  if (takesFreePort(key, value)) return String(options.freePort());
-  // No exporter reads these, and a label can look like an address.
+  if (needsFreePort(key, value)) return String(options.freePort());
+  // Leave the `metrics…` keys unchanged: no metrics exporter reads them in the rehearsal, and a metrics label can look
+  // like an address.
   if (key.startsWith('metrics')) return null;
   const moved = movedPaths(server, key, value, options.folder);
   if (moved !== null) return moved;
@@ -79,7 +83,7 @@ function rewritten(server: DeployedServer, key: string, value: string, options: 
   return home === value ? null : home;
 }
 
-export function takesFreePort(key: string, value: string): boolean {
+export function needsFreePort(key: string, value: string): boolean {
   return key.endsWith('Port') && key !== 'listenPort' && key !== 'haListenPort' && Number(value) > 0;
 }
 

@@ -4,7 +4,7 @@ import { inControllerMode } from '../../../model/deployment/deployment.ts';
 import { parseOneTarget } from '../../../lab/targets/targets.ts';
 import type { Target } from '../../../lab/targets/target.ts';
 import { SetupError } from '../../../base/errors.ts';
-import { printable } from '../../../base/text/printable.ts';
+import { escapeUnprintable } from '../../../base/text/printable.ts';
 import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
 
 /** The release assumed to be running when `--from` is not given. */
@@ -15,9 +15,9 @@ export interface RunningRelease {
 }
 
 /**
- * Returns Switchlab's own server standing in for the release in the brokers' image tags, start commands or saved files.
- * If they differ, the oldest is used. If none names a release, 4.x is assumed, unless a file enables controller mode,
- * which 4.x lacks.
+ * Infers the running release from the brokers' image tags, start commands or saved files, and returns Switchlab's own
+ * server imitating that release. If they name different releases, the oldest is used. If none names a release, 4.x is
+ * assumed, unless a file enables controller mode, which 4.x lacks.
  */
 export function runningRelease(brokers: readonly ConfFile[]): RunningRelease {
   const known = brokers.filter(({ facts }) => facts.versionGiven);
@@ -34,7 +34,7 @@ export function runningRelease(brokers: readonly ConfFile[]): RunningRelease {
       : { ...imitation, name: `${imitation.name} as ${version}`, rocketmq: version };
   return {
     target,
-    origin: printable(`${sourceOf(facts)} is release ${version}, so the upgrade starts from that release.`),
+    origin: escapeUnprintable(`${sourceOf(facts)} is release ${version}, so the upgrade starts from that release.`),
   };
 }
 
@@ -43,7 +43,10 @@ function sourceOf({ workload, start, path }: ConfFile['facts']): string {
   return start === undefined ? `The broker that reads ${path}` : `The broker started in ${start.path}:${start.line}`;
 }
 
-/** Marks the release that a rehearsal starts from if neither a file nor `--from` names one. */
+/**
+ * Returns a copy of a target that is marked as assumed. This is used for the release that a rehearsal starts from, if
+ * neither a file nor `--from` names one.
+ */
 export function asAssumedRelease(target: Target): Target {
   return Object.assign({ isAssumed: true }, target);
 }

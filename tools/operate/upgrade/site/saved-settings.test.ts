@@ -3,14 +3,14 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
 import { folderWith, readDeploymentIn } from '../../../model/deployment/folder.fixture.ts';
-import { savedReleaseLine } from '../../../model/deployment/read/saved-release.ts';
+import { releaseCommentLine } from '../../../model/deployment/read/saved-release.ts';
 import { diagnose } from '../../doctor/diagnose.ts';
 import { dryRunOf } from '../testing/dry-run.fixture.ts';
 
 const manifest = readFileSync(path.join(import.meta.dirname, 'cases/name-from-the-pod/mq.yaml'), 'utf8');
 const opaque = manifest.replace(/part-\S+"/, '$(lookup)"');
 const pods = ['slaves-1', 'masters-0', 'masters-1', 'slaves-0'];
-const release = savedReleaseLine('5.3.4');
+const release = releaseCommentLine('5.3.4');
 const upgrade = { to: '5.5.1', goal: 'new-release' };
 
 const settingsOf = (pod: string, i: number) => `brokerName=part-${pod.at(-1)}

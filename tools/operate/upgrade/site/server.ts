@@ -11,7 +11,7 @@ export interface DeployedServer extends ServerIdentity {
   /** The files that start the servers of the cluster. */
   readonly sources: SourceTexts;
   readonly container: ServerContainer | null;
-  /** The image that replaces that of its container, if the user named one. */
+  /** The image that the server's container gets with the upgrade, if the user named one. */
   readonly newImage?: string;
   /** True if no file shows how the server is started, although the files suggest that it runs in a container. */
   readonly mayBeContainer?: boolean;
@@ -20,7 +20,7 @@ export interface DeployedServer extends ServerIdentity {
   readonly role: Role;
   /** `brokerName` of a broker, null for others. */
   readonly group: string | null;
-  /** The `host:port` at which other servers reach it. */
+  /** The `host:port` at which other servers reach this server. */
   readonly address: string;
   /** False if no file names the server's host; its name is then used as the host. */
   readonly isHostKnown: boolean;
@@ -33,7 +33,7 @@ export interface DeployedServer extends ServerIdentity {
    * wherever `kubectl` is.
    */
   readonly machine: string | null;
-  /** Whether the user passed it as a server that the plan adds. */
+  /** True if the user passed this server as one that the plan adds. */
   readonly joins: boolean;
   /** For a broker of an added group, the group that it replaces; otherwise null. */
   readonly replaces: string | null;

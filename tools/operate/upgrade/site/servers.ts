@@ -4,18 +4,18 @@ import type { ConfFile } from '../../../model/deployment/conf-file.ts';
 import { type Deployment, hasEmbeddedController } from '../../../model/deployment/deployment.ts';
 import { parseEndpoint, parseAddress, normalizedAddress } from '../../../model/deployment/host.ts';
 import { listenPort } from '../../../model/deployment/ports.ts';
-import { isJinjaName } from '../../../model/deployment/platforms/ansible/ansible.ts';
+import { isJinjaTemplateName } from '../../../model/deployment/platforms/ansible/ansible.ts';
 import { SetupError } from '../../../base/errors.ts';
 import { type ServerContainer, splitIntoContainers, operatorManagedPods } from '../platforms/containers.ts';
 import { groupReplacedBy, noAddedServers } from './joining.ts';
 import { assertGroupsKnown, assertServersCounted } from './known-topology.ts';
-import { namesrvsOf } from '../../../model/deployment/namesrvs.ts';
+import { namesrvsWithAddresses } from '../../../model/deployment/namesrvs.ts';
 import type { DeployedServer } from './server.ts';
 import { controllersWithoutFile } from './controllers-without-file.ts';
 import { readSourceTexts } from '../platforms/source-texts.ts';
-import type { LeftOut } from '../../../model/deployment/platforms/workload.ts';
+import type { UncheckedInput } from '../../../model/deployment/platforms/workload.ts';
 import { assertContainersRead, withUnseenContainers } from './unread-containers.ts';
-import { userFolder } from '../../../base/paths/user-folder.ts';
+import { userWorkingFolder } from '../../../base/paths/user-folder.ts';
 
 type Placement = Pick<DeployedServer, 'role' | 'group' | 'address' | 'isAddressGuessed' | 'controllerAddress'>;
 
@@ -30,8 +30,8 @@ export function serversOf(
   given: Deployment,
   joining = noAddedServers,
   namesrvAddrs: readonly string[] = [],
-  base = userFolder(),
-  leftOut: readonly LeftOut[] = [],
+  base = userWorkingFolder(),
+  leftOut: readonly UncheckedInput[] = [],
 ): DeployedServer[] {
   assertContainersRead(given);
   assertServersCounted(given, leftOut);
@@ -45,9 +45,12 @@ export function serversOf(
   const { brokers, files } = deployment;
   assertGroupsKnown(brokers);
   const operated = operatorManagedPods(given, 'namesrv');
-  // Without `namesrvAddr`, use the NameServer pods, whose addresses the operator passes to its brokers.
+  // If no `namesrvAddr` is given, use the NameServer pods, whose addresses the RocketMQ operator passes to its brokers.
   const hasNamesrvAddr = namesrvAddrs.length > 0 || brokers.some((broker) => broker.text('namesrvAddr') !== '');
-  const namesrvs = namesrvsOf(deployment, hasNamesrvAddr ? namesrvAddrs : operated.map(({ name }) => `${name}:9876`));
+  const namesrvs = namesrvsWithAddresses(
+    deployment,
+    hasNamesrvAddr ? namesrvAddrs : operated.map(({ name }) => `${name}:9876`),
+  );
   const apart = files.filter(({ role }) => role === 'controller');
   const unfiled = controllersWithoutFile(deployment, namesrvs);
   const alone = namesrvs.filter(({ hasFile }) => !hasFile).map(({ file }) => file);
@@ -151,7 +154,7 @@ function namesOfFiles(files: readonly ConfFile[]): Map<ConfFile, string> {
   const parts = (file: ConfFile) => {
     const pathParts = withoutEnding(file.path).split(/[/\\]+/);
     const { within } = file.facts;
-    if (isJinjaName(file.path) && within != null)
+    if (isJinjaTemplateName(file.path) && within != null)
       return pathParts.with(pathParts.length - 1, `${pathParts.at(-1)}-${within.replaceAll(/[^\w.-]+/g, '-')}`);
     return byPath.get(file.path)!.length > 1 && within != null
       ? [

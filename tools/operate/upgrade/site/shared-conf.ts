@@ -1,7 +1,7 @@
-import { isJinjaName } from '../../../model/deployment/platforms/ansible/ansible.ts';
+import { isJinjaTemplateName } from '../../../model/deployment/platforms/ansible/ansible.ts';
 import type { DeployedServer } from './server.ts';
 
-export const isGeneratedFromTemplate = ({ file }: DeployedServer) => isJinjaName(file.path);
+export const isGeneratedFromTemplate = ({ file }: DeployedServer) => isJinjaTemplateName(file.path);
 
 /**
  * Returns an id that is equal for servers that read the same configuration. A template gives a different id for each

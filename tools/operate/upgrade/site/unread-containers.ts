@@ -2,7 +2,7 @@ import { SetupError } from '../../../base/errors.ts';
 import type { Deployment } from '../../../model/deployment/deployment.ts';
 import { parseAddress } from '../../../model/deployment/host.ts';
 import { startsNoProgram } from '../../../model/deployment/platforms/idle.ts';
-import type { LeftOut } from '../../../model/deployment/platforms/workload.ts';
+import type { UncheckedInput } from '../../../model/deployment/platforms/workload.ts';
 import type { DeployedServer } from './server.ts';
 import { isGeneratedFromTemplate } from './shared-conf.ts';
 
@@ -42,10 +42,10 @@ const kubernetesName = /\.svc(\.|$)|^([a-z][\w-]*)-\d+\.\2(-[\w-]+)?(\.[\w-]+)?$
 export function withUnseenContainers(
   servers: readonly DeployedServer[],
   { workloads }: Deployment,
-  leftOut: readonly LeftOut[],
+  leftOut: readonly UncheckedInput[],
 ): DeployedServer[] {
   const hasContainers = workloads.length > 0 || leftOut.some(({ path }) => isYaml(path));
-  // Controllers that no broker uses yet are new, and run wherever the user puts them.
+  // If no broker is in controller mode yet, the controllers are new servers, and can run wherever the user puts them.
   const hasElected = servers.some(({ role, file }) => role === 'broker' && file.flag('enableControllerMode'));
   return servers.map((server) => {
     const { container, file, joins, role, address } = server;

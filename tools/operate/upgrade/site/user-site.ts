@@ -13,12 +13,17 @@ import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
 import { standaloneControllerOf, namesrvWithControllerKeys } from '../../../lab/upgrade/run/move-controller.ts';
 import { SetupError } from '../../../base/errors.ts';
 import { Site, type SiteMember } from '../../../lab/upgrade/site.ts';
-import { changesOf, type SettingChange } from '../../../lab/user-cluster/copy-settings.ts';
+import { settingChangesInCopy, type SettingChange } from '../../../lab/user-cluster/copy-settings.ts';
 import { withoutAccessControl, type SiteAccess } from './access/site-access.ts';
-import { settingsOf } from '../plan/fit.ts';
-import { namesrvsForControllers, planAddsControllers, standaloneFileOf, standaloneNameOf } from './joining.ts';
-import { labAddresses } from './lab-addresses.ts';
-import { pathInRehearsal, rewriteConfig, takesFreePort } from './rewrite.ts';
+import { settingsOfConfFile } from '../plan/fit.ts';
+import {
+  namesrvsForControllers,
+  planAddsControllers,
+  addedStandaloneController,
+  standaloneControllerName,
+} from './joining.ts';
+import { reserveLabAddresses } from './lab-addresses.ts';
+import { pathInRehearsal, rewriteConfig, needsFreePort } from './rewrite.ts';
 import type { DeployedServer } from './server.ts';
 import { plaintextSiteTls, type SiteTls } from './tls/site-tls.ts';
 import { userPathTranslator } from '../platforms/user-paths.ts';
@@ -27,10 +32,10 @@ import type { Platform } from '../platforms/platform.ts';
 import { restartPatternOf } from '../plan/restarts.ts';
 import { platformsOf } from '../platforms/platform-of.ts';
 import { replicaCounts, storePaths } from '../../../lab/upgrade/instructions/placeholders.ts';
-import { withoutStartFile } from '../../../lab/upgrade/instructions/operations.ts';
+import { operationsWithoutStartFile } from '../../../lab/upgrade/instructions/operations.ts';
 import { controllerFolderName } from '../../../model/deployment/home-folder.ts';
 import { finalControllers } from '../../../lab/upgrade/run/final-controllers.ts';
-import { storeKeyOf } from '../../../model/deployment/data-paths.ts';
+import { storeFolderKey } from '../../../model/deployment/data-paths.ts';
 
 export interface UserSiteOptions {
   readonly servers: readonly DeployedServer[];
@@ -76,7 +81,7 @@ export async function prepareUserSite(options: UserSiteOptions): Promise<UserSit
   } = options;
   await using resources = new AsyncDisposableStack();
   const ports = clusterPorts();
-  const addresses = await labAddresses(servers, ports);
+  const addresses = await reserveLabAddresses(servers, ports);
   const spare: number[] = [];
   for (const _ of servers.flatMap(portKeysOf)) spare.push(await ports.reserve());
   const freePort = () => spare.pop()!;
@@ -136,7 +141,7 @@ export async function prepareUserSite(options: UserSiteOptions): Promise<UserSit
       tls: { options: tls.optionsOf(server), client: tls.client },
     });
     resources.use(prepared);
-    changes.set(server, [...changesOf(server.file, config), ...entry.changes]);
+    changes.set(server, [...settingChangesInCopy(server.file, config), ...entry.changes]);
     const { host } = parseAddress(server.address);
     const { address, name } = server;
     const platform = platforms.get(server)!;
@@ -151,7 +156,7 @@ export async function prepareUserSite(options: UserSiteOptions): Promise<UserSit
       controllerAddress,
       storeFolder,
       prepared,
-      settings: settingsOf(server.file),
+      settings: settingsOfConfFile(server.file),
       operations: platform,
       labels: {
         ...labels,
@@ -160,7 +165,7 @@ export async function prepareUserSite(options: UserSiteOptions): Promise<UserSit
         address,
         ...(server.controllerAddress !== null && { controllerAddress: server.controllerAddress }),
         conf: within === null ? (pathOnHost ?? conf) : `${within} in ${conf}`,
-        ...storePaths(storeOf(server, platform, begins) ?? '', settingsOf(server.file)),
+        ...storePaths(storeOf(server, platform, begins) ?? '', settingsOfConfFile(server.file)),
         home: '$ROCKETMQ_HOME',
         // Mask the lab's account, which does not exist in the user's cluster.
         credentials: innerCredentials(config, access.account?.accessKey === labUser ? blankAccount : access.account),
@@ -169,7 +174,7 @@ export async function prepareUserSite(options: UserSiteOptions): Promise<UserSit
     };
   };
   const byServer = new Map(servers.map((server) => [server, memberOf(server)]));
-  const apart = plan.start.controllersMove ? secondPlaces(byServer) : [];
+  const apart = plan.start.controllersMove ? prepareControllerMoves(byServer) : [];
   for (const { prepared } of apart) resources.use(prepared);
   const clusterName = servers.find(({ role }) => role === 'broker')!.file.text('brokerClusterName');
   const site = resources.use(
@@ -203,24 +208,24 @@ function sharedFolder({ file }: DeployedServer, storeFolder: string | null): Set
 
 /**
  * Prepares every controller for moving into or out of a NameServer on its host, with the same address and data. Returns
- * the standalone processes for controllers that leave a NameServer; their files are not written yet.
+ * the standalone processes for the controllers that leave a NameServer; their files are not written yet.
  */
-function secondPlaces(byServer: Map<DeployedServer, SiteMember>): SiteMember[] {
+function prepareControllerMoves(byServer: Map<DeployedServer, SiteMember>): SiteMember[] {
   for (const [controller, namesrv] of namesrvsForControllers([...byServer.keys()]))
     byServer.set(namesrv, namesrvWithControllerKeys(byServer.get(controller)!, byServer.get(namesrv)!));
   const leaving = [...byServer].filter(
     ([{ role, controllerAddress }]) => role === 'namesrv' && controllerAddress !== null,
   );
   return leaving.flatMap(([server, member]) => {
-    const given = standaloneFileOf(server, [...byServer.keys()]);
+    const given = addedStandaloneController(server, [...byServer.keys()]);
     if (given !== undefined) {
       byServer.set(given, withStoreOf(member, byServer.get(given)!));
       return [];
     }
-    const name = standaloneNameOf(server);
+    const name = standaloneControllerName(server);
     const conf = path.join(path.dirname(server.file.path), `${name}.conf`);
     const address = server.controllerAddress!;
-    const operations = withoutStartFile({
+    const operations = operationsWithoutStartFile({
       host: member.labels.host!,
       role: 'controller',
       address,
@@ -234,7 +239,10 @@ function secondPlaces(byServer: Map<DeployedServer, SiteMember>): SiteMember[] {
   });
 }
 
-/** A controller whose file names the NameServer's data folder gets that folder in the rehearsal too. */
+/**
+ * Gives a standalone controller the NameServer's data folder in the rehearsal, if the controller's file names that same
+ * folder.
+ */
 function withStoreOf(namesrv: SiteMember, controller: SiteMember): SiteMember {
   if (controller.labels.store !== namesrv.labels.store) return controller;
   controller.prepared.reconfigure({
@@ -244,7 +252,7 @@ function withStoreOf(namesrv: SiteMember, controller: SiteMember): SiteMember {
 }
 
 function portKeysOf({ file }: DeployedServer) {
-  return file.facts.pairs.filter(({ key, value }) => takesFreePort(key, value.trim()));
+  return file.facts.pairs.filter(({ key, value }) => needsFreePort(key, value.trim()));
 }
 
 /**
@@ -266,7 +274,7 @@ function storeFolderOf(server: DeployedServer, home: string, begins: Target): st
   const place = path.resolve(home, given);
   if (place.startsWith(`${home}/`)) return place;
   const { file } = server;
-  const key = storeKeyOf(server.role);
+  const key = storeFolderKey(server.role);
   throw new SetupError(
     `${file.path}:${file.line(key)} ${key} = ${given} points outside the working folder of the process. Use an absolute path.`,
   );
@@ -280,7 +288,7 @@ function keepsNothing({ role, controllerAddress }: DeployedServer): boolean {
 function givenStore(server: DeployedServer): string | null {
   return (
     server.file
-      .given(storeKeyOf(server.role))
+      .given(storeFolderKey(server.role))
       ?.value.trim()
       .replace(/(?<=.)\/+$/, '') || null
   );

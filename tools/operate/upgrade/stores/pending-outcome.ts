@@ -1,15 +1,15 @@
 import { ConditionFailure } from '../../../base/errors.ts';
 import { type Deadline, until } from '../../../base/waiting/until.ts';
-import { arrivalsIn, givenUpIn } from '../../../lab/upgrade/stores/arrivals.ts';
+import { countArrivalsInStore, isHalfMessageDiscarded } from '../../../lab/upgrade/stores/arrivals.ts';
 import { isRunning, type Site } from '../../../lab/upgrade/site.ts';
 import { waitingMessagesIn, type WaitingMessage } from '../../../lab/upgrade/stores/waiting-messages.ts';
-import type { GroupPending } from './pending.ts';
+import type { GroupPendingMessages } from './pending.ts';
 
-export interface PendingOutcome {
+export interface PendingMessageOutcome {
   readonly group: string;
   /** The number of pending messages before the rehearsal. */
   readonly waited: number;
-  /** The plan has stopped all brokers of the group, so its pending messages will not be delivered. */
+  /** True if the plan has stopped all brokers of the group, so that its pending messages will not be delivered. */
   readonly isRetired: boolean;
   /** Messages that have reached their topics. */
   readonly delivered: number;
@@ -29,12 +29,12 @@ export interface PendingOutcome {
 const lateMs = 8_000;
 
 export async function awaitPendingOutcome(
-  pending: GroupPending,
+  pending: GroupPendingMessages,
   site: Site,
   deadline: Deadline,
-): Promise<PendingOutcome> {
+): Promise<PendingMessageOutcome> {
   const { group } = pending;
-  const seen: { kept: PendingOutcome | null } = { kept: null };
+  const seen: { kept: PendingMessageOutcome | null } = { kept: null };
   const poll = async () => {
     const running = site.replicas(group).filter(isRunning);
     const isRetired = running.length === 0;
@@ -51,7 +51,7 @@ export async function awaitPendingOutcome(
   }
 }
 
-function isSettled({ overdue, lost, isRetired }: PendingOutcome): boolean {
+function isSettled({ overdue, lost, isRetired }: PendingMessageOutcome): boolean {
   return isRetired || overdue + lost === 0;
 }
 
@@ -62,16 +62,16 @@ function isSettled({ overdue, lost, isRetired }: PendingOutcome): boolean {
  */
 export function comparePendingWithStore(
   root: string,
-  pending: GroupPending,
+  pending: GroupPendingMessages,
   nowMs: number,
-): Omit<PendingOutcome, 'isRetired'> {
+): Omit<PendingMessageOutcome, 'isRetired'> {
   const { group, messages } = pending;
-  const came = arrivalsIn(root, messages, pending.queueEnds);
+  const came = countArrivalsInStore(root, messages, pending.queueEnds);
   const waits = new Set(waitingMessagesIn(root).messages.map(nameOf));
   const timesOf = (message: WaitingMessage) =>
     message.topics.reduce((sum, topic) => sum + (came.get(`${topic} ${message.key}`) ?? 0), 0);
   const undelivered = messages.filter((message) => timesOf(message) === 0);
-  const rest = undelivered.filter(({ key }) => !givenUpIn(came, key));
+  const rest = undelivered.filter(({ key }) => !isHalfMessageDiscarded(came, key));
   const waiting = rest.filter((message) => waits.has(nameOf(message)));
   const overdue = waiting.filter(({ dueMs }) => dueMs + lateMs < nowMs).length;
   return {

@@ -4,14 +4,14 @@ import path from 'node:path';
 import { test } from 'node:test';
 import { startPendingStoreBroker, unpackPendingStore } from '../../../../reference-impl/broker/pending.fixture.ts';
 import { until } from '../../../base/waiting/until.ts';
-import { pendingOf, pendingCountsText } from './pending.ts';
+import { readPendingMessages, pendingCountsText } from './pending.ts';
 import { comparePendingWithStore } from './pending-outcome.ts';
 
 const minuteMs = 60_000;
 
 test('pending messages in a 5.3.3 store are counted as delivered when due, and the rest as still waiting', async (t) => {
   const root = unpackPendingStore(t, 'new-5.3.3');
-  const pending = pendingOf({ of: 'a.conf', group: 'broker-a', folder: root });
+  const pending = readPendingMessages({ of: 'a.conf', group: 'broker-a', folder: root });
   assert.equal(pendingCountsText(pending), '5 half messages of transactions and 6 timer messages');
   await using opened = await startPendingStoreBroker(t, 'new-5.3.3', {}, root);
   const { clock, expected } = opened;

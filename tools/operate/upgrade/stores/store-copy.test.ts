@@ -17,7 +17,7 @@ import { SetupError } from '../../../base/errors.ts';
 import {
   assertEnoughDiskSpace,
   assertSegmentSize,
-  assertStore,
+  assertIsBrokerStore,
   copyStore,
   measureStore,
   type StoreCopy,
@@ -59,11 +59,11 @@ test('a commit log outside the store must be linked into it, and is copied to it
   const copy = { ...copyOf(folder.path), commitLog: path.join(folder.path, 'log apart') };
   renameSync(path.join(copy.from, 'commitlog'), path.join(folder.path, 'moved'));
   assert.throws(
-    () => assertStore(copy),
+    () => assertIsBrokerStore(copy),
     setupError(/a\.conf: storePathCommitLog is outside the store.*add a symbolic link/),
   );
   symlinkSync(path.join(folder.path, 'moved'), path.join(copy.from, 'commitlog'));
-  assertStore(copy);
+  assertIsBrokerStore(copy);
   await copyStore(await measureStore(copy), () => undefined, running);
   assert.deepEqual(filesIn(copy.commitLog), filesIn(path.join(folder.path, 'moved')));
   assert.equal(existsSync(path.join(copy.to, 'commitlog')), false);
@@ -89,7 +89,7 @@ test('the required disk space excludes holes in sparse files and includes the co
 test('a folder that is not a store, or has the wrong segment size, is rejected with a remedy', async () => {
   await using folder = await temporaryFolder();
   const copy = copyOf(folder.path);
-  assertStore(copy);
+  assertIsBrokerStore(copy);
   assertSegmentSize(copy, 32_768);
   assert.throws(
     () => assertSegmentSize(copy, 1_073_741_824),
@@ -97,7 +97,7 @@ test('a folder that is not a store, or has the wrong segment size, is rejected w
   );
   mkdirSync(path.join(folder.path, 'other'));
   const other = { ...copy, from: path.join(folder.path, 'other') };
-  assert.throws(() => assertStore(other), setupError(/a\.conf: .*other is not a broker's store/));
+  assert.throws(() => assertIsBrokerStore(other), setupError(/a\.conf: .*other is not a broker's store/));
 });
 
 test('a read or write error names the store that could not be copied', async () => {

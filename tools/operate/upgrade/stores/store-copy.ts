@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { statfs } from 'node:fs/promises';
 import path from 'node:path';
 import { SetupError } from '../../../base/errors.ts';
-import { copyTree, filesOfTree, type TreeFile } from '../../../lab/machine/sparse-copy.ts';
+import { copyTree, listTreeFiles, type TreeFile } from '../../../lab/machine/sparse-copy.ts';
 import { segmentFiles } from '../../../lab/traffic/commit-log.ts';
 
 export interface StoreCopy {
@@ -28,7 +28,7 @@ const progressMs = 1_000;
 /** Lists the files of a store with their sizes. Throws `SetupError` if it contains a dangling link. */
 export async function measureStore(copy: StoreCopy): Promise<MeasuredCopy> {
   try {
-    return { ...copy, files: await filesOfTree(copy.from) };
+    return { ...copy, files: await listTreeFiles(copy.from) };
   } catch (thrown) {
     throw failure(copy, thrown);
   }
@@ -90,7 +90,7 @@ function failure({ from, of }: StoreCopy, thrown: unknown): SetupError {
 }
 
 /** Rejects a folder that is not a broker's store, or that lacks a commit log configured outside the store. */
-export function assertStore({ from, to, of, commitLog }: StoreCopy): void {
+export function assertIsBrokerStore({ from, to, of, commitLog }: StoreCopy): void {
   const parts = [commitLogName, 'config', 'consumequeue'];
   if (!parts.some((part) => existsSync(path.join(from, part))))
     throw new SetupError(`--store of ${of}: ${from} is not a broker's store (it has none of ${parts.join(', ')}).`);

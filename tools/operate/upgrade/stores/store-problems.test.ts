@@ -4,7 +4,7 @@ import { copyFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } fro
 import path from 'node:path';
 import { test } from 'node:test';
 import { readBrokerStore } from '../../../model/deployment/store/store-facts.ts';
-import { type Folder, temporaryFolder } from '../../../lab/machine/folders.ts';
+import { type DisposableFolder, temporaryFolder } from '../../../lab/machine/folders.ts';
 import { type GivenStore, storeProblemsOf } from './store-problems.ts';
 import { projectRoot } from '../../../base/paths/project-root.ts';
 
@@ -17,7 +17,11 @@ interface Wanted extends Partial<Omit<GivenStore, 'store'>> {
 }
 
 /** Unpacks a golden store as if the user had given it for the configuration `of`. */
-function given(folder: Folder, of: string, { archive = 'old-4.9.7', change, ...facts }: Wanted = {}): GivenStore {
+function given(
+  folder: DisposableFolder,
+  of: string,
+  { archive = 'old-4.9.7', change, ...facts }: Wanted = {},
+): GivenStore {
   const place = path.join(folder.path, of);
   mkdirSync(place);
   execFileSync('tar', ['-xzf', path.join(golden, `store/${archive}.tar.gz`), '-C', place]);

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import type { BrokerStore } from '../../../model/deployment/store/store-facts.ts';
-import { logEnd, segmentFiles } from '../../../lab/traffic/commit-log.ts';
+import { commitLogEndOffset, segmentFiles } from '../../../lab/traffic/commit-log.ts';
 import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
 import { commonPrefixEnd } from './same-log.ts';
 
@@ -98,5 +98,5 @@ function logOf({ path: folder }: BrokerStore): string {
 }
 
 function endOf(store: BrokerStore): number {
-  return existsSync(logOf(store)) ? logEnd(segmentFiles(logOf(store))) : 0;
+  return existsSync(logOf(store)) ? commitLogEndOffset(segmentFiles(logOf(store))) : 0;
 }

@@ -1,17 +1,17 @@
 import { groupBy } from '../../../lab/judge/history/ledger.ts';
-import { closedLogEnd } from '../../../lab/upgrade/stores/closed-store.ts';
+import { commitLogEndOfStore } from '../../../lab/upgrade/stores/closed-store.ts';
 import type { ScriptStep } from '../../../lab/upgrade/script/script.ts';
 import { isConfiguredMaster, roleModeOf, type SiteMember } from '../../../lab/upgrade/site.ts';
 import { commitLogFolders, hasDledgerLog } from '../../../lab/upgrade/stores/stores.ts';
 import { SetupError } from '../../../base/errors.ts';
 import { readBrokerStore } from '../../../model/deployment/store/store-facts.ts';
 import { type OriginalLog, originalLogOf } from './original-log.ts';
-import { type GroupPending, pendingOf, pendingCountsText } from './pending.ts';
+import { type GroupPendingMessages, readPendingMessages, pendingCountsText } from './pending.ts';
 import type { DeployedServer } from '../site/server.ts';
 import {
   assertEnoughDiskSpace,
   assertSegmentSize,
-  assertStore,
+  assertIsBrokerStore,
   copyStore,
   type MeasuredCopy,
   measureStore,
@@ -33,14 +33,14 @@ export interface UserStoresOptions {
 
 export interface OriginalMessages {
   readonly logs: readonly OriginalLog[];
-  readonly pending: readonly GroupPending[];
+  readonly pending: readonly GroupPendingMessages[];
 }
 
 export interface CheckedStores {
   readonly given: readonly { readonly member: SiteMember; readonly server: DeployedServer; readonly from: string }[];
   readonly copies: readonly MeasuredCopy[];
   /** One entry per group whose store has pending messages. */
-  readonly pending: readonly GroupPending[];
+  readonly pending: readonly GroupPendingMessages[];
 }
 
 /**
@@ -85,7 +85,7 @@ export async function copyUserStores(options: UserStoresOptions, signal: AbortSi
   const logs = brokers.flatMap(({ member, from }) => {
     if (!hasDledgerLog(member)) return [originalLogOf(member, from)];
     const isConverted = script.some(({ effects, members }) => effects.store === 'converts' && members.includes(member));
-    // A conversion verifies the messages itself.
+    // A converted DLedger log needs no notice, because the conversion verifies the messages itself.
     if (!isConverted) onProgress(`${member.name} keeps its messages in a DLedger log, so they are not compared`);
     return [];
   });
@@ -93,12 +93,12 @@ export async function copyUserStores(options: UserStoresOptions, signal: AbortSi
 }
 
 /** Returns each group's pending messages, read from the replica with the longest log, which is the most up to date. */
-function pendingIn(brokers: CheckedStores['given']): GroupPending[] {
+function pendingIn(brokers: CheckedStores['given']): GroupPendingMessages[] {
   const groups = groupBy(brokers, ({ member }) => member.group!);
   return [...groups].flatMap(([group, stores]) => {
-    const ends = stores.map(({ from }) => closedLogEnd(from));
+    const ends = stores.map(({ from }) => commitLogEndOfStore(from));
     const { server, from } = stores[ends.indexOf(Math.max(...ends))]!;
-    const pending = pendingOf({ of: server.file.path, group, folder: from });
+    const pending = readPendingMessages({ of: server.file.path, group, folder: from });
     return pending.messages.length === 0 ? [] : [pending];
   });
 }
@@ -114,7 +114,7 @@ function storeCopyOf(
   // Copy all segments to the first commit log folder: a broker finds them in any of its folders.
   const copy = { of: server.file.path, from, to, commitLog: commitLogFolders(member)[0]!, again };
   if (server.role !== 'broker') return copy;
-  assertStore(copy);
+  assertIsBrokerStore(copy);
   const { mappedFileSizeCommitLog } = member.prepared.config;
   assertSegmentSize(copy, Number(mappedFileSizeCommitLog ?? server.file.number('mappedFileSizeCommitLog')));
   return copy;
@@ -137,7 +137,8 @@ function copiesByPlan(member: SiteMember, script: readonly ScriptStep[]): number
   const copies = script.flatMap(({ effects: { store, copy }, members }) => {
     if (store === 'backs up' || store === 'converts') return members.filter((other) => other === member);
     if (copy === undefined || copy.from === 'kept' || copy.only !== undefined) return [];
-    // The step's members are the destinations, so a member outside the step is the source for those of its group.
+    // The step's members are the destinations of the copy. A member outside the step is the source for each destination
+    // in its group.
     return members.includes(member)
       ? []
       : members.filter(({ group, replaces }) => (replaces ?? group) === member.group);

@@ -11,9 +11,9 @@ import { textPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import { readDeployment } from '../../../model/deployment/read/read-deployment.ts';
 import { renderMarkdown } from '../runbook/pages/runbook-markdown.ts';
 import { sampleServers } from './samples.fixture.ts';
-import { stepsOf } from '../runbook/steps-file.ts';
+import { buildStepsFile } from '../runbook/steps-file.ts';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
-import { writeControllers } from '../plan/new-controllers.ts';
+import { writeNewControllerFiles } from '../plan/new-controllers.ts';
 import { writeFiles } from './containers.fixture.ts';
 import { writeNewConf } from '../plan/new-conf/new-conf.ts';
 
@@ -177,7 +177,7 @@ test('an ExecStop that runs mqshutdown through a script is removed too, and the 
 
 test('steps.json has each rollback warning from the first step to which it applies', async () => {
   const { files, input } = await runbookFor(controllerMode);
-  const { steps } = stepsOf({ ...files, plan: input.plan }, files.script, null, input.assessment);
+  const { steps } = buildStepsFile({ ...files, plan: input.plan }, files.script, null, input.assessment);
   const first = steps.find(({ backWarnings }) => backWarnings !== undefined)!;
   assert.deepEqual([first.verb, first.servers], ['start', ['broker-a']]);
   assert.match(
@@ -206,7 +206,7 @@ test('new controllers for a cluster in Kubernetes are generated as manifests', a
   const brokers = sampleServers(['statefulsets'], { base: casesFolder }).flatMap(({ role, file }) =>
     role === 'broker' ? [file] : [],
   );
-  writeControllers('c0,c1,c2', folder.path, brokers, parseOneTarget('reference:new'));
+  writeNewControllerFiles('c0,c1,c2', folder.path, brokers, parseOneTarget('reference:new'));
   const { partsOf } = await runbookFor({ ...controllerMode, paths: ['statefulsets', folder.path] });
   assert.match(commandsAmong(partsOf('start', 'c1-0')).join(), /^kubectl -n mq apply -f \S+\/c1\/controller\.yaml$/);
   assert.match(JSON.stringify(partsOf('set', 'broker-a-master-0')), /c0-0\.c0:9878;c1-0\.c1:9878;c2-0\.c2:9878/);

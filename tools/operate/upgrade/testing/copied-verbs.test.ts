@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import type { PlanAction } from '../../../lab/upgrade/action.ts';
 import { readPlan } from '../../../lab/upgrade/plan-file.ts';
 import type { UpgradePlan, PlanStep } from '../../../lab/upgrade/plan.ts';
-import type { Verb } from '../../../lab/upgrade/verbs/verb.ts';
+import type { VerbDefinition } from '../../../lab/upgrade/verbs/verb.ts';
 import { verbs } from '../../../lab/upgrade/verbs/verbs.ts';
 import { referenceOf } from '../follow/simulation/hazards.fixture.ts';
 import { SimulatedRun } from '../follow/simulation/run.fixture.ts';
@@ -17,7 +17,7 @@ const plans = ['accounts-to-controller-mode', 'master-slave-by-copy', 'dledger-w
 
 /** Adds a copy of every row to the table of verbs, until it is disposed. */
 function copyVerbs(): Disposable {
-  const table = verbs as Record<string, Verb>;
+  const table = verbs as Record<string, VerbDefinition>;
   const names = Object.keys(table);
   for (const name of names) table[prefix + name] = { ...table[name]! };
   return {

@@ -8,7 +8,7 @@ import { execa } from 'execa';
 import { parseAllProperties } from '../../../../reference-impl/config/properties.ts';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import { command } from '../../../lab/upgrade/instructions/instruction.ts';
-import { shutdownParts } from '../../../lab/upgrade/instructions/operations.ts';
+import { shutdownInstruction } from '../../../lab/upgrade/instructions/operations.ts';
 
 import { fileCommands } from '../runbook/file-commands.ts';
 import { partBlocks } from '../runbook/pages/task-blocks.ts';
@@ -46,7 +46,7 @@ test('the command that stops one of several servers signals only the process on 
   );
   const server = { host: '', role: 'broker', address: `127.0.0.1:${port}`, file: '', neighbours: ['b'] } as const;
   const exited = once(listener!, 'exit');
-  await execa('sh', ['-c', commandsAmong(shutdownParts(server, 'bin/mqshutdown')).join('\n')]);
+  await execa('sh', ['-c', commandsAmong(shutdownInstruction(server, 'bin/mqshutdown')).join('\n')]);
   assert.deepEqual([await exited, other!.signalCode], [[null, 'SIGTERM'], null]);
 });
 
@@ -87,7 +87,7 @@ for (const [how, neighbours] of [
     writeFileSync(path.join(folder.path, 'ps'), `#!/bin/sh\n/bin/ps "$@" | grep -E "^ *(${child.pid}|$PPID) "`, {
       mode: 0o755,
     });
-    const parts = shutdownParts({ host: '', role: 'broker', address, file: '', neighbours }, 'mqshutdown');
+    const parts = shutdownInstruction({ host: '', role: 'broker', address, file: '', neighbours }, 'mqshutdown');
     const env = { PATH: `${folder.path}:${process.env.PATH}` };
     await execa('sh', ['-c', commandsAmong(parts).join('\n')], { cwd: folder.path, env });
     assert.ok(existsSync(path.join(folder.path, 'flushed')));

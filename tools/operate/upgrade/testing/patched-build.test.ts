@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { projectRoot } from '../../../base/paths/project-root.ts';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import { parseOneTarget } from '../../../lab/targets/targets.ts';
-import { writeControllers } from '../plan/new-controllers.ts';
+import { writeNewControllerFiles } from '../plan/new-controllers.ts';
 import { casesFolder, runbookFor } from './cases.fixture.ts';
 import { sampleServers } from './samples.fixture.ts';
 
@@ -34,7 +34,7 @@ test("new controllers get Apache's image only if no patch changes the controller
   await using folder = await temporaryFolder();
   const files = sampleServers(['pods-with-fixed-roles'], { base: casesFolder }).map(({ file }) => file);
   const write = (patches: readonly string[]) =>
-    writeControllers('c1', folder.path, files, { ...parseOneTarget('apache:5.5.1'), patches });
+    writeNewControllerFiles('c1', folder.path, files, { ...parseOneTarget('apache:5.5.1'), patches });
   assert.throws(() => write(installation.patches), /has patches that Apache's image lacks/);
   assert.doesNotThrow(() => write(['lone-master-acknowledges']));
 });

@@ -4,9 +4,9 @@ import { readProfile } from '../../../lab/settings/profile.ts';
 import type { Target } from '../../../lab/targets/target.ts';
 import { parseOneTarget } from '../../../lab/targets/targets.ts';
 import { readPlan } from '../../../lab/upgrade/plan-file.ts';
-import { type Masters, scriptOf, expectedMasters } from '../../../lab/upgrade/script/script.ts';
+import { type InitialMasters, expandPlanToScript, expectedMasters } from '../../../lab/upgrade/script/script.ts';
 import { writeFiles } from './containers.fixture.ts';
-import type { Upgrade } from '../plan/fit.ts';
+import type { UpgradeInput } from '../plan/fit.ts';
 import { runningRelease } from '../site/running-release.ts';
 import type { PlannedFiles } from '../plan/new-files.ts';
 import { sampleServers } from './samples.fixture.ts';
@@ -35,7 +35,7 @@ export async function planForServers(
   named: string | UpgradePlan,
   to: Target = parseOneTarget('reference:new'),
   from: Target = runningRelease(servers.filter(({ role }) => role === 'broker').map(({ file }) => file)).target,
-): Promise<PlannedFiles & Pick<Upgrade, 'from' | 'to'> & { readonly masters: Masters }> {
+): Promise<PlannedFiles & Pick<UpgradeInput, 'from' | 'to'> & { readonly masters: InitialMasters }> {
   await using folder = await temporaryFolder();
   const plan = typeof named === 'string' ? readPlan(named) : named;
   const profile = readProfile('documented');
@@ -43,5 +43,5 @@ export async function planForServers(
   await using prepared = await prepareUserSite({ servers, plan, from, to, profile, ...places, overrides: {} });
   const { site, serverOf } = prepared;
   const masters = expectedMasters(site);
-  return { members: site.members, script: scriptOf(plan, site, masters), serverOf, from, to, masters };
+  return { members: site.members, script: expandPlanToScript(plan, site, masters), serverOf, from, to, masters };
 }

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { InstructionPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import { ConfFile } from '../../../model/deployment/conf-file.ts';
-import { proxyLines } from '../../../model/deployment/read/proxy-file.ts';
+import { parseProxyConfig } from '../../../model/deployment/read/proxy-file.ts';
 import { runbookSectionsOf } from '../runbook/around-steps.ts';
 import { sharedSettingDangers } from '../plan/shared-settings.ts';
 import { commandLine, instructionText } from '../runbook/instruction-text.ts';
@@ -139,7 +139,7 @@ test('a proxy inside a broker is reported as a danger if the new release ignores
     const facts = { path: 'rmq-proxy.json', role: 'proxy', version: '5.1.4', versionGiven: true, host: null } as const;
     return runbookSectionsOf({
       ...files,
-      proxies: [new ConfFile({ ...facts, pairs: proxyLines(json) })],
+      proxies: [new ConfFile({ ...facts, pairs: parseProxyConfig(json) })],
     }).dangers.join();
   };
   assert.match(await dangers('5.3.3', '{ "enableACL": true }'), /^Do not begin yet: 5\.3\.3 ignores enableACL/);

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { parseOneTarget } from '../../../lab/targets/targets.ts';
 import { choosePlan } from '../plan/choose-plan.ts';
 import { confLinesAfterPlan } from '../plan/new-files.ts';
-import { stepsOn } from '../plan/steps-on.ts';
+import { stepsOnMember } from '../plan/steps-on.ts';
 import { casesFolder, runbookFor } from './cases.fixture.ts';
 import { sampleServers } from './samples.fixture.ts';
 
@@ -24,7 +24,7 @@ test('the staged plan switches each broker once, and ends in controller mode wit
   const { files, runbook } = await runbookFor({ paths, plan: 'accounts-to-controller-mode', to: '5.5.1' });
   const { script, members, serverOf } = files;
   for (const member of members.filter(({ role }) => role === 'broker')) {
-    assert.equal(stepsOn(script, member).filter(({ action }) => action.verb === 'upgrade').length, 1);
+    assert.equal(stepsOnMember(script, member).filter(({ action }) => action.verb === 'upgrade').length, 1);
     const lines = confLinesAfterPlan(script, member, serverOf(member)!.file).map(({ key, value }) => `${key}=${value}`);
     for (const key of ['enableControllerMode', 'authenticationEnabled', 'authorizationEnabled', 'allAckInSyncStateSet'])
       assert.ok(lines.includes(`${key}=true`), key);

@@ -11,7 +11,7 @@ import { confLinesAtLastStart } from '../plan/new-files.ts';
 import { planForServers } from './planned.fixture.ts';
 import { sampleServers } from './samples.fixture.ts';
 import { guaranteeChangeMessages } from '../guarantees/decisions.ts';
-import { plannedChanges } from '../guarantees/planned-changes.ts';
+import { plannedGuaranteeChanges } from '../guarantees/planned-changes.ts';
 
 interface Cluster {
   readonly replicas: number;
@@ -61,7 +61,9 @@ async function planOn(plan: UpgradePlan, { replicas, to, isAsynchronous, more = 
       .toSorted()
       .join(' '),
   );
-  const changes = plannedChanges(files).filter(({ guarantee }) => ['replication', 'copies'].includes(guarantee));
+  const changes = plannedGuaranteeChanges(files).filter(({ guarantee }) =>
+    ['replication', 'copies'].includes(guarantee),
+  );
   const { dangers, decisions } = guaranteeChangeMessages(changes, files);
   return {
     files,

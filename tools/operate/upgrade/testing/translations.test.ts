@@ -7,7 +7,7 @@ import { projectRoot } from '../../../base/paths/project-root.ts';
 import { inLanguage, translationsOf } from '../../../base/text/language.ts';
 import { roles } from '../../../lab/settings/role.ts';
 import { type PlanStep, planNames, readPlan, parsePlan } from '../../../lab/upgrade/plan-file.ts';
-import { templateOf, verbs } from '../../../lab/upgrade/verbs/verbs.ts';
+import { instructionTemplateOfStep, verbs } from '../../../lab/upgrade/verbs/verbs.ts';
 import { knownIssues } from '../../../model/known-issues/known-issue.ts';
 import { rules } from '../../doctor/rules/index.ts';
 import { renderMarkdown } from '../runbook/pages/runbook-markdown.ts';
@@ -39,7 +39,12 @@ const marked = sources
   .filter((source) => source.includes('/language.ts'))
   .flatMap((source) => Array.from(source.matchAll(/(?<=[\s({[])t`/g), ({ index }) => keyAt(source, index + 2)));
 const proseOf = (step: PlanStep) =>
-  [roles.map((role) => templateOf(step, role)), step.rollback?.hand, step.noReturn, step.harm?.what].flat(2);
+  [
+    roles.map((role) => instructionTemplateOfStep(step, role)),
+    step.rollback?.hand,
+    step.noReturn,
+    step.harm?.what,
+  ].flat(2);
 const examples = Object.values(verbs).map(
   ({ example }) => parsePlan('x', `steps:\n  - ${example}`).stages[0]!.steps[0]!,
 );

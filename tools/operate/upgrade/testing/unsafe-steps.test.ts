@@ -15,7 +15,7 @@ import { sampleServers } from './samples.fixture.ts';
 import { type Files, serversIn } from './planned.fixture.ts';
 import { stopSecondsOf } from '../platforms/unit-stop-limit.ts';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
-import { writeControllers } from '../plan/new-controllers.ts';
+import { writeNewControllerFiles } from '../plan/new-controllers.ts';
 
 function changed(name: string, from: string | RegExp, to: string): Files {
   const read = (file: string) => readFileSync(path.join(casesFolder, name, file), 'utf8').replaceAll(from, to);
@@ -90,7 +90,7 @@ test("commands that use a Compose service name run in that service's network", a
 test("new controllers use apache/rocketmq if the new version of the brokers' image is unknown", async () => {
   await using folder = await temporaryFolder();
   const brokers = sampleServers(['compose-own-image'], { base: casesFolder }).map(({ file }) => file);
-  writeControllers('c1', folder.path, brokers, parseOneTarget('5.3.3'));
+  writeNewControllerFiles('c1', folder.path, brokers, parseOneTarget('5.3.3'));
   assert.match(readFileSync(path.join(folder.path, 'c1/docker-compose.yml'), 'utf8'), /apache\/rocketmq:5\.3\.3/);
 });
 

@@ -3,14 +3,14 @@ import { connect, type Socket } from 'node:net';
 import { setTimeout } from 'node:timers/promises';
 import type { Targets } from '../../../lab/targets/targets.ts';
 import { measureSendsInSubprocess } from '../../../lab/traffic/sends-subprocess.ts';
-import { type GrowthTable, type GrowthRow, type OneBroker, prepareBroker } from './one-broker.ts';
+import { type GrowthTable, type GrowthRow, type BenchBroker, prepareBroker } from './one-broker.ts';
 
 const sizes = [100, 1_000, 5_000];
 const idleMs = 5_000;
 const topic = { topicName: 'BenchTopic', readQueueNums: 4, writeQueueNums: 4, perm: 6 };
 
 /** Measures the CPU cost of idle connections, and their effect on the cost of a send on another connection. */
-export async function growthOfConnections(targets: Targets): Promise<GrowthTable> {
+export async function measureGrowthWithConnections(targets: Targets): Promise<GrowthTable> {
   await using broker = await prepareBroker(targets);
   await broker.start();
   await broker.cluster.observer.operator.createTopic(broker.address, topic);
@@ -39,7 +39,7 @@ async function opened(address: string): Promise<Socket> {
   return socket;
 }
 
-async function sendMicros({ cluster, process }: OneBroker): Promise<number> {
+async function sendMicros({ cluster, process }: BenchBroker): Promise<number> {
   const load = { topic: topic.topicName, bodyBytes: 128, inFlight: 64, warmUpMs: 1_000, measureMs: 2_000 };
   const namesrvAddrs = cluster.addresses('namesrv');
   const measured = await measureSendsInSubprocess({

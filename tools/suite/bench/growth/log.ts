@@ -1,13 +1,13 @@
 import type { Targets } from '../../../lab/targets/targets.ts';
 import { measureSendsInSubprocess } from '../../../lab/traffic/sends-subprocess.ts';
-import { type GrowthTable, type GrowthRow, type OneBroker, prepareBroker } from './one-broker.ts';
+import { type GrowthTable, type GrowthRow, type BenchBroker, prepareBroker } from './one-broker.ts';
 
 const sizesMiB = [50, 200, 800];
 const bodyBytes = 16_384;
 const topic = { topicName: 'BenchTopic', readQueueNums: 4, writeQueueNums: 4, perm: 6 };
 
 /** Measures the start time after a clean stop and after a kill, for logs of growing size within one segment. */
-export async function growthOfLog(targets: Targets): Promise<GrowthTable> {
+export async function measureGrowthWithLogSize(targets: Targets): Promise<GrowthTable> {
   await using broker = await prepareBroker(targets);
   await broker.start();
   await broker.cluster.observer.operator.createTopic(broker.address, topic);
@@ -29,7 +29,7 @@ export async function growthOfLog(targets: Targets): Promise<GrowthTable> {
 }
 
 /** Sends for half a second, and returns the MiB added. */
-async function fill({ cluster }: OneBroker): Promise<number> {
+async function fill({ cluster }: BenchBroker): Promise<number> {
   const load = { topic: topic.topicName, bodyBytes, inFlight: 64, warmUpMs: 0, measureMs: 500 };
   const namesrvAddrs = cluster.addresses('namesrv');
   const { outcomes } = await measureSendsInSubprocess({ ...load, header: 'JSON', namesrvAddrs, pids: {} });

@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { Cluster } from '../../../lab/cluster/cluster.ts';
-import { addressOf } from '../../../lab/cluster/plan-servers.ts';
+import { plannedAddress } from '../../../lab/cluster/plan-servers.ts';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import { serverCpuSeconds } from '../../../lab/machine/process-stat.ts';
 import type { LabProcess } from '../../../lab/machine/processes.ts';
@@ -14,19 +14,19 @@ import { benchTopologies } from '../bench-cluster.ts';
 const name = 'broker-a-0';
 
 /** A broker that has not been started, with its NameServer. Disposal stops both. */
-export interface OneBroker extends AsyncDisposable {
+export interface BenchBroker extends AsyncDisposable {
   readonly cluster: Cluster;
   readonly process: LabProcess;
   readonly address: string;
   /** Writes a metadata file into the broker's store. Call it before the first start. */
   writeTable(file: string, content: object): void;
-  /** @returns the CPU time used until the broker is ready, in ms */
+  /** Starts the broker, and returns the CPU time in milliseconds that it used until it was ready. */
   start(): Promise<number>;
   stop(): Promise<void>;
   cpuMs(): number;
 }
 
-export async function prepareBroker(targets: Targets): Promise<OneBroker> {
+export async function prepareBroker(targets: Targets): Promise<BenchBroker> {
   await using resources = new AsyncDisposableStack();
   const folder = resources.use(await temporaryFolder());
   const profile = readProfile(targets.defaultProfile);
@@ -45,7 +45,7 @@ export async function prepareBroker(targets: Targets): Promise<OneBroker> {
   return {
     cluster,
     process,
-    address: addressOf(cluster.server(name)),
+    address: plannedAddress(cluster.server(name)),
     writeTable(file, content) {
       const tables = path.join(String(config.storePathRootDir), 'config');
       mkdirSync(tables, { recursive: true });

@@ -1,18 +1,18 @@
 import { setTimeout } from 'node:timers/promises';
 import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
 import type { Targets } from '../../../lab/targets/targets.ts';
-import { type GrowthTable, type GrowthRow, type OneBroker, prepareBroker } from './one-broker.ts';
+import { type GrowthTable, type GrowthRow, type BenchBroker, prepareBroker } from './one-broker.ts';
 
 const sizes = [1_000, 4_000, 20_000];
 const created = 200;
 const settleMs = 12_000;
-/** Long enough for one registration and several offset flush intervals. */
+/** How long the idle brokers are measured: long enough for one registration and several offset flush intervals. */
 const idleMs = 11_000;
 
 /** Measures starting, adding a topic and idling, for growing numbers of topics that each have consumer offsets. */
-export async function growthOfTopics(targets: Targets): Promise<GrowthTable> {
+export async function measureGrowthWithTopics(targets: Targets): Promise<GrowthTable> {
   await using resources = new AsyncDisposableStack();
-  const brokers: { readonly broker: OneBroker; readonly row: GrowthRow }[] = [];
+  const brokers: { readonly broker: BenchBroker; readonly row: GrowthRow }[] = [];
   for (const size of sizes) {
     const broker = resources.use(await prepareBroker(targets));
     writeTopics(broker, size);
@@ -34,7 +34,7 @@ export async function growthOfTopics(targets: Targets): Promise<GrowthTable> {
   return { what: 'topics', rows };
 }
 
-function writeTopics(broker: OneBroker, size: number): void {
+function writeTopics(broker: BenchBroker, size: number): void {
   const names = Array.from({ length: size }, (_, i) => `Topic-${i}`);
   const topic = {
     perm: 6,
@@ -53,8 +53,8 @@ function writeTopics(broker: OneBroker, size: number): void {
   });
 }
 
-/** @returns the CPU time per created topic, in ms */
-async function createTopics(broker: OneBroker): Promise<number> {
+/** Creates additional topics, and returns the broker's CPU time per created topic in milliseconds. */
+async function createTopics(broker: BenchBroker): Promise<number> {
   const { operator } = broker.cluster.observer;
   const before = broker.cpuMs();
   for (let i = 0; i < created; i++) {

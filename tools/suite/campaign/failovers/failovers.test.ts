@@ -1,22 +1,22 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { lostTopicsNote } from '../../../lab/actions/faults/failover-check.ts';
-import { outageNote } from '../../../lab/assertions/messages/outage-meter.ts';
-import { spoiledMeasurement } from '../../../lab/run/outage.ts';
-import { type EventName, lackingEvents } from '../../../model/known-issues/failovers.ts';
+import { lostTopicsObservation } from '../../../lab/actions/faults/failover-check.ts';
+import { outageObservation } from '../../../lab/assertions/messages/outage-meter.ts';
+import { overloadedMeasurementNote } from '../../../lab/run/outage.ts';
+import { type FailoverEventName, missingEventCounts } from '../../../model/known-issues/failovers.ts';
 import { scenarioWith } from '../../conformance/scenario.fixture.ts';
 import type { ScenarioResult, StepResult } from '../../report/types.ts';
-import { failoversOf } from './journal.ts';
-import { lineOf } from './measure.ts';
-import { measurementsOf } from './measurements.ts';
-import { failoversExitCode, unexplainedLines } from './outcome.ts';
+import { clusterFailovers } from './journal.ts';
+import { failoversOfTableLine } from './measure.ts';
+import { deriveFailoverMeasurements } from './measurements.ts';
+import { failoversExitCode, describeUnexplainedFailovers } from './outcome.ts';
 import { failoverScenario, planEvents } from './plan.ts';
-import type { Timed } from '../../../lab/judge/history/events.ts';
+import type { TimedEvent } from '../../../lab/judge/history/events.ts';
 
 const line = { layout: 'pair', hasTypedTopics: true } as const;
 const site = 'site east isolated, master in east';
-const plan = (lacking: Partial<Record<EventName, number>>, count = 9) =>
-  planEvents(new Map(Object.entries(lacking) as [EventName, number][]), count);
+const plan = (lacking: Partial<Record<FailoverEventName, number>>, count = 9) =>
+  planEvents(new Map(Object.entries(lacking) as [FailoverEventName, number][]), count);
 
 test('the cell that lacks most comes first, a full one never, and the master is moved back before its site is cut off', () => {
   const names = (...given: Parameters<typeof plan>) => plan(...given).map(({ name }) => name);
@@ -29,7 +29,7 @@ test('the cell that lacks most comes first, a full one never, and the master is 
 });
 
 test('an event that ended a cluster without a result does not block the other cells', () => {
-  const lacking = new Map<EventName, number>([
+  const lacking = new Map<FailoverEventName, number>([
     ['rolling restart', 9],
     ['master killed', 1],
   ]);
@@ -59,8 +59,13 @@ function measure(failsAt: number, fields: Partial<ScenarioResult>, faultsAt = [1
     record(2, 'b'),
     record(3.5, 'a', 'b'),
     record(6, 'a'),
-  ] as Timed[];
-  return measurementsOf(line, plan({ 'master killed': 3 }), { ...scenarioWith('x'), steps, ...fields }, timeline);
+  ] as TimedEvent[];
+  return deriveFailoverMeasurements(
+    line,
+    plan({ 'master killed': 3 }),
+    { ...scenarioWith('x'), steps, ...fields },
+    timeline,
+  );
 }
 const note = (seconds: number, what: string, value: number | boolean) => ({
   what,
@@ -72,10 +77,10 @@ const messages = { lost: 12 } as ScenarioResult['messages'];
 
 test('the event that ends a cluster counts with its loss and its cause, and later ones do not', () => {
   const observations = [
-    ...[false, 900, 1100].map((value) => note(2.5, outageNote, value)),
-    note(3.6, lostTopicsNote, 0),
-    note(6.5, outageNote, false),
-    note(7.5, lostTopicsNote, 8),
+    ...[false, 900, 1100].map((value) => note(2.5, outageObservation, value)),
+    note(3.6, lostTopicsObservation, 0),
+    note(6.5, outageObservation, false),
+    note(7.5, lostTopicsObservation, 8),
   ];
   const events = measure(7, { verdict: 'deviates', knownIssues: ['one'], messages, observations });
   assert.deepEqual(
@@ -88,7 +93,7 @@ test('the event that ends a cluster counts with its loss and its cause, and late
 });
 
 test('what was not measured is unknown, and an event without a fault is none', () => {
-  const observations = [note(2.5, outageNote, 900), note(2.5, spoiledMeasurement, true)];
+  const observations = [note(2.5, outageObservation, 900), note(2.5, overloadedMeasurementNote, true)];
   const [first, last] = measure(7, { verdict: 'inconclusive', observations });
   assert.deepEqual(
     [first!.stopped, last!.lost, last!.stopped, last!.longLived!.lostTopics, last!.longLived!.oneCopy],
@@ -114,14 +119,15 @@ test('a cell counts each checked event of its own line once, whether published o
   const origin = { target: 'apache:5.5.1', profile: 'documented', seed: 1 };
   const build = { release: '5.5.1' };
   const cluster = (started: string) => ({ started, origin, events: measure(7, { verdict: 'inconclusive' }) });
-  const ofA = failoversOf(cluster('a'), build);
-  const ofB = failoversOf(cluster('b'), build);
+  const ofA = clusterFailovers(cluster('a'), build);
+  const ofB = clusterFailovers(cluster('b'), build);
   const foreign = [{ release: '5.3.3' }, { layout: 'three' as const }, { fixes: ['x'] }, { longLived: undefined }];
   const published = [...ofA, ...ofB, ...foreign.map((fields) => Object.assign({}, ofB[0]!, fields))];
   const lacking = (hasTypedTopics: boolean) =>
-    lackingEvents(lineOf({ ...line, hasTypedTopics }, build, [cluster('a'), cluster('c')], published), 10).get(
-      'master killed',
-    );
+    missingEventCounts(
+      failoversOfTableLine({ ...line, hasTypedTopics }, build, [cluster('a'), cluster('c')], published),
+      10,
+    ).get('master killed');
   assert.deepEqual([lacking(true), lacking(false)], [7, 10]);
 });
 
@@ -134,10 +140,10 @@ test('an event with missing messages is not replaced, is named, and gives exit c
   };
   const events = measure(7, { verdict: 'inconclusive' }, undefined, step);
   const origin = { target: 'apache:5.5.1', profile: 'documented', seed: 1 };
-  const failovers = failoversOf({ started: 'a', origin, events }, { release: '5.5.1' });
-  assert.equal(lackingEvents(failovers, 2).get('master killed'), 0);
+  const failovers = clusterFailovers({ started: 'a', origin, events }, { release: '5.5.1' });
+  assert.equal(missingEventCounts(failovers, 2).get('master killed'), 0);
   assert.match(
-    unexplainedLines(failovers).join(),
+    describeUnexplainedFailovers(failovers).join(),
     /^Messages were missing \(pop-delivered\) after the event "master killed"/,
   );
   assert.deepEqual([failoversExitCode(failovers, 0), failoversExitCode(failovers.slice(0, 1), 0)], [2, 0]);

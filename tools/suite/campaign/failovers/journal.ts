@@ -2,21 +2,21 @@
 import { appendFileSync, existsSync, truncateSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Build } from '../../../model/known-issues/builds.ts';
-import type { Failover } from '../../../model/known-issues/failovers.ts';
-import { readLines } from '../../report/evidence.ts';
+import type { FailoverRecord } from '../../../model/known-issues/failovers.ts';
+import { readJsonLines } from '../../report/evidence.ts';
 import type { RunOrigin } from '../../report/origin.ts';
-import type { Measurement } from './measurements.ts';
+import type { FailoverMeasurement } from './measurements.ts';
 
 export interface MeasuredCluster {
   readonly started: string;
   readonly origin: RunOrigin;
-  readonly events: readonly Measurement[];
+  readonly events: readonly FailoverMeasurement[];
 }
 
 const fileIn = (folder: string) => path.join(folder, 'failovers.ndjson');
 
-export function measuredClusters(folder: string): MeasuredCluster[] {
-  return readLines<MeasuredCluster>(fileIn(folder));
+export function readMeasuredClusters(folder: string): MeasuredCluster[] {
+  return readJsonLines<MeasuredCluster>(fileIn(folder));
 }
 
 export function addMeasuredCluster(folder: string, cluster: MeasuredCluster): void {
@@ -26,10 +26,10 @@ export function addMeasuredCluster(folder: string, cluster: MeasuredCluster): vo
   appendFileSync(file, `${JSON.stringify(cluster)}\n`);
 }
 
-export function failoversOf(
+export function clusterFailovers(
   { started, origin, events }: MeasuredCluster,
   { release }: Pick<Build, 'release'>,
-): Failover[] {
+): FailoverRecord[] {
   const { fixes, patches, series, seed, hardware, commit } = origin;
   const build = { release, fixes: fixes && [...fixes], patches: patches && [...patches], series };
   return events.map((event) => Object.assign({}, build, event, { started, seed, hardware, commit }));

@@ -1,17 +1,17 @@
-// Fills one line of the failover table, on one long-lived cluster after another.
+// Measures one line of the failover table, by running failures on one long-lived cluster after another.
 import path from 'node:path';
-import { userFolder } from '../../../base/paths/user-folder.ts';
-import { counted } from '../../../base/text/units.ts';
-import { patchedIssues, seriesOf } from '../../../lab/targets/build-issues.ts';
+import { userWorkingFolder } from '../../../base/paths/user-folder.ts';
+import { countWithNoun } from '../../../base/text/units.ts';
+import { patchedIssues, patchSeriesDigest } from '../../../lab/targets/build-issues.ts';
 import { inheritedRelease } from '../../../lab/targets/target.ts';
 import { parseTargets } from '../../../lab/targets/targets.ts';
 import { type Build, isSameBuild } from '../../../model/known-issues/builds.ts';
 import {
-  type EventName,
-  type Failover,
-  isCounted,
+  type FailoverEventName,
+  type FailoverRecord,
+  isConclusiveEvent,
   hasCurrentFault,
-  lackingEvents,
+  missingEventCounts,
   recordedFailovers,
 } from '../../../model/known-issues/failovers.ts';
 import { runFolderOf } from '../../conformance/finish.ts';
@@ -20,12 +20,12 @@ import { readEvidence } from '../../report/evidence.ts';
 import { originOf } from '../../report/origin.ts';
 import { writeReports } from '../../report/outputs/write.ts';
 import { runScenarios, type ScheduleRunOptions } from '../run-schedules.ts';
-import { addMeasuredCluster, failoversOf, type MeasuredCluster, measuredClusters } from './journal.ts';
-import { measurementsOf } from './measurements.ts';
-import { failoverScenario, planEvents, type TableLine } from './plan.ts';
+import { addMeasuredCluster, clusterFailovers, type MeasuredCluster, readMeasuredClusters } from './journal.ts';
+import { deriveFailoverMeasurements } from './measurements.ts';
+import { failoverScenario, planEvents, type FailoverTableLine } from './plan.ts';
 
-export interface WantedCells extends TableLine {
-  readonly rows: readonly EventName[];
+export interface FailoverCellsToMeasure extends FailoverTableLine {
+  readonly rows: readonly FailoverEventName[];
   /** The number of events that each cell needs. */
   readonly events: number;
 }
@@ -36,35 +36,49 @@ interface Options extends ScheduleRunOptions {
   readonly endMs: number;
 }
 
-/** Each check reads every message of the cluster, and an interrupted cluster has no result. */
-const eventsMost = 21;
+/**
+ * The maximum number of events on one cluster. It is limited because each check reads every message of the cluster, and
+ * an interrupted cluster gives no result.
+ */
+const maxEventsPerCluster = 21;
 const usualEventMs = 100_000;
-/** After this many clusters in a row without a counted event, another would fail in the same way. */
-const fruitlessMost = 3;
+/**
+ * Measuring stops after this many clusters in a row without a counted event, because another cluster would fail in the
+ * same way.
+ */
+const maxFruitlessClusters = 3;
 
-/** Returns the line's events, also the published ones, and whether it is complete. */
+/**
+ * Measures the wanted cells of one table line. Returns the line's events, including published ones, and the number of
+ * events that are still lacking.
+ */
 export async function measureFailovers(
-  wanted: WantedCells,
+  wanted: FailoverCellsToMeasure,
   { endMs, ...options }: Options,
-): Promise<{ readonly line: Failover[]; readonly lacking: number }> {
+): Promise<{ readonly line: FailoverRecord[]; readonly lacking: number }> {
   const { stop, screen, profile } = options;
   const folder = runFolderOf(options.campaign);
   const build = buildOf(options);
   const published = profile === 'documented' ? recordedFailovers().filter(hasCurrentFault) : [];
-  const postponed = new Set<EventName>();
+  const postponed = new Set<FailoverEventName>();
   for (let fruitless = 0; ; ) {
-    const measured = measuredClusters(folder).filter(
+    const measured = readMeasuredClusters(folder).filter(
       ({ origin }) => origin.target === options.target && origin.profile === profile,
     );
-    const line = lineOf(wanted, build, measured, published);
-    const cells = new Map([...lackingEvents(line, wanted.events)].filter(([name]) => wanted.rows.includes(name)));
+    const line = failoversOfTableLine(wanted, build, measured, published);
+    const cells = new Map([...missingEventCounts(line, wanted.events)].filter(([name]) => wanted.rows.includes(name)));
     const lacking = [...cells.values()].reduce((sum, count) => sum + count, 0);
-    if (lacking === 0 || stop.aborted || Date.now() >= endMs || fruitless === fruitlessMost) return { line, lacking };
-    const events = planEvents(cells, Math.min(eventsMost, Math.ceil((endMs - Date.now()) / usualEventMs)), postponed);
-    screen.say(
-      `${counted(lacking, 'event')} to go. Starting a cluster for ${events.length}, which take one to three minutes each.`,
+    if (lacking === 0 || stop.aborted || Date.now() >= endMs || fruitless === maxFruitlessClusters)
+      return { line, lacking };
+    const events = planEvents(
+      cells,
+      Math.min(maxEventsPerCluster, Math.ceil((endMs - Date.now()) / usualEventMs)),
+      postponed,
     );
-    // The runner's estimate is for a usual scenario.
+    screen.say(
+      `${countWithNoun(lacking, 'event')} to go. Starting a cluster for ${events.length}, which take one to three minutes each.`,
+    );
+    // Hide the runner's output, because its time estimate assumes a scenario of ordinary length.
     const quiet: Screen = {
       ...screen,
       say: () => undefined,
@@ -83,34 +97,40 @@ export async function measureFailovers(
     const cluster = {
       started: new Date(report.startedMs).toISOString(),
       origin: originOf(report),
-      events: measurementsOf(wanted, events, scenario, readEvidence(runFolder, scenario)?.timeline ?? []),
+      events: deriveFailoverMeasurements(wanted, events, scenario, readEvidence(runFolder, scenario)?.timeline ?? []),
     };
     addMeasuredCluster(folder, cluster);
-    const isFruitful = failoversOf(cluster, build).some(
-      (failover) => isCounted(failover) && cells.get(failover.failure as EventName),
+    const isFruitful = clusterFailovers(cluster, build).some(
+      (failover) => isConclusiveEvent(failover) && cells.get(failover.failure as FailoverEventName),
     );
     fruitless = isFruitful ? 0 : fruitless + 1;
     if (!isFruitful) postponed.add(events[0]!.name);
-    const place = path.relative(userFolder(), path.join(runFolder, 'report.html'));
-    screen.say(`The cluster ended after ${counted(cluster.events.length, 'event')}: ${place}`);
+    const place = path.relative(userWorkingFolder(), path.join(runFolder, 'report.html'));
+    screen.say(`The cluster ended after ${countWithNoun(cluster.events.length, 'event')}: ${place}`);
   }
 }
 
-/** The events of one line in the campaign's folder, and the published ones that are not among them. */
-export function lineOf(
-  { layout, hasTypedTopics }: TableLine,
+/**
+ * Returns the events of one table line: those measured in the campaign's folder, plus published events from other
+ * clusters.
+ */
+export function failoversOfTableLine(
+  { layout, hasTypedTopics }: FailoverTableLine,
   build: Build,
   clusters: readonly MeasuredCluster[],
-  published: readonly Failover[],
-): Failover[] {
+  published: readonly FailoverRecord[],
+): FailoverRecord[] {
   const others = published.filter(({ started }) => clusters.every((cluster) => cluster.started !== started));
-  return [...others, ...clusters.flatMap((cluster) => failoversOf(cluster, build))].filter(
+  return [...others, ...clusters.flatMap((cluster) => clusterFailovers(cluster, build))].filter(
     (other) =>
       isSameBuild(other, build) && other.layout === layout && other.longLived?.hasTypedTopics === hasTypedTopics,
   );
 }
 
-/** A target that is no Apache release goes by its own name, so that no published event counts for it. */
+/**
+ * Describes the build that is being measured. A target that is not an Apache release is identified by its own name, so
+ * that no published event is counted for it.
+ */
 function buildOf({ target, fixes }: ScheduleRunOptions): Build {
   const targets = parseTargets(target);
   const { name, distributionOf } = targets.new;
@@ -119,6 +139,6 @@ function buildOf({ target, fixes }: ScheduleRunOptions): Build {
     release: distributionOf ?? (name.startsWith('apache:') ? inheritedRelease(targets.new)! : name),
     fixes,
     patches: patches.length === 0 ? undefined : patches,
-    series: seriesOf(targets.new, { fixes }),
+    series: patchSeriesDigest(targets.new, { fixes }),
   };
 }

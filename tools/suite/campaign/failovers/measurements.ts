@@ -1,16 +1,16 @@
-// Derives what each event did from the result and the timeline of its cluster.
-import { lostTopicsNote } from '../../../lab/actions/faults/failover-check.ts';
-import { outageNote } from '../../../lab/assertions/messages/outage-meter.ts';
-import { spoiledMeasurement } from '../../../lab/run/outage.ts';
-import type { Failover } from '../../../model/known-issues/failovers.ts';
+// Derives the effects of each failure event from the scenario result and the timeline of the cluster on which it ran.
+import { lostTopicsObservation } from '../../../lab/actions/faults/failover-check.ts';
+import { outageObservation } from '../../../lab/assertions/messages/outage-meter.ts';
+import { overloadedMeasurementNote } from '../../../lab/run/outage.ts';
+import type { FailoverRecord } from '../../../model/known-issues/failovers.ts';
 import { failedChecksOf, hasUnexplainedMissing, haveReplicasDiverged } from '../../published/failed-checks.ts';
 import { lossOf } from '../../report/loss.ts';
 import type { Observation, ScenarioResult } from '../../report/types.ts';
-import type { PlannedEvent, TableLine } from './plan.ts';
-import type { Timed } from '../../../lab/judge/history/events.ts';
+import type { PlannedEvent, FailoverTableLine } from './plan.ts';
+import type { TimedEvent } from '../../../lab/judge/history/events.ts';
 
-export type Measurement = Pick<
-  Failover,
+export type FailoverMeasurement = Pick<
+  FailoverRecord,
   'layout' | 'failure' | 'lost' | 'missing' | 'allowed' | 'failed' | 'stopped' | 'longLived' | 'issues' | 'unexplained'
 >;
 
@@ -20,15 +20,15 @@ interface Period {
 }
 
 /**
- * One measurement for each event that injected a fault. A cluster ends at its first failed check, so the result of its
- * scenario is that of its last event.
+ * Returns one measurement for each event that injected a fault. A cluster stops at its first failed check, so the
+ * scenario's result is attributed to the last event.
  */
-export function measurementsOf(
-  { layout, hasTypedTopics }: TableLine,
+export function deriveFailoverMeasurements(
+  { layout, hasTypedTopics }: FailoverTableLine,
   events: readonly PlannedEvent[],
   scenario: ScenarioResult,
-  timeline: readonly Timed[],
-): Measurement[] {
+  timeline: readonly TimedEvent[],
+): FailoverMeasurement[] {
   const happened = periodsOf(events, scenario).filter((period) => within(period, timeline).some(isFault));
   const failed = failedChecksOf(scenario);
   const { allowed = 'unknown' as const } = scenario.messages ?? {};
@@ -36,7 +36,7 @@ export function measurementsOf(
   return happened.map((period, i) => {
     const isLast = i === happened.length - 1;
     const notes = within(period, scenario.observations);
-    const topics = notes.find(({ what }) => what === lostTopicsNote)?.value;
+    const topics = notes.find(({ what }) => what === lostTopicsObservation)?.value;
     return {
       layout,
       failure: period.name,
@@ -49,7 +49,7 @@ export function measurementsOf(
         ordinal: i + 1,
         hasTypedTopics,
         lostTopics: topics === undefined ? 'unknown' : Number(topics),
-        oneCopy: oneCopyIn(period, timeline, scenario),
+        oneCopy: timeWithOneCopy(period, timeline, scenario),
         ...(isLast && haveReplicasDiverged(scenario) ? { diverged: true } : {}),
       },
       issues: isLast && scenario.knownIssues?.length ? [...scenario.knownIssues] : undefined,
@@ -70,23 +70,23 @@ function periodsOf(events: readonly PlannedEvent[], { steps }: ScenarioResult) {
 const within = <T extends { readonly atMs: number }>({ fromMs, untilMs }: Period, all: readonly T[]) =>
   all.filter(({ atMs }) => atMs >= fromMs && atMs <= untilMs);
 
-const isFault = ({ kind }: Timed) => kind === 'fault' || kind === 'request' || kind === 'link';
+const isFault = ({ kind }: TimedEvent) => kind === 'fault' || kind === 'request' || kind === 'link';
 
-function lostIn(scenario: ScenarioResult): Measurement['lost'] {
+function lostIn(scenario: ScenarioResult): FailoverMeasurement['lost'] {
   return { no: 0, yes: scenario.messages?.lost || ('some' as const), unknown: 'unknown' as const }[
     lossOf(scenario).answer
   ];
 }
 
-/** The longest stop among the sites whose clients could write again. */
-function stoppedIn(notes: readonly Observation[]): Measurement['stopped'] {
-  const bySite = notes.filter(({ what }) => what === outageNote).map(({ value }) => value);
-  if (bySite.length === 0 || notes.some(({ what }) => what === spoiledMeasurement)) return 'unknown';
+/** Returns the longest write outage among the sites whose clients could eventually write again. */
+function stoppedIn(notes: readonly Observation[]): FailoverMeasurement['stopped'] {
+  const bySite = notes.filter(({ what }) => what === outageObservation).map(({ value }) => value);
+  if (bySite.length === 0 || notes.some(({ what }) => what === overloadedMeasurementNote)) return 'unknown';
   const stops = bySite.filter((value) => typeof value === 'number');
   return stops.length === 0 ? 'unending' : Math.max(...stops);
 }
 
-function oneCopyIn({ fromMs, untilMs }: Period, timeline: readonly Timed[], { verdict }: ScenarioResult) {
+function timeWithOneCopy({ fromMs, untilMs }: Period, timeline: readonly TimedEvent[], { verdict }: ScenarioResult) {
   const records = timeline.filter((event) => event.kind === 'record').filter(({ atMs }) => atMs <= untilMs);
   if (records.length === 0) return 'unknown';
   const spans = records.map(({ atMs, inSync }, i) =>

@@ -1,7 +1,9 @@
-import type { Failover } from '../../../model/known-issues/failovers.ts';
+import type { FailoverRecord } from '../../../model/known-issues/failovers.ts';
 
-/** Names each event with a failure or missing messages that no known issue explains. */
-export function unexplainedLines(line: readonly Failover[]): string[] {
+/**
+ * Returns a line of text for each event that caused a failed check or missing messages that no known issue explains.
+ */
+export function describeUnexplainedFailovers(line: readonly FailoverRecord[]): string[] {
   return line
     .filter(({ missing, unexplained }) => missing ?? unexplained)
     .map(({ missing, failure, failed, started }) => {
@@ -10,7 +12,7 @@ export function unexplainedLines(line: readonly Failover[]): string[] {
     });
 }
 
-export function failoversExitCode(line: readonly Failover[], lacking: number): number {
+export function failoversExitCode(line: readonly FailoverRecord[], lacking: number): number {
   if (line.some(({ unexplained }) => unexplained)) return 1;
   return lacking > 0 || line.some(({ missing }) => missing) ? 2 : 0;
 }

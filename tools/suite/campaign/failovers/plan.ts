@@ -3,17 +3,21 @@ import path from 'node:path';
 import { projectRoot } from '../../../base/paths/project-root.ts';
 import { failoverCheckStep } from '../../../lab/actions/faults/failover-check.ts';
 import { recoveryCheckStep } from '../../../lab/actions/faults/recovery-check.ts';
-import { unbatchedTransactions } from '../../../lab/traffic/workload/kinds.ts';
-import { type EventName, type Layout, layoutFile } from '../../../model/known-issues/failovers.ts';
+import { unbatchedTransactionSettings } from '../../../lab/traffic/workload/kinds.ts';
+import {
+  type FailoverEventName,
+  type MeasuredLayout,
+  layoutTopologyFile,
+} from '../../../model/known-issues/failovers.ts';
 
-export interface TableLine {
-  readonly layout: Layout;
+export interface FailoverTableLine {
+  readonly layout: MeasuredLayout;
   readonly hasTypedTopics: boolean;
 }
 
 export interface PlannedEvent {
-  readonly name: EventName;
-  /** With their keywords. */
+  readonly name: FailoverEventName;
+  /** The event's scenario steps, each including its Gherkin keyword. */
   readonly steps: readonly string[];
 }
 
@@ -22,7 +26,7 @@ const intoEast = 'the master is in site "east"';
 const measure = 'Then the outage is measured';
 const checks = [`Then ${failoverCheckStep}`, `Then ${recoveryCheckStep}`];
 
-const actions: Readonly<Record<EventName, readonly string[]>> = {
+const actions: Readonly<Record<FailoverEventName, readonly string[]>> = {
   'master killed': ['When the master is killed', measure],
   'master paused': ['When the master is paused', measure],
   // Clients still reach a disconnected master, and lose what it acknowledges until they refresh their routes.
@@ -38,28 +42,32 @@ const actions: Readonly<Record<EventName, readonly string[]>> = {
   'rolling restart': ['When the replicas are restarted one by one', measure],
 };
 
-/** The master begins in the site that is cut off. Moving it back is a planned switch, whose losses are its own. */
+/**
+ * Moves the master back into the site that will be cut off. The move is recorded as a separate planned switch, so that
+ * its losses are not attributed to the site's failure.
+ */
 const moveBack: PlannedEvent = { name: 'planned switch', steps: [`Given ${intoEast}`, measure, ...checks] };
 
 const settings = {
-  // The files roll over within minutes, as those of a busy cluster do between its failures.
+  // Small files roll over within minutes, as the files of a busy cluster do between two failures.
   mappedFileSizeCommitLog: '1048576',
   mappedFileSizeConsumeQueue: '60000',
-  // The checks compare the queues of the slaves with the master's.
+  // Allow reads from slaves, because the checks compare the slaves' queues with the master's.
   slaveReadEnable: 'true',
   // The advice for every measured release includes this setting.
   timerEnableRetryUntilSuccess: 'true',
-  ...unbatchedTransactions,
+  ...unbatchedTransactionSettings,
 };
 
 /**
- * Up to `count` events, always of the cell that lacks most. A bug that ends each cluster early then starves no cell.
- * @param postponed events that come last, because they have ended a cluster without filling their cell
+ * Plans up to `count` events, each for the table cell that lacks the most events at that point. A bug that stops each
+ * cluster early therefore starves no cell.
+ * @param postponed events that come last, because they have already stopped a cluster without filling their cell
  */
 export function planEvents(
-  lacking: ReadonlyMap<EventName, number>,
+  lacking: ReadonlyMap<FailoverEventName, number>,
   count: number,
-  postponed: ReadonlySet<EventName> = new Set(),
+  postponed: ReadonlySet<FailoverEventName> = new Set(),
 ): PlannedEvent[] {
   const turns = [...lacking].flatMap(([name, left]) =>
     Array.from({ length: left }, (_, i) => ({ name, left: left - i })),
@@ -73,9 +81,12 @@ export function planEvents(
     });
 }
 
-/** @param warmUpSeconds how long the workload runs before the first event */
+/**
+ * Returns the text of a scenario that runs these events on one cluster.
+ * @param warmUpSeconds how long the workload runs before the first event
+ */
 export function failoverScenario(
-  { layout, hasTypedTopics }: TableLine,
+  { layout, hasTypedTopics }: FailoverTableLine,
   events: readonly PlannedEvent[],
   warmUpSeconds: number,
 ): string {
@@ -83,13 +94,14 @@ export function failoverScenario(
     `  Scenario: failovers of one cluster with the layout ${layout}`,
     'Given brokers with the settings',
     ...Object.entries(settings).map(([key, value]) => `  | ${key} | ${value} |`),
-    `And the topology ${JSON.stringify(path.join(projectRoot, layoutFile(layout)))}`,
+    `And the topology ${JSON.stringify(path.join(projectRoot, layoutTopologyFile(layout)))}`,
     `And ${intoEast}`,
     'And producers that measure outages',
     `And the production workload runs${hasTypedTopics ? '' : ' without typed-topics'}`,
     `And the scenario waits for ${warmUpSeconds} s`,
     ...events.flatMap(({ steps }) => steps),
-    // `measurementsOf` counts the steps from here backwards.
+    // This must be the only step after the events, because `deriveFailoverMeasurements` finds their steps by counting
+    // back from the end.
     'Then lost messages are counted, and the settings allow their loss',
   ].join('\n    ');
 }

@@ -1,21 +1,27 @@
-import type { Runner } from '../simulated/runner.ts';
+import type { SimulationRunner } from '../simulated/runner.ts';
 import type { ObservedBuild } from './compare.ts';
 import type { RunCache } from './run-cache.ts';
 import type { ShownRun } from './shown-run.ts';
-import type { Observation } from './symptoms.ts';
+import type { RunObservation } from './symptoms.ts';
 
-/** A cell or a scenario. The number of an attempt decides its seed. */
-export interface Case {
-  run(runner: Runner, attempt: number): Promise<Observation>;
-  /** Repeats a run, and leaves its logs and history in the folder. Returns a text after an error of the simulator. */
-  show(runner: Runner, attempt: number, folder: string): Promise<ShownRun | string>;
-  /** The command that replays a run. @param folder receives the file that it may need */
+/** One test of the gate: a cell or a scenario. The attempt number determines the seed of a run. */
+export interface GateCase {
+  run(runner: SimulationRunner, attempt: number): Promise<RunObservation>;
+  /**
+   * Repeats a run, and writes its logs and history to `folder`. If the simulator itself fails, returns the error text
+   * instead.
+   */
+  show(runner: SimulationRunner, attempt: number, folder: string): Promise<ShownRun | string>;
+  /**
+   * Returns the command that replays a run.
+   * @param folder where to write any file that the command needs
+   */
   replay(attempt: number, folder: string): string;
 }
 
 interface BuildOptions {
-  readonly cases: ReadonlyMap<string, Case>;
-  readonly runners: readonly Runner[];
+  readonly cases: ReadonlyMap<string, GateCase>;
+  readonly runners: readonly SimulationRunner[];
   readonly cache: RunCache;
   readonly onRun?: (name: string) => void;
 }
@@ -23,11 +29,13 @@ interface BuildOptions {
 /** The runs of cases on one build. Concurrent callers share its runners, and no attempt runs twice. */
 export class BuildRuns implements ObservedBuild {
   readonly #options: BuildOptions;
-  readonly #idle: Runner[];
-  readonly #waiting: ((runner: Runner) => void)[] = [];
+  readonly #idle: SimulationRunner[];
+  readonly #waiting: ((runner: SimulationRunner) => void)[] = [];
   readonly #pending = new Map<string, Promise<void>>();
-  /** By key. The cache can also have runs of other shards. */
-  readonly #asked = new Map<string, { readonly name: string; readonly attempt: number }>();
+  /**
+   * The runs that callers have requested, by attempt and case name. The cache can also contain runs of other shards.
+   */
+  readonly #requested = new Map<string, { readonly name: string; readonly attempt: number }>();
   readonly #broken = new AbortController();
 
   constructor(options: BuildOptions) {
@@ -35,26 +43,26 @@ export class BuildRuns implements ObservedBuild {
     this.#idle = [...options.runners];
   }
 
-  /** Attempt 0 of each case that was asked for. */
-  get firstRuns(): Observation[] {
+  /** The observation from attempt 0 of each requested case. */
+  get firstRuns(): RunObservation[] {
     return this.#runs()
       .filter(({ attempt }) => attempt === 0)
       .map(({ run }) => run);
   }
 
-  /** Those that were asked for, and lost messages. */
+  /** The requested runs that lost messages. */
   get lossyRuns() {
     return this.#runs().filter(({ run }) => run.lost !== undefined);
   }
 
-  observed(name: string, attempt: number): Observation | undefined {
+  observed(name: string, attempt: number): RunObservation | undefined {
     return this.#options.cache.get(name, attempt);
   }
 
   async observe(names: readonly string[], attempts: readonly number[], stop?: AbortSignal): Promise<void> {
     const observeOne = async (name: string, attempt: number) => {
       const key = `${attempt} ${name}`;
-      this.#asked.set(key, { name, attempt });
+      this.#requested.set(key, { name, attempt });
       if (this.observed(name, attempt) === undefined && !this.#pending.has(key))
         this.#pending.set(
           key,
@@ -74,7 +82,7 @@ export class BuildRuns implements ObservedBuild {
   }
 
   #runs() {
-    return [...this.#asked.values()].flatMap(({ name, attempt }) => {
+    return [...this.#requested.values()].flatMap(({ name, attempt }) => {
       const run = this.observed(name, attempt);
       return run === undefined ? [] : { name, attempt, run };
     });
@@ -89,9 +97,13 @@ export class BuildRuns implements ObservedBuild {
     });
   }
 
-  /** An error of the lab fails those that wait too, because the runner's thread has ended. */
-  async #withRunner<Result>(work: (runner: Runner) => Promise<Result>): Promise<Result> {
-    const runner = this.#idle.pop() ?? (await new Promise<Runner>((resolve) => void this.#waiting.push(resolve)));
+  /**
+   * Calls `work` with a runner as soon as one is idle. An error in the lab also fails all waiting callers, because the
+   * runner's thread has ended.
+   */
+  async #withRunner<Result>(work: (runner: SimulationRunner) => Promise<Result>): Promise<Result> {
+    const runner =
+      this.#idle.pop() ?? (await new Promise<SimulationRunner>((resolve) => void this.#waiting.push(resolve)));
     try {
       this.#broken.signal.throwIfAborted();
       return await work(runner);

@@ -1,27 +1,30 @@
-// The run of a cell in the form of a scenario's result, from which its steps and page are rendered.
+// Converts the run of a cell into a `ScenarioResult`, from which the run's steps and report page are rendered.
 import path from 'node:path';
 import type { FailureDetails } from '../../../base/failure.ts';
 import { projectRoot } from '../../../base/paths/project-root.ts';
 import type { Violation } from '../../../lab/judge/history/ledger.ts';
 import { violationFailure } from '../../../lab/run/violations.ts';
-import { auditStep, failedSteps, failedWith, failureFieldsOf } from '../../report/decide.ts';
+import { auditStep, failedSteps, markStepFailed, failureFieldsOf } from '../../report/decide.ts';
 import { reportedViolation } from '../../report/message-verdict.ts';
 import type { ScenarioResult, StepResult } from '../../report/types.ts';
 import { stepText } from '../action.ts';
-import { featureFile } from '../simulated/evidence.ts';
-import type { PlayedAction, SimulatedRun } from '../simulated/simulate.ts';
+import { evidenceFeatureFile } from '../simulated/evidence.ts';
+import type { ExecutedAction, SimulatedRun } from '../simulated/simulate.ts';
 
-/** The line of the scenario in the file of `writeEvidence`. */
+/** The line number of the scenario in the feature file that `writeEvidence` writes. */
 const scenarioLine = 6;
 
-/** @param folder has the run's evidence */
-export function cellResult(name: string, run: SimulatedRun, folder: string): ScenarioResult {
+/**
+ * Returns a simulated run in the form of a scenario result.
+ * @param folder contains the run's evidence
+ */
+export function cellRunAsScenarioResult(name: string, run: SimulatedRun, folder: string): ScenarioResult {
   const { schedule, violations, timeline, endMs } = run;
   const startedMs = timeline[0]?.atMs ?? endMs;
   const steps = stepsOf(run, startedMs);
   const [failed] = failedSteps(steps);
   return {
-    uri: path.relative(projectRoot, path.join(folder, featureFile)),
+    uri: path.relative(projectRoot, path.join(folder, evidenceFeatureFile)),
     line: scenarioLine,
     feature: 'Seen in simulation',
     rule: '',
@@ -50,7 +53,7 @@ function stepsOf({ schedule, played, violations, startFailure, endMs }: Simulate
   });
   if (startFailure !== undefined) {
     const details: FailureDetails = { kind: 'error', message: startFailure, expected: 'the cluster starts' };
-    return [failedWith(start, details, 'fail')];
+    return [markStepFailed(start, details, 'fail')];
   }
   const ofActions = played.map((action, i) => stepOf(action, played[i + 1]?.atMs ?? endMs));
   const ofChecks = new Set(played.flatMap((action) => action.violations ?? []));
@@ -64,7 +67,7 @@ function stepsOf({ schedule, played, violations, startFailure, endMs }: Simulate
   ];
 }
 
-function stepOf({ action, atMs, isDone, violations = [] }: PlayedAction, endedMs: number): StepResult {
+function stepOf({ action, atMs, isDone, violations = [] }: ExecutedAction, endedMs: number): StepResult {
   if (action.kind === 'check')
     return failedBy(passed('Outcome', 'Then', stepText(action), { atMs, endedMs }), violations);
   const trigger = action.at === null ? '' : `, once ${action.at}`;
@@ -82,5 +85,5 @@ function passed(
 }
 
 function failedBy(step: StepResult, violations: readonly Violation[]): StepResult {
-  return violations.length === 0 ? step : failedWith(step, violationFailure(violations), 'fail');
+  return violations.length === 0 ? step : markStepFailed(step, violationFailure(violations), 'fail');
 }

@@ -13,7 +13,7 @@ import { skipWithoutSimulator, withLinkedJars } from '../../../lab/host/simulate
 import { Simulator } from '../../../lab/host/simulated/simulator.ts';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import { parseOneTarget } from '../../../lab/targets/targets.ts';
-import { Changes } from './changes.ts';
+import { BuildChanges } from './changes.ts';
 
 const prefix = 'org.apache.rocketmq.sample.';
 
@@ -67,7 +67,7 @@ test('each kind of change is noticed, and affects only the runs that it can', {
   await using folder = await temporaryFolder();
   const before = await buildOf(`${folder.path}/before`, 1);
   const after = await buildOf(`${folder.path}/after`, 2);
-  const changes = new Changes(readInventory(after.inventory), readInventory(before.inventory));
+  const changes = new BuildChanges(readInventory(after.inventory), readInventory(before.inventory));
   const short = (names: readonly string[]) => names.map((name) => name.replace(prefix, ''));
   assert.deepEqual(changes.everywhere, []);
   assert.deepEqual(

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Changes } from './changes.ts';
+import { BuildChanges } from './changes.ts';
 import { inventoryOf, traceOf } from './inventory.fixture.ts';
 
 const before = { 'p.A': 1, 'p.B': 1, 'p.A.run()V': 1, 'p.A.stop()V': 1, 'p.B.<clinit>()V': 1, netty: 1 };
-const changesOf = (after: Record<string, number>) => new Changes(inventoryOf(after), inventoryOf(before));
+const changesOf = (after: Record<string, number>) => new BuildChanges(inventoryOf(after), inventoryOf(before));
 const without = (name: string) => Object.fromEntries(Object.entries(before).filter(([other]) => other !== name));
 /** It has loaded only A, and executed only `run`. */
 const run = { trace: traceOf([1, 0, 1, 0, 0]) };
@@ -33,7 +33,7 @@ for (const [change, after, canAffect] of [
 test('a run without a trace can be affected by any change, and any run by what differs besides the jars', () => {
   assert.ok(changesOf({ ...before, 'p.A.stop()V': 2 }).canAffect({}));
   assert.ok(changesOf(before).isEmpty);
-  assert.ok(new Changes(inventoryOf(before), inventoryOf(before), ['the release']).canAffect(run));
+  assert.ok(new BuildChanges(inventoryOf(before), inventoryOf(before), ['the release']).canAffect(run));
 });
 
 test('runs that execute a changed method more often than others come first, and the rest keep their order', () => {

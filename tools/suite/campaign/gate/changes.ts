@@ -1,32 +1,35 @@
-// What differs between two builds, and which runs of the baseline that can affect. docs/development/gate.md gives the
-// argument.
-import { executionCounts, type InventoryRow, type RunTrace } from '../../../lab/host/simulated/inventory.ts';
+// Finds what differs between two builds, and which of the baseline's runs those changes can affect.
+// docs/development/gate.md explains why this is sound.
+import { executionCounts, type InventoryRow, type SimulationRunTrace } from '../../../lab/host/simulated/inventory.ts';
 
-type Traced = { readonly trace?: RunTrace };
+type Traced = { readonly trace?: SimulationRunTrace };
 type NumberedRow = InventoryRow & { readonly number: number };
 
 const isInitializer = ({ name }: InventoryRow) => name.includes('.<clinit>(');
 const isAnonymous = ({ name }: InventoryRow) => /\$\d+$/.test(name);
 const classOf = ({ name }: InventoryRow) => name.slice(0, name.lastIndexOf('.'));
 
-export class Changes {
-  /** The changes that can affect any run, as clauses. */
+export class BuildChanges {
+  /** The changes that can affect any run, each as a phrase such as `the new class X`. */
   readonly everywhere: readonly string[];
-  /** The classes with other fields, signatures, annotations or supertypes. */
+  /** The classes whose fields, signatures, annotations or supertypes differ between the builds. */
   readonly declarations: readonly string[];
   /** The baseline's methods and classes that the build has changed or removed. */
   readonly #old: readonly NumberedRow[];
   /** The build's changed and added methods. */
   readonly #new: readonly NumberedRow[];
 
-  /** @param others what differs besides the jars */
+  /**
+   * Compares the inventories of the two builds.
+   * @param others descriptions of any differences outside the jars
+   */
   constructor(build: readonly InventoryRow[], baseline: readonly InventoryRow[], others: readonly string[] = []) {
     const added = rowsMissingIn(baseline, build);
     const removed = rowsMissingIn(build, baseline);
     const formerClasses = new Set(baseline.filter(({ kind }) => kind === 'class').map(({ name }) => name));
     const reasonFor = (row: InventoryRow) => {
       if (row.kind === 'files') return `the library or resources of ${row.name}`;
-      // Unchanged code can look for a class by its name.
+      // A new class can affect any run, because unchanged code can look up a class by name.
       if (row.kind === 'class')
         return formerClasses.has(row.name) || isAnonymous(row) ? [] : `the new class ${row.name}`;
       return isInitializer(row) && formerClasses.has(classOf(row)) ? `the initializer of ${classOf(row)}` : [];
@@ -46,14 +49,17 @@ export class Changes {
     return namesOf(this.#new);
   }
 
-  /** False if the build's run with the same seed must be the same as this run of the baseline. */
+  /**
+   * Whether the changes can affect this run of the baseline. If false, the build's run with the same seed is certain to
+   * be identical.
+   */
   canAffect({ trace }: Traced): boolean {
     return this.everywhere.length > 0 || trace === undefined || countsOf(this.#old, trace).some(Boolean);
   }
 
   /**
-   * Sorts runs of the baseline by how unusually often they execute the changed methods. Every cluster promotes a broker
-   * once, for example, but only one that fails over does it again.
+   * Sorts the baseline's runs so that those which execute the changed methods unusually often come first. For example,
+   * every cluster promotes a broker once, but only a cluster that fails over does so again.
    */
   ranked<Run extends Traced>(runs: readonly Run[]): Run[] {
     const methods = this.#old.filter(({ kind }) => kind === 'method');
@@ -67,7 +73,10 @@ export class Changes {
     return [...runs.keys()].sort((a, b) => scores[b]! - scores[a]!).map((i) => runs[i]!);
   }
 
-  /** The changed methods that a run of the build executed. Those come first that the fewest other runs executed. */
+  /**
+   * Returns the changed methods that a run of the build executed. The methods executed by the fewest other runs come
+   * first.
+   */
   executedIn(run: Traced, others: readonly Traced[] = []): string[] {
     const counts = countsOf(this.#new, run.trace);
     const runCounts = this.#runCounts(others);
@@ -92,17 +101,17 @@ function rowsMissingIn(others: readonly InventoryRow[], rows: readonly Inventory
   return rows.flatMap((row, number) => (fingerprints.get(row.name) === row.fingerprint ? [] : { ...row, number }));
 }
 
-function countsOf(rows: readonly NumberedRow[], trace: RunTrace | undefined): number[] {
+function countsOf(rows: readonly NumberedRow[], trace: SimulationRunTrace | undefined): number[] {
   const counts = trace === undefined ? [] : executionCounts(trace);
   return rows.map(({ number }) => counts[number] ?? 0);
 }
 
-/** Grows as fewer runs reach this count. */
+/** Measures how unusual an execution count is. The fewer runs reach this count, the higher the result. */
 function surpriseOf(count: number, all: readonly number[]): number {
   return Math.log(all.length / all.filter((other) => other >= count).length);
 }
 
-/** As a reader would search for them in the source. Overloads share a name. */
+/** Returns the methods' names in the form that a reader would search for in the source. Overloads share one name. */
 function namesOf(methods: readonly InventoryRow[]): string[] {
   const names = methods.map(({ name }) =>
     name

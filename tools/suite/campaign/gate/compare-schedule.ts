@@ -1,31 +1,35 @@
-import type { Commands } from '../simulated/evidence.ts';
-import type { JudgedRun, Runner } from '../simulated/runner.ts';
-import { playedPart } from '../simulated/simulate.ts';
+import type { ReproductionCommands } from '../simulated/evidence.ts';
+import type { JudgedRun, SimulationRunner } from '../simulated/runner.ts';
+import { scheduleUpToFailure } from '../simulated/simulate.ts';
 import { BuildRuns } from './build-runs.ts';
-import { cellCase } from './cell-case.ts';
-import { type Builds, compareBuilds, type Comparison } from './compare.ts';
-import { loneLossLines, observeCounterparts } from './lone-losses.ts';
-import { seedOf } from './grid.ts';
+import { gateCaseForCell } from './cell-case.ts';
+import { type BuildAndBaseline, compareBuilds, type BuildComparison } from './compare.ts';
+import { buildOnlyLossLines, runLossyAttemptsOnBaseline } from './lone-losses.ts';
+import { seedOfAttempt } from './grid.ts';
 import { RunCache } from './run-cache.ts';
 import { isFarWorse, observationOfRun } from './symptoms.ts';
 
-interface ScheduleComparison extends Comparison {
+interface ScheduleComparison extends BuildComparison {
   readonly untested?: string;
-  /** The lines of `loneLossLines`. */
+  /** Descriptions of the runs in which only the tested build lost messages, from `buildOnlyLossLines`. */
   readonly losses: readonly string[];
 }
 
-/** Compares a schedule of the random search, up to the action at which it ended, like a cell of the grid. */
+/**
+ * Compares the two builds on one schedule from the random search, in the same way as on a cell of the grid. The
+ * schedule is cut off after the last action that its run reached.
+ */
 export async function compareSchedule(
   judged: JudgedRun,
-  runners: Builds<Runner>,
-  commands: Commands,
+  runners: BuildAndBaseline<SimulationRunner>,
+  commands: ReproductionCommands,
   { level, folder }: { readonly level: number; readonly folder: string },
 ): Promise<ScheduleComparison> {
-  const schedule = playedPart(judged.run!);
+  const schedule = scheduleUpToFailure(judged.run!);
   const name = `seed ${schedule.seed}`;
-  const scheduleFor = (attempt: number) => (attempt === 0 ? schedule : { ...schedule, seed: seedOf(name, attempt) });
-  const cases = new Map([[name, cellCase(name, { scheduleFor }, commands)]]);
+  const scheduleFor = (attempt: number) =>
+    attempt === 0 ? schedule : { ...schedule, seed: seedOfAttempt(name, attempt) };
+  const cases = new Map([[name, gateCaseForCell(name, { scheduleFor }, commands)]]);
   const cache = new RunCache();
   cache.set(name, 0, observationOfRun(judged));
   const baseline = new BuildRuns({ cases, runners: [runners.baseline], cache: new RunCache() });
@@ -33,8 +37,8 @@ export async function compareSchedule(
   await builds.build.observe([name], [0]);
   await baseline.observe([name], [0]);
   const { untested, symptoms } = baseline.observed(name, 0)!;
-  // Most random schedules meet a known issue on both builds. Their runs are not cached, so a new schedule is a better
-  // use of the time.
+  // Start the full comparison only if the build's first run looks far worse. Most random schedules hit a known issue on
+  // both builds, and their runs are not cached, so the time is better spent on a new schedule.
   const looksWorse = Object.entries(cache.get(name, 0)!.symptoms).some(([symptom, count]) =>
     isFarWorse(symptom, [{ build: [count], baseline: [symptoms[symptom] ?? 0] }]),
   );
@@ -42,6 +46,6 @@ export async function compareSchedule(
     untested === undefined && looksWorse
       ? await compareBuilds([name], builds, level)
       : { worse: [], undecided: [], suspects: 0 };
-  await observeCounterparts(builds);
-  return { ...comparison, untested, losses: loneLossLines(builds, folder) };
+  await runLossyAttemptsOnBaseline(builds);
+  return { ...comparison, untested, losses: buildOnlyLossLines(builds, folder) };
 }

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { testVariants } from '../../../../reference-impl/base/full-run.fixture.ts';
 import { type Random, seededRandom } from '../../../../reference-impl/base/random.ts';
 import { compareBuilds, type ObservedBuild } from './compare.ts';
-import { chanceOfRanks } from './rank-test.ts';
+import { rankSumPValue } from './rank-test.ts';
 import { RunCache } from './run-cache.ts';
 
 type Behavior = (cell: number, random: Random) => Record<string, number>;
@@ -47,7 +47,7 @@ test("the rank test gives the exact values of Mann and Whitney's test, Fisher's 
     [[{ build: [1, 1, 1, 0], baseline: [1, 0, 0, 0] }], 17 / 70],
     [[2, 2, 2, 2, 0, 1].map(pair), 6 / 32],
   ] as const)
-    assert.ok(Math.abs(chanceOfRanks(cases) - chance) < 1e-12);
+    assert.ok(Math.abs(rankSumPValue(cases) - chance) < 1e-12);
 });
 
 const harmless: Record<string, Behavior> = {

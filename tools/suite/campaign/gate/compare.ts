@@ -1,18 +1,21 @@
-// Decides whether a build is worse than its baseline. It reads no log, and knows no issue.
+// Decides whether a build is worse than its baseline. The decision uses neither logs nor the list of known issues.
 //
-// Attempt 0 of each case only chooses the suspects. They are tested on later attempts, whose seeds are new, so that the
-// choice does not bias the test. Its level is divided among the suspects and the looks at them (Bonferroni's
-// correction).
-import { chanceOfRanks, type Samples } from './rank-test.ts';
-import { isEqualRun, isFarWorse, isOrdinary, type Observation } from './symptoms.ts';
+// Attempt 0 of each case serves only to choose the suspect symptoms. The suspects are then tested on later attempts
+// with new seeds, so that the choice does not bias the test. The significance level is divided among the suspects and
+// the repeated tests of each suspect (Bonferroni's correction).
+import { rankSumPValue, type SymptomSamples } from './rank-test.ts';
+import { isEqualRun, isFarWorse, isOrdinarySymptom, type RunObservation } from './symptoms.ts';
 
 export interface ObservedBuild {
-  /** Runs each of these attempts of each case, unless it has run before. After `stop`, it begins no further one. */
+  /**
+   * Runs the given attempts of each case, skipping any that have run before. Starts no further runs once `stop` is
+   * aborted.
+   */
   observe(cases: readonly string[], attempts: readonly number[], stop?: AbortSignal): Promise<void>;
-  observed(name: string, attempt: number): Observation | undefined;
+  observed(name: string, attempt: number): RunObservation | undefined;
 }
 
-export type Builds<One = ObservedBuild> = Readonly<Record<keyof Samples, One>>;
+export type BuildAndBaseline<One = ObservedBuild> = Readonly<Record<keyof SymptomSamples, One>>;
 
 /** A symptom in one case, or pooled over several. */
 interface Suspect {
@@ -20,28 +23,28 @@ interface Suspect {
   readonly cases: readonly string[];
 }
 
-export interface Difference extends Suspect {
+export interface SymptomDifference extends Suspect {
   readonly attempts: readonly number[];
-  /** For each case. */
-  readonly samples: readonly Samples[];
-  /** Of such a difference between equal builds. */
+  /** The symptom's counts on both builds, with one entry for each case. */
+  readonly samples: readonly SymptomSamples[];
+  /** The p-value: the probability that two equal builds would show a difference this large. */
   readonly chance: number;
 }
 
-export interface Comparison {
-  /** The strongest evidence first. */
-  readonly worse: readonly Difference[];
-  /** Still far worse after the last seed, but within what chance allows. */
-  readonly undecided: readonly Difference[];
+export interface BuildComparison {
+  /** The differences in which the build is confirmed to be worse, with the strongest evidence first. */
+  readonly worse: readonly SymptomDifference[];
+  /** The differences that were still far worse after the last seed, but are not statistically significant. */
+  readonly undecided: readonly SymptomDifference[];
   readonly suspects: number;
 }
 
 /**
- * The numbers of seeds after which the suspects are tested, each with the chance above which one is dropped. Dropping
- * cannot cause a false alarm. A symptom that only the build has, in a fifth of its runs so far, stays below these
- * chances.
+ * The stages at which suspects are tested. Each stage has a number of seeds, and the p-value above which a suspect is
+ * dropped. Dropping a suspect cannot cause a false alarm. A symptom that appears only on the build, in a fifth of its
+ * runs so far, stays below these p-values.
  */
-const looks = [
+const testStages = [
   [2, 1],
   [5, 0.8],
   [8, 0.5],
@@ -51,41 +54,48 @@ const looks = [
   [32, 0.03],
   [64, 0.002],
 ] as const;
-/** A symptom that the build does not show again gets this many seeds. */
+/** A suspect whose symptom does not recur on the build is dropped after this many seeds. */
 const absentSeeds = 5;
-/** Further runs of the baseline clear most accidents, and cost nothing once they are cached. */
+/**
+ * The baseline attempts that are used to screen suspects. The extra runs rule out most chance differences, and cost
+ * nothing once they are cached.
+ */
 const screeningAttempts = [0, -1, -2];
 
 interface CompareOptions {
   /** How many suspects are examined at a time. */
   readonly width?: number;
-  /** How often the caller compares, with more cases each time. */
+  /** The number of times that the caller will call `compareBuilds`, with more cases each time. */
   readonly rounds?: number;
   /**
-   * False if further cases follow. Those so far were chosen by the baseline's runs, which would bias a test of these
-   * runs.
+   * False if further cases will follow. The cases so far were selected by looking at the baseline's runs, which would
+   * bias a test on those same runs.
    */
   readonly isWhole?: boolean;
-  /** Runs of the baseline. Among equally strong suspects, a symptom that few of them have is examined first. */
-  readonly usual?: readonly Observation[];
+  /**
+   * Runs of the baseline, used to break ties: among equally strong suspects, a symptom that few of these runs have is
+   * examined first.
+   */
+  readonly usual?: readonly RunObservation[];
 }
 
 /**
- * Compares cases whose attempt 0 has run on both builds. It examines the strongest suspects first, and ends once one is
- * confirmed.
- * @param level the greatest probability of a false alarm, in all rounds together
+ * Compares the builds on cases whose attempt 0 has run on both. Examines the strongest suspects first, and stops as
+ * soon as one is confirmed.
+ * @param level the maximum probability of a false alarm, over all rounds together
  */
 export async function compareBuilds(
   allCases: readonly string[],
-  builds: Builds,
+  builds: BuildAndBaseline,
   level: number,
   { width = 1, rounds = 1, isWhole = true, usual = [] }: CompareOptions = {},
-): Promise<Comparison> {
+): Promise<BuildComparison> {
   const cases = allCases.filter(
     (name) => !isEqualRun(builds.build.observed(name, 0)!, builds.baseline.observed(name, 0)!),
   );
   const symptomsOf = (name: string) => Object.keys(builds.build.observed(name, 0)!.symptoms);
-  // A symptom that is rare in each case shows only in the whole, which nobody has chosen.
+  // First test each symptom pooled over all cases, because a symptom that is rare in each case shows only there. The
+  // full set of cases involves no selection, so attempt 0 can be used.
   const overall = [...new Set(isWhole ? cases.flatMap(symptomsOf) : [])].map((symptom) =>
     differenceOf({ symptom, cases }, [0], builds),
   );
@@ -93,21 +103,25 @@ export async function compareBuilds(
   if (worse.length > 0) return { worse: worse.sort(byChance), undecided: [], suspects: 0 };
   const suspects = await suspectsIn(cases, builds);
   const countIn = ({ symptom }: Suspect) => usual.filter(({ symptoms }) => symptom in symptoms).length;
-  const byPromise = (a: Difference, b: Difference) =>
-    yieldOf(b) - yieldOf(a) || countIn(a) - countIn(b) || a.cases.length - b.cases.length || byChance(a, b);
+  const byPromise = (a: SymptomDifference, b: SymptomDifference) =>
+    evidencePerRun(b) - evidencePerRun(a) ||
+    countIn(a) - countIn(b) ||
+    a.cases.length - b.cases.length ||
+    byChance(a, b);
   const open = suspects.map((difference) => ({ difference, look: 0 }));
-  const undecided: Difference[] = [];
+  const undecided: SymptomDifference[] = [];
   const confirmed = new AbortController();
-  const advance = async (difference: Difference, look: number) => {
-    const next = await lookAt(difference, looks[look]!, builds, confirmed.signal);
+  const advance = async (difference: SymptomDifference, look: number) => {
+    const next = await testSuspectAtStage(difference, testStages[look]!, builds, confirmed.signal);
     if (next === undefined) return;
-    if (matters(next) && next.chance <= level / 2 / rounds / suspects.length / looks.length) {
+    if (matters(next) && next.chance <= level / 2 / rounds / suspects.length / testStages.length) {
       worse.push(next);
       confirmed.abort();
-    } else if (look === looks.length - 1) undecided.push(next);
+    } else if (look === testStages.length - 1) undecided.push(next);
     else open.push({ difference: next, look: look + 1 });
   };
-  // A suspect that every new seed has shown gets all workers, because it will probably end the run.
+  // A suspect that has appeared with every new seed gets all the workers, because it will probably be confirmed and end
+  // the comparison.
   let favorite: Promise<void> | undefined;
   const examine = async () => {
     while (open.length > 0 && !confirmed.signal.aborted) {
@@ -125,13 +139,16 @@ export async function compareBuilds(
   return { worse, undecided, suspects: suspects.length };
 }
 
-/** Returns undefined for a suspect that is dropped. */
-async function lookAt(
-  suspect: Difference,
-  [seeds, promising]: (typeof looks)[number],
-  builds: Builds,
+/**
+ * Runs a suspect's cases with the seeds of one stage, and returns the updated difference. Returns undefined if the
+ * suspect is dropped.
+ */
+async function testSuspectAtStage(
+  suspect: SymptomDifference,
+  [seeds, promising]: (typeof testStages)[number],
+  builds: BuildAndBaseline,
   stop: AbortSignal,
-): Promise<Difference | undefined> {
+): Promise<SymptomDifference | undefined> {
   const { cases, symptom } = suspect;
   const attempts = Array.from({ length: seeds }, (_, i) => i + 1);
   await builds.build.observe(cases, attempts, stop);
@@ -141,19 +158,20 @@ async function lookAt(
   await builds.baseline.observe(cases, attempts, stop);
   if (stop.aborted) return undefined;
   const difference = differenceOf(suspect, attempts, builds);
-  // Among very few seeds, one accident of the baseline would clear a symptom that the build always has.
+  // With very few seeds, also compare with the baseline's screening runs. Otherwise one chance occurrence on the
+  // baseline would clear a symptom that the build always has.
   const isOpen = matters(difference) || (seeds < absentSeeds && exceedsScreening(difference, builds));
   return isOpen && difference.chance <= promising + 1e-9 ? difference : undefined;
 }
 
-async function suspectsIn(cases: readonly string[], builds: Builds): Promise<Difference[]> {
+async function suspectsIn(cases: readonly string[], builds: BuildAndBaseline): Promise<SymptomDifference[]> {
   const first = cases
     .flatMap((name) =>
       Object.keys(builds.build.observed(name, 0)!.symptoms).map((symptom) =>
         differenceOf({ symptom, cases: [name] }, [0], builds),
       ),
     )
-    .filter((comparison) => matters(comparison) || !isOrdinary(comparison.symptom));
+    .filter((comparison) => matters(comparison) || !isOrdinarySymptom(comparison.symptom));
   await builds.baseline.observe(casesOf(first), screeningAttempts);
   const single = first.filter((comparison) => exceedsScreening(comparison, builds));
   const pooled = [...Map.groupBy(single, ({ symptom }) => symptom)].flatMap(([symptom, same]) =>
@@ -162,8 +180,14 @@ async function suspectsIn(cases: readonly string[], builds: Builds): Promise<Dif
   return [...single, ...pooled];
 }
 
-/** Like `matters`, but with the baseline's screening runs too. They only choose suspects, and never enter the test. */
-function exceedsScreening({ symptom, cases, attempts, samples }: Difference, { baseline }: Builds): boolean {
+/**
+ * Like `matters`, but also counts the baseline's screening runs. Those runs only help to choose suspects, and never
+ * enter the statistical test.
+ */
+function exceedsScreening(
+  { symptom, cases, attempts, samples }: SymptomDifference,
+  { baseline }: BuildAndBaseline,
+): boolean {
   const all = [...new Set([...screeningAttempts, ...attempts])];
   return isFarWorse(
     symptom,
@@ -174,24 +198,27 @@ function exceedsScreening({ symptom, cases, attempts, samples }: Difference, { b
 function differenceOf(
   { symptom, cases }: Suspect,
   attempts: readonly number[],
-  { build, baseline }: Builds,
-): Difference {
+  { build, baseline }: BuildAndBaseline,
+): SymptomDifference {
   const samples = cases.map((name) => ({
     build: countsOf(build, name, symptom, attempts),
     baseline: countsOf(baseline, name, symptom, attempts),
   }));
-  return { symptom, cases, attempts, samples, chance: chanceOfRanks(samples) };
+  return { symptom, cases, attempts, samples, chance: rankSumPValue(samples) };
 }
 
 function countsOf(build: ObservedBuild, name: string, symptom: string, attempts: readonly number[]): number[] {
   return attempts.map((attempt) => build.observed(name, attempt)!.symptoms[symptom] ?? 0);
 }
 
-const matters = ({ symptom, samples }: Difference) => isFarWorse(symptom, samples);
-const isUnanimous = ({ samples }: Difference) =>
+const matters = ({ symptom, samples }: SymptomDifference) => isFarWorse(symptom, samples);
+const isUnanimous = ({ samples }: SymptomDifference) =>
   samples.every(({ build, baseline }) => Math.min(...build) > Math.max(...baseline));
 const casesOf = (suspects: readonly Suspect[]) => [...new Set(suspects.flatMap(({ cases }) => cases))];
-/** The evidence that each run has given so far. A pool of one harmed case and many accidents is costly to confirm. */
-const yieldOf = ({ chance, cases, attempts }: Difference) =>
+/**
+ * Measures how much evidence a suspect has produced per run so far. A low value marks a suspect that is costly to
+ * confirm, such as a pool of one affected case and many chance occurrences.
+ */
+const evidencePerRun = ({ chance, cases, attempts }: SymptomDifference) =>
   Math.round((-10 * Math.log2(chance)) / cases.length / attempts.length);
-const byChance = (a: Difference, b: Difference) => a.chance - b.chance;
+const byChance = (a: SymptomDifference, b: SymptomDifference) => a.chance - b.chance;

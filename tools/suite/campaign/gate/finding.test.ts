@@ -3,12 +3,12 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { violation } from '../../../lab/judge/history/ledger.ts';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
-import type { Runner } from '../simulated/runner.ts';
+import type { SimulationRunner } from '../simulated/runner.ts';
 import type { SimulatedRun } from '../simulated/simulate.ts';
 import { BuildRuns } from './build-runs.ts';
-import { cellCase } from './cell-case.ts';
-import { Changes } from './changes.ts';
-import type { Difference } from './compare.ts';
+import { gateCaseForCell } from './cell-case.ts';
+import { BuildChanges } from './changes.ts';
+import type { SymptomDifference } from './compare.ts';
 import { clearestRun, findingLines } from './finding.ts';
 import { gridCells } from './grid.ts';
 import { inventoryOf, traceOf } from './inventory.fixture.ts';
@@ -41,13 +41,13 @@ async function findingOf(symptom: string, fields: Partial<SimulatedRun>) {
   const cache = new RunCache();
   cache.set(name, 1, { symptoms: { [symptom]: 40 }, resembles: [], trace: traceOf([1, 0]) });
   const runs = new BuildRuns({
-    cases: new Map([[name, cellCase(name, cell, { replay: (file) => `replay ${file}`, confirm: String })]]),
-    runners: [{ run: async () => ({ run }) } as unknown as Runner],
+    cases: new Map([[name, gateCaseForCell(name, cell, { replay: (file) => `replay ${file}`, confirm: String })]]),
+    runners: [{ run: async () => ({ run }) } as unknown as SimulationRunner],
     cache,
   });
   const samples = [{ build: [40], baseline: [2] }];
-  const difference: Difference = { symptom, cases: [name], attempts: [1], samples, chance: 0.001 };
-  const changes = new Changes(inventoryOf({ 'p.A.run()V': 2, 'p.A.stop()V': 2 }), []);
+  const difference: SymptomDifference = { symptom, cases: [name], attempts: [1], samples, chance: 0.001 };
+  const changes = new BuildChanges(inventoryOf({ 'p.A.run()V': 2, 'p.A.stop()V': 2 }), []);
   const options = { runs, changes, build: { target: 'apache:5.5.1' }, folder: evidence.path };
   const lines = await findingLines([difference, { ...difference, symptom: 'outages' }], options);
   return { text: lines.join('\n'), page: readFileSync(`${evidence.path}/report.html`, 'utf8') };

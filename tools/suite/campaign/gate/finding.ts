@@ -1,10 +1,10 @@
 import { tableLines } from '../../../base/text/table.ts';
-import { counted } from '../../../base/text/units.ts';
+import { countWithNoun } from '../../../base/text/units.ts';
 import type { BuildRuns } from './build-runs.ts';
-import type { Changes } from './changes.ts';
-import type { Difference } from './compare.ts';
-import { type Samples, sumOf } from './rank-test.ts';
-import { type ShownBuild, stepLines, withSymptom, writePage } from './shown-run.ts';
+import type { BuildChanges } from './changes.ts';
+import type { SymptomDifference } from './compare.ts';
+import { type SymptomSamples, sumOf } from './rank-test.ts';
+import { type ShownBuild, stepLines, withSymptomAsFailure, writeFindingPage } from './shown-run.ts';
 
 const casesShown = 5;
 const changesShown = 8;
@@ -12,14 +12,17 @@ const changesShown = 8;
 interface FindingOptions {
   readonly runs: BuildRuns;
   readonly build: ShownBuild;
-  readonly changes: Changes;
-  /** Receives the evidence. */
+  readonly changes: BuildChanges;
+  /** The folder to which the evidence is written. */
   readonly folder: string;
 }
 
-/** The clearest run of the first difference, after both builds' counts. */
+/**
+ * Returns the lines that describe a regression: both builds' counts for the first difference, followed by the run that
+ * shows it most clearly.
+ */
 export async function findingLines(
-  [first, ...others]: readonly Difference[],
+  [first, ...others]: readonly SymptomDifference[],
   { runs, build, changes, folder }: FindingOptions,
 ): Promise<string[]> {
   const { symptom } = first!;
@@ -47,7 +50,7 @@ export async function findingLines(
   const shown = await runs.show(name, attempt, folder);
   if (typeof shown === 'string')
     return [...heading, `${name}: ${shown}`, ...suspected, `To replay it: ${runs.replayOf(name, attempt, folder)}`];
-  const result = withSymptom(shown.result, { symptom, ...counts });
+  const result = withSymptomAsFailure(shown.result, { symptom, ...counts });
   const clues = [
     ...(executed.length === 0 ? [] : [`Changed methods that this run executed: ${executed.join('; ')}.`]),
     `To replay it exactly: ${runs.replayOf(name, attempt, folder)}`,
@@ -56,34 +59,37 @@ export async function findingLines(
     ...heading,
     ...stepLines(result),
     ...suspected,
-    writePage({ ...shown, result }, { build, clues, folder }),
+    writeFindingPage({ ...shown, result }, { build, clues, folder }),
     ...shown.pointers,
   ];
 }
 
-export function differenceLines(difference: Difference): string[] {
+export function differenceLines(difference: SymptomDifference): string[] {
   const { symptom, cases, attempts, samples, chance } = difference;
-  const total = (side: keyof Samples) => sumOf(samples.flatMap((sample) => sample[side]));
+  const total = (side: keyof SymptomSamples) => sumOf(samples.flatMap((sample) => sample[side]));
   const rows = clearestCases(difference)
     .slice(0, casesShown)
     .map(([name, { build, baseline }]) => [name, build.join(' '), baseline.join(' ')]);
   return [
-    `${symptom}: ${total('build')} against the baseline's ${total('baseline')}, in ${counted(cases.length * attempts.length, 'run')} of each (p = ${chance.toPrecision(1)}).`,
+    `${symptom}: ${total('build')} against the baseline's ${total('baseline')}, in ${countWithNoun(cases.length * attempts.length, 'run')} of each (p = ${chance.toPrecision(1)}).`,
     ...tableLines([['Case', 'This build, by seed', 'Baseline'], ...rows]),
   ];
 }
 
-/** The run of the clearest case that is furthest from the baseline, with both counts. */
-export function clearestRun(difference: Difference) {
+/**
+ * Picks the run that shows a difference best: within the clearest case, the attempt in which the build exceeds the
+ * baseline most. Also returns both builds' counts.
+ */
+export function clearestRun(difference: SymptomDifference) {
   const [name, { build, baseline }] = clearestCases(difference)[0]!;
   const gains = build.map((count, i) => count - baseline[i]!);
   const best = gains.indexOf(Math.max(...gains));
   return { name, attempt: difference.attempts[best]!, build: build[best]!, baseline: baseline[best]! };
 }
 
-/** Those first in which the build was worse with the most seeds. */
-function clearestCases({ cases, samples }: Difference): (readonly [string, Samples])[] {
-  const lead = ({ build, baseline }: Samples) => sumOf(build.map((count, i) => Math.sign(count - baseline[i]!)));
+/** Sorts the cases so that those in which the build was worse with the most seeds come first. */
+function clearestCases({ cases, samples }: SymptomDifference): (readonly [string, SymptomSamples])[] {
+  const lead = ({ build, baseline }: SymptomSamples) => sumOf(build.map((count, i) => Math.sign(count - baseline[i]!)));
   return cases
     .map((name, i) => [name, samples[i]!] as const)
     .sort(([, a], [, b]) => lead(b) - lead(a) || sumOf(a.baseline) - sumOf(b.baseline));

@@ -4,27 +4,27 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
-import { counted } from '../../../base/text/units.ts';
+import { countWithNoun } from '../../../base/text/units.ts';
 import type { SimulatorBuild } from '../../../lab/host/simulated/build.ts';
 import { readInventory } from '../../../lab/host/simulated/inventory.ts';
 import type { Shard } from '../../report/types.ts';
-import type { Commands } from '../simulated/evidence.ts';
-import { Runner, type SimulatedSetup } from '../simulated/runner.ts';
+import type { ReproductionCommands } from '../simulated/evidence.ts';
+import { SimulationRunner, type SimulatedSetup } from '../simulated/runner.ts';
 import { BuildRuns } from './build-runs.ts';
-import { cellCase } from './cell-case.ts';
-import { Changes } from './changes.ts';
-import type { Builds } from './compare.ts';
+import { gateCaseForCell } from './cell-case.ts';
+import { BuildChanges } from './changes.ts';
+import type { BuildAndBaseline } from './compare.ts';
 import { differenceLines, findingLines } from './finding.ts';
-import { gridCells, seedOf } from './grid.ts';
-import { loneLossLines, lossFolder, observeCounterparts } from './lone-losses.ts';
-import { Rounds } from './rounds.ts';
+import { gridCells, seedOfAttempt } from './grid.ts';
+import { buildOnlyLossLines, lossFolder, runLossyAttemptsOnBaseline } from './lone-losses.ts';
+import { ComparisonRounds } from './rounds.ts';
 import { RunCache } from './run-cache.ts';
 import { type RequestedBuild, type ScenarioCommand, scenarioCases } from './scenario-cases.ts';
-import type { GateResult, PartResult } from './summary.ts';
+import type { GateResult, GatePartResult } from './summary.ts';
 import { isEqualRun } from './symptoms.ts';
 import { ruledOutIssues } from '../../../lab/targets/build-issues.ts';
 import { parseTargets } from '../../../lab/targets/targets.ts';
-import { runRules, setRunRules } from '../../../lab/faults/rule-files.ts';
+import { activeBytemanRules, setActiveBytemanRules } from '../../../lab/faults/rule-files.ts';
 import type { Screen } from '../../conformance/output/screen.ts';
 import { knownIssues, releaseMayHaveIssue } from '../../../model/known-issues/known-issue.ts';
 
@@ -34,23 +34,29 @@ export interface GatedBuild {
 }
 
 interface GateOptions {
-  readonly builds: Builds<GatedBuild>;
-  /** The campaign's, which receives the evidence. */
+  readonly builds: BuildAndBaseline<GatedBuild>;
+  /** The campaign's folder, to which the evidence is written. */
   readonly folder: string;
-  /** The cases run on the baseline even if nothing has changed. */
+  /** If true, the cases run on the baseline to fill the cache, even if nothing has changed. */
   readonly fillsCache: boolean;
   readonly shard: Shard | null;
   readonly workers: number;
-  readonly commands: Commands;
+  readonly commands: ReproductionCommands;
   readonly command: ScenarioCommand;
   readonly screen: Screen;
-  /** No new case begins after it. Suspects are still decided, because they have shown a symptom. */
+  /**
+   * Once this signal is aborted, no new case starts. Existing suspects are still tested to the end, because they have
+   * already shown a symptom.
+   */
   readonly stop: AbortSignal;
   readonly interrupted: AbortSignal;
 }
 
-/** The greatest probability of a false alarm over all shards, in the fixed part and again in the random search. */
-export function levelOf(shard: Shard | null): number {
+/**
+ * Returns one shard's significance level, which limits the probability of a false alarm over all shards to 1%. The
+ * limit applies once to the fixed part and again to the random search.
+ */
+export function falseAlarmLevelPerShard(shard: Shard | null): number {
   return 0.01 / (shard?.of ?? 1);
 }
 
@@ -60,9 +66,11 @@ export async function runGate(options: GateOptions): Promise<GateResult> {
   const changes = changesOf(builds);
   const fixes = provokedIssues(builds);
   await using resources = new AsyncDisposableStack();
-  resources.adopt(runRules(), setRunRules);
-  setRunRules({ agent: null, files: {}, fixes });
-  const cells = new Map(Array.from(gridCells(), ([name, cell]) => [name, cellCase(name, cell, options.commands)]));
+  resources.adopt(activeBytemanRules(), setActiveBytemanRules);
+  setActiveBytemanRules({ agent: null, files: {}, fixes });
+  const cells = new Map(
+    Array.from(gridCells(), ([name, cell]) => [name, gateCaseForCell(name, cell, options.commands)]),
+  );
   const counts = { build: 0, baseline: 0 };
   const prepare = async (side: keyof typeof builds) => {
     const { setup, requested } = builds[side];
@@ -70,10 +78,12 @@ export async function runGate(options: GateOptions): Promise<GateResult> {
     const runs = new BuildRuns({
       cases: new Map([...cells, ...scenarios]),
       cache: await RunCache.open([identityOf(setup.build), issueIdsOf(setup), fixes]),
-      runners: Array.from({ length: workers }, () => resources.use(new Runner(setup))),
+      runners: Array.from({ length: workers }, () => resources.use(new SimulationRunner(setup))),
       onRun: (name) => {
         counts[side]++;
-        screen.status(`${counted(counts.build, 'run')} of this build, and ${counts.baseline} of the baseline`, [name]);
+        screen.status(`${countWithNoun(counts.build, 'run')} of this build, and ${counts.baseline} of the baseline`, [
+          name,
+        ]);
       },
     });
     return { runs, ids: [...scenarios.keys()] };
@@ -84,8 +94,8 @@ export async function runGate(options: GateOptions): Promise<GateResult> {
   const ofShard = (all: readonly string[]) => all.filter((_, i) => shard === null || i % shard.of === shard.index - 1);
   const grid = ofShard([...cells.keys()]);
   const scenarios = ofShard(build.ids.filter((id) => baseline.ids.includes(id)));
-  const mixed = [...grid, ...scenarios].sort((a, b) => seedOf(a, 0) - seedOf(b, 0));
-  const rounds = new Rounds(mixed, runs, { changes, level: levelOf(shard), workers, stop });
+  const mixed = [...grid, ...scenarios].sort((a, b) => seedOfAttempt(a, 0) - seedOfAttempt(b, 0));
+  const rounds = new ComparisonRounds(mixed, runs, { changes, level: falseAlarmLevelPerShard(shard), workers, stop });
   const isSkipped = changes.isEmpty && !options.fillsCache;
   const verdict = isSkipped ? { finding: [], undecided: [] } : await verdictOf(rounds, runs, changes, options);
   const leftOut = isSkipped ? mixed : rounds.leftOut;
@@ -95,7 +105,7 @@ export async function runGate(options: GateOptions): Promise<GateResult> {
     grid: partOf(grid, { done: rounds.done, leftOut }, runs),
     scenarios: partOf(scenarios, { done: rounds.done, leftOut }, runs),
     suspects: rounds.last.suspects,
-    losses: loneLossLines(runs, path.join(options.folder, lossFolder)),
+    losses: buildOnlyLossLines(runs, path.join(options.folder, lossFolder)),
     isUnchanged: changes.isEmpty,
     ...(options.fillsCache && { cached: runs.baseline.firstRuns.filter(({ hasError }) => !hasError).length }),
     everywhere: changes.everywhere,
@@ -105,7 +115,10 @@ export async function runGate(options: GateOptions): Promise<GateResult> {
   };
 }
 
-function changesOf({ build: { setup: build }, baseline: { setup: baseline } }: Builds<GatedBuild>): Changes {
+function changesOf({
+  build: { setup: build },
+  baseline: { setup: baseline },
+}: BuildAndBaseline<GatedBuild>): BuildChanges {
   const inputs: Record<string, (setup: SimulatedSetup) => unknown> = {
     'the release': (setup) => setup.build.release,
     'the places of the failpoints': (setup) => setup.build.failpoints,
@@ -114,21 +127,25 @@ function changesOf({ build: { setup: build }, baseline: { setup: baseline } }: B
   const others = Object.entries(inputs).flatMap(([what, of]) =>
     isDeepStrictEqual(of(build), of(baseline)) ? [] : what,
   );
-  return new Changes(readInventory(build.build.inventory), readInventory(baseline.build.inventory), others);
+  return new BuildChanges(readInventory(build.build.inventory), readInventory(baseline.build.inventory), others);
 }
 
 const issueIdsOf = ({ issues }: SimulatedSetup) => issues.map(({ id }) => id);
 
-/** Unlike the bytes of its jars, this stays the same when a commit is built again. */
+/**
+ * Returns values that identify a build in the cache. Unlike the bytes of its jars, they stay the same when a commit is
+ * built again.
+ */
 function identityOf({ release, simulatorDigest, inventory }: SimulatorBuild): string[] {
   return [release, simulatorDigest, hash('sha256', readFileSync(inventory))];
 }
 
 /**
- * Endings avoid the triggers of a build's known issues. The baseline must not be spared what the build gets, nor the
- * build what was patched.
+ * Returns the known issues whose triggers must not be avoided on either build. The final restarts normally avoid the
+ * triggers of a build's known issues, but the baseline must face the same triggers as the build, and the build must
+ * face the triggers of the issues that were patched.
  */
-function provokedIssues({ build, baseline }: Builds<GatedBuild>): string[] {
+function provokedIssues({ build, baseline }: BuildAndBaseline<GatedBuild>): string[] {
   const fixedSince = knownIssues().filter(
     (issue) =>
       releaseMayHaveIssue(baseline.setup.build.release, issue) &&
@@ -141,9 +158,9 @@ function provokedIssues({ build, baseline }: Builds<GatedBuild>): string[] {
 }
 
 async function verdictOf(
-  rounds: Rounds,
-  runs: Builds<BuildRuns>,
-  changes: Changes,
+  rounds: ComparisonRounds,
+  runs: BuildAndBaseline<BuildRuns>,
+  changes: BuildChanges,
   { builds, folder, interrupted }: GateOptions,
 ): Promise<Pick<GateResult, 'undecided' | 'finding'>> {
   let finding: readonly string[] = [];
@@ -160,7 +177,7 @@ async function verdictOf(
     finding = worse.slice(0, 1).flatMap(differenceLines);
     const [lines] = await Promise.all([
       worse.length === 0 ? [] : findingLines(worse, shown),
-      observeCounterparts(runs),
+      runLossyAttemptsOnBaseline(runs),
     ]);
     return { finding: lines, undecided: [...rounds.undecided.values()].flatMap(differenceLines) };
   } catch (thrown) {
@@ -175,8 +192,8 @@ async function verdictOf(
 function partOf(
   cases: readonly string[],
   { done, leftOut }: Record<'done' | 'leftOut', readonly string[]>,
-  { build, baseline }: Builds,
-): PartResult {
+  { build, baseline }: BuildAndBaseline,
+): GatePartResult {
   const decided = cases.filter((name) => done.includes(name) || leftOut.includes(name));
   const untested = decided.flatMap((name) => {
     const run = [build, baseline].map((runs) => runs.observed(name, 0)).find((each) => each?.untested !== undefined);

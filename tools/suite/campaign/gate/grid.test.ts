@@ -3,10 +3,10 @@ import { test } from 'node:test';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import { writeSchedule } from '../simulated/evidence.ts';
 import { readSchedule } from '../simulated/schedule-file.ts';
-import type { Timed } from '../../../lab/judge/history/events.ts';
+import type { TimedEvent } from '../../../lab/judge/history/events.ts';
 import type { SimulatedRun } from '../simulated/simulate.ts';
 import { gridCells } from './grid.ts';
-import { states } from './states.ts';
+import { gridStates } from './states.ts';
 
 const cells = gridCells();
 
@@ -17,8 +17,8 @@ test('the recommended layout meets every event in every state, and each other la
   );
   assert.equal(byLayout.size, 4);
   for (const [layout, layoutCells] of byLayout) {
-    assert.equal(layoutCells.length, Object.keys(states).length * (layout === 'all-ack pair' ? 4 : 1), layout);
-    assert.deepEqual(new Set(layoutCells.map(([, state]) => state)), new Set(Object.keys(states)));
+    assert.equal(layoutCells.length, Object.keys(gridStates).length * (layout === 'all-ack pair' ? 4 : 1), layout);
+    assert.deepEqual(new Set(layoutCells.map(([, state]) => state)), new Set(Object.keys(gridStates)));
     assert.equal(new Set(layoutCells.map((parts) => parts[2])).size, 4);
   }
 });
@@ -48,12 +48,12 @@ test('--replay accepts the schedule of every cell', async () => {
 
 /** What happens after the first action of a state. */
 interface Course {
-  readonly events?: readonly Timed[];
+  readonly events?: readonly TimedEvent[];
   /** The log of `a`, the first master, ends at 100. */
   readonly slaveLogEnd?: number;
 }
 
-const record = (second: number, master: string | null, ...inSync: string[]): Timed => ({
+const record = (second: number, master: string | null, ...inSync: string[]): TimedEvent => ({
   kind: 'record',
   controller: 'c',
   group: 'g',
@@ -63,7 +63,12 @@ const record = (second: number, master: string | null, ...inSync: string[]): Tim
   inSync,
   atMs: second * 1000,
 });
-const ofSlave = (second: number, what: string): Timed => ({ kind: 'process', process: 'b', what, atMs: second * 1000 });
+const ofSlave = (second: number, what: string): TimedEvent => ({
+  kind: 'process',
+  process: 'b',
+  what,
+  atMs: second * 1000,
+});
 const fault = ofSlave(0, 'paused');
 const shrunk = record(5, 'a', 'a');
 const restarted = ofSlave(6, 'serves');
@@ -111,7 +116,7 @@ const courses: Readonly<Record<string, readonly [reaching: Course, ...missing: C
   'a slave has copied the whole log again': [{ events: [restarted] }, {}, { events: [restarted], slaveLogEnd: 0 }],
 };
 
-for (const state of Object.keys(states))
+for (const state of Object.keys(gridStates))
   test(`a run tests "${state}" only if its history shows that state`, () => {
     const [reaching, ...missing] = courses[state]!;
     assert.ok(isReached(state, reaching));

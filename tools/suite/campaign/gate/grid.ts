@@ -1,21 +1,29 @@
-// Each cell puts a layout into a state, and then causes an event. It is a short schedule for a new cluster.
+// The gate's grid of test cells. Each cell is a short schedule for a new cluster, which brings one layout into one
+// state and then causes one event.
 import { hash } from 'node:crypto';
 import { lastingFaultsStep } from '../../../lab/actions/faults/recovery-check.ts';
-import { faultOf, type Operation, plannedSwitch } from '../action.ts';
+import { faultOperation, type Operation, plannedSwitchStep } from '../action.ts';
 import type { SimulatedRun } from '../simulated/simulate.ts';
 import {
-  outsiderElection,
+  electOutOfSyncReplicaStep,
   quickStartIdentity,
-  retries,
+  retryingConsumerPhrase,
   type SimulatedSchedule,
   smallBufferBytes,
 } from '../simulated/vocabulary.ts';
-import { command, housekeepingMs, type Moment, recovery, states, wait } from './states.ts';
+import {
+  commandOperation,
+  housekeepingMs,
+  type GroupStateAtEvent,
+  recoverFaultedServers,
+  gridStates,
+  waitOperation,
+} from './states.ts';
 
 /** A schedule that can run with any number of seeds. */
-export interface Cell {
+export interface GridCell {
   scheduleFor(attempt: number): SimulatedSchedule;
-  /** Why a run does not test the cell. */
+  /** Returns the reason why a run did not test the cell, or undefined if it did. */
   missedBy?(run: SimulatedRun): string | undefined;
 }
 
@@ -45,47 +53,55 @@ const commonSettings = {
 };
 
 const events: Readonly<Record<string, (hasOutsider: boolean) => Operation[]>> = {
-  'the master is killed': () => [faultOf(['the master'], 'killed'), wait(5), command(lastingFaultsStep)],
-  'the master loses power': () => [faultOf(['the master'], 'power-loss'), wait(5)],
-  'an operator elects': (hasOutsider) => [
-    ...(hasOutsider ? [command(outsiderElection)] : []),
-    command(plannedSwitch),
-    wait(4),
+  'the master is killed': () => [
+    faultOperation(['the master'], 'killed'),
+    waitOperation(5),
+    commandOperation(lastingFaultsStep),
   ],
-  'all replicas are killed': () => [faultOf(['every replica'], 'killed'), wait(3), recovery],
+  'the master loses power': () => [faultOperation(['the master'], 'power-loss'), waitOperation(5)],
+  'an operator elects': (hasOutsider) => [
+    ...(hasOutsider ? [commandOperation(electOutOfSyncReplicaStep)] : []),
+    commandOperation(plannedSwitchStep),
+    waitOperation(4),
+  ],
+  'all replicas are killed': () => [
+    faultOperation(['every replica'], 'killed'),
+    waitOperation(3),
+    recoverFaultedServers,
+  ],
 };
 
 /**
- * The cells by name, in an order that gives any part some of each layout, state and event. The first layout, which is
- * the recommended one, meets every event in every state. The others cost twice as much, and meet one event in each
- * state. Half of the cells of each layout have `quickStartIdentity`.
+ * Returns the cells by name, shuffled so that any part of the list contains some of each layout, state and event. The
+ * first layout, which is the recommended one, is tested with every event in every state. The other layouts cost twice
+ * as much, and are tested with one event in each state. Half of each layout's cells use `quickStartIdentity`.
  */
-export function gridCells(): Map<string, Cell> {
+export function gridCells(): Map<string, GridCell> {
   const cells = Object.keys(layouts).flatMap((layout, i) =>
-    Object.keys(states).flatMap((state, j) =>
+    Object.keys(gridStates).flatMap((state, j) =>
       Object.keys(events).flatMap((event, k, { length }) =>
         i === 0 || k === (i + j) % length ? [cellOf(layout, state, event, (j + (i === 0 ? k : i)) % 2 === 0)] : [],
       ),
     ),
   );
-  return new Map(cells.sort(([a], [b]) => seedOf(a, 0) - seedOf(b, 0)));
+  return new Map(cells.sort(([a], [b]) => seedOfAttempt(a, 0) - seedOfAttempt(b, 0)));
 }
 
 /**
- * Each case has its own seeds. Cases that begin alike would otherwise share their accidents, which the test takes for
- * independent.
+ * Derives the seed of an attempt from the case's name, so that each case has different seeds. Otherwise, cases that
+ * begin alike would share their chance events, which the statistical test assumes to be independent.
  */
-export function seedOf(name: string, attempt: number): number {
+export function seedOfAttempt(name: string, attempt: number): number {
   return hash('sha1', `${name} ${attempt}`, 'buffer').readUInt32BE();
 }
 
-function cellOf(layout: string, state: string, event: string, isQuickStart: boolean): [string, Cell] {
+function cellOf(layout: string, state: string, event: string, isQuickStart: boolean): [string, GridCell] {
   const name = [layout, state, event].join(' / ');
-  const { actions, isReached, hasOutsider = false } = states[state]!;
+  const { actions, isReached, hasOutsider = false } = gridStates[state]!;
   const scheduleFor = (attempt: number): SimulatedSchedule => {
-    const seed = seedOf(name, attempt);
-    // Otherwise each fault would always meet the servers' periodic tasks in one phase, which a harmless change can
-    // shift.
+    const seed = seedOfAttempt(name, attempt);
+    // Begin with a wait that depends on the seed. Otherwise each fault would always hit the servers' periodic tasks in
+    // the same phase, which a harmless change can shift.
     const lead: Operation = { kind: 'wait', ms: 2_000 + (seed % 5_000) };
     return {
       ...layouts[layout]!,
@@ -93,10 +109,11 @@ function cellOf(layout: string, state: string, event: string, isQuickStart: bool
       profile: 'tuned',
       settings: { ...commonSettings, ...layouts[layout]!.settings, ...(isQuickStart && quickStartIdentity) },
       socketBufferBytes: smallBufferBytes,
-      // Known issues make a third of the cells wait for this deadline. It is that of the profile on real processes.
+      // Known issues make a third of the cells wait until this deadline. It equals the profile's deadline on real
+      // processes.
       recoveryMs: 60_000,
       workload: { without: ['typed-topics'], isAlone: true },
-      pending: retries,
+      pending: retryingConsumerPhrase,
       outlastsDamage: true,
       actions: [lead, ...actions, ...events[event]!(hasOutsider)].map((action) => Object.assign({ at: null }, action)),
     };
@@ -108,7 +125,7 @@ function cellOf(layout: string, state: string, event: string, isQuickStart: bool
   return [name, { scheduleFor, missedBy }];
 }
 
-function momentOf({ played, timeline }: SimulatedRun, eventIndex: number): Moment {
+function momentOf({ played, timeline }: SimulatedRun, eventIndex: number): GroupStateAtEvent {
   const fromMs = played[1]!.atMs;
   const { atMs: untilMs, logEnds = {} } = played[eventIndex]!;
   const before = timeline.filter((event) => event.kind === 'record').findLast(({ atMs }) => atMs < fromMs)!;

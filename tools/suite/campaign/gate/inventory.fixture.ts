@@ -1,5 +1,5 @@
 import { deflateSync } from 'node:zlib';
-import type { InventoryRow, RunTrace } from '../../../lab/host/simulated/inventory.ts';
+import type { InventoryRow, SimulationRunTrace } from '../../../lab/host/simulated/inventory.ts';
 
 /** An inventory from fingerprints by name. A name with a parenthesis is a method, and one without a dot a jar. */
 export function inventoryOf(fingerprints: Readonly<Record<string, number>>): InventoryRow[] {
@@ -11,6 +11,6 @@ export function inventoryOf(fingerprints: Readonly<Record<string, number>>): Inv
 }
 
 /** @param counts for each row of the inventory */
-export function traceOf(counts: readonly number[], digest = ''): RunTrace {
+export function traceOf(counts: readonly number[], digest = ''): SimulationRunTrace {
   return { digest, executed: deflateSync(Uint8Array.from(counts)).toString('base64') };
 }

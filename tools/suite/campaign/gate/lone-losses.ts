@@ -1,36 +1,43 @@
-// The runs in which only the build lost messages. New seeds may not repeat such a loss, but its own seed does.
+// Reports the runs in which only the tested build lost messages. New seeds may not reproduce such a loss, but the run's
+// original seed does.
 import type { BuildRuns } from './build-runs.ts';
-import type { Builds } from './compare.ts';
-import type { Observation } from './symptoms.ts';
+import type { BuildAndBaseline } from './compare.ts';
+import type { RunObservation } from './symptoms.ts';
 
-/** Within a campaign's folder. */
+/** The subfolder of a campaign's folder that holds the files for replaying these runs. */
 export const lossFolder = 'losses';
 
 /**
- * A text for each such run, with the loss and its replay.
- * @param folder receives the files that the replays need
+ * Returns a text for each run in which only the tested build lost messages, with the loss and the replay command.
+ * @param folder where to write the files that the replays need
  */
-export function loneLossLines({ build, baseline }: Builds<BuildRuns>, folder: string): string[] {
+export function buildOnlyLossLines({ build, baseline }: BuildAndBaseline<BuildRuns>, folder: string): string[] {
   return build.lossyRuns.flatMap(({ name, attempt, run }) => {
     const other = baseline.observed(name, attempt);
-    const lost = other === undefined ? '' : loneLossText(run, other);
+    const lost = other === undefined ? '' : buildOnlyLossText(run, other);
     return lost === '' ? [] : `- ${name}: ${lost}\n  ${build.replayOf(name, attempt, folder)}`;
   });
 }
 
-export function loneLossBlock(lines: readonly string[]): string {
+export function buildOnlyLossSection(lines: readonly string[]): string {
   return lines.length === 0
     ? ''
     : ['Runs in which only this build lost messages, each with its replay:', ...lines].join('\n');
 }
 
-/** A rerun on the build has no counterpart yet, unless it showed the symptom of its suspect. */
-export async function observeCounterparts({ build, baseline }: Builds<BuildRuns>): Promise<void> {
+/**
+ * Runs the baseline with the case and seed of each run in which the build lost messages. For a rerun, that has not
+ * happened yet unless the rerun showed the suspected symptom.
+ */
+export async function runLossyAttemptsOnBaseline({ build, baseline }: BuildAndBaseline<BuildRuns>): Promise<void> {
   await Promise.all(build.lossyRuns.map(({ name, attempt }) => baseline.observe([name], [attempt])));
 }
 
-/** The kinds of loss that the baseline's run does not have. Empty if there are none. */
-function loneLossText({ lost = {}, resembles }: Observation, baseline: Observation): string {
+/**
+ * Describes the kinds of loss in the build's run that the baseline's run does not have. Returns an empty string if
+ * there are none.
+ */
+function buildOnlyLossText({ lost = {}, resembles }: RunObservation, baseline: RunObservation): string {
   const lone = Object.entries(lost).filter(([check]) => baseline.lost?.[check] === undefined);
   const like = lone.length === 0 || resembles.length === 0 ? '' : ` (resembles ${resembles.join(', ')})`;
   return lone.map(([check, count]) => `${count} in ${check}`).join(', ') + like;

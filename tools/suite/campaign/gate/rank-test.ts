@@ -1,19 +1,20 @@
 /** The counts of one symptom in one case, with an entry for each seed. */
-export interface Samples {
+export interface SymptomSamples {
   readonly build: readonly number[];
   readonly baseline: readonly number[];
 }
 
 /**
- * The probability that equal builds give the tested one such high ranks: the exact one-sided rank-sum test, with ties.
- * Counts are ranked within their own case, and the sums of the cases are added, as in van Elteren's test.
+ * Returns the p-value of the exact one-sided rank-sum test with ties: the probability that the tested build's counts
+ * would rank this high if the builds were equal. Counts are ranked within each case, and the rank sums of the cases are
+ * added, as in van Elteren's test.
  */
-export function chanceOfRanks(cases: readonly Samples[]): number {
+export function rankSumPValue(cases: readonly SymptomSamples[]): number {
   let chances = [1];
   let observed = 0;
   for (const { build, baseline } of cases) {
     const all = [...build, ...baseline];
-    // Twice the mean rank of equal counts, which is an integer.
+    // Tied counts share their mean rank. Ranks are doubled so that this mean is an integer.
     const doubled = all.map((value) => all.reduce((sum, other) => sum + Math.sign(value - other) + 1, 0));
     const least = Math.min(...doubled);
     const ranks = doubled.map((rank) => rank - least);
@@ -29,7 +30,8 @@ export function sumOf(values: readonly number[]): number {
 
 /** The distribution of the sum of `count` ranks that are drawn without replacement. */
 function chancesOfSums(ranks: readonly number[], count: number): number[] {
-  // Most counts are equal, so few sums occur.
+  // `ways[n]` maps each sum to the number of ways to reach it with n ranks. The maps stay small, because most counts
+  // are equal and so few sums occur.
   const ways = Array.from({ length: count + 1 }, () => new Map<number, number>());
   ways[0]!.set(0, 1);
   for (const rank of ranks.toSorted((a, b) => a - b))

@@ -1,23 +1,23 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Runner } from '../simulated/runner.ts';
-import { BuildRuns, type Case } from './build-runs.ts';
-import { Changes } from './changes.ts';
+import type { SimulationRunner } from '../simulated/runner.ts';
+import { BuildRuns, type GateCase } from './build-runs.ts';
+import { BuildChanges } from './changes.ts';
 import { inventoryOf, traceOf } from './inventory.fixture.ts';
-import { loneLossLines, observeCounterparts } from './lone-losses.ts';
-import { Rounds } from './rounds.ts';
+import { buildOnlyLossLines, runLossyAttemptsOnBaseline } from './lone-losses.ts';
+import { ComparisonRounds } from './rounds.ts';
 import { RunCache } from './run-cache.ts';
-import type { Observation } from './symptoms.ts';
+import type { RunObservation } from './symptoms.ts';
 
-type Behavior = (cell: number, attempt: number) => Partial<Observation>;
+type Behavior = (cell: number, attempt: number) => Partial<RunObservation>;
 
 const names = Array.from({ length: 100 }, (_, i) => String(i));
-const changes = new Changes(inventoryOf({ 'p.A.run()V': 2 }), inventoryOf({ 'p.A.run()V': 1 }));
+const changes = new BuildChanges(inventoryOf({ 'p.A.run()V': 2 }), inventoryOf({ 'p.A.run()V': 1 }));
 const loss = { symptoms: { 'no-acknowledged-loss': 2 }, lost: { 'no-acknowledged-loss': 2 } };
 
 function buildOf(behavior: Behavior) {
   const log: string[] = [];
-  const caseOf = (name: string): Case => ({
+  const caseOf = (name: string): GateCase => ({
     run: async (_, attempt) => {
       log.push(`${name}/${attempt}`);
       return { symptoms: {}, resembles: [], ...behavior(Number(name), attempt) };
@@ -26,7 +26,7 @@ function buildOf(behavior: Behavior) {
     replay: (attempt) => `replay ${name}/${attempt}`,
   });
   const cases = new Map(names.map((name) => [name, caseOf(name)]));
-  return { log, runs: new BuildRuns({ cases, runners: [{}, {}] as Runner[], cache: new RunCache() }) };
+  return { log, runs: new BuildRuns({ cases, runners: [{}, {}] as SimulationRunner[], cache: new RunCache() }) };
 }
 
 async function compare(ofBuild: Behavior, ofBaseline: Behavior, isCached = true) {
@@ -34,7 +34,12 @@ async function compare(ofBuild: Behavior, ofBaseline: Behavior, isCached = true)
   const baseline = buildOf(ofBaseline);
   if (isCached) await baseline.runs.observe(names, [0]);
   const builds = { build: build.runs, baseline: baseline.runs };
-  const rounds = new Rounds(names, builds, { changes, level: 0.01, workers: 2, stop: new AbortController().signal });
+  const rounds = new ComparisonRounds(names, builds, {
+    changes,
+    level: 0.01,
+    workers: 2,
+    stop: new AbortController().signal,
+  });
   await rounds.run();
   return { rounds, builds, log: build.log, baselineLog: baseline.log };
 }
@@ -84,15 +89,15 @@ test('a symptom that is rare in each case, and never recurs in it, is found once
 
 test('a loss that only the build has is kept with its replay, although new seeds pass', async () => {
   const other = { symptoms: { 'timer-delivered': 1 }, lost: { 'timer-delivered': 1 } };
-  const ofBuild: Record<string, Partial<Observation>> = { '1/0': loss, '1/2': other, '1/3': other, '2/0': loss };
+  const ofBuild: Record<string, Partial<RunObservation>> = { '1/0': loss, '1/2': other, '1/3': other, '2/0': loss };
   const ofBaseline: typeof ofBuild = { '1/3': other, '2/0': loss };
   const { rounds, builds } = await compare(
     (cell, attempt) => ofBuild[`${cell}/${attempt}`] ?? {},
     (cell, attempt) => ofBaseline[`${cell}/${attempt}`] ?? {},
   );
-  await observeCounterparts(builds);
+  await runLossyAttemptsOnBaseline(builds);
   assert.deepEqual(rounds.last.worse, []);
-  assert.deepEqual(loneLossLines(builds, ''), [
+  assert.deepEqual(buildOnlyLossLines(builds, ''), [
     '- 1: 2 in no-acknowledged-loss\n  replay 1/0',
     '- 1: 1 in timer-delivered\n  replay 1/2',
   ]);

@@ -1,6 +1,7 @@
-// Runs the cases that a change can affect, the likeliest first, and compares the builds after each round.
-import type { Changes } from './changes.ts';
-import { type Builds, compareBuilds, type Comparison, type Difference } from './compare.ts';
+// Runs the cases that a change can affect in rounds, starting with those most likely to be affected, and compares the
+// builds after each round.
+import type { BuildChanges } from './changes.ts';
+import { type BuildAndBaseline, compareBuilds, type BuildComparison, type SymptomDifference } from './compare.ts';
 
 /**
  * The number of cases that have run after each round. The first rounds are short, so that a plain regression ends the
@@ -9,32 +10,38 @@ import { type Builds, compareBuilds, type Comparison, type Difference } from './
 const roundEnds = [6, 16, 40, 80, 130, Infinity];
 
 interface RoundOptions {
-  readonly changes: Changes;
-  /** The greatest probability of a false alarm. */
+  readonly changes: BuildChanges;
+  /** The maximum probability of a false alarm. */
   readonly level: number;
   readonly workers: number;
-  /** No new case begins after it. Suspects are still decided, because they have shown a symptom. */
+  /**
+   * Once this signal is aborted, no new case starts. Existing suspects are still tested to the end, because they have
+   * already shown a symptom.
+   */
   readonly stop: AbortSignal;
 }
 
-/** Its fields hold the result so far, even after an error. */
-export class Rounds {
+/** Compares the builds round by round. The public fields hold the result so far, even after `run` has thrown. */
+export class ComparisonRounds {
   /** The cases that ran on both builds, and whose suspects were decided. */
   done: readonly string[] = [];
-  last: Comparison = { worse: [], undecided: [], suspects: 0 };
-  /** By symptom. A later round can dilute an undecided pool with further cases. */
-  readonly undecided = new Map<string, Difference>();
+  last: BuildComparison = { worse: [], undecided: [], suspects: 0 };
+  /**
+   * The undecided differences of all rounds, by symptom. They are kept because a later round can dilute a pooled
+   * difference with further cases.
+   */
+  readonly undecided = new Map<string, SymptomDifference>();
   readonly #cases: readonly string[];
-  readonly #builds: Builds;
+  readonly #builds: BuildAndBaseline;
   readonly #options: RoundOptions;
 
-  constructor(cases: readonly string[], builds: Builds, options: RoundOptions) {
+  constructor(cases: readonly string[], builds: BuildAndBaseline, options: RoundOptions) {
     this.#cases = cases;
     this.#builds = builds;
     this.#options = options;
   }
 
-  /** The cases that need not run on the build, because they cannot differ. */
+  /** The cases that need not run on the build, because their result cannot differ from the baseline's. */
   get leftOut(): string[] {
     return this.#baselineRuns()
       .filter((run) => !this.#options.changes.canAffect(run))
@@ -45,7 +52,8 @@ export class Rounds {
     const { build, baseline } = this.#builds;
     const { level, workers, stop } = this.#options;
     for (const end of roundEnds) {
-      // An empty cache fills round by round, so that it does not delay the first comparison.
+      // Run only this round's share of the cases on the baseline, so that filling an empty cache does not delay the
+      // first comparison.
       await baseline.observe(this.#cases.slice(0, end), [0], stop);
       const waiting = this.#waiting();
       const next = waiting.slice(0, end - this.done.length);

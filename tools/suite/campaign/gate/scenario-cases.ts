@@ -3,21 +3,21 @@ import path from 'node:path';
 import { judgeHistory } from '../../../lab/judge/judge.ts';
 import { readHistory } from '../../../lab/run/history-file.ts';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
-import { locationKey, pinnedEnding } from '../../../lab/settings/endings.ts';
+import { scenarioLocationKey, endingFromTag } from '../../../lab/settings/endings.ts';
 import { parseTargets } from '../../../lab/targets/targets.ts';
-import { assessorOf } from '../../conformance/verdict/assess-results.ts';
-import { chosenEndings } from '../../conformance/selection/ending-plan.ts';
-import { type ConformanceRequest, tagsOf } from '../../conformance/request.ts';
+import { createResultAssessor } from '../../conformance/verdict/assess-results.ts';
+import { assignSameEnding } from '../../conformance/selection/ending-plan.ts';
+import { type ConformanceRequest, effectiveTagExpression } from '../../conformance/request.ts';
 import { selectScenarios } from '../../conformance/selection/select-scenarios.ts';
 import { withEvidence } from '../../report/evidence.ts';
 import { gateTag } from '../../report/gate-faults.ts';
 import type { DefinedScenario } from '../../report/scenarios/scenario-ids.ts';
 import type { ScenarioResult } from '../../report/types.ts';
 import { type RepeatCounts, repeatsByKind } from '../simulated/repeats.ts';
-import type { Runner } from '../simulated/runner.ts';
-import type { Case } from './build-runs.ts';
+import type { SimulationRunner } from '../simulated/runner.ts';
+import type { GateCase } from './build-runs.ts';
 import { observationOfRun, observationOfScenario } from './symptoms.ts';
-import { seedOf } from './grid.ts';
+import { seedOfAttempt } from './grid.ts';
 
 export type RequestedBuild = Pick<ConformanceRequest, 'target' | 'fixes' | 'knownFailing'>;
 
@@ -27,12 +27,15 @@ export type ScenarioCommand = (
   options: { seed: number; ending: string; profile: string; simulated?: true },
 ) => string;
 
-/** Both builds need the same profile, although their targets can have different defaults. */
+/**
+ * The timing profile of the gate's scenarios. It is fixed because both builds need the same profile, and their targets
+ * can have different defaults.
+ */
 const profile = 'tuned';
 const plain = { guest: null, roles: {}, client: null, labDefect: null, isSimulated: true, profile } as const;
 
 /** The gate's scenarios on one build, by id. */
-export async function scenarioCases(build: RequestedBuild, command: ScenarioCommand): Promise<Map<string, Case>> {
+export async function scenarioCases(build: RequestedBuild, command: ScenarioCommand): Promise<Map<string, GateCase>> {
   const targets = parseTargets(build.target);
   const request = {
     ...plain,
@@ -45,14 +48,14 @@ export async function scenarioCases(build: RequestedBuild, command: ScenarioComm
     seed: 0,
     confirm: false,
   };
-  const assess = assessorOf(targets, request);
-  const caseOf = (scenario: DefinedScenario, ending = pinnedEnding(scenario) ?? ('none' as const)): Case => {
-    const optionsOf = (attempt: number) => ({ seed: seedOf(scenario.id!, attempt), ending, profile });
+  const assess = createResultAssessor(targets, request);
+  const caseOf = (scenario: DefinedScenario, ending = endingFromTag(scenario) ?? ('none' as const)): GateCase => {
+    const optionsOf = (attempt: number) => ({ seed: seedOfAttempt(scenario.id!, attempt), ending, profile });
     const replay = (attempt: number) => command(scenario.id!, { ...optionsOf(attempt), simulated: true });
-    const runIn = (runFolder: string, runner: Runner, attempt: number) => {
-      const chosen = { seed: optionsOf(attempt).seed, runFolder, endings: chosenEndings([scenario], ending) };
+    const runIn = (runFolder: string, runner: SimulationRunner, attempt: number) => {
+      const chosen = { seed: optionsOf(attempt).seed, runFolder, endings: assignSameEnding([scenario], ending) };
       const settings = { ...plain, ...chosen, target: build.target, toxiproxyUrl: null, computing: 1 };
-      return runner.runScenario({ place: locationKey(scenario), settings });
+      return runner.runScenario({ place: scenarioLocationKey(scenario), settings });
     };
     return {
       replay,
@@ -65,7 +68,7 @@ export async function scenarioCases(build: RequestedBuild, command: ScenarioComm
       },
       async show(runner, attempt, folder) {
         mkdirSync(folder, { recursive: true });
-        // A new folder, because the ledger of an earlier finding would be continued.
+        // Use a new folder, because the run would otherwise append to the ledger of an earlier finding.
         const runFolder = mkdtempSync(path.join(folder, 'run-'));
         const run = await runIn(runFolder, runner, attempt);
         if (typeof run === 'string') return run;
@@ -83,11 +86,11 @@ export async function scenarioCases(build: RequestedBuild, command: ScenarioComm
       },
     };
   };
-  const scenarios = await selectScenarios(request.features, tagsOf(request, targets));
+  const scenarios = await selectScenarios(request.features, effectiveTagExpression(request, targets));
   return new Map(scenarios.map((scenario) => [scenario.id!, caseOf(scenario)]));
 }
 
-/** The messages that were stored more than once. */
+/** Counts the messages that were stored more than once, by kind. */
 function storedRepeats({ messages, evidence }: ScenarioResult, runFolder: string): RepeatCounts {
   if (messages?.duplicated === undefined || evidence === null) return {};
   const history = readHistory(path.join(runFolder, evidence));

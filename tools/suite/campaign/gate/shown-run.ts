@@ -1,24 +1,25 @@
-// Presents the run of a finding: its steps with what each failed one expected and observed, and its page.
+// Presents the run that demonstrates a finding: prints its steps, with the expected and observed result of each failed
+// step, and writes its HTML page.
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { displayPath } from '../../../base/paths/user-folder.ts';
-import { type Check, violationsIn } from '../../../lab/judge/checks.ts';
-import { auditStep, failedSteps, failedWith, failureFieldsOf } from '../../report/decide.ts';
-import { detailsOfStep, violationParts } from '../../report/failure-details.ts';
+import { type CheckName, violationsInFailure } from '../../../lab/judge/checks.ts';
+import { auditStep, failedSteps, markStepFailed, failureFieldsOf } from '../../report/decide.ts';
+import { failureDetailsOfStep, violationParts } from '../../report/failure-details.ts';
 import { renderHtml } from '../../report/html/page.ts';
 import { checkDescriptions } from '../../report/text/check-descriptions.ts';
-import { plainFailure } from '../../report/text/plain-failure.ts';
-import { readableJson, shortened, valueLengthMax } from '../../report/text/readable-json.ts';
-import { reportSchema, type RunReport, type ScenarioResult, type StepResult } from '../../report/types.ts';
+import { describeFailure } from '../../report/text/plain-failure.ts';
+import { readableJson, truncateWithEllipsis, valueLengthMax } from '../../report/text/readable-json.ts';
+import { reportSchemaVersion, type RunReport, type ScenarioResult, type StepResult } from '../../report/types.ts';
 import { symptomsOfSteps } from './symptoms.ts';
 
 /** A run that was repeated for its evidence. */
 export interface ShownRun {
-  /** Its `evidence` is relative to the finding's folder. Known issues are not applied. */
+  /** The run's result, without known issues applied. Its `evidence` path is relative to the finding's folder. */
   readonly result: ScenarioResult;
   readonly profile: string;
   readonly seed: number;
-  /** Say how to repeat it. */
+  /** Lines that tell the user how to repeat the run. */
   readonly pointers: readonly string[];
 }
 
@@ -26,12 +27,12 @@ export type ShownBuild = Pick<RunReport, 'target' | 'fixes' | 'knownFailing'>;
 
 interface PageOptions {
   readonly build: ShownBuild;
-  /** Sentences that follow the reason of the failure. */
+  /** Sentences to show after the reason for the failure. */
   readonly clues: readonly string[];
   readonly folder: string;
 }
 
-/** A symptom's counts with the seed of the run. */
+/** A symptom, and its count on each build for the seed of the shown run. */
 export interface ShownSymptom {
   readonly symptom: string;
   readonly build: number;
@@ -40,13 +41,16 @@ export interface ShownSymptom {
 
 const textLengthMax = 400;
 
-/** Fails the final audit for a symptom that no step reports, such as a count of repeated messages. */
-export function withSymptom(result: ScenarioResult, { symptom, build, baseline }: ShownSymptom): ScenarioResult {
+/** Adds a failed final audit to the result if no step reports the symptom, as with a count of repeated messages. */
+export function withSymptomAsFailure(
+  result: ScenarioResult,
+  { symptom, build, baseline }: ShownSymptom,
+): ScenarioResult {
   if (symptomsOfSteps(result.steps).includes(symptom)) return result;
   const seen = `this build has ${build}`;
   const expected = `the count of "${symptom}" is about ${baseline}, as on the baseline`;
   const audit = auditStep(result.startedMs + result.durationMs);
-  const steps = [...result.steps, failedWith(audit, { kind: 'assertion', message: seen, expected, seen }, 'fail')];
+  const steps = [...result.steps, markStepFailed(audit, { kind: 'assertion', message: seen, expected, seen }, 'fail')];
   return { ...result, steps, verdict: 'fail', ...failureFieldsOf(failedSteps(steps)[0]!) };
 }
 
@@ -66,14 +70,14 @@ export function stepLines(result: ScenarioResult): string[] {
   ];
 }
 
-/** Returns the line that names the page. */
-export function writePage({ result, profile, seed }: ShownRun, { build, clues, folder }: PageOptions): string {
+/** Writes the run's HTML report, and returns a line of output that gives its path. */
+export function writeFindingPage({ result, profile, seed }: ShownRun, { build, clues, folder }: PageOptions): string {
   const file = path.join(folder, 'report.html');
   const whole: RunReport = {
     ...build,
     profile,
     seed,
-    schema: reportSchema,
+    schema: reportSchemaVersion,
     run: path.basename(folder),
     simulated: true,
     guest: null,
@@ -90,20 +94,20 @@ export function writePage({ result, profile, seed }: ShownRun, { build, clues, f
 }
 
 function failureLines(step: StepResult, { broken }: ScenarioResult): string[] {
-  const details = detailsOfStep(step);
-  const checks = new Set(violationsIn(details).map(({ check }) => check));
+  const details = failureDetailsOfStep(step);
+  const checks = new Set(violationsInFailure(details).map(({ check }) => check));
   const violations = [...checks].flatMap((check) => broken.find((violation) => violation.check === check) ?? []);
   const ofCheck = violations.map((violation) => {
     const { summary, singular, examples } = violationParts(violation);
     const row = readableJson(examples[0] ?? '');
     const example = row === '' || row.length > valueLengthMax ? '' : ` (first: ${row})`;
-    const expected = checkDescriptions[violation.check as Check]?.[0] ?? `the check "${violation.check}" passes`;
+    const expected = checkDescriptions[violation.check as CheckName]?.[0] ?? `the check "${violation.check}" passes`;
     return { expected, seen: (singular ?? summary) + example };
   });
   const fallback = { expected: step.kind === 'Outcome' ? step.text : 'the step succeeds' };
   const phase = details.phase === undefined ? '' : `, when ${details.phase}`;
-  return (ofCheck.length > 0 ? ofCheck : [plainFailure(details, fallback)]).flatMap(({ expected, seen }) => [
+  return (ofCheck.length > 0 ? ofCheck : [describeFailure(details, fallback)]).flatMap(({ expected, seen }) => [
     `      Expected: ${expected}${phase}`,
-    `      Observed: ${shortened(seen, textLengthMax)}`,
+    `      Observed: ${truncateWithEllipsis(seen, textLengthMax)}`,
   ]);
 }

@@ -1,16 +1,16 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { buildLines, gateExitCode, type GateResult, type PartResult, gateSummary } from './summary.ts';
+import { comparedBuildsLines, gateExitCode, type GateResult, type GatePartResult, gateSummary } from './summary.ts';
 import { resultText } from '../../../base/text/result.ts';
 
-const nothing: PartResult = {
+const nothing: GatePartResult = {
   cases: ['a', 'b', 'c', 'd'],
   compared: [],
   equal: [],
   leftOut: [],
   untested: [],
 };
-const resultOf = ({ undecided = [], finding = [], ...grid }: Partial<PartResult & GateResult>) => ({
+const resultOf = ({ undecided = [], finding = [], ...grid }: Partial<GatePartResult & GateResult>) => ({
   undecided,
   finding,
   suspects: 0,
@@ -77,11 +77,11 @@ test('every loss that only the build has is printed, above a finding and also wi
 });
 
 test('the result has the digests of both builds, and says if they are equal', () => {
-  assert.deepEqual(buildLines('aa', { digest: 'bb', note: 'Why.' }), [
+  assert.deepEqual(comparedBuildsLines('aa', { digest: 'bb', note: 'Why.' }), [
     'Why.',
     'Digests: aa for this build, and bb for the baseline.',
   ]);
-  assert.match(buildLines('aa', { digest: 'aa' }).join(), /are identical.* aa\./);
+  assert.match(comparedBuildsLines('aa', { digest: 'aa' }).join(), /are identical.* aa\./);
 });
 
 test('a finding of the random search decides the verdict, although the grid found nothing', () => {

@@ -1,53 +1,64 @@
-import { counted, durationText } from '../../../base/text/units.ts';
+import { countWithNoun, durationText } from '../../../base/text/units.ts';
 import type { CommandResult, NextStep } from '../../../base/text/result.ts';
-import { loneLossBlock } from './lone-losses.ts';
+import { buildOnlyLossSection } from './lone-losses.ts';
 
 /** A case that ran, but tested nothing on one of the builds. */
 export interface UntestedCase {
   readonly name: string;
   readonly reason: string;
-  /** No run can test it, as with a scenario that needs real processes. */
+  /** True if no run can ever test the case, as with a scenario that needs real processes. */
   readonly isUnsupported?: true;
 }
 
-/** The cases of the grid, or the gate's scenarios. */
-export interface PartResult {
+/** The result of one part of the gate: either the grid's cells or the gate's scenarios. */
+export interface GatePartResult {
   readonly cases: readonly string[];
   readonly compared: readonly string[];
-  /** Those of `compared` that had the baseline's history. */
+  /** The compared cases whose history was identical on both builds. */
   readonly equal: readonly string[];
-  /** They did not run on the build, because they cannot differ. */
+  /** The cases that did not run on the build, because their result cannot differ from the baseline's. */
   readonly leftOut: readonly string[];
   readonly untested: readonly UntestedCase[];
 }
 
 export interface GateResult {
   readonly baseline: string;
-  readonly grid: PartResult;
-  readonly scenarios: PartResult;
+  readonly grid: GatePartResult;
+  readonly scenarios: GatePartResult;
   readonly suspects: number;
-  /** This and the next are lines of the summary. */
+  /**
+   * Summary lines for the undecided differences. Likewise, `finding` holds the summary lines for a confirmed
+   * regression.
+   */
   readonly undecided: readonly string[];
   readonly finding: readonly string[];
   /** A text for each run in which only the build lost messages. */
   readonly losses: readonly string[];
   readonly durationMs: number;
   readonly wasInterrupted: boolean;
-  /** No instruction, declaration, resource or library differs. */
+  /** True if the builds differ in no instruction, declaration, resource or library. */
   readonly isUnchanged: boolean;
-  /** The number of cases that have run on the baseline, if the purpose was to cache them. */
+  /**
+   * The number of cases that have run on the baseline. Present only if the purpose of the run was to fill the cache.
+   */
   readonly cached?: number;
-  /** The changes because of which no case is left out. */
+  /** The changes that can affect any case, so that no case could be skipped. */
   readonly everywhere: readonly string[];
   /** The changed methods that no case executed. */
   readonly unusedMethods: readonly string[];
 }
 
 const namesShown = 5;
-/** A few cases miss their situation with their fixed seed, even on a release. */
+/**
+ * The largest share of cases that may end without a result. Some are tolerated because, even on a release, a few cases
+ * do not reach their intended situation with their fixed seed.
+ */
 const untestedShareMax = 0.25;
 
-/** @param ofSearch the exit code of the random search */
+/**
+ * Returns 1 if the build is worse than the baseline, 2 if the comparison is inconclusive, and otherwise 0.
+ * @param ofSearch the exit code of the random search
+ */
 export function gateExitCode({ grid, scenarios, undecided, finding }: GateResult, ofSearch = 0): 0 | 1 | 2 {
   if (finding.length > 0 || ofSearch === 1) return 1;
   if (undecided.length > 0 || ofSearch === 2) return 2;
@@ -55,14 +66,14 @@ export function gateExitCode({ grid, scenarios, undecided, finding }: GateResult
   return isFinished(grid) && isFinished(scenarios) ? 0 : 2;
 }
 
-const testedIn = ({ compared, leftOut }: PartResult) => compared.length + leftOut.length;
+const testedIn = ({ compared, leftOut }: GatePartResult) => compared.length + leftOut.length;
 
-function isFinished(part: PartResult): boolean {
+function isFinished(part: GatePartResult): boolean {
   const withoutResult = part.untested.filter(({ isUnsupported }) => !isUnsupported).length;
   return casesLeftIn(part).length === 0 && withoutResult <= untestedShareMax * (testedIn(part) + withoutResult);
 }
 
-function casesLeftIn({ cases, compared, leftOut, untested }: PartResult): string[] {
+function casesLeftIn({ cases, compared, leftOut, untested }: GatePartResult): string[] {
   const ran = new Set([...compared, ...leftOut, ...untested.map(({ name }) => name)]);
   return cases.filter((name) => !ran.has(name));
 }
@@ -83,7 +94,10 @@ function passText({ baseline, grid, scenarios, isUnchanged }: GateResult): strin
     : `No compared cell or scenario is worse than on ${baseline}, in simulation.`;
 }
 
-/** After a run without a random search. @param commands repeat the run, or add the search to it */
+/**
+ * Returns the next step to suggest after a gate run without a random search.
+ * @param commands `again` repeats the run, and `search` adds the random search to it
+ */
 export function gateNextStep(result: GateResult, { again, search }: Record<'again' | 'search', string>): NextStep {
   const steps: NextStep[] = [
     ['To also search at random for an hour:', search],
@@ -95,8 +109,14 @@ export function gateNextStep(result: GateResult, { again, search }: Record<'agai
   return steps[gateExitCode(result)]!;
 }
 
-/** Says which two builds are compared. @param baseline has a `note` if it is not the one that the user named */
-export function buildLines(digest: string, baseline: { readonly digest: string; readonly note?: string }): string[] {
+/**
+ * Returns lines that say which two builds are compared.
+ * @param baseline has a `note` if it is not the baseline that the user named
+ */
+export function comparedBuildsLines(
+  digest: string,
+  baseline: { readonly digest: string; readonly note?: string },
+): string[] {
   const digests =
     digest === baseline.digest
       ? `This build and the baseline are identical, so no change is tested. Both have the digest ${digest}.`
@@ -107,8 +127,9 @@ export function buildLines(digest: string, baseline: { readonly digest: string; 
 type Summary = Omit<CommandResult, 'next'>;
 
 /**
+ * Returns the summary of a gate run.
  * @param search the result of the random search, if it ran
- * @param isWhole names every case and method, instead of the first few
+ * @param isWhole if true, lists every case and method instead of the first few
  */
 export function gateSummary(
   result: GateResult,
@@ -123,7 +144,7 @@ export function gateSummary(
   };
   const untested = [...grid.untested, ...scenarios.untested];
   const left = [grid, scenarios].flatMap(casesLeftIn);
-  // A case that is left may still execute them.
+  // Report unexecuted methods only after a complete run, because a case that has not run might execute them.
   const unusedMethods = left.length > 0 || finding.length > 0 ? [] : result.unusedMethods;
   const total = (kind: 'equal' | 'leftOut') => grid[kind].length + scenarios[kind].length;
   const whyLeft = result.wasInterrupted ? 'the run was interrupted' : 'the time of --for ended';
@@ -138,7 +159,7 @@ export function gateSummary(
   ];
   return {
     details: [
-      loneLossBlock(losses),
+      buildOnlyLossSection(losses),
       ...(finding.length > 0 ? [] : gaps),
       ...(undecided.length === 0 ? [] : [['Possibly worse:', ...undecided].join('\n')]),
       finding.join('\n'),
@@ -146,16 +167,18 @@ export function gateSummary(
     ],
     verdict: gateVerdict(result, search?.exitCode),
     evidence: [
-      `Compared: ${grid.compared.length} of ${counted(grid.cases.length, 'cell')} of the grid, and ${scenarios.compared.length} of ${counted(scenarios.cases.length, 'scenario')}, in ${durationText(durationMs)}. Rerun with new seeds: ${counted(suspects, 'suspect')}.`,
+      `Compared: ${grid.compared.length} of ${countWithNoun(grid.cases.length, 'cell')} of the grid, and ${scenarios.compared.length} of ${countWithNoun(scenarios.cases.length, 'scenario')}, in ${durationText(durationMs)}. Rerun with new seeds: ${countWithNoun(suspects, 'suspect')}.`,
       `With the baseline's history: ${total('equal')} of these. Left out, because they execute no change: ${total('leftOut')}.`,
-      ...(cached === undefined ? [] : [`The cache has the first runs of ${counted(cached, 'case')} on the baseline.`]),
+      ...(cached === undefined
+        ? []
+        : [`The cache has the first runs of ${countWithNoun(cached, 'case')} on the baseline.`]),
       ...(losses.length === 0
         ? []
-        : [`Only this build lost messages in ${counted(losses.length, 'run')}, listed above.`]),
+        : [`Only this build lost messages in ${countWithNoun(losses.length, 'run')}, listed above.`]),
       ...(search === undefined ? [] : [`Random search: ${search.verdict}`, ...(search.evidence ?? [])]),
     ],
     notTested: [
-      ...(unusedMethods.length === 0 ? [] : [counted(unusedMethods.length, 'changed method')]),
+      ...(unusedMethods.length === 0 ? [] : [countWithNoun(unusedMethods.length, 'changed method')]),
       ...(untested.length + left.length === 0 ? [] : [`${untested.length + left.length} of the cells and scenarios`]),
       ...(search?.notTested ?? ['real processes']),
     ],

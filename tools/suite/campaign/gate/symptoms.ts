@@ -1,36 +1,37 @@
-// Reduces a run to counts that two builds can be compared by. Known issues take nothing away from them.
+// Reduces a run to symptom counts on which two builds can be compared. Symptoms are counted even if a known issue
+// explains them.
 import { isDeepStrictEqual } from 'node:util';
 import type { ViolatedInvariant } from '../../../base/failure.ts';
 import { auditNotes } from '../../../lab/audit/notes.ts';
-import { masterObservations } from '../../../lab/assertions/roles/lost-masters.ts';
-import type { RunTrace } from '../../../lab/host/simulated/inventory.ts';
+import { masterFailureObservations } from '../../../lab/assertions/roles/lost-masters.ts';
+import type { SimulationRunTrace } from '../../../lab/host/simulated/inventory.ts';
 import { isLoss } from '../../../lab/judge/checks.ts';
 import type { SendKind } from '../../../lab/judge/history/ledger.ts';
-import { recoveryMs } from '../../../lab/judge/recovery.ts';
+import { recoveryDeadlineMs } from '../../../lab/judge/recovery.ts';
 import { failureParts } from '../../../model/known-issues/signature.ts';
 import { failedSteps } from '../../report/decide.ts';
-import { detailsOfStep } from '../../report/failure-details.ts';
+import { failureDetailsOfStep } from '../../report/failure-details.ts';
 import type { ScenarioResult, StepResult } from '../../report/types.ts';
-import { reasonOf } from '../../report/verdict.ts';
+import { verdictReasonText } from '../../report/verdict.ts';
 import type { RepeatCounts } from '../simulated/repeats.ts';
 import type { JudgedRun } from '../simulated/runner.ts';
-import { writeStopsOf } from '../simulated/write-stops.ts';
-import { type Samples, sumOf } from './rank-test.ts';
+import { longestWriteOutages } from '../simulated/write-stops.ts';
+import { type SymptomSamples, sumOf } from './rank-test.ts';
 import type { ExplainedViolation } from '../../../lab/audit/known-findings.ts';
 
-export interface Observation {
+export interface RunObservation {
   readonly symptoms: Readonly<Record<string, number>>;
   /** The known issues that the symptoms resemble. */
   readonly resembles: readonly string[];
   /** The number of protected messages that were lost, by check. Absent if none was. */
   readonly lost?: Readonly<Record<string, number>>;
-  /** Absent after an error of the simulator. */
-  readonly trace?: RunTrace;
-  /** Why the run does not test its case. */
+  /** The run's execution trace. Absent if the simulator itself failed. */
+  readonly trace?: SimulationRunTrace;
+  /** The reason why the run did not test its case. Absent if it did. */
   readonly untested?: string;
-  /** The case needs what the simulator or the build lacks. */
+  /** True if the case needs something that the simulator or the build lacks. */
   readonly isUnsupported?: true;
-  /** The machine may have caused the result, as with a full disk. */
+  /** True if the run hit an error that the machine may have caused, such as a full disk. */
   readonly hasError?: boolean;
 }
 
@@ -40,7 +41,10 @@ const allowedLoss = 'messages lost as the settings allow';
 const outage = 'seconds without writes';
 const repeatsOf = (kind: string) => `repeated ${kind} messages`;
 
-/** After a failover, a release repeats more of some kinds than of others. */
+/**
+ * The number of repeated messages of each kind that timing alone can explain. After a failover, a release repeats more
+ * messages of some kinds than of others.
+ */
 const repeatMargins: Readonly<Record<SendKind, number>> = {
   ordinary: 20,
   batch: 10,
@@ -54,52 +58,58 @@ const repeatMargins: Readonly<Record<SendKind, number>> = {
   pop: 20,
   retry: 10,
 };
-/** Timing alone changes these counts of a run by about this much. */
+/** For each of these symptoms, roughly how much timing alone can change its count in one run. */
 const margins: Readonly<Record<string, number>> = {
   [allowedLoss]: 5,
   [outage]: 3,
   ...Object.fromEntries(Object.entries(repeatMargins).map(([kind, margin]) => [repeatsOf(kind), margin])),
 };
-/** A harmless change of timing can make a known race somewhat more frequent. */
+/**
+ * The build must exceed the baseline by this factor to count as far worse, because a harmless change of timing can make
+ * a known race somewhat more frequent.
+ */
 const factor = 2;
 
 /**
- * Whether a difference in size or in frequency is large enough to matter, if it is no accident. One large loss must not
- * hide many small ones.
+ * Whether the build's counts exceed the baseline's by enough to matter, assuming that the difference is not chance.
+ * Both size and frequency are compared, so that one large loss cannot hide many small ones.
  */
-export function isFarWorse(symptom: string, cases: readonly Samples[]): boolean {
+export function isFarWorse(symptom: string, cases: readonly SymptomSamples[]): boolean {
   const build = cases.flatMap((samples) => samples.build);
   const baseline = cases.flatMap((samples) => samples.baseline);
   const exceeds = (measure: (count: number) => number, margin = 0) =>
     sumOf(build.map(measure)) * baseline.length >
     (factor * sumOf(baseline.map(measure)) + margin * baseline.length) * build.length;
-  return exceeds((count) => count, margins[symptom]) || (!isOrdinary(symptom) && exceeds(Math.sign));
+  return exceeds((count) => count, margins[symptom]) || (!isOrdinarySymptom(symptom) && exceeds(Math.sign));
 }
 
 /** Whether a correct build has the symptom too. */
-export const isOrdinary = (symptom: string): boolean => symptom in margins;
+export const isOrdinarySymptom = (symptom: string): boolean => symptom in margins;
 
 /**
- * The digest leaves out the bytes that the lab reads, and a build's own list of known issues adds symptoms, so these
- * must agree too.
+ * Whether both builds ran identically. The symptoms must agree as well as the trace digests, because a digest omits the
+ * bytes that the lab reads, and a build's own list of known issues can add symptoms.
  */
-export function isEqualRun(build: Observation, baseline: Observation): boolean {
+export function isEqualRun(build: RunObservation, baseline: RunObservation): boolean {
   const digest = build.trace?.digest;
   return (
     digest !== undefined && digest === baseline.trace?.digest && isDeepStrictEqual(build.symptoms, baseline.symptoms)
   );
 }
 
-/** @param missed why a run with a verdict does not test its case */
+/**
+ * Reduces a simulated run of a schedule to its symptom counts.
+ * @param missed the reason why the run did not test its case, although it has a verdict
+ */
 export function observationOfRun(
   { run, trace, error, cause, knownIssues = [] }: Partial<JudgedRun>,
   missed?: string,
-): Observation {
+): RunObservation {
   if (run === undefined || run.startFailure !== undefined)
     return { ...observationOf([], [], error), hasError: true, ...(trace && { trace }) };
   const { violations, explainedViolations = [], allowed, repeated, brokenPromises, schedule, played, sends } = run;
-  const stopsMs = writeStopsOf(schedule.actions, played, sends).map(
-    ([, ms]) => ms ?? schedule.recoveryMs ?? recoveryMs,
+  const stopsMs = longestWriteOutages(schedule.actions, played, sends).map(
+    ([, ms]) => ms ?? schedule.recoveryMs ?? recoveryDeadlineMs,
   );
   const returned = cause?.key?.fields?.like;
   const counts: Count[] = [
@@ -119,12 +129,13 @@ export function observationOfScenario(
     explainedViolations,
     repeated,
     trace,
-  }: { explainedViolations: readonly ExplainedViolation[]; repeated: RepeatCounts; trace: RunTrace },
-): Observation {
+  }: { explainedViolations: readonly ExplainedViolation[]; repeated: RepeatCounts; trace: SimulationRunTrace },
+): RunObservation {
   const { verdict, steps, messages, observations, knownIssues = [] } = result;
   const valuesOf = (note: string) => observations.flatMap(({ what, value }) => (what === note ? [value] : []));
-  const awayMs = valuesOf(masterObservations.away).filter((ms) => typeof ms === 'number');
-  // The final audit sets their violations aside, so they fail no scenario, but they are symptoms.
+  const awayMs = valuesOf(masterFailureObservations.away).filter((ms) => typeof ms === 'number');
+  // These are the known issues whose violations the final audit set aside. Those violations fail no scenario, but still
+  // count as symptoms.
   const ofAudit = valuesOf(auditNotes.knownIssue).map(String);
   const counts: Count[] = [
     ...countsOfSteps(steps),
@@ -133,15 +144,16 @@ export function observationOfScenario(
     ...repeatCounts(repeated),
     [outage, Math.round(Math.max(0, ...awayMs) / 1000)],
   ];
-  const untested = ['inconclusive', 'unsupported'].includes(verdict) ? reasonOf(result) : undefined;
-  // The seed alone decides whether a scenario misses its situation.
+  const untested = ['inconclusive', 'unsupported'].includes(verdict) ? verdictReasonText(result) : undefined;
+  // Missing the intended situation does not count as an error, because that depends only on the seed and not on the
+  // machine.
   const errors = failedSteps(steps)
-    .map(detailsOfStep)
+    .map(failureDetailsOfStep)
     .filter(({ kind, id }) => kind === 'error' && id !== 'situation');
   const hasError = verdict !== 'unsupported' && errors.length > 0;
   return {
     ...observationOf(counts, [...new Set([...knownIssues, ...ofAudit])], untested),
-    ...lossesIn(failedSteps(steps).flatMap((step) => failureParts(detailsOfStep(step)))),
+    ...lossesIn(failedSteps(steps).flatMap((step) => failureParts(failureDetailsOfStep(step)))),
     trace,
     ...(hasError && { hasError }),
     ...(verdict === 'unsupported' && { isUnsupported: true }),
@@ -154,7 +166,7 @@ export function symptomsOfSteps(steps: readonly StepResult[]): string[] {
 
 function countsOfSteps(steps: readonly StepResult[]): Count[] {
   return failedSteps(steps).flatMap((step) =>
-    failureParts(detailsOfStep(step)).flatMap(({ check, id, count }): Count[] =>
+    failureParts(failureDetailsOfStep(step)).flatMap(({ check, id, count }): Count[] =>
       check ? countsOf({ check, id, count }) : [[`failures of ${id ?? stepName(step)}`, count ?? 1]],
     ),
   );
@@ -163,8 +175,8 @@ function countsOfSteps(steps: readonly StepResult[]): Count[] {
 const stepName = ({ kind, text }: StepResult) => (kind === 'Hook' ? 'the final audit' : `"${text}"`);
 
 /**
- * One bug can violate a check under several ids, so they are pooled. Each also counts alone, or a known issue of one
- * would hide the others.
+ * Returns a violation's counts: one under its check, and one under its check and id. The first pools the ids, because
+ * one bug can violate a check under several ids. The second keeps a known issue with one id from hiding the others.
  */
 function countsOf({ check, id, count = 1 }: ViolatedInvariant): Count[] {
   return [check, ...(id === undefined ? [] : [`${check} (${id})`])].map((symptom) => [symptom, count]);
@@ -174,14 +186,17 @@ function repeatCounts(repeated: RepeatCounts): Count[] {
   return Object.entries(repeated).map(([kind, count]) => [repeatsOf(kind), count]);
 }
 
-function lossesIn(violations: readonly Partial<ViolatedInvariant>[]): Pick<Observation, 'lost'> {
+function lossesIn(violations: readonly Partial<ViolatedInvariant>[]): Pick<RunObservation, 'lost'> {
   const lost: Record<string, number> = {};
   for (const { check, count = 1 } of violations.filter(isLoss)) lost[check!] = (lost[check!] ?? 0) + count;
   return Object.keys(lost).length === 0 ? {} : { lost };
 }
 
-/** A build that keeps a case from being tested is worse than one that does not. */
-function observationOf(counts: readonly Count[], resembles: readonly string[], untested?: string): Observation {
+/**
+ * Sums the counts into an `RunObservation`. A run that did not test its case counts as a symptom too, because a build
+ * that prevents a test is worse than one that does not.
+ */
+function observationOf(counts: readonly Count[], resembles: readonly string[], untested?: string): RunObservation {
   const symptoms: Record<string, number> = untested === undefined ? {} : { 'runs without a result': 1 };
   for (const [symptom, count] of counts) if (count > 0) symptoms[symptom] = (symptoms[symptom] ?? 0) + count;
   return { symptoms, resembles, ...(untested !== undefined && { untested: untested.split('\n')[0] }) };

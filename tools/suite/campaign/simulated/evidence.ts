@@ -1,37 +1,41 @@
-// The folder of a simulated run: its story, the servers' files, the history, and a scenario for real processes.
+// Writes the evidence folder of a simulated run: an account of what happened, the servers' files, the history, and a
+// scenario for real processes.
 import { copyFileSync, globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { displayPath } from '../../../base/paths/user-folder.ts';
-import { historyFile } from '../../../lab/run/history-file.ts';
-import { simulatedSizes } from './layout.ts';
-import { scenarioOf } from '../schedule.ts';
-import { playedPart, type SimulatedRun } from './simulate.ts';
-import { storyOf } from './story.ts';
+import { historyFileName } from '../../../lab/run/history-file.ts';
+import { simulatedStoreSettings } from './layout.ts';
+import { scheduleAsScenario } from '../schedule.ts';
+import { scheduleUpToFailure, type SimulatedRun } from './simulate.ts';
+import { simulatedRunStoryLines } from './story.ts';
 import { missingSteps, type SimulatedSchedule } from './vocabulary.ts';
 
-/** The command lines for the build under test. */
-export interface Commands {
+/**
+ * Builds the command lines that repeat a run on the build under test, in simulation (`replay`) or on real processes
+ * (`confirm`).
+ */
+export interface ReproductionCommands {
   readonly replay: (seedOrFile: string) => string;
   readonly confirm: (feature: string, profile: string) => string;
 }
 
-export const featureFile = 'scenario.feature';
-const files = { story: 'story.txt', schedule: 'schedule.json', feature: featureFile };
+export const evidenceFeatureFile = 'scenario.feature';
+const files = { story: 'story.txt', schedule: 'schedule.json', feature: evidenceFeatureFile };
 const serverFiles = '{{namesrv,controller,broker-a}-[0-9].{log,conf},clients.log,cluster.json,log-ends.ndjson}';
 const logLinesShown = 8;
 
 /**
- * Replaces the evidence of an earlier run in the folder. Returns the lines that say where it is, and how to repeat the
- * run.
+ * Writes a run's evidence to `folder`, replacing that of any earlier run. Returns lines that say where the evidence is
+ * and how to repeat the run.
  */
-export function writeEvidence(folder: string, run: SimulatedRun, commands: Commands): string[] {
+export function writeEvidence(folder: string, run: SimulatedRun, commands: ReproductionCommands): string[] {
   const place = (name: string) => path.join(folder, name);
   const lines = (rows: readonly object[]) => rows.map((row) => `${JSON.stringify(row)}\n`).join('');
-  const schedule = playedPart(run);
+  const schedule = scheduleUpToFailure(run);
   const missing = missingSteps(schedule);
   mkdirSync(folder, { recursive: true });
-  for (const name of globSync([serverFiles, historyFile, files.feature], { cwd: folder })) rmSync(place(name));
-  for (const name of globSync([serverFiles, historyFile], { cwd: run.folder }))
+  for (const name of globSync([serverFiles, historyFileName, files.feature], { cwd: folder })) rmSync(place(name));
+  for (const name of globSync([serverFiles, historyFileName], { cwd: run.folder }))
     copyFileSync(path.join(run.folder, name), place(name));
   writeFileSync(place('attempts.jsonl'), lines(run.sends));
   writeFileSync(place('timeline.ndjson'), lines(run.timeline));
@@ -49,7 +53,7 @@ export function writeEvidence(folder: string, run: SimulatedRun, commands: Comma
   );
   const story = [
     clusterText(schedule),
-    ...storyOf(run),
+    ...simulatedRunStoryLines(run),
     ...promises,
     pointers[0],
     ...lastErrors(run),
@@ -72,7 +76,7 @@ function clusterText({ group, hasLearner, profile, settings }: SimulatedSchedule
   return `Cluster: ${[group, ...(hasLearner ? ['a learner'] : []), `profile ${profile}`, ...keys].join(', ')}`;
 }
 
-/** The brokers' last errors of each kind. */
+/** Returns the last ERROR line of each kind from the brokers' logs. */
 function lastErrors({ folder }: SimulatedRun): string[] {
   const errors = globSync('broker-*.log', { cwd: folder }).flatMap((file) =>
     Array.from(
@@ -87,6 +91,9 @@ function lastErrors({ folder }: SimulatedRun): string[] {
 function featureOf({ schedule, violations }: SimulatedRun): string {
   const title = `the schedule of seed ${schedule.seed}`;
   const checks = [...new Set(violations.map(({ check }) => check))].join(', ');
-  const scenario = scenarioOf({ ...schedule, settings: { ...schedule.settings, ...simulatedSizes } }, title);
+  const scenario = scheduleAsScenario(
+    { ...schedule, settings: { ...schedule.settings, ...simulatedStoreSettings } },
+    title,
+  );
   return `Feature: Seen in simulation\n  Failed checks: ${checks || 'none'}. It may take several runs, because real threads run in another order.\n  On real processes, a link has one fault at a time, and retries use a topic of their own.\n\n${scenario}\n`;
 }

@@ -1,5 +1,5 @@
 // Sums up the journal of a simulated search, for its summary and for `matrix/simulations.ndjson`.
-import type { Outcome, SimulatedFigures } from '../../../model/known-issues/simulations.ts';
+import type { SimulatedFailureOutcome, SimulatedFigures } from '../../../model/known-issues/simulations.ts';
 import type { JournalEntry } from '../journal.ts';
 
 export function simulatedFigures(entries: readonly JournalEntry[]): SimulatedFigures {
@@ -14,7 +14,7 @@ export function simulatedFigures(entries: readonly JournalEntry[]): SimulatedFig
   return { clusters: entries.length, checks, longestRun, failures: failuresIn(entries), stops: stopsIn(entries) };
 }
 
-function outcomesOf({ loss, allowed, diverged, failed, verdict }: JournalEntry): Outcome[] {
+function outcomesOf({ loss, allowed, diverged, failed, verdict }: JournalEntry): SimulatedFailureOutcome[] {
   const found = {
     lost: loss === 'yes',
     diverged,
@@ -22,7 +22,7 @@ function outcomesOf({ loss, allowed, diverged, failed, verdict }: JournalEntry):
     unknown: verdict === 'inconclusive',
   };
   const all = { ...found, allowed, other: verdict !== 'pass' && !Object.values(found).includes(true) };
-  return (Object.keys(all) as Outcome[]).filter((outcome) => all[outcome]);
+  return (Object.keys(all) as SimulatedFailureOutcome[]).filter((outcome) => all[outcome]);
 }
 
 function failuresIn(entries: readonly JournalEntry[]): SimulatedFigures['failures'] {
@@ -41,7 +41,8 @@ function failuresIn(entries: readonly JournalEntry[]): SimulatedFigures['failure
 
 function stopsIn(entries: readonly JournalEntry[]): SimulatedFigures['stops'] {
   const all = entries.flatMap(({ simulated }) => simulated?.stops ?? []);
-  // The name of an enumerated case begins with its enumeration. Each case alone is too rare for a figure.
+  // Group enumerated cases by their enumeration, which is the prefix of their name. A single case occurs too rarely for
+  // a meaningful figure.
   const byRound = Map.groupBy(all, ([round]) => round.split(':')[0]!);
   const rows = [...byRound.keys()].sort().map((round) => {
     const ofRound = byRound.get(round)!;

@@ -1,26 +1,26 @@
 // The topology of a schedule's cluster.
-import { everyHour } from '../../../lab/assertions/replication/log-expiry.ts';
+import { deleteWhenEveryHour } from '../../../lab/assertions/replication/log-expiry.ts';
 import type { Topology } from '../../../lab/settings/topology.ts';
 import { layouts, type SimulatedSchedule } from './vocabulary.ts';
 
 /**
- * Small files roll over and expire within minutes, and make starts and power losses cheap. They override a user's
- * settings.
+ * Broker settings for small store files, which roll over and expire within minutes, and make starts and power losses
+ * cheap to simulate. These settings override the user's.
  */
-export const simulatedSizes = {
+export const simulatedStoreSettings = {
   mappedFileSizeCommitLog: '131072',
   mappedFileSizeConsumeQueue: '2000',
   mappedFileSizeTimerLog: '65536',
   maxHashSlotNum: '64',
   maxIndexNum: '4000',
   maxMessageSize: '196608',
-  deleteWhen: everyHour,
+  deleteWhen: deleteWhenEveryHour,
   cleanResourceInterval: '2000',
   // On a full disk, a broker would otherwise delete messages that have not expired.
   cleanFileForciblyEnable: 'false',
 };
 
-export function topologyOf({
+export function simulatedTopology({
   group,
   hasLearner,
   settings,
@@ -31,7 +31,7 @@ export function topologyOf({
   const config = {
     ...(roles === 'fixed' && { brokerRole: 'SYNC_MASTER' }),
     ...settings,
-    ...simulatedSizes,
+    ...simulatedStoreSettings,
     slaveReadEnable: true,
     // These two only save processor time.
     popPollingMapSize: 64,

@@ -9,8 +9,8 @@ const advice: Readonly<Record<SimulatedVerdict['verdict'], string>> = {
 };
 
 /**
- * What `campaign --replay` ends with.
- * @param pointers the lines of the story that say where the logs are, and how to repeat the run
+ * Returns the final output of `campaign --replay`.\n@param pointers the lines of `story` that say where the logs are
+ * and how to repeat the run
  */
 export function replayResult(
   { verdict, cause, error }: SimulatedVerdict,

@@ -7,13 +7,13 @@ import { buildSimulator } from '../../../lab/host/simulated/build.ts';
 import { skipWithoutSimulator } from '../../../lab/host/simulated/simulator.fixture.ts';
 import { parseOneTarget } from '../../../lab/targets/targets.ts';
 import { writeEvidence } from './evidence.ts';
-import { Runner } from './runner.ts';
+import { SimulationRunner } from './runner.ts';
 import { pairWith } from './schedule.fixture.ts';
 
 test('seeds replay on Apache RocketMQ, in a new JVM and after others, and leave a history for the judge', {
   skip: await skipWithoutSimulator(),
 }, async (t) => {
-  await using runner = new Runner({
+  await using runner = new SimulationRunner({
     build: await buildSimulator(parseOneTarget('apache:5.3.3')),
     issues: [],
     stop: t.signal,

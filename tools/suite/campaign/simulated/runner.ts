@@ -4,62 +4,65 @@ import { Worker } from 'node:worker_threads';
 import { moduleExtension } from '../../../base/paths/project-root.ts';
 import { fullDiskText } from '../../../base/system-errors.ts';
 import type { SimulatorBuild } from '../../../lab/host/simulated/build.ts';
-import type { RunTrace } from '../../../lab/host/simulated/inventory.ts';
+import type { SimulationRunTrace } from '../../../lab/host/simulated/inventory.ts';
 import type { SimulatedIssue } from '../../../model/known-issues/simulated-issues.ts';
 import type { SimulatedRun } from './simulate.ts';
-import { type SimulatedVerdict, verdictOf } from './verdict.ts';
+import { type SimulatedVerdict, judgeSimulatedRun } from './verdict.ts';
 import type { SimulatedSchedule } from './vocabulary.ts';
-import type { ScenarioOrder, ScenarioRun } from './simulate-scenario.ts';
+import type { SimulatedScenarioRequest, ScenarioRun } from './simulate-scenario.ts';
 
 export interface SimulatedSetup {
   readonly build: SimulatorBuild;
-  /** Those that explain failures. */
+  /** The known issues that may be used to explain failures. */
   readonly issues: readonly SimulatedIssue[];
   /** The release's other issues, which the build should not have. A finding names those that it resembles. */
   readonly ruledOut?: readonly SimulatedIssue[];
-  /** No run begins after it. One in progress finishes, because it may have seen a violation already. */
+  /**
+   * Once this signal is aborted, no new run starts. A run in progress finishes, because it may already have seen a
+   * violation.
+   */
   readonly stop: AbortSignal;
-  /** The part of `stop` that comes from a signal, which ends a run at once. */
+  /** Aborted when `stop` is caused by an operating system signal. This ends a run in progress immediately. */
   readonly interrupted?: AbortSignal;
 }
 
 export interface JudgedRun extends SimulatedVerdict {
-  /** Absent after an error of the simulator, and on a full disk. */
+  /** The run itself. Absent if the simulator failed or the disk is full. */
   readonly run?: SimulatedRun;
-  readonly trace?: RunTrace;
+  readonly trace?: SimulationRunTrace;
 }
 
-type Traced<Result> = Result & { readonly trace: RunTrace };
+type Traced<Result> = Result & { readonly trace: SimulationRunTrace };
 
 /**
- * Runs and judges one schedule at a time, and replaces its simulator after an error. A simulation needs a thread of its
- * own, whose clock it replaces.
+ * Runs and judges one schedule at a time, and replaces its simulator after an error. It uses a worker thread, because a
+ * simulation replaces the clock of the thread that it runs in.
  */
-export class Runner implements AsyncDisposable {
+export class SimulationRunner implements AsyncDisposable {
   readonly #setup: SimulatedSetup;
   #thread: { readonly worker: Worker; readonly exited: Promise<unknown> } | undefined;
-  /** Aborted by disposal, and by an error of the thread, even between two runs. */
+  /** Aborted when the runner is disposed, or when its thread has an error, even between two runs. */
   readonly #ended = new AbortController();
 
   constructor(setup: SimulatedSetup) {
     this.#setup = setup;
   }
 
-  /** Throws the reason of `stop`. */
+  /** Runs and judges a schedule. If `stop` has been aborted, throws its reason. */
   async run(schedule: SimulatedSchedule): Promise<JudgedRun> {
     const run = await this.#ask<SimulatedRun>(schedule);
     const fullDisk = fullDiskText();
     if (fullDisk !== null) return { verdict: 'inconclusive', cause: null, error: fullDisk };
     if (typeof run === 'string') return { verdict: 'inconclusive', cause: null, error: run };
-    return { ...verdictOf(run, this.#setup.issues, this.#setup.ruledOut), run, trace: run.trace };
+    return { ...judgeSimulatedRun(run, this.#setup.issues, this.#setup.ruledOut), run, trace: run.trace };
   }
 
-  /** Returns a text after an error of the simulator. Throws the reason of `stop`. */
-  runScenario(order: ScenarioOrder): Promise<Traced<ScenarioRun> | string> {
+  /** Runs a scenario. If the simulator fails, returns the error text. If `stop` has been aborted, throws its reason. */
+  runScenario(order: SimulatedScenarioRequest): Promise<Traced<ScenarioRun> | string> {
     return this.#ask<ScenarioRun>(order);
   }
 
-  async #ask<Result>(order: SimulatedSchedule | ScenarioOrder): Promise<Traced<Result> | string> {
+  async #ask<Result>(order: SimulatedSchedule | SimulatedScenarioRequest): Promise<Traced<Result> | string> {
     const { build, stop, interrupted } = this.#setup;
     stop.throwIfAborted();
     this.#ended.signal.throwIfAborted();

@@ -1,24 +1,36 @@
 // Reads the `schedule.json` of a finding, which a user may have edited.
 import { z } from 'zod';
 import { readYaml } from '../../../base/input/yaml-file.ts';
-import { text } from '../../../base/input/settings-file.ts';
-import { type Crossing, crossings, type Situation, situations } from '../../../lab/actions/faults/hold-points.ts';
+import { textSchema } from '../../../base/input/settings-file.ts';
+import {
+  type EventDuringHold,
+  eventsDuringHold,
+  type FailpointSituation,
+  failpointSituations,
+} from '../../../lab/actions/faults/hold-points.ts';
 import { storeParts } from '../../../lab/actions/faults/store-damage.ts';
 import { failpoints } from '../../../lab/faults/failpoint.ts';
 import { faultNames } from '../../../lab/faults/faults.ts';
 import type { Role } from '../../../lab/settings/role.ts';
 import { settingsSchemaOf } from '../../../lab/settings/server-keys.ts';
 import { isSimulatedSetting } from './settings.ts';
-import { heldAt } from '../../../lab/faults/failpoint-faults.ts';
+import { holdFaultName } from '../../../lab/faults/failpoint-faults.ts';
 import { workloadParts } from '../../../lab/traffic/workload/kinds.ts';
-import { faultedServersPronoun, burst, forcedElection, idle, plannedSwitch, snapshotOf } from '../action.ts';
 import {
-  heldThread,
+  faultedServersPronoun,
+  workloadBurstStep,
+  forcedElectionStep,
+  idleWorkloadStep,
+  plannedSwitchStep,
+  storeSnapshotStep,
+} from '../action.ts';
+import {
+  threadHeldTrigger,
   layouts,
-  profiles,
+  simulatedProfiles,
   quickStartIdentity,
   simulatedCommands,
-  retries,
+  retryingConsumerPhrase,
   roleEvents,
   type SimulatedSchedule,
   serverPhrases,
@@ -45,7 +57,7 @@ const actionOf = <Kind extends string, Fields extends z.ZodRawShape>(kind: Kind,
   z.strictObject({
     kind: z.literal(kind),
     at: z
-      .enum([...roleEvents, heldThread])
+      .enum([...roleEvents, threadHeldTrigger])
       .nullable()
       .default(null),
     ...fields,
@@ -54,7 +66,7 @@ const actionOf = <Kind extends string, Fields extends z.ZodRawShape>(kind: Kind,
 const action = z.discriminatedUnion('kind', [
   actionOf('fault', {
     who: z.array(who).min(1).max(2),
-    fault: z.enum([...faultNames, ...points.map(heldAt)]),
+    fault: z.enum([...faultNames, ...points.map(holdFaultName)]),
     durationMs: ms.nullable().default(null),
   }),
   actionOf('recovery', { who: z.enum([...who.options, faultedServersPronoun]) }),
@@ -63,23 +75,23 @@ const action = z.discriminatedUnion('kind', [
     damages: z.array(z.strictObject({ part: z.enum(storeParts), how: z.enum(['missing', 'older']) })),
   }),
   actionOf('hold', {
-    situation: z.enum(Object.keys(situations) as Situation[]),
+    situation: z.enum(Object.keys(failpointSituations) as FailpointSituation[]),
     point: z.enum(points),
-    crossing: z.enum(Object.keys(crossings) as Crossing[]),
+    crossing: z.enum(Object.keys(eventsDuringHold) as EventDuringHold[]),
   }),
   actionOf('command', {
     command: z.enum([
-      plannedSwitch,
-      forcedElection,
-      burst,
-      idle,
+      plannedSwitchStep,
+      forcedElectionStep,
+      workloadBurstStep,
+      idleWorkloadStep,
       lastingFaultsStep,
       ...simulatedCommands,
-      ...storeParts.map(snapshotOf),
+      ...storeParts.map(storeSnapshotStep),
     ]),
   }),
   actionOf('wait', { ms }),
-  actionOf('check', { ends: text.optional() }),
+  actionOf('check', { ends: textSchema.optional() }),
 ]);
 
 const file = z.strictObject({
@@ -95,18 +107,18 @@ const file = z.strictObject({
     .optional(),
   recoveryMs: ms.min(30_000).optional(),
   hasOwnHosts: z.literal(true).optional(),
-  profile: z.enum(profiles),
+  profile: z.enum(simulatedProfiles),
   settings: settingsOf('broker'),
   controllers: settingsOf('controller').optional(),
   workload: z.strictObject({
     without: z.array(z.enum(workloadParts.filter((part) => part !== 'ordinary'))),
     isAlone: z.literal(true),
   }),
-  pending: z.literal(retries).optional(),
+  pending: z.literal(retryingConsumerPhrase).optional(),
   actions: z.array(action),
 });
 
-/** Throws `SetupError`. */
+/** Reads and validates a schedule file. Throws `SetupError` if it is invalid. */
 export function readSchedule(name: string): SimulatedSchedule {
   return readYaml(name, file);
 }

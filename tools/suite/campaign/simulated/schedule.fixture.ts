@@ -1,6 +1,6 @@
 import type { FaultName } from '../../../lab/faults/faults.ts';
-import { type Action, faultOf } from '../action.ts';
-import { retries, type SimulatedSchedule } from './vocabulary.ts';
+import { type Action, faultOperation } from '../action.ts';
+import { retryingConsumerPhrase, type SimulatedSchedule } from './vocabulary.ts';
 
 /** A synchronous pair. Each step is a fault, a wait in ms, or a check. */
 export function pairWith(...steps: (readonly [who: string, fault: FaultName] | number | 'check')[]): SimulatedSchedule {
@@ -8,7 +8,7 @@ export function pairWith(...steps: (readonly [who: string, fault: FaultName] | n
     if (step === 'check') return { kind: 'check', at: null };
     return typeof step === 'number'
       ? { kind: 'wait', ms: step, at: null }
-      : { ...faultOf([step[0]], step[1]), at: null };
+      : { ...faultOperation([step[0]], step[1]), at: null };
   };
   return {
     seed: 1,
@@ -16,7 +16,7 @@ export function pairWith(...steps: (readonly [who: string, fault: FaultName] | n
     profile: 'tuned',
     settings: { allAckInSyncStateSet: 'true', reviveQueueNum: '1' },
     workload: { without: ['typed-topics'], isAlone: true },
-    pending: retries,
+    pending: retryingConsumerPhrase,
     actions: steps.map(actionOf),
   };
 }

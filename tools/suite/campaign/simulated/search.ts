@@ -1,15 +1,15 @@
 import path from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { counted } from '../../../base/text/units.ts';
+import { countWithNoun } from '../../../base/text/units.ts';
 import { isDivergence, isLoss } from '../../../lab/judge/checks.ts';
 import type { Screen } from '../../conformance/output/screen.ts';
 import type { CampaignFinding, CampaignJournal, SimulatedOrigin } from '../journal.ts';
-import { type Commands, writeEvidence } from './evidence.ts';
-import { type JudgedRun, Runner, type SimulatedSetup } from './runner.ts';
+import { type ReproductionCommands, writeEvidence } from './evidence.ts';
+import { type JudgedRun, SimulationRunner, type SimulatedSetup } from './runner.ts';
 import { shouldShrink, shrinkFinding } from './shrink-finding.ts';
-import { injectedIn, playedPart } from './simulate.ts';
+import { injectedFaultKinds, scheduleUpToFailure } from './simulate.ts';
 import type { SimulatedSchedule } from './vocabulary.ts';
-import { writeStopsOf } from './write-stops.ts';
+import { longestWriteOutages } from './write-stops.ts';
 import { compareSchedule } from '../gate/compare-schedule.ts';
 import { differenceLines } from '../gate/finding.ts';
 import { lossFolder } from '../gate/lone-losses.ts';
@@ -17,26 +17,29 @@ import { lossFolder } from '../gate/lone-losses.ts';
 interface SearchOptions extends SimulatedSetup {
   readonly journal: CampaignJournal;
   readonly schedules: Iterator<SimulatedSchedule, never>;
-  /** A digest of all that decides a seed's result. */
+  /** A digest of everything that determines a seed's result. */
   readonly identity: string;
-  /** With it, only the comparison with this build makes a finding. */
+  /** The build to compare with. If it is given, only the comparison with this baseline can produce a finding. */
   readonly baseline?: SimulatedSetup & {
-    /** The greatest probability of a false alarm. */
+    /** The maximum probability of a false alarm. */
     readonly level: number;
     /** Receives the lines about runs in which only the build lost messages. */
     readonly onLosses: (lines: readonly string[]) => void;
   };
   readonly origin: SimulatedOrigin;
   readonly workers: number;
-  readonly commands: Commands;
+  readonly commands: ReproductionCommands;
   readonly screen: Screen;
 }
 
 type ComparedRun = JudgedRun & Pick<CampaignFinding, 'comparison'> & { readonly isInherited?: true };
 
-/** One schedule in this many runs again after the next, starting with the first of each JVM. */
+/**
+ * To test determinism, one schedule in this many is replayed after the schedule that follows it, starting with each
+ * JVM's first schedule.
+ */
 const replayedEvery = 40;
-/** The first worker begins to shrink a finding only while it has spent less than this share of its time on that. */
+/** The first worker starts to shrink a finding only if shrinking has taken less than this share of its time so far. */
 const shrinkingShare = 2 / 3;
 
 /** Runs schedules until `stop`, and records them in the journal. */
@@ -68,9 +71,10 @@ class Search {
 
   async work(shrinks: boolean): Promise<never> {
     const { journal, commands, baseline, stop } = this.#options;
-    // The time limit must not end a comparison, which has seen a symptom already.
-    await using runner = new Runner({ ...this.#options, stop: baseline?.stop ?? stop });
-    await using ofBaseline = baseline && new Runner(baseline);
+    // With a baseline, use the baseline's `stop` signal: the time limit must not interrupt a comparison, which has
+    // already seen a symptom.
+    await using runner = new SimulationRunner({ ...this.#options, stop: baseline?.stop ?? stop });
+    await using ofBaseline = baseline && new SimulationRunner(baseline);
     const beganMs = Date.now();
     let shrinkingMs = 0;
     let previous: JudgedRun | undefined;
@@ -87,7 +91,7 @@ class Search {
     }
   }
 
-  async #runNext(runner: Runner, ofBaseline?: Runner): Promise<JudgedRun> {
+  async #runNext(runner: SimulationRunner, ofBaseline?: SimulationRunner): Promise<JudgedRun> {
     const { journal, schedules, identity, origin, screen } = this.#options;
     let schedule = schedules.next().value;
     while (this.#seedsDone.has(schedule.seed)) schedule = schedules.next().value;
@@ -97,10 +101,11 @@ class Search {
       ofBaseline === undefined ? simulated : await this.#compared(simulated, runner, ofBaseline);
     const { run, isInherited, comparison: _lines, trace: _trace, ...verdict } = judged;
     const { violations = [], played = [], sends = [], digest, unchecked, allowed, allowedAfter } = run ?? {};
-    const injected = injectedIn(played);
+    const injected = injectedFaultKinds(played);
     const finding = verdict.verdict === 'fail' && !isInherited ? this.#findingFor(judged) : undefined;
     journal.append({
-      // The seed gives the actions again, and a long search would fill the memory with them.
+      // Do not store the actions. They can be regenerated from the seed, and a long search would fill the memory with
+      // them.
       schedule: { ...schedule, actions: [] },
       ...verdict,
       ...(finding && { cause: { ...verdict.cause!, text: finding.cause } }),
@@ -109,7 +114,7 @@ class Search {
         digest,
         unchecked,
         origin,
-        stops: writeStopsOf(schedule.actions, played, sends),
+        stops: longestWriteOutages(schedule.actions, played, sends),
         ...(isInherited && { isInherited }),
       },
       masters: [],
@@ -124,22 +129,27 @@ class Search {
       startedMs,
       endedMs: Date.now(),
     });
-    screen.status(`${counted(journal.entries.length, 'cluster')} simulated, ${journal.findings.length} found`, []);
+    screen.status(
+      `${countWithNoun(journal.entries.length, 'cluster')} simulated, ${journal.findings.length} found`,
+      [],
+    );
     return judged;
   }
 
-  async #compared(judged: JudgedRun, build: Runner, baseline: Runner): Promise<ComparedRun> {
+  async #compared(judged: JudgedRun, build: SimulationRunner, baseline: SimulationRunner): Promise<ComparedRun> {
     const { run, verdict, cause } = judged;
-    // An issue that the build should no longer have is new, although the baseline has it.
+    // Skip the comparison if there is no verdict, or if the failure resembles an issue that the build should no longer
+    // have. Such a failure counts as new even though the baseline has it too.
     if (run === undefined || verdict === 'inconclusive' || cause?.key?.fields?.like !== undefined) return judged;
-    // The shares 1/2, 1/6, 1/12 and so on add up to 1, however long the search runs.
+    // Give the nth comparison the share 1/(n(n+1)) of the false alarm probability. The shares 1/2, 1/6, 1/12 and so on
+    // add up to at most 1, however long the search runs.
     const number = ++this.#comparisons;
     const level = this.#options.baseline!.level / number / (number + 1);
     const { commands, interrupted, journal } = this.#options;
     const folder = path.join(journal.folder, lossFolder);
     const comparison = await compareSchedule(judged, { build, baseline }, commands, { level, folder }).catch(
       (thrown: unknown) => {
-        // A signal must not discard a failure that has been seen.
+        // An interruption must not discard a failure that has already been seen.
         if (interrupted?.aborted && verdict === 'fail')
           return { worse: [], undecided: [], losses: [], untested: 'It was interrupted.' };
         throw thrown;
@@ -157,7 +167,7 @@ class Search {
       };
     const key = { kind: 'violation', check: worst.symptom } as const;
     return {
-      // The comparison has replaced the files of the run.
+      // Run the schedule again, because the comparison has overwritten the files of its first run.
       ...(await build.run(run.schedule)),
       verdict: 'fail',
       cause: { text: `worse than the baseline: ${worst.symptom}`, isKnown: false, key },
@@ -171,7 +181,7 @@ class Search {
     const known = journal.findings.find(({ key }) => isDeepStrictEqual(key, cause!.key));
     if (known !== undefined) return known;
     const folder = `violation-${journal.findings.length + 1}`;
-    const schedule = playedPart(run!);
+    const schedule = scheduleUpToFailure(run!);
     const finding = {
       cause: `${cause!.text}, at seed ${schedule.seed}`,
       key: cause!.key,
@@ -190,7 +200,7 @@ class Search {
     return finding;
   }
 
-  async #replay(runner: Runner, { run: first }: JudgedRun): Promise<void> {
+  async #replay(runner: SimulationRunner, { run: first }: JudgedRun): Promise<void> {
     if (first === undefined) return;
     const startedMs = Date.now();
     const { run, verdict, cause } = await runner.run(first.schedule);

@@ -7,19 +7,19 @@ import { faultNames } from '../../../lab/faults/faults.ts';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import { readProfile } from '../../../lab/settings/profile.ts';
 import { parseOneTarget } from '../../../lab/targets/targets.ts';
-import { modeFolders } from '../../../model/known-issues/simulations.ts';
+import { configFoldersByMode } from '../../../model/known-issues/simulations.ts';
 import { faultKind, isFault } from '../action.ts';
-import { pairsIn } from './factors.ts';
-import { generateSchedule, spaceOf } from './generate.ts';
+import { scheduleTraitPairs } from './factors.ts';
+import { generateSchedule, simulatedSearchSpace } from './generate.ts';
 import { readSchedule } from './schedule-file.ts';
-import { schedulesOf } from './seeds.ts';
+import { generateSearchSchedules } from './seeds.ts';
 import { readUserCluster } from './user-cluster.ts';
-import { randomHolds, layouts, missingSteps, withoutMissingSteps } from './vocabulary.ts';
+import { randomThreadHoldsStep, layouts, missingSteps, withoutMissingSteps } from './vocabulary.ts';
 
 const build = { failpoints: failpoints.map(({ name }) => name) };
-const space = spaceOf(parseOneTarget('apache:5.5.1'), build);
+const space = simulatedSearchSpace(parseOneTarget('apache:5.5.1'), build);
 function first(length: number, seed = 1, index = 1, from = space) {
-  const schedules = schedulesOf(seed, { index, of: 2 }, from);
+  const schedules = generateSearchSchedules(seed, { index, of: 2 }, from);
   return Array.from({ length }, () => schedules.next().value);
 }
 
@@ -38,7 +38,7 @@ test('a short search has every layout and fault, and nearly all pairs of a long 
     [],
   );
   const unselected = Array.from({ length: 1_000 }, (_, seed) => generateSchedule(seed, space));
-  const count = (schedules: typeof unselected) => new Set(schedules.flatMap(pairsIn)).size;
+  const count = (schedules: typeof unselected) => new Set(schedules.flatMap(scheduleTraitPairs)).size;
   assert.ok(count(tenMinutes) > count(unselected.slice(0, tenMinutes.length)));
   assert.ok(count(tenMinutes) > 0.95 * count(unselected));
 });
@@ -74,13 +74,13 @@ test('a schedule for controller mode can always be reduced to the steps of real 
 });
 
 test('ordinary faults are all but holds, damage and clock jumps, and avoid no part of the workload', () => {
-  const schedules = first(250, 1, 1, spaceOf(parseOneTarget('apache:5.3.3'), build, {}, true, 'ordinary'));
+  const schedules = first(250, 1, 1, simulatedSearchSpace(parseOneTarget('apache:5.3.3'), build, {}, true, 'ordinary'));
   const kinds = new Set(schedules.flatMap(({ actions }) => actions.filter(isFault).map(faultKind)));
   assert.deepEqual(
     kinds.symmetricDifference(new Set(faultNames)),
     new Set(['clock-jump', 'planned-switch', 'forced-election']),
   );
-  assert.ok(!JSON.stringify(schedules).includes(randomHolds));
+  assert.ok(!JSON.stringify(schedules).includes(randomThreadHoldsStep));
   for (const { group, workload, pending, settings } of schedules)
     assert.deepEqual(
       [layouts[group]!.roles, workload!.without, pending !== undefined, settings.allAckInSyncStateSet],
@@ -89,9 +89,9 @@ test('ordinary faults are all but holds, damage and clock jumps, and avoid no pa
 });
 
 test('single faults and their workload are the same in every mode', () => {
-  const byMode = Object.values(modeFolders).map((folder) => {
+  const byMode = Object.values(configFoldersByMode).map((folder) => {
     const { cluster } = readUserCluster(`${projectRoot}/${folder}`);
-    return first(20, 1, 1, spaceOf(parseOneTarget('apache:5.5.1'), build, cluster, false, 'single'));
+    return first(20, 1, 1, simulatedSearchSpace(parseOneTarget('apache:5.5.1'), build, cluster, false, 'single'));
   });
   assert.deepEqual(
     byMode.map(([schedule]) => layouts[schedule!.group]!.roles),

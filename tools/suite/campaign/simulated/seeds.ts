@@ -1,23 +1,24 @@
 import { createHash } from 'node:crypto';
 import type { Shard } from '../../report/types.ts';
-import { pairsIn } from './factors.ts';
-import { generateSchedule, type SimulatedSpace } from './generate.ts';
+import { scheduleTraitPairs } from './factors.ts';
+import { generateSchedule, type SimulatedSearchSpace } from './generate.ts';
 import type { SimulatedSchedule } from './vocabulary.ts';
 
 /** Each schedule is the best of this many seeds. */
 const candidates = 3;
 
 /**
- * The schedules of a search, which depend only on its seed and shard. It prefers those that combine layouts, settings,
- * workload parts and faults in pairs that no earlier schedule had.
+ * Generates the schedules of a search, which depend only on the search's seed and shard. It prefers schedules with
+ * pairs of layouts, settings, workload parts and faults that no earlier schedule had.
  */
-export function* schedulesOf(
+export function* generateSearchSchedules(
   seed: number,
   shard: Shard | null,
-  space: SimulatedSpace,
+  space: SimulatedSearchSpace,
 ): Generator<SimulatedSchedule, never> {
   const covered = new Set<string>();
-  // The best candidate depends on the layout, but single faults must give every layout the same seeds.
+  // With single faults, draw only one candidate. Every layout must then get the same seeds, and the choice of the best
+  // candidate depends on the layout.
   const length = space.faults === 'single' ? 1 : candidates;
   for (let count = 0; ; count++) {
     const drawn = Array.from({ length }, (_, i) => {
@@ -26,7 +27,7 @@ export function* schedulesOf(
         .digest()
         .readUInt32BE();
       const schedule = generateSchedule(derivedSeed, space);
-      return { schedule, pairs: pairsIn(schedule).filter((pair) => !covered.has(pair)) };
+      return { schedule, pairs: scheduleTraitPairs(schedule).filter((pair) => !covered.has(pair)) };
     });
     const best = drawn.reduce((a, b) => (b.pairs.length > a.pairs.length ? b : a));
     for (const pair of best.pairs) covered.add(pair);

@@ -2,24 +2,27 @@ import path from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import type { CampaignFinding, CampaignJournal, SimulatedOrigin } from '../journal.ts';
 import type { Schedule } from '../schedule.ts';
-import { shrink, tailsOf } from '../shrink.ts';
-import { type Commands, writeEvidence } from './evidence.ts';
-import type { Runner } from './runner.ts';
+import { shrinkSchedule, scheduleTails } from '../shrink.ts';
+import { type ReproductionCommands, writeEvidence } from './evidence.ts';
+import type { SimulationRunner } from './runner.ts';
 import { type SimulatedSchedule, withoutMissingSteps } from './vocabulary.ts';
 
-/** Any change to a schedule changes the order of its threads, so a race needs several seeds to recur. */
+/**
+ * How many seeds to try for each schedule while shrinking. Any change to a schedule changes the order of its threads,
+ * so a race needs several seeds to recur.
+ */
 const seedsEach = { ofTails: 5, ofOthers: 2, ofResult: 5 };
-const schedulesMost = 40;
+const maxShrinkSchedules = 40;
 
 interface Shrinking {
   readonly journal: CampaignJournal;
-  readonly runner: Runner;
-  readonly commands: Commands;
+  readonly runner: SimulationRunner;
+  readonly commands: ReproductionCommands;
 }
 
 /**
- * Looks for a smaller schedule with the same violation. Each that it finds replaces the finding's evidence, so it may
- * be stopped at any time.
+ * Looks for a smaller schedule with the same violation. Each smaller schedule immediately replaces the finding's
+ * evidence, so shrinking may be stopped at any time.
  */
 export async function shrinkFinding(finding: CampaignFinding, { journal, runner, commands }: Shrinking): Promise<void> {
   let smallest = finding.schedule as SimulatedSchedule;
@@ -42,11 +45,11 @@ export async function shrinkFinding(finding: CampaignFinding, { journal, runner,
     }
     return undefined;
   };
-  for (const tail of tailsOf(smallest)) if (await adopt(tail, seedsEach.ofTails)) break;
+  for (const tail of scheduleTails(smallest)) if (await adopt(tail, seedsEach.ofTails)) break;
   if (!isDeepStrictEqual(withoutMissingSteps(smallest), smallest))
     await adopt(withoutMissingSteps(smallest), seedsEach.ofTails);
-  await shrink(smallest, ([candidate]) => adopt(candidate!, seedsEach.ofOthers), { most: schedulesMost });
-  // How often other seeds show it tells whether real processes will.
+  await shrinkSchedule(smallest, ([candidate]) => adopt(candidate!, seedsEach.ofOthers), { most: maxShrinkSchedules });
+  // Count how many other seeds reproduce the violation, which indicates whether real processes will reproduce it.
   let shown = 0;
   for (let i = 1; i <= seedsEach.ofResult; i++) if (await rerun(smallest, smallest.seed + i)) shown++;
   journal.note({ ...finding, schedule: smallest, shown, plays: seedsEach.ofResult, isExamined: true });

@@ -1,28 +1,28 @@
 import { isLoss } from '../../../lab/judge/checks.ts';
-import type { Timed } from '../../../lab/judge/history/events.ts';
+import type { TimedEvent } from '../../../lab/judge/history/events.ts';
 import { repeatedRows, type Violation, type SendAttempt } from '../../../lab/judge/history/ledger.ts';
 import { type Simulator, SimulatorError } from '../../../lab/host/simulated/simulator.ts';
 import { type Action, faultKind, isFault } from '../action.ts';
-import { type AllowedCounts, allowedCounts } from '../allowed-losses.ts';
-import { Player } from './play/player.ts';
+import { type AllowedLossCounts, countAllowedLosses } from '../allowed-losses.ts';
+import { ActionExecutor } from './play/player.ts';
 import { type RepeatCounts, repeatsByKind } from './repeats.ts';
 import type { SimulatedSchedule } from './vocabulary.ts';
 import { errorText } from '../../../../reference-impl/base/errors.ts';
 import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
 import { ignoreUnlessLabBug } from '../../../base/errors.ts';
-import { type Hardware, SimulatedHost } from '../../../lab/host/simulated/simulated-host.ts';
-import { SearchedGroup } from './play/searched-group.ts';
+import { type SimulatedHardware, SimulatedHost } from '../../../lab/host/simulated/simulated-host.ts';
+import { SimulatedGroupTrial } from './play/searched-group.ts';
 import type { ExplainedViolation } from '../../../lab/audit/known-findings.ts';
 import { Audit } from '../../../lab/audit/audit.ts';
 
-export interface PlayedAction {
+export interface ExecutedAction {
   readonly action: Action;
   readonly atMs: number;
-  /** False if the cluster's state did not allow it. */
+  /** Whether the action was carried out. False if the cluster's state did not allow it. */
   readonly isDone: boolean;
-  /** Of each replica, just before the action. */
+  /** The end offset of each replica's log, just before the action. */
   readonly logEnds?: Readonly<Record<string, number>>;
-  /** What a check found. */
+  /** The violations that were found, if the action is a check. */
   readonly violations?: readonly Violation[];
 }
 
@@ -30,40 +30,43 @@ export interface SimulatedRun {
   readonly schedule: SimulatedSchedule;
   /** Why the cluster did not start. There is no verdict then. */
   readonly startFailure?: string;
-  /** Those of the first check that failed, which ends the run unless it `outlastsDamage`. */
+  /**
+   * The violations of the first check that failed. That check ends the run, unless the schedule has `outlastsDamage`.
+   */
   readonly violations: readonly Violation[];
-  /** Those that the final audit took for known issues. */
+  /** The violations that the final audit attributed to known issues. */
   readonly explainedViolations?: readonly ExplainedViolation[];
-  readonly played: readonly PlayedAction[];
-  readonly timeline: readonly Timed[];
+  readonly played: readonly ExecutedAction[];
+  readonly timeline: readonly TimedEvent[];
   readonly sends: readonly SendAttempt[];
-  /** The number of acknowledged messages on which no check has decided. */
+  /** The number of acknowledged messages for which no check reached a decision. */
   readonly unchecked: number;
   /** The required checks that had no evidence. */
   readonly unproved?: readonly string[];
   /** The number of messages that were lost as the settings allow. */
   readonly allowed: number;
-  readonly allowedAfter: AllowedCounts;
-  /** The deliveries of messages that had been processed already. */
+  readonly allowedAfter: AllowedLossCounts;
+  /** The number of repeated deliveries of already processed messages, by kind. */
   readonly repeated: RepeatCounts;
   readonly brokenPromises: Readonly<Record<string, number>>;
   readonly endMs: number;
   readonly digest: string;
-  /** Has the servers' files and logs, and the history, until the simulator's next run. */
+  /** The folder with the servers' files and logs, and the history. They remain there until the simulator's next run. */
   readonly folder: string;
 }
 
-const hardware: Hardware = {
+const hardware: SimulatedHardware = {
   survivesOneIn: 3,
-  // A little more than the workload writes, so that a slave behind such a link takes seconds to catch up.
+  // The bandwidth of a link that sends small packets. It is a little more than the workload writes, so that a slave
+  // behind such a link takes seconds to catch up.
   slicedBytesPerSecond: 20_000,
-  // The lab's polls share the ticks of the workload.
+  // Align longer timers to a grid of 200 ms, so that the lab's polls fall on the same ticks as the workload.
   timerGrid: (delayMs) => (delayMs < 20 ? 1 : 200),
 };
 
 /**
- * Runs one schedule, and simulates this thread's time meanwhile. Throws `SimulatorError`; the simulator cannot be used
- * afterwards.
+ * Runs one schedule. While it runs, this thread's clock is simulated. Throws `SimulatorError`, after which the
+ * simulator cannot be used.
  */
 export async function simulate(simulator: Simulator, schedule: SimulatedSchedule): Promise<SimulatedRun> {
   await using host = new SimulatedHost(simulator, schedule.seed, hardware);
@@ -79,9 +82,9 @@ async function runOn(
   schedule: SimulatedSchedule,
 ): Promise<Omit<SimulatedRun, 'schedule' | 'digest' | 'folder'>> {
   await using resources = new AsyncDisposableStack();
-  let group: SearchedGroup;
+  let group: SimulatedGroupTrial;
   try {
-    group = resources.use(await SearchedGroup.start(host, release, schedule));
+    group = resources.use(await SimulatedGroupTrial.start(host, release, schedule));
     await group.startWorkload(schedule);
   } catch (thrown) {
     ignoreUnlessLabBug(thrown);
@@ -94,7 +97,7 @@ async function runOn(
       endMs: Date.now(),
     };
   }
-  const played: PlayedAction[] = [];
+  const played: ExecutedAction[] = [];
   const violations = await playAll(group, schedule, played);
   const { fates, trial } = group;
   const sends = [...group.workload.sends];
@@ -108,7 +111,7 @@ async function runOn(
     unchecked: sends.filter(({ key, outcome }) => outcome === 'SEND_OK' && !fates.has(key)).length,
     unproved: trial.history.unproved,
     allowed: allowed.length,
-    allowedAfter: allowedCounts(allowed),
+    allowedAfter: countAllowedLosses(allowed),
     repeated: repeatsByKind(
       repeatedRows(group.workload.deliveries).map(({ key }) => key),
       sends,
@@ -119,11 +122,11 @@ async function runOn(
 }
 
 async function playAll(
-  group: SearchedGroup,
+  group: SimulatedGroupTrial,
   { actions, outlastsDamage }: SimulatedSchedule,
-  played: PlayedAction[],
+  played: ExecutedAction[],
 ): Promise<Violation[]> {
-  const player = new Player(group);
+  const player = new ActionExecutor(group);
   const lastCheck: Action[] = actions.at(-1)?.kind === 'check' ? [] : [{ kind: 'check', at: null }];
   const damage: Violation[] = [];
   for (const action of [...actions, ...lastCheck]) {
@@ -145,12 +148,12 @@ async function playAll(
 }
 
 /** The schedule without the actions after its failure. */
-export function playedPart({ schedule, played }: SimulatedRun): SimulatedSchedule {
+export function scheduleUpToFailure({ schedule, played }: SimulatedRun): SimulatedSchedule {
   return { ...schedule, actions: played.map(({ action }) => action) };
 }
 
-/** The kinds of the faults that were injected, with one list for each check that followed any. */
-export function injectedIn(played: readonly PlayedAction[]): string[][] {
+/** Returns the kinds of the injected faults, grouped by the check that followed them. Empty groups are omitted. */
+export function injectedFaultKinds(played: readonly ExecutedAction[]): string[][] {
   const kinds: string[][] = [[]];
   for (const { action, isDone } of played)
     if (action.kind === 'check') kinds.push([]);

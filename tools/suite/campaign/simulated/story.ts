@@ -1,13 +1,13 @@
-import type { Timed } from '../../../lab/judge/history/events.ts';
+import type { TimedEvent } from '../../../lab/judge/history/events.ts';
 import type { Violation } from '../../../lab/judge/history/ledger.ts';
 import { type FaultName, faults } from '../../../lab/faults/faults.ts';
 import { isFault, stepText } from '../action.ts';
-import type { PlayedAction, SimulatedRun } from './simulate.ts';
+import type { ExecutedAction, SimulatedRun } from './simulate.ts';
 
 /**
  * What happened from the first action to the verdict. Each line begins with its time, as the servers' logs print it.
  */
-export function storyOf({
+export function simulatedRunStoryLines({
   played,
   timeline,
   violations,
@@ -40,14 +40,17 @@ export function violationText({ check, summary, text }: Violation): string {
   return `${check}: ${summary ?? text}`;
 }
 
-/** Faults are left to the timeline, which names their servers. */
-function actionText({ action, isDone }: PlayedAction): string | undefined {
+/**
+ * Returns the line for an action, if it needs one. A fault that was injected gets no line here, because the timeline
+ * reports it with the names of its servers.
+ */
+function actionText({ action, isDone }: ExecutedAction): string | undefined {
   if (!isDone) return isFault(action) ? `not possible: ${stepText(action)}` : undefined;
   if (action.kind === 'check') return 'all faults end, and a check begins';
   return ['command', 'damage', 'hold'].includes(action.kind) ? stepText(action) : undefined;
 }
 
-function eventText(event: Timed): string | undefined {
+function eventText(event: TimedEvent): string | undefined {
   if (event.kind === 'record')
     return `epoch ${event.masterEpoch}: master ${event.master ?? 'none'}, in sync ${event.inSync.join(', ')}`;
   if (event.kind === 'route') return `the NameServer lists master ${event.master ?? 'none'}`;

@@ -1,42 +1,49 @@
 import path from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { tableLines } from '../../../base/text/table.ts';
-import { counted } from '../../../base/text/units.ts';
+import { countWithNoun } from '../../../base/text/units.ts';
 import { simulatedIssues } from '../../../model/known-issues/simulated-issues.ts';
-import { countClusters, type Outcome, type SimulatedFigures } from '../../../model/known-issues/simulations.ts';
+import {
+  countFailedClusters,
+  type SimulatedFailureOutcome,
+  type SimulatedFigures,
+} from '../../../model/known-issues/simulations.ts';
 import { allowedLossLines } from '../allowed-losses.ts';
 import type { CampaignFinding, CampaignJournal, JournalEntry } from '../journal.ts';
 import { campaignExitCode } from '../outcome.ts';
 import { progressLines } from '../progress.ts';
-import { type Commands, readStory } from './evidence.ts';
+import { type ReproductionCommands, readStory } from './evidence.ts';
 import { simulatedFigures } from './figures.ts';
 import { shouldShrink } from './shrink-finding.ts';
 import type { CommandResult } from '../../../base/text/result.ts';
 
-/** A longer story is cut at its beginning. Its file has all of it. */
+/**
+ * The maximum number of lines of a run's story in the summary. Only the last lines are shown; story.txt has them all.
+ */
 const storyLines = 45;
 
 type Results = Pick<CampaignJournal, 'entries' | 'findings' | 'reruns' | 'folder'>;
 
-export function simulatedSummary(results: Results, commands: Commands): Omit<CommandResult, 'next'> {
+export function simulatedSummary(results: Results, commands: ReproductionCommands): Omit<CommandResult, 'next'> {
   const { entries, findings, reruns } = results;
   const replays = reruns.filter(({ of }) => of === 'replay');
   const count = (verdict: string) => entries.filter((entry) => entry.verdict === verdict).length;
   const figures = simulatedFigures(entries);
-  const having = (outcome: Outcome) => countClusters(figures, ({ outcomes }) => outcomes.includes(outcome));
+  const having = (outcome: SimulatedFailureOutcome) =>
+    countFailedClusters(figures, ({ outcomes }) => outcomes.includes(outcome));
   const unchecked = entries.reduce((sum, { simulated }) => sum + (simulated?.unchecked ?? 0), 0);
   const section = (title: string, lines: readonly string[]) =>
     lines.length === 0 ? [] : [[title, ...lines].join('\n')];
   const evidence = [
-    `${counted(entries.length, 'cluster')} with ${counted(figures.checks, 'check')}: ${count('pass')} passed, ${count('deviates')} ended by known issues, ${count('fail')} failed, ${count('inconclusive')} without a verdict.`,
+    `${countWithNoun(entries.length, 'cluster')} with ${countWithNoun(figures.checks, 'check')}: ${count('pass')} passed, ${count('deviates')} ended by known issues, ${count('fail')} failed, ${count('inconclusive')} without a verdict.`,
     `Clusters that lost protected messages: ${having('lost')}; that lost others, as the settings allow: ${having('allowed')}; whose replicas diverged: ${having('diverged')}; that did not recover: ${having('unrecovered')}.`,
     ...allowedLossLines(entries),
     `Most consecutive checks without a failure: ${figures.longestRun}.`,
     ...(unchecked === 0
       ? []
-      : [`Not checked, because a failure ended their cluster: ${counted(unchecked, 'message')}.`]),
+      : [`Not checked, because a failure ended their cluster: ${countWithNoun(unchecked, 'message')}.`]),
     ...progressLines(entries, [], reruns),
-    `${replays.filter(({ isSame }) => isSame).length} of ${counted(replays.length, 'sampled seed')} replayed exactly.`,
+    `${replays.filter(({ isSame }) => isSame).length} of ${countWithNoun(replays.length, 'sampled seed')} replayed exactly.`,
   ];
   const details = [
     ...section('Writes stopped, in simulated seconds:', stopLines(figures)),
@@ -58,7 +65,7 @@ export function simulatedSummary(results: Results, commands: Commands): Omit<Com
     ),
     ...section('To replay a seed:', [`  ${commands.replay('SEED')}`]),
   ];
-  const verdict = `${counted(findings.length, 'new violation')} seen in simulation.`;
+  const verdict = `${countWithNoun(findings.length, 'new violation')} seen in simulation.`;
   return { details, verdict, evidence, notTested: ['real processes', 'the seeds that the search has not reached'] };
 }
 
@@ -95,7 +102,7 @@ function findingLines(
     ...(story.length > storyLines ? ['…'] : []),
     ...story.slice(-storyLines),
   ];
-  return ['', `${number}. ${cause} (${counted(clusters, 'cluster')})`, ...lines.map((line) => `   ${line}`)];
+  return ['', `${number}. ${cause} (${countWithNoun(clusters, 'cluster')})`, ...lines.map((line) => `   ${line}`)];
 }
 
 function strayLines({ findings, reruns }: Results): string[] {
@@ -107,7 +114,7 @@ function strayLines({ findings, reruns }: Results): string[] {
   );
   return Array.from(
     Map.groupBy(others, ({ cause }) => JSON.stringify(cause?.key)).values(),
-    (same) => `- ${same[0]!.cause!.text} (${counted(same.length, 'rerun')})`,
+    (same) => `- ${same[0]!.cause!.text} (${countWithNoun(same.length, 'rerun')})`,
   );
 }
 
@@ -137,5 +144,5 @@ function issueLines(entries: readonly JournalEntry[]): string[] {
 
 function casesText(entries: readonly Pick<JournalEntry, 'schedule' | 'knownIssues'>[]): string {
   const clearest = entries.find(({ knownIssues }) => knownIssues?.length === 1) ?? entries[0]!;
-  return `${counted(entries.length, 'cluster')}, such as seed ${clearest.schedule.seed}`;
+  return `${countWithNoun(entries.length, 'cluster')}, such as seed ${clearest.schedule.seed}`;
 }

@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import { readUserCluster } from './user-cluster.ts';
-import { dledger, fixedRoles } from './vocabulary.ts';
+import { dledgerLayoutName, fixedRolesLayoutName } from './vocabulary.ts';
 
 async function read(...brokers: string[]) {
   await using folder = await temporaryFolder();
@@ -23,8 +23,11 @@ test("a user's files give the mode and the settings, but no address or folder", 
   assert.deepEqual([cluster.settings, cluster.hasLearner], [{ slaveTimeout: '700' }, true]);
   assert.match(notes.join(), /leaves out: maxMessageSize/);
   const fixed = (await read('brokerId=1 brokerRole=SLAVE', 'brokerId=0')).cluster;
-  assert.deepEqual([fixed.group, fixed.settings], [fixedRoles, { brokerRole: 'ASYNC_MASTER' }]);
-  assert.equal((await read('enableDLegerCommitLog=true', 'enableDLegerCommitLog=true')).cluster.group, dledger);
+  assert.deepEqual([fixed.group, fixed.settings], [fixedRolesLayoutName, { brokerRole: 'ASYNC_MASTER' }]);
+  assert.equal(
+    (await read('enableDLegerCommitLog=true', 'enableDLegerCommitLog=true')).cluster.group,
+    dledgerLayoutName,
+  );
 });
 
 test('files that cannot be simulated are refused', async () => {

@@ -1,14 +1,17 @@
 import { SetupError } from '../../../base/errors.ts';
-import { chooseParts } from '../../../lab/traffic/workload/choose-parts.ts';
+import { chooseWorkloadParts } from '../../../lab/traffic/workload/choose-parts.ts';
 import { workloadParts } from '../../../lab/traffic/workload/kinds.ts';
-import { scenarioCopy } from '../../../lab/user-cluster/scenario-copy.ts';
+import { copySettingsForScenario } from '../../../lab/user-cluster/scenario-copy.ts';
 import { inControllerMode, isLearner } from '../../../model/deployment/deployment.ts';
-import { readUserDeployment, shapeOf, sharedCopy } from '../user-config.ts';
+import { readUserDeployment, nearestBuiltInGroup, copySettingsPerRole } from '../user-config.ts';
 import type { ClusterFactors } from './factors.ts';
 import { isSimulatedSetting, needsRocksDb } from './settings.ts';
-import { dledger, fixedRoles, retries } from './vocabulary.ts';
+import { dledgerLayoutName, fixedRolesLayoutName, retryingConsumerPhrase } from './vocabulary.ts';
 
-/** The built-in layout that is nearest to the user's first replicated group, with its settings. Throws `SetupError`. */
+/**
+ * Returns the built-in layout that is most similar to the user's first replicated group, with that group's settings.
+ * Throws `SetupError`.
+ */
 export function readUserCluster(typed: string): {
   readonly cluster: ClusterFactors;
   readonly notes: readonly string[];
@@ -23,8 +26,12 @@ export function readUserCluster(typed: string): {
     group.replicas.find((file) => (inControllerMode(file) ? !isLearner(file) : file.text('brokerRole') !== 'SLAVE')) ??
     group.replicas[0]!;
   const isElected = inControllerMode(broker);
-  const layout = isElected ? shapeOf(group, deployment) : broker.flag('enableDLegerCommitLog') ? dledger : fixedRoles;
-  const config = scenarioCopy(broker, 'broker');
+  const layout = isElected
+    ? nearestBuiltInGroup(group, deployment)
+    : broker.flag('enableDLegerCommitLog')
+      ? dledgerLayoutName
+      : fixedRolesLayoutName;
+  const config = copySettingsForScenario(broker, 'broker');
   const native = Object.keys(config).find((key) => needsRocksDb(key, config[key]!));
   if (native !== undefined) {
     const { path, line } = broker.place(native);
@@ -33,22 +40,25 @@ export function readUserCluster(typed: string): {
     );
   }
   const controllerFiles = isElected ? deployment.controllers : [];
-  const { settings, controllers, hasLearner, differing } = sharedCopy(
+  const { settings, controllers, hasLearner, differing } = copySettingsPerRole(
     group,
     broker,
     controllerFiles,
     isSimulatedSetting,
   );
-  const { parts, unusable } = chooseParts({ release: 'new', versions: [], brokers: [config], hasProxy: false }, []);
+  const { parts, unusable } = chooseWorkloadParts(
+    { release: 'new', versions: [], brokers: [config], hasProxy: false },
+    [],
+  );
   return {
     cluster: {
       group: layout,
       hasLearner: hasLearner || undefined,
       profile: 'documented',
-      settings: { ...settings, ...(layout === fixedRoles && { brokerRole: broker.text('brokerRole') }) },
+      settings: { ...settings, ...(layout === fixedRolesLayoutName && { brokerRole: broker.text('brokerRole') }) },
       controllers,
       workload: { without: workloadParts.filter((part) => !parts.includes(part)), isAlone: true },
-      pending: parts.includes('delayed') ? retries : undefined,
+      pending: parts.includes('delayed') ? retryingConsumerPhrase : undefined,
     },
     notes: [
       `Simulating ${group.name} as ${layout}.`,

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { verdictOf } from './verdict.ts';
+import { judgeSimulatedRun } from './verdict.ts';
 
 test('a run without a violation passes only with evidence for every required check and message', () => {
   const verdicts = [{}, { unproved: ['replica-log'] }, { unchecked: 1 }].map(
-    (overrides) => verdictOf({ violations: [], folder: '', ...overrides }, []).verdict,
+    (overrides) => judgeSimulatedRun({ violations: [], folder: '', ...overrides }, []).verdict,
   );
   assert.deepEqual(verdicts, ['pass', 'inconclusive', 'inconclusive']);
 });

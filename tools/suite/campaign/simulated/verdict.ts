@@ -1,6 +1,6 @@
-import { readProcesses } from '../../../lab/audit/process-files.ts';
+import { readProcessEvidence } from '../../../lab/audit/process-files.ts';
 import { isLoss } from '../../../lab/judge/checks.ts';
-import { creditSimulated } from '../../../lab/judge/credit/simulated.ts';
+import { attributeSimulatedViolations } from '../../../lab/judge/credit/simulated.ts';
 import type { SimulatedIssue } from '../../../model/known-issues/simulated-issues.ts';
 import type { FailureCause } from '../cause.ts';
 import type { SimulatedRun } from './simulate.ts';
@@ -9,7 +9,7 @@ import { violationText } from './story.ts';
 export interface SimulatedVerdict {
   readonly verdict: 'pass' | 'deviates' | 'fail' | 'inconclusive';
   readonly cause: FailureCause | null;
-  /** The issues whose mechanism has run, and that fit a violation. */
+  /** The known issues that match a violation, and whose mechanism was seen to occur in this run. */
   readonly knownIssues?: readonly string[];
   /** Why there is no verdict. */
   readonly error?: string;
@@ -17,8 +17,8 @@ export interface SimulatedVerdict {
 
 type Judged = Pick<SimulatedRun, 'violations' | 'folder'> & Partial<SimulatedRun>;
 
-/** Call it before the simulator's next run, which deletes the logs. */
-export function verdictOf(
+/** Judges a simulated run. Call this before the simulator's next run, which deletes the logs that it reads. */
+export function judgeSimulatedRun(
   { violations, startFailure, folder, unproved = [], unchecked = 0 }: Judged,
   expected: readonly SimulatedIssue[],
   unexpected: readonly SimulatedIssue[] = [],
@@ -34,12 +34,12 @@ export function verdictOf(
     return open.length === 0
       ? { verdict: 'pass', cause: null }
       : { verdict: 'inconclusive', cause: null, error: `There is no evidence for ${open.join(', ')}.` };
-  const processes = readProcesses(folder);
-  const { issues, unexplained } = creditSimulated(violations, expected, processes);
+  const processes = readProcessEvidence(folder);
+  const { issues, unexplained } = attributeSimulatedViolations(violations, expected, processes);
   const worst = unexplained.find(isLoss) ?? unexplained[0];
   if (worst === undefined)
     return { verdict: 'deviates', cause: { text: issues.join(', '), isKnown: true }, knownIssues: issues };
-  const like = creditSimulated([worst], unexpected, processes).issues.join(' or ');
+  const like = attributeSimulatedViolations([worst], unexpected, processes).issues.join(' or ');
   const { check, id } = worst;
   const key = { kind: 'violation', check, ...(id && { id }), ...(like && { fields: { like } }) } as const;
   return {

@@ -1,4 +1,5 @@
-// What a simulated schedule can say beyond one for real processes.
+// The options, steps and layouts that a simulated schedule can use in addition to those of a schedule for real
+// processes.
 import type { Action } from '../action.ts';
 import type { Schedule } from '../schedule.ts';
 
@@ -6,41 +7,46 @@ import type { Schedule } from '../schedule.ts';
 export interface SimulatedSchedule extends Schedule {
   readonly seed: number;
   readonly profile: string;
-  /** The run continues after replicas have diverged, to see whether messages are then lost. */
+  /** If true, the run continues after replicas have diverged, to see whether messages are then lost. */
   readonly outlastsDamage?: true;
   /**
-   * The final audit also checks an operator's changes and runs its application. That changes the history, so older
-   * schedules lack it.
+   * If true, the final audit also checks an operator's changes and runs its test application. This changes the run's
+   * history, so older schedules do not have it.
    */
   readonly hasWholeAudit?: true;
-  /** What a connection between two brokers holds before its writer must wait. Default: 4 MiB. */
+  /** How many bytes a connection between two brokers buffers before its writer must wait. Default: 4 MiB. */
   readonly socketBufferBytes?: number;
   /** How long the group may take to recover, or to deliver a message that is due. Default: 3 minutes. */
   readonly recoveryMs?: number;
-  /** Older schedules have it. It has no effect, because every host falls silent when it loses power. */
+  /**
+   * Accepted only because older schedules contain it. It has no effect, because every host now stops responding when it
+   * loses power.
+   */
   readonly hasOwnHosts?: true;
 }
 
-export const profiles = ['documented', 'tuned'];
+export const simulatedProfiles = ['documented', 'tuned'];
 /**
- * What Apache's quick-start files for controller mode set. Without them, a broker has the id 0 and a master's role
- * until a controller answers.
+ * The broker id and role that Apache's quick-start files for controller mode set. Without these settings, a broker has
+ * the id 0 and a master's role until a controller responds.
  */
 export const quickStartIdentity: Readonly<Record<string, string>> = { brokerId: '-1', brokerRole: 'SLAVE' };
-/** The workload fills a buffer of this size within a second, as that of production fills a real one. */
+/**
+ * A socket buffer size that the simulated workload fills within a second, as a production workload fills a real buffer.
+ */
 export const smallBufferBytes = 8_192;
 
 /**
- * The values of `--faults`. `ordinary` holds no thread, changes no stored file and moves no clock. `single` has one
- * fault at a time, and gives every mode of replication the same ones.
+ * The values of `--faults`. `ordinary` excludes held threads, changes to stored files and clock jumps. `single` injects
+ * one fault at a time, and gives every replication mode the same faults.
  */
 export const faultSets = ['all', 'ordinary', 'single'] as const;
 export type FaultSet = (typeof faultSets)[number];
 
-export const randomHolds = 'threads are held at random methods';
-export const largeMessage = 'the workload sends a large message';
-export const outsiderElection = 'an operator tries to elect a replica outside the SyncStateSet';
-export const simulatedCommands = [randomHolds, largeMessage, outsiderElection];
+export const randomThreadHoldsStep = 'threads are held at random methods';
+export const largeMessageStep = 'the workload sends a large message';
+export const electOutOfSyncReplicaStep = 'an operator tries to elect a replica outside the SyncStateSet';
+export const simulatedCommands = [randomThreadHoldsStep, largeMessageStep, electOutOfSyncReplicaStep];
 export const serverPhrases = [
   'the master',
   'a slave',
@@ -52,19 +58,19 @@ export const serverPhrases = [
   'every controller',
   'the NameServer',
 ] as const;
-/** The triggers of actions. */
+/** The changes of role that can trigger an action. */
 export const roleEvents = [
   'another replica is elected',
   'a replica leaves the SyncStateSet',
   'a replica joins the SyncStateSet',
   'NameServers list another master',
 ];
-export const heldThread = 'a thread is held';
+export const threadHeldTrigger = 'a thread is held';
 /** The value of `pending` that gives the workload its retries. */
-export const retries = 'a consumer that fails at times';
+export const retryingConsumerPhrase = 'a consumer that fails at times';
 
-export const fixedRoles = 'a master and a slave with fixed roles';
-export const dledger = 'three brokers in a DLedger group';
+export const fixedRolesLayoutName = 'a master and a slave with fixed roles';
+export const dledgerLayoutName = 'three brokers in a DLedger group';
 
 export interface Layout {
   readonly roles: 'elected' | 'fixed' | 'dledger';
@@ -78,14 +84,14 @@ export const layouts: Readonly<Record<string, Layout>> = {
   'a group under three controllers': { roles: 'elected', replicas: 2, controllers: 3 },
   '3 replicas under an embedded controller': { roles: 'elected', replicas: 3, controllers: 'embedded' },
   '3 replicas under three controllers': { roles: 'elected', replicas: 3, controllers: 3 },
-  [fixedRoles]: { roles: 'fixed', replicas: 2, controllers: 0 },
-  [dledger]: { roles: 'dledger', replicas: 3, controllers: 0 },
+  [fixedRolesLayoutName]: { roles: 'fixed', replicas: 2, controllers: 0 },
+  [dledgerLayoutName]: { roles: 'dledger', replicas: 3, controllers: 0 },
 };
 
 /** The steps that a scenario on real processes would need for this schedule, but that do not exist. */
 export function missingSteps({ group, actions }: Schedule): string[] {
   const ofActions = actions.flatMap((action) =>
-    [action.at === heldThread ? `waiting until ${heldThread}` : [], missingStepFor(action) ?? []].flat(),
+    [action.at === threadHeldTrigger ? `waiting until ${threadHeldTrigger}` : [], missingStepFor(action) ?? []].flat(),
   );
   return [
     ...new Set([...(layouts[group]!.roles === 'elected' ? [] : [`a recovery check for ${group}`]), ...ofActions]),
@@ -96,7 +102,7 @@ export function withoutMissingSteps(schedule: SimulatedSchedule): SimulatedSched
   const kept = schedule.actions.filter((action) => missingStepFor(action) === undefined);
   return {
     ...schedule,
-    actions: kept.map((action) => (action.at === heldThread ? Object.assign({}, action, { at: null }) : action)),
+    actions: kept.map((action) => (action.at === threadHeldTrigger ? Object.assign({}, action, { at: null }) : action)),
   };
 }
 

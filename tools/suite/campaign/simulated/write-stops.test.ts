@@ -1,17 +1,17 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { faultOf, idle, type Operation } from '../action.ts';
-import { writeStopsOf } from './write-stops.ts';
+import { faultOperation, idleWorkloadStep, type Operation } from '../action.ts';
+import { longestWriteOutages } from './write-stops.ts';
 
-const kill = faultOf(['the master'], 'killed');
+const kill = faultOperation(['the master'], 'killed');
 const check = (ends?: string): Operation => ({ kind: 'check', ends });
 const refused = (sentMs: number) => ({ sentMs, answeredMs: sentMs + 1, outcome: 'unknown' }) as const;
 const accepted = (sentMs: number, answeredMs = sentMs + 1) => ({ sentMs, answeredMs, outcome: 'SEND_OK' }) as const;
 
 /** An action begins every 100 ms. */
-function stopsOf(operations: Operation[], ...sends: Parameters<typeof writeStopsOf>[2]) {
+function stopsOf(operations: Operation[], ...sends: Parameters<typeof longestWriteOutages>[2]) {
   const actions = operations.map((operation) => ({ ...operation, at: null }));
-  return writeStopsOf(
+  return longestWriteOutages(
     actions,
     actions.map((action, i) => ({ action, atMs: 100 * i, isDone: true })),
     sends,
@@ -32,5 +32,5 @@ test('each round has its own stop, and one without an end has no length', () => 
 });
 
 test('an idle round has no figure, because its sends begin after the fault', () => {
-  assert.deepEqual(stopsOf([{ kind: 'command', command: idle }, kill, check('a')], accepted(250)), []);
+  assert.deepEqual(stopsOf([{ kind: 'command', command: idleWorkloadStep }, kill, check('a')], accepted(250)), []);
 });

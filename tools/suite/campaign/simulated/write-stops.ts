@@ -1,22 +1,25 @@
 // How long the faults of a simulated run stopped writes.
-import { type Action, caseIdsOf, idle, isFault } from '../action.ts';
-import type { PlayedAction } from './simulate.ts';
+import { type Action, caseIdsOf, idleWorkloadStep, isFault } from '../action.ts';
+import type { ExecutedAction } from './simulate.ts';
 import type { SendAttempt } from '../../../lab/judge/history/ledger.ts';
 
-/** The name of a round, and its longest stop. Null if the run ended during a stop. */
-export type WriteStop = readonly [round: string, ms: number | null];
+/**
+ * The name of a round of faults, and its longest write outage. The duration is null if the run ended during an outage.
+ */
+export type RoundWriteOutage = readonly [round: string, ms: number | null];
 
 type Send = Pick<SendAttempt, 'sentMs' | 'answeredMs' | 'outcome'>;
 
 /**
- * A stop lasts from a send until it or any later send is acknowledged. A round is the faults before a check, and ends
- * with that check. Rounds in which the workload was idle are left out.
+ * Returns the longest write outage of each round. An outage lasts from a send until that send or any later one is
+ * acknowledged. A round consists of the faults before a check, and ends with that check. Rounds in which the workload
+ * was idle are omitted.
  */
-export function writeStopsOf(
+export function longestWriteOutages(
   actions: readonly Action[],
-  played: readonly PlayedAction[],
+  played: readonly ExecutedAction[],
   sends: readonly Send[],
-): WriteStop[] {
+): RoundWriteOutage[] {
   let resumedMs = Infinity;
   const waits = sends
     .toSorted((a, b) => b.sentMs - a.sentMs || Number(b.outcome === 'SEND_OK') - Number(a.outcome === 'SEND_OK'))
@@ -25,18 +28,21 @@ export function writeStopsOf(
       return { sentMs, ms: resumedMs - sentMs };
     });
   let first = 0;
-  return played.flatMap(({ action: check }, i): WriteStop[] => {
+  return played.flatMap(({ action: check }, i): RoundWriteOutage[] => {
     if (check.kind !== 'check') return [];
     const round = played.slice(first, i);
     first = i + 1;
     const fault = round.find(({ action, isDone }) => isDone && isFault(action));
-    if (fault === undefined || round.some(({ action }) => action.kind === 'command' && action.command === idle))
+    if (
+      fault === undefined ||
+      round.some(({ action }) => action.kind === 'command' && action.command === idleWorkloadStep)
+    )
       return [];
     const duringFault = waits.filter(
       ({ sentMs }) => sentMs >= fault.atMs && sentMs < (played[i + 1]?.atMs ?? Infinity),
     );
     const longest = duringFault.reduce((most, { ms }) => Math.max(most, ms), 0);
-    // Only the last check of a case has its name.
+    // Search forwards for the case's id, because only the last check of a case carries it.
     const [name = ''] = caseIdsOf(actions.slice(i));
     return duringFault.length === 0 ? [] : [[name, longest === Infinity ? null : longest]];
   });

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { ScenarioResult } from '../../report/types.ts';
-import { expectedOn, expectedPace } from './expected-pace.ts';
+import { withDurationsForTarget, expectedPace } from './expected-pace.ts';
 import { RunProgress } from './progress.ts';
 import { scenarioAt as scenario } from '../scenario.fixture.ts';
 import { logScreen } from './screen.ts';
@@ -118,6 +118,6 @@ test('a status line in a log stays short, however many scenarios run', () => {
 
 test("an estimate for Apache's server does not use a faster server's recording", () => {
   const planned = [{ id: 'master-replaced/killed', uri: 'a', line: 1, name: 'n', seconds: 2 }];
-  assert.ok(expectedOn(planned, 'tuned')[0]!.seconds > 10);
-  assert.equal(expectedOn(planned, 'tuned', { secondsEach: 150 })[0]!.seconds, 150);
+  assert.ok(withDurationsForTarget(planned, 'tuned')[0]!.seconds > 10);
+  assert.equal(withDurationsForTarget(planned, 'tuned', { secondsEach: 150 })[0]!.seconds, 150);
 });

@@ -1,19 +1,19 @@
 import type { ScenarioResult } from '../../report/types.ts';
 import { featureFileText } from '../../report/text/feature-file.ts';
-import { countVerdicts } from '../../report/verdict.ts';
-import { counted, secondsText } from '../../../base/text/units.ts';
+import { verdictCountsText } from '../../report/verdict.ts';
+import { countWithNoun, secondsText } from '../../../base/text/units.ts';
 import { estimateText, timeLeftText } from '../../../base/text/estimates.ts';
-import { shortened } from '../../report/text/readable-json.ts';
+import { truncateWithEllipsis } from '../../report/text/readable-json.ts';
 import type { ScenarioEvent } from '../runner/runner.ts';
 import type { Screen } from './screen.ts';
 
-export interface ExpectedScenario {
+export interface ScenarioWithDuration {
   readonly uri: string;
   readonly line: number;
   readonly seconds: number;
 }
 
-interface Running extends ExpectedScenario {
+interface Running extends ScenarioWithDuration {
   readonly label: string;
   readonly sinceMs: number;
 }
@@ -22,14 +22,17 @@ interface Options {
   readonly screen: Screen;
   /** The number of scenarios that run in parallel. */
   readonly places: number;
-  /** The pace that is assumed until the run has measured its own. Default: `places`. */
+  /**
+   * The recorded seconds of scenarios that the run is assumed to complete per second, until it has measured its real
+   * pace. Default: `places`.
+   */
   readonly pace?: number;
   readonly verbose: boolean;
   readonly isRerun?: boolean;
   readonly now?: () => number;
 }
 
-/** The pace estimate starts at the expected pace, weighted like this many seconds of measurement. */
+/** The weight of the expected pace in the pace estimate: it counts as much as this many seconds of measurement. */
 const paceSeconds = 10;
 const labelLengthMax = 50;
 const tickMs = 1_000;
@@ -40,24 +43,25 @@ export class RunProgress implements Disposable {
   readonly #options: Options;
   readonly #now: () => number;
   readonly #startMs: number;
-  readonly #waiting: Map<string, ExpectedScenario>;
+  readonly #waiting: Map<string, ScenarioWithDuration>;
   readonly #running = new Map<string, Running>();
-  readonly #through: (ExpectedScenario & { readonly result: ScenarioResult; readonly took: number })[] = [];
+  readonly #finished: (ScenarioWithDuration & { readonly result: ScenarioResult; readonly took: number })[] = [];
   readonly #steps = new Map<string, string>();
   readonly #listsFeatures: boolean;
   readonly #timer: NodeJS.Timeout;
-  /** The recorded seconds that the run completes per second. */
+  /** How many seconds of recorded scenario time the run completes in each real second. */
   #pace: number;
   /** The ratio of the finished scenarios' durations to their recorded ones. */
   #slowdown = 1;
 
-  constructor(expected: readonly ExpectedScenario[], options: Options) {
+  constructor(expected: readonly ScenarioWithDuration[], options: Options) {
     this.#options = options;
     this.#now = options.now ?? Date.now;
     this.#pace = options.pace ?? options.places;
     this.#startMs = this.#now();
     this.#waiting = new Map(expected.map((scenario) => [keyOf(scenario), scenario]));
-    // The result of a run with one feature follows at once, and would repeat the line.
+    // Do not print a line per feature if there is only one feature, because the run's result follows immediately and
+    // would repeat that line.
     this.#listsFeatures = !options.isRerun && new Set(expected.map(({ uri }) => uri)).size > 1;
     this.#timer = setInterval(() => this.#show(), tickMs).unref();
   }
@@ -77,7 +81,7 @@ export class RunProgress implements Disposable {
       uri,
       line,
       seconds,
-      label: scenario.id ?? shortened(scenario.name, labelLengthMax),
+      label: scenario.id ?? truncateWithEllipsis(scenario.name, labelLengthMax),
       sinceMs: this.#now(),
     });
     this.#show();
@@ -87,13 +91,15 @@ export class RunProgress implements Disposable {
     const { seconds = 0, sinceMs = this.#now() } = this.#running.get(keyOf(result)) ?? {};
     const { uri, line } = result;
     this.#running.delete(keyOf(result));
-    this.#through.push({ uri, line, seconds, result, took: (this.#now() - sinceMs) / 1000 });
+    this.#finished.push({ uri, line, seconds, result, took: (this.#now() - sinceMs) / 1000 });
     this.#measurePace();
     const { screen, verbose } = this.#options;
     if (verbose) screen.say(lineOf(result));
-    const isThrough = [...this.#waiting.values(), ...this.#running.values()].every((other) => other.uri !== uri);
-    if (isThrough && !verbose && this.#listsFeatures)
-      screen.say(featureLine(this.#through.flatMap((entry) => (entry.uri === uri ? entry.result : []))));
+    const isFeatureFinished = [...this.#waiting.values(), ...this.#running.values()].every(
+      (other) => other.uri !== uri,
+    );
+    if (isFeatureFinished && !verbose && this.#listsFeatures)
+      screen.say(featureLine(this.#finished.flatMap((entry) => (entry.uri === uri ? entry.result : []))));
     this.#show();
   }
 
@@ -105,17 +111,17 @@ export class RunProgress implements Disposable {
   /** The first line of a run: its size, parallelism and estimated duration. */
   plan(): string {
     const { places } = this.#options;
-    return `${counted(this.#waiting.size, 'scenario')}, ${Math.min(places, this.#waiting.size)} at a time, ${estimateText(this.secondsLeft())}`;
+    return `${countWithNoun(this.#waiting.size, 'scenario')}, ${Math.min(places, this.#waiting.size)} at a time, ${estimateText(this.secondsLeft())}`;
   }
 
   #show(): void {
     const running = [...this.#running.values()];
     const left = this.#waiting.size + this.#running.size;
     if (left === 0) return;
-    const all = left + this.#through.length;
-    const failed = this.#through.filter(({ result }) => result.verdict === 'fail').length;
+    const all = left + this.#finished.length;
+    const failed = this.#finished.filter(({ result }) => result.verdict === 'fail').length;
     this.#options.screen.status(
-      `${this.#through.length} of ${all} done, ${failed === 0 ? '' : `${failed} failed, `}${timeLeftText(this.secondsLeft())}`,
+      `${this.#finished.length} of ${all} done, ${failed === 0 ? '' : `${failed} failed, `}${timeLeftText(this.secondsLeft())}`,
       running.map(
         (scenario) =>
           `${scenario.label} (${Math.round(this.#elapsed(scenario))} s), ${this.#steps.get(keyOf(scenario)) ?? 'starting'}`,
@@ -125,8 +131,9 @@ export class RunProgress implements Disposable {
   }
 
   /**
-   * Estimates from the recorded durations, scaled by the pace of this run. Only a finished scenario changes the pace,
-   * so that an overdue one does not inflate the estimate. Zero if everything that remains is overdue.
+   * Estimates the time left from the recorded durations, scaled by the pace of this run. The pace changes only when a
+   * scenario finishes, so that an overdue scenario does not inflate the estimate. Returns zero if every remaining
+   * scenario is overdue.
    */
   secondsLeft(): number {
     const left = [
@@ -139,8 +146,8 @@ export class RunProgress implements Disposable {
 
   #measurePace(): void {
     const { places, pace = places } = this.#options;
-    const recorded = sum(this.#through.map(({ seconds }) => seconds));
-    this.#slowdown = (sum(this.#through.map(({ took }) => took)) + paceSeconds) / (recorded + paceSeconds);
+    const recorded = sum(this.#finished.map(({ seconds }) => seconds));
+    this.#slowdown = (sum(this.#finished.map(({ took }) => took)) + paceSeconds) / (recorded + paceSeconds);
     const done = recorded + sum(Array.from(this.#running.values(), (scenario) => this.#done(scenario)));
     this.#pace = (done + paceSeconds * pace) / ((this.#now() - this.#startMs) / 1000 + paceSeconds);
   }
@@ -174,6 +181,6 @@ function featureLine(results: readonly ScenarioResult[]): string {
   const { feature, uri } = results[0]!;
   const isFailed = results.some(({ verdict }) => verdict === 'fail');
   const isPassed = results.every(({ verdict }) => verdict === 'pass');
-  const count = isPassed ? counted(results.length, 'scenario') : countVerdicts(results);
+  const count = isPassed ? countWithNoun(results.length, 'scenario') : verdictCountsText(results);
   return `${wordOf(isFailed ? 'fail' : isPassed ? 'pass' : 'done')} ${feature} (${featureFileText(uri)}): ${count}`;
 }

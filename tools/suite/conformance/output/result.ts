@@ -3,18 +3,20 @@ import { displayPath } from '../../../base/paths/user-folder.ts';
 import type { CommandResult } from '../../../base/text/result.ts';
 import { tableResult } from '../../report/outputs/console-failure-table.ts';
 import { failureBlocks, knownIssueBlocks, unsupportedBlocks } from '../../report/outputs/console-scenarios.ts';
-import { runResult, type RunView } from '../../report/outputs/console.ts';
-import type { RunReport, TableView } from '../../report/types.ts';
-import { busyText } from '../verdict/busy.ts';
-import { gateText } from '../verdict/exit-code.ts';
-import { outdatedLines } from '../verdict/expected-failures.ts';
+import { runResult, type ConsoleRunOptions } from '../../report/outputs/console.ts';
+import type { RunReport, FailureTableView } from '../../report/types.ts';
+import { busyMachineAdvice } from '../verdict/busy.ts';
+import { failOnSummaryText } from '../verdict/exit-code.ts';
+import { knownFailingUpdateAdvice } from '../verdict/expected-failures.ts';
 import { resumeCommand } from '../resume/resume.ts';
 
-/** What `conformance` ends with. */
-export function conformanceResult(report: RunReport, runFolder: string, view: RunView = {}): CommandResult {
+/** Returns the final output of the `conformance` command. */
+export function conformanceResult(report: RunReport, runFolder: string, view: ConsoleRunOptions = {}): CommandResult {
   const { table, left = 0, run } = report;
   const result = table === undefined ? runResult(report, { ...view, runFolder }) : ofTable(report, table, view);
-  const remarks = [...outdatedLines(report), gateText(report), busyText(report)].filter((line) => line !== null);
+  const remarks = [...knownFailingUpdateAdvice(report), failOnSummaryText(report), busyMachineAdvice(report)].filter(
+    (line) => line !== null,
+  );
   const place = (file: string) => displayPath(path.join(runFolder, file));
   return {
     ...result,
@@ -24,9 +26,13 @@ export function conformanceResult(report: RunReport, runFolder: string, view: Ru
   };
 }
 
-/** That the server passed says nothing about the user's cluster, so the table gives the verdict. */
-function ofTable(report: RunReport, table: TableView, { isVerbose = false }: RunView): CommandResult {
-  // A program's table has every reason, and its notes say which topics were tested.
+/**
+ * Returns a result whose verdict comes from the table of failures, because the server passing its checks says nothing
+ * about the user's cluster.
+ */
+function ofTable(report: RunReport, table: FailureTableView, { isVerbose = false }: ConsoleRunOptions): CommandResult {
+  // For a user's program, show only the table: it already gives every reason, and its notes say which topics were
+  // tested.
   if (report.roles?.client !== undefined) return tableResult(table, true);
   const result = tableResult(table, isVerbose);
   const scenarios = [

@@ -1,25 +1,29 @@
 import { clearScreenDown, moveCursor } from 'node:readline';
 import type { WriteStream } from 'node:tty';
 import { wrapForTerminal } from '../../../base/text/wrap.ts';
-import { shortened } from '../../report/text/readable-json.ts';
+import { truncateWithEllipsis } from '../../report/text/readable-json.ts';
 
 export interface Screen {
   /** Prints a permanent line. */
   say(line: string): void;
   /**
    * Shows a summary and the running scenarios, oldest first, replacing the previous status.
-   * @param step identifies how far the work is. A log prints at most one line for each
+   * @param step identifies how far the work has come; when the output is a log, at most one status line is printed for
+   * each value
    */
   status(now: string, running: readonly string[], step?: string): void;
   end(): void;
 }
 
-/** A log cannot replace lines, so it prints the status at most this often. */
+/** When the output is a log, lines cannot be replaced, so the status is printed at most this often. */
 const logEveryMs = 30_000;
 const logLineLengthMax = 180;
 
-/** On a terminal, shows a live status below the permanent lines. Any other stream gets plain lines. */
-export function screenOf(stream: NodeJS.WriteStream): Screen {
+/**
+ * Creates a `Screen` for a stream. On a terminal, it shows a live status below the permanent lines. Any other stream
+ * gets plain lines.
+ */
+export function createScreen(stream: NodeJS.WriteStream): Screen {
   if (stream.isTTY && process.env.TERM !== 'dumb' && process.env.CI === undefined) return terminal(stream);
   return logScreen((line) => stream.write(`${line}\n`));
 }
@@ -35,7 +39,7 @@ export function logScreen(print: (line: string) => void, now = () => Date.now())
       toldStep = step;
       const [oldest] = running;
       const which = running.length === 1 ? 'now' : `oldest of ${running.length} running`;
-      print(shortened(oldest === undefined ? text : `${text}; ${which}: ${oldest}`, logLineLengthMax));
+      print(truncateWithEllipsis(oldest === undefined ? text : `${text}; ${which}: ${oldest}`, logLineLengthMax));
     },
     end: () => undefined,
   };

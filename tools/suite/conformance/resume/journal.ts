@@ -9,21 +9,21 @@ import { appendFileSync, existsSync, readFileSync, truncateSync } from 'node:fs'
 import path from 'node:path';
 import { SetupError } from '../../../base/errors.ts';
 import { displayPath } from '../../../base/paths/user-folder.ts';
-import { secretFile } from '../../../lab/access/home-files.ts';
-import { readLines } from '../../report/evidence.ts';
+import { secretFileOptions } from '../../../lab/access/home-files.ts';
+import { readJsonLines } from '../../report/evidence.ts';
 import type { ScenarioResult } from '../../report/types.ts';
 import type { ConformanceRequest } from '../request.ts';
 
 const journalFile = 'journal.ndjson';
 
-export interface RunPart {
+export interface JournalRunPart {
   readonly request: ConformanceRequest;
   /** Changes when a target is rebuilt or edited. */
   readonly targetHash: string;
   readonly startedMs: number;
   /** The identity of each scenario that the run, or its shard, must finish. Absent in old journals. */
   readonly selected?: readonly string[];
-  /** The hash of each scenario, by `locationKey`. Absent in old journals. */
+  /** The hash of each scenario, by `scenarioLocationKey`. Absent in old journals. */
   readonly hashes?: Readonly<Record<string, string>>;
 }
 
@@ -32,11 +32,11 @@ export interface JournalResult {
   readonly isRerun: boolean;
 }
 
-type Entry = { readonly part: RunPart } | JournalResult;
+type Entry = { readonly part: JournalRunPart } | JournalResult;
 
 export interface Journal {
-  readonly first: RunPart;
-  readonly last: RunPart;
+  readonly first: JournalRunPart;
+  readonly last: JournalRunPart;
   readonly parts: number;
   readonly results: readonly JournalResult[];
   /** The total running time of all parts, each counted up to its last result. */
@@ -45,7 +45,7 @@ export interface Journal {
 
 export function appendToJournal(runFolder: string, entry: Entry): void {
   // The request has the command of `--program` as it was typed, possibly with a password.
-  appendFileSync(path.join(runFolder, journalFile), `${JSON.stringify(entry)}\n`, secretFile);
+  appendFileSync(path.join(runFolder, journalFile), `${JSON.stringify(entry)}\n`, secretFileOptions);
 }
 
 /** Throws `SetupError` if the folder has no readable journal. */
@@ -71,7 +71,9 @@ export function readJournal(runFolder: string): Journal {
   };
 }
 
-/** Removes the partial last line that a kill or a full disk may have left, so that entries can be appended. */
+/**
+ * Removes the partial last line that a killed process or a full disk may have left, so that entries can be appended.
+ */
 export function trimJournal(runFolder: string): void {
   const file = path.join(runFolder, journalFile);
   truncateSync(file, readFileSync(file).lastIndexOf('\n') + 1);
@@ -81,7 +83,7 @@ function readEntries(file: string): Entry[] | null {
   const isEntry = (value: unknown) =>
     typeof value === 'object' && value !== null && ('part' in value || 'result' in value);
   try {
-    const entries = readLines<Entry>(file);
+    const entries = readJsonLines<Entry>(file);
     return entries.every(isEntry) ? entries : null;
   } catch (thrown) {
     if (thrown instanceof SyntaxError) return null;

@@ -4,18 +4,18 @@ import path from 'node:path';
 import { test } from 'node:test';
 import { withEnv } from '../../../base/with-env.fixture.ts';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
-import { holdResults } from '../../../lab/machine/held-folder.ts';
-import { evidenceFolder } from '../../../lab/run/evidence-folder.ts';
-import { spoiledMeasurement } from '../../../lab/run/outage.ts';
+import { lockResultFolder } from '../../../lab/machine/held-folder.ts';
+import { scenarioEvidenceFolder } from '../../../lab/run/evidence-folder.ts';
+import { overloadedMeasurementNote } from '../../../lab/run/outage.ts';
 import { failedStepWith } from '../../report/fixture/failed.ts';
-import { pathsOf, scenariosWithId } from '../../report/scenarios/scenario-ids.ts';
+import { cucumberPathsOf, scenariosWithId } from '../../report/scenarios/scenario-ids.ts';
 import { failureMediaType, type ScenarioResult, type Verdict } from '../../report/types.ts';
 import type { ConformanceRequest } from '../request.ts';
 import { scenarioAt } from '../scenario.fixture.ts';
 import { appendToJournal, readJournal } from './journal.ts';
 import { reopenRun, resumeCommand } from './resume.ts';
 import { RunResults } from './run-results.ts';
-import { earlierSelection } from './selection.ts';
+import { findResumedScenarios } from './selection.ts';
 
 const uri = 'features/a.feature';
 const resultAt = (line: number, verdict?: Verdict) => scenarioAt(uri, line, verdict);
@@ -27,7 +27,7 @@ const definedAt = (line: number, ...texts: string[]) => ({
 const part = (startedMs: number) => ({ part: { request: {} as ConformanceRequest, targetHash: 'same', startedMs } });
 
 async function interruptedRun(folder: string, ...results: readonly ScenarioResult[]) {
-  const held = await holdResults(path.join(folder, 'run'));
+  const held = await lockResultFolder(path.join(folder, 'run'));
   appendToJournal(held.path, part(0));
   for (const result of results) appendToJournal(held.path, { result, isRerun: false });
   return held;
@@ -36,7 +36,11 @@ async function interruptedRun(folder: string, ...results: readonly ScenarioResul
 test('a resumed run keeps finished results and their evidence, and deletes that of unfinished scenarios', async () => {
   await using folder = await temporaryFolder();
   await using held = await interruptedRun(folder.path, resultAt(1), resultAt(2, 'fail'));
-  const folders = [evidenceFolder(resultAt(2)), evidenceFolder(resultAt(2), true), evidenceFolder(resultAt(3))];
+  const folders = [
+    scenarioEvidenceFolder(resultAt(2)),
+    scenarioEvidenceFolder(resultAt(2), true),
+    scenarioEvidenceFolder(resultAt(3)),
+  ];
   const files = folders.map((folder) => path.join(held.path, folder, 'timeline.ndjson'));
   for (const file of files) {
     mkdirSync(path.dirname(file), { recursive: true });
@@ -84,7 +88,7 @@ test('results and evidence follow scenarios that have changed places and titles'
     { ...resultAt(2), id: 'b', hash: 'same' },
   ];
   await using held = await interruptedRun(folder.path, ...before);
-  const logOf = (line: number) => path.join(held.path, evidenceFolder(resultAt(line)), 'broker-a-0.log');
+  const logOf = (line: number) => path.join(held.path, scenarioEvidenceFolder(resultAt(line)), 'broker-a-0.log');
   for (const { line, id } of before) {
     mkdirSync(path.dirname(logOf(line)), { recursive: true });
     writeFileSync(logOf(line), id);
@@ -103,7 +107,7 @@ test('results and evidence follow scenarios that have changed places and titles'
 
 test('a spoiled measurement is repeated, unless the scenario has failed', async () => {
   await using folder = await temporaryFolder();
-  const observations = [{ what: spoiledMeasurement, value: true, text: '', atMs: 0 }];
+  const observations = [{ what: overloadedMeasurementNote, value: true, text: '', atMs: 0 }];
   await using held = await interruptedRun(
     folder.path,
     { ...resultAt(1), observations },
@@ -172,12 +176,12 @@ test('a result without a hash is kept only while the texts of its steps are the 
 test('a resumed run finds its scenarios after their lines have moved, and refuses to go on without one', async () => {
   await using folder = await temporaryFolder();
   const rows = scenariosWithId('set-shrink-sender');
-  const stale = pathsOf(rows.map((row) => Object.assign({}, row, { line: row.line + 2 })));
+  const stale = cucumberPathsOf(rows.map((row) => Object.assign({}, row, { line: row.line + 2 })));
   const selected = rows.map(({ id }) => id!);
   appendToJournal(folder.path, part(0));
-  await assert.rejects(earlierSelection(folder.path, stale, null), /does not record which scenarios/);
+  await assert.rejects(findResumedScenarios(folder.path, stale, null), /does not record which scenarios/);
   appendToJournal(folder.path, { part: { ...part(0).part, selected } });
-  assert.deepEqual((await earlierSelection(folder.path, stale, null)).features, pathsOf(rows));
+  assert.deepEqual((await findResumedScenarios(folder.path, stale, null)).features, cucumberPathsOf(rows));
   appendToJournal(folder.path, { part: { ...part(0).part, selected: [...selected, 'removed'] } });
-  await assert.rejects(earlierSelection(folder.path, stale, null), /no longer exists \(removed\)/);
+  await assert.rejects(findResumedScenarios(folder.path, stale, null), /no longer exists \(removed\)/);
 });

@@ -1,5 +1,5 @@
-// Cucumber calls `require` on ES modules that others, such as execa, also import. On Node 22.12 that works only if they
-// have already been imported.
+// Cucumber loads some ES modules with `require` that other packages, such as execa, load with `import`. On Node 22.12
+// that works only if those modules have already been imported.
 import '@cucumber/messages';
 import '@cucumber/gherkin';
 import '@cucumber/tag-expressions';

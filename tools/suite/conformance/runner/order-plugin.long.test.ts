@@ -1,23 +1,23 @@
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { locationKey } from '../../../lab/settings/endings.ts';
-import { MessageStream } from '../../report/messages.ts';
-import { pathsOf } from '../../report/scenarios/scenario-ids.ts';
+import { scenarioLocationKey } from '../../../lab/settings/endings.ts';
+import { CucumberMessageCollector } from '../../report/messages.ts';
+import { cucumberPathsOf } from '../../report/scenarios/scenario-ids.ts';
 import { runCucumber } from './cucumber.ts';
-import { guideOpening, planScenarios, selectScenarios } from '../selection/select-scenarios.ts';
+import { guideScenariosToRunFirst, planScenarios, selectScenarios } from '../selection/select-scenarios.ts';
 import { nullStream } from './silent.ts';
 import { cucumberEnvironment, runConfigurationOf } from './step-library.ts';
 import { startCommand } from '../../../base/command.fixture.ts';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
-import { isOfGuide, statementSections } from '../../report/statements/sections.ts';
+import { isGuideSection, statementSections } from '../../report/statements/sections.ts';
 
 test("a whole run begins with the guide's scenarios, although they share their files with others", async () => {
   const planned = planScenarios(await selectScenarios(['features'], null), null, 'compressed');
   const guide = planned.filter(({ tags }) => tags.includes('@guide'));
   const configuration = await runConfigurationOf({
-    paths: pathsOf(planned),
-    first: guideOpening(planned).map(locationKey),
+    paths: cucumberPathsOf(planned),
+    first: guideScenariosToRunFirst(planned).map(scenarioLocationKey),
   });
   // The order does not depend on the steps, and the real ones need the settings of a run.
   const dryRun = {
@@ -25,21 +25,21 @@ test("a whole run begins with the guide's scenarios, although they share their f
     runtime: { ...configuration.runtime, dryRun: true },
     support: { ...configuration.support, importPaths: [`${import.meta.dirname}/../fixture/wrong.steps.ts`] },
   };
-  const stream = new MessageStream();
+  const stream = new CucumberMessageCollector();
   const started: string[] = [];
   await runCucumber(dryRun, { ...cucumberEnvironment, stdout: nullStream() }, (envelope) => {
     stream.add(envelope);
-    if (envelope.testCaseStarted) started.push(locationKey(stream.resultOf(envelope.testCaseStarted.id)));
+    if (envelope.testCaseStarted) started.push(scenarioLocationKey(stream.resultOf(envelope.testCaseStarted.id)));
   });
   assert.equal(started.length, planned.length);
-  assert.deepEqual(new Set(started.slice(0, guide.length)), new Set(guide.map(locationKey)));
-  assert.deepEqual([guideOpening(guide), guideOpening(planned.slice(0, 50))], [[], []]);
+  assert.deepEqual(new Set(started.slice(0, guide.length)), new Set(guide.map(scenarioLocationKey)));
+  assert.deepEqual([guideScenariosToRunFirst(guide), guideScenariosToRunFirst(planned.slice(0, 50))], [[], []]);
 });
 
 test("the guide's verdict is printed before the other scenarios end", async () => {
   await using folder = await temporaryFolder();
   const tags = statementSections()
-    .filter(isOfGuide)
+    .filter(isGuideSection)
     .flatMap(({ statements }) => statements.map(({ id }) => `@${id}`));
   const step = 'Given brokers that wait for every in-sync replica';
   const feature = `${folder.path}/own.feature`;

@@ -16,7 +16,10 @@ export type RunnerCommand =
       readonly selected: ScenarioSelection;
       readonly parallel: number;
       readonly settings: RunSettings;
-      /** The parent's environment now. Preparing the targets has added bundled programs and Byteman rules to it. */
+      /**
+       * The parent's current environment, to which preparing the targets has added the bundled programs and Byteman
+       * rules.
+       */
       readonly env: NodeJS.ProcessEnv;
       /** The file to which the run's Cucumber messages are appended. */
       readonly messages: string;

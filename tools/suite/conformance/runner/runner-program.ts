@@ -3,11 +3,11 @@ import { runCucumber } from './cucumber.ts';
 import type { Envelope } from '@cucumber/messages';
 import { tolerateClosedOutput } from '../../../lab/machine/closed-output.ts';
 import { settingsToEnv } from '../../../lab/settings/run-settings.ts';
-import { MessageStream } from '../../report/messages.ts';
+import { CucumberMessageCollector } from '../../report/messages.ts';
 import { PrerequisiteCollector } from '../selection/prerequisites.ts';
 import type { RunnerCommand, RunnerMessage } from './runner-messages.ts';
 import { nullStream } from './silent.ts';
-import { cucumberEnvironment, loadSteps, runConfigurationOf, traitsOf } from './step-library.ts';
+import { cucumberEnvironment, loadSteps, runConfigurationOf, stepsWithTraits } from './step-library.ts';
 import { findUnmatchedSteps } from '../steps/wrong-steps.ts';
 import { systemErrorText } from '../../../base/system-errors.ts';
 
@@ -25,7 +25,7 @@ async function play({
   env: prepared,
   messages,
 }: Extract<RunnerCommand, { do: 'play' }>): Promise<void> {
-  const stream = new MessageStream();
+  const stream = new CucumberMessageCollector();
   const listen = (envelope: Envelope) => {
     // Write synchronously: the run can be killed at any moment, and everything reported so far must be in the file.
     appendFileSync(messages, `${JSON.stringify(envelope)}\n`);
@@ -49,7 +49,10 @@ async function play({
 async function obey(order: RunnerCommand): Promise<void> {
   if (order.do === 'play') return await play(order);
   if (order.do === 'describe')
-    return void tell({ what: 'described', traits: order.scenarios.map((scenario) => traitsOf(scenario, library)) });
+    return void tell({
+      what: 'described',
+      traits: order.scenarios.map((scenario) => stepsWithTraits(scenario, library)),
+    });
   const asked = new PrerequisiteCollector();
   const wrong = await findUnmatchedSteps(order.selected, library, (envelope) => asked.add(envelope));
   tell({ what: 'checked', wrong, asked: asked.scenarios });

@@ -12,19 +12,22 @@ import { SetupError } from '../../../base/errors.ts';
 export type ScenarioEvent = Extract<RunnerMessage, { what: 'begins' | 'step' | 'ended' }>;
 
 /**
- * Less eager optimization and no GC helper threads: each worker thread compiles and collects separately, and has few
- * hot functions.
+ * V8 options for less eager optimization and no GC helper threads. Each worker thread compiles and collects garbage
+ * separately, and has few hot functions.
  */
 const v8Options = ['--invocation-count-for-turbofan=100000', '--min-semi-space-size=16', '--single-threaded-gc'];
 
 /** A child process that loads the steps and runs scenarios. It exits when `stop` aborts, or on disposal. */
-export class Runner implements AsyncDisposable {
+export class ScenarioRunnerProcess implements AsyncDisposable {
   readonly #process: ChildProcess;
   readonly #ended: Promise<unknown>;
   readonly #stop: AbortSignal;
   readonly #kill = () => this.#process.kill();
 
-  /** @param settings the settings known so far; each call of `run` passes its own */
+  /**
+   * Starts the child process.
+   * @param settings the settings known so far; each call of `run` passes the complete settings
+   */
   constructor(settings: RunSettings, stop: AbortSignal) {
     this.#process = fork(path.join(import.meta.dirname, `runner-program${moduleExtension}`), {
       execArgv: ['--disable-warning=ExperimentalWarning', ...v8Options],
@@ -86,7 +89,7 @@ export class Runner implements AsyncDisposable {
       };
       runner.on('message', hear).on('exit', end);
       if (runner.exitCode !== null || runner.signalCode !== null) end(runner.exitCode, runner.signalCode);
-      // If the runner has just been killed, `end` reports that.
+      // Ignore an error in sending: if the runner has just been killed, `end` reports that.
       else runner.send(order, () => undefined);
     });
   }

@@ -1,5 +1,5 @@
 import path from 'node:path';
-import { currentStepsOf } from '../../../lab/settings/former-steps.ts';
+import { replacementSteps } from '../../../lab/settings/former-steps.ts';
 import { mergeTraits, prerequisites, type StepTraits } from '../../../lab/settings/step-traits.ts';
 import type { DefinedScenario } from '../../report/scenarios/scenario-ids.ts';
 import type { PlacedStep } from '../selection/step-fit.ts';
@@ -9,7 +9,7 @@ import { moduleExtension, projectRoot } from '../../../base/paths/project-root.t
 /** A selection of scenarios in Cucumber's terms: paths such as `file:line:line`. */
 export interface ScenarioSelection {
   readonly paths: readonly string[];
-  /** The `locationKey` of the scenarios that start before all others, in order. */
+  /** The `scenarioLocationKey` of the scenarios that start before all others, in order. */
   readonly first?: readonly string[];
 }
 
@@ -25,14 +25,17 @@ export async function runConfigurationOf({ paths, first = [] }: ScenarioSelectio
 }
 
 /** A step definition: its text with `{…}` parameters, and its source location. */
-export interface StepText {
+export interface StepDefinitionInfo {
   readonly keyword: string;
   readonly text: string;
   readonly uri: string;
   readonly line: number;
-  /** `after: …` or `before: …`. Null if the step needs only a running cluster. */
+  /**
+   * Where the step must be placed in a scenario, as the text `after: …` or `before: …`. Null if the step needs only a
+   * running cluster.
+   */
   readonly order: string | null;
-  /** The traits that do not depend on its parameters. */
+  /** The step's traits that do not depend on its parameters. */
   readonly declared: StepTraits;
   /** Whether this is a step text of an earlier version, kept for compatibility. */
   readonly former: boolean;
@@ -58,7 +61,8 @@ async function load(steps: string): Promise<ISupportCodeLibrary> {
 export type ParameterValues = ReadonlyMap<string, readonly string[]>;
 
 /**
- * Loads the parameter values of the built-in steps. As for `loadSteps`, the run's settings must be in the environment.
+ * Loads the parameter values of the built-in steps. As with `loadSteps`, the run's settings must already be in the
+ * environment.
  */
 export async function loadParameterValues(): Promise<ParameterValues> {
   const file = path.join(projectRoot, `steps/support/params${moduleExtension}`);
@@ -99,7 +103,7 @@ interface Definitions {
 }
 
 /** The library's step definitions, keyed by their ids in Cucumber's messages. */
-export function stepTextsOf(library: ISupportCodeLibrary): Map<string, StepText> {
+export function stepDefinitionsById(library: ISupportCodeLibrary): Map<string, StepDefinitionInfo> {
   const { stepDefinitions } = library as ISupportCodeLibrary & Definitions;
   return new Map(
     stepDefinitions.map((definition) => {
@@ -119,15 +123,18 @@ export function parameterPatternsOf(library: ISupportCodeLibrary): Map<string, s
 }
 
 /** The steps of a scenario with the traits that they declare. */
-export function traitsOf({ uri, steps, stepLines }: DefinedScenario, library: ISupportCodeLibrary): PlacedStep[] {
+export function stepsWithTraits(
+  { uri, steps, stepLines }: DefinedScenario,
+  library: ISupportCodeLibrary,
+): PlacedStep[] {
   const { stepDefinitions } = library as ISupportCodeLibrary & Definitions;
   const featureFolder = path.dirname(path.resolve(projectRoot, uri));
   const ofSentence = (text: string, table: readonly DataTable[]): Omit<PlacedStep, 'written' | 'line'>[] => {
     const definition = stepDefinitions.find(({ expression }) => expression.regexp.test(text));
     if (definition === undefined) return [{ text, whos: [], isUndefined: true }];
     const { former = false, declared = {}, traits } = definition.options.wrapperOptions ?? {};
-    if (former) return currentStepsOf(text).flatMap((current) => ofSentence(current, table));
-    // Matching is slow, and most steps have nothing that depends on it.
+    if (former) return replacementSteps(text).flatMap((current) => ofSentence(current, table));
+    // Skip extracting the parameters if no trait depends on them, as for most steps, because matching is slow.
     if (traits === undefined && !String(definition.pattern).includes('{who}')) return [{ ...declared, text, whos: [] }];
     const found = definition.expression.match(text)!;
     const parameters = found.map((argument) => argument.getValue(null));
@@ -148,7 +155,7 @@ export function traitsOf({ uri, steps, stepLines }: DefinedScenario, library: IS
 function orderText({ place, needs = [] }: StepTraits): string | null {
   if (place === 'before the start') return 'before: the step that starts the cluster';
   const earlier = place === 'in an upgrade' ? ['a cluster before an upgrade plan', ...needs] : needs;
-  // Producers run unless a step has stopped them.
+  // Do not show running producers as a prerequisite, because they run unless a step has stopped them.
   const shown = earlier.filter((need) => need !== prerequisites.producing);
   return shown.length === 0 ? null : `after: ${shown.join('; ')}`;
 }

@@ -2,13 +2,13 @@ import assert from 'node:assert/strict';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
-import { locationKey } from '../../../lab/settings/endings.ts';
+import { scenarioLocationKey } from '../../../lab/settings/endings.ts';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import { readProfile } from '../../../lab/settings/profile.ts';
 import { builtInScenarios, type DefinedScenario, scenariosOfFile } from '../../report/scenarios/scenario-ids.ts';
-import { described, type DescribedScenario } from './describe.ts';
+import { describeScenarios, type DescribedScenario } from './describe.ts';
 import { eligibleForEndings, planEndings } from './ending-plan.ts';
-import { loadSteps, traitsOf } from '../runner/step-library.ts';
+import { loadSteps, stepsWithTraits } from '../runner/step-library.ts';
 import { listSteps } from '../steps/step-list.ts';
 
 // Sets the environment in which steps can be loaded.
@@ -16,17 +16,17 @@ await listSteps();
 const library = await loadSteps();
 
 function describeAll(scenarios: readonly DefinedScenario[]): DescribedScenario[] {
-  return described(
+  return describeScenarios(
     scenarios,
-    scenarios.map((scenario) => traitsOf(scenario, library)),
+    scenarios.map((scenario) => stepsWithTraits(scenario, library)),
     readProfile('tuned'),
   );
 }
 
 function endingsById(scenarios: readonly DescribedScenario[], seed = 1): Map<string, string> {
   const plan = planEndings(scenarios, seed, new Set());
-  const assigned = scenarios.filter((scenario) => locationKey(scenario) in plan);
-  return new Map(assigned.map((scenario) => [scenario.id!, plan[locationKey(scenario)]!.ending]));
+  const assigned = scenarios.filter((scenario) => scenarioLocationKey(scenario) in plan);
+  return new Map(assigned.map((scenario) => [scenario.id!, plan[scenarioLocationKey(scenario)]!.ending]));
 }
 
 const all = describeAll(builtInScenarios());

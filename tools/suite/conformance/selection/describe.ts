@@ -16,7 +16,7 @@ import type { DefinedScenario } from '../../report/scenarios/scenario-ids.ts';
 
 export interface DescribedScenario extends DefinedScenario {
   readonly traits: readonly PlacedStep[];
-  /** Undefined if no step names a topology, or if it cannot be read. */
+  /** The scenario's cluster topology. Undefined if no step names a topology, or if it cannot be read. */
   readonly topology: Topology | undefined;
   /**
    * A hash of the steps with their tables, the files that they name, and the profile. Titles, line numbers and comments
@@ -28,8 +28,11 @@ export interface DescribedScenario extends DefinedScenario {
 /** The tags that change how a scenario runs. The others only select it. */
 const decidingTag = /^@(ending:|as-far-as-possible$)/;
 
-/** @param traits the traits of each scenario's steps */
-export function described(
+/**
+ * Adds the topology, traits and hash to each scenario.
+ * @param traits the traits of each scenario's steps
+ */
+export function describeScenarios(
   scenarios: readonly DefinedScenario[],
   traits: readonly (readonly PlacedStep[])[],
   profile: Profile,
@@ -53,7 +56,10 @@ export function described(
   });
 }
 
-/** What the lab does with a plan. Its prose cannot change a result. */
+/**
+ * Returns the parts of an upgrade plan that the lab acts on, for hashing. The plan's prose is left out, because it
+ * cannot change a result.
+ */
 function hashedPlan(name: string): object {
   const { from, to, start, mayKeepRelease, stages } = withoutWorkarounds(readPlan(name));
   const hashedStep = ({
@@ -89,8 +95,9 @@ const formerHashes = () =>
   (former ??= readYaml(path.join(projectRoot, 'matrix/former-hashes.yaml'), z.record(z.string(), z.string())));
 
 /**
- * Published results of this group had a NameServer of the old release. No scenario with it is about its NameServer, so
- * they stay current.
+ * Returns the topology to hash. For "a group under one controller", the NameServer is hashed as being of the old
+ * release, as it was in the published results. No scenario with this group tests its NameServer, so those results stay
+ * valid.
  */
 function hashedTopology({ steps }: DefinedScenario, topology: Topology | undefined): Topology | undefined {
   if (topology === undefined || !steps.some(({ text }) => text.includes('a group under one controller')))
@@ -101,7 +108,10 @@ function hashedTopology({ steps }: DefinedScenario, topology: Topology | undefin
   };
 }
 
-/** Caches a reader of files. An invalid file reads as undefined, and is reported by the step that names it. */
+/**
+ * Memoizes a function that reads files. For an invalid file it returns undefined, and the step that names the file
+ * reports the error.
+ */
 function once<T>(read: (...names: string[]) => T): (...names: string[]) => T | undefined {
   const known = new Map<string, T | undefined>();
   return (...names) => {
@@ -116,7 +126,10 @@ function once<T>(read: (...names: string[]) => T): (...names: string[]) => T | u
   };
 }
 
-/** Files that are too large to be configuration, such as logs and stores, are left out. */
+/**
+ * Hashes a file, or the files in a folder. Files that are too large to be configuration, such as logs and stores, are
+ * left out.
+ */
 function hashOfFiles(place: string): string {
   const names = statSync(place).isDirectory() ? globSync('**/{*,.*}', { cwd: place }).sort() : [''];
   const hashes = names.flatMap((name) => {

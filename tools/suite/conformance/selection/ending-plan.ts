@@ -4,11 +4,11 @@
 import { createHash } from 'node:crypto';
 import {
   type AssignedEnding,
-  type Ending,
+  type AuditEnding,
   type EndingChoice,
   endingNames,
-  locationKey,
-  pinnedEnding,
+  scenarioLocationKey,
+  endingFromTag,
 } from '../../../lab/settings/endings.ts';
 import { gateTag } from '../../report/gate-faults.ts';
 import { withStableKeys } from '../../report/scenarios/scenario-names.ts';
@@ -17,14 +17,15 @@ import type { DescribedScenario } from './describe.ts';
 
 interface Candidate {
   readonly scenario: DescribedScenario;
-  readonly ending: Ending;
+  readonly ending: AuditEnding;
   readonly rank: number;
   readonly isPinned: boolean;
   readonly traits: ReadonlySet<string>;
 }
 
 /**
- * Assigns endings to scenarios, keyed by `locationKey`. If only one scenario is selected, it always gets one.
+ * Assigns endings (the faults after the last step) to scenarios, keyed by `scenarioLocationKey`. If only one scenario
+ * is selected, it always gets an ending.
  * @param intervals the keys of the profile's timing settings. Scenarios that differ only in these have the same setup.
  */
 export function planEndings(
@@ -41,32 +42,38 @@ export function planEndings(
     const trait = `${ending} ${groupKindOf(scenario)} ${faultTraits(scenario).includes('master')}`;
     const awaitsOffsetFlush = !flushed.has(trait);
     flushed.add(trait);
-    return [locationKey(scenario), { ending, awaitsOffsetFlush }] as const;
+    return [scenarioLocationKey(scenario), { ending, awaitsOffsetFlush }] as const;
   });
   return Object.fromEntries(assigned);
 }
 
-/** Endings check no statement and are slow, so `--tags @guide` gets only those that tags name. */
+/**
+ * Returns the scenarios that may get final restarts. With `--tags @guide`, these are only the scenarios with an
+ * `@ending:` tag, because final restarts are slow and check no statement of the documentation.
+ */
 export function eligibleForEndings(
   selected: readonly DescribedScenario[],
   tags: string | null,
 ): readonly DescribedScenario[] {
-  return tags?.trim() === guideTag ? selected.filter((scenario) => pinnedEnding(scenario) !== undefined) : selected;
+  return tags?.trim() === guideTag ? selected.filter((scenario) => endingFromTag(scenario) !== undefined) : selected;
 }
 
 /** Gives every scenario the ending that `--ending` names. */
-export function chosenEndings(
+export function assignSameEnding(
   selected: readonly Pick<DescribedScenario, 'uri' | 'line'>[],
   choice: EndingChoice,
 ): Record<string, AssignedEnding> {
   const ending = endingNames.find((name) => name === choice.split(':')[0]);
   if (ending === undefined) return {};
   return Object.fromEntries(
-    selected.map((scenario) => [locationKey(scenario), { ending, awaitsOffsetFlush: choice === ending }]),
+    selected.map((scenario) => [scenarioLocationKey(scenario), { ending, awaitsOffsetFlush: choice === ending }]),
   );
 }
 
-/** Greedy set cover, starting from the scenarios with an `@ending:` tag. */
+/**
+ * Chooses scenarios that together cover all traits, by greedy set cover. It starts from the scenarios with an
+ * `@ending:` tag.
+ */
 function cover(candidates: readonly Candidate[]): Candidate[] {
   const chosen = candidates.filter(({ isPinned }) => isPinned);
   let covered = new Set(chosen.flatMap(({ traits }) => [...traits]));
@@ -87,7 +94,7 @@ function candidateOf(
   intervals: ReadonlySet<string>,
 ): Candidate {
   const rank = createHash('sha256').update(`${key} ${seed}`).digest().readUInt32BE();
-  const pinned = pinnedEnding(scenario);
+  const pinned = endingFromTag(scenario);
   const hit = faultTraits(scenario);
   const isElected = (scenario.topology?.brokers[0]?.roles ?? 'elected') === 'elected';
   const possible = endingNames.filter((name) => isElected || name !== 'succession');
@@ -100,7 +107,10 @@ function candidateOf(
   return { scenario, ending, rank, isPinned: pinned !== undefined, traits };
 }
 
-/** The replication mode and the controller setup. Topologies that differ only in other ways are of one kind. */
+/**
+ * Returns a key for the scenario's replication mode and controller setup. Topologies that differ only in other ways get
+ * the same key.
+ */
 function groupKindOf({ topology }: DescribedScenario): string {
   const [group] = topology?.brokers ?? [];
   if (topology === undefined || group === undefined) return '';
@@ -114,7 +124,8 @@ function groupKindOf({ topology }: DescribedScenario): string {
 }
 
 function settingTraits({ traits }: DescribedScenario, intervals: ReadonlySet<string>): string[] {
-  // Only boolean and enum values are traits: other values take the same code path in the server.
+  // Include a setting's value in the trait only if it is a boolean or an enum, because other values all take the same
+  // code path in the server.
   return traits
     .flatMap(({ settings = {} }) => Object.entries(settings))
     .filter(([key]) => !intervals.has(key))

@@ -5,7 +5,7 @@ import { resolveUserPath } from '../../../base/paths/user-folder.ts';
 import {
   builtInScenarios,
   type DefinedScenario,
-  pathsOf,
+  cucumberPathsOf,
   scenariosWithId,
 } from '../../report/scenarios/scenario-ids.ts';
 
@@ -20,7 +20,7 @@ export function featurePaths(typed: readonly string[]): string[] {
     const place = resolveUserPath(file!);
     if (existsSync(place)) return `${path.relative(projectRoot, place) || '.'}${lines}`;
     const named = scenariosNamed(name);
-    return named.length === 0 ? name : pathsOf(named);
+    return named.length === 0 ? name : cucumberPathsOf(named);
   });
 }
 

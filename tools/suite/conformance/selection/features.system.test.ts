@@ -3,25 +3,30 @@ import { test } from 'node:test';
 import { smallerGroups } from '../../campaign/shrink.ts';
 import { serverStates } from '../../../lab/assertions/states.ts';
 import { faultNames, faults } from '../../../lab/faults/faults.ts';
-import { formerSteps, formerTextsOf, translateFormerStep } from '../../../lab/settings/former-steps.ts';
+import { formerSteps, formerStepTexts, translateFormerStep } from '../../../lab/settings/former-steps.ts';
 import { roles } from '../../../lab/settings/role.ts';
-import { whoWords } from '../../../lab/trial/who.ts';
+import { serverPhraseTexts } from '../../../lab/trial/who.ts';
 import { listSteps } from '../steps/step-list.ts';
 import { renderOverview } from '../steps/step-overview.ts';
-import { loadParameterValues, loadSteps, type StepText, stepTextsOf } from '../runner/step-library.ts';
+import {
+  loadParameterValues,
+  loadSteps,
+  type StepDefinitionInfo,
+  stepDefinitionsById,
+} from '../runner/step-library.ts';
 import { selectScenarios } from './select-scenarios.ts';
-import { sentencesOfFeatures } from '../steps/sentences.ts';
+import { builtInStepSentences } from '../steps/sentences.ts';
 
 const listed = await listSteps();
-const steps = [...stepTextsOf(await loadSteps()).values()];
+const steps = [...stepDefinitionsById(await loadSteps()).values()];
 const present = steps.filter(({ former }) => !former);
 
-function fitting(sentence: string, among: readonly StepText[]): string[] {
+function fitting(sentence: string, among: readonly StepDefinitionInfo[]): string[] {
   return among.filter(({ fits }) => fits(sentence)).map(({ text }) => text);
 }
 
 test('the bundled features use no deprecated step text', () => {
-  for (const sentence of sentencesOfFeatures())
+  for (const sentence of builtInStepSentences())
     assert.ok(
       present.some(({ fits }) => fits(sentence)),
       sentence,
@@ -45,13 +50,13 @@ test('each deprecated step text matches one definition, and expands to current s
     for (const played of translateFormerStep(former, sentence))
       assert.equal(fitting(played, present).length, 1, `${former}: ${played}`);
   }
-  assert.ok(formerTextsOf('no acknowledged message is lost').some((text) => text.includes('readable from the new')));
+  assert.ok(formerStepTexts('no acknowledged message is lost').some((text) => text.includes('readable from the new')));
 });
 
 test('every server selector combines with every fault, and every state with the servers of its role', () => {
   const servers = { broker: 'the master', controller: 'the controllers', namesrv: 'every NameServer' };
   const sentences = [
-    ...whoWords.map((who) => `${who} is paused`),
+    ...serverPhraseTexts.map((who) => `${who} is paused`),
     ...faultNames.flatMap((name) => [`the master ${faults[name].what}`, `2 slaves ${faults[name].what} for 300 ms`]),
     ...roles.flatMap((role) => Object.keys(serverStates[role]).map((state) => `${servers[role]} ${state}`)),
   ];

@@ -6,15 +6,15 @@ import { type HarmLevel, type KnownIssue, knownIssues } from '../../../model/kno
 import { sourcePatches } from '../../../model/known-issues/patches.ts';
 import { publishedReleases } from '../../published/standing.ts';
 import { gateFaults, gateTag, plannedFaultsOf } from '../../report/gate-faults.ts';
-import { described } from './describe.ts';
+import { describeScenarios } from './describe.ts';
 import { selectScenarios } from './select-scenarios.ts';
-import { traitsOf } from '../runner/step-library.ts';
+import { stepsWithTraits } from '../runner/step-library.ts';
 import { loadStepsWithoutRun } from '../steps/step-list.ts';
 
 const library = await loadStepsWithoutRun();
 const selected = await selectScenarios(['features'], gateTag);
-const traitsOfEach = selected.map((scenario) => traitsOf(scenario, library));
-const gate = described(selected, traitsOfEach, readProfile('tuned'));
+const traitsOfEach = selected.map((scenario) => stepsWithTraits(scenario, library));
+const gate = describeScenarios(selected, traitsOfEach, readProfile('tuned'));
 
 function withoutProofInGate(issues: readonly KnownIssue[]): string[] {
   const isInGate = (proof: string) => gate.some(({ id }) => id === proof || id?.startsWith(`${proof}/`));

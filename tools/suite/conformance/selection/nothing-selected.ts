@@ -1,8 +1,8 @@
 import { existsSync, globSync, statSync } from 'node:fs';
 import path from 'node:path';
-import { SetupError, UnfitRelease } from '../../../base/errors.ts';
+import { SetupError, UnsuitableReleaseError } from '../../../base/errors.ts';
 import { encodingOf } from '../../../base/input/decoded.ts';
-import { readInput } from '../../../base/input/input-file.ts';
+import { readInputFile } from '../../../base/input/input-file.ts';
 import { inputLimits } from '../../../base/input/input-limits.ts';
 import { switchlabCommand } from '../../../base/text/own-command.ts';
 import { projectRoot } from '../../../base/paths/project-root.ts';
@@ -22,7 +22,7 @@ interface Selection {
 
 /** Throws a `SetupError` if an argument selects no scenario, naming the argument and the likely correction. */
 export async function assertSelectsScenarios({ features, typed, tags, leftOut }: Selection): Promise<void> {
-  for (const feature of features) assertThere(feature);
+  for (const feature of features) assertFeatureExists(feature);
   for (const file of features.flatMap(filesOf)) assertGherkinFile(file);
   for (const feature of features)
     if ((await selectScenarios([feature], null)).length === 0) throw await withoutScenario(feature);
@@ -31,15 +31,15 @@ export async function assertSelectsScenarios({ features, typed, tags, leftOut }:
   for (const { tags: others, needs } of leftOut) {
     expressions.push(`(${others})`);
     if ((await selectScenarios(features, expressions.join(' and '))).length === 0)
-      throw new UnfitRelease(`No scenario in ${features.join(' ')} can run: ${needs}`);
+      throw new UnsuitableReleaseError(`No scenario in ${features.join(' ')} can run: ${needs}`);
   }
 }
 
 const featurePaths = () =>
   globSync(['features/**/*.feature', 'features/*/'], { cwd: projectRoot }).map((place) => place.replace(/\/$/, ''));
 
-/** Globs and `@` rerun files are left to Cucumber. */
-function assertThere(feature: string): void {
+/** Throws `SetupError` if the file or folder does not exist. Globs and `@` rerun files are left to Cucumber. */
+function assertFeatureExists(feature: string): void {
   const place = withoutLines(feature);
   if (/^@|[*?{[]/.test(place) || existsSync(path.resolve(projectRoot, place))) return;
   const ids = builtInScenarios().flatMap(({ id = '' }) => [id, id.split('/')[0]!]);
@@ -49,7 +49,7 @@ function assertThere(feature: string): void {
   );
 }
 
-/** The named file, or the files below the named folder that are meant as features. */
+/** Returns the named file, or all files below the named folder whose extension is `.feature` in any letter case. */
 function filesOf(feature: string): string[] {
   const place = withoutLines(feature);
   const found = statSync(path.resolve(projectRoot, place), { throwIfNoEntry: false });
@@ -59,10 +59,13 @@ function filesOf(feature: string): string[] {
   return names.map((name) => path.join(place, name));
 }
 
-/** Cucumber skips or crashes on a file with another extension, and reads a file with CR line ends as one line. */
+/**
+ * Throws `SetupError` if a feature file has the wrong extension or CR line ends. Cucumber would skip or crash on the
+ * former, and read the latter as one line.
+ */
 function assertGherkinFile(file: string): void {
   if (!/\.(feature|md)$/.test(file)) throw new SetupError(`${file}: rename the file so that it ends in .feature.`);
-  const content = readInput(path.resolve(projectRoot, file), inputLimits.deploymentBytes);
+  const content = readInputFile(path.resolve(projectRoot, file), inputLimits.deploymentBytes);
   if (Buffer.isBuffer(content) && /\r(?!\n|$)/.test(new TextDecoder(encodingOf(content)).decode(content)))
     throw new SetupError(`${file} has CR line ends: save it with LF or CRLF.`);
 }

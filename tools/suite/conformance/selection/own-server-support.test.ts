@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { failpoints } from '../../../lab/faults/failpoint.ts';
 import { referenceTarget } from '../../../lab/targets/reference.ts';
 import { builtInScenarios } from '../../report/scenarios/scenario-ids.ts';
-import { sentencesOfFeatures } from '../steps/sentences.ts';
+import { builtInStepSentences } from '../steps/sentences.ts';
 
 test("Switchlab's own server declares only the scenarios of absent features unsupported", () => {
   const { lacks } = referenceTarget('new').support;
@@ -16,7 +16,7 @@ test("Switchlab's own server declares only the scenarios of absent features unsu
 });
 
 test("Switchlab's own server has every failpoint that a scenario uses, except that of probes, which it does not send", () => {
-  const sentences = [...sentencesOfFeatures()];
+  const sentences = [...builtInStepSentences()];
   const missing = failpoints.filter(
     ({ reference, text }) => !reference && sentences.some((sentence) => sentence.includes(text)),
   );

@@ -3,14 +3,14 @@ import { missingTools } from '../../../lab/machine/tools-present.ts';
 import { Unsupported } from '../../../base/errors.ts';
 import { assertSupported } from '../../../lab/targets/support.ts';
 import type { Targets } from '../../../lab/targets/targets.ts';
-import { counted } from '../../../base/text/units.ts';
+import { countWithNoun } from '../../../base/text/units.ts';
 import { toolsNeededBy } from '../../../lab/stock-clients/stock-client.ts';
 import { scenarioTags } from '../../report/scenarios/scenario-ids.ts';
 
 /** What a scenario needs from the machine or the release, as far as its feature file shows. */
 export interface ScenarioPrerequisites {
   readonly tags: readonly string[];
-  /** Published clients, by their names in feature files. */
+  /** The published RocketMQ clients that the scenario uses, named as in feature files. */
   readonly clients: readonly string[];
 }
 
@@ -46,7 +46,7 @@ export async function unmetPrerequisitesText(
   const texts = byReason.map(([reason, ofReason]) =>
     byReason.length === 1 ? reason : `${reason} (${ofReason.length})`,
   );
-  return `${reasons.length} of ${counted(all.length, 'scenario')} cannot run: ${texts.join('; ')}.`;
+  return `${reasons.length} of ${countWithNoun(all.length, 'scenario')} cannot run: ${texts.join('; ')}.`;
 }
 
 async function lackOf({ tags, clients }: ScenarioPrerequisites, targets: Targets): Promise<string | null> {

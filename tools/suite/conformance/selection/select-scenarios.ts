@@ -3,19 +3,19 @@ import { parse } from '@cucumber/tag-expressions';
 import { errorText } from '../../../../reference-impl/base/errors.ts';
 import { loadConfiguration, loadSources } from '../runner/cucumber.ts';
 import { encodingOf } from '../../../base/input/decoded.ts';
-import { readInput } from '../../../base/input/input-file.ts';
+import { readInputFile } from '../../../base/input/input-file.ts';
 import { inputLimits } from '../../../base/input/input-limits.ts';
 import { SetupError } from '../../../base/errors.ts';
-import { mostlyWaits } from '../../../lab/settings/waiting.ts';
+import { isMostlyWaitingScenario } from '../../../lab/settings/waiting.ts';
 import { type DefinedScenario, scenariosOfFile } from '../../report/scenarios/scenario-ids.ts';
-import { readDurations, scenariosOfShard, timeEach } from '../../report/scenarios/shards.ts';
+import { readDurations, scenariosOfShard, withExpectedDurations } from '../../report/scenarios/shards.ts';
 import type { Shard } from '../../report/types.ts';
 import { projectRoot } from '../../../base/paths/project-root.ts';
 import { coversGuide } from '../../report/statements/of-run.ts';
 import { guideTag } from '../../report/statements/sections.ts';
 
-/** The end of a path that selects single scenarios of a file. */
-export const lineNumbers = /(?::\d+)+$/;
+/** Matches the `:line` suffixes with which a path selects single scenarios of a file. */
+export const lineSuffixPattern = /(?::\d+)+$/;
 
 type Planned<Scenario> = Scenario & { readonly seconds: number };
 
@@ -38,26 +38,33 @@ export async function selectScenarios(features: readonly string[], tags: string 
 }
 
 /**
- * Given a line of a file, Cucumber drops that file's other scenarios, even if the whole file or its folder is named
- * too.
+ * Removes each `file:line` path whose file is also selected as a whole, directly or through its folder. Given a line,
+ * Cucumber would drop that file's other scenarios.
  */
 async function withoutCoveredLines(features: readonly string[]): Promise<string[]> {
-  const whole = features.filter((feature) => !lineNumbers.test(feature));
+  const whole = features.filter((feature) => !lineSuffixPattern.test(feature));
   if (whole.length === 0 || whole.length === features.length) return [...features];
   const covered = new Set((await selectScenarios(whole, null)).map(({ uri }) => path.resolve(projectRoot, uri)));
   return features.filter(
-    (feature) => whole.includes(feature) || !covered.has(path.resolve(projectRoot, feature.replace(lineNumbers, ''))),
+    (feature) =>
+      whole.includes(feature) || !covered.has(path.resolve(projectRoot, feature.replace(lineSuffixPattern, ''))),
   );
 }
 
-/** Cucumber reads every feature as UTF-8, and quotes the bytes of any other file in its error. */
+/**
+ * Explains why a feature file cannot be read, or returns null if it is readable UTF-8. Cucumber reads every feature as
+ * UTF-8, and would quote the raw bytes of any other file in its error.
+ */
 function whyUnreadable(uri: string): string | null {
-  const content = readInput(path.resolve(projectRoot, uri), inputLimits.deploymentBytes);
+  const content = readInputFile(path.resolve(projectRoot, uri), inputLimits.deploymentBytes);
   if (!Buffer.isBuffer(content)) return `Cannot read ${uri}: ${content.why}.`;
   return encodingOf(content) === 'utf-8' ? null : `${uri} is in UTF-16: save it as UTF-8.`;
 }
 
-/** Cucumber's own filter would miss the tags of rows. */
+/**
+ * Parses a tag expression, or throws `SetupError`. Switchlab filters by tags itself, because Cucumber's filter would
+ * miss the tags of example rows.
+ */
 function tagExpression(text: string): ReturnType<typeof parse> {
   try {
     return parse(text);
@@ -76,13 +83,23 @@ export function planScenarios<Scenario extends DefinedScenario>(
   profile: string,
 ): Planned<Scenario>[] {
   const durations = readDurations(profile);
-  const timed = timeEach(selected, durations).map(({ scenario, seconds }) => Object.assign({}, scenario, { seconds }));
+  const timed = withExpectedDurations(selected, durations).map(({ scenario, seconds }) =>
+    Object.assign({}, scenario, { seconds }),
+  );
   const chosen = shard === null ? timed : scenariosOfShard(timed, durations, shard);
-  return [...chosen.filter((scenario) => !mostlyWaits(scenario)), ...longestFirst(chosen.filter(mostlyWaits))];
+  return [
+    ...chosen.filter((scenario) => !isMostlyWaitingScenario(scenario)),
+    ...longestFirst(chosen.filter(isMostlyWaitingScenario)),
+  ];
 }
 
-/** The scenarios of the deployment guide, longest first, if the run has all of them and others too. Otherwise empty. */
-export function guideOpening<Scenario extends Planned<DefinedScenario>>(planned: readonly Scenario[]): Scenario[] {
+/**
+ * Returns the deployment guide's scenarios, longest first, so that they can run before the others. Returns an empty
+ * list unless the run includes all of them and other scenarios too.
+ */
+export function guideScenariosToRunFirst<Scenario extends Planned<DefinedScenario>>(
+  planned: readonly Scenario[],
+): Scenario[] {
   const ofGuide = planned.filter(({ tags }) => tags.includes(guideTag));
   const scenarios = ofGuide.map(({ tags }) => ({ requirements: tags.map((tag) => tag.slice(1)) }));
   return ofGuide.length < planned.length && coversGuide({ scenarios })
@@ -91,8 +108,8 @@ export function guideOpening<Scenario extends Planned<DefinedScenario>>(planned:
 }
 
 /**
- * Sorts files by their longest scenario, so that no long one runs alone at the end. Cucumber keeps a file's scenarios
- * together.
+ * Sorts the scenarios' files by their longest scenario, so that no long scenario runs alone at the end. Whole files are
+ * sorted because Cucumber keeps a file's scenarios together.
  */
 function longestFirst<Scenario extends Planned<DefinedScenario>>(scenarios: readonly Scenario[]): Scenario[] {
   const files = [...Map.groupBy(scenarios, ({ uri }) => uri).values()];

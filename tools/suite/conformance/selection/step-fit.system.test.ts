@@ -5,18 +5,18 @@ import { after, test } from 'node:test';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import { readProfile } from '../../../lab/settings/profile.ts';
 import { builtInScenarios, type DefinedScenario, scenariosOfFile } from '../../report/scenarios/scenario-ids.ts';
-import { traitsOf } from '../runner/step-library.ts';
+import { stepsWithTraits } from '../runner/step-library.ts';
 import { loadStepsWithoutRun } from '../steps/step-list.ts';
-import { described } from './describe.ts';
-import { misfitTexts } from './scenario-mistakes.ts';
+import { describeScenarios } from './describe.ts';
+import { misplacedStepErrors } from './scenario-mistakes.ts';
 
 const library = await loadStepsWithoutRun();
 const folder = await temporaryFolder();
 after(() => folder[Symbol.asyncDispose]());
 
 function misfitsIn(scenarios: readonly DefinedScenario[]): string[] {
-  const traits = scenarios.map((scenario) => traitsOf(scenario, library));
-  return misfitTexts(described(scenarios, traits, readProfile('compressed')));
+  const traits = scenarios.map((scenario) => stepsWithTraits(scenario, library));
+  return misplacedStepErrors(describeScenarios(scenarios, traits, readProfile('compressed')));
 }
 
 /** The first step is on line 3. */

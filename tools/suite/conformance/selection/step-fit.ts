@@ -1,10 +1,10 @@
-// Follows a scenario from step to step, and finds those that cannot work where they stand. What it cannot know, it
-// allows.
+// Goes through a scenario's steps in order, and finds those that cannot work at their position. A step is allowed if
+// that cannot be determined.
 import type { Settings } from '../../../base/input/settings-file.ts';
 import { placedProcesses } from '../../../lab/settings/placement.ts';
 import type { Role } from '../../../lab/settings/role.ts';
 import {
-  givenByTraffic,
+  trafficPrerequisites,
   lateSettingsText,
   type ServerCounts,
   settingPrerequisite,
@@ -14,32 +14,32 @@ import {
   wrongModeText,
 } from '../../../lab/settings/step-traits.ts';
 import type { Topology } from '../../../lab/settings/topology.ts';
-import { subjectOf } from '../../../lab/trial/who.ts';
+import { parseServerPhrase } from '../../../lab/trial/who.ts';
 
 /**
- * A step of a scenario, with its traits. A step of an earlier version becomes one for each current step that replaces
- * it.
+ * A step of a scenario, with its traits. A step in the wording of an earlier version yields one `PlacedStep` for each
+ * current step that replaces it.
  */
 export interface PlacedStep extends StepTraits {
   readonly text: string;
   /** The text in the feature file. */
   readonly written: string;
   readonly line: number | undefined;
-  /** The values of its `{who}` parameters. */
+  /** The values of the step's `{who}` parameters. */
   readonly whos: readonly string[];
   readonly isUndefined?: true;
 }
 
-export interface Misfit {
+export interface MisplacedStep {
   readonly step: PlacedStep;
-  /** The reason and the remedy. */
+  /** Why the step cannot work there, and how to correct it. */
   readonly text: string;
 }
 
 /** What the steps so far have done. */
 interface Situation {
   readonly start: PlacedStep | undefined;
-  /** That of the whole scenario, also for the steps before its start. */
+  /** The scenario's topology. It is set even for the steps that come before the cluster starts. */
   readonly topology: Topology | undefined;
   readonly given: ReadonlySet<string>;
   readonly endedBy: ReadonlyMap<string, PlacedStep>;
@@ -49,17 +49,20 @@ export function startsCluster({ topology, clusterFiles, plan }: StepTraits): boo
   return (topology ?? clusterFiles ?? plan) !== undefined;
 }
 
-/** @param topology undefined if the scenario starts none, or if it cannot be read */
-export function misfitsOf(steps: readonly PlacedStep[], topology: Topology | undefined): Misfit[] {
+/**
+ * Returns the steps that cannot work at their position in the scenario.
+ * @param topology undefined if the scenario starts no cluster, or if its topology cannot be read
+ */
+export function findMisplacedSteps(steps: readonly PlacedStep[], topology: Topology | undefined): MisplacedStep[] {
   const given = new Set(topology === undefined ? [] : settingsIn(topology));
   const endedBy = new Map<string, PlacedStep>();
-  const misfits: Misfit[] = [];
+  const misfits: MisplacedStep[] = [];
   let start: PlacedStep | undefined;
   for (const step of steps) {
     if (step.isUndefined) break;
     const text = whyMisfit(step, { start, topology, given, endedBy });
     if (text !== null) misfits.push({ step, text });
-    // Without its cluster, every later step would be reported too.
+    // Stop at a step that lacks a running cluster, because every later step would be reported for the same reason.
     if (text !== null && start === undefined && step.place === undefined) break;
     if (startsCluster(step)) start ??= step;
     for (const prerequisite of givenBy(step)) {
@@ -107,7 +110,7 @@ function unmetRequirement(requirements: StepRequirements, { topology, given, end
   for (const need of requirements.needs ?? []) {
     const ender = endedBy.get(need);
     if (ender !== undefined) return `"${ender.written}" has ended what this step needs. Add "And ${need}" before it.`;
-    // An unreadable topology may have any setting.
+    // If the topology could not be read, assume that it has any required setting.
     if (given.has(need) || (topology === undefined && need.includes('='))) continue;
     const otherwise =
       requirements.modes === undefined && requirements.instead !== undefined
@@ -165,7 +168,7 @@ const kindTexts: Readonly<Record<SubjectKind, { readonly names: string; readonly
 };
 
 function wrongSubject(who: string, allowed: readonly SubjectKind[] | undefined): string | null {
-  const { kind } = subjectOf(who);
+  const { kind } = parseServerPhrase(who);
   if (kind === null || allowed === undefined || allowed.includes(kind)) return null;
   const examples = allowed.map((other) => `"${kindTexts[other].example}"`);
   if (allowed.includes('replica')) examples.push('"the old master"');
@@ -173,12 +176,12 @@ function wrongSubject(who: string, allowed: readonly SubjectKind[] | undefined):
 }
 
 function unmetBySubject(who: string, situation: Situation): string | null {
-  const reason = unmetRequirement(subjectOf(who), situation);
+  const reason = unmetRequirement(parseServerPhrase(who), situation);
   return reason === null ? null : `There is no server for "${who}". ${reason}`;
 }
 
 function givenBy({ text, gives = [], hasTraffic, role, settings = {} }: PlacedStep): string[] {
-  const ofTraffic = hasTraffic ? givenByTraffic : [];
+  const ofTraffic = hasTraffic ? trafficPrerequisites : [];
   return [text, ...gives, ...ofTraffic, ...(role === undefined ? [] : settingPrerequisites(role, settings))];
 }
 

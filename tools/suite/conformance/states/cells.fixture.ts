@@ -5,15 +5,15 @@ import { serverStates } from '../../../lab/assertions/states.ts';
 import { roles } from '../../../lab/settings/role.ts';
 import type { GroupMode } from '../../../lab/settings/step-traits.ts';
 import type { Topology } from '../../../lab/settings/topology.ts';
-import { countedWords, subjectOf, whoWords } from '../../../lab/trial/who.ts';
+import { countableServerKinds, parseServerPhrase, serverPhraseTexts } from '../../../lab/trial/who.ts';
 import type { DefinedScenario } from '../../report/scenarios/scenario-ids.ts';
 import type { ISupportCodeLibrary } from '../runner/cucumber.ts';
-import { traitsOf } from '../runner/step-library.ts';
-import { type Misfit, misfitsOf, type PlacedStep } from '../selection/step-fit.ts';
+import { stepsWithTraits } from '../runner/step-library.ts';
+import { type MisplacedStep, findMisplacedSteps, type PlacedStep } from '../selection/step-fit.ts';
 
 export const modes: readonly GroupMode[] = ['elected', 'fixed', 'dledger'];
 export const allStates = roles.flatMap((role) => Object.keys(serverStates[role]));
-export const allSubjects = [...whoWords, ...countedWords.map((kind) => `2 ${kind}s`)];
+export const allSubjects = [...serverPhraseTexts, ...countableServerKinds.map((kind) => `2 ${kind}s`)];
 
 export const startStep = 'the topology "cells.yaml", with traffic';
 
@@ -46,18 +46,22 @@ export function withOneController(mode: GroupMode): Topology {
 export function isAccepted(who: string, state: string, mode: GroupMode): boolean {
   const text = `${who} ${state}`;
   const step: PlacedStep = { ...stateTraits(who, state), text, written: text, line: 2, whos: [who] };
-  const gives = [...(step.needs ?? []), ...(subjectOf(who).needs ?? [])];
+  const gives = [...(step.needs ?? []), ...(parseServerPhrase(who).needs ?? [])];
   const start: PlacedStep = { topology: [], gives, text: 'a start', written: 'a start', line: 1, whos: [] };
-  return misfitsOf([start, step], withSecondGroup(mode)).length === 0;
+  return findMisplacedSteps([start, step], withSecondGroup(mode)).length === 0;
 }
 
 /** "it" and "they" do not count: they may name any server, so they are refused only while the scenario runs. */
 export function isAcceptedIn(mode: GroupMode, state: string): boolean {
-  return allSubjects.some((who) => subjectOf(who).kind !== null && isAccepted(who, state, mode));
+  return allSubjects.some((who) => parseServerPhrase(who).kind !== null && isAccepted(who, state, mode));
 }
 
 /** What `--dry-run` finds wrong with a scenario of these steps. */
-export function misfitsIn(sentences: readonly string[], topology: Topology, library: ISupportCodeLibrary): Misfit[] {
+export function misfitsIn(
+  sentences: readonly string[],
+  topology: Topology,
+  library: ISupportCodeLibrary,
+): MisplacedStep[] {
   const scenario = { uri: 'cells.feature', steps: sentences.map((text) => ({ text })) } as unknown as DefinedScenario;
-  return misfitsOf(traitsOf(scenario, library), topology);
+  return findMisplacedSteps(stepsWithTraits(scenario, library), topology);
 }

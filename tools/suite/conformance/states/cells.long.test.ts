@@ -5,8 +5,8 @@ import { after, suite, test } from 'node:test';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import { startLinkServer } from '../../../lab/network/link-server.ts';
 import { defaultRunSettings, settingsToEnv } from '../../../lab/settings/run-settings.ts';
-import { type ChangedServer, changedServersVariable } from '../../../lab/targets/changed-servers.ts';
-import { changedPrograms } from '../../planted/source-changes.ts';
+import { type MutatedServerBuild, changedServersVariable } from '../../../lab/targets/changed-servers.ts';
+import { buildChangedServer } from '../../planted/source-changes.ts';
 import { loadSteps } from '../runner/step-library.ts';
 import { stories } from './stories.fixture.ts';
 import type { Story } from './story.fixture.ts';
@@ -25,14 +25,14 @@ Object.assign(
 const library = await loadSteps();
 
 const serversFile = path.join(runFolder.path, 'changed-servers.json');
-const servers: Record<string, ChangedServer> = {};
+const servers: Record<string, MutatedServerBuild> = {};
 process.env[changedServersVariable] = serversFile;
 
 /** Builds the servers of a story, and returns the feature file by which the lab finds them. */
 async function buildServers({ name, defects = [] }: Story, mode: string): Promise<string> {
   const featureFile = path.join(runFolder.path, 'stories', mode, name, 'cells.feature');
   mkdirSync(path.dirname(featureFile), { recursive: true });
-  servers[featureFile] = { programs: await changedPrograms({ name, changes: defects }), env: {} };
+  servers[featureFile] = { programs: await buildChangedServer({ name, changes: defects }), env: {} };
   writeFileSync(serversFile, JSON.stringify(servers));
   return featureFile;
 }

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { GroupMode } from '../../../lab/settings/step-traits.ts';
 import { changedFiles } from '../../planted/source-changes.ts';
-import { sentencesOfFeatures } from '../steps/sentences.ts';
+import { builtInStepSentences } from '../steps/sentences.ts';
 import { allStates, allSubjects, isAccepted, isAcceptedIn, modes } from './cells.fixture.ts';
 import { provedByFeatures, stories } from './stories.fixture.ts';
 
@@ -24,7 +24,7 @@ test('the defects of the stories apply to the source of the server', () => {
 });
 
 test('the built-in features use the states that no story makes true', () => {
-  const sentences = sentencesOfFeatures();
+  const sentences = builtInStepSentences();
   assert.deepEqual(
     provedByFeatures.filter((state) => !sentences.some((sentence) => sentence.endsWith(state))),
     [],

@@ -3,31 +3,33 @@
 import assert from 'node:assert/strict';
 import { closeSync, globSync, openSync, readFileSync, writeFileSync, writeSync } from 'node:fs';
 import path from 'node:path';
-import { deletedTopic } from '../../../lab/assertions/metadata/deleted-topic.ts';
-import { readerName } from '../../../lab/assertions/metadata/read-only-user.ts';
+import { deletedTopicName } from '../../../lab/assertions/metadata/deleted-topic.ts';
+import { readOnlyUserName } from '../../../lab/assertions/metadata/read-only-user.ts';
 import { logFolder } from '../../../lab/assertions/replication/replica-logs.ts';
 import { epochFileOf } from '../../../lab/assertions/replication/epoch-file.ts';
-import { strangerSettings } from '../../../lab/cluster/stranger.ts';
+import { foreignMasterSettings } from '../../../lab/cluster/stranger.ts';
 import { segmentFiles } from '../../../lab/traffic/commit-log.ts';
-import { provideTopic } from '../../../lab/traffic/provide-topic.ts';
+import { ensureTopicOnBroker } from '../../../lab/traffic/provide-topic.ts';
 import { topic, type Trial } from '../../../lab/trial/trial.ts';
-import { serverOf } from '../../../lab/trial/who.ts';
+import { resolveOneServer } from '../../../lab/trial/who.ts';
 
 export type Damage = (trial: Trial) => Promise<void> | void;
 
 export async function replaceSlaveWithEmptyBroker(trial: Trial): Promise<void> {
-  const server = await serverOf(trial, 'the slave');
+  const server = await resolveOneServer(trial, 'the slave');
   const prepared = trial.cluster.prepared(server.name);
   await prepared.process.kill();
-  prepared.reconfigure({ config: strangerSettings(prepared.config, 'empty', path.join(prepared.folder, 'empty')) });
+  prepared.reconfigure({
+    config: foreignMasterSettings(prepared.config, 'empty', path.join(prepared.folder, 'empty')),
+  });
   await trial.cluster.mend(server);
 }
 
 export async function createDeletedTopicAgain(trial: Trial): Promise<void> {
-  const config = { topicName: deletedTopic, readQueueNums: 1, writeQueueNums: 1, perm: 6 };
+  const config = { topicName: deletedTopicName, readQueueNums: 1, writeQueueNums: 1, perm: 6 };
   // The master is first, or a slave would drop the topic with its next copy.
   for (const server of [await trial.master(), ...(await trial.slaves())])
-    await provideTopic(trial.operator, trial.cluster.addressOf(server), config, trial.within('switch'));
+    await ensureTopicOnBroker(trial.operator, trial.cluster.addressOf(server), config, trial.within('switch'));
 }
 
 export async function wipeWritePermissionOnLastNamesrv({ cluster, group, operator }: Trial): Promise<void> {
@@ -37,7 +39,10 @@ export async function wipeWritePermissionOnLastNamesrv({ cluster, group, operato
 export async function letReaderSend({ cluster, operator, replicas }: Trial): Promise<void> {
   const entries = [{ resource: `Topic:${topic}`, actions: ['Pub', 'Sub', 'Get'], decision: 'Allow' }];
   for (const server of replicas)
-    await operator.updateAcl(cluster.addressOf(server), { subject: `User:${readerName}`, policies: [{ entries }] });
+    await operator.updateAcl(cluster.addressOf(server), {
+      subject: `User:${readOnlyUserName}`,
+      policies: [{ entries }],
+    });
 }
 
 export function emptyEpochFiles(trial: Trial): void {
@@ -52,7 +57,7 @@ export function garbleFirstMessages(trial: Trial): void {
 }
 
 export async function garbleLogOfFollowingController(trial: Trial): Promise<void> {
-  const { controllerStorePath } = trial.cluster.configOf(await serverOf(trial, 'a following controller'));
+  const { controllerStorePath } = trial.cluster.configOf(await resolveOneServer(trial, 'a following controller'));
   const [data] = segmentFiles(...globSync(path.join(String(controllerStorePath), 'dledger-*', 'data')));
   const position = readFileSync(data!.file).indexOf(trial.group);
   assert.ok(position >= 0, 'the log of the controller names the group');

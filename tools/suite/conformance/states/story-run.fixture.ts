@@ -9,7 +9,7 @@ import type { Profile } from '../../../lab/settings/profile.ts';
 import type { GroupMode } from '../../../lab/settings/step-traits.ts';
 import type { Topology } from '../../../lab/settings/topology.ts';
 import type { Trial } from '../../../lab/trial/trial.ts';
-import { serversOf } from '../../../lab/trial/who.ts';
+import { resolveServers } from '../../../lab/trial/who.ts';
 import { verdictOfError } from '../../report/verdict-of-error.ts';
 import type { ISupportCodeLibrary } from '../runner/cucumber.ts';
 import { allSubjects, isAcceptedIn, misfitsIn, topologyOf } from './cells.fixture.ts';
@@ -107,7 +107,7 @@ export class StoryRun implements AsyncDisposable {
     const possible = allSubjects.filter(
       (who) => (hasLeader || !/leading|following/.test(who)) && this.#fits(`${who} is paused`),
     );
-    const found = await Promise.all(possible.map((who) => serversOf(trial, who).catch((): Servers => [])));
+    const found = await Promise.all(possible.map((who) => resolveServers(trial, who).catch((): Servers => [])));
     return new Map(possible.flatMap((who, i) => (found[i]!.length === 0 ? [] : [[who, found[i]!]])));
   }
 
@@ -155,6 +155,6 @@ export class StoryRun implements AsyncDisposable {
     if (!comparisons.includes(state)) return 'pass';
     const { trial } = this.#world;
     const master = await trial.master();
-    return (await serversOf(trial, who)).every((server) => server === master) ? 'inconclusive' : 'pass';
+    return (await resolveServers(trial, who)).every((server) => server === master) ? 'inconclusive' : 'pass';
   }
 }

@@ -1,15 +1,15 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { AstBuilder, GherkinClassicTokenMatcher, Parser } from '@cucumber/gherkin';
-import { droppedLinesOf, droppedLineText } from './dropped-steps.ts';
+import { findIgnoredFeatureLines, ignoredFeatureLineText } from './dropped-steps.ts';
 
 const step = 'the master is killed';
 
 function problemsOf(...lines: readonly string[]): string {
   const source = ['Feature: Failover', ...lines].join('\n');
   const { feature } = new Parser(new AstBuilder(() => 'id'), new GherkinClassicTokenMatcher()).parse(source);
-  const dropped = droppedLinesOf(feature!, source, (text) => text === step, new Set(['id']));
-  return dropped.map((droppedLine) => `${droppedLine.line}: ${droppedLineText(droppedLine)}`).join('\n');
+  const dropped = findIgnoredFeatureLines(feature!, source, (text) => text === step, new Set(['id']));
+  return dropped.map((droppedLine) => `${droppedLine.line}: ${ignoredFeatureLineText(droppedLine)}`).join('\n');
 }
 
 test('a mistyped keyword is reported with its line', () => {

@@ -3,10 +3,13 @@
 import { dialects } from '@cucumber/gherkin';
 import type { Background, Feature, Rule, Scenario } from '@cucumber/messages';
 
-export interface DroppedLine {
+export interface IgnoredFeatureLine {
   readonly line: number;
   readonly text: string;
-  /** `keyword`: the line was meant to run. `empty`: it is the title of a scenario without steps. */
+  /**
+   * The kind of mistake. `keyword`: the line was meant to run, but has no valid keyword. `empty`: the line is the title
+   * of a scenario without steps.
+   */
   readonly problem: 'keyword' | 'empty';
 }
 
@@ -19,19 +22,19 @@ type Section = Feature | Rule | Background | Scenario;
  * @param isStep whether a text matches a step definition
  * @param selected the ids of the scenarios to check
  */
-export function droppedLinesOf(
+export function findIgnoredFeatureLines(
   feature: Feature,
   source: string,
   isStep: (text: string) => boolean,
   selected: ReadonlySet<string>,
-): DroppedLine[] {
+): IgnoredFeatureLine[] {
   const { given, when, then, and, but, background, scenario, scenarioOutline } = dialects[feature.language]!;
   const stepWords = new Set([given, when, then, and, but].flat().map((word) => word.trim().toLowerCase()));
   const titleWords = new Set([...background, ...scenario, ...scenarioOutline].map((word) => word.toLowerCase()));
   const isTitle = (line: string) => titleWords.has(line.split(':')[0]!.trim().toLowerCase());
   const beginsStep = (line: string) => stepWords.has(line.split(/[\s:]/)[0]!.toLowerCase());
   const sourceLines = source.split('\n').map((line) => line.trim());
-  return sectionsOf(feature, selected).flatMap((section): DroppedLine[] => {
+  return sectionsOf(feature, selected).flatMap((section): IgnoredFeatureLine[] => {
     const described = section.description.split('\n').map((line) => line.trim());
     const text = described.find((line, i) => {
       const hasKeyword = beginsStep(line);
@@ -56,7 +59,7 @@ function sectionsOf(parent: Feature | Rule, selected: ReadonlySet<string>): Sect
   return [parent, ...children];
 }
 
-export function droppedLineText({ text, problem }: DroppedLine): string {
+export function ignoredFeatureLineText({ text, problem }: IgnoredFeatureLine): string {
   return problem === 'empty'
     ? `the scenario "${text}" has no steps, so it would pass without testing anything. Add steps that begin with Given, When or Then, or remove it.`
     : `"${text}" is read as a description, and would not run. Keywords are case-sensitive: write Given, When, Then, And, But, Scenario: or Background:. If the line is a remark, begin it with #.`;

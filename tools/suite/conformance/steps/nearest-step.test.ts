@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { nearestStep } from './nearest-step.ts';
-import type { StepText } from '../runner/step-library.ts';
+import type { StepDefinitionInfo } from '../runner/step-library.ts';
 
 const steps = ['the master is killed', 'the master is paused', 'the master writes {int} KiB'].map(
-  (text) => ({ text }) as StepText,
+  (text) => ({ text }) as StepDefinitionInfo,
 );
 
 for (const [said, suggested] of [
@@ -30,5 +30,5 @@ for (const [said, opposite] of [
   ['the network is cut', 'the network is restored'],
 ] as const)
   test(`"${opposite}" is not suggested for "${said}"`, () => {
-    assert.equal(nearestStep(said, [{ text: opposite } as StepText]), null);
+    assert.equal(nearestStep(said, [{ text: opposite } as StepDefinitionInfo]), null);
   });

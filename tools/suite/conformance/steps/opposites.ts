@@ -1,9 +1,10 @@
-// Sentences with opposite meanings differ in a word or two, so the nearest step is often the worst suggestion.
+// Detects sentences with opposite meanings. They differ in only a word or two, so the most similar step is often the
+// worst one to suggest.
 
 const negation =
   /^(no|not|never|none|nobody|nothing|neither|cannot|\w+n['’]t|(is|are|does|do|ca|wo)nt|without|outside|out|leaves?|left|lacks?)$/;
 
-/** Each side is a pattern for the beginning of a word. */
+/** Pairs of opposite words. Each side of a pair is a pattern that matches the beginning of a word. */
 const antonyms = [
   ['online|up$', 'offline|down$'],
   ['alive|run', 'dead'],

@@ -5,7 +5,7 @@ import { IdGenerator } from '@cucumber/messages';
 import { projectRoot } from '../../../base/paths/project-root.ts';
 
 /** The distinct step texts of all built-in features, with outlines expanded. */
-export function sentencesOfFeatures(): string[] {
+export function builtInStepSentences(): string[] {
   const newId = IdGenerator.incrementing();
   const pickles = globSync('features/**/*.feature', { cwd: projectRoot }).flatMap((uri) => {
     const parser = new Parser(new AstBuilder(newId), new GherkinClassicTokenMatcher());

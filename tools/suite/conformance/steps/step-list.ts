@@ -2,15 +2,15 @@ import path from 'node:path';
 import { switchlabCommand } from '../../../base/text/own-command.ts';
 import { defaultRunSettings, settingsToEnv } from '../../../lab/settings/run-settings.ts';
 import { type GroupMode, modesText } from '../../../lab/settings/step-traits.ts';
-import { sentencesOfFeatures } from './sentences.ts';
+import { builtInStepSentences } from './sentences.ts';
 import {
   loadParameterValues,
   loadSteps,
   type ParameterValues,
-  type StepText,
-  stepTextsOf,
+  type StepDefinitionInfo,
+  stepDefinitionsById,
 } from '../runner/step-library.ts';
-import { hasWords } from './step-words.ts';
+import { matchesSearchWords } from './step-words.ts';
 
 /** One entry of `list steps`. */
 export interface ListedStep {
@@ -23,17 +23,25 @@ export interface ListedStep {
   readonly text: string;
   /** Example uses with values filled in, several if they are short. In a search, only those that match. */
   readonly examples: readonly string[];
-  /** `after: …` or `before: …`. Null if the step needs only a running cluster. */
+  /**
+   * Where the step must be placed in a scenario, as the text `after: …` or `before: …`. Null if the step needs only a
+   * running cluster.
+   */
   readonly order: string | null;
-  /** The modes in which the step works. Absent if it works in all, or if that depends on its parameters. */
+  /**
+   * The replication modes in which the step works. Absent if it works in all modes, or if that depends on its
+   * parameters.
+   */
   readonly modes?: readonly GroupMode[];
-  /** Which server the step ends with SIGKILL. Absent if it ends none. */
+  /** Which server the step kills with SIGKILL. Absent if it kills none. */
   readonly kills?: string;
 }
 
-/** The most characters for one example, and for a line of examples. A longer example is shown alone. */
-const exampleMost = 60;
-const examplesMost = 150;
+/**
+ * The maximum length in characters of one example, and of a line of examples. An example that is longer is shown alone.
+ */
+const maxExampleChars = 60;
+const maxExampleLineChars = 150;
 
 /** Loads the steps for inspection only. They cannot be run afterwards. */
 export function loadStepsWithoutRun(): ReturnType<typeof loadSteps> {
@@ -43,9 +51,9 @@ export function loadStepsWithoutRun(): ReturnType<typeof loadSteps> {
 
 /** Lists all steps by topic. With `words`, only the steps whose text or parameter values contain all of them. */
 export async function listSteps(words = ''): Promise<ListedStep[]> {
-  const steps = [...stepTextsOf(await loadStepsWithoutRun()).values()].filter(({ former }) => !former);
+  const steps = [...stepDefinitionsById(await loadStepsWithoutRun()).values()].filter(({ former }) => !former);
   const places = await loadParameterValues();
-  const sentences = sentencesOfFeatures();
+  const sentences = builtInStepSentences();
   return steps
     .flatMap((step) => {
       const { keyword, text, uri, line, order, declared, fits } = step;
@@ -53,7 +61,7 @@ export async function listSteps(words = ''): Promise<ListedStep[]> {
       const topic = path.basename(uri).split('.')[0]!.replaceAll('-', ' ');
       const name = `${keyword} ${text}`;
       const written = sentences.filter(fits);
-      const isAbout = (sentence: string) => hasWords(`${name} ${sentence} ${topic}`, words);
+      const isAbout = (sentence: string) => matchesSearchWords(`${name} ${sentence} ${topic}`, words);
       const inFeatures = written.filter(isAbout);
       const found = inFeatures.length > 0 ? inFeatures : sentencesWith(step, places).filter(isAbout);
       if (found.length === 0 && !isAbout('')) return [];
@@ -63,10 +71,10 @@ export async function listSteps(words = ''): Promise<ListedStep[]> {
 }
 
 /**
- * Fills in each value of each parameter, so that a search also finds uses that no feature has, such as `the master has
- * a slow disk`.
+ * Generates sentences for a step by filling in each value of each parameter. A search then also finds uses that appear
+ * in no feature, such as `the master has a slow disk`.
  */
-function sentencesWith({ text }: StepText, places: ParameterValues): string[] {
+function sentencesWith({ text }: StepDefinitionInfo, places: ParameterValues): string[] {
   const names = [...text.matchAll(/\{(\w+)\}/g)].map(([, name]) => name!);
   const valuesOf = (name: string) => places.get(name) ?? [];
   if (new Set(names).size < names.length || names.some((name) => valuesOf(name).length === 0)) return [];
@@ -78,8 +86,8 @@ function sentencesWith({ text }: StepText, places: ParameterValues): string[] {
 }
 
 function shortest(sentences: readonly string[]): string[] {
-  const short = [...new Set(sentences)].filter((sentence) => sentence.length <= exampleMost);
-  const fitting = short.filter((_, i) => short.slice(0, i + 1).join(' | ').length <= examplesMost);
+  const short = [...new Set(sentences)].filter((sentence) => sentence.length <= maxExampleChars);
+  const fitting = short.filter((_, i) => short.slice(0, i + 1).join(' | ').length <= maxExampleLineChars);
   return fitting.length > 0 ? fitting : sentences.slice(0, 1);
 }
 

@@ -37,7 +37,10 @@ function section(title: string, lines: readonly string[]): string[] {
   return [`${title}:`, ...lines.filter((line) => line !== '').map((line) => `  ${line.trim()}`), ''];
 }
 
-/** A step's text with the values of its parameters, where they are few. Optional text is in parentheses. */
+/**
+ * Returns a step's text with the values of its parameters written out, for parameters that have few values. Optional
+ * text is in parentheses.
+ */
 function expanded(text: string, places: ParameterValues): string[] {
   const whole = /^\{(\w+)\}$|\{(shape|idRequest|recovery)\}/.exec(text);
   if (whole) return places.get(whole[1] ?? whole[2]!)!.map((value) => text.replace(/\{\w+\}/, value));

@@ -24,7 +24,7 @@ const synonyms: Readonly<Record<string, readonly string[]>> = {
   config: ['settings', 'sets', '='],
 };
 
-export function hasWords(text: string, words: string): boolean {
+export function matchesSearchWords(text: string, words: string): boolean {
   const lower = text.toLowerCase();
   return words
     .toLowerCase()

@@ -1,16 +1,16 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { stepTextsOf } from '../runner/step-library.ts';
+import { stepDefinitionsById } from '../runner/step-library.ts';
 import { loadStepsWithoutRun } from './step-list.ts';
-import { rewordingOf, usualWordings } from './usual-wordings.ts';
+import { findStepRewording, readStepWordings } from './usual-wordings.ts';
 
-const steps = [...stepTextsOf(await loadStepsWithoutRun()).values()].filter(({ former }) => !former);
+const steps = [...stepDefinitionsById(await loadStepsWithoutRun()).values()].filter(({ former }) => !former);
 const isStep = (sentence: string) => steps.some(({ fits }) => fits(sentence));
 
 test('the example of each usual wording is reworded by its own row, to steps that exist', () => {
-  for (const { example, says } of usualWordings().sentences) {
+  for (const { example, says } of readStepWordings().sentences) {
     assert.equal(isStep(example), false, example);
-    assert.equal(rewordingOf(example, isStep)?.says, says, example);
+    assert.equal(findStepRewording(example, isStep)?.says, says, example);
   }
 });
 
@@ -28,5 +28,5 @@ for (const [said, suggested] of [
   ['messages are lost', undefined],
 ] as const)
   test(`"${said}" is reworded as ${suggested ?? 'nothing'}`, () => {
-    assert.equal(rewordingOf(said, isStep)?.steps.join(), suggested);
+    assert.equal(findStepRewording(said, isStep)?.steps.join(), suggested);
   });

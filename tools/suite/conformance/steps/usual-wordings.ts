@@ -15,23 +15,26 @@ const table = z.strictObject({
   ),
 });
 
-/** The steps that together do what a sentence says. */
-export interface Rewording {
+/** The existing steps that together do what a user's unrecognized sentence says. */
+export interface StepRewording {
   readonly steps: readonly string[];
   readonly note?: string;
-  /** The pattern of the row that matched. Absent if the replacement of words was enough. */
+  /** The pattern of the matching row in `matrix/step-wordings.yaml`. Absent if replacing single words was enough. */
   readonly says?: string;
 }
 
 let known: z.output<typeof table> | undefined;
 
-export function usualWordings(): z.output<typeof table> {
+export function readStepWordings(): z.output<typeof table> {
   return (known ??= readYaml(path.join(projectRoot, 'matrix/step-wordings.yaml'), table));
 }
 
-/** Looks a sentence up in `matrix/step-wordings.yaml`. Returns null unless that gives existing steps. */
-export function rewordingOf(said: string, isStep: (sentence: string) => boolean): Rewording | null {
-  const { words: replacements, sentences } = usualWordings();
+/**
+ * Looks a sentence up in `matrix/step-wordings.yaml`, and returns the equivalent steps. Returns null unless the lookup
+ * yields steps that exist.
+ */
+export function findStepRewording(said: string, isStep: (sentence: string) => boolean): StepRewording | null {
+  const { words: replacements, sentences } = readStepWordings();
   let sentence = said.replace(/\.$/, '');
   for (const [pattern, words] of Object.entries(replacements))
     sentence = sentence.replaceAll(new RegExp(pattern, 'gi'), words);

@@ -6,32 +6,32 @@ import { displayPath } from '../../../base/paths/user-folder.ts';
 import { switchlabCommand } from '../../../base/text/own-command.ts';
 import { serverStates } from '../../../lab/assertions/states.ts';
 import { allFaultNames, faults } from '../../../lab/faults/faults.ts';
-import { whoWords } from '../../../lab/trial/who.ts';
+import { serverPhraseTexts } from '../../../lab/trial/who.ts';
 import { stepLines } from '../../report/scenarios/scenario-ids.ts';
-import { type DroppedLine, droppedLinesOf, droppedLineText } from './dropped-steps.ts';
+import { type IgnoredFeatureLine, findIgnoredFeatureLines, ignoredFeatureLineText } from './dropped-steps.ts';
 import { nearestStep } from './nearest-step.ts';
-import { sentencesOfFeatures } from './sentences.ts';
+import { builtInStepSentences } from './sentences.ts';
 import {
   cucumberEnvironment,
   runConfigurationOf,
   type ScenarioSelection,
-  type StepText,
-  stepTextsOf,
+  type StepDefinitionInfo,
+  stepDefinitionsById,
 } from '../runner/step-library.ts';
-import { type Rewording, rewordingOf } from './usual-wordings.ts';
+import { type StepRewording, findStepRewording } from './usual-wordings.ts';
 import { nullStream } from '../runner/silent.ts';
 
 /** A step in a feature file that matches no definition or more than one, or that Gherkin does not read as a step. */
-export type UnmatchedStep = Mismatch | (DroppedLine & { readonly uri: string });
+export type UnmatchedStep = Mismatch | (IgnoredFeatureLine & { readonly uri: string });
 
 interface Mismatch {
   readonly uri: string;
   readonly line: number;
   readonly text: string;
   /** All matching definitions if the step is ambiguous. Otherwise the closest one, if any is close. */
-  readonly candidates: readonly StepText[];
+  readonly candidates: readonly StepDefinitionInfo[];
   readonly ambiguous: boolean;
-  readonly rewording?: Rewording | null;
+  readonly rewording?: StepRewording | null;
 }
 
 /**
@@ -43,7 +43,7 @@ export async function findUnmatchedSteps(
   library: ISupportCodeLibrary,
   also: (envelope: Envelope) => void = () => undefined,
 ): Promise<UnmatchedStep[]> {
-  const steps = stepTextsOf(library);
+  const steps = stepDefinitionsById(library);
   const pickles = new Map<string, Pickle>();
   const lines = new Map<string, number>();
   const found = new Map<string, UnmatchedStep>();
@@ -63,7 +63,7 @@ export async function findUnmatchedSteps(
       if (pickleStepId === undefined || stepDefinitionIds.length === 1) continue;
       const { uri, steps: pickleSteps } = pickles.get(testCase!.pickleId)!;
       const { text, astNodeIds } = pickleSteps.find(({ id }) => id === pickleStepId)!;
-      const rewording = rewordingOf(text, isCurrentStep);
+      const rewording = findStepRewording(text, isCurrentStep);
       const near = rewording === null ? nearestStep(text, withSentences([...steps.values()], text)) : null;
       const candidates =
         stepDefinitionIds.length > 0 ? stepDefinitionIds.map((id) => steps.get(id)!) : near ? [near] : [];
@@ -83,7 +83,7 @@ export async function findUnmatchedSteps(
   await runCucumber(dry, { ...cucumberEnvironment, stdout: nullStream() }, listen);
   const isStep = (text: string) => text !== '' && [...steps.values()].some(({ fits }) => fits(text));
   const dropped = documents.flatMap(({ uri = '', feature }) =>
-    (feature ? droppedLinesOf(feature, sources.get(uri)!, isStep, scenarios) : []).map((mistake) =>
+    (feature ? findIgnoredFeatureLines(feature, sources.get(uri)!, isStep, scenarios) : []).map((mistake) =>
       Object.assign({ uri }, mistake),
     ),
   );
@@ -91,18 +91,19 @@ export async function findUnmatchedSteps(
 }
 
 /**
- * The current steps, plus their uses in the built-in features: a mistyped step is closer to a text with values than to
- * a pattern. The subject of `said` is tried with every fault and state.
+ * Returns the candidates for a suggestion: the current steps, plus their uses in the built-in features, because a
+ * mistyped step is closer to a text with values than to a pattern. The subject of `said` is also combined with every
+ * fault and state.
  */
-function withSentences(steps: readonly StepText[], said: string): StepText[] {
+function withSentences(steps: readonly StepDefinitionInfo[], said: string): StepDefinitionInfo[] {
   const present = steps.filter(({ former }) => !former);
-  const subjects = whoWords.filter((who) => said.toLowerCase().startsWith(`${who.toLowerCase()} `));
+  const subjects = serverPhraseTexts.filter((who) => said.toLowerCase().startsWith(`${who.toLowerCase()} `));
   const predicates = [
     ...allFaultNames.map((name) => faults[name].what),
     ...Object.values(serverStates).flatMap((states) => Object.keys(states)),
   ];
   const sentences = [
-    ...sentencesOfFeatures(),
+    ...builtInStepSentences(),
     ...subjects.flatMap((who) => predicates.map((predicate) => `${who} ${predicate}`)),
   ];
   const asWritten = present
@@ -111,14 +112,17 @@ function withSentences(steps: readonly StepText[], said: string): StepText[] {
   return present.concat(asWritten);
 }
 
-/** Cucumber's paths are relative to Switchlab's folder, and the user's to their own. */
-export function placeText({ uri, line }: Pick<Mismatch, 'uri' | 'line'>): string {
+/**
+ * Formats a location as `file:line` for the user. Cucumber's paths are relative to Switchlab's folder, but the user
+ * expects paths relative to their own.
+ */
+export function featureLocationText({ uri, line }: Pick<Mismatch, 'uri' | 'line'>): string {
   return `${displayPath(path.resolve(projectRoot, uri))}:${line}`;
 }
 
 export function renderUnmatchedStep(wrong: UnmatchedStep): string {
-  const head = `${placeText(wrong)}: `;
-  if ('problem' in wrong) return head + droppedLineText(wrong);
+  const head = `${featureLocationText(wrong)}: `;
+  if ('problem' in wrong) return head + ignoredFeatureLineText(wrong);
   const { text, candidates, ambiguous, rewording } = wrong;
   const places = candidates.map((step) => `  ${step.text}  (${step.uri}:${step.line})`);
   if (ambiguous) return [`${head}several steps match "${text}":`, ...places].join('\n');

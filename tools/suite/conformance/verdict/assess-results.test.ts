@@ -2,11 +2,11 @@ import assert from 'node:assert/strict';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
-import { evidenceFolder } from '../../../lab/run/evidence-folder.ts';
+import { scenarioEvidenceFolder } from '../../../lab/run/evidence-folder.ts';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import { parseTargets } from '../../../lab/targets/targets.ts';
 import type { ScenarioResult } from '../../report/types.ts';
-import { assessorOf } from './assess-results.ts';
+import { createResultAssessor } from './assess-results.ts';
 
 const failed = {
   uri: 'features/example.feature',
@@ -31,15 +31,16 @@ const failed = {
 
 test('a known issue applies to a release with a planted defect, and explains nothing once it is fixed or unlisted', async () => {
   await using folder = await temporaryFolder();
-  const evidence = path.join(folder.path, evidenceFolder(failed));
+  const evidence = path.join(folder.path, scenarioEvidenceFolder(failed));
   mkdirSync(evidence, { recursive: true });
   writeFileSync(path.join(evidence, 'broker-a-0.conf'), 'enableControllerMode=true');
   const results = [{ ...failed, tags: [] }] as unknown as ScenarioResult[];
   const verdictWith = (fixes: readonly string[]) =>
-    assessorOf(parseTargets('apache:5.5.1'), { fixes, labDefect: 'early-join' })(results, folder.path)[0]!.verdict;
+    createResultAssessor(parseTargets('apache:5.5.1'), { fixes, labDefect: 'early-join' })(results, folder.path)[0]!
+      .verdict;
   assert.deepEqual([verdictWith([]), verdictWith(['idle-failover-mixes-epochs'])], ['deviates', 'fail']);
   const verdictListing = (lines: Record<string, number>) =>
-    assessorOf(parseTargets('apache:5.5.1'), { knownFailing: { file: '', lines }, labDefect: null })(
+    createResultAssessor(parseTargets('apache:5.5.1'), { knownFailing: { file: '', lines }, labDefect: null })(
       results,
       folder.path,
     )[0]!.verdict;
@@ -48,10 +49,10 @@ test('a known issue applies to a release with a planted defect, and explains not
 
 test("a guest's known issues apply only to the scenarios and roles that it takes part in", async () => {
   await using folder = await temporaryFolder();
-  const evidence = path.join(folder.path, evidenceFolder(failed));
+  const evidence = path.join(folder.path, scenarioEvidenceFolder(failed));
   mkdirSync(evidence, { recursive: true });
   writeFileSync(path.join(evidence, 'broker-a-0.conf'), 'enableControllerMode=true');
-  const assess = assessorOf(parseTargets('reference', 'apache:5.3.3'));
+  const assess = createResultAssessor(parseTargets('reference', 'apache:5.3.3'));
   const results = [
     { ...failed, tags: ['@mixed'] },
     { ...failed, tags: [] },

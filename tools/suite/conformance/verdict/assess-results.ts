@@ -1,15 +1,15 @@
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { gte } from 'semver';
-import { issuesDespite, knownIssues } from '../../../model/known-issues/known-issue.ts';
-import type { CodeChanges } from '../../../lab/cluster/prepare-rules.ts';
+import { issuesRemainingAfterFixes, knownIssues } from '../../../model/known-issues/known-issue.ts';
+import type { TargetCodeChanges } from '../../../lab/cluster/prepare-rules.ts';
 import { ruledOutIssues } from '../../../lab/targets/build-issues.ts';
 import type { Targets } from '../../../lab/targets/targets.ts';
 import { inheritedRelease } from '../../../lab/targets/target.ts';
 import { releases } from '../../../../reference-impl/base/release.ts';
-import { roleOf } from '../../../lab/settings/overridden-settings.ts';
+import { roleFromProcessName } from '../../../lab/settings/overridden-settings.ts';
 import { roles } from '../../../lab/settings/role.ts';
-import { cluesOf } from '../../report/clues.ts';
+import { failureClues } from '../../report/clues.ts';
 import { readEvidence, withEvidence } from '../../report/evidence.ts';
 import {
   type ApplicableIssue,
@@ -18,9 +18,12 @@ import {
   type TargetRelease,
 } from '../../report/known-issues.ts';
 import type { ScenarioResult } from '../../report/types.ts';
-import { readProcesses } from '../../../lab/audit/process-files.ts';
+import { readProcessEvidence } from '../../../lab/audit/process-files.ts';
 
-/** Controllers were introduced in 5.0.0, so an older release only runs alongside the one under test. */
+/**
+ * Whether a release is only a companion of the release under test. That is true before 5.0.0, which introduced
+ * controllers.
+ */
 const runsBeside = (version: string) => !gte(version, '5.0.0');
 
 /** The Apache RocketMQ releases that a run tests, by role. An embedded controller has the NameServer's target. */
@@ -40,7 +43,10 @@ export function targetReleases(targets: Targets): TargetRelease[] {
   });
 }
 
-/** A guest runs only some of a scenario's processes, so a scenario may pass despite its known issues. */
+/**
+ * Returns the guest's release for each role. A guest runs only some of a scenario's processes, so the scenario may pass
+ * despite the guest's known issues.
+ */
 function guestReleases({ guest }: Targets): TargetRelease[] {
   const version = guest === null ? null : inheritedRelease(guest);
   return version === null
@@ -49,11 +55,15 @@ function guestReleases({ guest }: Targets): TargetRelease[] {
 }
 
 /** Adds the evidence from the run's folder to the results, and applies the known issues of its releases. */
-export type Assessor = (results: readonly ScenarioResult[], runFolder: string, isRerun?: boolean) => ScenarioResult[];
+export type ResultAssessor = (
+  results: readonly ScenarioResult[],
+  runFolder: string,
+  isRerun?: boolean,
+) => ScenarioResult[];
 
 /**
- * The releases of a scenario with a guest, by the roles that they ran. Otherwise a bug of the old release would excuse
- * the same failure of the new one.
+ * Returns the releases of a scenario with a guest, each only for the roles in which it actually ran. Otherwise a known
+ * bug of the old release would be accepted as the explanation for the same failure in the new release.
  */
 function mixedReleases(targets: Targets, setupFile: string): TargetRelease[] {
   const tested = targetReleases(targets);
@@ -63,14 +73,16 @@ function mixedReleases(targets: Targets, setupFile: string): TargetRelease[] {
   const ran =
     (isGuest: boolean) =>
     ({ role }: TargetRelease) =>
-      servers.some(({ name, target }) => roleOf(name) === role && (target === targets.guest?.name) === isGuest);
+      servers.some(
+        ({ name, target }) => roleFromProcessName(name) === role && (target === targets.guest?.name) === isGuest,
+      );
   return [...tested.filter(ran(false)), ...guests.filter(ran(true))];
 }
 
-/** Returns a function that gives the issues that can explain a failure of some of the build's releases. */
-function issuesOfBuild(targets: Targets, changes: CodeChanges): (tested: TargetRelease[]) => ApplicableIssue[] {
+/** Returns a function that lists the known issues that can explain a failure of the given releases of this build. */
+function issuesOfBuild(targets: Targets, changes: TargetCodeChanges): (tested: TargetRelease[]) => ApplicableIssue[] {
   const { fixes = [], labDefect, knownFailing } = changes;
-  const unfixed = issuesDespite(fixes, ruledOutIssues(targets.all, changes));
+  const unfixed = issuesRemainingAfterFixes(fixes, ruledOutIssues(targets.all, changes));
   // A release with changed code or its own list of issues is a custom build, in which a known issue may fail to show.
   const isStock = fixes.length === 0 && labDefect === null && knownFailing === undefined;
   return (tested) =>
@@ -80,8 +92,14 @@ function issuesOfBuild(targets: Targets, changes: CodeChanges): (tested: TargetR
     );
 }
 
-/** The known issues are read now, before any scenario runs. */
-export function assessorOf(targets: Targets, changes: CodeChanges = { labDefect: null }): Assessor {
+/**
+ * Returns a function that adds evidence and known issues to results. The known issues are read now, before any scenario
+ * runs.
+ */
+export function createResultAssessor(
+  targets: Targets,
+  changes: TargetCodeChanges = { labDefect: null },
+): ResultAssessor {
   const issuesOf = issuesOfBuild(targets, changes);
   const issues = issuesOf(targetReleases(targets));
   const ofApache = targetReleases(targets).length === 0 ? [] : knownIssues();
@@ -89,11 +107,11 @@ export function assessorOf(targets: Targets, changes: CodeChanges = { labDefect:
   return (results, runFolder, isRerun = false) => {
     const found = results.map((result) => withEvidence(result, runFolder, isRerun));
     const processesOf = ({ evidence }: ScenarioResult) =>
-      evidence === null ? [] : readProcesses(path.join(runFolder, evidence));
+      evidence === null ? [] : readProcessEvidence(path.join(runFolder, evidence));
     const withClues = (result: ScenarioResult): ScenarioResult => {
       if (result.verdict !== 'fail') return result;
       const { timeline = [] } = readEvidence(runFolder, result) ?? {};
-      const clues = cluesOf(result, { timeline, processes: processesOf(result), fixedIssues });
+      const clues = failureClues(result, { timeline, processes: processesOf(result), fixedIssues });
       return clues.length === 0 ? result : { ...result, clues };
     };
     const issuesIn = ({ tags, evidence }: ScenarioResult) =>

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { ScenarioResult } from '../../report/types.ts';
-import { busyText } from './busy.ts';
+import { busyMachineAdvice } from './busy.ts';
 import { scenarioAt } from '../scenario.fixture.ts';
 
 const starved = (line: number, verdict: ScenarioResult['verdict']) => ({
@@ -11,7 +11,10 @@ const starved = (line: number, verdict: ScenarioResult['verdict']) => ({
 
 test('failures on a busy machine come with a hint about the profile with longer deadlines', () => {
   const scenarios = [scenarioAt('a', 1), scenarioAt('a', 2, 'fail'), starved(3, 'inconclusive'), starved(4, 'fail')];
-  assert.match(busyText({ scenarios, profile: 'compressed' })!, /busy during 2 scenarios .* --profile documented/);
-  assert.doesNotMatch(busyText({ scenarios, profile: 'documented' })!, /--profile/);
-  assert.equal(busyText({ scenarios: scenarios.slice(0, 2), profile: 'compressed' }), null);
+  assert.match(
+    busyMachineAdvice({ scenarios, profile: 'compressed' })!,
+    /busy during 2 scenarios .* --profile documented/,
+  );
+  assert.doesNotMatch(busyMachineAdvice({ scenarios, profile: 'documented' })!, /--profile/);
+  assert.equal(busyMachineAdvice({ scenarios: scenarios.slice(0, 2), profile: 'compressed' }), null);
 });

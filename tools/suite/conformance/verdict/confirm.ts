@@ -1,18 +1,21 @@
-import { locationKey } from '../../../lab/settings/endings.ts';
+import { scenarioLocationKey } from '../../../lab/settings/endings.ts';
 import { isProvenFailure } from '../../report/decide.ts';
-import { findingsOf } from '../../report/findings.ts';
+import { unexplainedFailureKeys } from '../../report/findings.ts';
 import { hadMissingMessages, lossOf } from '../../report/loss.ts';
 import type { ScenarioResult, ScenarioRun } from '../../report/types.ts';
-import { counted } from '../../../base/text/units.ts';
+import { countWithNoun } from '../../../base/text/units.ts';
 
 /**
- * This many failures are rerun first, from different features if possible. If all fail again, the cause is the target
- * and not machine load, so the other reruns are skipped.
+ * This many failures are rerun first, from different features if possible. If all of them fail again, the cause is the
+ * target and not machine load, so the other reruns are skipped.
  */
-const firstOnes = 3;
-const most = 20;
-/** The most inconclusive scenarios that are rerun. The limit is lower because each takes long. */
-const openMost = 10;
+const initialRerunCount = 3;
+const maxFailureReruns = 20;
+/**
+ * The maximum number of inconclusive scenarios that are rerun. It is lower than the limit for failures, because each
+ * such scenario takes a long time.
+ */
+const maxInconclusiveReruns = 10;
 
 interface Again {
   /** Reruns the scenarios one at a time, and returns their results. */
@@ -21,9 +24,9 @@ interface Again {
 }
 
 /**
- * Reruns failed and inconclusive scenarios. A proven failure in either run stands; the rerun only tells how often it
- * occurs. A liveness failure that does not repeat is flaky, unless messages were missing. A run that could not be
- * carried out gets the verdict of its rerun. A scenario that has already run twice is not rerun.
+ * Reruns failed and inconclusive scenarios. A proven failure in either run remains a failure; the rerun only shows how
+ * often it occurs. A liveness failure that does not repeat counts as flaky, unless messages were missing. A run that
+ * could not be carried out gets the verdict of its rerun. A scenario that has already run twice is not rerun.
  */
 export async function confirmFailures(
   results: readonly ScenarioResult[],
@@ -33,31 +36,32 @@ export async function confirmFailures(
   const failed = spread(once.filter(({ verdict }) => verdict === 'fail'));
   const second = new Map<string, ScenarioResult>();
   const runAgain = async (some: readonly ScenarioResult[]) => {
-    if (some.length > 0) for (const result of await play(some)) second.set(locationKey(result), result);
+    if (some.length > 0) for (const result of await play(some)) second.set(scenarioLocationKey(result), result);
   };
-  await runAgain(once.filter(({ verdict }) => verdict === 'inconclusive').slice(0, openMost));
-  const first = failed.slice(0, firstOnes);
-  const others = failed.slice(firstOnes, most);
+  await runAgain(once.filter(({ verdict }) => verdict === 'inconclusive').slice(0, maxInconclusiveReruns));
+  const first = failed.slice(0, initialRerunCount);
+  const others = failed.slice(initialRerunCount, maxFailureReruns);
   await runAgain(first);
-  const isBroken = first.every((result) => second.get(locationKey(result))?.verdict === 'fail');
+  const isBroken = first.every((result) => second.get(scenarioLocationKey(result))?.verdict === 'fail');
   if (!isBroken) await runAgain(others);
-  const left = failed.filter((result) => !second.has(locationKey(result))).length;
+  const left = failed.filter((result) => !second.has(scenarioLocationKey(result))).length;
   if (left > 0)
     say(
-      `${counted(left, 'failure')} not run again: ${isBroken ? `the first ${first.length} failed again` : `the limit is ${most}`}.`,
+      `${countWithNoun(left, 'failure')} not run again: ${isBroken ? `the first ${first.length} failed again` : `the limit is ${maxFailureReruns}`}.`,
     );
-  return results.map((result) => joined(result, second.get(locationKey(result))));
+  return results.map((result) => mergeWithRerun(result, second.get(scenarioLocationKey(result))));
 }
 
 /** The result of a scenario, given its first run and its rerun, if it had one. */
-export function joined(first: ScenarioResult, again: ScenarioResult | undefined): ScenarioResult {
+export function mergeWithRerun(first: ScenarioResult, again: ScenarioResult | undefined): ScenarioResult {
   if (again === undefined) return first;
   const runs = [runOf(first), runOf(again)];
   if (isProvenFailure(first)) return { ...first, runs };
   if (isProvenFailure(again)) return { ...again, runs };
   // After a resume, an issue that has become known may explain the first run.
   if (first.verdict === 'deviates' && again.verdict !== 'fail') return { ...first, runs };
-  // The rerun sends other messages, so it cannot show what became of those that were missing.
+  // Keep the failure if messages were missing. The rerun sends different messages, so it cannot show what happened to
+  // the missing ones.
   const stands = again.verdict === 'fail' || hadMissingMessages(first);
   if (first.verdict === 'fail') return { ...first, verdict: stands ? 'fail' : 'inconclusive', runs };
   return hadMissingMessages(first) && again.verdict !== 'fail' ? { ...first, runs } : { ...again, runs };
@@ -74,7 +78,7 @@ function runOf(result: ScenarioResult): ScenarioRun {
     ...details,
     evidence,
     loss: lossOf(result),
-    findings: findingsOf(result),
+    findings: unexplainedFailureKeys(result),
   };
 }
 

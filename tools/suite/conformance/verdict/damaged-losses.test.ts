@@ -5,16 +5,16 @@ import { after, test } from 'node:test';
 import { fc } from '../../../../reference-impl/base/fast-check.fixture.ts';
 import { testVariants } from '../../../../reference-impl/base/full-run.fixture.ts';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
-import { compared, baselineOfRun } from '../../published/compare.ts';
-import { exitCodeOf } from './exit-code.ts';
+import { withBaselineComparison, baselineOfRun } from '../../published/compare.ts';
+import { conformanceExitCode } from './exit-code.ts';
 import { restore, readRecording } from '../fixture/recording.ts';
-import { readProcesses } from '../../../lab/audit/process-files.ts';
-import { Allowances } from '../../../lab/judge/allowance.ts';
-import type { Timed } from '../../../lab/judge/history/events.ts';
-import { keysOf, storedBy } from '../../../lab/judge/history/ledger.ts';
-import { recordsOf } from '../../../lab/judge/history/master-terms.ts';
-import type { Allowance } from '../../../lab/judge/history/reading.ts';
-import { judgeHistory, type Reading } from '../../../lab/judge/judge.ts';
+import { readProcessEvidence } from '../../../lab/audit/process-files.ts';
+import { LossAllowances } from '../../../lab/judge/allowance.ts';
+import type { TimedEvent } from '../../../lab/judge/history/events.ts';
+import { keysOf, storingBrokerName } from '../../../lab/judge/history/ledger.ts';
+import { controllerRecordsOfGroup } from '../../../lab/judge/history/master-terms.ts';
+import type { LossAllowance } from '../../../lab/judge/history/reading.ts';
+import { judgeHistory, type HistoryReading } from '../../../lab/judge/judge.ts';
 import { readHistory } from '../../../lab/run/history-file.ts';
 import { knownIssues } from '../../../model/known-issues/known-issue.ts';
 import { fixtureReport } from '../../report/fixture/run.ts';
@@ -22,9 +22,9 @@ import { applyKnownIssues } from '../../report/known-issues.ts';
 import { lossOf } from '../../report/loss.ts';
 import { withMessageVerdict } from '../../report/message-verdict.ts';
 import type { ScenarioResult } from '../../report/types.ts';
-import { reasonOf, remarksOn } from '../../report/verdict.ts';
+import { verdictReasonText, failureRemarks } from '../../report/verdict.ts';
 import { isOfLedger, type LedgerReading, withoutMessages } from '../fixture/damage.ts';
-import { hasPlace, isReceipt } from '../../../lab/judge/history/rows.ts';
+import { hasQueueOffset, isReceipt } from '../../../lab/judge/history/rows.ts';
 
 const folder = await temporaryFolder();
 after(() => folder[Symbol.asyncDispose]());
@@ -33,21 +33,22 @@ function recorded(name: string) {
   const recording = readRecording(name);
   const place = restore(recording, path.join(folder.path, name));
   const history = readHistory(place);
-  const processes = readProcesses(place);
+  const processes = readProcessEvidence(place);
   const issues = knownIssues().map((issue) => Object.assign({ mustShow: false, isPresumed: false }, issue));
-  const judged = (change: (reading: Reading) => Reading | Reading[]) => {
+  const judged = (change: (reading: HistoryReading) => HistoryReading | HistoryReading[]) => {
     const result = withMessageVerdict(recording.result, { ...history, readings: history.readings.flatMap(change) });
     return applyKnownIssues([result], issues, () => processes)[0]!;
   };
   const before = judged((reading) => reading);
   const baseline = baselineOfRun(fixtureReport([before]));
-  const gate = (result: ScenarioResult) => exitCodeOf({ scenarios: compared([result], baseline), failOn: ['new'] });
+  const gate = (result: ScenarioResult) =>
+    conformanceExitCode({ scenarios: withBaselineComparison([result], baseline), failOn: ['new'] });
   const without = (keys: Iterable<string>) => judged((reading) => withoutMessages(reading, new Set(keys)));
   return { history, before, judged, gate, without };
 }
 
 /** The master serves nothing of one queue, although its log has every message. */
-const withoutQueue = (reading: Reading): Reading =>
+const withoutQueue = (reading: HistoryReading): HistoryReading =>
   isOfLedger(reading)
     ? {
         ...reading,
@@ -57,7 +58,7 @@ const withoutQueue = (reading: Reading): Reading =>
       }
     : reading;
 
-const altered = (reading: Reading): Reading =>
+const altered = (reading: HistoryReading): HistoryReading =>
   isOfLedger(reading)
     ? { ...reading, stored: reading.stored.map((row) => Object.assign({ altered: 'without their tags' }, row)) }
     : reading;
@@ -111,13 +112,13 @@ for (const name of testVariants([
 
 test('a lone master explains nothing once the controllers have agreed to the smaller set', () => {
   const { judged, before } = recorded('lone-master-acknowledges');
-  const withTimeline = (edit: (events: readonly Timed[]) => Timed[]) =>
+  const withTimeline = (edit: (events: readonly TimedEvent[]) => TimedEvent[]) =>
     judged((reading) =>
       isOfLedger(reading) ? { ...reading, group: { ...reading.group, history: edit(reading.group.history) } } : reading,
     );
   const agreed = withTimeline((events) => {
     const fault = events.findIndex(({ kind }) => kind === 'fault');
-    const last = recordsOf(events.slice(0, fault), 'broker-a').at(-1)!;
+    const last = controllerRecordsOfGroup(events.slice(0, fault), 'broker-a').at(-1)!;
     return events.toSpliced(fault + 1, 0, { ...last, inSync: [last.master!], atMs: events[fault]!.atMs });
   });
   assert.equal(agreed.verdict, 'fail');
@@ -127,7 +128,7 @@ test('a lone master explains nothing once the controllers have agreed to the sma
 test("a master's power loss does not excuse what its elected slave had", () => {
   const { history, without } = recorded('table-power-loss');
   const { group, sends } = history.readings[0] as LedgerReading;
-  const [{ afterMs }] = new Allowances(group).periods as unknown as [Allowance];
+  const [{ afterMs }] = new LossAllowances(group).periods as unknown as [LossAllowance];
   const tail = sends
     .filter(isReceipt)
     .filter(
@@ -147,12 +148,12 @@ test('a message is never both allowed and lost', () => {
     [strict.messages!.lost, strict.messages!.allowed, lossOf(strict).parts[0]!.count],
     [allowed, 0, allowed],
   );
-  assert.match(reasonOf(strict), new RegExp(`^${allowed} acknowledged messages are lost`));
+  assert.match(verdictReasonText(strict), new RegExp(`^${allowed} acknowledged messages are lost`));
 });
 
 test('a loss in the final audit hides neither the failed step nor what was left unchecked', () => {
   const { history, without } = recorded('lone-master-acknowledges');
-  const [step, unchecked] = remarksOn(without(history.acknowledged));
+  const [step, unchecked] = failureRemarks(without(history.acknowledged));
   assert.match(step!, /^Before that, the step “.*that producer/);
   assert.match(unchecked!, /^Not checked after this failure: \d+ steps, from “/);
 });
@@ -161,10 +162,10 @@ test('a known issue does not cover a message that was served after its last faul
   const { history, judged } = recorded('slave-acknowledges-unflushed-data');
   const [reading] = history.readings as [LedgerReading];
   const ofFirst = keysOf(
-    reading.sends.filter(isReceipt).filter((send) => storedBy(send, reading.group.brokers) === 'broker-a-0'),
+    reading.sends.filter(isReceipt).filter((send) => storingBrokerName(send, reading.group.brokers) === 'broker-a-0'),
   );
   const tail = reading.stored
-    .filter(hasPlace)
+    .filter(hasQueueOffset)
     .filter(({ key }) => ofFirst.has(key))
     .sort((a, b) => a.physicalOffset - b.physicalOffset)
     .slice(-20);

@@ -3,20 +3,20 @@ import path from 'node:path';
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { fc } from '../../../../reference-impl/base/fast-check.fixture.ts';
-import { type Check, isSafetyViolation } from '../../../lab/judge/checks.ts';
+import { type CheckName, isSafetyViolation } from '../../../lab/judge/checks.ts';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import { lossOf } from '../../report/loss.ts';
 import { withMessageVerdict } from '../../report/message-verdict.ts';
-import { identityOf } from '../../report/scenarios/scenario-names.ts';
-import { joined } from './confirm.ts';
-import { exitCodeOf } from './exit-code.ts';
+import { scenarioIdentity } from '../../report/scenarios/scenario-names.ts';
+import { mergeWithRerun } from './confirm.ts';
+import { conformanceExitCode } from './exit-code.ts';
 import { readRecording, recordingFiles, restore } from '../fixture/recording.ts';
 import { readHistory } from '../../../lab/run/history-file.ts';
-import { type Reading, Judge } from '../../../lab/judge/judge.ts';
+import { type HistoryReading, Judge } from '../../../lab/judge/judge.ts';
 import { isOfLedger, type LedgerReading, withoutMessages } from '../fixture/damage.ts';
 import type { MessagesReading } from '../../../lab/judge/history/messages-reading.ts';
 import { deliveryKindOf, isReceipt } from '../../../lab/judge/history/rows.ts';
-import { progressOf } from '../../../lab/judge/messages/held-messages.ts';
+import { deliveryProgressByKey } from '../../../lab/judge/messages/held-messages.ts';
 
 const folder = await temporaryFolder();
 after(() => folder[Symbol.asyncDispose]());
@@ -32,11 +32,12 @@ const runs = [...recordingFiles().keys()]
   });
 type Run = (typeof runs)[number];
 
-const judged = ({ result, record }: Run, checks: readonly Reading[]) =>
+const judged = ({ result, record }: Run, checks: readonly HistoryReading[]) =>
   withMessageVerdict(result, { ...record, readings: checks });
-const exitCode = (run: Run, checks: readonly Reading[]) => exitCodeOf({ scenarios: [judged(run, checks)] });
+const exitCode = (run: Run, checks: readonly HistoryReading[]) =>
+  conformanceExitCode({ scenarios: [judged(run, checks)] });
 
-function kindOf(check: Reading): string {
+function kindOf(check: HistoryReading): string {
   if (check.type !== 'messages') return check.type;
   const kind = deliveryKindOf(check.sends[0] ?? { key: '' });
   if (check.followUps !== undefined) return kind;
@@ -46,10 +47,10 @@ function kindOf(check: Reading): string {
 const except = <Row extends { readonly key: string }>(rows: readonly Row[], key: string) =>
   rows.filter((row) => row.key !== key);
 
-const withoutMessage = (check: Reading, key: string) => withoutMessages(check, new Set([key]));
-const judgeCheck = (check: Reading) => new Judge().next(check);
+const withoutMessage = (check: HistoryReading, key: string) => withoutMessages(check, new Set([key]));
+const judgeCheck = (check: HistoryReading) => new Judge().next(check);
 
-function foundKeys(check: Reading): string[] {
+function foundKeys(check: HistoryReading): string[] {
   return [...judgeCheck(check).fates].flatMap(([key, fate]) => (fate.class === 'found' ? [key] : []));
 }
 
@@ -79,7 +80,7 @@ for (const kind of [
         run,
         run.record.readings.map((check) => withoutMessage(check, key)),
       );
-      if (exitCodeOf({ scenarios: [damaged] }) !== 0) return;
+      if (conformanceExitCode({ scenarios: [damaged] }) !== 0) return;
       // Of these runs, only one has a failover with settings that allow a loss.
       assert.equal(run.name, 'healthy-surviving-copy', key);
       assert.equal(damaged.messages!.allowed, judged(run, run.record.readings).messages!.allowed + 1);
@@ -160,7 +161,7 @@ test('a loss is not allowed if the failover was not observed', () => {
 test('a POP message that is not redelivered long after later ones is lost, even on an overloaded machine', () => {
   const { run, check, index } = pop;
   const all = check.followUps!;
-  const [key] = [...progressOf(check)]
+  const [key] = [...deliveryProgressByKey(check)]
     .filter(([, { wasHeld }]) => wasHeld)
     .sort(([, a], [, b]) => a.dueMs - b.dueMs)[0]!;
   const given = all.find((followUp) => followUp.key === key && followUp.what === 'given')!;
@@ -169,21 +170,21 @@ test('a POP message that is not redelivered long after later ones is lost, even 
   assert.equal(judgeCheck(readAt(given.untilMs!)).fates.get(key)!.class, 'unchecked');
   const late = readAt(check.atMs + 30_000);
   assert.ok(judgeCheck(late).violations.some(isSafetyViolation));
-  const retried = joined(judged(run, run.record.readings.with(index, late)), run.result);
+  const retried = mergeWithRerun(judged(run, run.record.readings.with(index, late)), run.result);
   assert.deepEqual([retried.verdict, lossOf(retried).answer, retried.messages!.lost], ['fail', 'yes', 1]);
 });
 
 test('a run never passes without the result of a selected scenario', () => {
   const results = runs.map((run) => judged(run, run.record.readings));
-  const selected = results.map(identityOf);
-  assert.equal(exitCodeOf({ scenarios: results, selected, failOn: ['loss'] }), 0);
+  const selected = results.map(scenarioIdentity);
+  assert.equal(conformanceExitCode({ scenarios: results, selected, failOn: ['loss'] }), 0);
   const some = fc.subarray(results, { maxLength: results.length - 1 });
-  fc.assert(fc.property(some, (scenarios) => exitCodeOf({ scenarios, selected }) === 2));
+  fc.assert(fc.property(some, (scenarios) => conformanceExitCode({ scenarios, selected }) === 2));
 });
 
 test('a result lists the checks that had evidence, and is inconclusive without a required one', () => {
   const { run } = stored;
-  const requiring = (check: Check) =>
+  const requiring = (check: CheckName) =>
     judged(run, [{ type: 'required', atMs: 0, checks: [check] }, ...run.record.readings]);
   const proved = requiring('retry-delivered');
   const unproved = requiring('replica-log');

@@ -1,16 +1,16 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { deliveryWait } from '../../../base/retry-rule.ts';
+import { deliveryWaitId } from '../../../base/retry-rule.ts';
 import { auditNotes } from '../../../lab/audit/notes.ts';
 import type { RecordedResult } from '../../../model/known-issues/recorded-results.ts';
-import { baselineOfRun, compared } from '../../published/compare.ts';
+import { baselineOfRun, withBaselineComparison } from '../../published/compare.ts';
 import { compareRuns } from '../../published/run-differences.ts';
-import { standingsOf } from '../../published/standing.ts';
+import { worstResultsByScenario } from '../../published/standing.ts';
 import { failedStepWith } from '../../report/fixture/failed.ts';
 import { fixtureReport } from '../../report/fixture/run.ts';
 import type { ScenarioResult, StepResult } from '../../report/types.ts';
-import { joined } from './confirm.ts';
-import { exitCodeOf, gateText } from './exit-code.ts';
+import { mergeWithRerun } from './confirm.ts';
+import { conformanceExitCode, failOnSummaryText } from './exit-code.ts';
 import { scenarioWith } from '../scenario.fixture.ts';
 
 const passed = scenarioWith('x');
@@ -21,7 +21,7 @@ const knownLoss = (count: number): ScenarioResult => ({
   knownIssues: ['lone-master-acknowledges'],
 });
 const comparedWith = (before: ScenarioResult, now: ScenarioResult) =>
-  compared([now], baselineOfRun(fixtureReport([before])));
+  withBaselineComparison([now], baselineOfRun(fixtureReport([before])));
 
 test('exit codes without --fail-on, and with new, loss and both', () => {
   const unread = { what: auditNotes.notChecked, value: auditNotes.unreadMessages, text: '', atMs: 0 };
@@ -50,7 +50,7 @@ test('exit codes without --fail-on, and with new, loss and both', () => {
   for (const [name, before, now, codes] of cases) {
     const scenarios = comparedWith(before, now);
     assert.deepEqual(
-      options.map((failOn) => exitCodeOf({ scenarios, failOn })),
+      options.map((failOn) => conformanceExitCode({ scenarios, failOn })),
       codes,
       name,
     );
@@ -59,15 +59,18 @@ test('exit codes without --fail-on, and with new, loss and both', () => {
 
 test('the last lines of a gated run name the scenarios that decided', () => {
   const scenarios = comparedWith(passed, knownLoss(5));
-  assert.equal(gateText({ scenarios, failOn: ['new'] }), '--fail-on new: failed in 1 scenario (x). Exit code 1.');
-  assert.equal(gateText({ scenarios }), null);
+  assert.equal(
+    failOnSummaryText({ scenarios, failOn: ['new'] }),
+    '--fail-on new: failed in 1 scenario (x). Exit code 1.',
+  );
+  assert.equal(failOnSummaryText({ scenarios }), null);
 });
 
 test('a proven failure outranks an invalid scenario, which outranks other failures; a run that proved nothing exits with 2', () => {
   const invalid = scenarioWith('x', failedStepWith({ kind: 'invalid-scenario', message: '' }, 'ScenarioError'));
   const late = scenarioWith('x', failedStepWith([{ check: 'routes' }]));
   const unsupported = { ...passed, verdict: 'unsupported' } as const;
-  const cases: [string, Parameters<typeof exitCodeOf>[0], number][] = [
+  const cases: [string, Parameters<typeof conformanceExitCode>[0], number][] = [
     ['an empty shard', { scenarios: [] }, 0],
     ['a liveness failure', { scenarios: [passed, late] }, 1],
     ['invalid, and a liveness failure', { scenarios: [invalid, late] }, 3],
@@ -78,18 +81,22 @@ test('a proven failure outranks an invalid scenario, which outranks other failur
     ['some unsupported', { scenarios: [passed, unsupported] }, 0],
     ['a pass without a baseline', { scenarios: [passed], failOn: ['new'] }, 0],
   ];
-  for (const [name, report, code] of cases) assert.equal(exitCodeOf(report), code, name);
+  for (const [name, report, code] of cases) assert.equal(conformanceExitCode(report), code, name);
 });
 
 test('a gate that did not fail says whether it passed, or why it has no answer', () => {
-  const textOf = (scenario: ScenarioResult, left = 0) => gateText({ scenarios: [scenario], left, failOn: ['loss'] })!;
+  const textOf = (scenario: ScenarioResult, left = 0) =>
+    failOnSummaryText({ scenarios: [scenario], left, failOn: ['loss'] })!;
   assert.match(textOf(passed), /: passed\./);
   assert.match(textOf(passed, 1), /the run is incomplete/);
   assert.match(textOf({ ...passed, verdict: 'inconclusive' }), /no answer for 1 scenario \(x\)/);
 });
 
 const gate = (before: readonly ScenarioResult[], now: readonly ScenarioResult[]) => {
-  const code = exitCodeOf({ scenarios: compared(now, baselineOfRun(fixtureReport(before))), failOn: ['new'] });
+  const code = conformanceExitCode({
+    scenarios: withBaselineComparison(now, baselineOfRun(fixtureReport(before))),
+    failOn: ['new'],
+  });
   assert.equal(compareRuns(fixtureReport(before), fixtureReport(now)).worse, code !== 0);
   return code;
 };
@@ -116,13 +123,13 @@ test('a failure of the baseline covers no other failure', () => {
     ['an additional crash', failed, x(contents, inAudit(crash))],
     ['a second violation', failed, x(contents, inAudit(failedStepWith([{ check: 'one-value-per-place' }])))],
     ['a timeout in another step', x(fine, fine, timeout), x(timeout)],
-    ['a larger loss in the rerun', losing(5), joined(losing(5), losing(900))],
+    ['a larger loss in the rerun', losing(5), mergeWithRerun(losing(5), losing(900))],
     [
       'a crash of another role',
       x(crash),
       x({ ...crash, failureDetails: { ...crash.failureDetails!, fields: { process: 'controller-0' } } }),
     ],
-    ['a crash in the rerun', failed, joined(failed, x(crash))],
+    ['a crash in the rerun', failed, mergeWithRerun(failed, x(crash))],
   ];
   for (const [name, before, now] of cases) assert.deepEqual([gate([before], [now]), gate([now], [now])], [1, 0], name);
 });
@@ -132,13 +139,13 @@ test('an old loss of unknown size does not cover a loss in a scenario that passe
     { scenario: 'x', verdict: 'deviates', loss: 'yes', issues: ['lone-master-acknowledges'] },
     { scenario: 'x', verdict: 'pass', hash: 'today' },
   ] satisfies RecordedResult[];
-  const standings = standingsOf([{ release: '5.5.1', purpose: 'suite', started: '2026-01-01', results }]);
-  const scenarios = compared([{ ...knownLoss(500), hash: 'today' }], { release: '5.5.1', standings });
-  assert.equal(exitCodeOf({ scenarios, failOn: ['new'] }), 1);
+  const standings = worstResultsByScenario([{ release: '5.5.1', purpose: 'suite', started: '2026-01-01', results }]);
+  const scenarios = withBaselineComparison([{ ...knownLoss(500), hash: 'today' }], { release: '5.5.1', standings });
+  assert.equal(conformanceExitCode({ scenarios, failOn: ['new'] }), 1);
 });
 
 test('a rerun that passes does not make missing messages flaky', () => {
   const uncertain = failedStepWith([{ check: 'no-acknowledged-loss', count: 1, dependsOnTiming: true }]);
-  for (const step of [uncertain, failedStepWith({ kind: 'timeout', id: deliveryWait, message: '' })])
-    assert.equal(exitCodeOf({ scenarios: [joined(scenarioWith('x', step), passed)] }), 1);
+  for (const step of [uncertain, failedStepWith({ kind: 'timeout', id: deliveryWaitId, message: '' })])
+    assert.equal(conformanceExitCode({ scenarios: [mergeWithRerun(scenarioWith('x', step), passed)] }), 1);
 });

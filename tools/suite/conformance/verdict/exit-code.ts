@@ -1,4 +1,4 @@
-import { counted } from '../../../base/text/units.ts';
+import { countWithNoun } from '../../../base/text/units.ts';
 import { gateEffect } from '../../published/gate.ts';
 import { isProvenFailure } from '../../report/decide.ts';
 import { isInvalidScenario } from '../../report/invalid-scenario.ts';
@@ -8,7 +8,7 @@ import { countUnfinished } from '../../report/verdict.ts';
 
 type Results = Pick<RunReport, 'scenarios' | 'left' | 'failOn' | 'selected'>;
 
-export function exitCodeOf(report: Results): number {
+export function conformanceExitCode(report: Results): number {
   const { scenarios } = report;
   const left = countUnfinished(report);
   // A shard may be empty.
@@ -23,12 +23,12 @@ export function exitCodeOf(report: Results): number {
 }
 
 /** Names the scenarios that decide the exit code under `--fail-on`. Null without that option. */
-export function gateText(report: Results): string | null {
+export function failOnSummaryText(report: Results): string | null {
   if (report.failOn === undefined) return null;
   const { failing, open } = judge(report);
   const named = (some: readonly ScenarioResult[]) =>
-    `${counted(some.length, 'scenario')} (${some.map(({ id, name }) => id ?? name).join(', ')})`;
-  const code = exitCodeOf(report);
+    `${countWithNoun(some.length, 'scenario')} (${some.map(({ id, name }) => id ?? name).join(', ')})`;
+  const code = conformanceExitCode(report);
   const unknown = open.length === 0 ? 'no answer, because the run is incomplete' : `no answer for ${named(open)}`;
   const outcome = code === 0 ? 'passed' : code === 1 ? `failed in ${named(failing)}` : unknown;
   return `--fail-on ${report.failOn.join(',')}: ${outcome}. Exit code ${code}.`;

@@ -2,29 +2,29 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
-import { KnownFindings } from '../../../lab/audit/known-findings.ts';
-import { prepareRules } from '../../../lab/cluster/prepare-rules.ts';
+import { KnownIssueFilter } from '../../../lab/audit/known-findings.ts';
+import { preparePatchesAndRules } from '../../../lab/cluster/prepare-rules.ts';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import { parseTargets } from '../../../lab/targets/targets.ts';
-import { type KnownFailing, readKnownFailing } from '../../../model/known-issues/known-failing.ts';
-import { editionOf } from '../../../model/known-issues/editions.ts';
+import { type KnownFailingList, readKnownFailing } from '../../../model/known-issues/known-failing.ts';
+import { catalogueEditionOf } from '../../../model/known-issues/editions.ts';
 import { knownIssues } from '../../../model/known-issues/known-issue.ts';
 import { simulatedIssues } from '../../../model/known-issues/simulated-issues.ts';
 import type { ScenarioResult } from '../../report/types.ts';
-import { buildIssuesOf, knownFailingText, outdatedLines } from './expected-failures.ts';
+import { buildIssuesOf, knownFailingText, knownFailingUpdateAdvice } from './expected-failures.ts';
 
 const lone = 'lone-master-acknowledges';
 const promoted = 'promoted-slave-reuses-queue-offsets';
 const targets = parseTargets('apache:5.5.1');
 
-async function read(content: string | Buffer): Promise<KnownFailing> {
+async function read(content: string | Buffer): Promise<KnownFailingList> {
   await using folder = await temporaryFolder();
   const file = path.join(folder.path, 'list.txt');
   writeFileSync(file, content);
   return { ...readKnownFailing(file), file: 'list.txt' };
 }
 
-const reportOf = (result: Partial<ScenarioResult>, knownFailing?: KnownFailing) => ({
+const reportOf = (result: Partial<ScenarioResult>, knownFailing?: KnownFailingList) => ({
   scenarios: [{ observations: [], ...result } as ScenarioResult],
   buildIssues: buildIssuesOf(targets, { labDefect: null, knownFailing }),
   knownFailing,
@@ -43,9 +43,9 @@ test('a wrong or repeated line is rejected with its number, and is not quoted', 
 });
 
 test('endings avoid the trigger of an issue unless the file or a patch rules it out', async () => {
-  const avoids = async (knownFailing?: KnownFailing, patches?: string[]) => {
-    await prepareRules([{ ...targets.new, patches }], { labDefect: null, knownFailing });
-    return new KnownFindings({ brokers: [targets.new], evidenceFolder: '' }).avoids('disconnected-master');
+  const avoids = async (knownFailing?: KnownFailingList, patches?: string[]) => {
+    await preparePatchesAndRules([{ ...targets.new, patches }], { labDefect: null, knownFailing });
+    return new KnownIssueFilter({ brokers: [targets.new], evidenceFolder: '' }).avoids('disconnected-master');
   };
   assert.deepEqual([await avoids(await read('')), await avoids(await read(lone), [lone])], [false, false]);
   assert.deepEqual([await avoids(await read(lone)), await avoids()], [true, true]);
@@ -63,7 +63,7 @@ test('a run lists the issues that can show in its scenarios, except those that i
 
 test('a line is outdated if its issue no longer shows, or is not in the release', async () => {
   const file = await read(`${lone}\n${promoted}\nmessages-share-queue-offset`);
-  const lines = outdatedLines(reportOf({ absentIssues: [promoted] }, file));
+  const lines = knownFailingUpdateAdvice(reportOf({ absentIssues: [promoted] }, file));
   assert.match(lines.join('\n'), /^list\.txt:2: .* no longer shows.*\nlist\.txt:3: .* does not apply.*$/);
 });
 
@@ -77,7 +77,7 @@ test('a list rules out only the issues that were known when it was written', asy
   assert.deepEqual(await kept('rocksdb-timers-dropped'), []);
   assert.deepEqual(await kept(knownFailingText(reportOf({})).replaceAll(/^[^#].*/gm, '')), []);
   assert.match(
-    outdatedLines(reportOf({ knownIssues: [newer] }, await read(lone))).join(),
+    knownFailingUpdateAdvice(reportOf({ knownIssues: [newer] }, await read(lone))).join(),
     /is older than .* shorter-log/,
   );
 });
@@ -85,7 +85,7 @@ test('a list rules out only the issues that were known when it was written', asy
 test('the first edition of the catalogue does not grow', () => {
   const ids = new Set([...knownIssues(), ...simulatedIssues()].map(({ id }) => id));
   assert.equal(
-    [...ids].filter((id) => editionOf(id) === 1).length,
+    [...ids].filter((id) => catalogueEditionOf(id) === 1).length,
     183,
     'add the new issue to matrix/issue-catalogue.yaml',
   );

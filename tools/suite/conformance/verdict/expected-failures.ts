@@ -1,33 +1,34 @@
 // Writes a run's file of expected failures, and finds the lines of the user's file that are out of date.
 import { auditNotes } from '../../../lab/audit/notes.ts';
-import type { CodeChanges } from '../../../lab/cluster/prepare-rules.ts';
+import type { TargetCodeChanges } from '../../../lab/cluster/prepare-rules.ts';
 import { ruledOutIssues } from '../../../lab/targets/build-issues.ts';
 import { inheritedRelease } from '../../../lab/targets/target.ts';
 import type { Targets } from '../../../lab/targets/targets.ts';
-import { currentEdition } from '../../../model/known-issues/editions.ts';
-import { editionLine, isNewerThan } from '../../../model/known-issues/known-failing.ts';
+import { currentCatalogueEdition } from '../../../model/known-issues/editions.ts';
+import { catalogueEditionComment, isIssueNewerThanList } from '../../../model/known-issues/known-failing.ts';
 import {
-  issuesDespite,
+  issuesRemainingAfterFixes,
   type KnownIssue,
   knownIssues,
   releaseMayHaveIssue,
 } from '../../../model/known-issues/known-issue.ts';
 import { simulatedIssues, simulatedIssuesOf } from '../../../model/known-issues/simulated-issues.ts';
 import type { RunReport } from '../../report/types.ts';
-import { namesScenario } from '../../../lab/judge/credit/credit.ts';
+import { isScenarioInSymptom } from '../../../lab/judge/credit/credit.ts';
 
 export const knownFailingFile = 'known-failing.txt';
 
 type Results = Pick<RunReport, 'scenarios' | 'buildIssues' | 'knownFailing'>;
 
 /**
- * The ids of the issues that any server of a run is taken to have. Undefined if none derives from an Apache release.
+ * Returns the ids of the known issues that any server of a run is assumed to have. Returns undefined if no server is
+ * derived from an Apache release.
  */
-export function buildIssuesOf({ all }: Targets, changes: CodeChanges): string[] | undefined {
+export function buildIssuesOf({ all }: Targets, changes: TargetCodeChanges): string[] | undefined {
   const releases = all.flatMap((target) => inheritedRelease(target) ?? []);
   if (releases.length === 0) return undefined;
   const ruledOut = ruledOutIssues(all, changes);
-  const known = issuesDespite(changes.fixes ?? [], ruledOut).filter((issue) =>
+  const known = issuesRemainingAfterFixes(changes.fixes ?? [], ruledOut).filter((issue) =>
     releases.some((release) => releaseMayHaveIssue(release, issue)),
   );
   const simulated = releases
@@ -36,7 +37,10 @@ export function buildIssuesOf({ all }: Targets, changes: CodeChanges): string[] 
   return [...new Set([...known, ...simulated].map(({ id }) => id))];
 }
 
-/** Also lists the issues that depend on timing or on an ending, so that the file holds for other seeds. */
+/**
+ * Returns the contents of `known-failing.txt`. Besides the issues that the run showed, it lists those that depend on
+ * timing or on the final restarts, so that the file is also valid for other seeds.
+ */
 export function knownFailingText(report: Results): string {
   const { scenarios, buildIssues = [] } = report;
   const shown = shownIn(report);
@@ -44,7 +48,8 @@ export function knownFailingText(report: Results): string {
   const canShow = ({ audit, shows = [] }: KnownIssue) =>
     audit !== undefined ||
     shows.some(
-      (symptom) => symptom.scenarios === undefined || scenarios.some((scenario) => namesScenario(symptom, scenario)),
+      (symptom) =>
+        symptom.scenarios === undefined || scenarios.some((scenario) => isScenarioInSymptom(symptom, scenario)),
     );
   const possible = knownIssues()
     .filter((issue) => buildIssues.includes(issue.id) && canShow(issue))
@@ -56,7 +61,7 @@ export function knownFailingText(report: Results): string {
   const section = (title: string, ids: readonly string[]) => (ids.length === 0 ? [] : ['', title, ...ids.toSorted()]);
   return [
     '# The known issues that this build still has, for --known-failing. Remove a line when you fix its issue.',
-    editionLine(currentEdition()),
+    catalogueEditionComment(currentCatalogueEdition()),
     ...section('# Seen in the run', [...shown]),
     ...section('# Not seen, but possible in its scenarios', possible),
     ...section('# Possible in a simulation', simulated),
@@ -64,12 +69,12 @@ export function knownFailingText(report: Results): string {
   ].join('\n');
 }
 
-/** One sentence for each line that the user should remove or add. */
-export function outdatedLines(report: Results): string[] {
+/** Returns one sentence for each line that the user should remove from their `--known-failing` file, or add to it. */
+export function knownFailingUpdateAdvice(report: Results): string[] {
   if (report.knownFailing === undefined) return [];
   const { file, lines } = report.knownFailing;
   const gone = goneIn(report);
-  const newer = [...shownIn(report)].filter((id) => !(id in lines) && isNewerThan(report.knownFailing!, id));
+  const newer = [...shownIn(report)].filter((id) => !(id in lines) && isIssueNewerThanList(report.knownFailing!, id));
   const removable = Object.entries(lines).flatMap(([id, line]) => {
     if (gone.has(id))
       return `${file}:${line}: ${id} no longer shows. Remove this line, so that its return fails the run.`;
@@ -96,7 +101,10 @@ function shownIn({ scenarios }: Results): Set<string> {
   ]);
 }
 
-/** The issues that showed nowhere, although they always fail one of the scenarios that passed. */
+/**
+ * Returns the issues that appear to be fixed: they occurred nowhere in the run, although a scenario that they always
+ * make fail has passed.
+ */
 function goneIn(report: Results): Set<string> {
   return new Set(report.scenarios.flatMap(({ absentIssues = [] }) => absentIssues)).difference(shownIn(report));
 }

@@ -4,7 +4,7 @@ import path from 'node:path';
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import type { MessageOrigin, ViolatedInvariant } from '../../../base/failure.ts';
-import { timesOfLines } from '../../../lab/judge/credit/log-times.ts';
+import { matchingLineTimes } from '../../../lab/judge/credit/log-times.ts';
 import { auditNotes } from '../../../lab/audit/notes.ts';
 import { isLoss } from '../../../lab/judge/checks.ts';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
@@ -16,13 +16,13 @@ import { failedStepWith } from '../../report/fixture/failed.ts';
 import { fixtureReport } from '../../report/fixture/run.ts';
 import { applicableIssues, applyKnownIssues } from '../../report/known-issues.ts';
 import { lossOf } from '../../report/loss.ts';
-import { overloaded, type ScenarioResult } from '../../report/types.ts';
-import { reasonOf, runSummary } from '../../report/verdict.ts';
-import { joined } from './confirm.ts';
-import { exitCodeOf } from './exit-code.ts';
+import { overloadedObservation, type ScenarioResult } from '../../report/types.ts';
+import { verdictReasonText, runSummary } from '../../report/verdict.ts';
+import { mergeWithRerun } from './confirm.ts';
+import { conformanceExitCode } from './exit-code.ts';
 import { readRecording, restore } from '../fixture/recording.ts';
 import { scenarioWith } from '../scenario.fixture.ts';
-import { readProcesses } from '../../../lab/audit/process-files.ts';
+import { readProcessEvidence } from '../../../lab/audit/process-files.ts';
 import { readHistory } from '../../../lab/run/history-file.ts';
 import { Judge } from '../../../lab/judge/judge.ts';
 import { withMessageVerdict } from '../../report/message-verdict.ts';
@@ -38,9 +38,10 @@ function recorded(issue: string, broker = 'broker-a-0') {
   const recording = readRecording(issue);
   const { startedMs } = recording.result;
   const place = restore(recording, path.join(folder.path, issue));
-  const processes = readProcesses(place);
+  const processes = readProcessEvidence(place);
   /** The time of the last line that matches. */
-  const timeOf = (line: string) => timesOfLines(line, recording.files[`${broker}.log`]!, startedMs).at(-1)!.earliestMs;
+  const timeOf = (line: string) =>
+    matchingLineTimes(line, recording.files[`${broker}.log`]!, startedMs).at(-1)!.earliestMs;
   const loss = (zeroMs: number, relative: readonly Send[], more: Partial<MessageOrigin> = {}): ViolatedInvariant => {
     const sends = relative.map(([sentMs, answeredMs]) => [zeroMs + sentMs, zeroMs + answeredMs] as const);
     const origin = {
@@ -67,7 +68,7 @@ const replaced = recorded('replaced-master-skips-its-slaves');
 const alone = String.raw`changed into \[1\]`;
 const loneLoss = lone.loss(lone.timeOf(alone), [[0, 1]]);
 const causesOf = ({ verdict, knownIssues: ids }: ScenarioResult) => (verdict === 'deviates' ? ids : verdict);
-const exitCode = (result: ScenarioResult) => exitCodeOf({ scenarios: [result] });
+const exitCode = (result: ScenarioResult) => conformanceExitCode({ scenarios: [result] });
 
 test('a lone master explains only what it acknowledged between dropping its slave and being replaced', () => {
   assert.deepEqual(causesOf(lone.around(alone, [-500, 1], [8000, 8001])), ['lone-master-acknowledges']);
@@ -121,7 +122,7 @@ test('a master that keeps acknowledging after it was replaced is not a known iss
   const result = replaced.around('Begin to change to slave', [-20, 1], [500, 501], [900, 901]);
   assert.equal(exitCode(result), 1);
   assert.match(
-    reasonOf(result),
+    verdictReasonText(result),
     /Known issues \(replaced-master-skips-its-slaves\) do not explain 2 of the lost messages\.$/,
   );
 });
@@ -170,7 +171,7 @@ test('every symptom that is a loss has a mechanism, and the final audit lets no 
 test('overload excuses a liveness violation beside a known loss, and nothing else', () => {
   const causeOf = (check: string, isOverloaded: boolean) => {
     const step = failedStepWith([{ check }, loneLoss], 'ConditionFailure', isOverloaded);
-    const observations = isOverloaded ? [{ what: overloaded, value: 9, text: '', atMs: 0 }] : [];
+    const observations = isOverloaded ? [{ what: overloadedObservation, value: 9, text: '', atMs: 0 }] : [];
     return causesOf(lone.assessed({ ...scenarioWith('x', step), observations }));
   };
   assert.deepEqual(causeOf('routes', true), ['lone-master-acknowledges']);
@@ -182,7 +183,7 @@ test('neither load nor a retry excuses the exit of a server, unless the system k
   const codeAfter = (exit: string, isOverloaded: boolean) => {
     const details = { kind: 'process-exit', message: '', fields: { process: 'broker-a-0', exit } } as const;
     const first = scenarioWith('x', failedStepWith(details, 'ProcessExit', isOverloaded));
-    return exitCode(joined(first, scenarioWith('x')));
+    return exitCode(mergeWithRerun(first, scenarioWith('x')));
   };
   assert.deepEqual([codeAfter('exit code 1', false), codeAfter('exit code 1', true)], [1, 1]);
   assert.equal(
@@ -199,11 +200,11 @@ test('neither load nor a retry excuses the exit of a server, unless the system k
 
 test('a retry does not excuse lost timer messages, and a loss in either run counts', () => {
   const timers = scenarioWith('x', failedStepWith([{ check: 'timer-delivered', count: 3 }]));
-  const retried = joined(timers, scenarioWith('x'));
+  const retried = mergeWithRerun(timers, scenarioWith('x'));
   assert.equal(exitCode(retried), 1);
   assert.deepEqual(lossOf(retried), { answer: 'yes', parts: [{ kind: 'timer', count: 3, step: 1 }] });
   const damaged = scenarioWith('x', failedStepWith([{ check: 'contents' }]));
-  assert.equal(lossOf(joined(damaged, timers)).answer, 'yes');
+  assert.equal(lossOf(mergeWithRerun(damaged, timers)).answer, 'yes');
 });
 
 test('a loss in an ending fails the scenario, and not the statement that its steps test', () => {

@@ -8,11 +8,11 @@ import type { FailureDetails } from '../../../base/failure.ts';
 import { projectRoot } from '../../../base/paths/project-root.ts';
 import type { ProcessEvidence } from '../../../lab/judge/credit/issue-evidence.ts';
 import { knownIssues } from '../../../model/known-issues/known-issue.ts';
-import { readLines } from '../../report/evidence.ts';
+import { readJsonLines } from '../../report/evidence.ts';
 import { fixtureReport } from '../../report/fixture/run.ts';
 import { renderVerdict } from '../../report/html/verdict.ts';
 import { applyKnownIssues, applicableIssues } from '../../report/known-issues.ts';
-import { type MessageEnvelope, MessageStream } from '../../report/messages.ts';
+import { type MessageEnvelope, CucumberMessageCollector } from '../../report/messages.ts';
 import { renderJUnit } from '../../report/outputs/junit.ts';
 import {
   failureMediaType,
@@ -21,11 +21,11 @@ import {
   type Verdict,
   verdicts,
 } from '../../report/types.ts';
-import { reasonOf, runSummary } from '../../report/verdict.ts';
+import { verdictReasonText, runSummary } from '../../report/verdict.ts';
 import { confirmFailures } from './confirm.ts';
-import { exitCodeOf } from './exit-code.ts';
+import { conformanceExitCode } from './exit-code.ts';
 
-const recorded = readLines<MessageEnvelope>(path.join(projectRoot, 'tools/suite/report/fixture/recorded.ndjson'));
+const recorded = readJsonLines<MessageEnvelope>(path.join(projectRoot, 'tools/suite/report/fixture/recorded.ndjson'));
 const runIds = recorded.flatMap(({ testCaseStarted }) => testCaseStarted?.id ?? []);
 const issues = applicableIssues(knownIssues(), [{ role: 'broker', version: '5.5.1', original: true }]);
 
@@ -99,7 +99,7 @@ function run(
   load: string | null,
   evidence: Evidence,
 ): ScenarioResult[] {
-  const stream = new MessageStream();
+  const stream = new CucumberMessageCollector();
   const steps = recorded.filter(({ testStepFinished }) => testStepFinished?.testCaseStartedId === runId).reverse();
   const attach = (mediaType: string, body: object, testStepId?: string) =>
     stream.add({ attachment: { testCaseStartedId: runId, testStepId, mediaType, body: JSON.stringify(body) } });
@@ -161,12 +161,12 @@ test('a protected loss always ends with exit code 1 and a failure in junit.xml',
     const play = () => Promise.resolve([again]);
     const results = otherRun === null ? first : await confirmFailures(first, { play, say: () => undefined });
     const report = fixtureReport(results);
-    assert.equal(exitCodeOf(report), 1);
+    assert.equal(conformanceExitCode(report), 1);
     assert.match(runSummary(report), /^1 of \d+ scenarios failed/);
     const junit = renderJUnit(report);
     assert.match(junit, /failures="1"/);
     assert.match(junit, /<failure type="fail"[^>]*>[^<]*no-acknowledged-loss/);
-    if (otherRun !== null) assert.match(reasonOf(results[index]!), /This occurred in 1 of 2 runs\.$/);
+    if (otherRun !== null) assert.match(verdictReasonText(results[index]!), /This occurred in 1 of 2 runs\.$/);
   });
   await fc.assert(property, { seed: 70, numRuns: 500 });
 });
@@ -176,7 +176,7 @@ test("a loss is a known issue if it fits the issue's mechanism on the same broke
     const evidence = { broker: 'broker-a-0', afterSeconds: -3, allAck: true, isDistribution };
     const results = run(runIds[0]!, new Map([[0, losses[1]!]]), null, evidence);
     assert.deepEqual(results[0]!.knownIssues, ['lone-master-acknowledges', 'queued-set-changes']);
-    assert.equal(exitCodeOf(fixtureReport(results)), 0);
+    assert.equal(conformanceExitCode(fixtureReport(results)), 0);
     assert.match(runSummary(fixtureReport(results)), / 1 scenario lost acknowledged messages through known issues\.$/);
     assert.match(renderVerdict(fixtureReport(results)).toString(), /^<header class="top deviates">/);
   }
@@ -188,6 +188,6 @@ test('messages that were missing on an overloaded machine stay inconclusive afte
   const play = () => Promise.resolve(run(runIds[0]!, new Map(), null, evidence).slice(0, 1));
   const first = run(runIds[0]!, new Map([[1, uncertain]]), 'overloaded', evidence);
   const report = fixtureReport(await confirmFailures(first, { play, say: () => undefined }));
-  assert.equal(exitCodeOf(report), 2);
+  assert.equal(conformanceExitCode(report), 2);
   assert.match(runSummary(report), /Acknowledged messages were missing in 1 inconclusive scenario\.$/);
 });

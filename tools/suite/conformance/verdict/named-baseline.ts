@@ -1,10 +1,11 @@
-// What `--baseline` names, for both gates: a run, or a build as in `--target`.
+// Resolves `--baseline` for both the conformance gate and the simulated gate. It names either a run, or a build in the
+// syntax of `--target`.
 import path from 'node:path';
 import { SetupError } from '../../../base/errors.ts';
 import { shellQuoted, switchlabCommand } from '../../../base/text/own-command.ts';
 import { buildDigest } from '../../../lab/targets/build-digest.ts';
 import { inheritedRelease, type Target } from '../../../lab/targets/target.ts';
-import { absoluteTargets, parseTargets, type Targets } from '../../../lab/targets/targets.ts';
+import { absoluteTargetList, parseTargets, type Targets } from '../../../lab/targets/targets.ts';
 import { nearestRelease } from '../../../model/known-issues/apache-releases.ts';
 import { type Baseline, baselineOfRun, publishedBaseline } from '../../published/compare.ts';
 import { publishedReleases } from '../../published/standing.ts';
@@ -15,19 +16,26 @@ import type { ConformanceRequest } from '../request.ts';
 
 const buildName = /^(?:apache:|dist:|\d+\.\d+\.\d+$)/;
 
-/** The absolute path of a run, or else the full name of a target. Throws `SetupError`. */
+/**
+ * Resolves the value of `--baseline` to the absolute path of a run, or else to the full name of a target. Throws
+ * `SetupError`.
+ */
 export function findBaseline(typed: string): string {
   try {
     return findRun(typed);
   } catch (thrown) {
-    if (thrown instanceof SetupError && buildName.test(typed)) return absoluteTargets(typed);
+    if (thrown instanceof SetupError && buildName.test(typed)) return absoluteTargetList(typed);
     throw thrown;
   }
 }
 
-export const isRun = (baseline?: string): baseline is string => baseline !== undefined && path.isAbsolute(baseline);
+export const isRunFolderBaseline = (baseline?: string): baseline is string =>
+  baseline !== undefined && path.isAbsolute(baseline);
 
-/** Undefined unless the target is a distribution. Only a distribution can change while it keeps its name. */
+/**
+ * Returns the digest of a `dist:` target's jars, or undefined for any other target. Only a distribution can change
+ * while keeping its name.
+ */
 export function distributionDigest({ name, jars }: Target): string | undefined {
   return name.startsWith('dist:') && jars !== undefined ? buildDigest(jars) : undefined;
 }
@@ -37,12 +45,15 @@ interface BaselineBuild extends Pick<ConformanceRequest, 'target' | 'fixes'> {
   readonly note?: string;
 }
 
-/** The build that a simulation runs beside `target`. If a run's build is gone, it is the nearest release. */
+/**
+ * Returns the baseline build with which a simulation compares `target`. If `baseline` names a run whose build is no
+ * longer available, returns the nearest release instead.
+ */
 export function baselineBuild(baseline: string | undefined, target: Target): BaselineBuild {
   const release = nearestRelease(inheritedRelease(target)!);
   const nearest = { target: `apache:${release}` };
   if (baseline === undefined) return nearest;
-  if (!isRun(baseline)) return { target: baseline };
+  if (!isRunFolderBaseline(baseline)) return { target: baseline };
   const { report } = readReport(baseline);
   const reason = whyBuildIsGone(report, target);
   if (reason === null) return { target: report.target, fixes: report.fixes };
@@ -67,7 +78,10 @@ function whyBuildIsGone(report: RunReport, tested: Target): string | null {
   return build.name === tested.name ? `${build.name} now holds the build under test` : null;
 }
 
-/** The results with which a conformance run is compared. Throws `SetupError` if it needs some, and there are none. */
+/**
+ * Returns the results with which a conformance run is compared. Throws `SetupError` if the run needs baseline results
+ * and there are none.
+ */
 export function baselineResults(
   { baseline, failOn, target, isSimulated }: ConformanceRequest,
   targets: Targets,

@@ -3,11 +3,11 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { after, test } from 'node:test';
-import { deliveryWait } from '../../../base/retry-rule.ts';
+import { deliveryWaitId } from '../../../base/retry-rule.ts';
 import { until } from '../../../base/waiting/until.ts';
 import { failureDetails } from '../../../base/errors.ts';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
-import { baselineOfRun, compared } from '../../published/compare.ts';
+import { baselineOfRun, withBaselineComparison } from '../../published/compare.ts';
 import { readEvidence } from '../../report/evidence.ts';
 import { failedStepWith } from '../../report/fixture/failed.ts';
 import { fixtureReport } from '../../report/fixture/run.ts';
@@ -18,7 +18,7 @@ import { readRecording, replay, restore } from '../fixture/recording.ts';
 import { readHistory } from '../../../lab/run/history-file.ts';
 import { Judge } from '../../../lab/judge/judge.ts';
 import { renderHtml } from '../../report/html/page.ts';
-import { busyText } from './busy.ts';
+import { busyMachineAdvice } from './busy.ts';
 import { isOfLedger } from '../fixture/damage.ts';
 
 const folder = await temporaryFolder();
@@ -65,7 +65,7 @@ test('a failed scenario is announced once, as its steps, on one screen', () => {
   assert.match(text, /^Result: The scenario failed[^]*^Not tested: .*\nNext: .*\n {2}npm .*conformance/m);
   assert.ok(text.split('\n').length <= 25, text);
   assert.equal(
-    busyText(fixtureReport([{ ...result, failureDetails: { ...result.failureDetails!, busy: 'busy' } }])),
+    busyMachineAdvice(fixtureReport([{ ...result, failureDetails: { ...result.failureDetails!, busy: 'busy' } }])),
     null,
   );
 });
@@ -109,13 +109,13 @@ test('a wait for deliveries is a new failure unless all its messages are lost', 
       'delivered',
       () => false,
       Boolean,
-      { deadlineMs: 1, id: deliveryWait },
+      { deadlineMs: 1, id: deliveryWaitId },
       () => ({ undelivered }),
     );
     const timeout = failedStepWith(failureDetails(await wait.catch((thrown: unknown) => thrown)));
     const steps = [...recording.result.steps, timeout];
     const now = replay({ ...recording, result: { ...recording.result, steps } }, runFolder);
-    return compared([now], baselineOfRun(fixtureReport([result])))[0]!.published!.change;
+    return withBaselineComparison([now], baselineOfRun(fixtureReport([result])))[0]!.published!.change;
   };
   assert.equal(await changeWith(keysOf('lost')), 'unchanged');
   assert.equal(await changeWith([...keysOf('lost'), keysOf('found')[0]!]), 'new-failure');

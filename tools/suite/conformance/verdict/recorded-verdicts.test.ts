@@ -7,17 +7,17 @@ import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import { knownIssues } from '../../../model/known-issues/known-issue.ts';
 import { lossOf } from '../../report/loss.ts';
 import { withMessageVerdict } from '../../report/message-verdict.ts';
-import { scenario as scenarioSchema } from '../../report/schema.ts';
+import { scenarioSchema } from '../../report/schema.ts';
 import type { ScenarioResult } from '../../report/types.ts';
 import { runRemarks } from '../../report/verdict.ts';
-import { exitCodeOf } from './exit-code.ts';
+import { conformanceExitCode } from './exit-code.ts';
 import { readRecording, recordingFiles, replay, restore } from '../fixture/recording.ts';
 import { readHistory } from '../../../lab/run/history-file.ts';
 
 const folder = await temporaryFolder();
 after(() => folder[Symbol.asyncDispose]());
 const exitCodes = (result: ScenarioResult) =>
-  [undefined, ['loss'] as const].map((failOn) => exitCodeOf({ scenarios: [result], failOn }));
+  [undefined, ['loss'] as const].map((failOn) => conformanceExitCode({ scenarios: [result], failOn }));
 
 function replayed(name: string) {
   const recording = readRecording(name);

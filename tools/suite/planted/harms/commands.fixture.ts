@@ -6,9 +6,9 @@ import { parseTargets } from '../../../lab/targets/targets.ts';
 import { shellQuoted } from '../../../base/text/own-command.ts';
 import { startCommand } from '../../../base/command.fixture.ts';
 import type { RunReport } from '../../report/types.ts';
-import { historyFile, readHistory } from '../../../lab/run/history-file.ts';
+import { historyFileName, readHistory } from '../../../lab/run/history-file.ts';
 import type { FailureDetails } from '../../../base/failure.ts';
-import { violationsIn } from '../../../lab/judge/checks.ts';
+import { violationsInFailure } from '../../../lab/judge/checks.ts';
 import { judgeHistory } from '../../../lab/judge/judge.ts';
 import { readDurations } from '../../report/scenarios/shards.ts';
 
@@ -71,7 +71,7 @@ export function runCommand(args: readonly string[], output: string, env: Readonl
 /** The violated checks in the histories below a folder, and the checks and waits that failed in its reports. */
 export function failuresIn(output: string): string[] {
   const found = (name: string) => globSync(`**/${name}`, { cwd: output }).map((file) => path.join(output, file));
-  const findings = found(historyFile).flatMap((file) => judgeHistory(readHistory(path.dirname(file))).findings);
+  const findings = found(historyFileName).flatMap((file) => judgeHistory(readHistory(path.dirname(file))).findings);
   const results = found('report.json').flatMap(
     (file) => (JSON.parse(readFileSync(file, 'utf8')) as RunReport).scenarios,
   );
@@ -82,7 +82,7 @@ export function failuresIn(output: string): string[] {
 }
 
 function namesOf(failure: FailureDetails): string[] {
-  return [failure.id ?? [], violationsIn(failure).map(({ check }) => check)].flat();
+  return [failure.id ?? [], violationsInFailure(failure).map(({ check }) => check)].flat();
 }
 
 /** `matrix` cannot select a cell, but with as many shards as cells, each has one, the longest first. */

@@ -1,11 +1,11 @@
 // Changes recorded readings into those of a group that harms its replicas, elections, offsets or progress.
 /* oxlint-disable no-map-spread -- the recordings are shared, and must stay unchanged */
 import type { Harm } from './message-harms.fixture.ts';
-import { Judge, type Reading } from '../../../lab/judge/judge.ts';
-import type { RecordEvent, Timed } from '../../../lab/judge/history/events.ts';
+import { Judge, type HistoryReading } from '../../../lab/judge/judge.ts';
+import type { ControllerRecordEvent, TimedEvent } from '../../../lab/judge/history/events.ts';
 import type { ReplicasReading, SlaveReading } from '../../../lab/judge/replicas.ts';
-import { recordsOf } from '../../../lab/judge/history/master-terms.ts';
-import type { Flow } from '../../../lab/judge/history/timeline-reading.ts';
+import { controllerRecordsOfGroup } from '../../../lab/judge/history/master-terms.ts';
+import type { TrafficTimes } from '../../../lab/judge/history/timeline-reading.ts';
 
 /** Longer than any deadline on an overloaded machine. */
 const stallMs = 30 * 60_000;
@@ -33,7 +33,7 @@ export const twoMasters = ofFailover((events, { election, former }) =>
 /** The successor had left the SyncStateSet just before its election. */
 export const outsiderElected = ofFailover((events, { election, former }) => {
   const at = events.indexOf(election);
-  const before = recordsOf(events.slice(0, at), election.group).at(-1)!;
+  const before = controllerRecordsOfGroup(events.slice(0, at), election.group).at(-1)!;
   const later = events
     .slice(at)
     .map((event) => (event.kind === 'record' ? { ...event, syncStateSetEpoch: event.syncStateSetEpoch + 1 } : event));
@@ -82,16 +82,16 @@ export const consumptionStops = ofStall(untilElected, (flow, times) =>
 );
 
 interface Failover {
-  readonly election: Timed<RecordEvent>;
+  readonly election: TimedEvent<ControllerRecordEvent>;
   readonly former: string;
 }
-type EventChange = (events: readonly Timed[], failover: Failover) => readonly Timed[] | null;
+type EventChange = (events: readonly TimedEvent[], failover: Failover) => readonly TimedEvent[] | null;
 
-function untilElected(events: readonly Timed[], { election }: Failover): Timed[] {
+function untilElected(events: readonly TimedEvent[], { election }: Failover): TimedEvent[] {
   return events.slice(0, events.indexOf(election) + 1);
 }
 
-function ofEach(change: (reading: Reading) => Reading | null): Harm {
+function ofEach(change: (reading: HistoryReading) => HistoryReading | null): Harm {
   return (readings) => {
     const changed = readings.map(change);
     return changed.every((changedReading) => changedReading === null)
@@ -118,7 +118,10 @@ function ofFailover(change: EventChange): Harm {
  * The timeline ends with the changed events, and nothing happens for a long time.
  * @param changeFlow gets a time for each second of it
  */
-function ofStall(change: EventChange, changeFlow?: (flow: Flow, times: readonly number[]) => Flow | null): Harm {
+function ofStall(
+  change: EventChange,
+  changeFlow?: (flow: TrafficTimes, times: readonly number[]) => TrafficTimes | null,
+): Harm {
   return ofEach((reading) => {
     if (reading.type !== 'timeline' || reading.progress === undefined) return null;
     const { group, progress, atMs } = reading;
@@ -131,12 +134,12 @@ function ofStall(change: EventChange, changeFlow?: (flow: Flow, times: readonly 
 }
 
 function changedAtFailover(
-  events: readonly Timed[],
+  events: readonly TimedEvent[],
   group: string,
   sinceMs: number,
   change: EventChange,
-): readonly Timed[] | null {
-  const led = recordsOf(events, group).filter(({ master }) => master !== null);
+): readonly TimedEvent[] | null {
+  const led = controllerRecordsOfGroup(events, group).filter(({ master }) => master !== null);
   const at = led.findIndex(({ master, atMs }, i) => i > 0 && atMs > sinceMs && master !== led[i - 1]!.master);
   return at === -1 ? null : change(events, { election: led[at]!, former: led[at - 1]!.master! });
 }

@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict';
 import { suite, test } from 'node:test';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
-import { programsVariable } from '../../../lab/targets/reference-programs.ts';
-import { changedPrograms } from '../source-changes.ts';
+import { bundleFolderEnvVariable } from '../../../lab/targets/reference-programs.ts';
+import { buildChangedServer } from '../source-changes.ts';
 import { failuresIn, runCommand } from './commands.fixture.ts';
 import { harmfulServers } from './defects.fixture.ts';
 import type { RunnerName } from './runners.fixture.ts';
@@ -40,7 +40,7 @@ export function testLiveCells(runner: RunnerName, args: readonly string[]): void
     for (const server of servers)
       void test(`${runner} fails if ${server.name}`, async () => {
         await using output = await temporaryFolder();
-        const env = { [programsVariable]: await changedPrograms(server) };
+        const env = { [bundleFolderEnvVariable]: await buildChangedServer(server) };
         const { exitCode, all } = await runCommand(args, output.path, env);
         assert.equal(exitCode, 1, all);
         assert.ok(isNamed(server.name as HarmName, failuresIn(output.path), all), all);

@@ -1,19 +1,19 @@
 // Changes recorded readings into those of a server that harms a message. A harm touches only what a reading has
 // observed.
-import type { Reading } from '../../../lab/judge/judge.ts';
+import type { HistoryReading } from '../../../lab/judge/judge.ts';
 import type { TappedDelivery } from '../../../lab/judge/program/traffic.ts';
 import { clientRecoveryMs } from '../../../lab/judge/deadlines.ts';
-import { keysOf, type Send, type Served } from '../../../lab/judge/history/ledger.ts';
+import { keysOf, type SendRow, type ServedMessage } from '../../../lab/judge/history/ledger.ts';
 import { messageKinds } from '../../../lab/traffic/workload/kinds.ts';
 import { withoutMessages } from '../../conformance/fixture/damage.ts';
 import type { ProgramEvidence } from '../../../lab/judge/program/evidence.ts';
 import { deliveryKindOf, isAcknowledged } from '../../../lab/judge/history/rows.ts';
-import { progressOf } from '../../../lab/judge/messages/held-messages.ts';
+import { deliveryProgressByKey } from '../../../lab/judge/messages/held-messages.ts';
 
 /** Returns null if the readings have nothing that the harm would show in. */
-export type Harm = (readings: readonly Reading[]) => readonly Reading[] | null;
+export type Harm = (readings: readonly HistoryReading[]) => readonly HistoryReading[] | null;
 
-type Row = Served & {
+type Row = ServedMessage & {
   readonly heldFor?: string;
   readonly reconsumeTimes?: number;
   readonly contents?: readonly number[];
@@ -65,8 +65,8 @@ export const firesEarly: Harm = (readings) => {
 };
 
 /** The acknowledged timer and delayed messages for which a reading has the time of their arrival. */
-function timedTimersOf(reading: Reading): readonly Send[] {
-  const among = (sends: readonly Send[], arrivals: readonly Served[]) => {
+function timedTimersOf(reading: HistoryReading): readonly SendRow[] {
+  const among = (sends: readonly SendRow[], arrivals: readonly ServedMessage[]) => {
     const arrived = keysOf(arrivals);
     return sends.filter(isAcknowledged).filter(({ key, dueMs }) => dueMs !== undefined && arrived.has(key));
   };
@@ -124,11 +124,11 @@ export const programStarves: Harm = (readings) => {
   const late = keysOf(last.traffic.deliveries.filter(({ atMs }) => atMs > last.period.faultMs));
   return readings.with(
     readings.indexOf(last),
-    [...late].reduce<Reading>((reading, key) => withoutDelivery(reading, key), last),
+    [...late].reduce<HistoryReading>((reading, key) => withoutDelivery(reading, key), last),
   );
 };
 
-function ofOne(kind: Kind, change: (reading: Reading, key: string) => Reading): Harm {
+function ofOne(kind: Kind, change: (reading: HistoryReading, key: string) => HistoryReading): Harm {
   return (readings) => {
     const keys = readings.map((reading) => keysOfKind(reading, kind)).find(({ length }) => length > 0) ?? [];
     // Not the very first, which a program's consumer may have subscribed too late for.
@@ -138,16 +138,16 @@ function ofOne(kind: Kind, change: (reading: Reading, key: string) => Reading): 
 }
 
 /** The acknowledged messages of a kind that must arrive. */
-function keysOfKind(reading: Reading, kind: Kind): string[] {
+function keysOfKind(reading: HistoryReading, kind: Kind): string[] {
   const acknowledged = (rows: readonly { readonly key: string; readonly outcome?: string }[]) =>
     rows.filter(({ outcome = 'SEND_OK' }) => outcome === 'SEND_OK').map(({ key }) => key);
   if (reading.type === 'messages') {
     const { sends, failed = [], untilMs } = reading;
     if (kind === 'retry' && untilMs !== undefined)
       return acknowledged(failed.filter(({ topic }) => topic !== messageKinds.pop.topic));
-    const progress = progressOf(reading);
+    const progress = deliveryProgressByKey(reading);
     const failedKeys = keysOf(failed);
-    const mustArrive = ({ key, decision }: Send) => {
+    const mustArrive = ({ key, decision }: SendRow) => {
       const { wasHeld = true, isRecalled } = progress.get(key) ?? {};
       return wasHeld && !isRecalled && decision !== 'ROLLBACK_MESSAGE' && !failedKeys.has(key);
     };
@@ -166,7 +166,7 @@ function keysOfKind(reading: Reading, kind: Kind): string[] {
   return acknowledged(byKind[kind]).filter((key) => received.has(key));
 }
 
-function harmedKindOf(send: Send): string {
+function harmedKindOf(send: SendRow): string {
   const kind = deliveryKindOf(send);
   if (kind === 'message') return send.kind ?? 'ordinary';
   return kind === 'scheduled' ? 'timer' : kind;
@@ -176,13 +176,17 @@ function except(key: string): Change {
   return (rows) => rows.filter((row) => row.key !== key);
 }
 
-function withServed(reading: Reading, change: Change): Reading {
+function withServed(reading: HistoryReading, change: Change): HistoryReading {
   if (reading.type === 'messages') return { ...reading, stored: reading.stored && change(reading.stored) };
   return reading.type === 'program-traffic' ? { ...reading, log: change(reading.log) } : reading;
 }
 
 /** @param stays selects the deliveries to a program that still happen */
-function withoutDelivery(reading: Reading, key: string, stays?: (delivery: TappedDelivery) => boolean): Reading {
+function withoutDelivery(
+  reading: HistoryReading,
+  key: string,
+  stays?: (delivery: TappedDelivery) => boolean,
+): HistoryReading {
   if (reading.type === 'messages')
     return { ...reading, deliveries: reading.deliveries && except(key)(reading.deliveries) };
   if (reading.type !== 'program-traffic') return reading;

@@ -7,10 +7,10 @@ import { brotliCompressSync, brotliDecompressSync, gunzipSync, gzipSync } from '
 import type { History } from '../../../lab/judge/judge.ts';
 import type { RunReport, ScenarioResult } from '../../report/types.ts';
 import { commandLines, lastingCase, runCommand, simulatedReplay } from './commands.fixture.ts';
-import { historyFile, readHistory } from '../../../lab/run/history-file.ts';
+import { historyFileName, readHistory } from '../../../lab/run/history-file.ts';
 import { readRecording, recordingFiles, restore } from '../../conformance/fixture/recording.ts';
-import { retries } from '../../campaign/simulated/vocabulary.ts';
-import { scenarioOf } from '../../campaign/schedule.ts';
+import { retryingConsumerPhrase } from '../../campaign/simulated/vocabulary.ts';
+import { scheduleAsScenario } from '../../campaign/schedule.ts';
 import { scheduleOfCases } from '../../campaign/run-schedules.fixture.ts';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
 
@@ -38,7 +38,7 @@ export function readRun(name: string, scratch: string): HealthyRun {
   return {
     result,
     histories: histories.map(({ acknowledged, lines }) => {
-      writeFileSync(path.join(scratch, historyFile), gzipSync(lines, { level: 0 }));
+      writeFileSync(path.join(scratch, historyFileName), gzipSync(lines, { level: 0 }));
       return { acknowledged: new Set(acknowledged), readings: readHistory(scratch).readings };
     }),
   };
@@ -52,7 +52,7 @@ function saveRun(name: string, runFolder: string): void {
   const [result] = found('report.json').flatMap(
     (file) => (JSON.parse(readFileSync(file, 'utf8')) as RunReport).scenarios,
   );
-  const histories = found(historyFile).map((file) => ({
+  const histories = found(historyFileName).map((file) => ({
     acknowledged: [...readHistory(path.dirname(file)).acknowledged],
     lines: gunzipSync(readFileSync(file)).toString(),
   }));
@@ -66,8 +66,16 @@ function argumentsOf(name: string, scratch: string): readonly string[] {
   if (!name.startsWith('search')) return commandLines[name as keyof typeof commandLines];
   const file = path.join(scratch, 'search.feature');
   const schedule = scheduleOfCases([lastingCase]);
-  const withRetries = { ...schedule, workload: undefined, pending: retries, actions: schedule.actions.slice(1, -1) };
-  writeFileSync(file, `Feature: Search\n${scenarioOf(name === 'search' ? schedule : withRetries, 'a schedule')}\n`);
+  const withRetries = {
+    ...schedule,
+    workload: undefined,
+    pending: retryingConsumerPhrase,
+    actions: schedule.actions.slice(1, -1),
+  };
+  writeFileSync(
+    file,
+    `Feature: Search\n${scheduleAsScenario(name === 'search' ? schedule : withRetries, 'a schedule')}\n`,
+  );
   return ['conformance', file, '--no-confirm', '--no-endings'];
 }
 

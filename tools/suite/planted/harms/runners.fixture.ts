@@ -1,10 +1,10 @@
 // The way of each runner from its history to its verdict and exit code.
 import { mkdirSync } from 'node:fs';
-import { progressOf } from '../../campaign/progress.ts';
-import { causeOf } from '../../campaign/cause.ts';
-import { verdictOf, replayExitCodes } from '../../campaign/simulated/verdict.ts';
+import { scheduleProgressOf } from '../../campaign/progress.ts';
+import { scenarioFailureCause } from '../../campaign/cause.ts';
+import { judgeSimulatedRun, replayExitCodes } from '../../campaign/simulated/verdict.ts';
 import { plan, sample } from '../../matrix/fixture/sample.ts';
-import { lineUpOf, reportOf, type CellStates } from '../../matrix/assemble.ts';
+import { buildMatrixLineUp, lineUpRunReport, type CellStates } from '../../matrix/assemble.ts';
 import { CampaignJournal } from '../../campaign/journal.ts';
 import type { Harm } from './message-harms.fixture.ts';
 import type { HealthyRun } from './recordings.fixture.ts';
@@ -13,18 +13,18 @@ import type { PlannedLineUp } from '../../matrix/work.ts';
 import type { RehearsalResult } from '../../../operate/upgrade/rehearsal/rehearsal.ts';
 import type { ScenarioResult } from '../../report/types.ts';
 import { campaignExitCode } from '../../campaign/outcome.ts';
-import { detailsOfStep } from '../../report/failure-details.ts';
-import { exitCodeOf } from '../../conformance/verdict/exit-code.ts';
+import { failureDetailsOfStep } from '../../report/failure-details.ts';
+import { conformanceExitCode } from '../../conformance/verdict/exit-code.ts';
 import { failedSteps } from '../../report/decide.ts';
 import { fixtureReport } from '../../report/fixture/run.ts';
 import { judgeHistory } from '../../../lab/judge/judge.ts';
 import { judgeRehearsal } from '../../../operate/upgrade/rehearsal/result/history-verdict.ts';
 import { lastingCase } from './commands.fixture.ts';
-import { matrixExitCode, overallOf } from '../../matrix/summary.ts';
+import { matrixExitCode, overallMatrixVerdict } from '../../matrix/summary.ts';
 import { referenceLineUp } from '../../matrix/line-up.ts';
 import { rehearsalOutcomeOf, rehearsalVerdictOf } from '../../../operate/upgrade/rehearsal/result/verdict.ts';
 import { scheduleOfCases } from '../../campaign/run-schedules.fixture.ts';
-import { violationsIn } from '../../../lab/judge/checks.ts';
+import { violationsInFailure } from '../../../lab/judge/checks.ts';
 import { withMessageVerdict } from '../../report/message-verdict.ts';
 
 interface Outcome {
@@ -83,13 +83,15 @@ function judged({ result, histories: [history] }: HealthyRun): { scenario: Scena
   const scenario = withMessageVerdict(result!, history!);
   return {
     scenario,
-    failed: failedSteps(scenario.steps).flatMap((step) => violationsIn(detailsOfStep(step)).map(({ check }) => check)),
+    failed: failedSteps(scenario.steps).flatMap((step) =>
+      violationsInFailure(failureDetailsOfStep(step)).map(({ check }) => check),
+    ),
   };
 }
 
 function ofConformance(run: HealthyRun): Outcome {
   const { scenario, failed } = judged(run);
-  return { verdict: scenario.verdict, exitCode: exitCodeOf({ scenarios: [scenario] }), failed };
+  return { verdict: scenario.verdict, exitCode: conformanceExitCode({ scenarios: [scenario] }), failed };
 }
 
 let emptyMatrix: { readonly matrix: Matrix; readonly planned: PlannedLineUp } | undefined;
@@ -102,9 +104,9 @@ function ofMatrix(run: HealthyRun): Outcome {
     work: planned.work.filter(({ cell }) => result.requirements.includes(cell.requirement)),
   };
   const states: CellStates = new Map([[ofResult.work[0]!.key, { source: 'played', tested: { result, folder: '.' } }]]);
-  const report = reportOf(ofResult, states, { run: 'harms', seed: 1, feature: result.uri });
-  const matrix = { ...empty, lineUps: [lineUpOf(ofResult, states, report, report, '.')] };
-  return { verdict: overallOf(matrix), exitCode: matrixExitCode(matrix), failed };
+  const report = lineUpRunReport(ofResult, states, { run: 'harms', seed: 1, feature: result.uri });
+  const matrix = { ...empty, lineUps: [buildMatrixLineUp(ofResult, states, report, report, '.')] };
+  return { verdict: overallMatrixVerdict(matrix), exitCode: matrixExitCode(matrix), failed };
 }
 
 /** The steps, trials and rollback have reported nothing, so only the history can fail the rehearsal. */
@@ -134,9 +136,16 @@ function ofSearch(run: HealthyRun, scratch: string): Outcome {
   const { scenario, failed } = judged(run);
   const journal = new CampaignJournal(scratch);
   const schedule = scheduleOfCases([lastingCase]);
-  const progress = { ...progressOf(schedule, scenario), startedMs: 0, endedMs: 0 };
+  const progress = { ...scheduleProgressOf(schedule, scenario), startedMs: 0, endedMs: 0 };
   const runs = [
-    { schedule, scenario, cause: causeOf(scenario), progress, report: fixtureReport([scenario]), runFolder: scratch },
+    {
+      schedule,
+      scenario,
+      cause: scenarioFailureCause(scenario),
+      progress,
+      report: fixtureReport([scenario]),
+      runFolder: scratch,
+    },
   ];
   journal.noteNew(runs);
   journal.add(runs);
@@ -146,6 +155,6 @@ function ofSearch(run: HealthyRun, scratch: string): Outcome {
 function ofSimulation({ histories: [history] }: HealthyRun, folder: string): Outcome {
   mkdirSync(folder);
   const violations = judgeHistory(history!).findings.map(({ violation }) => violation);
-  const { verdict } = verdictOf({ violations, folder }, []);
+  const { verdict } = judgeSimulatedRun({ violations, folder }, []);
   return { verdict, exitCode: replayExitCodes[verdict], failed: violations.map(({ check }) => check) };
 }

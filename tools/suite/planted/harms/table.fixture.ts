@@ -1,5 +1,5 @@
 // The table of harms by runners. Each cell must make its runner fail with exit code 1, unless it has a reason here.
-import type { Check } from '../../../lab/judge/checks.ts';
+import type { CheckName } from '../../../lab/judge/checks.ts';
 import {
   type Harm,
   altered,
@@ -53,7 +53,7 @@ export const harms = {
     'consumer-progress',
     'one-value-per-place',
   ],
-} satisfies Record<string, readonly [Harm, ...Check[]]>;
+} satisfies Record<string, readonly [Harm, ...CheckName[]]>;
 export type HarmName = keyof typeof harms;
 
 const held: readonly HarmName[] = [

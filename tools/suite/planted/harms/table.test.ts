@@ -7,7 +7,7 @@ import { changedFiles } from '../source-changes.ts';
 import { type RunnerName, harmed, runners } from './runners.fixture.ts';
 import { readRun, type HealthyRun } from './recordings.fixture.ts';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
-import { commands } from '../../../cli/commands.ts';
+import { switchlabCommands } from '../../../cli/commands.ts';
 import { onlyInFullRun } from '../../../../reference-impl/base/full-run.fixture.ts';
 
 const scratch = await temporaryFolder();
@@ -72,7 +72,7 @@ test('every command has its runners in the table, or a reason to have none', () 
   // These two judge only the messages of their own clients.
   const areNarrow = 'drill clients';
   assert.deepEqual(
-    new Set(commands.map(({ name }) => name)),
+    new Set(switchlabCommands.map(({ name }) => name)),
     new Set([
       ...Object.keys(withRunners),
       ...[startNoCluster, giveNoVerdict, areNarrow].flatMap((list) => list.split(' ')),

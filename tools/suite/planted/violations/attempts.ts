@@ -1,26 +1,26 @@
-// Runs scenarios on servers with violations, all in one run. Each attempt gets a copy of its feature file, by which the
-// steps find its server.
+// Runs scenarios on servers that deliberately violate the deployment guide, all in one run. Each attempt gets its own
+// copy of its feature file, and the steps use that file's path to find the attempt's server.
 import { copyFileSync, mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { projectRoot } from '../../../base/paths/project-root.ts';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import { rocketmqChecksVariable } from '../../../lab/targets/capabilities.ts';
-import { type ChangedServer, changedServersVariable } from '../../../lab/targets/changed-servers.ts';
+import { type MutatedServerBuild, changedServersVariable } from '../../../lab/targets/changed-servers.ts';
 import { runInChild } from '../../conformance/child-run.ts';
 import { plantedRunPrefix } from '../../report/origin.ts';
 import type { DefinedScenario } from '../../report/scenarios/scenario-ids.ts';
-import { contradictedBy } from '../../report/statements/of-run.ts';
+import { contradictedStatementIds } from '../../report/statements/of-run.ts';
 import type { ScenarioResult } from '../../report/types.ts';
-import { changedPrograms } from '../source-changes.ts';
-import type { Violation } from './violation.ts';
-import { wrongSettingVariable } from './wrong-setting.ts';
+import { buildChangedServer } from '../source-changes.ts';
+import type { GuideViolation } from './violation.ts';
+import { wrongSettingEnvVariable } from './wrong-setting.ts';
 
-export interface Attempt {
-  readonly violation: Violation;
+export interface ViolationAttempt {
+  readonly violation: GuideViolation;
   readonly scenario: DefinedScenario;
 }
 
-export interface AttemptResult {
+export interface ViolationAttemptResult {
   readonly scenario: ScenarioResult;
   /** Whether the scenario failed in a way that contradicts the violated statement. */
   readonly contradicts: boolean;
@@ -32,18 +32,21 @@ export interface AttemptOptions {
   readonly stop: AbortSignal;
 }
 
-/** All generated violations have the same changes, and so share one build. */
-const builds = new WeakMap<Violation['changes'], string>();
+/**
+ * Caches the built server for each list of changes. All generated violations have the same changes, and so share one
+ * build.
+ */
+const builds = new WeakMap<GuideViolation['changes'], string>();
 
-export async function runAttempts(
+export async function runViolationAttempts(
   name: string,
-  attempts: readonly Attempt[],
+  attempts: readonly ViolationAttempt[],
   { seed, parallel, stop }: AttemptOptions,
-): Promise<Map<Attempt, AttemptResult>> {
+): Promise<Map<ViolationAttempt, ViolationAttemptResult>> {
   if (attempts.length === 0) return new Map();
   await using folder = await temporaryFolder();
-  const copyOf = ({ violation, scenario }: Attempt) => path.join(folder.path, violation.name, scenario.uri);
-  const servers: Record<string, ChangedServer> = {};
+  const copyOf = ({ violation, scenario }: ViolationAttempt) => path.join(folder.path, violation.name, scenario.uri);
+  const servers: Record<string, MutatedServerBuild> = {};
   for (const attempt of attempts) {
     mkdirSync(path.dirname(copyOf(attempt)), { recursive: true });
     copyFileSync(path.join(projectRoot, attempt.scenario.uri), copyOf(attempt));
@@ -60,15 +63,16 @@ export async function runAttempts(
   return new Map(
     report.scenarios.map((scenario) => {
       const attempt = byLocation.get(`${path.resolve(projectRoot, scenario.uri)}:${scenario.line}`)!;
-      // A scenario that passes can contradict a statement too, as its counterexample. It does so on every server.
-      const contradicted = scenario.verdict === 'fail' ? contradictedBy(report, scenario) : [];
+      // Count only failed scenarios. A passing scenario can also contradict a statement, as its counterexample, but it
+      // does so on every server.
+      const contradicted = scenario.verdict === 'fail' ? contradictedStatementIds(report, scenario) : [];
       return [attempt, { scenario, contradicts: contradicted.includes(attempt.violation.statement) }];
     }),
   );
 }
 
-async function serverWith(violation: Violation): Promise<ChangedServer> {
-  const programs = builds.get(violation.changes) ?? (await changedPrograms(violation));
+async function serverWith(violation: GuideViolation): Promise<MutatedServerBuild> {
+  const programs = builds.get(violation.changes) ?? (await buildChangedServer(violation));
   builds.set(violation.changes, programs);
-  return { programs, env: { [wrongSettingVariable]: JSON.stringify(violation.wrongSetting ?? null) } };
+  return { programs, env: { [wrongSettingEnvVariable]: JSON.stringify(violation.wrongSetting ?? null) } };
 }

@@ -1,19 +1,19 @@
 // Derives every kind of violation from each setting in `matrix/violations/settings.yaml`.
 import { z } from 'zod';
-import { text } from '../../../base/input/settings-file.ts';
+import { textSchema } from '../../../base/input/settings-file.ts';
 import type { WrongSetting } from './wrong-setting.ts';
 
-export const guideSetting = z.strictObject({
-  statement: text,
-  statements: z.record(text, text).default({}),
+export const guideSettingSchema = z.strictObject({
+  statement: textSchema,
+  statements: z.record(textSchema, textSchema).default({}),
   type: z.enum(['switch', 'count', 'period', 'text']),
-  ignored: text,
-  anotherDefault: text.optional(),
-  neighbour: text,
+  ignored: textSchema,
+  anotherDefault: textSchema.optional(),
+  neighbour: textSchema,
   read: z.enum(['at start', 'by sends']).optional(),
 });
 
-type GuideSetting = z.output<typeof guideSetting>;
+type GuideSetting = z.output<typeof guideSettingSchema>;
 
 export interface GeneratedViolation {
   readonly name: string;
@@ -25,7 +25,7 @@ export interface GeneratedViolation {
 
 interface Kind {
   readonly name: string;
-  /** Continues a sentence that begins with the key. */
+  /** What goes wrong, as the rest of a sentence that begins with the setting's key. */
   readonly harm: string;
   readonly expression: string;
   readonly unobservable?: string;
@@ -73,7 +73,7 @@ function wrongNumbers({ type }: GuideSetting): Kind[] {
   ];
 }
 
-/** The kinds in which the setting is ignored only in some circumstances. */
+/** Returns the kinds of violation in which the setting is ignored only in some circumstances. */
 function lapses({ ignored, read }: GuideSetting): Kind[] {
   const ignoredIf = (fact: string) => `planted.${fact} ? ${ignored} : value`;
   const afterStart = read === 'at start' ? reasons.readAtStart : undefined;

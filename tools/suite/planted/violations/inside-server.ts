@@ -1,16 +1,20 @@
-// Runs inside a server that has a violation, and nowhere else. `matrix/violations/probes.yaml` imports it and calls it.
+// This module runs only inside a server with a planted violation. The source changes in `matrix/violations/probes.yaml`
+// import and call it.
 import { existsSync, writeFileSync } from 'node:fs';
-import { type WrongSetting, wrongSettingVariable } from './wrong-setting.ts';
+import { type WrongSetting, wrongSettingEnvVariable } from './wrong-setting.ts';
 
 type Config = Readonly<Record<string, unknown>>;
 type WrongValue = (value: unknown, config: Config) => unknown;
 
-/** In the working folder of the process, where it outlasts a wiped store. */
+/**
+ * A file that shows that this process has started before. It is in the process's working folder, so it survives a wiped
+ * store.
+ */
 const startMarker = 'started-before';
 
-const wrong = JSON.parse(process.env[wrongSettingVariable] ?? 'null') as WrongSetting | null;
+const wrong = JSON.parse(process.env[wrongSettingEnvVariable] ?? 'null') as WrongSetting | null;
 
-/** What the conditions of violations can ask about this process. */
+/** The state of this server process that the conditions of violations can test. */
 class Planted {
   program = '';
   release = '';
@@ -37,7 +41,7 @@ class Planted {
     this.#connections.set(peer, connection);
   }
 
-  /** Runs a decision about one send. */
+  /** Calls `decide`, a decision about one send, with `isBatch` set for that send. */
   inSend<T>(isBatch: boolean, decide: () => T): T {
     this.isBatch = isBatch;
     const decision = decide();

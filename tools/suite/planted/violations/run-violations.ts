@@ -2,28 +2,37 @@ import { hashOf } from '../../matrix/content-hash.ts';
 import { builtInScenarios, type DefinedScenario } from '../../report/scenarios/scenario-ids.ts';
 import { guideTag } from '../../report/statements/sections.ts';
 import { latestViolationResults, type ViolationResult } from '../../report/statements/violation-results.ts';
-import { reasonOf } from '../../report/verdict.ts';
-import { type Attempt, type AttemptOptions, type AttemptResult, runAttempts } from './attempts.ts';
-import type { Violation } from './violation.ts';
+import { verdictReasonText } from '../../report/verdict.ts';
+import {
+  type ViolationAttempt,
+  type AttemptOptions,
+  type ViolationAttemptResult,
+  runViolationAttempts,
+} from './attempts.ts';
+import type { GuideViolation } from './violation.ts';
 
-/** The violations of one batch share their runs. A smaller batch gives results sooner, and leaves threads idle. */
+/**
+ * How many violations are tested together in the same runs. A smaller batch gives results sooner, but leaves threads
+ * idle.
+ */
 const batchSize = 40;
 const reasonLengthMax = 200;
-/** The folders of a run mean nothing to readers of its results. */
+/** Matches a run's temporary folders, which are removed from the results because they mean nothing to readers. */
 const temporaryPath = /\/[^\s']*switchlab-\d+-\w+\//g;
 /** Scenarios that were inconclusive run again at this parallelism, since machine load may have been the cause. */
 const calmParallel = 3;
 
-function hashOfViolation({ statement, changes, wrongSetting, unobservable }: Violation): string {
+function hashOfViolation({ statement, changes, wrongSetting, unobservable }: GuideViolation): string {
   return hashOf([JSON.stringify([statement, changes, wrongSetting, unobservable])]).slice(0, 12);
 }
 
 /**
- * Whether a violation has no result for its present text, or was detected only by scenarios that have changed since.
- * @param hashes today's hash of each scenario, by id
+ * Whether a violation must be run again: it has no result for its current definition, or was detected only by scenarios
+ * that have changed since.
+ * @param hashes the current hash of each scenario, by id
  */
-export function lacksResult(
-  violation: Violation,
+export function lacksCurrentResult(
+  violation: GuideViolation,
   results: ReadonlyMap<string, ViolationResult>,
   hashes: ReadonlyMap<string, string>,
 ): boolean {
@@ -44,7 +53,7 @@ export function scenariosOfStatement(statement: string): DefinedScenario[] {
  * violation no longer applies.
  */
 export async function* runViolations(
-  violations: readonly Violation[],
+  violations: readonly GuideViolation[],
   options: AttemptOptions,
 ): AsyncGenerator<ViolationResult[]> {
   for (let start = 0; start < violations.length; start += batchSize)
@@ -52,19 +61,22 @@ export async function* runViolations(
 }
 
 async function runBatch(
-  violations: readonly Violation[],
+  violations: readonly GuideViolation[],
   options: AttemptOptions,
   batch: number,
 ): Promise<ViolationResult[]> {
   const earlier = latestViolationResults();
   const observable = violations.filter(({ unobservable }) => unobservable === undefined);
   const queues = observable.map((violation) => likeliestFirst(violation, earlier.get(violation.name)));
-  const results = new Map<Attempt, AttemptResult>();
-  const resultsOf = (violation: Violation) =>
+  const results = new Map<ViolationAttempt, ViolationAttemptResult>();
+  const resultsOf = (violation: GuideViolation) =>
     [...results].filter(([attempt]) => attempt.violation === violation).map(([, result]) => result);
-  const runUndetected = async (round: string, attempts: readonly Attempt[], parallel = options.parallel) => {
+  const runUndetected = async (round: string, attempts: readonly ViolationAttempt[], parallel = options.parallel) => {
     const open = attempts.filter(({ violation }) => !resultsOf(violation).some(({ contradicts }) => contradicts));
-    for (const [attempt, result] of await runAttempts(`guide-${batch}-${round}`, open, { ...options, parallel }))
+    for (const [attempt, result] of await runViolationAttempts(`guide-${batch}-${round}`, open, {
+      ...options,
+      parallel,
+    }))
       results.set(attempt, result);
   };
   await runUndetected(
@@ -81,9 +93,10 @@ async function runBatch(
 }
 
 /**
- * The scenario that detected the violation last time comes first, and then those whose ids share words with its name.
+ * Returns the attempts for a violation, ordered by how likely each is to detect it. The scenario that detected it last
+ * time comes first, followed by scenarios whose ids share words with the violation's name.
  */
-function likeliestFirst(violation: Violation, earlier: ViolationResult | undefined): Attempt[] {
+function likeliestFirst(violation: GuideViolation, earlier: ViolationResult | undefined): ViolationAttempt[] {
   const wordsOf = (name: string) => new Set(name.split(/[/-]/));
   const likelihood = ({ id = '' }: DefinedScenario) =>
     earlier !== undefined && id in earlier.detectedBy ? 100 : wordsOf(id).intersection(wordsOf(violation.name)).size;
@@ -92,7 +105,7 @@ function likeliestFirst(violation: Violation, earlier: ViolationResult | undefin
     .map((scenario) => ({ violation, scenario }));
 }
 
-function resultOf(violation: Violation, results: readonly AttemptResult[]): ViolationResult {
+function resultOf(violation: GuideViolation, results: readonly ViolationAttemptResult[]): ViolationResult {
   const { name, statement, unobservable } = violation;
   const identity = { name, statement, hash: hashOfViolation(violation) };
   if (unobservable !== undefined) return { ...identity, outcome: 'unobservable', detectedBy: {}, reason: unobservable };
@@ -106,7 +119,10 @@ function resultOf(violation: Violation, results: readonly AttemptResult[]): Viol
     ...identity,
     outcome: detecting.length > 0 ? 'detected' : otherwise,
     detectedBy: Object.fromEntries(detecting.map(({ id, hash }) => [id!, hash!])),
-    reason: decisive === undefined ? null : reasonOf(decisive).replaceAll(temporaryPath, '').slice(0, reasonLengthMax),
+    reason:
+      decisive === undefined
+        ? null
+        : verdictReasonText(decisive).replaceAll(temporaryPath, '').slice(0, reasonLengthMax),
     commit: scenarios[0]?.commit,
   };
 }

@@ -1,4 +1,4 @@
-import { counted } from '../../../base/text/units.ts';
+import { countWithNoun } from '../../../base/text/units.ts';
 import { type ViolationResult, violationOutcomes } from '../../report/statements/violation-results.ts';
 
 const labels: Readonly<Record<ViolationResult['outcome'], string>> = {
@@ -14,10 +14,13 @@ export function violationLine({ outcome, name, statement, reason }: ViolationRes
   return `${labels[outcome]}  ${title}\n  ${reason ?? 'Every scenario of the statement passed.'}`;
 }
 
-/** For example `Detected 7 of 9 observable violations of the guide; 2 missed, 3 unobservable.` */
+/**
+ * Returns the summary sentence, for example
+ * `Detected 7 of 9 observable violations of the guide; 2 missed, 3 unobservable.`
+ */
 export function violationScore(results: readonly Pick<ViolationResult, 'outcome'>[]): string {
   const count = (wanted: string) => results.filter(({ outcome }) => outcome === wanted).length;
-  const observable = counted(results.length - count('unobservable'), 'observable violation');
+  const observable = countWithNoun(results.length - count('unobservable'), 'observable violation');
   const others = violationOutcomes
     .filter((outcome) => outcome !== 'detected' && count(outcome) > 0)
     .map((outcome) => `${count(outcome)} ${outcome}`);

@@ -1,16 +1,16 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { transformSync } from 'esbuild';
-import { isOfGuide, statementSections } from '../../report/statements/sections.ts';
+import { isGuideSection, statementSections } from '../../report/statements/sections.ts';
 import { changedFiles } from '../source-changes.ts';
 import { violationsOfSetting } from './generate.ts';
 import { scenariosOfStatement } from './run-violations.ts';
 import { violationScore } from './summary.ts';
-import { allViolations, isSelectedBy } from './violation.ts';
+import { allViolations, isViolationSelected } from './violation.ts';
 
 const violations = allViolations();
 const statements = statementSections()
-  .filter(isOfGuide)
+  .filter(isGuideSection)
   .flatMap((section) => section.statements.map(({ id }) => id));
 
 test('every violation applies to the current sources, and leaves them valid', () => {
@@ -65,7 +65,7 @@ test('a count gets twelve kinds of violation, each with the value that the serve
 });
 
 test('violations are selected by name, by setting and by statement', () => {
-  const selected = (name: string) => violations.filter((violation) => isSelectedBy(name, violation)).length;
+  const selected = (name: string) => violations.filter((violation) => isViolationSelected(name, violation)).length;
   assert.equal(selected('asyncLearner/ignored'), 1);
   assert.equal(selected('asyncLearner'), 8);
   assert.equal(selected('CTL-CMP-01'), 2);

@@ -6,36 +6,36 @@ import { brokerFileKeys } from '../../../../reference-impl/config/broker.ts';
 import { controllerFileKeys } from '../../../../reference-impl/config/controller.ts';
 import { namesrvFileKeys } from '../../../../reference-impl/config/namesrv.ts';
 import { SetupError } from '../../../base/errors.ts';
-import { text } from '../../../base/input/settings-file.ts';
+import { textSchema } from '../../../base/input/settings-file.ts';
 import { readYaml } from '../../../base/input/yaml-file.ts';
 import { projectRoot } from '../../../base/paths/project-root.ts';
 import { type SourceChange, sourceChange } from '../source-changes.ts';
-import { guideSetting, violationsOfSetting } from './generate.ts';
+import { guideSettingSchema, violationsOfSetting } from './generate.ts';
 import type { WrongSetting } from './wrong-setting.ts';
 
-export interface Violation {
-  /** `<setting>/<kind>` if it is generated, otherwise `<statement>/<name>`. */
+export interface GuideViolation {
+  /** The violation's name: `<setting>/<kind>` if it is generated, otherwise `<statement>/<name>`. */
   readonly name: string;
   readonly statement: string;
   readonly harm: string;
-  /** In the order in which they apply. */
+  /** The source changes that cause the violation, in the order in which they are applied. */
   readonly changes: readonly SourceChange[];
   readonly wrongSetting?: WrongSetting;
-  /** Why no correct test could observe it. Such a violation is listed, and not run. */
+  /** Why no correct test could observe this violation. Such a violation is listed, but not run. */
   readonly unobservable?: string;
   /**
-   * The number of its set, if its author had not seen the scenarios. The first results of a set estimate what they
-   * miss.
+   * The number of the violation's set, if it was written by someone who had not seen the scenarios. The first results
+   * for such a set estimate how much the scenarios miss.
    */
   readonly independentSet?: number;
 }
 
 const writtenViolation = z.strictObject({
-  harm: text,
-  edit: text.optional(),
-  when: text.default('true'),
+  harm: textSchema,
+  edit: textSchema.optional(),
+  when: textSchema.default('true'),
   changes: z.array(sourceChange).default([]),
-  unobservable: text.optional(),
+  unobservable: textSchema.optional(),
 });
 
 const independentFiles = ['independent.yaml', 'independent-2.yaml'];
@@ -46,8 +46,11 @@ function read<Schema extends z.ZodType>(file: string, schema: Schema): z.output<
   return readYaml(path.join(projectRoot, 'matrix/violations', file), schema);
 }
 
-/** Throws `SetupError` if one names an edit or a setting that does not exist. */
-export function allViolations(): Violation[] {
+/**
+ * Reads all violations from `matrix/violations`. Throws `SetupError` if a violation names an edit or a setting that
+ * does not exist.
+ */
+export function allViolations(): GuideViolation[] {
   const probes = read('probes.yaml', z.array(sourceChange));
   return [
     ...generatedViolations(probes),
@@ -56,12 +59,12 @@ export function allViolations(): Violation[] {
   ];
 }
 
-function independentViolations(file: string, independentSet: number): Violation[] {
+function independentViolations(file: string, independentSet: number): GuideViolation[] {
   return writtenViolations(file, []).map((violation) => Object.assign(violation, { independentSet }));
 }
 
-function generatedViolations(probes: readonly SourceChange[]): Violation[] {
-  const settings = Object.entries(read('settings.yaml', z.record(text, guideSetting)));
+function generatedViolations(probes: readonly SourceChange[]): GuideViolation[] {
+  const settings = Object.entries(read('settings.yaml', z.record(textSchema, guideSettingSchema)));
   const unknown = settings.flatMap(([key, { neighbour }]) => [key, neighbour]).find((key) => !(key in serverKeys));
   if (unknown !== undefined)
     throw new SetupError(`matrix/violations/settings.yaml: the server has no setting ${unknown}.`);
@@ -70,15 +73,15 @@ function generatedViolations(probes: readonly SourceChange[]): Violation[] {
     .map((violation) => Object.assign(violation, { changes: probes }));
 }
 
-function writtenViolations(file: string, probes: readonly SourceChange[]): Violation[] {
-  const edits = read('edits.yaml', z.record(text, z.array(sourceChange)));
+function writtenViolations(file: string, probes: readonly SourceChange[]): GuideViolation[] {
+  const edits = read('edits.yaml', z.record(textSchema, z.array(sourceChange)));
   const changesOfEdit = (edit: string | undefined, when: string) => {
     if (edit === undefined) return [];
     const changes = edits[edit];
     if (changes === undefined) throw new SetupError(`matrix/violations/${file}: edits.yaml has no entry ${edit}.`);
     return changes.map(({ file, from, to }) => ({ file, from, to: to.split('$when').join(when) }));
   };
-  const byStatement = read(file, z.record(text, z.record(text, writtenViolation)));
+  const byStatement = read(file, z.record(textSchema, z.record(textSchema, writtenViolation)));
   return Object.entries(byStatement).flatMap(([statement, violations]) =>
     Object.entries(violations).map(([name, { harm, edit, when, changes, unobservable }]) => ({
       name: `${statement}/${name}`,
@@ -90,10 +93,13 @@ function writtenViolations(file: string, probes: readonly SourceChange[]): Viola
   );
 }
 
-/** Selects every violation, in `--planted`. */
-export const everyViolation = 'guide';
+/** The value of `--planted` that selects every violation. */
+export const allViolationsSelector = 'guide';
 
-/** Whether a name of `--planted` selects the violation: its own name, its setting, its statement, or `guide`. */
-export function isSelectedBy(name: string, violation: Violation): boolean {
-  return [everyViolation, violation.name, violation.statement, violation.wrongSetting?.key].includes(name);
+/**
+ * Whether a value of `--planted` selects the violation. The value can be the violation's name, its setting, its
+ * statement, or `guide`.
+ */
+export function isViolationSelected(name: string, violation: GuideViolation): boolean {
+  return [allViolationsSelector, violation.name, violation.statement, violation.wrongSetting?.key].includes(name);
 }

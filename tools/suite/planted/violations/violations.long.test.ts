@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { scenariosWithId } from '../../report/scenarios/scenario-ids.ts';
-import { reasonOf } from '../../report/verdict.ts';
-import { runAttempts } from './attempts.ts';
+import { verdictReasonText } from '../../report/verdict.ts';
+import { runViolationAttempts } from './attempts.ts';
 import { runViolations } from './run-violations.ts';
 import { allViolations } from './violation.ts';
 
@@ -28,12 +28,12 @@ test("an error in the audit is its own scenario's, and fails neither the next on
     violation,
     scenario: scenariosWithId(id)[0]!,
   }));
-  const results = await runAttempts('audit-error', attempts, { seed: 1, parallel: 1, stop: t.signal });
+  const results = await runViolationAttempts('audit-error', attempts, { seed: 1, parallel: 1, stop: t.signal });
   assert.equal(results.size, 2);
   for (const { scenario } of results.values()) {
     const ownSteps = scenario.steps.filter(({ kind }) => kind !== 'Hook');
     assert.deepEqual(new Set(ownSteps.map(({ status }) => status)), new Set(['PASSED']));
     assert.equal(scenario.verdict, 'inconclusive');
-    assert.match(reasonOf(scenario), /controller/);
+    assert.match(verdictReasonText(scenario), /controller/);
   }
 });

@@ -1,9 +1,15 @@
-/** Passes a `WrongSetting` to the servers, as JSON. All generated violations can therefore share one build. */
-export const wrongSettingVariable = 'SWITCHLAB_WRONG_SETTING';
+/**
+ * The environment variable that passes a `WrongSetting` to the servers, as JSON. It allows all generated violations to
+ * share one build.
+ */
+export const wrongSettingEnvVariable = 'SWITCHLAB_WRONG_SETTING';
 
 /** A setting that a server reports as it was given, but does not follow. */
 export interface WrongSetting {
   readonly key: string;
-  /** JavaScript for the value in effect. It can use the given `value`, the whole `config`, and `planted`. */
+  /**
+   * A JavaScript expression for the value that the server actually uses. It can refer to the configured `value`, the
+   * whole `config`, and `planted`.
+   */
   readonly expression: string;
 }

@@ -6,12 +6,12 @@ import path from 'node:path';
 import { after, before, describe, test } from 'node:test';
 import type { Browser, Page } from 'playwright-core';
 import { startCommand } from '../../../base/command.fixture.ts';
-import { type Folder, temporaryFolder } from '../../../lab/machine/folders.ts';
-import { programsVariable } from '../../../lab/targets/reference-programs.ts';
+import { type DisposableFolder, temporaryFolder } from '../../../lab/machine/folders.ts';
+import { bundleFolderEnvVariable } from '../../../lab/targets/reference-programs.ts';
 import { readHistory } from '../../../lab/run/history-file.ts';
 import { readRecording, replay, restore } from '../../conformance/fixture/recording.ts';
 import { plantedDefects } from '../../planted/planted-defect.ts';
-import { changedPrograms } from '../../planted/source-changes.ts';
+import { buildChangedServer } from '../../planted/source-changes.ts';
 import { fixtureReport } from '../fixture/run.ts';
 import { readReport, writeReports } from '../outputs/write.ts';
 import { findChromium, howToGetChromium } from './chromium.ts';
@@ -21,7 +21,7 @@ const executablePath = await findChromium();
 const markup = '</noscript></script><img src=x onerror=alert(1)>';
 
 describe('the page of a failure', { skip: executablePath === null && howToGetChromium }, () => {
-  let folder: Folder;
+  let folder: DisposableFolder;
   let browser: Browser;
   let run: string;
 
@@ -30,7 +30,7 @@ describe('the page of a failure', { skip: executablePath === null && howToGetChr
     browser = await launchBrowser(executablePath!);
     // Its master does not wait for a member that is down.
     const [defect] = plantedDefects(['lost-member-not-waited-for'], 'reference');
-    const env = { [programsVariable]: await changedPrograms(defect!) };
+    const env = { [bundleFolderEnvVariable]: await buildChangedServer(defect!) };
     const options = ['--no-endings', '--no-confirm', '--output', folder.path, '--name', 'loss'];
     const { exitCode, all } = await startCommand(
       ['tools/cli/switchlab.ts', 'conformance', ...defect!.noticedBy, ...options],

@@ -3,13 +3,13 @@ import { chromium } from 'playwright-core';
 import { findChromium, howToGetChromium } from './chromium.ts';
 
 /**
- * Takes the pictures of the manual: `node tools/suite/report/browser/picture.ts <page.html> <file.png> [last] [first]`.
- * The picture spans from the element `first` (default: the top of the page) to the element `last`, both given as CSS
- * selectors.
+ * Takes the screenshots for the manual:
+ * `node tools/suite/report/browser/picture.ts <page.html> <file.png> [last] [first]`. The picture spans from the
+ * element `first` (default: the top of the page) to the element `last`, both given as CSS selectors.
  */
 const [page = '', file = '', last = 'main table', first] = process.argv.slice(2);
 const widthPx = 900;
-/** Sharp on high-DPI screens, and small enough for a README. */
+/** This scale keeps pictures sharp on high-DPI screens, and small enough for a README. */
 const deviceScaleFactor = 1.5;
 const marginPx = 8;
 
@@ -18,7 +18,7 @@ if (!page.endsWith('.html') || !file.endsWith('.png') || executablePath === null
   console.error(executablePath === null ? howToGetChromium : 'Specify an HTML page and the .png file to write.');
   process.exit(3);
 }
-// Chromium's sandbox is unavailable to root, and the page is trusted.
+// Disable Chromium's sandbox, which is unavailable to root. The page is trusted.
 const browser = await chromium.launch({ executablePath, args: ['--no-sandbox', '--disable-gpu'] });
 const view = await browser.newPage({ viewport: { width: widthPx, height: 1200 }, deviceScaleFactor });
 await view.goto(`file://${path.resolve(page)}`);

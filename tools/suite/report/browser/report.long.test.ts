@@ -3,7 +3,7 @@ import { readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { after, before, test } from 'node:test';
 import type { Browser, Page } from 'playwright-core';
-import { type Folder, temporaryFolder } from '../../../lab/machine/folders.ts';
+import { type DisposableFolder, temporaryFolder } from '../../../lab/machine/folders.ts';
 import { fixtureReport, runFixture, withFixtureEvidence } from '../fixture/run.ts';
 import type { ScenarioResult } from '../types.ts';
 import { writeReports } from '../outputs/write.ts';
@@ -13,7 +13,7 @@ import { accessibilityViolations, launchBrowser, type Look, openReport, shownRow
 const executablePath = await findChromium();
 const skip = executablePath === null && howToGetChromium;
 
-let folder: Folder;
+let folder: DisposableFolder;
 let browser: Browser;
 let results: ScenarioResult[];
 

@@ -1,15 +1,15 @@
-import { realCommand, replayCommand } from '../replay.ts';
+import { realProcessesCommand, replayCommand } from '../replay.ts';
 import { publishedComparison } from '../text/published-changes.ts';
 import type { RunReport, ScenarioResult, Verdict } from '../types.ts';
 import { reasonWithClues, stepsHeading, verdictLabel } from '../verdict.ts';
 import { severityRank, stepsToFailure } from '../text/reason.ts';
-import { counted } from '../../../base/text/units.ts';
+import { countWithNoun } from '../../../base/text/units.ts';
 import { scenarioLink, badge, copyableCommand } from './text.ts';
 import { type Html, html, noHtml } from '../../../base/text/html.ts';
-import { realOnly, realOnlyText } from '../text/real-only.ts';
+import { scenariosNeedingRealProcesses, needsRealProcessesText } from '../text/real-only.ts';
 import { mayHaveLost } from '../loss.ts';
 
-export function renderAttention(report: RunReport): Html {
+export function renderProblemSections(report: RunReport): Html {
   const of = (verdict: Verdict) =>
     report.scenarios
       .filter((scenario) => scenario.verdict === verdict)
@@ -17,7 +17,7 @@ export function renderAttention(report: RunReport): Html {
   const failed = of('fail');
   const open = of('inconclusive');
   const known = of('deviates');
-  const left = realOnly(report.scenarios);
+  const left = scenariosNeedingRealProcesses(report.scenarios);
   const lacking = of('unsupported').filter((result) => !left.includes(result));
   const { losses = [], others = [] } = Object.groupBy(known, (result) => (mayHaveLost(result) ? 'losses' : 'others'));
   const parts = [
@@ -27,12 +27,12 @@ export function renderAttention(report: RunReport): Html {
     losses.length === 0
       ? ''
       : html`<section class="card" aria-labelledby="losses"><h2 id="losses">Messages lost through known issues</h2>${listOf(losses)}</section>`,
-    folded(counted(others.length, losses.length === 0 ? 'known issue' : 'other known issue'), others),
-    folded(`${counted(lacking.length, 'scenario')} not supported by this release or machine`, lacking),
+    folded(countWithNoun(others.length, losses.length === 0 ? 'known issue' : 'other known issue'), others),
+    folded(`${countWithNoun(lacking.length, 'scenario')} not supported by this release or machine`, lacking),
     folded(
-      realOnlyText(left.length),
+      needsRealProcessesText(left.length),
       left,
-      html`<p class="again">Run them: ${copyableCommand(realCommand(report, left))}</p>`,
+      html`<p class="again">Run them: ${copyableCommand(realProcessesCommand(report, left))}</p>`,
     ),
   ];
   return html`${parts}`;

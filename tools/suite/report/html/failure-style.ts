@@ -1,4 +1,4 @@
-/** The style of a failure's story, of the lanes of the replicas' logs, and of the merged log. */
+/** The CSS for the account of a failure, the timeline lanes of the replicas' commit logs, and the merged log. */
 export const failureStyle = `
 #overview:has(>.told>.failure)>.top{padding:.5rem .9rem;display:flex;flex-wrap:wrap;gap:0 1.2rem;align-items:baseline;font-size:.85rem}
 #overview:has(>.told>.failure)>.top>*{margin:0;font-size:inherit}#overview:has(>.told>.failure)>.top>:is(h1,p,[open]){width:100%}#overview:has(>.told>.failure)>.top>.verdict{font-size:1.05rem}

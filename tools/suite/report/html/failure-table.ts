@@ -1,10 +1,10 @@
 import { type Html, html } from '../../../base/text/html.ts';
-import type { RunReport, TableView } from '../types.ts';
+import type { RunReport, FailureTableView } from '../types.ts';
 import { listItems, scenarioLink, scrollingTable, tableCells } from './text.ts';
 
 /** The table of a run with `--cluster` or `--program`. Each row links to its scenario. */
 export function renderFailureTable(
-  { heading, rows, clients, remarks, notes }: TableView,
+  { heading, rows, clients, remarks, notes }: FailureTableView,
   { scenarios }: RunReport,
 ): Html {
   const renderRow = ([name = '', ...cells]: readonly string[]) => {

@@ -1,11 +1,12 @@
-// The story, timeline and merged log of each scenario that did not pass, within the page's size.
+// Renders the story (a step-by-step account), timeline and merged log of each scenario that did not pass, while
+// limiting the size of the page.
 import { type Html, html } from '../../../base/text/html.ts';
 import type { KnownIssue } from '../../../model/known-issues/known-issue.ts';
 import { readEvidence } from '../evidence.ts';
 import { failurePointOf } from '../failure.ts';
 import { analyseFailure } from '../story/analysis.ts';
 import { lostMessagesOf } from '../story/lost-messages.ts';
-import { isNarrated } from '../text/narrative.ts';
+import { isSmallEnoughToNarrate } from '../text/narrative.ts';
 import { severityRank } from '../text/reason.ts';
 import type { RunReport, ScenarioResult, Verdict } from '../types.ts';
 import { logSizes, renderMergedLog } from './merged-log.ts';
@@ -22,20 +23,25 @@ interface Parts {
   readonly briefLog: Html;
 }
 
-/** The room for whole logs in the page of a large run. The other failures get their key lines. */
+/**
+ * How many characters the complete logs may take up in the page of a large run. The remaining failures get only their
+ * key lines.
+ */
 const wholeLogCharacters = 256 * 1024;
-/** The verdicts that have a story. Their order decides which logs are whole. */
-const toldVerdicts: readonly Verdict[] = ['fail', 'inconclusive', 'deviates'];
+/** The verdicts for which a story is shown. Their order decides which scenarios get complete logs first. */
+const verdictsWithStory: readonly Verdict[] = ['fail', 'inconclusive', 'deviates'];
 
 export function renderFailureViews(report: RunReport, runFolder: string): FailureViews {
-  const told = report.scenarios
-    .filter(({ verdict }) => toldVerdicts.includes(verdict))
+  const scenariosWithStory = report.scenarios
+    .filter(({ verdict }) => verdictsWithStory.includes(verdict))
     .sort(
-      (a, b) => toldVerdicts.indexOf(a.verdict) - toldVerdicts.indexOf(b.verdict) || severityRank(a) - severityRank(b),
+      (a, b) =>
+        verdictsWithStory.indexOf(a.verdict) - verdictsWithStory.indexOf(b.verdict) ||
+        severityRank(a) - severityRank(b),
     );
   const views = new Map<ScenarioResult, Html>();
-  let room = isNarrated(report) ? Infinity : wholeLogCharacters;
-  for (const scenario of told) {
+  let room = isSmallEnoughToNarrate(report) ? Infinity : wholeLogCharacters;
+  for (const scenario of scenariosWithStory) {
     const parts = rememberedParts(scenario, runFolder);
     if (parts === null) continue;
     const { story, timeline, wholeLog, briefLog } = parts;
@@ -51,11 +57,13 @@ export function renderFailureViews(report: RunReport, runFolder: string): Failur
 }
 
 /** The known issues that the stories link to. */
-export function issuesIn(views: FailureViews, runFolder: string): KnownIssue[] {
+export function issuesLinkedFromViews(views: FailureViews, runFolder: string): KnownIssue[] {
   return [...views.keys()].flatMap((scenario) => rememberedParts(scenario, runFolder)!.issues);
 }
 
-/** The page of a run in progress is written again and again, and reading the logs takes time. */
+/**
+ * Caches the rendered parts, because the page of a run in progress is written repeatedly, and reading the logs is slow.
+ */
 const remembered = new Map<string, Parts | null>();
 
 function rememberedParts(scenario: ScenarioResult, runFolder: string): Parts | null {

@@ -1,19 +1,19 @@
 import { type Html, html, noHtml } from '../../../base/text/html.ts';
 import type { SendAttempt } from '../../../lab/judge/history/ledger.ts';
 import type { FailurePoint } from '../failure.ts';
-import { reasonFor } from '../text/reason.ts';
+import { failureReasonOf } from '../text/reason.ts';
 import { readRequirements } from '../scenarios/requirements.ts';
 import type { ScenarioResult } from '../types.ts';
 import { wasOverloaded } from '../verdict-of-error.ts';
-import { reasonOf, remarksOn } from '../verdict.ts';
+import { verdictReasonText, failureRemarks } from '../verdict.ts';
 import { scrollingTable, tableCells, tableHead } from './text.ts';
 
-export function renderSurroundings(scenario: ScenarioResult, failure: FailurePoint): Html {
+export function renderNearbySendsAndSettings(scenario: ScenarioResult, failure: FailurePoint): Html {
   return html`${renderRows(failure, scenario.startedMs)}${renderSettings(scenario, failure)}`;
 }
 
 export function renderCause(scenario: ScenarioResult, { step }: FailurePoint): Html {
-  const data = reasonFor(scenario)?.data ?? null;
+  const data = failureReasonOf(scenario)?.data ?? null;
   const at = step !== null && step.text !== '' && html`<p>At the step: ${step.keyword} ${step.text}</p>`;
   const load =
     scenario.verdict === 'inconclusive' &&
@@ -22,10 +22,10 @@ export function renderCause(scenario: ScenarioResult, { step }: FailurePoint): H
   const more =
     data !== null &&
     html`<details><summary>Raw data</summary><pre tabindex="0">${data.slice(0, dataMax)}</pre></details>`;
-  return html`<section class="why"><h4>The verdict</h4><p><b>${reasonOf(scenario)}</b> ${remarksOn(scenario).join(' ')}</p>${load}${at}${more}</section>`;
+  return html`<section class="why"><h4>The verdict</h4><p><b>${verdictReasonText(scenario)}</b> ${failureRemarks(scenario).join(' ')}</p>${load}${at}${more}</section>`;
 }
 
-/** Longer data is truncated. `report.json` has all of it. */
+/** The maximum number of characters of a failure's raw data on the page. `report.json` has all of it. */
 const dataMax = 4000;
 const highlighted = html` class="hit"`;
 

@@ -1,12 +1,13 @@
-// The report carries the page of each known cause that it names, so that its links work wherever it is copied.
+// Embeds the documentation of each known issue that the report names, so that the report's links work wherever it is
+// copied.
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import { isPackage, projectRoot } from '../../../base/paths/project-root.ts';
+import { isInstalledPackage, projectRoot } from '../../../base/paths/project-root.ts';
 import { type Html, html, noHtml } from '../../../base/text/html.ts';
 import type { KnownIssue } from '../../../model/known-issues/known-issue.ts';
 
-/** An installed package has its manual beside `dist`. */
-const manualRoot = isPackage ? path.dirname(projectRoot) : projectRoot;
+/** The folder that contains `docs`. In an installed package, `docs` is beside `dist`. */
+const manualRoot = isInstalledPackage ? path.dirname(projectRoot) : projectRoot;
 
 const anchorOf = ({ id }: KnownIssue) => `cause-${id}`;
 
@@ -22,7 +23,7 @@ function renderPage(issue: KnownIssue): Html {
   const hasPage = issue.analysis !== undefined;
   const file = hasPage ? `docs/causes/${issue.id}.md` : `matrix/known-issues/${issue.id}.yaml`;
   const text = readFileSync(path.join(hasPage ? manualRoot : projectRoot, file), 'utf8');
-  // The targets of a page's relative links are not part of the report.
+  // Replace relative links with their text, because their targets are not part of the report.
   const shown = text.replaceAll(/\[([^\]]*)\]\((?!https:)[^)]*\)/g, '$1');
   return html`<details id="${anchorOf(issue)}"><summary>${issue.title}</summary><p><small>A copy of Switchlab’s ${file}</small></p><pre>${shown}</pre></details>`;
 }

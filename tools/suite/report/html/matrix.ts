@@ -1,7 +1,7 @@
 import {
   type DocumentedCell,
   observeCell,
-  outcomeWords,
+  cellOutcomeText,
   testedRows,
   readCompatibilityTable,
 } from '../compatibility.ts';
@@ -33,14 +33,14 @@ export function renderMatrix(report: RunReport, others: readonly RunReport[]): H
 function renderCell(cell: DocumentedCell, report: RunReport, others: readonly RunReport[]): Html {
   const { documented, observed, verdict } = observeCell(cell, report);
   const scenario = report.scenarios.find(({ requirements }) => requirements.includes(cell.requirement))!;
-  const seen = html`${scenarioLink(scenario, outcomeWords(observed ?? 'no result'))} ${badge(verdict)}`;
+  const seen = html`${scenarioLink(scenario, cellOutcomeText(observed ?? 'no result'))} ${badge(verdict)}`;
   const beside = others.flatMap((other) => {
     const found = observeCell(cell, other);
     if (found.verdict === null) return [];
     const sign = found.verdict === 'pass' ? '' : html` ${badge(found.verdict)}`;
-    return [html`<dt>${reportTitle(other)}</dt><dd>${outcomeWords(found.observed ?? 'no result')}${sign}</dd>`];
+    return [html`<dt>${reportTitle(other)}</dt><dd>${cellOutcomeText(found.observed ?? 'no result')}${sign}</dd>`];
   });
-  const expected = observed === documented ? '' : html`<dt>documented</dt><dd>${outcomeWords(documented)}</dd>`;
+  const expected = observed === documented ? '' : html`<dt>documented</dt><dd>${cellOutcomeText(documented)}</dd>`;
   const rest = html`${expected}${beside}`;
   return html`<div${observed === documented ? '' : html` class="differs"`}>${seen}</div>${rest.isEmpty ? '' : html`<dl>${rest}</dl>`}`;
 }

@@ -1,15 +1,18 @@
-// The merged log travels in the page as compressed data, which `log-script.ts` unpacks when its scenario is opened.
+// Embeds the merged log in the page as compressed data, which `log-script.ts` unpacks when its scenario is opened.
 import { gzipSync } from 'node:zlib';
-import { withoutSecrets } from '../../../base/secrets.ts';
+import { maskSecretsInMessage } from '../../../base/secrets.ts';
 import { type Html, html } from '../../../base/text/html.ts';
-import { counted } from '../../../base/text/units.ts';
+import { countWithNoun } from '../../../base/text/units.ts';
 import { entryId, labSource } from '../logs/entry.ts';
 import type { MergedLog, MergedRow } from '../logs/merged-log.ts';
 import type { FailureAnalysis } from '../story/analysis.ts';
 import type { ScenarioResult } from '../types.ts';
 import { fileLink } from './text.ts';
 
-/** How many rows a page gets around the opening one, besides the key rows, and how many characters of each. */
+/**
+ * The size limits of an embedded log: how many rows it has around the row that is shown first, how many key rows, and
+ * how many characters per row.
+ */
 export const logSizes = {
   whole: { rows: 20_000, keyRows: 2000, characters: 2000 },
   brief: { rows: 0, keyRows: 60, characters: 200 },
@@ -22,7 +25,7 @@ export function renderMergedLog(scenario: ScenarioResult, analysis: FailureAnaly
   const rows = selectRows(log, cited, size);
   const left = log.rows.length - rows.length;
   const omissions = [
-    left > 0 && `To stay small, this page leaves out ${counted(left, 'line')}. `,
+    left > 0 && `To stay small, this page leaves out ${countWithNoun(left, 'line')}. `,
     partlyRead.length > 0 && `Only the beginning of ${partlyRead.join(', ')} was read. `,
   ];
   const files = fileLink(`${scenario.evidence}/`, 'The scenario’s folder');
@@ -48,7 +51,7 @@ function packed(
 ): string {
   const sources = [...new Set(rows.map(({ entry }) => entry.source))].filter((source) => source !== labSource).sort();
   const table = rows.map(({ entry: { atMs, source, file, line, level, text, meaning }, isKey }) => {
-    const shown = withoutSecrets(text.slice(0, size.characters)) + (text.length > size.characters ? ' …' : '');
+    const shown = maskSecretsInMessage(text.slice(0, size.characters)) + (text.length > size.characters ? ' …' : '');
     return [
       atMs - startedMs,
       source,

@@ -3,7 +3,7 @@ import { readEvidence } from '../evidence.ts';
 import { readLogEnds } from '../story/analysis.ts';
 import { lostMessagesOf } from '../story/lost-messages.ts';
 import { replicaHistories } from '../story/replica-logs.ts';
-import { isNarrated, narrativeOf } from '../text/narrative.ts';
+import { isSmallEnoughToNarrate, narrativeOf } from '../text/narrative.ts';
 import type { RunReport, ScenarioResult } from '../types.ts';
 import { verdictLabel } from '../verdict.ts';
 import type { FailureViews } from './failure-views.ts';
@@ -11,10 +11,11 @@ import { badge, scenarioAnchor } from './text.ts';
 import { renderTimeline } from './timeline.ts';
 
 /**
- * The page of a small run opens on each scenario: first the stories of the failures, then the narratives of the others.
+ * For a small run, shows every scenario at the top of the page: first the stories of the failures, then the narratives
+ * of the other scenarios.
  */
 export function renderNarratives(report: RunReport, views: FailureViews, runFolder: string): Html {
-  if (!isNarrated(report)) return noHtml;
+  if (!isSmallEnoughToNarrate(report)) return noHtml;
   const failures = Array.from(views, ([scenario, view]) => {
     const { verdict, name } = scenario;
     return html`<section class="told" id="${storyAnchor(scenario)}"><h2>${badge(verdict, verdictLabel(scenario))} ${name}</h2>${view}</section>`;

@@ -4,11 +4,11 @@ import { reportTitle } from '../text/report-name.ts';
 import { coversGuide } from '../statements/of-run.ts';
 import { type RunReport, type ScenarioResult, verdicts } from '../types.ts';
 import { runHeadline } from '../statements/summary.ts';
-import { type FailureViews, issuesIn, renderFailureViews } from './failure-views.ts';
+import { type FailureViews, issuesLinkedFromViews, renderFailureViews } from './failure-views.ts';
 import { renderKnownCauses } from './known-causes.ts';
 import { logScript } from './log-script.ts';
 import { failureStyle } from './failure-style.ts';
-import { renderAttention } from './attention.ts';
+import { renderProblemSections } from './attention.ts';
 import { renderFailureTable } from './failure-table.ts';
 import { renderMatrix } from './matrix.ts';
 import { renderNarratives } from './narratives.ts';
@@ -19,7 +19,7 @@ import { reportScript } from './script.ts';
 import { reportStyle } from './style.ts';
 import { badge } from './text.ts';
 import { type Html, html, trustedHtml } from '../../../base/text/html.ts';
-import { timelineKey } from './timeline.ts';
+import { timelineLegend } from './timeline.ts';
 import { renderVerdict } from './verdict.ts';
 
 const script = logScript + reportScript;
@@ -49,7 +49,7 @@ export function renderHtml(report: RunReport, others: readonly RunReport[], runF
     renderVerdict(report),
     report.table !== undefined && renderFailureTable(report.table, report),
     renderNarratives(report, views, runFolder),
-    renderAttention(report),
+    renderProblemSections(report),
     coversGuide(report) ? [statements, matrix, recoveries] : [matrix, recoveries, statements],
   ];
   return html`<!doctype html>
@@ -57,7 +57,7 @@ export function renderHtml(report: RunReport, others: readonly RunReport[], runF
 <a class="skip" href="#scenarios">Skip to the scenarios</a>
 <nav aria-label="Parts of the report">${links}<button type="button" id="theme" hidden>Theme</button></nav>
 <main id="verdict">${renderFind(report)}<div id="overview">${overview}</div>
-<section aria-labelledby="scenarios"><h2 id="scenarios">Scenarios</h2>${timelineKey}${renderScenarios(report, views, runFolder)}</section>${renderKnownCauses(issuesIn(views, runFolder))}</main>
+<section aria-labelledby="scenarios"><h2 id="scenarios">Scenarios</h2>${timelineLegend}${renderScenarios(report, views, runFolder)}</section>${renderKnownCauses(issuesLinkedFromViews(views, runFolder))}</main>
 <script>${trustedHtml(script)}</script></body></html>
 `.toString();
 }

@@ -1,22 +1,25 @@
 import { type Html, html, joinedHtml, noHtml } from '../../../base/text/html.ts';
-import { counted, durationText, secondsText } from '../../../base/text/units.ts';
+import { countWithNoun, durationText, secondsText } from '../../../base/text/units.ts';
 import type { ScenarioEvidence } from '../evidence.ts';
-import { detailsOf } from '../failure-details.ts';
+import { failureDetailsOfResult } from '../failure-details.ts';
 import { failurePointOf } from '../failure.ts';
 import { replayCommand } from '../replay.ts';
 import { lostMessagesOf } from '../story/lost-messages.ts';
-import { accountText, allowanceTexts } from '../text/message-account.ts';
-import { isNarrated } from '../text/narrative.ts';
-import { plainFailure } from '../text/plain-failure.ts';
+import { messageCountsText, allowedLossSentences } from '../text/message-account.ts';
+import { isSmallEnoughToNarrate } from '../text/narrative.ts';
+import { describeFailure } from '../text/plain-failure.ts';
 import type { LedgerSummary, RunReport, ScenarioResult, StepResult } from '../types.ts';
 import { verdictLabel } from '../verdict.ts';
-import { renderCause, renderSurroundings } from './failure.ts';
+import { renderCause, renderNearbySendsAndSettings } from './failure.ts';
 import { storyAnchor } from './narratives.ts';
 import { renderRecovery } from './recovery.ts';
 import { badge, copyableCommand, fileLink, lazyMarkup, scenarioAnchor } from './text.ts';
 import { renderTimeline } from './timeline.ts';
 
-/** @param view the story, timeline and log of a failure */
+/**
+ * Renders the collapsible section of one scenario.
+ * @param view the story, timeline and log, if the scenario did not pass
+ */
 export function renderScenario(
   report: RunReport,
   scenario: ScenarioResult,
@@ -27,12 +30,12 @@ export function renderScenario(
   const failure = failurePointOf(scenario, evidence);
   const viewAbove = html`<p><a href="#${storyAnchor(scenario)}">The story, timeline and log</a> are at the top of the page.</p>`;
   const body = [
-    view !== undefined && (isNarrated(report) ? viewAbove : view),
+    view !== undefined && (isSmallEnoughToNarrate(report) ? viewAbove : view),
     failure !== null && renderCause(scenario, failure),
     renderRuns(scenario),
     html`<p class="again"><small>${uri}:${line}</small><br>Run it again: ${copyableCommand(replayCommand(report, scenario))}</p>\n`,
     view === undefined && evidence !== null && renderPlainTimeline(scenario, evidence),
-    failure !== null && renderSurroundings(scenario, failure),
+    failure !== null && renderNearbySendsAndSettings(scenario, failure),
     renderAccount(scenario),
     renderLedger(scenario.ledger),
     renderRecovery(scenario),
@@ -54,21 +57,21 @@ function renderRuns({ runs = [] }: ScenarioResult): Html {
   const lines = runs.map((run) => {
     const { verdict, durationMs, failure, evidence } = run;
     const folder = evidence !== null && html` · ${fileLink(`${evidence}/`, 'logs and data')}`;
-    return html`<li>${badge(verdict)} after ${durationText(durationMs)}${folder} ${failure !== null && plainFailure(detailsOf(run)).text}</li>`;
+    return html`<li>${badge(verdict)} after ${durationText(durationMs)}${folder} ${failure !== null && describeFailure(failureDetailsOfResult(run)).text}</li>`;
   });
   return html`<h4>It ran twice, the second time alone</h4><ol>${lines}</ol>`;
 }
 
 function renderAccount({ messages }: ScenarioResult): Html {
   if (messages === undefined) return noHtml;
-  return html`<p><b>Messages:</b> ${[`${accountText(messages)}.`, ...allowanceTexts(messages)].join(' ')}</p>`;
+  return html`<p><b>Messages:</b> ${[`${messageCountsText(messages)}.`, ...allowedLossSentences(messages)].join(' ')}</p>`;
 }
 
 function renderLedger(ledger: LedgerSummary | null): Html {
   if (ledger === null) return noHtml;
   const { attempts, acknowledged, stored, refused, unknown, delivered } = ledger;
   const half = stored === 0 ? '' : `, ${stored} stored but not flushed or replicated in time`;
-  return html`<p><b>Ordinary traffic:</b> ${counted(attempts, 'send')}: ${acknowledged} acknowledged${half}, ${refused} refused, ${unknown} without a response; consumers received ${delivered.toLocaleString('en')}.</p>`;
+  return html`<p><b>Ordinary traffic:</b> ${countWithNoun(attempts, 'send')}: ${acknowledged} acknowledged${half}, ${refused} refused, ${unknown} without a response; consumers received ${delivered.toLocaleString('en')}.</p>`;
 }
 
 function renderObservations({ observations, startedMs }: ScenarioResult): Html {

@@ -1,20 +1,20 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Timed } from '../../../lab/judge/history/events.ts';
-import type { Sentence } from '../story/story.ts';
+import type { TimedEvent } from '../../../lab/judge/history/events.ts';
+import type { StorySentence } from '../story/story.ts';
 import type { ScenarioResult } from '../types.ts';
 import { renderTimeline } from './timeline.ts';
 
 const steps: ScenarioResult['steps'] = [];
 const scenario = { startedMs: 100_000, durationMs: 20_000, steps } as ScenarioResult;
-const lifeOf = (process: string): Timed[] => [
+const lifeOf = (process: string): TimedEvent[] => [
   { atMs: 102_000, kind: 'process', process, what: 'started' },
   { atMs: 105_000, kind: 'process', process, what: 'serves' },
   { atMs: 115_000, kind: 'process', process, what: 'SIGKILL' },
   { atMs: 115_000, kind: 'process', process, what: 'ended, SIGKILL', isExit: true },
 ];
 
-const drawn = (process: string, sentences: readonly Sentence[] = []) =>
+const drawn = (process: string, sentences: readonly StorySentence[] = []) =>
   renderTimeline(scenario, { timeline: lifeOf(process), attempts: [] }, { sentences }).toString();
 
 test('events are placed by their time since the start of the scenario', () => {
@@ -28,7 +28,12 @@ test('events are placed by their time since the start of the scenario', () => {
 });
 
 test('the axis of a story skips a long start, and goes on after the last step', () => {
-  const at = (second: number): Sentence => ({ atMs: 100_000 + second * 1000, text: '', role: 'fact', evidence: null });
+  const at = (second: number): StorySentence => ({
+    atMs: 100_000 + second * 1000,
+    text: '',
+    role: 'fact',
+    evidence: null,
+  });
   const html = drawn('broker-a-0', [at(18), at(30), at(30.1)]);
   assert.match(html, /data-period="14000 30342"/);
   assert.match(html, /<b style="left:0%">14<\/b>/);

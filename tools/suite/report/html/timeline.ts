@@ -1,14 +1,21 @@
 import { type Html, html, noHtml } from '../../../base/text/html.ts';
-import { counted, durationText } from '../../../base/text/units.ts';
+import { countWithNoun, durationText } from '../../../base/text/units.ts';
 import type { ScenarioEvidence } from '../evidence.ts';
-import { type Bar, type Lane, lanesOf, type Mark, spanOf, type TimeSpan } from '../lanes.ts';
+import {
+  type TimelineBar,
+  type TimelineLane,
+  buildTimelineLanes,
+  type TimelineMark,
+  scenarioTimeSpan,
+  type TimeSpan,
+} from '../lanes.ts';
 import { sendCategories, type SendCategory, sendDensity } from '../send-density.ts';
 import type { LostRange } from '../story/lost-ranges.ts';
 import type { LostMessages } from '../story/lost-messages.ts';
 import type { ReplicaHistory } from '../story/replica-logs.ts';
-import { momentsOf, type Sentence } from '../story/story.ts';
+import { groupSentencesByMoment, type StorySentence } from '../story/story.ts';
 import type { ScenarioResult } from '../types.ts';
-import { type Axis, rounded, seconds, share } from './axis.ts';
+import { type TimelineAxis, roundPercent, secondsFromOriginText, percentOnAxis } from './axis.ts';
 import { renderReplicaLanes } from './replica-lanes.ts';
 
 const sendWords: Readonly<Record<SendCategory, string>> = {
@@ -21,7 +28,7 @@ const sendWords: Readonly<Record<SendCategory, string>> = {
 };
 
 /** The legend of the timelines, which the page shows once. */
-export const timelineKey = html`<details class="key"><summary>How to read the timelines</summary><ul>
+export const timelineLegend = html`<details class="key"><summary>How to read the timelines</summary><ul>
 <li>✕ killed (SIGKILL), ■ stopped (SIGTERM), ❚❚ paused (SIGSTOP), ▶ resumed. The numbers in the lane “story” are those of its sentences.</li>
 <li>SyncStateSet: the numbers of the in-sync replicas, such as “0, 1” for broker-a-0 and broker-a-1</li>
 <li>Messages are shown at the time of their response. Stored only: stored, but not flushed or replicated in time. Red: acknowledged, and then lost. No response: possibly stored. Very small counts are enlarged to be visible.</li></ul></details>`;
@@ -30,7 +37,7 @@ const columns = 120;
 const stripHeight = 16;
 const ticksMax = 8;
 const roundSeconds = [0.5, 1, 2, 5, 10, 15, 30, 60, 120, 300, 600];
-/** The least distance between two labels in the lane of the story, in percent. */
+/** The minimum distance between two sentence numbers in the timeline's story lane, in percent of the axis. */
 const numberWidth = 4.2;
 
 /** What a timeline shows besides the lab's events and sends. */
@@ -38,7 +45,7 @@ export interface TimelineExtras {
   readonly losses?: LostMessages;
   readonly replicas?: readonly ReplicaHistory[];
   readonly lostRanges?: readonly LostRange[];
-  readonly sentences?: readonly Sentence[];
+  readonly sentences?: readonly StorySentence[];
 }
 
 export function renderTimeline(
@@ -47,9 +54,10 @@ export function renderTimeline(
   { losses, replicas = [], lostRanges = [], sentences = [] }: TimelineExtras = {},
 ): Html {
   const axis = axisOf(scenario, sentences);
-  // The axis of a story has a margin, in which the cleanup kills the servers.
-  const endMs = Math.max(spanOf(scenario).toMs, sentences.at(-1)?.atMs ?? 0);
-  const lanes = lanesOf(scenario, timeline, { fromMs: axis.fromMs, toMs: endMs });
+  // End the lanes at the last step or sentence. The axis of a story has a margin after that, during which the cleanup
+  // kills the servers.
+  const endMs = Math.max(scenarioTimeSpan(scenario).toMs, sentences.at(-1)?.atMs ?? 0);
+  const lanes = buildTimelineLanes(scenario, timeline, { fromMs: axis.fromMs, toMs: endMs });
   if (lanes.length === 0) return noHtml;
   const tickMs = tickOf(axis);
   const density = sendDensity(attempts, axis, columns, losses);
@@ -65,12 +73,15 @@ export function renderTimeline(
     strips,
     renderReplicaLanes(replicas, timeline, lostRanges, axis),
   ];
-  return html`<div class="tl" role="img" aria-label="${summary}" data-period="${period}" style="--t:${share(axis.fromMs + tickMs, axis)}%">${drawn}</div>`;
+  return html`<div class="tl" role="img" aria-label="${summary}" data-period="${period}" style="--t:${percentOnAxis(axis.fromMs + tickMs, axis)}%">${drawn}</div>`;
 }
 
-/** A story can go on into the final audit. It leaves out the start of the servers, which can take most of a run. */
-function axisOf(scenario: ScenarioResult, sentences: readonly Sentence[]): Axis {
-  const { fromMs: originMs, toMs: stepsEndMs } = spanOf(scenario);
+/**
+ * Returns the period that the timeline shows. With a story, the period can extend into the final audit, and omits the
+ * servers' startup, which can take most of a run.
+ */
+function axisOf(scenario: ScenarioResult, sentences: readonly StorySentence[]): TimelineAxis {
+  const { fromMs: originMs, toMs: stepsEndMs } = scenarioTimeSpan(scenario);
   if (sentences.length === 0) return { originMs, fromMs: originMs, toMs: stepsEndMs };
   const firstMs = Math.max(originMs, sentences[0]!.atMs);
   const lastMs = Math.max(stepsEndMs, sentences.at(-1)!.atMs);
@@ -80,8 +91,8 @@ function axisOf(scenario: ScenarioResult, sentences: readonly Sentence[]): Axis 
   return { originMs, fromMs: originMs + Math.max(0, Math.floor((earliestMs - originMs) / tickMs) * tickMs), toMs };
 }
 
-function laneInWords({ label, bars, marks }: Lane): string {
-  return `${label || 'more links'}: ${counted(bars.length + marks.length, 'event')}`;
+function laneInWords({ label, bars, marks }: TimelineLane): string {
+  return `${label || 'more links'}: ${countWithNoun(bars.length + marks.length, 'event')}`;
 }
 
 function tickOf({ fromMs, toMs }: TimeSpan): number {
@@ -89,18 +100,20 @@ function tickOf({ fromMs, toMs }: TimeSpan): number {
   return (roundSeconds.find((step) => length / step <= ticksMax) ?? Math.ceil(length / ticksMax)) * 1000;
 }
 
-function renderAxis(axis: Axis, tickMs: number): Html {
+function renderAxis(axis: TimelineAxis, tickMs: number): Html {
   const count = Math.floor((axis.toMs - axis.fromMs) / tickMs) + 1;
   const ticks = Array.from({ length: count }, (_, i) => axis.fromMs + i * tickMs);
-  const texts = ticks.map((atMs) => html`<b style="left:${share(atMs, axis)}%">${(atMs - axis.originMs) / 1000}</b>`);
+  const texts = ticks.map(
+    (atMs) => html`<b style="left:${percentOnAxis(atMs, axis)}%">${(atMs - axis.originMs) / 1000}</b>`,
+  );
   return html`<div class="ln ax"><span>seconds</span><div class="tr">${texts}</div></div>`;
 }
 
-/** The numbers of the story's sentences. Those that would overlap share a label. */
-function renderNumbers(sentences: readonly Sentence[], axis: Axis): Html {
+/** Renders a lane with the numbers of the story's sentences. Numbers that would overlap share one label. */
+function renderNumbers(sentences: readonly StorySentence[], axis: TimelineAxis): Html {
   const labels: { left: number; first: number; last: number }[] = [];
-  for (const [i, moment] of momentsOf(sentences).entries()) {
-    const left = Math.min(share(moment[0]!.atMs, axis), 100 - numberWidth / 2);
+  for (const [i, moment] of groupSentencesByMoment(sentences).entries()) {
+    const left = Math.min(percentOnAxis(moment[0]!.atMs, axis), 100 - numberWidth / 2);
     const previous = labels.at(-1);
     if (previous !== undefined && left - previous.left < numberWidth) previous.last = i + 1;
     else labels.push({ left, first: i + 1, last: i + 1 });
@@ -112,7 +125,7 @@ function renderNumbers(sentences: readonly Sentence[], axis: Axis): Html {
   return html`<div class="ln"><span>story</span><div class="tr">${marks}</div></div>`;
 }
 
-function renderLane({ label, server, bars, marks }: Lane, axis: Axis): Html {
+function renderLane({ label, server, bars, marks }: TimelineLane, axis: TimelineAxis): Html {
   const parts = [
     bars.filter(({ toMs }) => toMs >= axis.fromMs).map((bar) => renderBar(bar, axis)),
     marks.filter(({ atMs }) => atMs >= axis.fromMs).map((mark) => renderMark(mark, axis)),
@@ -123,10 +136,10 @@ function renderLane({ label, server, bars, marks }: Lane, axis: Axis): Html {
 /** The minimum width, in percent, of a bar that shows its label. */
 const labelledFrom = 4;
 
-function renderBar({ fromMs, toMs, kind, label, text }: Bar, axis: Axis): Html {
-  const left = share(fromMs, axis);
-  const width = Math.max(0.2, rounded(share(toMs, axis) - left));
-  const when = `${seconds(fromMs, axis)}–${seconds(toMs, axis)} s`;
+function renderBar({ fromMs, toMs, kind, label, text }: TimelineBar, axis: TimelineAxis): Html {
+  const left = percentOnAxis(fromMs, axis);
+  const width = Math.max(0.2, roundPercent(percentOnAxis(toMs, axis) - left));
+  const when = `${secondsFromOriginText(fromMs, axis)}–${secondsFromOriginText(toMs, axis)} s`;
   return html`<i class="${kind}" style="left:${left}%;width:${width}%" title="${when} ${text}">${width >= labelledFrom && label}</i>`;
 }
 
@@ -138,11 +151,14 @@ const markSigns: Readonly<Record<string, string>> = {
   ended: '|',
 };
 
-function renderMark({ atMs, kind, text }: Mark, axis: Axis): Html {
-  return html`<u class="${kind}" style="left:${share(atMs, axis)}%" title="${seconds(atMs, axis)} s ${text}">${markSigns[kind] ?? '•'}</u>`;
+function renderMark({ atMs, kind, text }: TimelineMark, axis: TimelineAxis): Html {
+  return html`<u class="${kind}" style="left:${percentOnAxis(atMs, axis)}%" title="${secondsFromOriginText(atMs, axis)} s ${text}">${markSigns[kind] ?? '•'}</u>`;
 }
 
-/** Heights follow the square root of the count, so that small counts stay visible next to large ones. */
+/**
+ * Renders the histogram of one category of sends. Heights follow the square root of the count, so that small counts
+ * stay visible next to large ones.
+ */
 function renderStrip(end: SendCategory, counts: readonly number[], total: number): Html {
   const most = Math.max(1, ...counts);
   const height = (count: number) => (count === 0 ? 0 : Math.max(2, Math.round(Math.sqrt(count / most) * stripHeight)));

@@ -1,4 +1,4 @@
-import { reportTitle, withTitles } from '../text/report-name.ts';
+import { reportTitle, targetDisplayNames } from '../text/report-name.ts';
 import { replayRunCommand } from '../replay.ts';
 import { type RunReport, type Verdict, verdicts } from '../types.ts';
 import { overallVerdict, runRemarks } from '../verdict.ts';
@@ -6,11 +6,12 @@ import { badge, copyableCommand, factsList } from './text.ts';
 import { durationText } from '../../../base/text/units.ts';
 import { type Html, html } from '../../../base/text/html.ts';
 import { countFalseStatements, runHeadline } from '../statements/summary.ts';
-import { notTestedIn, runEvidence } from '../text/run-scope.ts';
+import { untestedAreasOfRun, shortRunRemarks } from '../text/run-scope.ts';
 
 export function renderVerdict(report: RunReport): Html {
   const { profile, startedMs, table } = report;
-  // That the scenarios passed says nothing about the user's cluster, so a table leads with its own summary.
+  // A run with a table of failures leads with the table's summary, because passing scenarios say nothing about the
+  // user's cluster.
   if (table !== undefined) {
     const [first = '', ...others] = table.summary;
     const rest = others.map((line) => html`<p class="rest">${line}</p>`);
@@ -19,7 +20,7 @@ export function renderVerdict(report: RunReport): Html {
   const count = (verdict: Verdict) => report.scenarios.filter((scenario) => scenario.verdict === verdict).length;
   const counts = verdicts.filter((verdict) => verdict === 'pass' || count(verdict) > 0);
   const chips = counts.map((verdict) => html`<li>${badge(verdict)} <b>${count(verdict)}</b></li>`);
-  const rest = [...runEvidence(report), `Not tested: ${notTestedIn(report).join('; ')}.`].join('\n');
+  const rest = [...shortRunRemarks(report), `Not tested: ${untestedAreasOfRun(report).join('; ')}.`].join('\n');
   const remarks = runRemarks(report);
   const folded =
     remarks === ''
@@ -29,7 +30,10 @@ export function renderVerdict(report: RunReport): Html {
   return html`<header class="top ${colorOf(report)}"><h1>Conformance of ${reportTitle(report)}</h1><p class="verdict">${runHeadline(report)}</p><p class="rest">${rest}</p><ul class="chips">${chips}<li><small>${about}</small></li></ul>${folded}${renderRun(report)}</header>`;
 }
 
-/** Known issues and false statements do not fail a run, but such a run must not look green. */
+/**
+ * Returns the verdict whose colour the header gets. Known issues and false statements do not fail a run, but such a run
+ * must not look green.
+ */
 function colorOf(report: RunReport): Verdict {
   const { scenarios } = report;
   const overall = overallVerdict(report);
@@ -42,7 +46,7 @@ function colorOf(report: RunReport): Verdict {
 
 function renderRun(report: RunReport): Html {
   const { guest, roles, labDefect, profile, seed, shard, startedMs, durationMs, versions, run } = report;
-  const named = (list: string) => withTitles(list, report.titles).join(', ');
+  const named = (list: string) => targetDisplayNames(list, report.titles).join(', ');
   const facts: (readonly [string, string])[] = [
     ['tested', named(report.target)],
     ...Object.entries(roles ?? {}).map(([role, list]) => [role, named(list)] as const),

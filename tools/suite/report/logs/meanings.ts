@@ -1,50 +1,51 @@
-// Says what the lines about roles, SyncStateSets and truncations mean, in the same words for Apache's servers and
-// Switchlab's own.
+// Explains log lines about roles, SyncStateSets and truncations, in the same words for Apache's servers and Switchlab's
+// own.
 import type { LogEvent } from '../../../operate/explain/input/evidence.ts';
-import type { EventName } from '../../../operate/explain/timeline/event-lines.ts';
-import { counted } from '../../../base/text/units.ts';
-import { offsetText, setText } from '../text/replica-words.ts';
-import type { Entry, Meaning } from './entry.ts';
+import type { TimelineEventName } from '../../../operate/explain/timeline/event-lines.ts';
+import { countWithNoun } from '../../../base/text/units.ts';
+import { offsetText, syncStateSetText } from '../text/replica-words.ts';
+import type { MergedLogEntry, LogLineMeaning } from './entry.ts';
 
 /** Returns the name of the replica with an id that the controllers assigned. */
-export type ReplicaNames = (id: unknown) => string;
+export type ReplicaNameLookup = (id: unknown) => string;
 
-const decision = (note: string): Meaning => ({ kind: 'decision', note });
-const routine = (note: string): Meaning => ({ kind: 'routine', note });
+const decision = (note: string): LogLineMeaning => ({ kind: 'decision', note });
+const routine = (note: string): LogLineMeaning => ({ kind: 'routine', note });
 
-const namesIn = (ids: string, nameOf: ReplicaNames) => (ids.match(/\d+/g) ?? []).map(nameOf);
+const namesIn = (ids: string, nameOf: ReplicaNameLookup) => (ids.match(/\d+/g) ?? []).map(nameOf);
 
-function becomesMaster(epoch: unknown): Meaning {
+function becomesMaster(epoch: unknown): LogLineMeaning {
   return { ...decision(`Becomes master, in epoch ${String(epoch)}.`), election: { epoch: Number(epoch) } };
 }
 
-function becomesSlave(epoch: unknown): Meaning {
+function becomesSlave(epoch: unknown): LogLineMeaning {
   return { ...decision(`Becomes a slave, in epoch ${String(epoch)}.`), isDemotion: true };
 }
 
-function elects(master: string, epoch: number): Meaning {
+function elects(master: string, epoch: number): LogLineMeaning {
   return { ...decision(`Elects ${master}, for epoch ${epoch}.`), election: { master, epoch } };
 }
 
-function loses(lostBroker: string, how: string): Meaning {
+function loses(lostBroker: string, how: string): LogLineMeaning {
   return { ...decision(`${how} ${lostBroker}.`), lostBroker };
 }
 
-function asksForSet(askedSet: readonly string[]): Meaning {
-  return { ...decision(`Asks for the SyncStateSet ${setText(askedSet)}.`), askedSet };
+function asksForSet(askedSet: readonly string[]): LogLineMeaning {
+  return { ...decision(`Asks for the SyncStateSet ${syncStateSetText(askedSet)}.`), askedSet };
 }
 
-function truncation(fromOffset: number, toOffset: number): Meaning {
-  const note = `Removes ${counted(fromOffset - toOffset, 'byte')}: its log ended at ${offsetText(fromOffset)}, and now ends at ${offsetText(toOffset)}.`;
+function truncation(fromOffset: number, toOffset: number): LogLineMeaning {
+  const note = `Removes ${countWithNoun(fromOffset - toOffset, 'byte')}: its log ended at ${offsetText(fromOffset)}, and now ends at ${offsetText(toOffset)}.`;
   return { kind: 'truncation', note, cut: { fromOffset, toOffset } };
 }
 
 type Words = LogEvent['words'];
 
-const eventMeanings: Partial<Record<EventName, (words: Words, nameOf: ReplicaNames) => Meaning>> = {
+const eventMeanings: Partial<Record<TimelineEventName, (words: Words, nameOf: ReplicaNameLookup) => LogLineMeaning>> = {
   elected: ({ id, epoch }, nameOf) => elects(nameOf(id), Number(epoch)),
   unelected: () => decision('Finds no replica to elect.'),
-  setStored: ({ members }, nameOf) => decision(`Stores the SyncStateSet ${setText(namesIn(members!, nameOf))}.`),
+  setStored: ({ members }, nameOf) =>
+    decision(`Stores the SyncStateSet ${syncStateSetText(namesIn(members!, nameOf))}.`),
   silent: ({ id }, nameOf) => loses(nameOf(id), 'Misses the heartbeats of'),
   closed: ({ id }, nameOf) => loses(nameOf(id), 'Has lost its connection to'),
   leads: () => decision('Becomes the leading controller.'),
@@ -55,8 +56,15 @@ const eventMeanings: Partial<Record<EventName, (words: Words, nameOf: ReplicaNam
   killed: () => decision('Starts after an unclean stop.'),
 };
 
-/** @param logEnd the latest `logEnds` event before it in the same file */
-export function eventMeaning({ what, words }: LogEvent, logEnd: LogEvent | undefined, nameOf: ReplicaNames): Meaning {
+/**
+ * Returns the meaning of a log event that `explain` has recognized.
+ * @param logEnd the latest `logEnds` event before this event in the same file
+ */
+export function eventMeaning(
+  { what, words }: LogEvent,
+  logEnd: LogEvent | undefined,
+  nameOf: ReplicaNameLookup,
+): LogLineMeaning {
   if (what !== 'cutAt') return eventMeanings[what]?.(words, nameOf) ?? routine('');
   const fromOffset = Number(logEnd?.words.end);
   const toOffset = Number(words.offset);
@@ -65,11 +73,11 @@ export function eventMeaning({ what, words }: LogEvent, logEnd: LogEvent | undef
   return fromOffset > toOffset ? truncation(fromOffset, toOffset) : routine('Has nothing to remove.');
 }
 
-type Fields = NonNullable<Entry['fields']>;
+type Fields = NonNullable<MergedLogEntry['fields']>;
 
-/** The lines of Switchlab's own server, which `explain` does not read, by their `msg`. */
-const ownServerMeanings = new Map<unknown, (fields: Fields, nameOf: ReplicaNames) => Meaning>([
-  // The fields are the range that is removed.
+/** The meanings of log lines from Switchlab's own server, by their `msg` field. `explain` does not read these lines. */
+const ownServerMeanings = new Map<unknown, (fields: Fields, nameOf: ReplicaNameLookup) => LogLineMeaning>([
+  // `from` and `to` are the start and end of the removed range.
   ['The log is cut to what the master has', ({ from, to }) => truncation(Number(to), Number(from))],
   ['This broker is master', ({ masterEpoch }) => becomesMaster(masterEpoch)],
   ['This broker is slave', ({ masterEpoch }) => becomesSlave(masterEpoch)],
@@ -82,8 +90,8 @@ const ownServerMeanings = new Map<unknown, (fields: Fields, nameOf: ReplicaNames
 
 const setRequestLine = /^Notify the syncStateSet has been changed into \[([\d, ]*)\]/;
 
-/** The meaning of a line that is no event of `explain`. */
-export function lineMeaning({ text, fields }: Entry, nameOf: ReplicaNames): Meaning | undefined {
+/** Returns the meaning of a line that `explain` does not recognize as an event, if it has one. */
+export function lineMeaning({ text, fields }: MergedLogEntry, nameOf: ReplicaNameLookup): LogLineMeaning | undefined {
   if (fields !== undefined) return ownServerMeanings.get(fields.msg)?.(fields, nameOf);
   const ids = setRequestLine.exec(text)?.[1];
   return ids === undefined ? undefined : asksForSet(namesIn(ids, nameOf));

@@ -1,25 +1,25 @@
-// Puts the lines of one log on the timeline's clock.
-import { anyHeader } from '../../../operate/explain/input/line-format.ts';
-import type { Entry } from './entry.ts';
+// Parses one log file, and converts its timestamps to the timeline's clock.
+import { parseAnyHeader } from '../../../operate/explain/input/line-format.ts';
+import type { MergedLogEntry } from './entry.ts';
 
 const dayMs = 24 * 3_600_000;
-/** Every time zone is a whole number of these from UTC. */
+/** Every time zone's offset from UTC is a multiple of this. */
 const zoneStepMs = 15 * 60_000;
-const jsonLevels: Readonly<Record<number, Entry['level']>> = { 40: 'warn', 50: 'error', 60: 'error' };
+const jsonLevels: Readonly<Record<number, MergedLogEntry['level']>> = { 40: 'warn', 50: 'error', 60: 'error' };
 const javaLevels = { INFO: 'info', WARN: 'warn', ERROR: 'error' } as const;
 /** The logger's name, which the header of some formats leaves in front of the message. */
 const loggerName = /^Rocketmq\w+ - /;
 
-type ParsedLine = Pick<Entry, 'atMs' | 'isCoarse' | 'level' | 'text' | 'fields'>;
+type ParsedLine = Pick<MergedLogEntry, 'atMs' | 'isCoarse' | 'level' | 'text' | 'fields'>;
 
 /**
- * Reads the JSON lines of Switchlab's own server, and Java's lines with or without a date, in any time zone.
- * @param startedMs when the process started. Its first line must be within seven minutes of that, which reveals the
- * zone.
+ * Parses the JSON lines of Switchlab's own server, and Java's lines with or without a date, in any time zone.
+ * @param startedMs when the process started. The log's first line must be within seven minutes of that time, which
+ * determines the zone.
  */
-export function parseLog(source: string, file: string, text: string, startedMs: number): Entry[] {
+export function parseLog(source: string, file: string, text: string, startedMs: number): MergedLogEntry[] {
   const clock = new LogClock(startedMs);
-  const entries: Entry[] = [];
+  const entries: MergedLogEntry[] = [];
   let takesTrace = false;
   for (const [index, line] of text.split(/\r\n?|\n/).entries()) {
     if (line.trim() === '') continue;
@@ -39,7 +39,7 @@ export function parseLog(source: string, file: string, text: string, startedMs: 
 function jsonLine(line: string): ParsedLine | null {
   if (!line.startsWith('{"level"')) return null;
   try {
-    // Every line of a file has the same name, pid and host.
+    // Drop the name, pid and host, which are the same in every line of a file.
     const {
       level,
       time,
@@ -59,7 +59,7 @@ function jsonLine(line: string): ParsedLine | null {
 }
 
 function javaLine(line: string, clock: LogClock): ParsedLine | null {
-  const header = line.startsWith('\t') ? null : anyHeader(line);
+  const header = line.startsWith('\t') ? null : parseAnyHeader(line);
   if (header === null || header.time === null) return null;
   const atMs = clock.timeOf(header.time) + header.ms;
   if (Number.isNaN(atMs)) return null;
@@ -77,14 +77,17 @@ class LogClock {
     this.#lastMs = startedMs;
   }
 
-  /** @param time `2026-12-22 16:35:43` or `16:35:43.123` */
+  /**
+   * Converts the log's next timestamp to Unix time in ms.
+   * @param time `2026-12-22 16:35:43` or `16:35:43.123`
+   */
   timeOf(time: string): number {
     const hasDate = time.includes('-');
     const writtenMs = Date.parse(hasDate ? `${time.replace(' ', 'T')}Z` : `1970-01-01T${time}Z`);
     if (Number.isNaN(writtenMs)) return writtenMs;
     this.#shiftMs ??= nearestMultiple(this.#lastMs - writtenMs, zoneStepMs);
     const shiftedMs = writtenMs + this.#shiftMs;
-    // Without a date, the time begins again at midnight.
+    // A timestamp without a date wraps around at midnight, so choose the day that is nearest to the previous line.
     this.#lastMs = shiftedMs + nearestMultiple(this.#lastMs - shiftedMs, dayMs);
     return this.#lastMs;
   }

@@ -1,13 +1,17 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { impacts } from '../../../operate/explain/diagnosis/signatures.ts';
-import type { Entry, Meaning } from './entry.ts';
+import { faultImpacts } from '../../../operate/explain/diagnosis/signatures.ts';
+import type { MergedLogEntry, LogLineMeaning } from './entry.ts';
 import { withRoutineAfterRoleChanges } from './routine-symptoms.ts';
 
-const entry = (source: string, atMs: number, meaning: Meaning): Entry => {
+const entry = (source: string, atMs: number, meaning: LogLineMeaning): MergedLogEntry => {
   return { source, file: `${source}.log`, line: atMs, atMs, level: 'warn', text: '', meaning };
 };
-const symptom = (impact: 'data' | 'outage'): Meaning => ({ kind: 'symptom', note: '', rank: impacts.indexOf(impact) });
+const symptom = (impact: 'data' | 'outage'): LogLineMeaning => ({
+  kind: 'symptom',
+  note: '',
+  rank: faultImpacts.indexOf(impact),
+});
 
 test('a symptom is routine only just after a change of its own broker, and never if it concerns data', () => {
   const entries = [

@@ -2,31 +2,31 @@
 import { statSync } from 'node:fs';
 import path from 'node:path';
 import { rcompare, valid } from 'semver';
-import type { Timed } from '../../../lab/judge/history/events.ts';
-import { textFrom } from '../../../lab/machine/file-part.ts';
-import { impacts } from '../../../operate/explain/diagnosis/signatures.ts';
-import type { FoundTrace } from '../../../operate/explain/diagnosis/traces.ts';
+import type { TimedEvent } from '../../../lab/judge/history/events.ts';
+import { readFileSlice } from '../../../lab/machine/file-part.ts';
+import { faultImpacts } from '../../../operate/explain/diagnosis/signatures.ts';
+import type { FoundLossTrace } from '../../../operate/explain/diagnosis/traces.ts';
 import type { LogEvent } from '../../../operate/explain/input/evidence.ts';
 import { type RecognizedLines, recognizeLines } from '../../../operate/explain/recognize.ts';
 import type { ScenarioEvidence } from '../evidence.ts';
 import type { ScenarioResult } from '../types.ts';
-import { type Entry, entryId, type Meaning } from './entry.ts';
-import { eventMeaning, lineMeaning, type ReplicaNames } from './meanings.ts';
+import { type MergedLogEntry, entryId, type LogLineMeaning } from './entry.ts';
+import { eventMeaning, lineMeaning, type ReplicaNameLookup } from './meanings.ts';
 import { parseLog } from './parse-log.ts';
 
 /** Only this much of a log is read. */
 export const logBytesMax = 32 * 1024 * 1024;
 
 export interface ServerLogs {
-  readonly entries: readonly Entry[];
-  /** The known causes of loss whose lines the logs have. */
-  readonly traces: readonly FoundTrace[];
+  readonly entries: readonly MergedLogEntry[];
+  /** The known causes of message loss whose characteristic lines appear in the logs. */
+  readonly traces: readonly FoundLossTrace[];
   /** The files that are too large to be read to their end. */
   readonly partlyRead: readonly string[];
 }
 
 export function readServerLogs(scenario: ScenarioResult, { folder, logs, timeline }: ScenarioEvidence): ServerLogs {
-  const texts = new Map(logs.map((file) => [file, textFrom(path.join(folder, file), 0, logBytesMax)]));
+  const texts = new Map(logs.map((file) => [file, readFileSlice(path.join(folder, file), 0, logBytesMax)]));
   const [newest = null] = (scenario.releases ?? []).filter((release) => valid(release) !== null).sort(rcompare);
   const recognized = recognizeLines(texts, newest);
   const entries = [...texts].flatMap(([file, text]) => {
@@ -47,25 +47,31 @@ export function readServerLogs(scenario: ScenarioResult, { folder, logs, timelin
 }
 
 /** When the process that wrote a log first started. */
-export function logStartOf(file: string, timeline: readonly Timed[]): number | undefined {
+export function logStartOf(file: string, timeline: readonly TimedEvent[]): number | undefined {
   return timeline.find((event) => event.kind === 'process' && event.process === processOf(file))?.atMs;
 }
 
-/** `broker-a-0.log`, or a distribution's `broker-a-0-logs/…/store.log`. */
+/**
+ * Returns the name of the process that wrote a log file. The file is `broker-a-0.log`, or a distribution's
+ * `broker-a-0-logs/…/store.log`.
+ */
 function processOf(file: string): string {
   return file.replace(/(?:-logs\/.*|\.log)$/, '');
 }
 
-/** By the id of an entry. A trace says more than an event, and an event more than a symptom. */
+/**
+ * Returns the meanings of a file's recognized lines, by entry id. If a line has several, a trace takes precedence over
+ * an event, and an event over a symptom.
+ */
 function meaningsIn(
   file: string,
   { events, symptoms, traces }: RecognizedLines,
-  namesFor: (group: unknown) => ReplicaNames,
-): Map<string, Meaning> {
-  const meanings = new Map<string, Meaning>();
+  namesFor: (group: unknown) => ReplicaNameLookup,
+): Map<string, LogLineMeaning> {
+  const meanings = new Map<string, LogLineMeaning>();
   for (const symptom of symptoms.filter((found) => found.file === file).reverse()) {
     const { id, impact } = symptom.signature;
-    const meaning = { kind: 'symptom', note: symptom.text, topic: id, rank: impacts.indexOf(impact) } as const;
+    const meaning = { kind: 'symptom', note: symptom.text, topic: id, rank: faultImpacts.indexOf(impact) } as const;
     meanings.set(entryId(symptom), impact === 'notice' ? { kind: 'routine', note: symptom.text } : meaning);
   }
   for (const { text, places, issue } of traces) {
@@ -84,12 +90,12 @@ function meaningsIn(
   return meanings;
 }
 
-function groupOf(broker: string, timeline: readonly Timed[]): string | undefined {
+function groupOf(broker: string, timeline: readonly TimedEvent[]): string | undefined {
   const records = timeline.filter((event) => event.kind === 'record');
   return records.find(({ ids }) => ids?.[broker] !== undefined)?.group;
 }
 
-function replicaNames(timeline: readonly Timed[], group: unknown): ReplicaNames {
+function replicaNames(timeline: readonly TimedEvent[], group: unknown): ReplicaNameLookup {
   return (id) => {
     const assigned = timeline.flatMap((event) =>
       event.kind === 'record' && event.group === group ? Object.entries(event.ids ?? {}) : [],

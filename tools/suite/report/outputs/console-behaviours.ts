@@ -8,11 +8,11 @@ export const startTag = '@start';
 
 interface Behaviour {
   readonly text: string;
-  /** Its scenarios have one of these statements. */
+  /** The ids of the statements that describe this behaviour. A scenario tests the behaviour if it has one of them. */
   readonly statements: readonly string[];
 }
 
-export const behaviours: readonly Behaviour[] = [
+export const quickStartBehaviours: readonly Behaviour[] = [
   { text: 'Upgrade from fixed roles: the stores are kept', statements: ['CTL-UPG-03', 'CTL-UPG-04'] },
   { text: 'Upgrade from DLedger mode: it works with emptied logs', statements: ['CTL-UPG-06'] },
   { text: 'Unclean election: a lagging slave is elected only if enabled', statements: ['CTL-CFG-07', 'CTL-CFG-08'] },
@@ -20,10 +20,13 @@ export const behaviours: readonly Behaviour[] = [
   { text: 'asyncLearner: a learner is neither elected nor awaited', statements: ['CTL-BRK-16', 'CTL-BRK-17'] },
 ];
 
-/** One line for each behaviour, with the worst verdict of its scenarios. Empty for any other selection. */
+/**
+ * Returns one line for each behaviour, with the worst verdict of its scenarios. Returns an empty string unless the run
+ * is a complete run of the `@start` scenarios.
+ */
 export function behavioursText({ selection, scenarios, left = 0 }: RunReport): string {
   if (selection?.tags !== startTag || left > 0) return '';
-  const rows = behaviours.map(({ text, statements }) => {
+  const rows = quickStartBehaviours.map(({ text, statements }) => {
     const tests = scenarios.filter(({ requirements }) => statements.some((id) => requirements.includes(id)));
     return [worstVerdictWord(tests).toUpperCase(), text];
   });

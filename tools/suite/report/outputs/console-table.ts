@@ -1,7 +1,7 @@
 import {
   type DocumentedCell,
   observeCell,
-  outcomeWords,
+  cellOutcomeText,
   testedRows,
   readCompatibilityTable,
 } from '../compatibility.ts';
@@ -29,7 +29,7 @@ export function renderCompatibilityTable(reports: readonly [RunReport, ...RunRep
   const label: Column = { head: '', of: ({ nameservers }) => `  ${table.nameservers[nameservers]}` };
   const documented: Column = {
     head: 'documented',
-    of: (cell) => outcomeWords(observeCell(cell, firstReport).documented),
+    of: (cell) => cellOutcomeText(observeCell(cell, firstReport).documented),
   };
   const seen = reports.map(
     (report): Column => ({ head: reportTitle(report), of: (cell) => observedText(observeCell(cell, report)) }),
@@ -47,6 +47,6 @@ export function renderCompatibilityTable(reports: readonly [RunReport, ...RunRep
 }
 
 function observedText({ observed, verdict }: ReturnType<typeof observeCell>): string {
-  const seen = observed === null ? '-' : outcomeWords(observed);
+  const seen = observed === null ? '-' : cellOutcomeText(observed);
   return verdict === null || verdict === 'pass' ? seen : `${seen} (${verdictWords[verdict]})`;
 }

@@ -8,40 +8,48 @@ import { wrapForTerminal } from '../../../base/text/wrap.ts';
 import { hasShortTimeouts } from '../../../lab/settings/profile.ts';
 import { readCompatibilityTable, testsCell } from '../compatibility.ts';
 import { readEvidence } from '../evidence.ts';
-import { realCommand, replayCommand, selectionCommand } from '../replay.ts';
+import { realProcessesCommand, replayCommand, selectionCommand } from '../replay.ts';
 import { coversGuide } from '../statements/of-run.ts';
 import { guideTag } from '../statements/sections.ts';
 import { guideSummary, runHeadline } from '../statements/summary.ts';
-import { isNarrated, narrativeOf } from '../text/narrative.ts';
+import { isSmallEnoughToNarrate, narrativeOf } from '../text/narrative.ts';
 import { publishedComparison } from '../text/published-changes.ts';
-import { realOnly } from '../text/real-only.ts';
+import { scenariosNeedingRealProcesses } from '../text/real-only.ts';
 import { reportTitle } from '../text/report-name.ts';
-import { isOwnServer, notTestedIn, runEvidence } from '../text/run-scope.ts';
+import { usesOnlyReferenceServer, untestedAreasOfRun, shortRunRemarks } from '../text/run-scope.ts';
 import type { RunReport } from '../types.ts';
-import { countVerdicts, runRemarks } from '../verdict.ts';
+import { verdictCountsText, runRemarks } from '../verdict.ts';
 import { behavioursText } from './console-behaviours.ts';
-import { failureBlocks, knownIssueBlocks, unexplainedIn, unsupportedBlocks } from './console-scenarios.ts';
+import {
+  failureBlocks,
+  knownIssueBlocks,
+  failedAndInconclusiveScenarios,
+  unsupportedBlocks,
+} from './console-scenarios.ts';
 import { renderCompatibilityTable } from './console-table.ts';
 
-export interface RunView {
+export interface ConsoleRunOptions {
   /** Earlier runs of other targets, for the compatibility table. */
   readonly others?: readonly RunReport[];
-  /** Replaces the compatibility table. */
+  /** Text to print instead of the compatibility table. */
   readonly table?: string | null;
-  /** The folder with the evidence, from which a small run tells what happened. */
+  /** The run's folder. A small run uses the evidence in it to print what happened in each scenario. */
   readonly runFolder?: string;
   readonly isVerbose?: boolean;
 }
 
-/** The compatibility table is printed for a run that is mainly about it, such as one of `features/compatibility`. */
+/**
+ * The compatibility table is printed if more than this share of a run's scenarios test its cells, as in a run of
+ * `features/compatibility`.
+ */
 const tableShareMin = 0.25;
 
 const wrapped = (text: string): string => wrapForTerminal(text, process.stdout);
 
-export function runResult(report: RunReport, view: RunView = {}): CommandResult {
+export function runResult(report: RunReport, view: ConsoleRunOptions = {}): CommandResult {
   const { scenarios, profile, seed, durationMs } = report;
   const { others = [], table, runFolder, isVerbose = false } = view;
-  const isSmall = isNarrated(report);
+  const isSmall = isSmallEnoughToNarrate(report);
   const cells = readCompatibilityTable().cells.filter((cell) =>
     scenarios.some((scenario) => testsCell(scenario, cell)),
   );
@@ -56,16 +64,16 @@ export function runResult(report: RunReport, view: RunView = {}): CommandResult 
       behavioursText(report),
       ...(isVerbose || isSmall || isUntested ? unsupportedBlocks(report) : []),
       ...knownIssueBlocks(report, isVerbose),
-      guideText(report, isVerbose),
+      guideVerdictText(report, isVerbose),
       ...failureBlocks(report, isVerbose),
     ],
     verdict: runHeadline(report),
     evidence: [
-      `${countVerdicts(scenarios)}; ${reportTitle(report)}, profile ${profile}${hasShortTimeouts(profile) ? ' (shortened timeouts)' : ''}, seed ${seed}, ${durationText(durationMs)}.`,
-      ...(isVerbose ? [runRemarks(report)].filter((text) => text !== '') : runEvidence(report)),
+      `${verdictCountsText(scenarios)}; ${reportTitle(report)}, profile ${profile}${hasShortTimeouts(profile) ? ' (shortened timeouts)' : ''}, seed ${seed}, ${durationText(durationMs)}.`,
+      ...(isVerbose ? [runRemarks(report)].filter((text) => text !== '') : shortRunRemarks(report)),
       ...changeLines(report, isVerbose),
     ],
-    notTested: notTestedIn(report),
+    notTested: untestedAreasOfRun(report),
     next: nextStep(report),
   };
 }
@@ -74,7 +82,7 @@ export function runResult(report: RunReport, view: RunView = {}): CommandResult 
  * The verdict on the deployment guide, with the statements that do not hold. Empty if the run covers only a part of the
  * guide.
  */
-export function guideText(report: RunReport, isVerbose = false): string {
+export function guideVerdictText(report: RunReport, isVerbose = false): string {
   const summary = guideSummary(report);
   if (summary === null) return '';
   const exceptions = summary.exceptions
@@ -88,7 +96,10 @@ export function guideText(report: RunReport, isVerbose = false): string {
   return [wrapped(summary.headline), ...sections, ...exceptions].join('\n');
 }
 
-/** What happened in each scenario that passed. The run's evidence counts the messages. */
+/**
+ * Returns an account of what happened in each scenario that passed. Message counts are left out, because the run's
+ * summary has them.
+ */
 function narratives({ scenarios }: RunReport, runFolder: string): string[] {
   return scenarios.flatMap((scenario) => {
     const evidence = scenario.verdict === 'pass' ? readEvidence(runFolder, scenario) : null;
@@ -109,7 +120,7 @@ function changeLines(report: RunReport, isVerbose: boolean): string[] {
 
 function nextStep(report: RunReport): NextStep {
   const { scenarios, shard, run } = report;
-  const [first, second] = unexplainedIn(report);
+  const [first, second] = failedAndInconclusiveScenarios(report);
   if (first !== undefined) {
     const which =
       (second === undefined ? 'it' : 'the first') + (report.labDefect === undefined ? '' : ' with the defect');
@@ -124,11 +135,14 @@ function nextStep(report: RunReport): NextStep {
       'Merge this shard with the others:',
       switchlabCommand('report', `merge ${shellQuoted(run)} OTHER_SHARDS --name whole`),
     ];
-  if (realOnly(scenarios).length > 0)
-    return ['Run the scenarios that need real processes:', realCommand(report, realOnly(scenarios))];
+  if (scenariosNeedingRealProcesses(scenarios).length > 0)
+    return [
+      'Run the scenarios that need real processes:',
+      realProcessesCommand(report, scenariosNeedingRealProcesses(scenarios)),
+    ];
   if (scenarios.every(({ verdict }) => verdict === 'unsupported'))
     return ['Choose another --target, or other scenarios.'];
-  if (isOwnServer(report))
+  if (usesOnlyReferenceServer(report))
     return ['Run the same scenarios on Apache RocketMQ:', selectionCommand(report, 'apache:latest')];
   if (coversGuide(report) || scenarios.some(({ verdict }) => verdict === 'deviates'))
     return [

@@ -3,11 +3,18 @@ import { markdownCodeCell, markdownCode, markdownText } from '../text/markdown.t
 import { publishedComparison } from '../text/published-changes.ts';
 import { reportTitle } from '../text/report-name.ts';
 import { replayCommand, replayRunCommand } from '../replay.ts';
-import { countVerdicts, reasonWithClues, reasonWithSteps, runRemarks, runSummary, verdictLabel } from '../verdict.ts';
+import {
+  verdictCountsText,
+  reasonWithClues,
+  reasonWithSteps,
+  runRemarks,
+  runSummary,
+  verdictLabel,
+} from '../verdict.ts';
 import type { RunReport, ScenarioResult, Verdict } from '../types.ts';
 import { markdownTable } from '../../../base/text/table.ts';
 
-/** The most table rows, because GitHub limits a step summary to 1 MiB. */
+/** The maximum number of table rows, because GitHub limits a step summary to 1 MiB. */
 const rowsMax = 200;
 
 export function renderStepSummary(report: RunReport): string {
@@ -27,7 +34,7 @@ export function renderStepSummary(report: RunReport): string {
     ...(expected.length === 0
       ? []
       : [`<details><summary>${counts(expected)}</summary>`, '', ...tableOf(report, expected), '</details>', '']),
-    `${markdownText(reportTitle(report))}, profile ${markdownText(profile)}, seed ${seed}: ${countVerdicts(scenarios)}. Run it again: ${markdownCode(replayRunCommand(report))}`,
+    `${markdownText(reportTitle(report))}, profile ${markdownText(profile)}, seed ${seed}: ${verdictCountsText(scenarios)}. Run it again: ${markdownCode(replayRunCommand(report))}`,
     '',
   ].join('\n');
 }
@@ -62,7 +69,7 @@ function tableOf(report: RunReport, scenarios: readonly ScenarioResult[]): strin
 }
 
 function counts(scenarios: readonly ScenarioResult[]): string {
-  return countVerdicts(scenarios).replace(/^.*: /, '');
+  return verdictCountsText(scenarios).replace(/^.*: /, '');
 }
 
 /** Workflow commands that mark the line of each scenario that did not pass. */

@@ -1,6 +1,6 @@
 import { withStableKeys } from '../scenarios/scenario-names.ts';
 import { reportName } from '../text/report-name.ts';
-import type { RunReport, ScenarioResult, TableView } from '../types.ts';
+import type { RunReport, ScenarioResult, FailureTableView } from '../types.ts';
 import { reasonWithSteps, verdictLabel } from '../verdict.ts';
 
 // Characters that XML 1.0 cannot hold at all are dropped, the rest is escaped.
@@ -16,8 +16,12 @@ const escape = (text: string) =>
 
 const tags = { fail: 'failure', inconclusive: 'error', deviates: 'skipped', unsupported: 'skipped' } as const;
 
-/** @param key the name of the test case. It survives edits of the feature, so that CI systems keep its history. */
-function testCase(key: string, scenario: ScenarioResult, table: TableView | undefined): string {
+/**
+ * Renders one `<testcase>` element.
+ * @param key the name of the test case. It stays the same when the feature is edited, so that CI systems keep the
+ * test's history.
+ */
+function testCase(key: string, scenario: ScenarioResult, table: FailureTableView | undefined): string {
   const name = escape(key);
   const open = `    <testcase classname="${escape(scenario.feature)}" name="${name}" time="${(scenario.durationMs / 1000).toFixed(3)}"`;
   const cells = table?.rows
@@ -31,7 +35,10 @@ function testCase(key: string, scenario: ScenarioResult, table: TableView | unde
   return `${open}>\n      <${tag} type="${scenario.verdict}" message="${escape(message)}">${text}</${tag}>\n${output}    </testcase>`;
 }
 
-/** `junit.xml`: one test case per outline row, made from our own results because Cucumber's loses the rows. */
+/**
+ * Renders `junit.xml`, with one test case per outline row. It is built from Switchlab's results, because Cucumber's
+ * JUnit output loses the rows.
+ */
 export function renderJUnit(report: RunReport): string {
   const count = (verdict: string) => report.scenarios.filter((scenario) => scenario.verdict === verdict).length;
   return [

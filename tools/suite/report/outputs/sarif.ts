@@ -8,7 +8,10 @@ import { reasonWithSteps } from '../verdict.ts';
 const withoutRequirement = { id: 'SCENARIO', shortDescription: { text: 'A scenario that belongs to no requirement' } };
 const finalAudit = { id: 'AUDIT', shortDescription: { text: 'The final audit of every scenario' } };
 
-/** SARIF 2.1.0, for code scanning: a rule per requirement, a result per requirement that a scenario did not meet. */
+/**
+ * Renders the report as SARIF 2.1.0, for code scanning. Each requirement is a rule, and each requirement that a
+ * scenario did not meet is a result.
+ */
 export function renderSarif(report: RunReport, families: readonly RequirementFamily[]): string {
   const results = report.scenarios.filter(({ verdict }) => verdict !== 'pass').flatMap(resultsOf);
   const used = new Set(results.map(({ ruleId }) => ruleId));

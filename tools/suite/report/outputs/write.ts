@@ -11,9 +11,12 @@ import { reportName } from '../text/report-name.ts';
 import { readRequirements } from '../scenarios/requirements.ts';
 import { withStatements } from '../statements/of-run.ts';
 import { renderSarif } from './sarif.ts';
-import { reportSchema, type RunReport } from '../types.ts';
+import { reportSchemaVersion, type RunReport } from '../types.ts';
 
-/** Replaces each file atomically, because the reports of a run in progress may be read at any time. */
+/**
+ * Writes a run's JSON, HTML, JUnit and SARIF reports. Each file is replaced atomically, because the reports of a run in
+ * progress may be read at any time.
+ */
 export function writeReports(report: RunReport, others: readonly RunReport[], runFolder: string): void {
   const write = (file: string, text: string) => {
     writeFileSync(path.join(runFolder, 'report.new'), text);
@@ -35,15 +38,15 @@ export function reportToGitHub(
 }
 
 /**
- * Reads `report.json` of a run folder, or the file itself. Throws `SetupError` when there is none that this version
- * reads.
+ * Reads a report, given a run folder or the path of its `report.json`. Throws `SetupError` if there is no report that
+ * this version can read.
  */
 export function readReport(place: string): { readonly report: RunReport; readonly folder: string } {
   const file = place.endsWith('.json') ? place : path.join(place, 'report.json');
   if (!existsSync(file))
     throw new SetupError(`${place} has no report.json. For a matrix, specify one of its subfolders.`);
   const report = parseReport(file);
-  if (report?.schema !== reportSchema) {
+  if (report?.schema !== reportSchemaVersion) {
     const found =
       report === null
         ? 'is not a report'
@@ -72,7 +75,7 @@ export function readOtherReports(folder: string, report: RunReport): RunReport[]
     if (path.dirname(file) === report.run) continue;
     const other = parseReport(path.join(folder, file));
     if (
-      other?.schema !== reportSchema ||
+      other?.schema !== reportSchemaVersion ||
       other.shard !== null ||
       (other.simulated ?? other.labDefect ?? other.fixes) !== undefined
     )

@@ -1,16 +1,16 @@
-import { knowsBrokersByAddress } from '../../../lab/targets/support.ts';
+import { identifiesBrokersByAddress } from '../../../lab/targets/support.ts';
 import { inheritedRelease } from '../../../lab/targets/target.ts';
 import type { Targets } from '../../../lab/targets/targets.ts';
 
 /** Scenarios that a run excludes automatically. */
 export interface ExcludedScenarios {
   readonly tags: string;
-  /** A sentence that says what they need and how to provide it. */
+  /** A sentence that says what the excluded scenarios need, and how to provide it. */
   readonly needs: string;
 }
 
 /** The scenarios that these targets cannot run, such as those that need a guest or a particular release. */
-export function leftOutOf(targets: Targets): ExcludedScenarios[] {
+export function scenarioExclusionsFor(targets: Targets): ExcludedScenarios[] {
   const { guest } = targets;
   const oldGuest =
     'its scenarios need a second implementation of an old release. For example, add --guest apache:4.9.7.';
@@ -19,7 +19,7 @@ export function leftOutOf(targets: Targets): ExcludedScenarios[] {
     guest === null && { tags: 'not @mixed', needs: anyGuest },
     guest?.release === 'old' && { tags: 'not @mixed or @old-guest', needs: anyGuest },
     guest?.release === 'new' && { tags: 'not @old-guest', needs: oldGuest },
-    !knowsBrokersByAddress(targets) && {
+    !identifiesBrokersByAddress(targets) && {
       tags: 'not @identity-by-address',
       needs: 'its scenarios apply to releases up to 5.1.0. Specify one, such as --target apache:5.1.0.',
     },
@@ -33,5 +33,5 @@ export function leftOutOf(targets: Targets): ExcludedScenarios[] {
 
 /** The tags that a run excludes. The targets must have no guest, so that every exclusion has the form `not <tag>`. */
 export function excludedTagsOf(targets: Targets): string[] {
-  return leftOutOf(targets).map(({ tags }) => tags.replace(/^not /, ''));
+  return scenarioExclusionsFor(targets).map(({ tags }) => tags.replace(/^not /, ''));
 }

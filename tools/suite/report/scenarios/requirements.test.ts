@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
 import {
-  coverageOf,
+  computeRequirementCoverage,
   type RequirementFamily,
   isCoverageComplete,
   parseRequirements,
@@ -72,12 +72,15 @@ test('a scenario has the tags of its feature, rule and table of examples', () =>
 });
 
 test('a table of examples without a row tests nothing', () => {
-  const coverage = coverageOf(families, taggedScenarios('f.feature', gherkin.replace('        | 1 |\n', '')));
+  const coverage = computeRequirementCoverage(
+    families,
+    taggedScenarios('f.feature', gherkin.replace('        | 1 |\n', '')),
+  );
   assert.match(renderCoverage(coverage), /CTL-DEP-03 {3}three\n +MISSING/);
 });
 
 test('coverage is complete when every requirement has a scenario or a reason', () => {
-  const coverage = coverageOf(families, taggedScenarios('f.feature', gherkin));
+  const coverage = computeRequirementCoverage(families, taggedScenarios('f.feature', gherkin));
   assert.equal(isCoverageComplete(coverage), true);
   assert.match(renderCoverage(coverage), /^Result: Every requirement .*\nall: .*\nNot tested: .*\nNext: Run /m);
   assert.match(renderCoverage(coverage), /3 of 4 have a scenario \(75 %\), .*1 untested with a reason, 0 are MISSING/);
@@ -85,7 +88,7 @@ test('coverage is complete when every requirement has a scenario or a reason', (
 
 test('an unknown requirement tag is reported with its file', () => {
   const planted = gherkin.replace('@slow', '@CTL-DEP-99');
-  const coverage = coverageOf(families, taggedScenarios('f.feature', planted));
+  const coverage = computeRequirementCoverage(families, taggedScenarios('f.feature', planted));
   assert.equal(isCoverageComplete(coverage), false);
   assert.match(renderCoverage(coverage), /^Result: .* do not match: see .*@CTL-DEP-99[^]*^Next: Correct /m);
   assert.match(renderCoverage(coverage), /UNKNOWN TAG @CTL-DEP-99 in f\.feature/);
@@ -93,7 +96,7 @@ test('an unknown requirement tag is reported with its file', () => {
 
 test('a requirement lists the planted defects that its scenarios detect, or is unproved', () => {
   const proofs = [{ name: 'forgets-all', proves: ['CTL-DEP-01'] }];
-  const coverage = coverageOf(families, taggedScenarios('f.feature', gherkin), proofs);
+  const coverage = computeRequirementCoverage(families, taggedScenarios('f.feature', gherkin), proofs);
   const text = renderCoverage(coverage, true);
   assert.match(text, /CTL-DEP-01 {3}one\n +f\.feature: plain\n(?: +f\.feature: o\n)+ +proved by forgets-all\n/);
   assert.match(text, /CTL-DEP-02 {3}two\n(?: +f\.feature: o\n)+ +unproved\n/);
@@ -102,13 +105,19 @@ test('a requirement lists the planted defects that its scenarios detect, or is u
 });
 
 test('a requirement with neither a scenario nor a reason is reported as missing', () => {
-  const coverage = coverageOf(families, taggedScenarios('f.feature', gherkin.replace('@CTL-DEP-03', '')));
+  const coverage = computeRequirementCoverage(
+    families,
+    taggedScenarios('f.feature', gherkin.replace('@CTL-DEP-03', '')),
+  );
   assert.equal(isCoverageComplete(coverage), false);
   assert.match(renderCoverage(coverage), /CTL-DEP-03 {3}three\n +MISSING/);
 });
 
 test('a reason for having no scenario is stale once the requirement has one', () => {
-  const coverage = coverageOf(families, taggedScenarios('f.feature', gherkin.replace('@slow', '@CTL-DEP-04')));
+  const coverage = computeRequirementCoverage(
+    families,
+    taggedScenarios('f.feature', gherkin.replace('@slow', '@CTL-DEP-04')),
+  );
   assert.equal(isCoverageComplete(coverage), false);
   assert.match(renderCoverage(coverage), /STALE REASON, it has a scenario: cannot be seen/);
 });

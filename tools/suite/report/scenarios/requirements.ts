@@ -3,7 +3,7 @@ import path from 'node:path';
 import { AstBuilder, GherkinClassicTokenMatcher, Parser } from '@cucumber/gherkin';
 import { type FeatureChild, IdGenerator, type RuleChild, type Tag } from '@cucumber/messages';
 import { parseYaml } from '../../../base/input/yaml-file.ts';
-import { requirementsTable } from '../tables.ts';
+import { requirementsTableSchema } from '../tables.ts';
 import { projectRoot } from '../../../base/paths/project-root.ts';
 import { rowTags } from './scenario-ids.ts';
 import { listText } from '../../../base/text/list.ts';
@@ -19,12 +19,13 @@ export interface Requirement {
   /** Why the requirement has no scenario. If absent, it must have one. */
   readonly none?: string;
   /**
-   * It promises to keep acknowledged messages, so it cannot be said to hold while any scenario has an unexplained loss.
+   * True if the statement promises to keep acknowledged messages. It then cannot be said to hold while any scenario has
+   * an unexplained loss.
    */
   readonly forbidsLoss?: true;
   /**
-   * A scenario that specifies intended behaviour which contradicts it. If its first `Then` passes, the statement does
-   * not hold.
+   * A scenario that specifies intended behaviour which contradicts the statement. If that scenario's first `Then`
+   * passes, the statement does not hold.
    */
   readonly counterexample?: { readonly scenario: string; readonly when: string };
 }
@@ -46,15 +47,18 @@ export interface TaggedScenario {
   readonly tags: readonly string[];
 }
 
-/** A requirement with its scenarios. `stale`: it has both a scenario and a reason for having none. */
+/**
+ * A requirement with the scenarios that test it. The state `stale` means that it has both a scenario and a reason for
+ * having none.
+ */
 export interface CoveredRequirement extends Requirement {
   readonly scenarios: readonly TaggedScenario[];
   readonly state: 'scenario' | 'reason' | 'MISSING' | 'stale';
-  /** The planted defects that its scenarios detect, which proves that they can fail. */
+  /** The planted defects that the requirement's scenarios detect, which proves that those scenarios can fail. */
   readonly provedBy: readonly string[];
 }
 
-export interface PlantedProof {
+export interface RequirementsProvedByDefect {
   readonly name: string;
   readonly proves: readonly string[];
 }
@@ -73,7 +77,7 @@ const requirementTag = /^CTL-/;
 
 /** Parses `matrix/requirements.yaml`. Throws for a duplicate id, an id in the wrong family, or unknown keys. */
 export function parseRequirements(text: string): RequirementFamily[] {
-  const families = parseYaml(text, requirementsTable, 'matrix/requirements.yaml');
+  const families = parseYaml(text, requirementsTableSchema, 'matrix/requirements.yaml');
   const seen = new Set<string>();
   for (const { family, requirements } of families) {
     for (const { id } of requirements) {
@@ -124,10 +128,10 @@ function scenariosIn(
   });
 }
 
-export function coverageOf(
+export function computeRequirementCoverage(
   families: readonly RequirementFamily[],
   scenarios: readonly TaggedScenario[],
-  proofs: readonly PlantedProof[] = [],
+  proofs: readonly RequirementsProvedByDefect[] = [],
 ): RequirementCoverage {
   const known = new Set(families.flatMap(({ requirements }) => requirements.map(({ id }) => id)));
   const unknownTags = scenarios.flatMap(({ uri, requirements }) =>
@@ -163,7 +167,10 @@ export function isCoverageComplete({ families, unknownTags }: RequirementCoverag
   return unknownTags.length === 0 && !states.includes('MISSING') && !states.includes('stale');
 }
 
-/** @param isVerbose list every requirement, and not only those that need a correction */
+/**
+ * Renders the report on which requirements have scenarios.
+ * @param isVerbose if true, lists every requirement, and not only those that need a correction
+ */
 export function renderCoverage(coverage: RequirementCoverage, isVerbose = false): string {
   const unknown = coverage.unknownTags.map(({ tag, uri }) => `UNKNOWN TAG ${tag} in ${uri}`);
   const all = coverage.families.flatMap(({ covered }) => covered);
@@ -200,11 +207,11 @@ function familyTable({ families }: RequirementCoverage): string {
 function listing(covered: readonly CoveredRequirement[]): string {
   const rows = covered.map(({ id, text }) => [id, text]);
   return tableLines(rows, { indent: '  ', minWidths: [11] })
-    .map((line, i) => `${line}\n${standsFor(covered[i]!)}`)
+    .map((line, i) => `${line}\n${coverageDetailText(covered[i]!)}`)
     .join('\n');
 }
 
-function standsFor({ state, none, scenarios, provedBy }: CoveredRequirement): string {
+function coverageDetailText({ state, none, scenarios, provedBy }: CoveredRequirement): string {
   const where = scenarios.map(({ uri, name }) => `               ${uri}: ${name}`);
   if (state === 'MISSING') return '               MISSING';
   if (state === 'reason') return `               none: ${none}`;

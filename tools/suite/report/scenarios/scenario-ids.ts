@@ -14,11 +14,11 @@ import {
 } from '@cucumber/messages';
 import { projectRoot } from '../../../base/paths/project-root.ts';
 import type { NamedScenario } from './scenario-names.ts';
-import { refersTo } from '../../../model/known-issues/signature.ts';
+import { selectsScenario } from '../../../model/known-issues/signature.ts';
 
 const idTagPrefix = '@id:';
 
-/** A scenario as its feature file defines it. Each row of an outline is one. */
+/** A scenario as its feature file defines it. Each row of an outline is a separate scenario. */
 export interface DefinedScenario extends NamedScenario {
   readonly tags: readonly string[];
   readonly steps: Pickle['steps'];
@@ -26,7 +26,10 @@ export interface DefinedScenario extends NamedScenario {
   readonly stepLines?: readonly number[];
 }
 
-/** Returns undefined for a scenario without the tag. Without an `id` column, a row is identified by its number. */
+/**
+ * Returns a scenario's id, or undefined if it has no `@id:` tag. If an outline has no `id` column, its rows are
+ * identified by number.
+ */
 export function scenarioId(
   document: GherkinDocument,
   { astNodeIds: [scenarioNode, rowNode] }: Pick<Pickle, 'astNodeIds'>,
@@ -47,7 +50,10 @@ export function scenarioTags(
   return [...tags.map(({ name }) => name), ...ofRow];
 }
 
-/** Gherkin can tag only a whole table, so a row has its own tags in the column `tags`. */
+/**
+ * Returns the tags of one row of an examples table. Gherkin can tag only a whole table, so a row's own tags are in the
+ * column `tags`.
+ */
 export function rowTags({ tableHeader }: Examples, { cells }: TableRow): string[] {
   const column = tableHeader?.cells.findIndex(({ value }) => value === 'tags') ?? -1;
   return cells[column]?.value.split(/\s+/).filter((word) => word.startsWith('@')) ?? [];
@@ -106,11 +112,11 @@ export function builtInScenarios(): readonly DefinedScenario[] {
 
 /** The built-in scenario with this id, or the rows of the outline. Empty for an unknown id. */
 export function scenariosWithId(reference: string): DefinedScenario[] {
-  return builtInScenarios().filter(({ id }) => refersTo(reference, id));
+  return builtInScenarios().filter(({ id }) => selectsScenario(reference, id));
 }
 
 /** Paths for Cucumber that select these scenarios: `file:line:line`. */
-export function pathsOf(scenarios: readonly NamedScenario[]): string[] {
+export function cucumberPathsOf(scenarios: readonly NamedScenario[]): string[] {
   const byFile = Map.groupBy(scenarios, ({ uri }) => uri);
   return [...byFile].map(([uri, inFile]) => [uri, ...inFile.map(({ line }) => line)].join(':'));
 }

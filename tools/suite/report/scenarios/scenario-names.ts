@@ -1,4 +1,4 @@
-import { idOfTitle } from './former-titles.ts';
+import { scenarioIdByOldTitle } from './former-titles.ts';
 
 /** Identifies a scenario in a feature file. Each outline row has its own line. */
 export interface NamedScenario {
@@ -27,17 +27,23 @@ export function withStableKeys<S extends NamedScenario>(
     const nth = (seen.get(`${uri}: ${name}`) ?? 0) + 1;
     seen.set(`${uri}: ${name}`, nth);
     const title = nth === 1 ? name : `${name} (${nth})`;
-    return [id ?? idOfTitle(uri, title) ?? `${uri}: ${title}`, scenario] as const;
+    return [id ?? scenarioIdByOldTitle(uri, title) ?? `${uri}: ${title}`, scenario] as const;
   });
 }
 
-/** A scenario's id, or else its file and title. Rows of an outline without an id can share it. */
-export function identityOf({ id, uri, name }: NamedScenario): string {
+/** Returns a scenario's id, or else its file and title. Rows of an outline without an id can have the same identity. */
+export function scenarioIdentity({ id, uri, name }: NamedScenario): string {
   return id ?? `${uri}: ${name}`;
 }
 
-/** The identities that no scenario accounts for. One that is listed twice needs two scenarios. */
-export function missingFrom(scenarios: readonly NamedScenario[], identities: readonly string[]): string[] {
-  const unused = Map.groupBy(scenarios, identityOf);
+/**
+ * Returns the identities that match none of the scenarios. An identity that is listed twice needs two matching
+ * scenarios.
+ */
+export function identitiesWithoutScenario(
+  scenarios: readonly NamedScenario[],
+  identities: readonly string[],
+): string[] {
+  const unused = Map.groupBy(scenarios, scenarioIdentity);
   return identities.filter((identity) => unused.get(identity)?.pop() === undefined);
 }

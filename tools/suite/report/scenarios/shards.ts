@@ -3,7 +3,7 @@ import path from 'node:path';
 import { stringify } from 'yaml';
 import { baseProfileName } from '../../../lab/settings/profile.ts';
 import { readYaml } from '../../../base/input/yaml-file.ts';
-import { durationsTable } from '../tables.ts';
+import { durationsTableSchema } from '../tables.ts';
 import { byFileAndLine, withStableKeys, type NamedScenario } from './scenario-names.ts';
 import type { RunReport, Shard } from '../types.ts';
 import { projectRoot } from '../../../base/paths/project-root.ts';
@@ -35,8 +35,11 @@ export function itemsOfShard<T extends Timed>(items: readonly T[], { index, of }
   });
 }
 
-/** Adds each scenario's duration. One without a recording gets the mean of the others, or else of all recordings. */
-export function timeEach<P extends NamedScenario>(
+/**
+ * Adds each scenario's expected duration. A scenario without a recorded duration gets the mean of the other planned
+ * scenarios, or else the mean of all recordings.
+ */
+export function withExpectedDurations<P extends NamedScenario>(
   planned: readonly P[],
   durations: Durations,
 ): { readonly name: string; readonly scenario: P; readonly seconds: number }[] {
@@ -52,20 +55,21 @@ export function scenariosOfShard<P extends NamedScenario>(
   durations: Durations,
   shard: Shard,
 ): P[] {
-  return itemsOfShard(timeEach(planned, durations), shard)
+  return itemsOfShard(withExpectedDurations(planned, durations), shard)
     .map(({ scenario }) => scenario)
     .sort(byFileAndLine);
 }
 
 export function readDurations(profile: string): Durations {
-  return durationsOf(baseProfileName(profile), readAll());
+  return durationsForProfile(baseProfileName(profile), readAll());
 }
 
 /**
- * The durations for a profile. A scenario never run with it is estimated from another profile, scaled by their ratio on
- * shared scenarios. An unrecorded profile uses the slowest one, so that budgets hold.
+ * Returns the scenario durations for a profile. A scenario that has never run with this profile is estimated from
+ * another profile, scaled by the ratio of the two profiles on the scenarios they share. A profile without recordings
+ * uses those of the slowest profile, so that time budgets hold.
  */
-export function durationsOf(profile: string, all: DurationsByProfile): Durations {
+export function durationsForProfile(profile: string, all: DurationsByProfile): Durations {
   const slowestFirst = Object.values(all).sort((a, b) => meanOf(b) - meanOf(a));
   const durations = all[profile] ?? slowestFirst[0] ?? {};
   const estimated = slowestFirst.map((other) => {
@@ -86,7 +90,7 @@ function sumOf(durations: Durations, names: readonly string[]): number {
 }
 
 /**
- * Stores a run's durations in `matrix/durations.yaml`, keeping the entries of scenarios that it did not complete.
+ * Stores a run's durations in `matrix/durations.yaml`, keeping the entries of scenarios that the run did not complete.
  * Returns how many were stored.
  */
 export function recordDurations({ scenarios, profile }: RunReport): number {
@@ -106,5 +110,5 @@ function byName([a]: readonly [string, unknown], [b]: readonly [string, unknown]
 }
 
 function readAll(): DurationsByProfile {
-  return existsSync(durationsFile) ? readYaml(durationsFile, durationsTable) : {};
+  return existsSync(durationsFile) ? readYaml(durationsFile, durationsTableSchema) : {};
 }

@@ -1,14 +1,22 @@
-// Gives a statement its verdict. Runs and published results share these rules:
+// Decides whether a statement of the documentation holds. Runs and published results use the same rules:
 //
 // - A failure that a known issue explains counts against the statements that the issue contradicts.
 // - Any other failure counts against the statements that name the violated check of the judge, or the failed step.
-// - A statement holds only if each of its checks passed. A scenario that ended before a check says nothing about it.
-// - It is not proven unless one of the scenarios that ran is known to detect a violation of it.
-import { namesScenario } from '../../../lab/judge/credit/credit.ts';
-import { isGrave, type KnownIssue } from '../../../model/known-issues/known-issue.ts';
-import { refersTo } from '../../../model/known-issues/signature.ts';
-import { type Check, performs, type Section, type Statement, statementSections, stepsAssertingIt } from './sections.ts';
-import { type Proof, proofOf } from './proof.ts';
+// - A statement holds only if each of its checks passed. A scenario that ended before a check says nothing about that
+//   check.
+// - A statement is "not proven" unless one of the scenarios that ran is known to detect a violation of it.
+import { isScenarioInSymptom } from '../../../lab/judge/credit/credit.ts';
+import { occursWithoutCoincidence, type KnownIssue } from '../../../model/known-issues/known-issue.ts';
+import { selectsScenario } from '../../../model/known-issues/signature.ts';
+import {
+  type StatementCheck,
+  stepPerformsCheck,
+  type StatementSection,
+  type Statement,
+  statementSections,
+  stepsByJudgeCheck,
+} from './sections.ts';
+import { type DetectedViolationCounts, countDetectedViolations } from './proof.ts';
 import type { StepText } from './step-ids.ts';
 import { checkOfFinding, isLossFinding } from '../findings.ts';
 
@@ -16,16 +24,19 @@ export const statementVerdicts = ['holds', 'does not hold', 'not proven', 'not t
 export type StatementVerdict = (typeof statementVerdicts)[number];
 
 /** What one run of a scenario showed. */
-export interface Outcome {
-  /** Its id, or else its title. */
+export interface ScenarioOutcome {
+  /** The scenario's id, or else its title. */
   readonly scenario: string;
-  /** The ids of the statements among its tags. */
+  /** The ids of the statements among the scenario's tags. */
   readonly statements: readonly string[];
-  /** `failed` excludes failures that are inconclusive or explained, which are `undecided`. */
+  /**
+   * The scenario's steps and their states. A failure that is inconclusive, or explained by a known issue, is
+   * `undecided` rather than `failed`.
+   */
   readonly steps: readonly (StepText & { readonly state: 'passed' | 'failed' | 'undecided' })[];
   /** The known issues that showed, in a step or in the final audit. */
   readonly issues: readonly KnownIssue[];
-  /** The failures that no known issue explains, from `findingsOf`. */
+  /** The keys of the failures that no known issue explains, from `unexplainedFailureKeys`. */
   readonly findings: readonly string[];
   /** The judge's checks that had evidence. Old and published results do not list them. */
   readonly checked?: readonly string[];
@@ -38,24 +49,27 @@ export interface Contradiction {
   /** One sentence that says when the statement is false. */
   readonly when: string;
   readonly issue?: KnownIssue;
-  readonly outcome: Outcome;
+  readonly outcome: ScenarioOutcome;
 }
 
 export interface JudgedStatement {
   readonly statement: Statement;
   readonly verdict: StatementVerdict;
-  /** One for each cause, the most telling first. Empty unless the statement does not hold. */
+  /** One contradiction for each cause, the most informative first. Empty unless the statement does not hold. */
   readonly contradictions: readonly Contradiction[];
-  /** Why it does not hold, is not proven or was not tested. Empty if it holds. */
+  /** Why the statement does not hold, is not proven or was not tested. Empty if it holds. */
   readonly reason: string;
-  readonly violations: Proof;
+  readonly violations: DetectedViolationCounts;
 }
 
-/** @param suspected the known issues that the build is taken to have */
+/**
+ * Judges every statement, and returns the verdicts by section.
+ * @param suspected the known issues that the build is assumed to have
+ */
 export function judgeSections(
-  outcomes: readonly Outcome[],
+  outcomes: readonly ScenarioOutcome[],
   suspected: readonly KnownIssue[],
-): Section<JudgedStatement>[] {
+): StatementSection<JudgedStatement>[] {
   return statementSections().map(({ title, original, statements }) => ({
     title,
     original,
@@ -63,10 +77,14 @@ export function judgeSections(
   }));
 }
 
-function judge(statement: Statement, outcomes: readonly Outcome[], suspected: readonly KnownIssue[]): JudgedStatement {
+function judge(
+  statement: Statement,
+  outcomes: readonly ScenarioOutcome[],
+  suspected: readonly KnownIssue[],
+): JudgedStatement {
   const contradictions = contradictionsOf(statement, outcomes);
   const decided = outcomes.filter(({ steps }) => steps.every(({ state }) => state === 'passed') && steps.length > 0);
-  const violations = proofOf(statement.id, new Set(decided.map(({ scenario }) => scenario)));
+  const violations = countDetectedViolations(statement.id, new Set(decided.map(({ scenario }) => scenario)));
   const judged = (verdict: StatementVerdict, reason: string) => ({
     statement,
     verdict,
@@ -87,13 +105,13 @@ function judge(statement: Statement, outcomes: readonly Outcome[], suspected: re
 }
 
 /** The state of a scenario's first `Then` step. */
-function firstOutcomeOf({ steps }: Outcome) {
+function firstOutcomeOf({ steps }: ScenarioOutcome) {
   return steps.find(({ isOutcome }) => isOutcome)?.state;
 }
 
-export function contradictionsOf(statement: Statement, outcomes: readonly Outcome[]): Contradiction[] {
+export function contradictionsOf(statement: Statement, outcomes: readonly ScenarioOutcome[]): Contradiction[] {
   const { id, checks, invariants, counterexample } = statement;
-  const isViolatedIn = ({ statements, findings }: Outcome) =>
+  const isViolatedIn = ({ statements, findings }: ScenarioOutcome) =>
     statements.includes(id) && findings.some((finding) => invariants.includes(checkOfFinding(finding) ?? ''));
   const failed = outcomes.filter(
     (outcome) => isViolatedIn(outcome) || checks.some((check) => statesOf(id, check, outcome).includes('failed')),
@@ -109,19 +127,21 @@ export function contradictionsOf(statement: Statement, outcomes: readonly Outcom
 }
 
 /**
- * An issue that needs no coincidence comes first, and then the one that showed most often. Each names its own scenario
- * if possible, since that reproduces it most reliably.
+ * Returns one contradiction for each known issue that contradicts the statement. Issues that need no coincidence come
+ * first, and then those that occurred most often. Each contradiction refers to the issue's own scenario if possible,
+ * since that reproduces it most reliably.
  */
-function byIssues(id: string, outcomes: readonly Outcome[]): Contradiction[] {
+function byIssues(id: string, outcomes: readonly ScenarioOutcome[]): Contradiction[] {
   const shown = outcomes.flatMap((outcome) =>
     outcome.issues.filter((issue) => contradicts(issue, id)).map((issue) => ({ when: issue.title, issue, outcome })),
   );
   const isOwn = ({ outcome }: Contradiction) => outcome.statements.includes(id);
-  const isProof = ({ issue, outcome }: Contradiction) => refersTo(issue?.proof?.scenario ?? '', outcome.scenario);
+  const isProof = ({ issue, outcome }: Contradiction) =>
+    selectsScenario(issue?.proof?.scenario ?? '', outcome.scenario);
   return [...Map.groupBy(shown, ({ issue }) => issue.id).values()]
     .sort(
       (a, b) =>
-        Number(isGrave(b[0]!.issue)) - Number(isGrave(a[0]!.issue)) ||
+        Number(occursWithoutCoincidence(b[0]!.issue)) - Number(occursWithoutCoincidence(a[0]!.issue)) ||
         b.filter(isOwn).length - a.filter(isOwn).length ||
         b.length - a.length,
     )
@@ -132,14 +152,16 @@ function contradicts({ breaks = [], requirement, notReproduced }: KnownIssue, id
   return notReproduced === undefined && (requirement === id || breaks.includes(id));
 }
 
-function statesOf(id: string, check: Check, { statements, steps }: Outcome) {
-  return statements.includes(id) ? steps.filter((step) => performs(step, check)).map(({ state }) => state) : [];
+function statesOf(id: string, check: StatementCheck, { statements, steps }: ScenarioOutcome) {
+  return statements.includes(id)
+    ? steps.filter((step) => stepPerformsCheck(step, check)).map(({ state }) => state)
+    : [];
 }
 
-function missingCheck({ id, checks, none }: Statement, outcomes: readonly Outcome[]): string | null {
+function missingCheck({ id, checks, none }: Statement, outcomes: readonly ScenarioOutcome[]): string | null {
   if (checks.length === 0) return `No scenario checks it${none === undefined ? '' : `: ${none}`}.`;
   // A scenario may repeat a step, such as before and after a fault. The check has passed only if every repetition has.
-  const hasPassed = (check: Check, outcome: Outcome) => {
+  const hasPassed = (check: StatementCheck, outcome: ScenarioOutcome) => {
     const states = statesOf(id, check, outcome);
     return states.length > 0 && states.every((state) => state === 'passed');
   };
@@ -153,17 +175,17 @@ function missingCheck({ id, checks, none }: Statement, outcomes: readonly Outcom
     : `No scenario with its check "${missing[0]}" has a result.`;
 }
 
-function missingEvidence({ id, invariants }: Statement, outcomes: readonly Outcome[]): string | null {
+function missingEvidence({ id, invariants }: Statement, outcomes: readonly ScenarioOutcome[]): string | null {
   const covering = outcomes.filter(({ statements }) => statements.includes(id));
   const lacking = invariants.find(
-    (name) => name in stepsAssertingIt && covering.every(({ checked }) => checked?.includes(name) === false),
+    (name) => name in stepsByJudgeCheck && covering.every(({ checked }) => checked?.includes(name) === false),
   );
   return lacking === undefined ? null : `Its check ${lacking} had no evidence in any of its scenarios.`;
 }
 
 function doubtDespiteChecks(
   { id, counterexample, forbidsLoss }: Statement,
-  outcomes: readonly Outcome[],
+  outcomes: readonly ScenarioOutcome[],
   suspected: readonly KnownIssue[],
 ): string | null {
   const losing = forbidsLoss && outcomes.find(({ findings }) => findings.some(isLossFinding));
@@ -176,11 +198,11 @@ function doubtDespiteChecks(
   return open ? `Its checks passed, but they do not rule out the known issue ${open.id}.` : null;
 }
 
-/** Whether a scenario passed that the issue would have failed under any timing. */
-function isRuledOut({ shows = [] }: KnownIssue, outcomes: readonly Outcome[]): boolean {
+/** Whether the issue is ruled out, because a scenario passed that the issue would make fail under any timing. */
+function isRuledOut({ shows = [] }: KnownIssue, outcomes: readonly ScenarioOutcome[]): boolean {
   const passed = outcomes.filter(({ steps }) => steps.length > 0 && steps.every(({ state }) => state === 'passed'));
   return shows.some(
-    (shown) => !shown.sometimes && passed.some(({ scenario }) => namesScenario(shown, { id: scenario })),
+    (shown) => !shown.sometimes && passed.some(({ scenario }) => isScenarioInSymptom(shown, { id: scenario })),
   );
 }
 

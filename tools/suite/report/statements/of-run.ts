@@ -2,21 +2,24 @@
 import { auditNotes } from '../../../lab/audit/notes.ts';
 import { type KnownIssue, knownIssues } from '../../../model/known-issues/known-issue.ts';
 import { isExplained } from '../decide.ts';
-import { findingsOf } from '../findings.ts';
+import { unexplainedFailureKeys } from '../findings.ts';
 import { replayCommand } from '../replay.ts';
 import type { RunReport, ScenarioResult, StepResult } from '../types.ts';
-import { reasonOf } from '../verdict.ts';
-import { contradictionsOf, type JudgedStatement, judgeSections, type Outcome } from './judge.ts';
-import { isOfGuide, type Section, statementSections } from './sections.ts';
+import { verdictReasonText } from '../verdict.ts';
+import { contradictionsOf, type JudgedStatement, judgeSections, type ScenarioOutcome } from './judge.ts';
+import { isGuideSection, type StatementSection, statementSections } from './sections.ts';
 
-export function statementsOfRun(report: RunReport): Section<JudgedStatement>[] {
+export function statementsOfRun(report: RunReport): StatementSection<JudgedStatement>[] {
   return judgeSections(
     report.scenarios.map((scenario) => outcomeOf(report, scenario)),
     issuesWithIds(report.buildIssues ?? []),
   );
 }
 
-/** The report with `statements`, which has the verdict of each statement that one of its scenarios is about. */
+/**
+ * Returns the report with the field `statements` added, which has the verdict on each statement that its scenarios
+ * test.
+ */
 export function withStatements(report: RunReport): RunReport {
   const tagged = new Set(report.scenarios.flatMap(({ requirements }) => requirements));
   if (tagged.size === 0) return report;
@@ -35,12 +38,12 @@ export function coversGuide({
 }): boolean {
   const tagged = new Set(scenarios.flatMap(({ requirements }) => requirements));
   return statementSections()
-    .filter(isOfGuide)
+    .filter(isGuideSection)
     .every(({ statements }) => statements.every(({ id }) => tagged.has(id)));
 }
 
 /** The ids of the statements that a scenario's result contradicts. */
-export function contradictedBy(report: RunReport, scenario: ScenarioResult): string[] {
+export function contradictedStatementIds(report: RunReport, scenario: ScenarioResult): string[] {
   const outcomes = [outcomeOf(report, scenario)];
   return statementSections()
     .flatMap(({ statements }) => statements)
@@ -48,8 +51,11 @@ export function contradictedBy(report: RunReport, scenario: ScenarioResult): str
     .map(({ id }) => id);
 }
 
-/** A failure that did not repeat in a retry leaves its scenario inconclusive, and so decides nothing. */
-export function stateOfStep({ verdict }: ScenarioResult, step: StepResult): Outcome['steps'][number]['state'] {
+/**
+ * Returns whether a step passed, failed or is undecided. A failure that did not repeat in a rerun makes its scenario
+ * inconclusive, so that step is undecided.
+ */
+export function stateOfStep({ verdict }: ScenarioResult, step: StepResult): ScenarioOutcome['steps'][number]['state'] {
   if (step.status === 'PASSED') return 'passed';
   const hasFailed = verdict === 'fail' && step.status === 'FAILED' && (step.verdict ?? 'fail') === 'fail';
   return hasFailed && !isExplained(step) ? 'failed' : 'undecided';
@@ -59,7 +65,7 @@ export function issuesWithIds(ids: readonly unknown[]): KnownIssue[] {
   return ids.length === 0 ? [] : knownIssues().filter(({ id }) => ids.includes(id));
 }
 
-function outcomeOf(report: RunReport, result: ScenarioResult): Outcome {
+function outcomeOf(report: RunReport, result: ScenarioResult): ScenarioOutcome {
   const { id, name, requirements, steps, observations, knownIssue } = result;
   const noted = observations.filter(({ what }) => what === auditNotes.knownIssue).map(({ value }) => value);
   return {
@@ -69,9 +75,9 @@ function outcomeOf(report: RunReport, result: ScenarioResult): Outcome {
       .filter(({ kind }) => kind !== 'Hook')
       .map((step) => ({ text: step.text, isOutcome: step.kind === 'Outcome', state: stateOfStep(result, step) })),
     issues: issuesWithIds([...(result.knownIssues ?? (knownIssue ? [knownIssue] : [])), ...noted]),
-    findings: findingsOf(result),
+    findings: unexplainedFailureKeys(result),
     checked: result.checks,
-    reason: result.verdict === 'pass' ? '' : reasonOf(result),
+    reason: result.verdict === 'pass' ? '' : verdictReasonText(result),
     command: replayCommand(report, result),
   };
 }

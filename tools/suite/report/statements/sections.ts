@@ -4,52 +4,56 @@ import { SetupError } from '../../../base/errors.ts';
 import { readYaml } from '../../../base/input/yaml-file.ts';
 import { projectRoot } from '../../../base/paths/project-root.ts';
 import { type Requirement, readRequirements } from '../scenarios/requirements.ts';
-import { checksTable, guideTable } from '../tables.ts';
+import { statementChecksSchema, guideTableSchema } from '../tables.ts';
 import { checkClasses } from '../../../lab/judge/checks.ts';
 import { idsOfStep, type StepText } from './step-ids.ts';
 
-/** Selects the scenarios that decide every statement of the guide. */
+/** The tag that selects the scenarios which together test every statement of the deployment guide. */
 export const guideTag = '@guide';
 
-/** Ids of steps. Any one of those steps performs the check. */
-export type Check = readonly string[];
+/** One check of a statement, as a list of step ids. Any one of those steps performs the check. */
+export type StatementCheck = readonly string[];
 
 export interface Statement extends Requirement {
-  readonly checks: readonly Check[];
-  /** The judge's checks that it names. A violation anywhere in one of its scenarios contradicts it. */
+  readonly checks: readonly StatementCheck[];
+  /**
+   * The judge's checks that this statement names. A violation of one of them, anywhere in one of the statement's
+   * scenarios, contradicts the statement.
+   */
   readonly invariants: readonly string[];
 }
 
-export interface Section<T = Statement> {
+export interface StatementSection<T = Statement> {
   readonly title: string;
   /** The heading in the guide. Absent for other sources. */
   readonly original?: string;
   readonly statements: readonly T[];
 }
 
-export const isOfGuide = ({ original }: Section<unknown>): boolean => original !== undefined;
+export const isGuideSection = ({ original }: StatementSection<unknown>): boolean => original !== undefined;
 
-export const performs = (step: StepText, check: Check): boolean => idsOfStep(step).some((id) => check.includes(id));
+export const stepPerformsCheck = (step: StepText, check: StatementCheck): boolean =>
+  idsOfStep(step).some((id) => check.includes(id));
 
 const isInvariant = (name: string) => name in checkClasses;
 
 /**
- * Older results do not list the checks that had evidence, so a check of the judge also needs one of the steps that
- * assert it.
+ * For each of these checks of the judge, the ids of the steps that assert it. A statement that names the check also
+ * needs one of these steps, because older results do not list which checks had evidence.
  */
-export const stepsAssertingIt: Readonly<Record<string, Check>> = {
+export const stepsByJudgeCheck: Readonly<Record<string, StatementCheck>> = {
   'no-acknowledged-loss': ['nothing-lost', 'upgrade-loses-nothing', 'client-loses-nothing', 'direct-delivered'],
   'one-master-per-epoch': ['one-master-in-each-epoch', 'epochs-grow'],
 };
 
-let sections: readonly Section[] | undefined;
+let sections: readonly StatementSection[] | undefined;
 
-export function statementSections(): readonly Section[] {
+export function statementSections(): readonly StatementSection[] {
   return (sections ??= readSections());
 }
 
-function readSections(): Section[] {
-  const checks = readYaml(path.join(projectRoot, 'matrix/statement-checks.yaml'), checksTable);
+function readSections(): StatementSection[] {
+  const checks = readYaml(path.join(projectRoot, 'matrix/statement-checks.yaml'), statementChecksSchema);
   const left = new Map(
     readRequirements().flatMap(({ requirements }) => requirements.map((requirement) => [requirement.id, requirement])),
   );
@@ -60,7 +64,7 @@ function readSections(): Section[] {
     left.delete(id);
     const named = (checks[id] ?? []).map((check) => [check].flat());
     const ofSteps = named.map((names) =>
-      names.flatMap((name) => (isInvariant(name) ? (stepsAssertingIt[name] ?? []) : name)),
+      names.flatMap((name) => (isInvariant(name) ? (stepsByJudgeCheck[name] ?? []) : name)),
     );
     return {
       ...requirement,
@@ -68,7 +72,7 @@ function readSections(): Section[] {
       invariants: named.flat().filter(isInvariant),
     };
   };
-  const guide = readYaml(path.join(projectRoot, 'matrix/guide.yaml'), guideTable).map(
+  const guide = readYaml(path.join(projectRoot, 'matrix/guide.yaml'), guideTableSchema).map(
     ({ title, original, statements }) => ({ title, original, statements: statements.map(take) }),
   );
   const others = readRequirements().map(({ about, requirements }) => ({

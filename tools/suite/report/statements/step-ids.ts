@@ -1,4 +1,5 @@
-// Results store the texts of their steps. `matrix/step-ids.yaml` turns a text into the id by which statements name it.
+// Results store only the texts of their steps. `matrix/step-ids.yaml` maps a step's text to the id by which statements
+// refer to that step.
 import path from 'node:path';
 import { z } from 'zod';
 import { readYaml } from '../../../base/input/yaml-file.ts';
@@ -9,7 +10,7 @@ const stepIdsTable = z.strictObject({ actions: textsById, assertions: textsById 
 
 export interface StepText {
   readonly text: string;
-  /** Whether it follows `Then`. */
+  /** Whether the step is a `Then` step, or an `And` that follows one. */
   readonly isOutcome: boolean;
 }
 

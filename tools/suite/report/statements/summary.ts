@@ -1,29 +1,32 @@
 // The summary of a run's statements, which the terminal, the run's page and GitHub show in the same words.
-import { counted } from '../../../base/text/units.ts';
+import { countWithNoun } from '../../../base/text/units.ts';
 import type { RunReport } from '../types.ts';
 import { countStatements, type JudgedStatement, statementVerdicts } from './judge.ts';
-import { contradictedBy, coversGuide, statementsOfRun } from './of-run.ts';
-import type { Proof } from './proof.ts';
-import { guideTag, isOfGuide } from './sections.ts';
+import { contradictedStatementIds, coversGuide, statementsOfRun } from './of-run.ts';
+import type { DetectedViolationCounts } from './proof.ts';
+import { guideTag, isGuideSection } from './sections.ts';
 import { overallVerdict, runSummary } from '../verdict.ts';
 
 export interface GuideSummary {
   readonly headline: string;
   readonly heading: readonly string[];
-  /** The counts of each section. */
+  /** One table row of counts for each section. */
   readonly rows: readonly (readonly string[])[];
-  /** The statements of the guide that have another verdict than `holds`, in its order. */
+  /** The guide's statements whose verdict is not `holds`, in the guide's order. */
   readonly exceptions: readonly JudgedStatement[];
 }
 
-/** The verdict of a run. A statement can be false although no scenario failed, so it counts those too. */
+/**
+ * Returns the headline of a run. It also counts the statements that do not hold, because a statement can be false
+ * although no scenario failed.
+ */
 export function runHeadline(report: RunReport): string {
   const hasFailed = overallVerdict(report) === 'fail';
   if (hasFailed && report.labDefect !== undefined)
     return `${runSummary(report)} A failure was intended: --lab-defect breaks the server.`;
   const count = hasFailed ? 0 : countFalseStatements(report);
   if (count === 0) return runSummary(report);
-  return `${runSummary(report)} The run also shows that ${counted(count, 'statement about RocketMQ does', 'statements about RocketMQ do')} not hold.`;
+  return `${runSummary(report)} The run also shows that ${countWithNoun(count, 'statement about RocketMQ does', 'statements about RocketMQ do')} not hold.`;
 }
 
 export function countFalseStatements(report: RunReport): number {
@@ -32,26 +35,26 @@ export function countFalseStatements(report: RunReport): number {
   return all.filter(({ verdict }) => verdict === 'does not hold').length;
 }
 
-/** Null if the run covers only a part of the guide. */
+/** Summarizes the verdicts on the deployment guide. Returns null if the run covers only a part of the guide. */
 export function guideSummary(report: RunReport): GuideSummary | null {
   if (!coversGuide(report)) return null;
   const sections = statementsOfRun(report);
-  const guide = sections.filter(isOfGuide);
+  const guide = sections.filter(isGuideSection);
   const all = guide.flatMap(({ statements }) => statements);
   const others = {
     title: 'Other sources',
-    statements: sections.flatMap((section) => (isOfGuide(section) ? [] : section.statements)),
+    statements: sections.flatMap((section) => (isGuideSection(section) ? [] : section.statements)),
   };
   const shown = report.selection.tags === guideTag ? guide : [...guide, others];
   const apart = report.scenarios.filter(
-    (scenario) => scenario.verdict === 'fail' && contradictedBy(report, scenario).length === 0,
+    (scenario) => scenario.verdict === 'fail' && contradictedStatementIds(report, scenario).length === 0,
   );
   const besides =
     apart.length === 0
       ? ''
-      : ` Besides, ${counted(apart.length, 'scenario')} failed outside the checks of any statement.`;
+      : ` Besides, ${countWithNoun(apart.length, 'scenario')} failed outside the checks of any statement.`;
   return {
-    headline: `The deployment guide has ${all.length} statements: ${countsText(all)}.${besides}${proofSentence(all)}`,
+    headline: `The deployment guide has ${all.length} statements: ${statementCountsText(all)}.${besides}${proofSentence(all)}`,
     heading: ['Section', ...statementVerdicts, 'violations detected'],
     rows: shown.map(({ title, statements }) =>
       [title].concat(countStatements(statements).map(String), detectedOfPlanted(statements)),
@@ -61,7 +64,8 @@ export function guideSummary(report: RunReport): GuideSummary | null {
 }
 
 function detectedOfPlanted(statements: readonly JudgedStatement[]): string {
-  const sum = (key: keyof Proof) => statements.reduce((total, { violations }) => total + violations[key], 0);
+  const sum = (key: keyof DetectedViolationCounts) =>
+    statements.reduce((total, { violations }) => total + violations[key], 0);
   return `${sum('detected')} of ${sum('planted')}`;
 }
 
@@ -69,10 +73,10 @@ function proofSentence(statements: readonly JudgedStatement[]): string {
   return ` The scenarios that passed detect ${detectedOfPlanted(statements)} planted violations.`;
 }
 
-/** For example `53 hold, 1 does not hold, 2 not tested`. */
-export function countsText(statements: readonly JudgedStatement[]): string {
+/** Formats the number of statements with each verdict, for example `53 hold, 1 does not hold, 2 not tested`. */
+export function statementCountsText(statements: readonly JudgedStatement[]): string {
   const plurals = ['hold', 'do not hold', 'not proven', 'not tested'];
   return countStatements(statements)
-    .flatMap((count, i) => (count === 0 ? [] : counted(count, statementVerdicts[i]!, plurals[i])))
+    .flatMap((count, i) => (count === 0 ? [] : countWithNoun(count, statementVerdicts[i]!, plurals[i])))
     .join(', ');
 }

@@ -3,7 +3,12 @@
 import path from 'node:path';
 import { z } from 'zod';
 import { projectRoot } from '../../../base/paths/project-root.ts';
-import { appendRecords, atLine, isRetracted, recordLines } from '../../../model/known-issues/record-lines.ts';
+import {
+  appendRecords,
+  withErrorLocation,
+  isRetracted,
+  recordLines,
+} from '../../../model/known-issues/record-lines.ts';
 
 export const violationOutcomes = [
   'detected',
@@ -17,10 +22,10 @@ export const violationOutcomes = [
 const violationResult = z.strictObject({
   name: z.string(),
   statement: z.string(),
-  /** Of the violation's changes. A result counts only for the violation as it was run. */
+  /** A hash of the violation's changes. A result is valid only for the version of the violation that was run. */
   hash: z.string(),
   outcome: z.enum(violationOutcomes),
-  /** The scenarios that contradicted the statement: their hashes, by id. */
+  /** The hashes of the scenarios that contradicted the statement, by scenario id. */
   detectedBy: z.record(z.string(), z.string()),
   reason: z.string().nullable(),
   commit: z.string().optional(),
@@ -34,7 +39,7 @@ const resultsFile = path.join(projectRoot, 'matrix/violations/results.ndjson');
 export function violationResults(): ViolationResult[] {
   return recordLines(resultsFile)
     .filter((line) => !isRetracted(line))
-    .map(({ number, value }) => atLine(resultsFile, number, () => violationResult.parse(value)));
+    .map(({ number, value }) => withErrorLocation(resultsFile, number, () => violationResult.parse(value)));
 }
 
 /** The newest result of each violation, by its name. */

@@ -1,31 +1,31 @@
 // Everything that the page of a failure shows beyond the timeline.
 import path from 'node:path';
 import type { FailureDetails } from '../../../base/failure.ts';
-import { counted } from '../../../base/text/units.ts';
+import { countWithNoun } from '../../../base/text/units.ts';
 import { type LogEndSample, logEndsFile } from '../../../lab/run/log-ends.ts';
-import { readLines, type ScenarioEvidence } from '../evidence.ts';
+import { readJsonLines, type ScenarioEvidence } from '../evidence.ts';
 import type { FailurePoint } from '../failure.ts';
 import { failureEntry, labEntries } from '../logs/lab-entries.ts';
 import { type MergedLog, mergeLogs } from '../logs/merged-log.ts';
 import { withRoutineAfterRoleChanges } from '../logs/routine-symptoms.ts';
 import { readServerLogs } from '../logs/server-logs.ts';
-import { detailsOfStep, violationParts } from '../failure-details.ts';
-import { isLoss, violationsIn } from '../../../lab/judge/checks.ts';
+import { failureDetailsOfStep, violationParts } from '../failure-details.ts';
+import { isLoss, violationsInFailure } from '../../../lab/judge/checks.ts';
 import { failedSteps } from '../decide.ts';
-import { plainFailure, withFullStop } from '../text/plain-failure.ts';
-import { shortened } from '../text/readable-json.ts';
+import { describeFailure, withFullStop } from '../text/plain-failure.ts';
+import { truncateWithEllipsis } from '../text/readable-json.ts';
 import { failedStep } from '../text/reason.ts';
 import type { ScenarioResult } from '../types.ts';
 import { failureStory } from './failure-story.ts';
 import { type KnownCause, knownCauses } from './known-causes.ts';
-import { lossStory, placeOf } from './loss-story.ts';
+import { lossStory, lostMessageLocation } from './loss-story.ts';
 import { firstLostMessage, type LostMessages } from './lost-messages.ts';
 import { type LostRange, lostRangesOf } from './lost-ranges.ts';
 import { type ReplicaHistory, replicaHistories } from './replica-logs.ts';
-import type { Story } from './story.ts';
+import type { FailureStory } from './story.ts';
 
 export interface FailureAnalysis {
-  readonly story: Story;
+  readonly story: FailureStory;
   readonly causes: readonly KnownCause[];
   readonly replicas: readonly ReplicaHistory[];
   readonly lostRanges: readonly LostRange[];
@@ -47,7 +47,7 @@ export function analyseFailure(
   const replicas = replicaHistories(readLogEnds(evidence), servers);
   const message = firstLostMessage(losses, evidence);
   const sources = { scenario, timeline, replicas, entries: servers, failure: failedCheck(scenario, message !== null) };
-  const place = message && placeOf(message, sources);
+  const place = message && lostMessageLocation(message, sources);
   const story = message === null ? failureStory(point.momentMs, sources) : lossStory(message, place, sources);
   const cited = story.sentences.flatMap((sentence) => sentence.evidence ?? []);
   return {
@@ -61,27 +61,34 @@ export function analyseFailure(
 }
 
 export function readLogEnds({ folder }: ScenarioEvidence): LogEndSample[] {
-  return readLines<LogEndSample>(path.join(folder, logEndsFile));
+  return readJsonLines<LogEndSample>(path.join(folder, logEndsFile));
 }
 
-/** The check that found the loss, or else the one that decided the verdict. */
+/**
+ * Returns a log entry for the failed check: the check that found the loss, or else the one that decided the verdict.
+ */
 function failedCheck(scenario: ScenarioResult, hasLoss: boolean) {
-  const ofLoss = failedSteps(scenario.steps).find((step) => violationsIn(detailsOfStep(step)).some(isLoss));
+  const ofLoss = failedSteps(scenario.steps).find((step) =>
+    violationsInFailure(failureDetailsOfStep(step)).some(isLoss),
+  );
   const step = (hasLoss ? ofLoss : undefined) ?? failedStep(scenario);
   if (step === null) return failureEntry(scenario.startedMs + scenario.durationMs, 'The scenario ends.');
-  const details = detailsOfStep(step);
-  const loss = violationsIn(details).find(isLoss);
+  const details = failureDetailsOfStep(step);
+  const loss = violationsInFailure(details).find(isLoss);
   const seen =
     loss?.count === undefined
       ? seenText(details, scenario)
-      : `${counted(loss.count, 'acknowledged message is', 'acknowledged messages are')} missing.`;
+      : `${countWithNoun(loss.count, 'acknowledged message is', 'acknowledged messages are')} missing.`;
   const name = step.kind === 'Hook' ? 'The final audit' : `The step “${step.text}”`;
-  return failureEntry(step.endedMs, `${name} fails. ${shortened(seen, failureTextMax)}`);
+  return failureEntry(step.endedMs, `${name} fails. ${truncateWithEllipsis(seen, failureTextMax)}`);
 }
 
-/** A violation is told without its rows. The load of the machine matters only where it left the result open. */
+/**
+ * Describes what a failed check observed. A violation is described without its example rows. Machine load is mentioned
+ * only if the result is inconclusive.
+ */
 function seenText(details: FailureDetails, { verdict, broken }: ScenarioResult): string {
   const violation = broken.find(({ text }) => details.message.includes(text));
   if (violation !== undefined) return `It finds: ${withFullStop(violationParts(violation).summary)}`;
-  return plainFailure(verdict === 'inconclusive' ? details : { ...details, busy: undefined }).text;
+  return describeFailure(verdict === 'inconclusive' ? details : { ...details, busy: undefined }).text;
 }

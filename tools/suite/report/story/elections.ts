@@ -1,20 +1,20 @@
 // The elections in which the controllers had a choice, and how long the candidates' logs were.
-import type { RecordEvent, Timed } from '../../../lab/judge/history/events.ts';
-import { recordsOf } from '../../../lab/judge/history/master-terms.ts';
+import type { ControllerRecordEvent, TimedEvent } from '../../../lab/judge/history/events.ts';
+import { controllerRecordsOfGroup } from '../../../lab/judge/history/master-terms.ts';
 import { offsetText } from '../text/replica-words.ts';
-import { recordChanges } from './happenings.ts';
+import { controllerRecordChanges } from './happenings.ts';
 import type { LogState } from './replica-logs.ts';
-import type { Sentence, StorySources } from './story.ts';
+import type { StorySentence, StorySources } from './story.ts';
 
 interface Candidate {
   readonly broker: string;
-  /** Its last state before the election. */
+  /** The last known state of the candidate's log before the election. */
   readonly state: LogState;
 }
 
 interface ContestedElection {
-  readonly record: Timed<RecordEvent>;
-  /** All states of the new master. */
+  readonly record: TimedEvent<ControllerRecordEvent>;
+  /** All known states of the new master's log. */
   readonly states: readonly LogState[];
   readonly winner: Candidate | undefined;
   /** The other members of the SyncStateSet, except the former master. */
@@ -23,10 +23,10 @@ interface ContestedElection {
 
 export function contestedElections({ timeline, replicas }: StorySources): ContestedElection[] {
   const statesOf = (name: string) => replicas.find(({ broker }) => broker === name)?.states ?? [];
-  return recordChanges(timeline).flatMap(({ record, before }) => {
+  return controllerRecordChanges(timeline).flatMap(({ record, before }) => {
     const { master, masterEpoch, group } = record;
     if (master === null || before === undefined || masterEpoch === before.masterEpoch) return [];
-    const former = recordsOf(timeline, group).findLast(
+    const former = controllerRecordsOfGroup(timeline, group).findLast(
       (other) => other.master !== null && other.masterEpoch < masterEpoch,
     );
     const isBefore = ({ atMs, epochs }: LogState) => atMs <= record.atMs && (epochs.at(-1)?.epoch ?? 0) < masterEpoch;
@@ -39,7 +39,7 @@ export function contestedElections({ timeline, replicas }: StorySources): Contes
   });
 }
 
-export function candidateLogs(sources: StorySources): Sentence[] {
+export function candidateLogSentences(sources: StorySources): StorySentence[] {
   return contestedElections(sources).flatMap(({ record, winner, rivals }) => {
     if (winner === undefined || rivals.every(({ state }) => state.endOffset === winner.state.endOffset)) return [];
     const ends = [winner, ...rivals].map(({ broker, state }) => `${offsetText(state.endOffset)} on ${broker}`);

@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Timed } from '../../../lab/judge/history/events.ts';
+import type { TimedEvent } from '../../../lab/judge/history/events.ts';
 import type { LogEndSample } from '../../../lab/run/log-ends.ts';
 import { failureStory } from './failure-story.ts';
 import { poll, processEvent, record, sourcesOf } from './story.fixture.ts';
 
 const healthy = [processEvent(1, 0, 'serves'), processEvent(1, 1, 'serves'), record(2, 0, 1, [0, 1])];
 const killed = [processEvent(5, 0, 'SIGKILL'), processEvent(5, 0, 'ended, SIGKILL')];
-const summaryOf = (events: readonly Timed[], polls: readonly LogEndSample[] = []) =>
+const summaryOf = (events: readonly TimedEvent[], polls: readonly LogEndSample[] = []) =>
   failureStory(20_000, sourcesOf([...healthy, ...events], polls)).summary.join(' ');
 
 test('a missing election is told with the SyncStateSet, which says whether one was possible', () => {
@@ -22,8 +22,8 @@ test('an exit is named only if the lab did not cause it', () => {
 });
 
 test('a route to a former master is named', () => {
-  const serves: Timed = { kind: 'process', atMs: 1000, process: 'namesrv-0', what: 'serves' };
-  const route: Timed = {
+  const serves: TimedEvent = { kind: 'process', atMs: 1000, process: 'namesrv-0', what: 'serves' };
+  const route: TimedEvent = {
     kind: 'route',
     atMs: 9000,
     namesrv: 'namesrv-0',

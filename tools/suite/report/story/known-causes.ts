@@ -1,17 +1,18 @@
 // The known issues that a failure's page names.
 import { type KnownIssue, knownIssues } from '../../../model/known-issues/known-issue.ts';
-import type { FoundTrace } from '../../../operate/explain/diagnosis/traces.ts';
+import type { FoundLossTrace } from '../../../operate/explain/diagnosis/traces.ts';
 import type { ScenarioResult } from '../types.ts';
 
 export interface KnownCause {
   readonly issue: KnownIssue;
   /**
-   * `verdict`: the judge credited the failure to the issue. `part`: only some of it. `trace`: the logs have its lines.
+   * Why the issue is named. `verdict`: the issue explains the whole failure. `part`: it explains only part of the
+   * failure. `trace`: its characteristic lines are in the logs.
    */
   readonly basis: 'verdict' | 'part' | 'trace';
 }
 
-export function knownCauses(scenario: ScenarioResult, traces: readonly FoundTrace[]): KnownCause[] {
+export function knownCauses(scenario: ScenarioResult, traces: readonly FoundLossTrace[]): KnownCause[] {
   const { knownIssue, knownIssues: others = [], verdict } = scenario;
   const ids = new Set([...(knownIssue === undefined ? [] : [knownIssue]), ...others]);
   const credited = [...ids].flatMap((id) => knownIssues().find((issue) => issue.id === id) ?? []);

@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Timed } from '../../../lab/judge/history/events.ts';
-import { lossStory, placeOf } from './loss-story.ts';
+import type { TimedEvent } from '../../../lab/judge/history/events.ts';
+import { lossStory, lostMessageLocation } from './loss-story.ts';
 import { loggedCut, lostMessage, poll, processEvent, record, sourcesOf } from './story.fixture.ts';
 import type { StorySources } from './story.ts';
 
 function told(sources: StorySources, message = lostMessage) {
-  const { summary, sentences } = lossStory(message, placeOf(message, sources), sources);
+  const { summary, sentences } = lossStory(message, lostMessageLocation(message, sources), sources);
   for (const { role, evidence, text } of sentences) assert.equal(evidence === null, role === 'unknown', text);
   return { summary: summary.join(' '), text: sentences.map(({ text }) => text).join('\n') };
 }
@@ -56,7 +56,7 @@ test("a new master's own messages at that offset are no copy, even without an ep
 });
 
 test('a master that returns with a shorter log makes its slave truncate', () => {
-  const fault: Timed = { kind: 'fault', atMs: 7000, server: 'broker-a-0', fault: 'power-loss', what: 'begins' };
+  const fault: TimedEvent = { kind: 'fault', atMs: 7000, server: 'broker-a-0', fault: 'power-loss', what: 'begins' };
   const timeline = [...start, fault, processEvent(7.1, 0, 'ended, SIGKILL'), processEvent(9, 0, 'started')];
   const polls = [...ofMaster, poll(6, 1, 600), poll(10, 0, 300)];
   assert.match(

@@ -1,21 +1,21 @@
 // The story of a lost message in two or three sentences.
-import type { Timed } from '../../../lab/judge/history/events.ts';
+import type { TimedEvent } from '../../../lab/judge/history/events.ts';
 import { faultPeriods } from '../../../lab/judge/history/fault-periods.ts';
 import { type FaultName, faults } from '../../../lab/faults/faults.ts';
-import { recordsOf } from '../../../lab/judge/history/master-terms.ts';
-import type { Entry } from '../logs/entry.ts';
-import { setText } from '../text/replica-words.ts';
-import type { Copy, Place } from './copies.ts';
-import { hasRestarted, recordAt, recordChanges } from './happenings.ts';
+import { controllerRecordsOfGroup } from '../../../lab/judge/history/master-terms.ts';
+import type { MergedLogEntry } from '../logs/entry.ts';
+import { syncStateSetText } from '../text/replica-words.ts';
+import type { MessageCopyHistory, StoredMessageLocation } from './copies.ts';
+import { hasRestarted, controllerRecordAt, controllerRecordChanges } from './happenings.ts';
 import type { LostMessage } from './lost-messages.ts';
 import type { StorySources } from './story.ts';
 
-const names = (copies: readonly Copy[]) => copies.map(({ broker }) => broker).join(' and ');
+const names = (copies: readonly MessageCopyHistory[]) => copies.map(({ broker }) => broker).join(' and ');
 
 export function lossSummary(
   message: LostMessage,
-  place: Place | null,
-  copies: readonly Copy[],
+  place: StoredMessageLocation | null,
+  copies: readonly MessageCopyHistory[],
   sources: StorySources,
 ): string[] {
   if (place === null) return ['The evidence does not show where the message was stored, or what removed it.'];
@@ -34,36 +34,41 @@ export function lossSummary(
 }
 
 /** The master's last request for a SyncStateSet before the acknowledgement, if the controllers never had that set. */
-export function unacceptedRequest(
+export function unacceptedSyncStateSetRequest(
   { send, broker }: LostMessage,
   { entries, timeline }: StorySources,
-): Entry | undefined {
+): MergedLogEntry | undefined {
   const request = entries.findLast(
     ({ source, atMs, meaning }) => source === broker && atMs <= send.answeredMs && meaning?.askedSet !== undefined,
   );
   if (request === undefined) return undefined;
   const asked = request.meaning!.askedSet!.toSorted().join();
-  // Switchlab's own server logs its request after the response, which a poll can precede.
+  // Include the record from just before the request, because Switchlab's own server logs its request after the
+  // response, and a poll can come in between.
   const records = [
-    recordAt(timeline, send.brokerName, request.atMs),
-    ...recordsOf(timeline, send.brokerName).filter(({ atMs }) => atMs >= request.atMs),
+    controllerRecordAt(timeline, send.brokerName, request.atMs),
+    ...controllerRecordsOfGroup(timeline, send.brokerName).filter(({ atMs }) => atMs >= request.atMs),
   ];
   const isAccepted = records.some((record) => record?.master === broker && record?.inSync.join() === asked);
   return isAccepted ? undefined : request;
 }
 
 function requestText(message: LostMessage, sources: StorySources): string[] {
-  const asked = unacceptedRequest(message, sources)?.meaning?.askedSet;
+  const asked = unacceptedSyncStateSetRequest(message, sources)?.meaning?.askedSet;
   return asked === undefined
     ? []
     : [
-        `${message.broker} had asked for the SyncStateSet ${setText(asked)}, but the controllers were never seen to accept that.`,
+        `${message.broker} had asked for the SyncStateSet ${syncStateSetText(asked)}, but the controllers were never seen to accept that.`,
       ];
 }
 
-/** No master was seen without the message. */
-function withoutLeader(place: Place, copies: readonly Copy[], { timeline, failure }: StorySources): string[] {
-  const master = recordAt(timeline, place.group, failure.atMs)?.master;
+/** Returns the summary for the case in which no master was seen without the message. */
+function withoutLeader(
+  place: StoredMessageLocation,
+  copies: readonly MessageCopyHistory[],
+  { timeline, failure }: StorySources,
+): string[] {
+  const master = controllerRecordAt(timeline, place.group, failure.atMs)?.master;
   const kept = copies.find(({ broker }) => broker === master)?.kept;
   if (place.epoch === null || kept === undefined)
     return [`${place.broker} acknowledged the message. The evidence does not show why the master lacks it.`];
@@ -73,8 +78,13 @@ function withoutLeader(place: Place, copies: readonly Copy[], { timeline, failur
   ];
 }
 
-/** The replica that led without the message had it before. */
-function afterOwnLoss(leader: Copy, holders: readonly Copy[], place: Place, timeline: readonly Timed[]): string {
+/** Returns the summary for the case in which a replica had the message, lost it, and was master without it. */
+function afterOwnLoss(
+  leader: MessageCopyHistory,
+  holders: readonly MessageCopyHistory[],
+  place: StoredMessageLocation,
+  timeline: readonly TimedEvent[],
+): string {
   const { broker } = leader;
   const goneMs = (leader.gone ?? leader.ledWithout)!.atMs;
   const crash = faultPeriods(timeline).findLast(
@@ -92,13 +102,18 @@ function afterOwnLoss(leader: Copy, holders: readonly Copy[], place: Place, time
   return `${broker} had the message, came back without it${fault}, ${led} without it${although}.`;
 }
 
-/** The replica that led without the message was never seen with it. */
-function afterElection(leader: Copy, holders: readonly Copy[], place: Place, timeline: readonly Timed[]): string[] {
+/** Returns the summary for the case in which a replica that was never seen with the message became master. */
+function afterElection(
+  leader: MessageCopyHistory,
+  holders: readonly MessageCopyHistory[],
+  place: StoredMessageLocation,
+  timeline: readonly TimedEvent[],
+): string[] {
   const { broker, lacked, absence } = leader;
   const election = electionOf(leader, timeline);
   const candidates = election?.before?.inSync ?? [];
   const slaves = holders.filter((copy) => copy.broker !== place.broker);
-  const record = recordAt(timeline, place.group, place.acknowledgedMs);
+  const record = controllerRecordAt(timeline, place.group, place.acknowledgedMs);
   if (record?.master === broker && record.masterEpoch > (place.epoch ?? Infinity))
     return [`${place.broker} acknowledged a message after the controllers had elected ${broker}, whose log lacks it.`];
   const wasMember = record?.inSync.includes(broker) === true;
@@ -116,9 +131,9 @@ function afterElection(leader: Copy, holders: readonly Copy[], place: Place, tim
   ];
 }
 
-/** The election after which a replica led without the message. */
-function electionOf({ broker, ledWithout }: Copy, timeline: readonly Timed[]) {
-  return recordChanges(timeline).findLast(
+/** Returns the election after which a replica was master without the message. */
+function electionOf({ broker, ledWithout }: MessageCopyHistory, timeline: readonly TimedEvent[]) {
+  return controllerRecordChanges(timeline).findLast(
     ({ record, before }) =>
       record.master === broker && record.masterEpoch !== before?.masterEpoch && record.atMs <= ledWithout!.atMs,
   );

@@ -1,18 +1,23 @@
-// The acknowledged messages that are gone, and the one whose story is told.
+// Finds the acknowledged messages that were lost, and the first of them, whose story the report shows.
 import { isLoss } from '../../../lab/judge/checks.ts';
-import { physicalOffsetOf, type Send, type SendReceipt, storedBy } from '../../../lab/judge/history/ledger.ts';
+import {
+  physicalOffsetOf,
+  type SendRow,
+  type SendReceipt,
+  storingBrokerName,
+} from '../../../lab/judge/history/ledger.ts';
 import type { GroupEvidence } from '../../../lab/judge/history/reading.ts';
 import { type History, judgeHistory } from '../../../lab/judge/judge.ts';
-import { historyFile, readHistory } from '../../../lab/run/history-file.ts';
+import { historyFileName, readHistory } from '../../../lab/run/history-file.ts';
 import type { ScenarioEvidence } from '../evidence.ts';
 import type { ScenarioResult } from '../types.ts';
 
-/** By key. `allowed`: the settings allow the loss. */
+/** The keys of the lost messages. The value is `allowed` if the settings allow the loss. */
 export type LostMessages = ReadonlyMap<string, 'lost' | 'allowed'>;
 
 export interface LostSend {
   readonly send: SendReceipt;
-  /** The broker that acknowledged it, if the response says so. */
+  /** The broker that acknowledged the message, if the response identifies it. */
   readonly broker: string | undefined;
 }
 
@@ -20,7 +25,7 @@ export interface LostSend {
 export interface LostMessage extends LostSend {
   /** The file that records the send. */
   readonly file: string;
-  /** Where it begins in the commit log, if the response says so. */
+  /** The message's offset in the commit log, if the response includes it. */
   readonly offset: number | null;
   /** The lost messages that the same broker acknowledged, including this one, in order. */
   readonly companions: readonly SendReceipt[];
@@ -32,11 +37,13 @@ export interface LostMessage extends LostSend {
   readonly foundIn: readonly string[];
 }
 
-/** The page of a run in progress is written again and again, and judging a history takes time. */
+/**
+ * Caches the lost messages, because the page of a run in progress is written repeatedly, and judging a history is slow.
+ */
 const byAccount = new WeakMap<object, LostMessages>();
 
 export function lostMessagesOf({ messages }: ScenarioResult, { folder, violations }: ScenarioEvidence): LostMessages {
-  // Older runs have no account of their messages, only the rows of their violations.
+  // Older runs have no message counts, so take the keys from the rows of their violations.
   if (messages === undefined) {
     const rows = violations.filter(isLoss).flatMap((violation) => violation.rows);
     return new Map(rows.flatMap((row) => ('key' in row ? [[String(row.key), 'lost'] as const] : [])));
@@ -52,7 +59,10 @@ export function lostMessagesOf({ messages }: ScenarioResult, { folder, violation
   return byAccount.get(messages)!;
 }
 
-/** Null if nothing is lost that the settings protect, or if no sender recorded when it was acknowledged. */
+/**
+ * Returns the first protected message that was lost. Returns null if there is none, or if no sender recorded when it
+ * was acknowledged.
+ */
 export function firstLostMessage(losses: LostMessages, { folder, attempts }: ScenarioEvidence): LostMessage | null {
   const total = [...losses.values()].filter((fate) => fate === 'lost').length;
   if (total === 0) return null;
@@ -64,32 +74,32 @@ export function firstLostMessage(losses: LostMessages, { folder, attempts }: Sce
   const [earliest] = inOrder;
   if (earliest === undefined) return null;
   const brokers = new Map(groups.flatMap((group) => [...group.brokers]));
-  const broker = storedBy(earliest, brokers);
+  const broker = storingBrokerName(earliest, brokers);
   const companions = inOrder.filter(
-    (other) => other.brokerName === earliest.brokerName && storedBy(other, brokers) === broker,
+    (other) => other.brokerName === earliest.brokerName && storingBrokerName(other, brokers) === broker,
   );
-  // Responses can overtake each other, so the first message is the one that was stored first.
+  // Responses can overtake each other, so among concurrent sends choose the message that was stored first.
   const concurrent = companions.filter(({ sentMs }) => sentMs <= earliest.answeredMs);
   const send = concurrent.reduce((a, b) => (physicalOffsetOf(b) < physicalOffsetOf(a) ? b : a), earliest);
   const offset = physicalOffsetOf(send);
   const copies = groups.flatMap((group) => group.copies).filter(({ keys }) => keys.has(send.key));
   return {
     send,
-    file: attempts.some(({ key }) => key === send.key) ? 'attempts.jsonl' : historyFile,
+    file: attempts.some(({ key }) => key === send.key) ? 'attempts.jsonl' : historyFileName,
     broker,
     offset: offset === Infinity ? null : offset,
     companions,
-    recorded: inOrder.map((other) => ({ send: other, broker: storedBy(other, brokers) })),
+    recorded: inOrder.map((other) => ({ send: other, broker: storingBrokerName(other, brokers) })),
     total,
     foundIn: [...new Set(copies.map((copy) => copy.broker))],
   };
 }
 
-function sendsIn({ readings }: History): { sends: Send[]; groups: GroupEvidence[] } {
+function sendsIn({ readings }: History): { sends: SendRow[]; groups: GroupEvidence[] } {
   const ofMessages = readings.filter((reading) => reading.type === 'messages');
   return { sends: ofMessages.flatMap(({ sends }) => sends), groups: ofMessages.flatMap(({ group }) => group ?? []) };
 }
 
-function isReceipt(send: Send): send is SendReceipt {
+function isReceipt(send: SendRow): send is SendReceipt {
   return send.outcome === 'SEND_OK' && send.answeredMs !== undefined && send.brokerName !== undefined;
 }

@@ -1,20 +1,23 @@
-// Where the lost messages were in the commit log: one range for each master, and each of its epochs.
+// Finds where the lost messages were in the commit log, as one range for each master and epoch.
 import { physicalOffsetOf } from '../../../lab/judge/history/ledger.ts';
-import { epochOfMessage, type Place } from './copies.ts';
+import { epochOfMessage, type StoredMessageLocation } from './copies.ts';
 import type { LostSend } from './lost-messages.ts';
 import type { StorySources } from './story.ts';
 
 export interface LostRange {
-  /** The first of its messages. */
-  readonly place: Place;
+  /** The location of the range's first message. */
+  readonly place: StoredMessageLocation;
   readonly lastOffset: number;
   readonly lastMs: number;
   readonly count: number;
 }
 
-/** @param lost in the order of their acknowledgements. Those whose response names no broker or offset are left out */
+/**
+ * Groups lost messages into ranges of the commit log.
+ * @param lost in the order of their acknowledgements. Messages whose response names no broker or offset are left out
+ */
 export function lostRangesOf(lost: readonly LostSend[], { replicas, timeline }: StorySources): LostRange[] {
-  const places = lost.flatMap(({ send, broker }): Place[] => {
+  const places = lost.flatMap(({ send, broker }): StoredMessageLocation[] => {
     const offset = physicalOffsetOf(send);
     if (broker === undefined || offset === Infinity) return [];
     const place = { group: send.brokerName, broker, offset, sentMs: send.sentMs, acknowledgedMs: send.answeredMs };

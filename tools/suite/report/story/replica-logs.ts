@@ -1,21 +1,22 @@
 // How the commit log of each replica grew and shrank, from the observer's polls and the truncations that the replica
 // logged.
 import { type LogEndSample, type LogEpoch, logEndsFile } from '../../../lab/run/log-ends.ts';
-import type { Entry } from '../logs/entry.ts';
+import type { MergedLogEntry } from '../logs/entry.ts';
 import { labEntry } from '../logs/lab-entries.ts';
 import { offsetText } from '../text/replica-words.ts';
 
-/** A replica's log at some time between `fromMs` and `atMs`. */
+/** The state of a replica's commit log at some time between `fromMs` and `atMs`. */
 export interface LogState {
   readonly fromMs: number;
   readonly atMs: number;
   readonly endOffset: number;
   readonly epochs: readonly LogEpoch[];
-  readonly evidence: Entry;
+  readonly evidence: MergedLogEntry;
 }
 
 /**
- * The bytes from `toOffset` to `fromOffset` left the log between two states. More may have come and gone between polls.
+ * The removal of the bytes between `toOffset` and `fromOffset` from a log, between two states. More bytes may have been
+ * written and removed between the polls.
  */
 export interface Truncation {
   readonly before: LogState;
@@ -26,7 +27,7 @@ export interface Truncation {
 
 export interface ReplicaHistory {
   readonly broker: string;
-  /** Null if the broker was never polled. */
+  /** The broker's group. Null if the broker was never polled. */
   readonly group: string | null;
   readonly states: readonly LogState[];
 }
@@ -34,7 +35,10 @@ export interface ReplicaHistory {
 /** A poll this close to a logged truncation may have come before or after it. */
 const marginMs = 50;
 
-export function replicaHistories(samples: readonly LogEndSample[], entries: readonly Entry[]): ReplicaHistory[] {
+export function replicaHistories(
+  samples: readonly LogEndSample[],
+  entries: readonly MergedLogEntry[],
+): ReplicaHistory[] {
   const cuts = entries.filter(({ meaning }) => meaning?.cut !== undefined);
   const numbered = samples.map((sample, i) => ({ sample, line: i + 1 }));
   const brokers = new Set([...samples.map(({ broker }) => broker), ...cuts.map(({ source }) => source)]);
@@ -58,8 +62,8 @@ function polledStates(polls: readonly { readonly sample: LogEndSample; readonly 
   });
 }
 
-function withLoggedCuts(polled: readonly LogState[], cuts: readonly Entry[]): LogState[] {
-  const overlaps = (state: LogState, { atMs, isCoarse }: Entry) =>
+function withLoggedCuts(polled: readonly LogState[], cuts: readonly MergedLogEntry[]): LogState[] {
+  const overlaps = (state: LogState, { atMs, isCoarse }: MergedLogEntry) =>
     state.atMs >= atMs - marginMs && state.fromMs <= atMs + (isCoarse ? 1000 : marginMs);
   const certain = polled.filter((state) => !cuts.some((cut) => overlaps(state, cut)));
   const logged = cuts.flatMap((evidence) => {
@@ -80,7 +84,10 @@ export function epochAt({ epochs }: Pick<LogState, 'epochs'>, offset: number): n
   return epochs.findLast(({ startOffset }) => startOffset <= offset)?.epoch ?? null;
 }
 
-/** A log can be truncated and grow again between two polls. A later epoch then begins within its former length. */
+/**
+ * Returns the truncations of a replica's log. A log can be truncated and grow again between two polls; this is detected
+ * by a later epoch that begins within the log's former length.
+ */
 export function truncationsOf({ states }: ReplicaHistory): Truncation[] {
   return states.slice(1).flatMap((after, i) => {
     const before = states[i]!;

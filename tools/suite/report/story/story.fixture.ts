@@ -1,7 +1,7 @@
 // A group of three replicas, whose master broker-a-0 acknowledges a message at offset 500 after 5 s.
-import type { Timed } from '../../../lab/judge/history/events.ts';
+import type { TimedEvent } from '../../../lab/judge/history/events.ts';
 import type { LogEndSample } from '../../../lab/run/log-ends.ts';
-import type { Entry } from '../logs/entry.ts';
+import type { MergedLogEntry } from '../logs/entry.ts';
 import { failureEntry } from '../logs/lab-entries.ts';
 import type { ScenarioResult } from '../types.ts';
 import type { LostMessage } from './lost-messages.ts';
@@ -11,7 +11,12 @@ import type { StorySources } from './story.ts';
 const group = 'broker-a';
 const nameOf = (replica: number) => `${group}-${replica}`;
 
-export function record(second: number, master: number | null, masterEpoch: number, members: readonly number[]): Timed {
+export function record(
+  second: number,
+  master: number | null,
+  masterEpoch: number,
+  members: readonly number[],
+): TimedEvent {
   return {
     kind: 'record',
     atMs: second * 1000,
@@ -25,7 +30,7 @@ export function record(second: number, master: number | null, masterEpoch: numbe
   };
 }
 
-export function processEvent(second: number, replica: number, what: string): Timed {
+export function processEvent(second: number, replica: number, what: string): TimedEvent {
   return {
     kind: 'process',
     atMs: second * 1000,
@@ -41,16 +46,16 @@ export function poll(second: number, replica: number, endOffset: number, starts 
   return { atMs: second * 1000, askedMs: second * 1000 - 20, broker: nameOf(replica), group, endOffset, epochs };
 }
 
-export function loggedCut(second: number, replica: number, fromOffset: number, toOffset: number): Entry {
+export function loggedCut(second: number, replica: number, fromOffset: number, toOffset: number): MergedLogEntry {
   const meaning = { kind: 'truncation', note: '', cut: { fromOffset, toOffset } } as const;
   const source = nameOf(replica);
   return { source, file: `${source}.log`, line: 7, atMs: second * 1000, level: 'info', text: '', meaning };
 }
 
 export function sourcesOf(
-  timeline: readonly Timed[],
+  timeline: readonly TimedEvent[],
   polls: readonly LogEndSample[],
-  entries: readonly Entry[] = [],
+  entries: readonly MergedLogEntry[] = [],
 ): StorySources {
   const steps: ScenarioResult['steps'] = [];
   return {

@@ -1,52 +1,59 @@
-import type { Timed } from '../../../lab/judge/history/events.ts';
-import type { Entry } from '../logs/entry.ts';
+import type { TimedEvent } from '../../../lab/judge/history/events.ts';
+import type { MergedLogEntry } from '../logs/entry.ts';
 import type { ScenarioResult } from '../types.ts';
 import type { ReplicaHistory } from './replica-logs.ts';
 
 /** How a failure came about, as far as the evidence shows. */
-export interface Story {
+export interface FailureStory {
   readonly title: string;
-  /** What the sentences add up to. */
+  /** The conclusion that is drawn from the sentences. */
   readonly summary: readonly string[];
-  /** In the order of time. */
-  readonly sentences: readonly Sentence[];
-  /** When the events began that led to the failure. */
+  /** The story's sentences, in time order. */
+  readonly sentences: readonly StorySentence[];
+  /** When the events that led to the failure began. */
   readonly troubleMs: number;
 }
 
-export interface Sentence {
+export interface StorySentence {
   readonly atMs: number;
   readonly text: string;
   /** `context`: what happened around the failure. `unknown`: what the evidence does not show. */
   readonly role: 'fact' | 'context' | 'unknown';
-  /** Null only for what is unknown. */
-  readonly evidence: Entry | null;
+  /** The log entry that supports the sentence. Null only if the role is `unknown`. */
+  readonly evidence: MergedLogEntry | null;
 }
 
 export interface StorySources {
   readonly scenario: ScenarioResult;
-  readonly timeline: readonly Timed[];
+  readonly timeline: readonly TimedEvent[];
   readonly replicas: readonly ReplicaHistory[];
   /** The entries of the servers' logs, in the order of time. */
-  readonly entries: readonly Entry[];
+  readonly entries: readonly MergedLogEntry[];
   /** The lab's entry for the check that failed. */
-  readonly failure: Entry;
+  readonly failure: MergedLogEntry;
 }
 
-/** A sentence at the time of its evidence. */
-export function sentenceOn(evidence: Entry, role: Sentence['role'], text = evidence.text): Sentence {
+/** Creates a sentence that cites a log entry, and is dated at that entry's time. */
+export function sentenceFromEvidence(
+  evidence: MergedLogEntry,
+  role: StorySentence['role'],
+  text = evidence.text,
+): StorySentence {
   return { atMs: evidence.atMs, text, role, evidence };
 }
 
-export function inTimeOrder(sentences: readonly Sentence[]): Sentence[] {
+export function inTimeOrder(sentences: readonly StorySentence[]): StorySentence[] {
   return sentences.toSorted((a, b) => a.atMs - b.atMs);
 }
 
 const sameMomentMs = 300;
 
-/** The numbered items of a story. A fact stands alone, and the context of one moment shares an item. */
-export function momentsOf(sentences: readonly Sentence[]): Sentence[][] {
-  const moments: Sentence[][] = [];
+/**
+ * Groups sentences into the numbered items of a story. Each fact is a separate item, and context sentences from the
+ * same moment share one.
+ */
+export function groupSentencesByMoment(sentences: readonly StorySentence[]): StorySentence[][] {
+  const moments: StorySentence[][] = [];
   for (const sentence of sentences) {
     const last = moments.at(-1);
     const isSame =

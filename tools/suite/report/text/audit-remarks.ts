@@ -1,8 +1,8 @@
-import { isLeftOutFault } from '../../../lab/audit/loss-triggers.ts';
+import { isSkippedTriggerNote } from '../../../lab/audit/loss-triggers.ts';
 import { auditNotes } from '../../../lab/audit/notes.ts';
 import { allCapabilities, capabilities } from '../../../lab/targets/capabilities.ts';
 import { knownIssues } from '../../../model/known-issues/known-issue.ts';
-import { counted } from '../../../base/text/units.ts';
+import { countWithNoun } from '../../../base/text/units.ts';
 import type { ScenarioResult } from '../types.ts';
 
 type Audited = Pick<ScenarioResult, 'observations' | 'absentIssues' | 'knownIssues'>;
@@ -19,7 +19,7 @@ export function auditRemarks(scenarios: readonly Audited[]): string[] {
   const unread = valuesOf(scenarios, auditNotes.notChecked).filter((what) => what === auditNotes.unreadMessages).length;
   return [
     ...absentIssueRemarks(scenarios),
-    ...(unread === 0 ? [] : [`Not checked in ${counted(unread, 'scenario')}: ${auditNotes.unreadMessages}.`]),
+    ...(unread === 0 ? [] : [`Not checked in ${countWithNoun(unread, 'scenario')}: ${auditNotes.unreadMessages}.`]),
     ...leftOutFaults(scenarios),
     ...(issues.length === 0
       ? []
@@ -47,22 +47,25 @@ function valuesOf(scenarios: readonly Audited[], kind: string): unknown[] {
   );
 }
 
-/** The faults that endings left out, with their reasons. */
+/** Lists the faults that the final restarts left out, with the reasons. */
 function leftOutFaults(scenarios: readonly Pick<ScenarioResult, 'observations'>[]): string[] {
   const texts = scenarios.flatMap(({ observations }) => {
-    const faults = observations.filter(isLeftOutFault).map(({ value }) => String(value));
+    const faults = observations.filter(isSkippedTriggerNote).map(({ value }) => String(value));
     const endings = observations.filter(({ what }) => what === auditNotes.skippedEnding).map(({ text }) => text);
     return Array.from(new Set(faults.concat(endings)));
   });
   const items = Array.from(Map.groupBy(texts.sort(), String), ([text, { length }]) =>
-    scenarios.length === 1 ? text : `in ${counted(length, 'scenario')}, ${text}`,
+    scenarios.length === 1 ? text : `in ${countWithNoun(length, 'scenario')}, ${text}`,
   );
   return items.length === 0 ? [] : [`\nLeft out of the final audit:${listOf(items)}`];
 }
 
 const listOf = (items: readonly string[]) => `\n- ${items.join('\n- ')}\n`;
 
-/** A run of one scenario has room for the titles, which mean more to a new user than ids. */
+/**
+ * Lists the titles of known issues. They are shown for a run of one scenario, because they mean more to a new user than
+ * ids.
+ */
 function titlesOf(ids: readonly unknown[]): string {
   const titles = Array.from(new Set(ids), (id) => knownIssues().find((issue) => issue.id === id)?.title ?? String(id));
   return listOf(titles);

@@ -1,7 +1,7 @@
-import type { Check } from '../../../lab/judge/checks.ts';
+import type { CheckName } from '../../../lab/judge/checks.ts';
 
 /** What each check expects, and the symptom of its violation. Ordered by severity, the worst first. */
-export const checkDescriptions: Readonly<Record<Check, readonly [expected: string, symptom: string]>> = {
+export const checkDescriptions: Readonly<Record<CheckName, readonly [expected: string, symptom: string]>> = {
   'no-acknowledged-loss': ['no acknowledged message is lost', 'acknowledged messages are lost'],
   'acknowledged-in-sync-replicas': [
     'every in-sync replica has all acknowledged messages',

@@ -1,19 +1,22 @@
-import { counted } from '../../../base/text/units.ts';
+import { countWithNoun } from '../../../base/text/units.ts';
 import { auditNotes } from '../../../lab/audit/notes.ts';
 import { isExplained, numberedSteps, failedSteps } from '../decide.ts';
-import { detailsOfStep } from '../failure-details.ts';
+import { failureDetailsOfStep } from '../failure-details.ts';
 import type { ScenarioResult } from '../types.ts';
-import { plainFailure } from './plain-failure.ts';
-import { shortened } from './readable-json.ts';
+import { describeFailure } from './plain-failure.ts';
+import { truncateWithEllipsis } from './readable-json.ts';
 import { failedStep } from './reason.ts';
 
-/** A sentence on the failed step, if a finding of the final audit outranks it. That step often names the cause. */
-export function outrankedStepText(scenario: ScenarioResult): string[] {
+/**
+ * Returns a sentence about the failed step, if a more serious finding of the final audit decided the verdict instead.
+ * That step often points to the cause.
+ */
+export function earlierFailedStepText(scenario: ScenarioResult): string[] {
   const [step] = failedSteps(numberedSteps(scenario.steps));
   if (step === undefined || failedStep(scenario)?.kind !== 'Hook') return [];
   const issues = isExplained(step) ? ` with a known issue (${step.credit!.issues.join(', ')})` : '';
   return [
-    `Before that, the step “${step.text}” failed${issues}. ${shortened(plainFailure(detailsOfStep(step)).text, 300)}`,
+    `Before that, the step “${step.text}” failed${issues}. ${truncateWithEllipsis(describeFailure(failureDetailsOfStep(step)).text, 300)}`,
   ];
 }
 
@@ -25,7 +28,7 @@ export function leftUncheckedText({ verdict, steps, observations }: ScenarioResu
     ...skipped
       .slice(0, 1)
       .map(({ text }) =>
-        skipped.length === 1 ? `the step “${text}”` : `${counted(skipped.length, 'step')}, from “${text}”`,
+        skipped.length === 1 ? `the step “${text}”` : `${countWithNoun(skipped.length, 'step')}, from “${text}”`,
       ),
     ...observations.filter(({ what }) => what === auditNotes.cutShort).map(({ value }) => value),
   ];

@@ -1,4 +1,4 @@
-import { counted } from '../../../base/text/units.ts';
+import { countWithNoun } from '../../../base/text/units.ts';
 import { type LossEvent, type MessageAccount, type MessageClass, messageClasses } from '../../../lab/judge/account.ts';
 
 import type { ScenarioResult } from '../types.ts';
@@ -17,8 +17,8 @@ const eventWords: Readonly<Record<LossEvent['event'], string>> = {
   crash: 'crashed',
 };
 
-/** For example `812 acknowledged, 800 found, 0 lost, 12 lost as the settings allow`. */
-export function accountText(...accounts: readonly MessageAccount[]): string {
+/** Formats message counts, for example `812 acknowledged, 800 found, 0 lost, 12 lost as the settings allow`. */
+export function messageCountsText(...accounts: readonly MessageAccount[]): string {
   const sum = (name: MessageClass | 'acknowledged') => accounts.reduce((total, account) => total + account[name], 0);
   const shown = messageClasses.filter((name) => name === 'found' || name === 'lost' || sum(name) > 0);
   return [
@@ -28,26 +28,26 @@ export function accountText(...accounts: readonly MessageAccount[]): string {
 }
 
 /** One sentence for each event that allowed a loss. */
-export function allowanceTexts({ allowances }: MessageAccount): string[] {
+export function allowedLossSentences({ allowances }: MessageAccount): string[] {
   return allowances.map(({ event, broker, count, survivor }) => {
     const copy = survivor === undefined ? '' : `, although ${survivor} survived with a copy`;
-    return `The settings allow the loss of ${counted(count, 'message')} because ${broker} ${eventWords[event]}${copy}.`;
+    return `The settings allow the loss of ${countWithNoun(count, 'message')} because ${broker} ${eventWords[event]}${copy}.`;
   });
 }
 
 /** The totals of a run, as sentences. */
-export function accountRemarks(scenarios: readonly Pick<ScenarioResult, 'messages'>[]): string[] {
+export function messageTotalsSentences(scenarios: readonly Pick<ScenarioResult, 'messages'>[]): string[] {
   const accounts = scenarios.flatMap(({ messages }) => messages ?? []);
   if (accounts.length === 0) return [];
   const duplicated = accounts.reduce((sum, account) => sum + (account.duplicated ?? 0), 0);
   const twice =
-    duplicated === 0 ? '' : ` ${counted(duplicated, 'message was', 'messages were')} stored more than once.`;
-  const total = `Messages: ${accountText(...accounts)}.${twice}`;
-  if (accounts.length === 1) return [total, ...allowanceTexts(accounts[0]!)];
+    duplicated === 0 ? '' : ` ${countWithNoun(duplicated, 'message was', 'messages were')} stored more than once.`;
+  const total = `Messages: ${messageCountsText(...accounts)}.${twice}`;
+  if (accounts.length === 1) return [total, ...allowedLossSentences(accounts[0]!)];
   const copied = accounts
     .flatMap(({ allowances }) => allowances)
     .reduce((sum, { count, survivor }) => sum + (survivor === undefined ? 0 : count), 0);
   return copied === 0
     ? [total]
-    : [total, `A surviving replica had ${counted(copied, 'message')} whose loss the settings allow.`];
+    : [total, `A surviving replica had ${countWithNoun(copied, 'message')} whose loss the settings allow.`];
 }

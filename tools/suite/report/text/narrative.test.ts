@@ -3,13 +3,13 @@ import { test } from 'node:test';
 import type { SendAttempt } from '../../../lab/judge/history/ledger.ts';
 import type { StepResult } from '../types.ts';
 import { narrativeOf } from './narrative.ts';
-import type { Timed } from '../../../lab/judge/history/events.ts';
+import type { TimedEvent } from '../../../lab/judge/history/events.ts';
 
 const scenario = { startedMs: 0, observations: [], steps: [{ kind: 'Outcome', endedMs: 30_000 }] as StepResult[] };
 const ok = (sentMs: number, answeredMs = sentMs) => ({ outcome: 'SEND_OK', sentMs, answeredMs }) as SendAttempt;
 const failed = (sentMs: number) => ({ outcome: 'refused', sentMs, answeredMs: sentMs }) as SendAttempt;
 const told = (attempts: SendAttempt[], timeline: object[] = []) =>
-  narrativeOf(scenario, { attempts, timeline: timeline as Timed[] }).map((line) => line.trim());
+  narrativeOf(scenario, { attempts, timeline: timeline as TimedEvent[] }).map((line) => line.trim());
 
 test('a failover is told in order, without the faults of the final audit', () => {
   const master = (atMs: number, name: string, masterEpoch: number) => ({
@@ -53,7 +53,7 @@ test('the servers are named with the release on which they began, and each setti
     ['a-1', '5.3.3'],
     ['a-0', '5.5.1'],
   ].map(
-    ([process, release]): Timed => ({
+    ([process, release]): TimedEvent => ({
       atMs: 0,
       kind: 'process',
       what: 'started',

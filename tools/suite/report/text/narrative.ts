@@ -1,20 +1,23 @@
-// Tells what happened in a scenario, for runs that are small enough to read one by one.
+// Describes what happened in a scenario, for runs with so few scenarios that each can be read.
 import { auditNotes } from '../../../lab/audit/notes.ts';
 import type { SendAttempt } from '../../../lab/judge/history/ledger.ts';
 import { masterTerms } from '../../../lab/judge/history/master-terms.ts';
 import { type FaultName, faults } from '../../../lab/faults/faults.ts';
-import { type Ending, endings } from '../../../lab/settings/endings.ts';
+import { type AuditEnding, auditEndings } from '../../../lab/settings/endings.ts';
 import { secondsText } from '../../../base/text/units.ts';
 import type { ScenarioEvidence } from '../evidence.ts';
 import type { RunReport, ScenarioResult } from '../types.ts';
-import { accountText } from './message-account.ts';
-import type { Timed } from '../../../lab/judge/history/events.ts';
+import { messageCountsText } from './message-account.ts';
+import type { TimedEvent } from '../../../lab/judge/history/events.ts';
 
 const scenariosMost = 3;
 const eventsMost = 12;
 /** A running producer sends again at least this often, even if all its sends time out. */
 const sendsEveryMs = 4_000;
-/** Longer than the pause between two rounds of sends. */
+/**
+ * The shortest gap between acknowledgements that counts as an outage. It is longer than the pause between two rounds of
+ * sends.
+ */
 const outageLeastMs = 200;
 const slowSendMs = 1_000;
 
@@ -24,18 +27,21 @@ interface NarratedEvent {
 }
 
 interface WriteOutage extends NarratedEvent {
-  /** Its length, if sends only waited and none failed. */
+  /** The length of the outage. Present only if sends were slow but none failed. */
   readonly waitedMs?: number;
 }
 
-/** A table of failures has its own summary. */
-export function isNarrated({ scenarios, table }: Pick<RunReport, 'scenarios' | 'table'>): boolean {
+/**
+ * Whether a run is small enough to describe each of its scenarios. A run with a table of failures never is, because the
+ * table has its own summary.
+ */
+export function isSmallEnoughToNarrate({ scenarios, table }: Pick<RunReport, 'scenarios' | 'table'>): boolean {
   return table === undefined && scenarios.length <= scenariosMost;
 }
 
 /**
- * The cluster; the faults, new masters and write outages of the steps, with their time in the scenario; then the ending
- * and the messages.
+ * Returns lines that describe a scenario: first the cluster, then the faults, new masters and write outages with their
+ * times, and finally the final restarts and the message counts.
  */
 export function narrativeOf(
   {
@@ -60,13 +66,13 @@ export function narrativeOf(
     ...(settings.size === 0 ? [] : [`Settings: ${[...settings].join(', ')}.`]),
     ...events.slice(0, eventsMost).map(({ atMs, text }) => `${secondsText(atMs - startedMs).padStart(7)}  ${text}`),
     ...(events.length > eventsMost ? [`… and ${events.length - eventsMost} more, in the timeline of report.html`] : []),
-    ...ended.map(({ value }) => `Then, for the final audit, ${endings[value as Ending]}.`),
-    ...(messages === undefined ? [] : [`Messages: ${accountText(messages)}.`]),
+    ...ended.map(({ value }) => `Then, for the final audit, ${auditEndings[value as AuditEnding]}.`),
+    ...(messages === undefined ? [] : [`Messages: ${messageCountsText(messages)}.`]),
   ];
 }
 
-/** The release on which each server first ran, because many scenarios mix two releases. */
-function serversText(timeline: readonly Timed[]): string[] {
+/** Lists the release on which each server first ran, because many scenarios mix two releases. */
+function serversText(timeline: readonly TimedEvent[]): string[] {
   const starts = timeline.flatMap((event) => (event.kind === 'process' && event.release !== undefined ? event : []));
   const first = Array.from(
     Map.groupBy(starts, ({ process }) => process).values(),
@@ -79,7 +85,7 @@ function serversText(timeline: readonly Timed[]): string[] {
   return parts.length === 0 ? [] : [`Servers: ${parts.join('; ')}.`];
 }
 
-function serverEvents(timeline: readonly Timed[]): NarratedEvent[] {
+function serverEvents(timeline: readonly TimedEvent[]): NarratedEvent[] {
   const groups = new Set(timeline.flatMap((event) => (event.kind === 'record' ? event.group : [])));
   const masters = [...groups].flatMap((group) =>
     masterTerms(timeline, group).map(({ broker, seenMs }, i) => ({
@@ -89,7 +95,7 @@ function serverEvents(timeline: readonly Timed[]): NarratedEvent[] {
   );
   const injected = timeline
     .filter((event) => event.kind === 'fault')
-    // A server with several faults comes back once, with the last.
+    // If several faults of a server end together, report only the last as the server coming back.
     .filter(
       ({ what, server }, i, all) => what !== 'mended' || all[i + 1]?.what !== what || all[i + 1]!.server !== server,
     )
@@ -100,7 +106,7 @@ function serverEvents(timeline: readonly Timed[]): NarratedEvent[] {
   return [...masters, ...injected];
 }
 
-/** Slow sends before the first fault share one line, so that they are not taken for failovers. */
+/** Merges the slow sends before the first fault into one line, so that they are not mistaken for failovers. */
 function withEarlyWaitsJoined(
   outages: readonly WriteOutage[],
   faultMs: number,

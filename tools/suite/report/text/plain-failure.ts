@@ -1,10 +1,10 @@
-import { type FailedWait, type FailureDetails, failoverText } from '../../../base/failure.ts';
+import { type FailedWaitDetails, type FailureDetails, describeFailover } from '../../../base/failure.ts';
 import { waitedText } from '../../../base/waiting/load-aware-deadline.ts';
 import { isWrongValue } from '../../../lab/judge/checks.ts';
-import { readableJson, readableMessage, shortened, withoutData } from './readable-json.ts';
+import { readableJson, readableMessage, truncateWithEllipsis, splitMessageAndJson } from './readable-json.ts';
 
 /** A step's failure in readable form. `report.json` keeps the full text. */
-export interface PlainFailure {
+export interface ReadableFailure {
   /** What should have been true, as a clause; null if neither the message nor the context says it. */
   readonly expected: string | null;
   /** What was seen instead, as a clause. */
@@ -17,11 +17,11 @@ export interface PlainFailure {
 
 /** Context from the scenario that completes a failure's message. */
 export interface FailureContext {
-  /** For a message that does not state an expectation itself. */
+  /** The expectation to use if the failure's message does not state one. */
   readonly expected?: string;
   /** The circumstance, such as ` when the master is killed`. */
   readonly when?: string;
-  /** Precedes a message that may not be a clause: `the check failed: `. */
+  /** A prefix for a message that may not be a grammatical clause, such as `the check failed: `. */
   readonly lead?: string;
 }
 
@@ -32,7 +32,7 @@ const stepStates: Readonly<Record<string, string>> = {
   PENDING: 'The step is not implemented yet.',
 };
 
-export function plainFailure(failure: FailureDetails, context: FailureContext = {}): PlainFailure {
+export function describeFailure(failure: FailureDetails, context: FailureContext = {}): ReadableFailure {
   const { kind, wait } = failure;
   const { when = '', lead = '' } = context;
   const condition = failure.expected ?? wait?.condition ?? context.expected ?? null;
@@ -50,32 +50,39 @@ export function plainFailure(failure: FailureDetails, context: FailureContext = 
 function circumstances(failure: FailureDetails): string[] {
   const { kind, wait, busy, failover } = failure;
   if (failover !== undefined && kind !== 'failover')
-    return [`This was preceded by ${failoverText(failover)}${busy === undefined ? '' : `, while ${busy}`}.`];
-  // Load excuses only lateness.
+    return [`This was preceded by ${describeFailover(failover)}${busy === undefined ? '' : `, while ${busy}`}.`];
+  // Mention machine load only for a wait that timed out or lapsed, because load can explain lateness but not a wrong
+  // value.
   if (wait === undefined || busy === undefined || isWrongValue(failure)) return [];
   if (kind === 'lapse' || wait.waitedMs === undefined) return [`This happened while ${busy}.`];
   return [`The wait was extended to ${waitedText(wait.waitedMs)}, because ${busy}.`];
 }
 
-/** Steps and conditions of waits are clauses in the present tense, so this form needs no change of their grammar. */
+/**
+ * Builds the sentence "Expected that …, but …". Step texts and wait conditions are clauses in the present tense, so
+ * they fit this form unchanged.
+ */
 function expectedBut(expected: string, seen: string): string {
   return withFullStop(`Expected that ${expected}, but ${seen}`);
 }
 
 function ofMessage({ message, seen }: FailureDetails): readonly [seen: string, data: string | null] {
   const [first = '', ...rest] = (stepStates[message] ?? message).split('\n');
-  const isComplete = seen === undefined && withoutData(first)[1] === null;
+  const isComplete = seen === undefined && splitMessageAndJson(first)[1] === null;
   return [readableMessage(first), (isComplete ? rest.join('\n') : message) || null];
 }
 
 const errorLengthMax = 240;
 
-/** For a wait without a description of its own, and one whose last poll threw. */
-function ofLastPoll({ last, lastIsJson }: FailedWait): string {
+/**
+ * Describes the result of a wait's last poll. It is used if the wait has no description of what it saw, or if the last
+ * poll threw.
+ */
+function ofLastPoll({ last, lastIsJson }: FailedWaitDetails): string {
   if (['false', 'null', 'undefined', '[]', ''].includes(last)) return 'the condition was false at the last poll';
   const line = last.trim().split('\n')[0]!;
-  if (lastIsJson) return `the last poll returned ${shortened(readableJson(line))}`;
-  return `the last poll reported: ${shortened(readableMessage(line), errorLengthMax)}`;
+  if (lastIsJson) return `the last poll returned ${truncateWithEllipsis(readableJson(line))}`;
+  return `the last poll reported: ${truncateWithEllipsis(readableMessage(line), errorLengthMax)}`;
 }
 
 /** Capitalizes the first word, unless it is a name such as `broker-a-0` or `electMaster`. */

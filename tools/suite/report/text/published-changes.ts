@@ -1,10 +1,10 @@
-import { counted } from '../../../base/text/units.ts';
+import { countWithNoun } from '../../../base/text/units.ts';
 import type { PublishedChange, RunReport, ScenarioResult } from '../types.ts';
-import { isNarrated } from './narrative.ts';
+import { isSmallEnoughToNarrate } from './narrative.ts';
 
 /** How a run differs from its baseline. */
 export interface PublishedComparison {
-  /** `Compared with the published results of 5.5.1: 1 new failure, 2 fixed, 300 unchanged.` */
+  /** A sentence such as `Compared with the published results of 5.5.1: 1 new failure, 2 fixed, 300 unchanged.` */
   readonly summary: string;
   /** The scenarios whose result changed, the new failures first. */
   readonly groups: readonly { readonly title: string; readonly scenarios: readonly ScenarioResult[] }[];
@@ -16,7 +16,10 @@ const titles: Readonly<Partial<Record<PublishedChange, string>>> = {
   'passed-this-time': 'Passed this time, but the earlier failure depends on timing',
 };
 
-/** Null if no scenario of the run was compared, or if a small run that asked for no comparison has no news. */
+/**
+ * Summarizes how a run differs from its baseline. Returns null if no scenario was compared. Also returns null for a
+ * small run that requested no comparison, if everything passed and nothing was fixed.
+ */
 export function publishedComparison(
   report: Pick<RunReport, 'scenarios' | 'table' | 'failOn'>,
 ): PublishedComparison | null {
@@ -24,13 +27,13 @@ export function publishedComparison(
   const baseline = scenarios.find(({ published }) => published !== undefined)?.published;
   if (baseline === undefined) return null;
   const hasNews = scenarios.some(({ published, verdict }) => verdict !== 'pass' || published?.change === 'fixed');
-  if (isNarrated(report) && failOn === undefined && baseline.run === undefined && !hasNews) return null;
+  if (isSmallEnoughToNarrate(report) && failOn === undefined && baseline.run === undefined && !hasNews) return null;
   const name = baseline.run === undefined ? `the published results of ${baseline.release}` : `the run ${baseline.run}`;
   const withChange = (change: string) => scenarios.filter(({ published }) => published?.change === change);
   const ifAny = (change: PublishedChange, words: string) =>
     withChange(change).length === 0 ? [] : [`${withChange(change).length} ${words}`];
   const counts = [
-    counted(withChange('new-failure').length, 'new failure'),
+    countWithNoun(withChange('new-failure').length, 'new failure'),
     `${withChange('fixed').length} fixed`,
     `${withChange('unchanged').length} unchanged`,
     ...ifAny('passed-this-time', 'passed this time'),
@@ -40,7 +43,7 @@ export function publishedComparison(
   const lacking = scenarios.filter(
     ({ published }) => published?.run !== undefined && published.verdict === null,
   ).length;
-  const remedy = ` The baseline lacks ${counted(lacking, 'scenario')} of this run. To record it again, run the same scenarios on its build (${baseline.release}) with --name <new name> and without --baseline and --fail-on, then pass --baseline <new name>.`;
+  const remedy = ` The baseline lacks ${countWithNoun(lacking, 'scenario')} of this run. To record it again, run the same scenarios on its build (${baseline.release}) with --name <new name> and without --baseline and --fail-on, then pass --baseline <new name>.`;
   return {
     summary: `Compared with ${name}: ${counts.join(', ')}.${lacking === 0 ? '' : remedy}`,
     groups: groups.filter((group) => group.scenarios.length > 0),

@@ -1,15 +1,20 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { type SendAttempt, occurrencesOf, type Violation, violationsOf } from '../../../lab/judge/history/ledger.ts';
+import {
+  type SendAttempt,
+  occurrenceViolations,
+  type Violation,
+  violationsFromRows,
+} from '../../../lab/judge/history/ledger.ts';
 import { inAuditPhase } from '../../../lab/audit/audit-phase.ts';
 import { ConditionFailure, failureDetails, NotYet, ProcessExit } from '../../../base/errors.ts';
 import { shortDeadline, failureOf, timeoutFailure, lapseFailure } from '../../../base/waiting/failed-wait.fixture.ts';
 import { until } from '../../../base/waiting/until.ts';
 import { describeSends } from '../../../lab/traffic/descriptions.ts';
-import { plainFailure } from './plain-failure.ts';
-import { reasonFor } from './reason.ts';
+import { describeFailure } from './plain-failure.ts';
+import { failureReasonOf } from './reason.ts';
 import type { ScenarioResult, StepResult } from '../types.ts';
-import { reasonOf, runSummary, stepLines } from '../verdict.ts';
+import { verdictReasonText, runSummary, stepLines } from '../verdict.ts';
 import type { FailureDetails } from '../../../base/failure.ts';
 import { failoverFailure } from '../../../lab/assertions/roles/unexpected-failovers.ts';
 import type { MasterSwitch } from '../../../lab/cluster/master-switches.ts';
@@ -56,10 +61,10 @@ test("a timeout's reason states what was expected and seen, and keeps the raw va
   const failure = await timeoutFailure('sends end with SEND_OK', [refusal, refusal], describeSends);
   const scenario = failing('sends are acknowledged', failure);
   assert.equal(
-    reasonOf(scenario),
+    verdictReasonText(scenario),
     'Expected that sends end with SEND_OK within 0.02 s when the master is killed, but the last 2 sends were refused with code 2 (in-sync replicas not enough). The step was “sends are acknowledged”.',
   );
-  assert.equal(reasonFor(scenario)!.data, `Last seen: ${JSON.stringify([refusal, refusal])}`);
+  assert.equal(failureReasonOf(scenario)!.data, `Last seen: ${JSON.stringify([refusal, refusal])}`);
 });
 
 test('a precondition is not named as the event before a failure', () => {
@@ -69,13 +74,13 @@ test('a precondition is not named as the event before a failure', () => {
     ...action,
     text: 'provided that the group is still in its first epoch',
   });
-  assert.equal(reasonOf({ ...scenario, steps }), reasonOf(scenario));
+  assert.equal(verdictReasonText({ ...scenario, steps }), verdictReasonText(scenario));
 });
 
 test('the reason for a condition that had to stay true quotes it without negation', async () => {
   const promise = 'no other replica becomes master';
   const scenario = failing(promise, await lapseFailure(promise, 'broker-a-1', (name) => `${name} did`));
-  assert.equal(reasonOf(scenario), `Expected that ${promise} when the master is killed, but broker-a-1 did.`);
+  assert.equal(verdictReasonText(scenario), `Expected that ${promise} when the master is killed, but broker-a-1 did.`);
   assert.equal(
     runSummary({ scenarios: [scenario] }),
     `The scenario failed: the step “${promise}” fails when the master is killed.`,
@@ -83,7 +88,7 @@ test('the reason for a condition that had to stay true quotes it without negatio
 });
 
 test('a wait without a description shows its last value or error without JSON', async () => {
-  const seenOf = async (value: unknown) => plainFailure(await timeoutFailure('it is so', value)).seen;
+  const seenOf = async (value: unknown) => describeFailure(await timeoutFailure('it is so', value)).seen;
   assert.equal(await seenOf({ master: null, slaves: ['a', 'b'] }), 'the last poll returned master none, slaves [a, b]');
   assert.equal(await seenOf(3), 'the last poll returned 3');
   assert.equal(await seenOf(false), 'the condition was false at the last poll');
@@ -91,14 +96,15 @@ test('a wait without a description shows its last value or error without JSON', 
   assert.match(await seenOf(long), /^the last poll returned \[\(key k0\), [^"{]* …$/);
   const throwing = () => Promise.reject(new NotYet('No controller is running.'));
   assert.equal(
-    plainFailure(await failureOf(until('a master is elected', throwing, Boolean, shortDeadline, () => 'unused'))).text,
+    describeFailure(await failureOf(until('a master is elected', throwing, Boolean, shortDeadline, () => 'unused')))
+      .text,
     'Expected that a master is elected within 0.02 s, but the last poll reported: No controller is running.',
   );
 });
 
 test('a description that throws does not hide the failure', async () => {
   const failure = await lapseFailure('it is so', 3, () => assert.fail());
-  assert.equal(plainFailure(failure).text, 'Expected that it is so, but the last poll returned 3.');
+  assert.equal(describeFailure(failure).text, 'Expected that it is so, but the last poll returned 3.');
 });
 
 test("a wait can override its condition's wording, and machine load is mentioned last", async () => {
@@ -114,7 +120,7 @@ test("a wait can override its condition's wording, and machine load is mentioned
     ),
   );
   assert.match(
-    plainFailure(failure).text,
+    describeFailure(failure).text,
     /^Expected that the set contains a within 0\.02 s, but it was \{b\}\. The wait was extended to .* busy\.$/,
   );
 });
@@ -122,54 +128,54 @@ test("a wait can override its condition's wording, and machine load is mentioned
 test('a reason keeps values in the middle of a message, and leaves out log lines', () => {
   const epochs = assertion('The epoch list should begin with [[1,0],[2,9]], and is [[1,0]].');
   assert.equal(
-    reasonOf(failing('it keeps its epochs', epochs)),
+    verdictReasonText(failing('it keeps its epochs', epochs)),
     'Expected that it keeps its epochs when the master is killed, but the check failed: The epoch list should begin with [[1, 0], [2, 9]], and is [[1, 0]].',
   );
   const exit = failing('x', new ProcessExit('broker-a-0 ended by itself: exit code 3.\nlast line').details);
   assert.equal(
-    reasonOf(exit),
+    verdictReasonText(exit),
     'Expected that every server keeps running when the master is killed, but broker-a-0 ended by itself: exit code 3.',
   );
-  assert.equal(reasonFor(exit)!.data, 'last line');
+  assert.equal(failureReasonOf(exit)!.data, 'last line');
   assert.equal(
-    reasonOf(inStep('Action', failing('it restarts', new NotYet('No NameServer is running.').details))),
+    verdictReasonText(inStep('Action', failing('it restarts', new NotYet('No NameServer is running.').details))),
     'Expected that the step “it restarts” succeeds, but it failed: No NameServer is running.',
   );
-  assert.equal(plainFailure(failureDetails('UNDEFINED')).text, 'No such step exists.');
+  assert.equal(describeFailure(failureDetails('UNDEFINED')).text, 'No such step exists.');
 });
 
 test('an unexpected failover is reported as the failure, or as having preceded it', () => {
   const failover = { from: 'a', to: 'b', masterEpoch: 2, atMs: 0 } as MasterSwitch;
   assert.equal(
-    plainFailure(failoverFailure(failover, new ConditionFailure('Nothing is served.')).details).text,
+    describeFailure(failoverFailure(failover, new ConditionFailure('Nothing is served.')).details).text,
     'Nothing is served. This was preceded by an unexpected failover: b took over from a in epoch 2.',
   );
   assert.equal(
-    plainFailure(failoverFailure(failover).details).text,
+    describeFailure(failoverFailure(failover).details).text,
     'There was an unexpected failover: b took over from a in epoch 2.',
   );
 });
 
 test("a run's summary names the most severe failure and the action that led to it", () => {
   const result = failing('no other replica becomes master', assertion('it did'));
-  const broken = violationsOf('no-acknowledged-loss', [{ key: 'a' }, { key: 'b' }], 'messages are not readable');
+  const broken = violationsFromRows('no-acknowledged-loss', [{ key: 'a' }, { key: 'b' }], 'messages are not readable');
   const lost = failing('no message is lost', assertion('unused'), broken);
   assert.equal(
     runSummary({ scenarios: [result, lost] }),
     '2 of 2 scenarios failed, the most serious one because acknowledged messages are lost when the master is killed.',
   );
   assert.equal(
-    reasonOf(lost),
+    verdictReasonText(lost),
     '2 messages are not readable (first: key a). Expected that no acknowledged message is lost when the master is killed.',
   );
-  assert.equal(reasonFor(lost)!.data, broken[0]!.text);
+  assert.equal(failureReasonOf(lost)!.data, broken[0]!.text);
 });
 
 test('several actions are listed below the harm, and none is blamed', () => {
   const lost = failing(
     'no message is lost',
     assertion('unused'),
-    violationsOf('no-acknowledged-loss', [{ key: 'a' }], 'are gone'),
+    violationsFromRows('no-acknowledged-loss', [{ key: 'a' }], 'are gone'),
   );
   const after = (...actions: string[]) => ({
     ...lost,
@@ -178,7 +184,7 @@ test('several actions are listed below the harm, and none is blamed', () => {
   const held = 'from now on the master is held before it sends its log';
   for (const scenario of [after(held), after(held, 'the master is killed')]) {
     assert.equal(runSummary({ scenarios: [scenario] }), 'The scenario failed: acknowledged messages are lost.');
-    assert.doesNotMatch(reasonOf(scenario), / when /);
+    assert.doesNotMatch(verdictReasonText(scenario), / when /);
   }
   assert.deepEqual(stepLines(after(held, 'b', 'c')), ['Steps before the failure:', `  1. ${held}`, '  2. b', '  3. c']);
   assert.deepEqual(stepLines(lost), []);
@@ -186,7 +192,7 @@ test('several actions are listed below the harm, and none is blamed', () => {
 
 test("a failure in the final audit names the audit's phase", async () => {
   const inAudit = async (act: () => Promise<unknown>, broken?: readonly Violation[]) =>
-    reasonOf(inStep('Hook', failing('', await failureOf(inAuditPhase('all servers restart', act)), broken)));
+    verdictReasonText(inStep('Hook', failing('', await failureOf(inAuditPhase('all servers restart', act)), broken)));
   assert.equal(
     await inAudit(() =>
       until(
@@ -207,12 +213,12 @@ test("a failure in the final audit names the audit's phase", async () => {
   assert.equal(
     await inAudit(
       storm,
-      violationsOf('new-check' as Violation['check'], [{ atMs: Date.now(), queueId: 1 }], 'queue is wet'),
+      violationsFromRows('new-check' as Violation['check'], [{ atMs: Date.now(), queueId: 1 }], 'queue is wet'),
     ),
     'Queue is wet (queueId 1). Expected that the check “new-check” passes when all servers restart.',
   );
   assert.match(
-    await inAudit(storm, occurrencesOf('new-check' as Violation['check'], [{ n: 1 }], 'it rained')),
+    await inAudit(storm, occurrenceViolations('new-check' as Violation['check'], [{ n: 1 }], 'it rained')),
     /^Once it rained \(n 1\)\. /,
   );
 });
@@ -221,7 +227,7 @@ test("a deviation in the format of version 0.1.0 is explained with its requireme
   const known = { ...failing('x', assertion('y')), verdict: 'deviates' as const };
   const deviation = 'CTL-REG-01, >=5.3.2 <=5.3.3, fixed in 5.3.4 (#9403)';
   assert.match(
-    reasonOf({ ...known, deviation }),
+    verdictReasonText({ ...known, deviation }),
     /^Not true in 5\.3\.2 to 5\.3\.3, fixed in 5\.3\.4 \(#9403\): \w.*\.$/,
   );
 });

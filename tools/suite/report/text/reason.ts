@@ -1,15 +1,15 @@
 import { failedSteps, isPrecondition } from '../decide.ts';
-import { type Check, isSafetyViolation, violationsIn } from '../../../lab/judge/checks.ts';
+import { type CheckName, isSafetyViolation, violationsInFailure } from '../../../lab/judge/checks.ts';
 import { checkDescriptions } from './check-descriptions.ts';
 import type { FailureDetails } from '../../../base/failure.ts';
-import { detailsOf, detailsOfStep, violationParts } from '../failure-details.ts';
-import { oldDeviation } from '../old-formats.ts';
-import { capitalized, withFullStop, type PlainFailure, plainFailure } from './plain-failure.ts';
+import { failureDetailsOfResult, failureDetailsOfStep, violationParts } from '../failure-details.ts';
+import { parseOldDeviation } from '../old-formats.ts';
+import { capitalized, withFullStop, type ReadableFailure, describeFailure } from './plain-failure.ts';
 import { readableJson, valueLengthMax } from './readable-json.ts';
 import { readRequirements } from '../scenarios/requirements.ts';
 import type { ScenarioResult, StepResult } from '../types.ts';
 
-export interface FailureReason extends PlainFailure {
+export interface FailureReason extends ReadableFailure {
   /**
    * A general description of the failure, such as `acknowledged messages are lost when the master is killed`. Null if
    * nothing is wrong.
@@ -17,8 +17,8 @@ export interface FailureReason extends PlainFailure {
   readonly symptom: string | null;
 }
 
-/** Null for a scenario that passed. */
-export function reasonFor(scenario: ScenarioResult): FailureReason | null {
+/** Explains why a scenario did not pass. Returns null for a scenario that passed. */
+export function failureReasonOf(scenario: ScenarioResult): FailureReason | null {
   const { verdict, deviation, failure } = scenario;
   if (verdict === 'pass') return null;
   if (deviation !== null) {
@@ -28,8 +28,9 @@ export function reasonFor(scenario: ScenarioResult): FailureReason | null {
   const decisive = decisiveViolation(scenario);
   if (decisive !== undefined) return ofViolation(scenario, decisive);
   const failed = failedStep(scenario);
-  if (verdict !== 'fail' || failed === null) return { symptom: null, ...plainFailure(detailsOf(scenario)) };
-  return ofStep(failed, detailsOf(scenario), whenOf(scenario));
+  if (verdict !== 'fail' || failed === null)
+    return { symptom: null, ...describeFailure(failureDetailsOfResult(scenario)) };
+  return ofStep(failed, failureDetailsOfResult(scenario), whenOf(scenario));
 }
 
 /** The step that decided the verdict. */
@@ -47,7 +48,7 @@ export function severityRank({ broken }: { readonly broken: readonly { readonly 
 /** The first safety violation of the step that decided the verdict, or else that step's first violation. */
 export function decisiveViolation(scenario: ScenarioResult): ScenarioResult['broken'][number] | undefined {
   const { broken, failureDetails, steps } = scenario;
-  const violations = failureDetails === undefined ? [] : violationsIn(failureDetails);
+  const violations = failureDetails === undefined ? [] : violationsInFailure(failureDetails);
   const { check } = violations.find(isSafetyViolation) ?? violations[0] ?? {};
   const same = broken.filter((entry) => entry.check === check);
   if (check !== undefined)
@@ -60,7 +61,10 @@ function ofViolation(scenario: ScenarioResult, first: ScenarioResult['broken'][n
   const seen = whatBroke(first);
   const data = broken.map(({ text }) => text).join('\n');
   if (verdict !== 'fail') return { symptom: null, expected: null, seen, text: withFullStop(capitalized(seen)), data };
-  const [expected, symptom] = checkDescriptions[first.check as Check] ?? [`the check “${first.check}” passes`, seen];
+  const [expected, symptom] = checkDescriptions[first.check as CheckName] ?? [
+    `the check “${first.check}” passes`,
+    seen,
+  ];
   const when = whenOf(scenario);
   const text = `${withFullStop(capitalized(seen + exampleOf(first)))} Expected that ${expected}${when}.`;
   return { symptom: symptom + when, expected, seen, text, data };
@@ -68,37 +72,40 @@ function ofViolation(scenario: ScenarioResult, first: ScenarioResult['broken'][n
 
 function ofStep({ kind, text: step }: StepResult, failure: FailureDetails, when: string): FailureReason {
   if (failure.kind === 'process-exit') {
-    const plain = plainFailure(failure, { expected: 'every server keeps running', when });
+    const plain = describeFailure(failure, { expected: 'every server keeps running', when });
     return { ...plain, symptom: `a server process exits unexpectedly${when}` };
   }
   const { wait, expected = wait?.condition } = failure;
   const lead = 'the check failed: ';
   if (kind === 'Hook') {
-    const plain = plainFailure(failure, { expected: 'the final audit passes', when, lead });
+    const plain = describeFailure(failure, { expected: 'the final audit passes', when, lead });
     return { ...plain, symptom: `${wait === undefined ? 'the final audit' : `the check “${expected}”`} fails${when}` };
   }
   const context =
     kind === 'Outcome'
       ? { expected: step, when, lead }
       : { expected: `the step “${step}” succeeds`, lead: 'it failed: ' };
-  const plain = plainFailure(failure, context);
+  const plain = describeFailure(failure, context);
   const place = expected === undefined || expected === step ? '' : ` The step was “${step}”.`;
   return { ...plain, text: plain.text + place, symptom: `the step “${step}” fails${context.when ?? ''}` };
 }
 
-/** The clause ` when …`, if one clause says what led to the failure: the phase of the audit, or the only action. */
+/**
+ * Returns a clause ` when …` that says what led to the failure: the phase of the final audit, or the scenario's only
+ * action. Empty if no single clause can say that.
+ */
 function whenOf(scenario: ScenarioResult): string {
   const failed = failedStep(scenario);
   const [first, ...others] = actionsBeforeFailure(scenario);
-  // A step that arms a failpoint names no moment.
+  // A step that arms a failpoint ("from now on …") does not describe a moment, so it cannot follow "when".
   const only = others.length === 0 && !first?.startsWith('from now on') ? first : undefined;
-  const moment = (failed && detailsOfStep(failed).phase) ?? only;
+  const moment = (failed && failureDetailsOfStep(failed).phase) ?? only;
   return moment === undefined ? '' : ` when ${moment}`;
 }
 
 /**
- * The actions to list below the reason of a failure. Any of them may be its cause. Empty if the reason names the
- * moment.
+ * Returns the actions to list below the reason for a failure, any of which may be its cause. Empty if the reason
+ * already says when the failure occurred.
  */
 export function stepsToFailure(scenario: ScenarioResult): string[] {
   return scenario.verdict === 'fail' && whenOf(scenario) === '' ? actionsBeforeFailure(scenario) : [];
@@ -126,7 +133,7 @@ function whatBroke(violation: ScenarioResult['broken'][number]): string {
 }
 
 function knownIssue(deviation: string): string {
-  const old = oldDeviation(deviation);
+  const old = parseOldDeviation(deviation);
   if (old === null) return deviation;
   const all = readRequirements().flatMap(({ requirements }) => requirements);
   const text = all.find(({ id }) => id === old.requirement)?.text;

@@ -1,9 +1,9 @@
-/** An offset in a commit log: `1,204,360`. */
+/** Formats a commit log offset, such as `1,204,360`. */
 export function offsetText(offset: number): string {
   return offset.toLocaleString('en');
 }
 
-/** A SyncStateSet: `{broker-a-0, broker-a-1}`. */
-export function setText(members: readonly string[]): string {
+/** Formats a SyncStateSet, such as `{broker-a-0, broker-a-1}`. */
+export function syncStateSetText(members: readonly string[]): string {
   return `{${members.join(', ')}}`;
 }

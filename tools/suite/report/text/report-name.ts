@@ -2,12 +2,14 @@ import type { RunReport } from '../types.ts';
 
 type Tested = Pick<RunReport, 'target' | 'roles' | 'guest' | 'labDefect' | 'fixes' | 'titles' | 'simulated'>;
 
-/** A title is also used as a column heading, so above this number it gives a count instead of the fixes' names. */
+/**
+ * A title names at most this many fixes, and otherwise gives their count, because it is also used as a column heading.
+ */
 const namedFixesMax = 2;
 
 /** A unique name for the combination that a run tested: `apache:5.3.3, broker reference, beside apache:4.9.7`. */
 export function reportName({ target, roles, guest, labDefect, fixes, titles, simulated }: Tested): string {
-  const named = (list: string) => withTitles(list, titles).join(',');
+  const named = (list: string) => targetDisplayNames(list, titles).join(',');
   const ofRoles = Object.entries(roles ?? {}).map(([role, list]) => `${role} ${named(list)}`);
   const beside = guest === null ? [] : [`beside ${named(guest)}`];
   const broken = labDefect === undefined ? [] : [`broken on purpose by ${labDefect}`];
@@ -23,7 +25,7 @@ export function reportName({ target, roles, guest, labDefect, fixes, titles, sim
 
 /** The display title of what a run tested: `Apache RocketMQ 5.3.3 and 4.9.7`. */
 export function reportTitle({ target, roles, guest, labDefect, fixes, titles, simulated }: Tested): string {
-  const named = (list: string) => listTitle(withTitles(list, titles));
+  const named = (list: string) => listTitle(targetDisplayNames(list, titles));
   const ofRoles = Object.entries(roles ?? {}).map(([role, list]) => `${roleTitles[role] ?? role} ${named(list)}`);
   const beside = guest === null ? [] : [`together with ${named(guest)}`];
   const broken = labDefect === undefined ? [] : [`with the injected defect ${labDefect}`];
@@ -46,7 +48,7 @@ const ownServers: Readonly<Record<string, string>> = {
 };
 
 /** Splits a `--target` list, replacing the path of each target file with its title. */
-export function withTitles(list: string, titles: Tested['titles'] = {}): string[] {
+export function targetDisplayNames(list: string, titles: Tested['titles'] = {}): string[] {
   return list.split(',').map((item) => titles[item.trim()] ?? item);
 }
 

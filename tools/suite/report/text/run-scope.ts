@@ -1,24 +1,24 @@
-// The short form of a run's remarks, for its result in the terminal and the headline of its page. `runRemarks` has the
+// The short form of a run's remarks, for the terminal output and the top of the HTML report. `runRemarks` returns the
 // long form.
 import { listText } from '../../../base/text/list.ts';
-import { counted } from '../../../base/text/units.ts';
-import { isAvoidedLoss, isLeftOutFault } from '../../../lab/audit/loss-triggers.ts';
+import { countWithNoun } from '../../../base/text/units.ts';
+import { isAvoidedLossNote, isSkippedTriggerNote } from '../../../lab/audit/loss-triggers.ts';
 import { auditNotes } from '../../../lab/audit/notes.ts';
 import { knownIssues } from '../../../model/known-issues/known-issue.ts';
 import type { RunReport, ScenarioResult } from '../types.ts';
 import { countUnfinished, faultsLeftOutOfGate, optionWithoutEndings } from '../verdict.ts';
 import { absentIssueRemarks } from './audit-remarks.ts';
 import { leftUncheckedText } from './left-unchecked.ts';
-import { accountRemarks } from './message-account.ts';
-import { realOnly } from './real-only.ts';
+import { messageTotalsSentences } from './message-account.ts';
+import { scenariosNeedingRealProcesses } from './real-only.ts';
 
-export function runEvidence({ scenarios }: RunReport): string[] {
+export function shortRunRemarks({ scenarios }: RunReport): string[] {
   const notes = scenarios.flatMap(({ observations }) => observations);
   const issues = [
     ...new Set(notes.filter(({ what }) => what === auditNotes.knownIssue).map(({ value }) => String(value))),
   ];
   return [
-    ...accountRemarks(scenarios),
+    ...messageTotalsSentences(scenarios),
     ...(issues.length === 0 ? [] : [notedIssuesText(issues)]),
     ...absentIssueRemarks(scenarios),
   ];
@@ -31,26 +31,26 @@ function notedIssuesText(ids: readonly string[]): string {
     : `Known issue seen, which failed no scenario: ${title}`;
 }
 
-export function notTestedIn(report: RunReport): string[] {
+export function untestedAreasOfRun(report: RunReport): string[] {
   const { scenarios, shard, simulated } = report;
   const notes = scenarios.flatMap(({ observations }) => observations);
   const unread = notes.filter(({ value }) => value === auditNotes.unreadMessages).length;
   const unfinished = countUnfinished(report);
-  const unsimulated = realOnly(scenarios).length;
+  const unsimulated = scenariosNeedingRealProcesses(scenarios).length;
   const unsupported = scenarios.filter(({ verdict }) => verdict === 'unsupported').length - unsimulated;
   const cut = scenarios.filter((scenario) => leftUncheckedText(scenario).length > 0).length;
   const option = optionWithoutEndings(report);
   return [
-    isOwnServer(report) && 'Apache RocketMQ',
+    usesOnlyReferenceServer(report) && 'Apache RocketMQ',
     simulated === true &&
       (unsimulated === 0
         ? 'real processes'
-        : `real processes, which ${counted(unsimulated, 'scenario needs', 'scenarios need')}`),
+        : `real processes, which ${countWithNoun(unsimulated, 'scenario needs', 'scenarios need')}`),
     shard !== null && 'the other shards',
-    unfinished > 0 && counted(unfinished, 'unfinished scenario'),
-    unsupported > 0 && `${counted(unsupported, 'scenario')} that this release or machine does not support`,
-    cut > 0 && `what follows the failure in ${counted(cut, 'scenario')}`,
-    unread > 0 && `in ${counted(unread, 'scenario')}, ${auditNotes.unreadMessages}`,
+    unfinished > 0 && countWithNoun(unfinished, 'unfinished scenario'),
+    unsupported > 0 && `${countWithNoun(unsupported, 'scenario')} that this release or machine does not support`,
+    cut > 0 && `what follows the failure in ${countWithNoun(cut, 'scenario')}`,
+    unread > 0 && `in ${countWithNoun(unread, 'scenario')}, ${auditNotes.unreadMessages}`,
     option !== null && `restarts and failovers in the final audit, because of ${option}`,
     ...skippedChecks(notes),
     faultsLeftOutOfGate(report).length > 0 && 'the faults that the gate left out, which the report lists',
@@ -63,19 +63,19 @@ function skippedChecks(notes: ScenarioResult['observations']): string[] {
   const reasons = new Map<unknown, string>();
   for (const note of notes) {
     if (note.what === auditNotes.skipped) reasons.set(note.value, 'not promised by this server');
-    else if (isAvoidedLoss(note)) reasons.set(note.value, 'known to lose messages on this release');
-    else if (isLeftOutFault(note) || note.what === auditNotes.skippedEnding)
+    else if (isAvoidedLossNote(note)) reasons.set(note.value, 'known to lose messages on this release');
+    else if (isSkippedTriggerNote(note) || note.what === auditNotes.skippedEnding)
       reasons.set(note.value, 'explained in the report');
   }
   const counts = Array.from(
     Map.groupBy([...reasons.values()].sort(), String),
     ([why, { length }]) => `${length} ${why}`,
   );
-  return reasons.size === 0 ? [] : [`${counted(reasons.size, 'case')} of the final audit (${counts.join(', ')})`];
+  return reasons.size === 0 ? [] : [`${countWithNoun(reasons.size, 'case')} of the final audit (${counts.join(', ')})`];
 }
 
 /** Whether every server of the run was Switchlab's own. */
-export function isOwnServer({
+export function usesOnlyReferenceServer({
   target,
   guest,
   roles,

@@ -3,16 +3,24 @@ import { decodeRecords } from '../../../../../reference-impl/message/record.ts';
 import { parseFields } from '../../../../../reference-impl/remoting/bodies/fields.ts';
 import { ResponseCode } from '../../../../../reference-impl/remoting/codes.ts';
 import type { ExtFields, RemotingCommand } from '../../../../../reference-impl/remoting/types.ts';
-import { type RawCopy, rawCopyOf } from './message-keys.ts';
-import type { OnResponse } from './producer-tap.ts';
+import { type UnidentifiedCopy, toUnidentifiedCopy } from './message-keys.ts';
+import type { ResponseHandler } from './producer-tap.ts';
 import { Subscriptions } from './subscriptions.ts';
-import { type DeliveryFacts, queueName, type QueueProgress, retryPrefix } from '../../../judge/program/traffic.ts';
+import {
+  type DeliveryDetails,
+  groupQueueName,
+  type QueueProgress,
+  retryPrefix,
+} from '../../../judge/program/traffic.ts';
 
-type RawDelivery = RawCopy & DeliveryFacts;
+type RawDelivery = UnidentifiedCopy & DeliveryDetails;
 
 /** The bit of a pull's `sysFlag` that makes it commit an offset too. */
 const flagCommitOffset = 1;
-/** Group, topic, kind of retry topic, queue, first offset, and a bit for each offset. Source: `BatchAck`, 5.3.3. */
+/**
+ * The entries of a batch acknowledgement: `c` is the group, `t` the topic, `r` the kind of retry topic, `q` the queue,
+ * `so` the first offset, and `b` has a bit for each offset. Source: `BatchAck`, 5.3.3.
+ */
 const batchAcks = z.array(
   z.object({ c: z.string(), t: z.string(), r: z.string(), q: z.number(), so: z.number(), b: z.string() }),
 );
@@ -24,7 +32,7 @@ export class ConsumerTap {
   readonly subscriptions = new Subscriptions();
   readonly #latestPulls = new Map<QueueProgress, ExtFields>();
 
-  pull(fields: ExtFields, broker: string): OnResponse {
+  pull(fields: ExtFields, broker: string): ResponseHandler {
     const { consumerGroup: group = '', topic = '', subscription: subString, expressionType } = fields;
     this.subscriptions.add(group, { topic, subString, expressionType });
     if ((Number(fields.sysFlag) & flagCommitOffset) !== 0) this.commit(fields);
@@ -44,7 +52,7 @@ export class ConsumerTap {
   pop(
     { consumerGroup: group = '', topic = '', exp, expType, order, invisibleTime }: ExtFields,
     broker: string,
-  ): OnResponse {
+  ): ResponseHandler {
     this.subscriptions.add(group, { topic, subString: exp, expressionType: expType });
     if (order === 'true') this.subscriptions.orderlyGroups.add(group);
     return (response) =>
@@ -72,7 +80,7 @@ export class ConsumerTap {
     }
   }
 
-  changeInvisibleTime(fields: ExtFields): OnResponse | void {
+  changeInvisibleTime(fields: ExtFields): ResponseHandler | void {
     const delivery = this.#popped(fields);
     const change = fromNow(fields.invisibleTime);
     if (delivery === undefined) return;
@@ -83,7 +91,7 @@ export class ConsumerTap {
     };
   }
 
-  sendBack(group: string | undefined, isMeant: (delivery: RawDelivery) => boolean): OnResponse {
+  sendBack(group: string | undefined, isMeant: (delivery: RawDelivery) => boolean): ResponseHandler {
     const delivery = this.deliveries.findLast((delivery) => delivery.group === group && isMeant(delivery));
     return ({ code }) => {
       if (delivery !== undefined && code === ResponseCode.SUCCESS) delivery.sentBackMs = Date.now();
@@ -91,7 +99,8 @@ export class ConsumerTap {
   }
 
   /**
-   * A broker delivers a message of a POP retry topic under its original topic, with the queue and offset of the retry.
+   * Finds the POP delivery to which an acknowledgement or a change of invisible time refers. A broker delivers a
+   * message of a POP retry topic under its original topic, but with the queue and offset of the retry.
    */
   #popped({ consumerGroup, topic = '', queueId, offset }: ExtFields): RawDelivery | undefined {
     const isRetry = topic.startsWith(retryPrefix);
@@ -108,11 +117,11 @@ export class ConsumerTap {
     );
   }
 
-  #deliver({ code, body }: RemotingCommand, facts: Omit<DeliveryFacts, 'atMs' | 'physicalOffset'>): void {
+  #deliver({ code, body }: RemotingCommand, facts: Omit<DeliveryDetails, 'atMs' | 'physicalOffset'>): void {
     if (code !== ResponseCode.SUCCESS || body === null) return;
     for (const message of decodeRecords(body))
       this.deliveries.push({
-        ...rawCopyOf(message),
+        ...toUnidentifiedCopy(message),
         ...facts,
         physicalOffset: message.physicalOffset,
         atMs: Date.now(),
@@ -120,7 +129,7 @@ export class ConsumerTap {
   }
 
   #queueOf({ consumerGroup = '', topic = '', queueId }: ExtFields): QueueProgress {
-    const name = queueName(consumerGroup, { topic, queueId: Number(queueId) });
+    const name = groupQueueName(consumerGroup, { topic, queueId: Number(queueId) });
     return this.progress.get(name) ?? this.progress.set(name, { position: 0, committed: null, passed: [] }).get(name)!;
   }
 }

@@ -12,7 +12,10 @@ const systemProperty = new RegExp(
 /**
  * A checksum for each part of a message that brokers must preserve. The values are the user's data, and are not saved.
  */
-export function checksumsOf(bodyCrc: number, properties: Iterable<readonly [name: string, value: string]>): number[] {
+export function messagePartChecksums(
+  bodyCrc: number,
+  properties: Iterable<readonly [name: string, value: string]>,
+): number[] {
   const userProperties = [...properties].filter(([name]) => !systemProperty.test(name));
   return [bodyCrc, ...userProperties.map((entry) => crc32(entry.join('\u0001')))];
 }

@@ -1,22 +1,25 @@
 // Recognizes a sent message in the brokers' copies, without help from the program. No single field is enough: bodies
 // can be equal, some clients give the messages of a batch no UNIQ_KEY, and a message object that is sent again keeps
-// its own.
+// its UNIQ_KEY.
 import { crc32 } from 'node:zlib';
 import { decodeProperties } from '../../../../../reference-impl/message/properties.ts';
 import type { StoredMessage } from '../../../../../reference-impl/message/types.ts';
-import { checksumsOf } from './message-contents.ts';
-import { type Copy, isComplete, isIntact, type TappedSend } from '../../../judge/program/traffic.ts';
+import { messagePartChecksums } from './message-contents.ts';
+import { type StoredCopy, isSendComplete, isCopyIntact, type TappedSend } from '../../../judge/program/traffic.ts';
 
 /** What a broker preserves when it releases, commits or retries a message. */
-export interface Fingerprint {
+export interface MessageFingerprint {
   readonly uniqKey: string | undefined;
   readonly bodyCrc: number;
   readonly bornTimestamp: number;
 }
 
-/** A copy that has no key yet. Its send may still be waiting for the response that tells it from an equal message. */
-export interface RawCopy extends Omit<Copy, 'key'> {
-  readonly fingerprint: Fingerprint & { readonly originMsgId: string | undefined };
+/**
+ * A stored or delivered copy that has not been matched to a send yet. Its send may still be waiting for the response
+ * that distinguishes it from an identical message.
+ */
+export interface UnidentifiedCopy extends Omit<StoredCopy, 'key'> {
+  readonly fingerprint: MessageFingerprint & { readonly originMsgId: string | undefined };
 }
 
 interface Entry {
@@ -30,15 +33,18 @@ export class MessageKeys {
   readonly #returned = new Set<string>();
   #count = 0;
 
-  /** The key for a new send: that of the failed send which it repeats, or a new one. */
-  next(topic: string, { uniqKey, bodyCrc }: Fingerprint): string {
+  /**
+   * Returns the key for a new send. If the send repeats a failed send, this is the failed send's key. Otherwise it is a
+   * new key.
+   */
+  next(topic: string, { uniqKey, bodyCrc }: MessageFingerprint): string {
     const earlier = this.sendsWith(uniqKey);
     const same = earlier.findLast((send) => send.topic === topic && send.bodyCrc === bodyCrc);
-    if (same !== undefined && !isComplete(same)) return same.key;
+    if (same !== undefined && !isSendComplete(same)) return same.key;
     return uniqKey !== undefined && earlier.length === 0 ? uniqKey : `${uniqKey ?? 'message'}-${++this.#count}`;
   }
 
-  add(send: TappedSend, fingerprint: Fingerprint): void {
+  add(send: TappedSend, fingerprint: MessageFingerprint): void {
     const { uniqKey } = fingerprint;
     listIn(this.#byBirth, birthOf(fingerprint)).push({ uniqKey, send });
     if (uniqKey !== undefined) listIn(this.#byUniqKey, uniqKey).push(send);
@@ -48,7 +54,7 @@ export class MessageKeys {
    * Notes a message that a consumer has sent to its retry topic. The consumer may have changed it, or compressed it
    * differently.
    */
-  addReturned(fingerprint: Fingerprint): void {
+  addReturned(fingerprint: MessageFingerprint): void {
     this.#returned.add(birthOf(fingerprint));
   }
 
@@ -57,23 +63,25 @@ export class MessageKeys {
   }
 
   /** Gives each copy the key of its message. The key is empty if no recorded send matches. */
-  identified<Raw extends RawCopy>(copies: readonly Raw[]): (Omit<Raw, 'fingerprint'> & Copy)[] {
+  identified<Raw extends UnidentifiedCopy>(copies: readonly Raw[]): (Omit<Raw, 'fingerprint'> & StoredCopy)[] {
     const placesOfEquals = new Map<string, string[]>();
     return copies.map((copy) => {
       const keys = this.#candidates(copy);
-      // Messages that nothing tells apart are interchangeable, so each takes one place.
+      // Messages that cannot be distinguished are interchangeable, so assign their keys in turn, one to each distinct
+      // queue offset.
       const places = listIn(placesOfEquals, `${copy.topic} ${keys[0]}`);
       const place = `${copy.queueId} ${copy.queueOffset}`;
       if (!places.includes(place)) places.push(place);
       const { fingerprint, ...rest } = copy;
       if (this.#returned.has(birthOf(fingerprint))) Object.assign(rest, { contents: undefined });
-      return Object.assign(rest, { key: keys[places.indexOf(place) % keys.length] ?? '' }) as typeof rest & Copy;
+      return Object.assign(rest, { key: keys[places.indexOf(place) % keys.length] ?? '' }) as typeof rest & StoredCopy;
     });
   }
 
-  #candidates({ fingerprint, contents, topic, heldFor, queueId, queueOffset }: RawCopy): string[] {
+  #candidates({ fingerprint, contents, topic, heldFor, queueId, queueOffset }: UnidentifiedCopy): string[] {
     const born = this.#byBirth.get(birthOf(fingerprint));
-    // A client that sends a message to the retry topic by itself keeps only the properties.
+    // Fall back to the UNIQ_KEY, because a client that sends a message to the retry topic by itself keeps only the
+    // properties.
     if (born === undefined)
       return this.sendsWith(fingerprint.uniqKey)
         .slice(-1)
@@ -82,7 +90,7 @@ export class MessageKeys {
       ({ uniqKey }) => uniqKey === fingerprint.uniqKey,
       ({ send }) => send.offsetMsgId === fingerprint.originMsgId,
       ({ send }) => send.topic === (heldFor ?? topic),
-      ({ send }) => isIntact({ contents }, send),
+      ({ send }) => isCopyIntact({ contents }, send),
       ({ send }) => send.queueId === queueId,
       ({ send }) => send.queueOffset === queueOffset && (send.dueMs ?? send.decisions) === undefined,
     ];
@@ -94,13 +102,13 @@ export class MessageKeys {
 export function fingerprintOf(
   { properties, body }: Pick<StoredMessage, 'properties' | 'body'>,
   bornTimestamp: number,
-): Fingerprint {
+): MessageFingerprint {
   // A broker appends the properties of a batch to those of each message, so the first value is the message's own.
   const uniqKey = properties.split('\u0002').find((entry) => entry.startsWith('UNIQ_KEY\u0001'));
   return { uniqKey: uniqKey?.split('\u0001')[1] || undefined, bodyCrc: crc32(body), bornTimestamp };
 }
 
-export function rawCopyOf(message: StoredMessage): RawCopy {
+export function toUnidentifiedCopy(message: StoredMessage): UnidentifiedCopy {
   const { topic, queueId, queueOffset, reconsumeTimes, bornTimestamp, properties } = message;
   const decoded = decodeProperties(properties);
   const fingerprint = fingerprintOf(message, bornTimestamp);
@@ -109,12 +117,12 @@ export function rawCopyOf(message: StoredMessage): RawCopy {
     queueId,
     queueOffset,
     reconsumeTimes,
-    contents: checksumsOf(fingerprint.bodyCrc, decoded),
+    contents: messagePartChecksums(fingerprint.bodyCrc, decoded),
     fingerprint: { ...fingerprint, originMsgId: decoded.get('ORIGIN_MESSAGE_ID') },
   };
 }
 
-function birthOf({ bodyCrc, bornTimestamp }: Fingerprint): string {
+function birthOf({ bodyCrc, bornTimestamp }: MessageFingerprint): string {
   return `${bornTimestamp} ${bodyCrc}`;
 }
 

@@ -1,19 +1,25 @@
 import { inflateSync } from 'node:zlib';
 import { SysFlag } from '../../../../../reference-impl/message/types.ts';
 import { idLengthMax } from '../../protocol.ts';
-import type { Named } from '../../../judge/program/traffic.ts';
+import type { MessageIdCandidates } from '../../../judge/program/traffic.ts';
 
 const jsonBytesMax = 256 * 1024;
 const fieldsMax = 64;
 
 /** The texts in a message that could be its id. */
-export function namesOf(keys: string, body: Uint8Array, sysFlag: number): Named {
+export function extractIdCandidates(keys: string, body: Uint8Array, sysFlag: number): MessageIdCandidates {
   const text = textOf(body, sysFlag);
   return { names: [keys, ...keys.split(' '), text].filter(canBeId), fields: fieldsOf(text) };
 }
 
-/** Removes the other texts from a message. Its names keep their positions. */
-export function withIdsOnly<Message extends Named>(message: Message, isId: (text: string) => boolean): Message {
+/**
+ * Returns a copy of a message without the candidate texts that are not ids. Removed names become empty strings, so that
+ * the others keep their positions.
+ */
+export function withIdsOnly<Message extends MessageIdCandidates>(
+  message: Message,
+  isId: (text: string) => boolean,
+): Message {
   const fields = Object.fromEntries(Object.entries(message.fields ?? {}).filter(([, text]) => isId(text)));
   return { ...message, names: message.names.map((name) => (isId(name) ? name : '')), fields };
 }
@@ -31,8 +37,11 @@ function textOf(body: Uint8Array, sysFlag: number): string {
   }
 }
 
-/** The outermost values come first, because the id is most likely among them. */
-function fieldsOf(text: string): Named['fields'] {
+/**
+ * Returns the strings and numbers of a JSON body, by path. The outermost values come first, because the id is most
+ * likely among them.
+ */
+function fieldsOf(text: string): MessageIdCandidates['fields'] {
   if (!/^\s*\{/.test(text)) return undefined;
   const members: [path: string, value: unknown][] = [['', parsed(text)]];
   for (const [path, value] of members)

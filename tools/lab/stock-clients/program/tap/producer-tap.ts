@@ -7,15 +7,15 @@ import type { SendMessageHeader } from '../../../../../reference-impl/remoting/c
 import { languageName } from '../../../../../reference-impl/remoting/language.ts';
 import type { ExtFields, RemotingCommand } from '../../../../../reference-impl/remoting/types.ts';
 import type { OutcomeKind } from '../../../judge/history/ledger.ts';
-import { checksumsOf } from './message-contents.ts';
+import { messagePartChecksums } from './message-contents.ts';
 import { fingerprintOf, MessageKeys } from './message-keys.ts';
-import { namesOf } from './message-names.ts';
-import type { Decision, SendResponse, TappedSend } from '../../../judge/program/traffic.ts';
+import { extractIdCandidates } from './message-names.ts';
+import type { ProducerDecision, SendResponse, TappedSend } from '../../../judge/program/traffic.ts';
 
-export type OnResponse = (response: RemotingCommand) => void;
+export type ResponseHandler = (response: RemotingCommand) => void;
 
 /** The producer group of the messages that the lab sends for `--feed`. */
-export const feedGroup = 'PG_SWITCHLAB_FEED';
+export const feedProducerGroup = 'PG_SWITCHLAB_FEED';
 const flagOneway = 2;
 const storedOutcomes: ReadonlyMap<number, OutcomeKind> = new Map([
   [ResponseCode.SUCCESS, 'SEND_OK'],
@@ -23,7 +23,7 @@ const storedOutcomes: ReadonlyMap<number, OutcomeKind> = new Map([
   [ResponseCode.FLUSH_SLAVE_TIMEOUT, 'FLUSH_SLAVE_TIMEOUT'],
   [ResponseCode.SLAVE_NOT_AVAILABLE, 'SLAVE_NOT_AVAILABLE'],
 ]);
-const decisions: Readonly<Record<string, Decision>> = {
+const decisions: Readonly<Record<string, ProducerDecision>> = {
   [SysFlag.TRANSACTION_COMMIT]: 'commit',
   [SysFlag.TRANSACTION_ROLLBACK]: 'rollback',
 };
@@ -43,10 +43,10 @@ export class ProducerTap {
     this.delaysMs = delaysMs;
   }
 
-  send({ body, flag, language }: RemotingCommand, header: SendMessageHeader, broker: string): OnResponse {
+  send({ body, flag, language }: RemotingCommand, header: SendMessageHeader, broker: string): ResponseHandler {
     const { topic, batch, properties, queueId, sysFlag, bornTimestamp, producerGroup } = header;
     const sentMs = Date.now();
-    const isFed = producerGroup === feedGroup;
+    const isFed = producerGroup === feedProducerGroup;
     const bytes = body ?? Buffer.alloc(0);
     if (!isFed) this.language = languageName(language);
     const ofRequest = decodeProperties(properties);
@@ -56,7 +56,8 @@ export class ProducerTap {
         const given = decodeProperties(message.properties);
         const fingerprint = fingerprintOf(message, bornTimestamp);
         const isTransactional = given.get('TRAN_MSG') === 'true';
-        // A property of a batch can replace that of its messages.
+        // Ignore a message's properties that the batch overrides, because a property of a batch can replace that of its
+        // messages.
         const kept = [...given].filter(([name, value]) => (ofRequest.get(name) ?? value) === value);
         const send: TappedSend = {
           key: this.keys.next(topic, fingerprint),
@@ -64,8 +65,8 @@ export class ProducerTap {
           tags: given.get('TAGS'),
           bodyCrc: fingerprint.bodyCrc,
           keysCrc: given.has('KEYS') ? crc32(given.get('KEYS')!) : undefined,
-          contents: checksumsOf(fingerprint.bodyCrc, kept),
-          ...namesOf(given.get('KEYS') ?? '', message.body, sysFlag),
+          contents: messagePartChecksums(fingerprint.bodyCrc, kept),
+          ...extractIdCandidates(given.get('KEYS') ?? '', message.body, sysFlag),
           broker,
           sentMs,
           isFed,
@@ -100,8 +101,8 @@ export class ProducerTap {
         });
   }
 
-  /** The handle of a recall ends with the UNIQ_KEY. */
-  recall({ recallHandle = '' }: ExtFields): OnResponse {
+  /** Records a recall request. The message is identified by the UNIQ_KEY at the end of the recall handle. */
+  recall({ recallHandle = '' }: ExtFields): ResponseHandler {
     const uniqKey = Buffer.from(recallHandle, 'base64url').toString().split(' ').at(-1);
     const sends = [...this.keys.sendsWith(uniqKey)];
     const unrecalled = sends.filter(({ isRecalled }) => !isRecalled);
@@ -113,7 +114,10 @@ export class ProducerTap {
     };
   }
 
-  /** The properties are in the broker's order of precedence. Source: `HookUtils`, 5.3.3. */
+  /**
+   * Returns when a delayed or timer message is due, or undefined for any other message. The properties are tried in the
+   * broker's order of precedence. Source: `HookUtils`, 5.3.3.
+   */
   #dueMs(properties: ReadonlyMap<string, string>, sentMs: number): number | undefined {
     const value = (name: string) => Number(properties.get(name));
     const delaysMs = [
@@ -127,7 +131,10 @@ export class ProducerTap {
   }
 }
 
-/** @param index the position of the message in its batch */
+/**
+ * Extracts the outcome for one message from the response to a send request.
+ * @param index the position of the message in its batch
+ */
 function responseOf({ code, remark, extFields }: RemotingCommand, index: number): Partial<SendResponse> {
   const outcome = storedOutcomes.get(code) ?? 'refused';
   const answer = { answeredMs: Date.now(), outcome, code, remark };

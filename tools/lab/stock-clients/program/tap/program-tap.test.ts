@@ -6,9 +6,9 @@ import { readGoldenClientFile } from '../../../../../reference-impl/message/mess
 import { type StoredMessage, SysFlag } from '../../../../../reference-impl/message/types.ts';
 import { RequestCode, ResponseCode } from '../../../../../reference-impl/remoting/codes.ts';
 import type { RemotingCommand } from '../../../../../reference-impl/remoting/types.ts';
-import { isIntact } from '../../../judge/program/traffic.ts';
-import { fingerprintOf, rawCopyOf } from './message-keys.ts';
-import { namesOf, withIdsOnly } from './message-names.ts';
+import { isCopyIntact } from '../../../judge/program/traffic.ts';
+import { fingerprintOf, toUnidentifiedCopy } from './message-keys.ts';
+import { extractIdCandidates, withIdsOnly } from './message-names.ts';
 import { ProgramTap } from './program-tap.ts';
 
 const same = Buffer.from('same');
@@ -106,7 +106,7 @@ test('a frame that cannot be recorded is noted, and does not break the connectio
 test('an id is found in a compressed JSON body, and the other values are not saved', () => {
   const body = deflateSync('{"card":"4111","order":{"id":1873456789012873217}}');
   assert.deepEqual(
-    withIdsOnly(namesOf('', body, SysFlag.COMPRESSED), (text) => text === '1873456789012873217'),
+    withIdsOnly(extractIdCandidates('', body, SysFlag.COMPRESSED), (text) => text === '1873456789012873217'),
     {
       names: [''],
       fields: { '.order.id': '1873456789012873217' },
@@ -152,7 +152,7 @@ test("a copy is intact only with its body, tag, keys and the program's propertie
   const messageProperties = ['TAGS\u0001a', 'KEYS\u0001k', 'colour\u0001red'];
   send({ i: [...messageProperties, 'WAIT\u0001true'].join('\u0002') });
   const isKept = (entries: readonly string[], body: Uint8Array = same) =>
-    isIntact(rawCopyOf({ properties: entries.join('\u0002'), body } as StoredMessage), sends[0]!);
+    isCopyIntact(toUnidentifiedCopy({ properties: entries.join('\u0002'), body } as StoredMessage), sends[0]!);
   assert.ok(isKept([...messageProperties, 'added\u0001x']));
   assert.ok(!isKept(messageProperties, Buffer.from('other')));
   for (const [i, entry] of messageProperties.entries())

@@ -7,12 +7,12 @@ import type { RemotingCommand } from '../../../../../reference-impl/remoting/typ
 import type { AsyncDisposableStack } from '../../../../base/disposable-stack.ts';
 import type { PlannedServer } from '../../../cluster/plan-servers.ts';
 import { reserveBrokerPort } from '../../../machine/ports.ts';
-import { type AddressMap, flagResponse } from '../../../network/address-rewrite.ts';
+import { type AddressMap, responseFlagBit } from '../../../network/address-rewrite.ts';
 import { openRelay } from '../../../network/relay.ts';
 import { ConsumerTap } from './consumer-tap.ts';
 import { fingerprintOf } from './message-keys.ts';
-import { type OnResponse, ProducerTap } from './producer-tap.ts';
-import { isApplicationTopic, retryPrefix, type Traffic } from '../../../judge/program/traffic.ts';
+import { type ResponseHandler, ProducerTap } from './producer-tap.ts';
+import { isApplicationTopic, retryPrefix, type ProgramTraffic } from '../../../judge/program/traffic.ts';
 
 /** Clients with `vipChannelEnabled` connect to the broker's port minus this number. */
 const fastPortDistance = 2;
@@ -22,7 +22,10 @@ const traceGroupPrefix = '_INNER_TRACE_PRODUCER';
 export class ProgramTap {
   readonly producers: ProducerTap;
   readonly consumers = new ConsumerTap();
-  /** Why a frame could not be recorded. It was forwarded anyway, so the record is incomplete. */
+  /**
+   * The reason why a frame could not be recorded, if that happened. The frame was forwarded anyway, so the record is
+   * incomplete.
+   */
   failure: string | null = null;
 
   /** @param delaysMs the brokers' delay levels */
@@ -45,12 +48,12 @@ export class ProgramTap {
     return detours;
   }
 
-  /** Returns the observer of one connection to a broker. */
+  /** Returns the function that records the frames of one connection to a broker. */
   watch(broker: string): (frame: RemotingCommand) => void {
-    const waiting = new Map<number, OnResponse>();
+    const waiting = new Map<number, ResponseHandler>();
     return (frame) => {
       try {
-        if ((frame.flag & flagResponse) === 0) {
+        if ((frame.flag & responseFlagBit) === 0) {
           const onResponse = this.#record(frame, broker);
           if (onResponse) waiting.set(frame.opaque, onResponse);
         } else {
@@ -63,7 +66,7 @@ export class ProgramTap {
     };
   }
 
-  traffic(): Traffic {
+  traffic(): ProgramTraffic {
     const { sends, keys, properties, delaysMs } = this.producers;
     const { deliveries, subscriptions, progress } = this.consumers;
     return {
@@ -75,7 +78,7 @@ export class ProgramTap {
     };
   }
 
-  #record(request: RemotingCommand, broker: string): OnResponse | void {
+  #record(request: RemotingCommand, broker: string): ResponseHandler | void {
     const { producers, consumers } = this;
     const fields = request.extFields ?? {};
     switch (request.code) {
@@ -111,10 +114,11 @@ export class ProgramTap {
     }
   }
 
-  #recordSend(request: RemotingCommand, broker: string): OnResponse | void {
+  #recordSend(request: RemotingCommand, broker: string): ResponseHandler | void {
     const header = decodeSendMessage(request.code, request.extFields);
     const { topic, properties, producerGroup, bornTimestamp } = header;
-    // Orderly consumers return a message with an ordinary send, and so do others if CONSUMER_SEND_MSG_BACK fails.
+    // A send to a retry topic returns a message for a retry. Orderly consumers always use an ordinary send for this,
+    // and other consumers do if CONSUMER_SEND_MSG_BACK fails.
     if (topic.startsWith(retryPrefix)) {
       const returned = fingerprintOf({ properties, body: request.body ?? Buffer.alloc(0) }, bornTimestamp);
       this.producers.keys.addReturned(returned);

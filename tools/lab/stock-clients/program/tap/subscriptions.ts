@@ -16,7 +16,10 @@ const heartbeatData = z.object({ clientID: z.string(), consumerDataSet: z.array(
 type Filter = (tags: string | undefined, properties: string) => boolean;
 
 interface Entry extends Pick<Subscription, 'group' | 'topic' | 'sinceMs'> {
-  /** By expression. If a group has used several, it is certain to get only the messages that pass all. */
+  /**
+   * The group's filters, keyed by expression. If a group has used several, it is certain to get only the messages that
+   * pass all of them.
+   */
   readonly filters: Map<string, Filter>;
   readonly broadcastTo: Set<string>;
   tags?: readonly string[] | null;
@@ -62,7 +65,10 @@ export class Subscriptions {
     entry.tags ??= tags;
   }
 
-  /** The tags that the subscriptions to a topic select. Undefined stands for a subscription without tags. */
+  /**
+   * Returns the tags that the subscriptions to a topic select. The list has an `undefined` entry for each subscription
+   * without tags.
+   */
   tagsOf(topic: string): (string | undefined)[] {
     return [...this.#entries.values()]
       .filter((entry) => entry.topic === topic)

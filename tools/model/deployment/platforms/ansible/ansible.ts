@@ -1,18 +1,21 @@
 import path from 'node:path';
 import { inferRole } from '../../read/roles.ts';
 import type { Role } from '../../role.ts';
-import { roleByName } from '../image.ts';
+import { inferRoleFromNames } from '../image.ts';
 import type { SourceReader, FileAccess } from '../reader.ts';
-import type { FoundConf, LeftOut, PlacedLine } from '../workload.ts';
-import { inventoryAbove, type InventoryHost } from './inventory.ts';
+import type { FoundConf, UncheckedInput, LocatedSetting } from '../workload.ts';
+import { nearestInventoryHosts, type InventoryHost } from './inventory.ts';
 
-export const isJinjaName = (name: string) => /\.(conf|properties)\.(j2|jinja2?)$/i.test(name);
+export const isJinjaTemplateName = (name: string) => /\.(conf|properties)\.(j2|jinja2?)$/i.test(name);
 
 interface Template {
   readonly path: string;
   readonly role: Role;
-  readonly pairs: readonly PlacedLine[];
-  /** With `{% if %}` or a loop, it is unknown which lines the generated file has. */
+  readonly pairs: readonly LocatedSetting[];
+  /**
+   * True if the template has Jinja statements, such as `{% if %}` or a loop. It is then unknown which lines the
+   * generated file has.
+   */
   readonly hasStatements: boolean;
   readonly isNamed: boolean;
 }
@@ -22,7 +25,7 @@ interface Template {
  * filled in.
  */
 export const ansibleReader: SourceReader = {
-  accepts: isJinjaName,
+  accepts: isJinjaTemplateName,
   read(files, around) {
     const templates = files.flatMap(({ path: file, text, isNamed = false }): Template[] => {
       const pairs = around.pairs(file) ?? [];
@@ -33,7 +36,7 @@ export const ansibleReader: SourceReader = {
       return role === null ? [] : [{ path: file, role, pairs, isNamed, hasStatements: /\{[%#]|^\s*\{\{/m.test(text) }];
     });
     const confs: FoundConf[] = [];
-    const leftOut: LeftOut[] = [];
+    const leftOut: UncheckedInput[] = [];
     for (const template of templates) {
       const hosts = hostsFor(template, around);
       const why = whyNotFilled(template, templates, hosts);
@@ -58,14 +61,19 @@ function whyNotFilled(template: Template, all: readonly Template[], hosts: reado
   return isOneOfSeveral ? 'only the playbook says which hosts get it' : null;
 }
 
-/** The hosts of the groups that are named after the role, or else those that define all variables of the template. */
+/**
+ * Returns the inventory hosts that a template applies to: the hosts in groups named after its role or, if there are
+ * none, the hosts that define all of its variables.
+ */
 function hostsFor({ path: file, role, pairs }: Template, around: FileAccess): InventoryHost[] {
-  const hosts = inventoryAbove(path.dirname(file), around);
-  const named = hosts.filter(({ groups }) => groups.some((group) => roleByName(group) === role));
+  const hosts = nearestInventoryHosts(path.dirname(file), around);
+  const named = hosts.filter(({ groups }) => groups.some((group) => inferRoleFromNames(group) === role));
   return named.length > 0 ? named : hosts.filter((host) => pairs.every((pair) => !filled(pair, host).isUnresolved));
 }
 
-/** Without a host, every variable is unresolved. */
+/**
+ * Builds the configuration that a template generates for `host`. If `host` is null, every variable stays unresolved.
+ */
 function confOf({ path: file, role, pairs, hasStatements }: Template, host: InventoryHost | null): FoundConf {
   const hostPairs = pairs.filter(({ key }) => !key.startsWith('{')).map((pair) => filled(pair, host));
   const conf = {
@@ -80,7 +88,7 @@ function confOf({ path: file, role, pairs, hasStatements }: Template, host: Inve
   return host === null ? conf : { ...conf, within: host.name, host: host.name };
 }
 
-function filled(pair: PlacedLine, host: InventoryHost | null): PlacedLine {
+function filled(pair: LocatedSetting, host: InventoryHost | null): LocatedSetting {
   const value = pair.value.replaceAll(
     /\{\{\s*(\w+)\s*\}\}/g,
     (whole, name: string) => host?.variables.get(name) ?? whole,

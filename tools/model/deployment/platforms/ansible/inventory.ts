@@ -11,11 +11,14 @@ export interface InventoryHost {
 type Variable = readonly [name: string, value: string];
 
 const inventoryNames = ['hosts', 'hosts.ini', 'inventory', 'inventory.ini', 'inventory/hosts', 'inventory/hosts.ini'];
-/** `roles/<role>/templates` is three folders below the inventory. */
+/**
+ * How many parent folders are searched for an inventory. The usual template folder, `roles/<role>/templates`, is three
+ * levels below it.
+ */
 const levelsMax = 4;
 
 /** The hosts of the nearest INI inventory at or above `folder`, with their variables; none without an inventory. */
-export function inventoryAbove(folder: string, around: FileAccess): InventoryHost[] {
+export function nearestInventoryHosts(folder: string, around: FileAccess): InventoryHost[] {
   for (let level = 0; level <= levelsMax; level++)
     for (const name of inventoryNames) {
       const file = path.join(folder, '../'.repeat(level), name);
@@ -42,7 +45,8 @@ function hostsOf(sections: ReadonlyMap<string, readonly string[]>, folder: strin
     .flatMap(([group, lines]) => lines.map((line) => ({ group, name: line.split(/\s/)[0]!, line })));
   return [...Map.groupBy(entries, ({ name }) => name)].map(([name, hostEntries]): InventoryHost => {
     const groups = withParents(new Set(hostEntries.map(({ group }) => group)), sections);
-    // In Ansible's order of precedence, the lowest first.
+    // Collect the variables in Ansible's order of precedence, from lowest to highest, so that later entries override
+    // earlier ones.
     const variables = new Map<string, string>([
       ...groups.flatMap((group) => (sections.get(`${group}:vars`) ?? []).flatMap(groupVariable)),
       ...groups.flatMap((group) => fileVariables(path.join(folder, 'group_vars', group), around)),
@@ -54,7 +58,10 @@ function hostsOf(sections: ReadonlyMap<string, readonly string[]>, folder: strin
   });
 }
 
-/** Parents come before their children, whose variables override theirs. */
+/**
+ * Returns the groups together with all of their parent groups. Parents come first, because a child's variables override
+ * its parents'.
+ */
 function withParents(groups: Set<string>, sections: ReadonlyMap<string, readonly string[]>): string[] {
   for (const group of groups)
     for (const [name, children] of sections)

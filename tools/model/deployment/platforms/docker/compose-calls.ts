@@ -3,13 +3,13 @@ import type { ComposeCall, FileLocation } from '../workload.ts';
 import type { ShellCommand } from '../shell/shell-text.ts';
 import type { ShellPiece } from '../shell/shell-piece.ts';
 import type { FileAccess } from '../reader.ts';
-import { commandsIn, isScriptName, isSystemdUnit } from '../shell/script-text.ts';
+import { parseScriptCommands, isScriptName, isSystemdUnit } from '../shell/script-text.ts';
 
 /** A Compose command in a script that starts containers, with its project options. */
-export interface ScriptCall extends ComposeCall {
-  /** The command's working folder, as a path among the given files. */
+export interface ScriptComposeCall extends ComposeCall {
+  /** The command's working folder, translated to a local path among the input files. */
   readonly cwd: string;
-  /** The files named by `-f` or COMPOSE_FILE, as paths among the given files. */
+  /** The files named by `-f` or COMPOSE_FILE, translated to local paths among the input files. */
   readonly files: readonly string[];
   readonly envFiles: readonly string[];
   readonly project: string | null;
@@ -19,9 +19,10 @@ const ownFolder = /^(\$\{?PWD\}?|\$\(pwd\)|\$\{CD\})\//;
 const assignment = /^([A-Za-z_]\w*)=(.*)$/s;
 
 /**
- * Finds the Compose commands in the scripts of `folder`. `project` is the Compose files' folder: `folder` or a child.
+ * Finds the Compose commands in the scripts of `folder`. `project` is the folder that holds the Compose files, which is
+ * either `folder` or one of its subfolders.
  */
-export function composeCallsIn(folder: string, project: string, around: FileAccess): ScriptCall[] {
+export function composeCallsIn(folder: string, project: string, around: FileAccess): ScriptComposeCall[] {
   return around
     .names(folder)
     .filter(isScriptName)
@@ -29,7 +30,7 @@ export function composeCallsIn(folder: string, project: string, around: FileAcce
       const script = path.join(folder, name);
       const text = around.text(script) ?? '';
       if (!/compose/.test(text)) return [];
-      const commands = commandsIn(name, text);
+      const commands = parseScriptCommands(name, text);
       // systemd applies Environment and WorkingDirectory regardless of their position in the unit.
       const before = (i: number) => (isSystemdUnit(name) ? commands : commands.slice(0, i));
       const hasEnvironmentFile = isSystemdUnit(name) && /^\s*EnvironmentFile\s*=/m.test(text);
@@ -85,7 +86,7 @@ function callOf(
   before: readonly ShellCommand[],
   script: FileLocation,
   project: string,
-): ScriptCall {
+): ScriptComposeCall {
   const { prefix, program, options, isIndirect } = invocation;
   const argumentsOf = (name: string) => before.flatMap(({ words }) => (words[0]?.text === name ? words.slice(1) : []));
   const exported = argumentsOf('export');

@@ -2,15 +2,32 @@ import path from 'node:path';
 import { normalizedPath } from '../../place-on-machine.ts';
 import type { ComposeLayer } from './compose-layer.ts';
 import { type ComposeProject, type ComposeService, isExternalNetwork } from './compose-project.ts';
-import { interpolate, unseenVariables, readVariables } from './compose-variables.ts';
+import { interpolateComposeVariables, missingEnvFilePlaceholders, parseEnvFile } from './compose-variables.ts';
 import { splitComposeWords } from './compose-words.ts';
-import { type Container, type ContainerMount, isPath, mountOf, publishedPorts, tmpfsOf } from './container.ts';
+import {
+  type Container,
+  type ContainerMount,
+  isHostPath,
+  parseVolumeMount,
+  parsePublishedPorts,
+  parseTmpfsMount,
+} from './container.ts';
 import type { FileAccess } from '../reader.ts';
-import { manyCopies, type FileLocation, type PlacedLine, type PublishedPort, type Subnet } from '../workload.ts';
+import {
+  unboundedReplicaCount,
+  type FileLocation,
+  type LocatedSetting,
+  type PublishedPort,
+  type Subnet,
+} from '../workload.ts';
 import { isYamlTrue, type YamlTree } from '../yaml-tree.ts';
 
-export function containerOf(service: ComposeService, project: ComposeProject, around: FileAccess): Container {
-  const fields = new Fields(service, project);
+export function containerFromComposeService(
+  service: ComposeService,
+  project: ComposeProject,
+  around: FileAccess,
+): Container {
+  const fields = new ServiceFields(service, project);
   const ports = fields
     .all('ports')
     .flatMap(({ tree, at }) => tree.items.map((item) => portsOf(item, at(item), fields)));
@@ -37,7 +54,7 @@ export function containerOf(service: ComposeService, project: ComposeProject, ar
     environment: environmentOf(fields, around),
     onHostNetwork: mode === 'host',
     sharesNetwork,
-    uses: usedBy(fields),
+    uses: dependenciesOf(fields),
     subnets: subnetsOf(fields),
     ...countOf(fields),
     user: fields.text('user'),
@@ -49,14 +66,14 @@ export function containerOf(service: ComposeService, project: ComposeProject, ar
 
 const placeOf = (layer: ComposeLayer | undefined) => layer && { path: layer.path, line: layer.tree.line };
 
-function workingFolderOf(fields: Fields): Container['workingFolder'] {
+function workingFolderOf(fields: ServiceFields): Container['workingFolder'] {
   const place = placeOf(fields.last('working_dir'));
   return place && { ...place, folder: fields.text('working_dir') ?? '' };
 }
 
 const units: Readonly<Record<string, number>> = { '': 1, k: 2 ** 10, m: 2 ** 20, g: 2 ** 30 };
 
-function memoryOf(fields: Fields): Container['memory'] {
+function memoryOf(fields: ServiceFields): Container['memory'] {
   const keys = [['deploy', 'resources', 'limits', 'memory'], ['mem_limit']].find((keyPath) => fields.last(...keyPath));
   const text = keys === undefined ? '' : (fields.text(...keys) ?? '');
   const [, amount, unit = ''] = /^([\d.]+)\s*([kmg]?)(?:i?b)?$/i.exec(text) ?? [];
@@ -66,7 +83,7 @@ function memoryOf(fields: Fields): Container['memory'] {
 }
 
 /** Looks up a service's keys across all of its Compose files. */
-class Fields {
+class ServiceFields {
   readonly service: ComposeService;
   readonly project: ComposeProject;
 
@@ -75,7 +92,10 @@ class Fields {
     this.project = project;
   }
 
-  /** The layers that define the key, in merge order, starting at the last one with `!reset` or `!override`. */
+  /**
+   * Returns the key's value in each Compose file that defines it, in merge order. Files before the last one that marks
+   * the key with `!reset` or `!override` are omitted.
+   */
   all(...keys: readonly string[]) {
     const { layers } = this.service;
     const isNew = ({ tree }: ComposeLayer) =>
@@ -97,18 +117,18 @@ class Fields {
   }
 
   fill(text: string) {
-    return interpolate(text, this.project.variables);
+    return interpolateComposeVariables(text, this.project.variables);
   }
 }
 
-function countOf(fields: Fields): Pick<Container, 'replicas' | 'isCountUnknown' | 'otherCount'> {
+function countOf(fields: ServiceFields): Pick<Container, 'replicas' | 'isCountUnknown' | 'otherCount'> {
   const count = Number(fields.text('deploy', 'replicas') ?? fields.text('scale') ?? 1);
-  if (Number.isNaN(count)) return { replicas: 1, isCountUnknown: true, otherCount: manyCopies };
-  // A service without replicas is checked, because `--scale` can start it.
+  if (Number.isNaN(count)) return { replicas: 1, isCountUnknown: true, otherCount: unboundedReplicaCount };
+  // Treat a service with zero replicas as having one, so that it is still checked: `--scale` can start it.
   return count === 0 ? { replicas: 1, otherCount: 0 } : { replicas: count };
 }
 
-function commandOf(fields: Fields): Container['command'] {
+function commandOf(fields: ServiceFields): Container['command'] {
   const parts = ['entrypoint', 'command'].flatMap((key) => {
     const layer = fields.last(key);
     if (layer === undefined) return [];
@@ -139,24 +159,25 @@ function commandOf(fields: Fields): Container['command'] {
   };
 }
 
-function portsOf(item: YamlTree, place: FileLocation, fields: Fields): PublishedPort[] | null {
+function portsOf(item: YamlTree, place: FileLocation, fields: ServiceFields): PublishedPort[] | null {
   const short = item.text;
-  if (short !== null) return publishedPorts(fields.fill(short).text, place);
+  if (short !== null) return parsePublishedPorts(fields.fill(short).text, place);
   const [published = '', target = '', address = '', protocol = 'tcp'] = [
     'published',
     'target',
     'host_ip',
     'protocol',
   ].map((key) => fields.fill(item.at(key).text ?? '').text || undefined);
-  return publishedPorts(`${address === '' ? '' : `${address}:`}${published}:${target}/${protocol}`, place);
+  return parsePublishedPorts(`${address === '' ? '' : `${address}:`}${published}:${target}/${protocol}`, place);
 }
 
-function mountsOf(fields: Fields): ContainerMount[] {
+function mountsOf(fields: ServiceFields): ContainerMount[] {
   const mounts = fields.all('volumes').flatMap(({ tree, at, folder }) =>
     tree.items.map((item): ContainerMount => {
       const short = item.text;
-      const mount = short === null ? longMount(item, at(item), fields) : mountOf(fields.fill(short).text, at(item));
-      if (mount.kind === 'file') return { ...mount, source: beside(folder, mount.source) };
+      const mount =
+        short === null ? longMount(item, at(item), fields) : parseVolumeMount(fields.fill(short).text, at(item));
+      if (mount.kind === 'file') return { ...mount, source: resolveHostPath(folder, mount.source) };
       const isInMemory = fields.project.volumes.get(mount.source)?.at('driver_opts', 'type').text === 'tmpfs';
       return isInMemory ? { ...mount, kind: 'scratch' } : mount;
     }),
@@ -164,23 +185,26 @@ function mountsOf(fields: Fields): ContainerMount[] {
   const inMemory = fields
     .all('tmpfs')
     .flatMap(({ tree, at }) =>
-      (tree.text === null ? tree.items : [tree]).map((item) => tmpfsOf(fields.fill(item.text ?? '').text, at(item))),
+      (tree.text === null ? tree.items : [tree]).map((item) =>
+        parseTmpfsMount(fields.fill(item.text ?? '').text, at(item)),
+      ),
     );
   // A later file's mount replaces an earlier one with the same target.
   return [...new Map([...mounts, ...inMemory].map((mount) => [mount.target, mount])).values()];
 }
 
-function longMount(item: YamlTree, place: FileLocation, fields: Fields): ContainerMount {
+function longMount(item: YamlTree, place: FileLocation, fields: ServiceFields): ContainerMount {
   const text = (key: string) => fields.fill(item.at(key).text ?? '').text;
   const source = text('source') || text('src');
   const target = normalizedPath(text('target') || text('dst') || text('destination'));
   const type = text('type');
-  const kind = type === 'tmpfs' ? 'scratch' : type === 'bind' || (type === '' && isPath(source)) ? 'file' : 'volume';
+  const kind =
+    type === 'tmpfs' ? 'scratch' : type === 'bind' || (type === '' && isHostPath(source)) ? 'file' : 'volume';
   const isReadOnly = isYamlTrue(text('read_only'));
   return { ...place, source, target, kind, ...(isReadOnly && { isReadOnly }) };
 }
 
-function configsOf(fields: Fields): ContainerMount[] {
+function configsOf(fields: ServiceFields): ContainerMount[] {
   return fields.all('configs').flatMap(({ tree, at }) =>
     tree.items.flatMap((item): ContainerMount[] => {
       const name = item.text ?? item.at('source').text ?? '';
@@ -189,7 +213,7 @@ function configsOf(fields: Fields): ContainerMount[] {
       const target = item.at('target').text ?? `/${name}`;
       const file = config.tree.at('file').text;
       if (file !== null)
-        return [{ ...at(item), source: beside(config.folder, fields.fill(file).text), target, kind: 'file' }];
+        return [{ ...at(item), source: resolveHostPath(config.folder, fields.fill(file).text), target, kind: 'file' }];
       const content = config.tree.at('content');
       const first = content.textLine;
       const lines = (content.text ?? '')
@@ -201,20 +225,20 @@ function configsOf(fields: Fields): ContainerMount[] {
 }
 
 /** Resolves a host path against the Compose file's folder, unless it is absolute or starts with `~` or a variable. */
-function beside(folder: string, source: string): string {
+function resolveHostPath(folder: string, source: string): string {
   const unix = source.replaceAll('\\', '/');
   return /^(\/|~|[A-Za-z]:|\$)/.test(unix) ? unix : path.join(folder, unix);
 }
 
-function environmentOf(fields: Fields, around: FileAccess): PlacedLine[] {
+function environmentOf(fields: ServiceFields, around: FileAccess): LocatedSetting[] {
   const fromFiles = fields.all('env_file').flatMap(({ tree, at, folder }) =>
-    (tree.text === null ? tree.items : [tree]).flatMap((item): PlacedLine[] => {
-      const file = beside(folder, fields.fill(item.text ?? item.at('path').text ?? '').text);
+    (tree.text === null ? tree.items : [tree]).flatMap((item): LocatedSetting[] => {
+      const file = resolveHostPath(folder, fields.fill(item.text ?? item.at('path').text ?? '').text);
       const text = around.text(file);
-      return text === null ? unseenVariables(file, at(item)) : readVariables(text, file);
+      return text === null ? missingEnvFilePlaceholders(file, at(item)) : parseEnvFile(text, file);
     }),
   );
-  const variables = new Map<string, PlacedLine>();
+  const variables = new Map<string, LocatedSetting>();
   for (const { tree, at } of fields.all('environment'))
     for (const [name, item] of tree.entries) {
       if (item.mark === 'reset') variables.delete(name);
@@ -223,14 +247,15 @@ function environmentOf(fields: Fields, around: FileAccess): PlacedLine[] {
         variables.set(line.key, { ...at(item), ...line });
       }
     }
-  // The order shows which variables an unseen file may override.
+  // Keep the last definition of each variable, and the placeholders for missing `env_file`s, in their original order.
+  // The order shows which variables a missing file may override.
   const lines = [...fromFiles, ...variables.values()];
   const last = new Map(lines.map((line) => [line.key, line]));
   return lines.filter((line) => line.unseenSource !== undefined || last.get(line.key) === line);
 }
 
 /** Parses one `environment` entry. `name` is null in the list form, `NAME=value`. */
-function variableOf(name: string | null, item: YamlTree, fields: Fields) {
+function variableOf(name: string | null, item: YamlTree, fields: ServiceFields) {
   const [, key, text] =
     name === null ? (/^([^=]+)(?:=(.*))?$/s.exec(item.text ?? '') ?? ['', '']) : ['', name, item.text ?? undefined];
   // A variable without a value is inherited from the shell that runs Compose.
@@ -239,7 +264,7 @@ function variableOf(name: string | null, item: YamlTree, fields: Fields) {
   return { key: key.trim(), value, ...(isUnresolved && { isUnresolved }) };
 }
 
-function namesOf(fields: Fields): string[] {
+function namesOf(fields: ServiceFields): string[] {
   const networks = fields.all('networks').flatMap(({ tree }) => tree.entries.map(([, network]) => network));
   const inNetworks = networks.flatMap((network) =>
     [...network.at('aliases').items, network.at('ipv4_address'), network.at('ipv6_address')].map(({ text }) => text),
@@ -249,7 +274,7 @@ function namesOf(fields: Fields): string[] {
 }
 
 /** The name of the service's first network, in the form that `DockerFacts.network` describes. */
-function networkOf(fields: Fields): string {
+function networkOf(fields: ServiceFields): string {
   const networkNames = fields
     .all('networks')
     .flatMap(({ tree }) =>
@@ -267,7 +292,7 @@ function networkOf(fields: Fields): string {
 /**
  * The subnets of the project's bridge networks. Other drivers, such as macvlan, share their subnet with other hosts.
  */
-function subnetsOf(fields: Fields): Subnet[] {
+function subnetsOf(fields: ServiceFields): Subnet[] {
   return [...fields.project.networks.values()]
     .filter((network) => !isExternalNetwork(network) && (network.at('driver').text ?? 'bridge') === 'bridge')
     .flatMap((network) => network.at('ipam', 'config').items)
@@ -279,10 +304,10 @@ function subnetsOf(fields: Fields): Subnet[] {
 
 const namesByProject = new WeakMap<ComposeProject, readonly string[]>();
 
-function neighboursOf(fields: Fields): readonly string[] {
+function neighboursOf(fields: ServiceFields): readonly string[] {
   const { project } = fields;
   if (!namesByProject.has(project)) {
-    const names = project.services.flatMap((service) => namesOf(new Fields(service, project)));
+    const names = project.services.flatMap((service) => namesOf(new ServiceFields(service, project)));
     namesByProject.set(project, [...new Set([...names, 'host.docker.internal'])]);
   }
   const all = namesByProject.get(project)!;
@@ -297,7 +322,7 @@ function neighboursOf(fields: Fields): readonly string[] {
   return links.length + hosts.length === 0 ? all : [...new Set([...all, ...links, ...hosts])];
 }
 
-function usedBy(fields: Fields): string[] {
+function dependenciesOf(fields: ServiceFields): string[] {
   const waited = fields
     .all('depends_on')
     .flatMap(({ tree }) =>

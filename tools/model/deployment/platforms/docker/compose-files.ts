@@ -1,9 +1,9 @@
 import path from 'node:path';
 import type { ComposeLayer } from './compose-layer.ts';
-import { readVariables } from './compose-variables.ts';
+import { parseEnvFile } from './compose-variables.ts';
 import type { FileAccess } from '../reader.ts';
 import type { ReaderResult } from '../workload.ts';
-import { composeCallsIn, type ScriptCall } from './compose-calls.ts';
+import { composeCallsIn, type ScriptComposeCall } from './compose-calls.ts';
 
 /** The default file names of `docker compose up`, in order of preference. */
 const mainNames = ['compose.yaml', 'compose.yml', 'docker-compose.yml', 'docker-compose.yaml'];
@@ -11,14 +11,14 @@ const overrideNames = mainNames.map((name) => name.replace('.y', '.override.y'))
 
 export const isDefaultComposeFile = (file: string) => mainNames.includes(path.basename(file));
 
-export interface ComposeSet {
+export interface ComposeFileSet {
   /** The files of one project, in merge order. */
   readonly layers: readonly ComposeLayer[];
-  readonly call: ScriptCall;
+  readonly call: ScriptComposeCall;
 }
 
 export interface ComposeGrouping {
-  readonly sets: readonly ComposeSet[];
+  readonly sets: readonly ComposeFileSet[];
   readonly leftOut: ReaderResult['leftOut'];
 }
 
@@ -42,9 +42,10 @@ export function groupComposeFiles(
   const calls = folderCalls.length > 0 ? folderCalls : composeCallsIn(path.join(folder, '..'), folder, around);
   const declared = declaredSets(files, calls, around, open);
   const isDeclared = (file: ComposeLayer) => declared.some(({ layers }) => layers.includes(file));
-  // A call with unresolved options may be the one that starts these files.
+  // A script's Compose command with unresolved options may be the command that starts these files, so mark the assumed
+  // command as unresolved too.
   const unresolved = calls.find(({ isUnresolved }) => isUnresolved);
-  const assumed = (first: ComposeLayer, named: readonly ComposeLayer[]): ScriptCall => ({
+  const assumed = (first: ComposeLayer, named: readonly ComposeLayer[]): ScriptComposeCall => ({
     ...defaultCall(first.path, named),
     ...(unresolved !== undefined && { script: unresolved.script, isUnresolved: true }),
   });
@@ -52,7 +53,7 @@ export function groupComposeFiles(
   if (main === undefined)
     return { sets: [...declared, ...files.filter((file) => !isDeclared(file)).map(alone)], leftOut: [] };
   const named = files.filter((file) => file.isNamed && file !== main && file !== override);
-  const changes = named.filter((file) => onlyChanges(file, main));
+  const changes = named.filter((file) => isOverrideOf(file, main));
   const usual = [main, ...(override ? [override] : []), ...changes];
   const plain = changes.length === 0 ? plainCall(calls, folder) : undefined;
   const call = plain === undefined ? assumed(main, changes.length === 0 ? [] : usual) : { ...plain, beside: main.path };
@@ -80,7 +81,7 @@ export function defaultOverrideIn(folder: string, around: FileAccess): string | 
 }
 
 /** Whether `file` is an override: it has services without an image of their own, and `main` defines all of them. */
-function onlyChanges(file: ComposeLayer, main: ComposeLayer): boolean {
+function isOverrideOf(file: ComposeLayer, main: ComposeLayer): boolean {
   const known = new Set(main.tree.at('services').entries.map(([name]) => name));
   const incomplete = file.tree
     .at('services')
@@ -91,13 +92,13 @@ function onlyChanges(file: ComposeLayer, main: ComposeLayer): boolean {
 /** The sets of files named by COMPOSE_FILE in `.env`, or else by `-f` in the scripts. */
 function declaredSets(
   files: readonly ComposeLayer[],
-  calls: readonly ScriptCall[],
+  calls: readonly ScriptComposeCall[],
   around: FileAccess,
   open: OpenComposeFile,
-): ComposeSet[] {
+): ComposeFileSet[] {
   const { folder } = files[0]!;
   const plain = plainCall(calls, folder);
-  const byEnv = readVariables(around.text(path.join(folder, '.env')) ?? '', '.env').findLast(
+  const byEnv = parseEnvFile(around.text(path.join(folder, '.env')) ?? '', '.env').findLast(
     ({ key }) => key === 'COMPOSE_FILE',
   );
   if (byEnv !== undefined) {
@@ -105,16 +106,24 @@ function declaredSets(
     const call = calls.find((call) => call.files.length > 0 && call.files.join() === places.join()) ?? plain;
     return setsOf([{ ...(call ?? defaultCall(path.join(folder, '.env'), [])), files: places }], files, open);
   }
-  // If any call has no -f, assume the default files, whatever the other calls name.
+  // If any Compose command has no -f option, assume that the default files are used, whichever files the other commands
+  // name.
   return plain === undefined ? setsOf(calls, files, open) : [];
 }
 
-function plainCall(calls: readonly ScriptCall[], folder: string): ScriptCall | undefined {
+function plainCall(calls: readonly ScriptComposeCall[], folder: string): ScriptComposeCall | undefined {
   return calls.find(({ files, cwd }) => files.length === 0 && path.relative(cwd, folder) === '');
 }
 
-/** Builds one set per call. If several calls name a file, only the first counts. */
-function setsOf(calls: readonly ScriptCall[], files: readonly ComposeLayer[], open: OpenComposeFile): ComposeSet[] {
+/**
+ * Builds one set of files for each Compose command. If several commands name the same file, only the first command is
+ * used.
+ */
+function setsOf(
+  calls: readonly ScriptComposeCall[],
+  files: readonly ComposeLayer[],
+  open: OpenComposeFile,
+): ComposeFileSet[] {
   const known = new Map(files.map((file) => [path.normalize(file.path), file]));
   const taken = new Set<string>();
   return calls.flatMap((call) => {
@@ -125,8 +134,11 @@ function setsOf(calls: readonly ScriptCall[], files: readonly ComposeLayer[], op
   });
 }
 
-/** The assumed call when no script starts these files. `named` lists the files that need `-f`. */
-function defaultCall(beside: string, named: readonly ComposeLayer[]): ScriptCall {
+/**
+ * Returns the `docker compose` command that is assumed when no script starts these files. `named` lists the files that
+ * need `-f`.
+ */
+function defaultCall(beside: string, named: readonly ComposeLayer[]): ScriptComposeCall {
   const argv = ['docker', 'compose', ...named.flatMap((file) => ['-f', path.basename(file.path)])];
   const nothing = { env: {}, folder: null, script: null, isUnresolved: false, envFiles: [], project: null };
   return { ...nothing, argv, beside, cwd: path.dirname(beside), files: named.map((file) => file.path) };

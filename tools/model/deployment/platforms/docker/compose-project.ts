@@ -2,40 +2,40 @@ import path from 'node:path';
 import { inputLimits } from '../../../../base/input/input-limits.ts';
 import type { ComposeLayer } from './compose-layer.ts';
 import {
-  type ComposeSet,
+  type ComposeFileSet,
   isDefaultComposeFile,
   type OpenComposeFile,
   defaultOverrideIn,
   groupComposeFiles,
 } from './compose-files.ts';
-import { type Variables, readVariables } from './compose-variables.ts';
+import { type ComposeVariables, parseEnvFile } from './compose-variables.ts';
 import type { FileAccess } from '../reader.ts';
-import type { ComposeCall, LeftOut, SourceText } from '../workload.ts';
+import type { ComposeCall, UncheckedInput, SourceText } from '../workload.ts';
 import { readYamlTrees, type YamlTree } from '../yaml-tree.ts';
-import type { ScriptCall } from './compose-calls.ts';
+import type { ScriptComposeCall } from './compose-calls.ts';
 
 export interface ComposeService {
   readonly name: string;
   readonly layers: readonly ComposeLayer[];
 }
 
-/** The files that one `docker compose up` merges. */
+/** A Compose project: the merged content of the files that one `docker compose up` reads. */
 export interface ComposeProject {
   readonly path: string;
   readonly services: readonly ComposeService[];
   readonly configs: ReadonlyMap<string, ComposeLayer>;
-  readonly variables: Variables;
+  readonly variables: ComposeVariables;
   readonly call: ComposeCall;
-  /** The project name from the call or the files; null if it defaults to the folder's name. */
+  /** The project name from the Compose command or the files; null if it defaults to the folder's name. */
   readonly name: string | null;
   readonly networks: ReadonlyMap<string, YamlTree>;
   readonly volumes: ReadonlyMap<string, YamlTree>;
-  /** True if a network is external, and so may have other containers. */
+  /** True if one of the project's networks is external, and so may contain containers from outside the project. */
   readonly hasOutsideNetwork: boolean;
 }
 
-export function readProjects(files: readonly SourceText[], around: FileAccess) {
-  const leftOut: LeftOut[] = [];
+export function readComposeProjects(files: readonly SourceText[], around: FileAccess) {
+  const leftOut: UncheckedInput[] = [];
   const layers = new Map<string, ComposeLayer | null>();
   const open = (file: string, given?: SourceText): ComposeLayer | null => {
     const key = path.normalize(file);
@@ -57,7 +57,7 @@ export function readProjects(files: readonly SourceText[], around: FileAccess) {
   return { projects, leftOut };
 }
 
-function parse({ path: file, text, isNamed }: SourceText): ComposeLayer | LeftOut {
+function parse({ path: file, text, isNamed }: SourceText): ComposeLayer | UncheckedInput {
   const trees = readYamlTrees(text);
   if ('why' in trees) {
     const isTemplate = /\{\{|\{%/.test(text.split('\n')[trees.line - 1] ?? '');
@@ -69,7 +69,7 @@ function parse({ path: file, text, isNamed }: SourceText): ComposeLayer | LeftOu
   return { tree, path: file, folder: path.dirname(file), ...(isNamed && { isNamed }) };
 }
 
-function parseNamed(file: string, around: FileAccess): ComposeLayer | LeftOut {
+function parseNamed(file: string, around: FileAccess): ComposeLayer | UncheckedInput {
   const text = around.text(file);
   if (text !== null) return parse({ path: file, text });
   return {
@@ -82,7 +82,7 @@ function parseNamed(file: string, around: FileAccess): ComposeLayer | LeftOut {
 
 /** Adds the default override file to a lone main file, as Compose does unless it is called with `-f`. */
 function withOverride(
-  { layers: set, call }: ComposeSet,
+  { layers: set, call }: ComposeFileSet,
   around: FileAccess,
   open: OpenComposeFile,
 ): readonly ComposeLayer[] {
@@ -97,14 +97,14 @@ function withOverride(
 
 function projectOf(
   layers: readonly ComposeLayer[],
-  call: ScriptCall,
+  call: ScriptComposeCall,
   around: FileAccess,
   open: OpenComposeFile,
 ): ComposeProject {
   const all = withIncluded(layers, open, new Set(layers));
   const [main] = layers as [ComposeLayer];
   const envFiles = call.envFiles.length > 0 ? call.envFiles : [path.join(main.folder, '.env')];
-  const fromFiles = envFiles.flatMap((file) => readVariables(around.text(file) ?? '', file));
+  const fromFiles = envFiles.flatMap((file) => parseEnvFile(around.text(file) ?? '', file));
   const variables = new Map([
     ...fromFiles.map(({ key, value }) => [key, value] as const),
     ...Object.entries(call.env).filter(([, value]) => !/[$`]/.test(value)),
@@ -153,7 +153,9 @@ function includes({ tree, folder, path: layerPath }: ComposeLayer): string[] {
   });
 }
 
-/** The files referenced by `extends`. They are not projects of their own. */
+/**
+ * Returns the Compose files that this file references with `extends`. Those files are not treated as separate projects.
+ */
 function extendedFiles(layer: ComposeLayer): string[] {
   return [...servicesIn(layer).values()].flatMap(({ tree, folder, path: layerPath }) => {
     const file = tree.at('extends', 'file').text;
@@ -161,7 +163,10 @@ function extendedFiles(layer: ComposeLayer): string[] {
   });
 }
 
-/** Each file is included once, however many others include it. */
+/**
+ * Returns the Compose files together with the files that they `include`, recursively. A file appears only once, even if
+ * several others include it.
+ */
 function withIncluded(layers: readonly ComposeLayer[], open: OpenComposeFile, seen: Set<ComposeLayer>): ComposeLayer[] {
   return layers.flatMap((layer) => {
     const below = [...new Set(includes(layer).flatMap((file) => open(file) ?? []))].filter(

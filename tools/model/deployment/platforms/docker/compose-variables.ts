@@ -1,11 +1,11 @@
 import { inputLimits } from '../../../../base/input/input-limits.ts';
 import type { ShellPiece } from '../shell/shell-piece.ts';
-import type { FileLocation, PlacedLine } from '../workload.ts';
+import type { FileLocation, LocatedSetting } from '../workload.ts';
 
-export type Variables = ReadonlyMap<string, string>;
+export type ComposeVariables = ReadonlyMap<string, string>;
 
 /** Parses the `NAME=value` lines of an `.env` file or `env_file`, removing quotes and comments. */
-export function readVariables(text: string, path: string): PlacedLine[] {
+export function parseEnvFile(text: string, path: string): LocatedSetting[] {
   const known = new Map<string, string>();
   return text.split(/\r?\n/).flatMap((written, i) => {
     const [, key, rest = ''] = /^(?:export\s+)?([\w.-]+)\s*=\s*(.*)$/s.exec(written.trim()) ?? [];
@@ -13,14 +13,19 @@ export function readVariables(text: string, path: string): PlacedLine[] {
     const [, double, single] = /^(?:"((?:[^"\\]|\\.)*)"|'([^']*)')(?:\s+#.*)?$/.exec(rest) ?? [];
     const plain = rest.split(/(?:^|\s)#/, 1)[0]!.trimEnd();
     const { text: value, isUnresolved } =
-      single === undefined ? interpolate(double ?? plain, known) : { text: single, isUnresolved: false };
+      single === undefined
+        ? interpolateComposeVariables(double ?? plain, known)
+        : { text: single, isUnresolved: false };
     known.set(key, value);
     return [{ path, line: i + 1, key, value, isUnresolved }];
   });
 }
 
-/** Placeholders for an `env_file` that was not given. Such files are often private and may set NAMESRV_ADDR. */
-export function unseenVariables(file: string, place: FileLocation): PlacedLine[] {
+/**
+ * Returns placeholder variables for an `env_file` that is not among the input files. Such files are often private, and
+ * may set NAMESRV_ADDR.
+ */
+export function missingEnvFilePlaceholders(file: string, place: FileLocation): LocatedSetting[] {
   return [
     { ...place, key: 'NAMESRV_ADDR', value: '$NAMESRV_ADDR', isUnresolved: true },
     { ...place, key: '', value: '', unseenSource: file },
@@ -29,9 +34,9 @@ export function unseenVariables(file: string, place: FileLocation): PlacedLine[]
 
 /**
  * Substitutes variables as Docker Compose does. A variable without a value or default is left unresolved, because the
- * shell that runs Compose may define it. So is a text that exceeds the size or nesting limit.
+ * shell that runs Compose may define it. Text that exceeds the size or nesting limit is also left unresolved.
  */
-export function interpolate(text: string, variables: Variables, depth = 0): ShellPiece {
+export function interpolateComposeVariables(text: string, variables: ComposeVariables, depth = 0): ShellPiece {
   if (depth > inputLimits.nesting) return { text, isUnresolved: true };
   let isUnresolved = false;
   let filled = '';
@@ -50,11 +55,11 @@ export function interpolate(text: string, variables: Variables, depth = 0): Shel
 function variableAt(
   text: string,
   start: number,
-  variables: Variables,
+  variables: ComposeVariables,
   depth: number,
 ): ShellPiece & { readonly length: number } {
   const rest = text.slice(start);
-  // `$$` is one `$`, which the shell in the container may fill in.
+  // `$$` is an escape for a single `$`, which the shell in the container may then expand as a variable.
   if (rest.startsWith('$$')) return { text: '$', isUnresolved: /^\$\$[\w({]/.test(rest), length: 2 };
   const name = /^\$([A-Za-z_]\w*)/.exec(rest);
   if (name !== null) {
@@ -66,17 +71,21 @@ function variableAt(
   return { ...braced(rest.slice(0, length), variables, depth), length };
 }
 
-/** `${NAME}`, `${NAME:-default}`, `${NAME:?message}`, `${NAME:+other}`, and the same without the colon. */
-function braced(written: string, variables: Variables, depth: number): ShellPiece {
+/**
+ * Expands a variable in braces: `${NAME}`, `${NAME:-default}`, `${NAME:?message}`, `${NAME:+other}`, or one of these
+ * without the colon.
+ */
+function braced(written: string, variables: ComposeVariables, depth: number): ShellPiece {
   const match = /^\$\{([A-Za-z_]\w*)(?:(:?)([-?+])(.*))?\}$/s.exec(written);
   if (match === null) return { text: written, isUnresolved: true };
   const [, name, colon, operator, other = ''] = match;
   const value = variables.get(name!);
   const isSet = value !== undefined && (colon !== ':' || value !== '');
-  if (operator === '+') return isSet ? interpolate(other, variables, depth + 1) : { text: '', isUnresolved: false };
+  if (operator === '+')
+    return isSet ? interpolateComposeVariables(other, variables, depth + 1) : { text: '', isUnresolved: false };
   if (isSet) return { text: value, isUnresolved: false };
   return operator === '-'
-    ? interpolate(other, variables, depth + 1)
+    ? interpolateComposeVariables(other, variables, depth + 1)
     : { text: value ?? written, isUnresolved: value === undefined };
 }
 

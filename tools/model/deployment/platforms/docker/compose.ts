@@ -1,11 +1,11 @@
-import { containerOf } from './compose-container.ts';
-import { readProjects } from './compose-project.ts';
+import { containerFromComposeService } from './compose-container.ts';
+import { readComposeProjects } from './compose-project.ts';
 import type { Container } from './container.ts';
 import { readContainers } from './container-found.ts';
 import type { SourceReader, FileAccess } from '../reader.ts';
 import type { ReaderResult, SourceText } from '../workload.ts';
 
-const ofRocketMq = /rocketmq|rmq|mqbroker|mqnamesrv|mqcontroller|mqproxy/i;
+const rocketMqPattern = /rocketmq|rmq|mqbroker|mqnamesrv|mqcontroller|mqproxy/i;
 
 export const composeReader: SourceReader = {
   // An override file may not mention RocketMQ at all, so also accept files by name.
@@ -13,10 +13,10 @@ export const composeReader: SourceReader = {
     /\.ya?ml$/i.test(name) &&
     !/^apiVersion:/m.test(text) &&
     /^(services|include)\s*:/m.test(text) &&
-    (ofRocketMq.test(text) || /compose/i.test(name)),
+    (rocketMqPattern.test(text) || /compose/i.test(name)),
   read(files, around) {
-    const { networks, leftOut } = networksOf(files, around);
-    return mergeFound(
+    const { networks, leftOut } = readContainersByProject(files, around);
+    return mergeReaderResults(
       networks.map((containers) => readContainers(containers, around)),
       leftOut,
     );
@@ -24,15 +24,18 @@ export const composeReader: SourceReader = {
 };
 
 /** The containers of the files, grouped by project. Containers of one project can reach each other. */
-export function networksOf(files: readonly SourceText[], around: FileAccess) {
-  const { projects, leftOut } = readProjects(files, around);
+export function readContainersByProject(files: readonly SourceText[], around: FileAccess) {
+  const { projects, leftOut } = readComposeProjects(files, around);
   const networks = projects.map((project): Container[] =>
-    project.services.map((service) => containerOf(service, project, around)),
+    project.services.map((service) => containerFromComposeService(service, project, around)),
   );
   return { networks, leftOut };
 }
 
-export function mergeFound(found: readonly ReaderResult[], leftOut: ReaderResult['leftOut'] = []): ReaderResult {
+export function mergeReaderResults(
+  found: readonly ReaderResult[],
+  leftOut: ReaderResult['leftOut'] = [],
+): ReaderResult {
   return {
     confs: found.flatMap(({ confs }) => confs),
     workloads: found.flatMap(({ workloads }) => workloads),

@@ -1,17 +1,25 @@
 import type { Container } from './container.ts';
-import { confOf, mountSourceOf } from './container-conf.ts';
-import { type ContainerProgram, homeOf, programIn } from './container-program.ts';
+import { findContainerConf, mountSourceOf } from './container-conf.ts';
+import { type ContainerProgram, containerHomeFolder, programInContainer } from './container-program.ts';
 import { commandsOfContainer } from './container-script.ts';
-import { guessedStart, unknownProgramIn } from '../unknown-program.ts';
-import { releaseIn } from '../image.ts';
+import { reportAssumedConf, reportUnknownProgram } from '../unknown-program.ts';
+import { containerRelease } from '../image.ts';
 import { withNamesrvAddr } from '../process-pairs.ts';
-import type { Program } from '../program.ts';
+import type { ServerProgram } from '../program.ts';
 import type { FileAccess } from '../reader.ts';
-import type { ClientContainer, ReaderResult, FoundConf, LeftOut, Mount, PlacedLine, Workload } from '../workload.ts';
+import type {
+  ClientContainer,
+  ReaderResult,
+  FoundConf,
+  UncheckedInput,
+  Mount,
+  LocatedSetting,
+  Workload,
+} from '../workload.ts';
 
 export function readContainers(containers: readonly Container[], around: FileAccess): ReaderResult {
   const programs = containers.flatMap((container) => {
-    const program = programIn(container);
+    const program = programInContainer(container);
     return program === null ? [] : [{ container, program }];
   });
   const clients = clientsOf(containers, programs);
@@ -28,14 +36,14 @@ export function readContainers(containers: readonly Container[], around: FileAcc
     leftOut: [
       ...leftOutOf(found.map(({ workload }) => workload)),
       ...found.flatMap(({ workload, conf }, i) =>
-        conf === undefined || programs[i]!.program.isKnown ? [] : guessedStart(workload),
+        conf === undefined || programs[i]!.program.isKnown ? [] : reportAssumedConf(workload),
       ),
       ...containers.flatMap((container) => (servers.has(container) ? [] : unknownProgram(container, around))),
     ],
   };
 }
 
-function unknownProgram(container: Container, around: FileAccess): LeftOut[] {
+function unknownProgram(container: Container, around: FileAccess): UncheckedInput[] {
   const paths = container.mounts.flatMap(({ source, target }) => [source, target]);
   const files = container.mounts.filter(({ kind }) => kind === 'file');
   const scriptAt = (inContainer: string) => {
@@ -43,7 +51,7 @@ function unknownProgram(container: Container, around: FileAccess): LeftOut[] {
     return source === undefined ? null : around.text(source);
   };
   const sources = files.map(({ source }) => source);
-  return unknownProgramIn({ ...container, words: container.command?.words ?? [], paths, sources, scriptAt });
+  return reportUnknownProgram({ ...container, words: container.command?.words ?? [], paths, sources, scriptAt });
 }
 
 function leftOutOf(workloads: readonly Workload[]): ReaderResult['leftOut'] {
@@ -63,13 +71,16 @@ function leftOutOf(workloads: readonly Workload[]): ReaderResult['leftOut'] {
   ];
 }
 
-interface Started {
+interface ContainerWithProgram {
   readonly container: Container;
   readonly program: ContainerProgram;
 }
 
-/** Finds the clients: proxies and other containers that refer to a server. Skips those that share another's network. */
-function clientsOf(containers: readonly Container[], programs: readonly Started[]): ClientContainer[] {
+/**
+ * Finds the client containers: proxies and other containers that refer to a server. Containers that use another
+ * container's network are skipped.
+ */
+function clientsOf(containers: readonly Container[], programs: readonly ContainerWithProgram[]): ClientContainer[] {
   const servers = new Set(programs.filter(({ program }) => program.role !== 'proxy').map(({ container }) => container));
   const names = new Set([...servers].flatMap((server) => server.names));
   const isClient = (container: Container) => {
@@ -84,17 +95,17 @@ function clientsOf(containers: readonly Container[], programs: readonly Started[
       path: container.path,
       line: container.line,
       name: container.name,
-      isTool: tool.test(container.image),
+      isTool: toolImagePattern.test(container.image),
       environment: container.environment,
       namesrvAddr: namesrvOfTool(container),
     }));
 }
 
-const tool = /dashboard|console|exporter/i;
+const toolImagePattern = /dashboard|console|exporter/i;
 
-function namesrvOfTool({ image, environment, onHostNetwork }: Container): PlacedLine | null {
+function namesrvOfTool({ image, environment, onHostNetwork }: Container): LocatedSetting | null {
   // On the host network, even a loopback address may reach the NameServer.
-  if (onHostNetwork || !/rocketmq/i.test(image) || !tool.test(image)) return null;
+  if (onHostNetwork || !/rocketmq/i.test(image) || !toolImagePattern.test(image)) return null;
   const lines = environment.flatMap((line) => {
     const value = /^NAMESRV_ADDR$/i.test(line.key)
       ? line.value
@@ -111,7 +122,7 @@ function findIn(
   around: FileAccess,
 ) {
   const { role } = program;
-  const { reading, path, within, line, pairs, isPartial } = confOf(container, program, around);
+  const { reading, path, within, line, pairs, isPartial } = findContainerConf(container, program, around);
   const { command, name, ports, mounts, environment, onHostNetwork, replicas } = container;
   const workload: Workload = {
     path: container.path,
@@ -146,7 +157,7 @@ function findIn(
       reads: reading,
       clients,
       memory: container.memory ?? null,
-      home: homeOf(container),
+      home: containerHomeFolder(container),
     },
   };
   if (pairs === null) return { workload };
@@ -159,7 +170,7 @@ function findIn(
     pairs: settings,
     isPartial,
     ...(!program.isKnown && { rewrittenAt: workload }),
-    version: releaseIn(
+    version: containerRelease(
       container.image,
       command?.words ?? [],
       mounts.map(({ target }) => target),
@@ -170,7 +181,10 @@ function findIn(
 }
 
 /** The NameServer addresses from `-n` and from NAMESRV_ADDR, each with its line. */
-function namesrvAddrOf(container: Container, { namesrvAddr }: Program): [PlacedLine | null, PlacedLine | null] {
+function namesrvAddrOf(
+  container: Container,
+  { namesrvAddr }: ServerProgram,
+): [LocatedSetting | null, LocatedSetting | null] {
   const key = 'namesrvAddr';
   const { path, line } = container.command ?? container;
   const variable = container.environment.find((variable) => variable.key === 'NAMESRV_ADDR');

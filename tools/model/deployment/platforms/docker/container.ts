@@ -4,8 +4,8 @@ import type {
   ComposeCall,
   Mount,
   FileLocation,
-  PlacedLine,
-  Pods,
+  LocatedSetting,
+  KubernetesPodFacts,
   PublishedPort,
   Subnet,
   Workload,
@@ -15,13 +15,13 @@ export interface Container extends FileLocation {
   readonly name: string;
   /** The names and static addresses at which other containers in its network reach this one. */
   readonly names: readonly string[];
-  /** True if all copies get the same host name. */
+  /** True if all replicas of the container get the same host name. */
   readonly hasFixedHostName?: boolean;
   /** True if the project builds the image, so that its files may differ from Apache's. */
   readonly isBuilt?: boolean;
   /** The names that resolve in the container's network; null if they depend on other files. */
   readonly neighbours: readonly string[] | null;
-  /** See `DockerFacts.network`. */
+  /** The name of the container's network. See `DockerFacts.network`. */
   readonly network?: string;
   readonly compose?: ComposeCall;
   readonly image: string;
@@ -31,24 +31,24 @@ export interface Container extends FileLocation {
   readonly ports: readonly PublishedPort[];
   readonly hasUnresolvedPorts: boolean;
   readonly mounts: readonly ContainerMount[];
-  readonly environment: readonly PlacedLine[];
+  readonly environment: readonly LocatedSetting[];
   readonly onHostNetwork: boolean;
   readonly sharesNetwork: boolean;
   /** The services in `depends_on` and `links`. */
   readonly uses: readonly string[];
   readonly subnets?: readonly Subnet[];
   readonly isRemovedOnStop?: boolean;
-  /** See `DockerFacts.engine`. */
+  /** The program that runs the container, if it is not Docker. See `DockerFacts.engine`. */
   readonly engine?: string;
   readonly hasInit?: boolean;
   readonly workingFolder?: Workload['workingFolder'];
   readonly replicas: number;
-  /** See `Workload.isCountUnknown`. */
+  /** True if the number of replicas could not be determined. See `Workload.isCountUnknown`. */
   readonly isCountUnknown?: boolean;
-  /** See `Workload.otherCount`. */
+  /** Another number of replicas that the container may have. See `Workload.otherCount`. */
   readonly otherCount?: number;
   readonly user: string | null;
-  readonly memory?: Pods['memory'];
+  readonly memory?: KubernetesPodFacts['memory'];
 }
 
 export interface ContainerCommand extends FileLocation {
@@ -67,13 +67,13 @@ export interface ContainerMount extends Mount {
 /**
  * Parses `[address:]host:container[/protocol]`, where each side is a port or a range; null if it cannot be resolved.
  */
-export function publishedPorts(text: string, place: FileLocation): PublishedPort[] | null {
+export function parsePublishedPorts(text: string, place: FileLocation): PublishedPort[] | null {
   const match = /^(?:(?<address>\[[^\]]*\]|[^:[\]]*):)?(?:(?<from>[\d-]*):)?(?<to>[\d-]+)(?:\/(?<protocol>\w+))?$/.exec(
     text.trim(),
   );
   if (match === null) return null;
   const { address = '', from, to = '', protocol = 'tcp' } = match.groups!;
-  // With one colon the first part is the port of the host.
+  // If the mapping has only one colon, its first part is the host port, not an address.
   const host = from ?? address;
   if (protocol !== 'tcp') return [];
   const published = range(host);
@@ -98,20 +98,20 @@ function range(text: string): number[] | null {
 }
 
 /** Parses `source:target:mode`. The source may have a Windows drive letter. A single path is an anonymous volume. */
-export function mountOf(text: string, place: FileLocation): Mount {
+export function parseVolumeMount(text: string, place: FileLocation): Mount {
   const parts = /^(?<source>(?:[A-Za-z]:[\\/])?[^:]*):(?<target>[^:]+)(?::(?<mode>.*))?$/.exec(text)?.groups;
   if (parts === undefined) return { ...place, source: '', target: normalizedPath(text), kind: 'volume' };
   const source = parts.source!;
-  const kind = isPath(source) ? 'file' : 'volume';
+  const kind = isHostPath(source) ? 'file' : 'volume';
   const isReadOnly = parts.mode?.split(',').includes('ro') === true;
   return { ...place, source, target: normalizedPath(parts.target!), kind, ...(isReadOnly && { isReadOnly }) };
 }
 
-export function isPath(source: string): boolean {
+export function isHostPath(source: string): boolean {
   return /^([./~]|[A-Za-z]:[\\/]|\$)/.test(source) || /[\\/]/.test(source);
 }
 
-/** `--tmpfs` and `tmpfs:` take `target:options`. */
-export function tmpfsOf(text: string, place: FileLocation): Mount {
+/** Parses the value of `--tmpfs` or `tmpfs:`, which has the form `target:options`. */
+export function parseTmpfsMount(text: string, place: FileLocation): Mount {
   return { ...place, source: '', target: normalizedPath(text.split(':')[0]!), kind: 'scratch' };
 }

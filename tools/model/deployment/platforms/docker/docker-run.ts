@@ -1,11 +1,11 @@
 import path from 'node:path';
 import { normalizedPath } from '../../place-on-machine.ts';
-import { interpolate, unseenVariables, readVariables } from './compose-variables.ts';
-import { type Container, mountOf, publishedPorts, tmpfsOf } from './container.ts';
+import { interpolateComposeVariables, missingEnvFilePlaceholders, parseEnvFile } from './compose-variables.ts';
+import { type Container, parseVolumeMount, parsePublishedPorts, parseTmpfsMount } from './container.ts';
 import type { FileAccess } from '../reader.ts';
 import type { ShellLine } from '../shell/shell-piece.ts';
 import type { ShellCommand } from '../shell/shell-text.ts';
-import type { Mount, FileLocation, PlacedLine } from '../workload.ts';
+import type { Mount, FileLocation, LocatedSetting } from '../workload.ts';
 
 interface Option extends ShellLine {
   readonly name: string;
@@ -24,7 +24,11 @@ const longNames: Readonly<Record<string, string>> = {
 const switches =
   /^--(detach|interactive|tty|rm|privileged|read-only|init|no-healthcheck|oom-kill-disable|publish-all|sig-proxy|quiet|disable-content-trust)$/;
 
-export function containersOf(commands: readonly ShellCommand[], script: string, around: FileAccess): Container[] {
+export function containersFromDockerRun(
+  commands: readonly ShellCommand[],
+  script: string,
+  around: FileAccess,
+): Container[] {
   const runs = commands.flatMap(({ words }) => runOf(words) ?? []);
   const started = [...Map.groupBy(runs, identityOf).values()].map(([first]) => first!);
   return started.map((run) => containerOf(run, started, script, around));
@@ -40,7 +44,10 @@ interface Run {
   readonly engine: string;
 }
 
-/** A key for deduplication. Identical commands with a `--name` are alternatives, such as foreground and detached. */
+/**
+ * Returns a key for removing duplicate `docker run` commands. Otherwise identical commands with the same `--name` are
+ * alternative ways to start one container, such as in the foreground and detached.
+ */
 function identityOf(run: Run): Run | string {
   const { options, image, command } = run;
   const words = [...options, image, ...command];
@@ -64,7 +71,7 @@ function runOf(words: readonly ShellLine[]): Run | null {
       /^(--[\w-]+)=(.*)$/s.exec(word.text) ?? /^(-[pveuhw])([^a-z].*)$/s.exec(word.text) ?? [];
     if (long !== undefined) options.push({ ...word, name: longNames[long] ?? long, text: attachedValue! });
     else if (!switches.test(word.text) && !/^-[ditPq]+$/.test(word.text)) {
-      // `-dp 80:80`: the last letter takes the value.
+      // In combined short options such as `-dp 80:80`, the value belongs to the last letter.
       const name = word.text.startsWith('--') ? word.text : `-${word.text.at(-1)}`;
       const value = words[++at];
       if (value !== undefined) options.push({ ...value, name: longNames[name] ?? name });
@@ -92,7 +99,7 @@ function containerOf(run: Run, all: readonly Run[], script: string, around: File
   const names = namesOf(run);
   const network = networkOf(run);
   const ports = values('--publish').map((option) =>
-    option.isUnresolved ? null : publishedPorts(option.text, place(option)),
+    option.isUnresolved ? null : parsePublishedPorts(option.text, place(option)),
   );
   const entry = values('--entrypoint');
   const words = [...entry, ...run.command];
@@ -120,9 +127,9 @@ function containerOf(run: Run, all: readonly Run[], script: string, around: File
     hasUnresolvedPorts:
       ports.includes(null) || run.options.some(({ name, isUnresolved }) => isUnresolved && name === '--network'),
     mounts: [
-      ...values('--volume').map((option) => inFolder(mountOf(withFolder(option.text), place(option)), folder)),
+      ...values('--volume').map((option) => inFolder(parseVolumeMount(withFolder(option.text), place(option)), folder)),
       ...values('--mount').map((option) => inFolder(longMount(withFolder(option.text), place(option)), folder)),
-      ...values('--tmpfs').map((option) => tmpfsOf(option.text, place(option))),
+      ...values('--tmpfs').map((option) => parseTmpfsMount(option.text, place(option))),
     ],
     environment: [
       ...fromFiles(values('--env-file'), script, around),
@@ -174,17 +181,17 @@ function longMount(text: string, place: FileLocation): Mount {
   };
 }
 
-function variableOf({ text, line, isUnresolved }: Option, script: string): PlacedLine {
+function variableOf({ text, line, isUnresolved }: Option, script: string): LocatedSetting {
   const [, key = text, value] = /^([^=]+)=(.*)$/s.exec(text) ?? [];
   return { path: script, line, key, value: value ?? `$${key}`, isUnresolved: isUnresolved || value === undefined };
 }
 
-function fromFiles(options: readonly Option[], script: string, around: FileAccess): PlacedLine[] {
+function fromFiles(options: readonly Option[], script: string, around: FileAccess): LocatedSetting[] {
   return options.flatMap(({ text, line }) => {
-    const file = path.join(path.dirname(script), interpolate(text, new Map()).text);
+    const file = path.join(path.dirname(script), interpolateComposeVariables(text, new Map()).text);
     const read = around.text(file);
     return read === null
-      ? unseenVariables(/^[/~$]/.test(text) ? text : file, { path: script, line })
-      : readVariables(read, file);
+      ? missingEnvFilePlaceholders(/^[/~$]/.test(text) ? text : file, { path: script, line })
+      : parseEnvFile(read, file);
   });
 }

@@ -1,11 +1,11 @@
 import path from 'node:path';
-import { podsOf } from './kubernetes-pods.ts';
+import { podTemplateOf } from './kubernetes-pods.ts';
 import { isOperatorResource } from './operator.ts';
 import type { KubernetesResource } from './manifests.ts';
 import type { ReaderResult } from '../workload.ts';
 
 /** Resources that are applied together and can refer to each other by name. */
-export interface AppliedSet {
+export interface AppliedResourceSet {
   /** The folder that contains only this set. */
   readonly folder: string;
   readonly resources: readonly KubernetesResource[];
@@ -15,12 +15,16 @@ export interface AppliedSet {
  * Splits resources into sets with unique workload names. Folders that define the same workload, such as those of
  * different environments, become separate sets. Of duplicates within one folder, only the first counts.
  */
-export function appliedSets(resources: readonly KubernetesResource[]): {
-  sets: AppliedSet[];
+export function splitIntoAppliedSets(resources: readonly KubernetesResource[]): {
+  sets: AppliedResourceSet[];
   leftOut: ReaderResult['leftOut'][number][];
 } {
   const leftOut: ReaderResult['leftOut'][number][] = [];
-  const split = (folderResources: readonly KubernetesResource[], folder: string, depth: number): AppliedSet[] => {
+  const split = (
+    folderResources: readonly KubernetesResource[],
+    folder: string,
+    depth: number,
+  ): AppliedResourceSet[] => {
     const repeated = repeatedIn(folderResources);
     if (repeated.length === 0) return [{ folder, resources: folderResources }];
     const byFolder = Map.groupBy(folderResources, ({ path: file }) => foldersOf(file)[depth] ?? null);
@@ -45,7 +49,7 @@ const foldersOf = (file: string) => path.dirname(path.normalize(file)).split(pat
 function repeatedIn(resources: readonly KubernetesResource[]) {
   const known = new Map<string, KubernetesResource>();
   return resources.flatMap((resource) => {
-    if (!isOperatorResource(resource) && podsOf(resource, []) === null) return [];
+    if (!isOperatorResource(resource) && podTemplateOf(resource, []) === null) return [];
     const id = `${resource.kind} ${resource.namespace ?? 'default'} ${resource.name}`;
     const first = known.get(id);
     if (first === undefined) known.set(id, resource);

@@ -1,41 +1,44 @@
 import type { Role } from '../../role.ts';
 import { confPathOf } from '../docker/container-conf.ts';
-import { isRocketMqImage, releaseIn, roleByName } from '../image.ts';
+import { isRocketMqImage, containerRelease, inferRoleFromNames } from '../image.ts';
 import {
   type ConfigMaps,
   expandPodVariables,
   type PodTemplate,
-  type Variable,
-  variablesOf,
+  type ContainerEnvVariable,
+  containerEnvVariables,
 } from './kubernetes-pods.ts';
 import {
-  addedByScripts,
-  commandWordsOf,
-  containersOf,
+  settingsAddedByScripts,
+  podCommandWords,
+  allPodContainers,
   type GeneratedConf,
   generatedConfOf,
-  wordsOf,
+  containerCommandWords,
 } from './kubernetes-scripts.ts';
-import { type MountedText, mountedTexts } from './kubernetes-volumes.ts';
-import { roleOfText } from './manifest-configuration.ts';
-import { type Program, programOf, typoIn } from '../program.ts';
-import type { PlacedLine } from '../workload.ts';
+import { type MountedEntry, mountedEntries } from './kubernetes-volumes.ts';
+import { roleOfConfigMapEntry } from './manifest-configuration.ts';
+import { type ServerProgram, programInCommand, findProgramNameTypo } from '../program.ts';
+import type { LocatedSetting } from '../workload.ts';
 import type { YamlTree } from '../yaml-tree.ts';
 
 /** The RocketMQ process of one container, across all pods that read the same configuration. */
 export interface PodProcess {
   readonly role: Role;
   readonly container: YamlTree;
-  /** Null if the image or a script determines the program. */
-  readonly program: Program | null;
+  /** The RocketMQ program that the container runs; null if the image or a script decides which program that is. */
+  readonly program: ServerProgram | null;
   readonly words: readonly YamlTree[];
-  readonly variables: readonly Variable[];
+  readonly variables: readonly ContainerEnvVariable[];
   /** The mounted configuration that the process reads; null if it has none, or the manifests do not contain it. */
-  readonly text: MountedText | null;
-  /** The configuration that a script generates, if none is mounted. */
+  readonly text: MountedEntry | null;
+  /**
+   * The configuration that a script in the pod generates; null if a configuration is mounted, or if no such script is
+   * recognized.
+   */
   readonly made: GeneratedConf | null;
   /** The settings that a wrapper script may add to `text`; null if the command is not a wrapper script. */
-  readonly scripted: readonly PlacedLine[] | null;
+  readonly scripted: readonly LocatedSetting[] | null;
   readonly version: string | null;
   readonly replicas: number;
   /** The pod's name, if other pods of the set read a different configuration. */
@@ -59,15 +62,17 @@ export function podProcessesOf(pods: PodTemplate, maps: ConfigMaps): PodProcess[
 
 function runOf(container: YamlTree, pods: PodTemplate, podName: string | null, maps: ConfigMaps): PodProcess | null {
   const image = container.at('image').text ?? '';
-  const variables = variablesOf(container, pods.resource, podName, maps);
-  const words = wordsOf(container);
+  const variables = containerEnvVariables(container, pods.resource, podName, maps);
+  const words = containerCommandWords(container);
   const texts = words.map(({ text }) => text ?? '');
   const nodeRole = variables.find(({ name }) => name === 'NODE_ROLE')?.value ?? '';
-  const program = programOf(texts) ?? programOf([nodeRole, ...texts]);
-  const named = isRocketMqImage(image) ? roleByName(image, container.at('name').text ?? '', pods.resource.name) : null;
+  const program = programInCommand(texts) ?? programInCommand([nodeRole, ...texts]);
+  const named = isRocketMqImage(image)
+    ? inferRoleFromNames(image, container.at('name').text ?? '', pods.resource.name)
+    : null;
   const role = program?.role ?? named;
   if (role === null) return null;
-  const mounted = mountedTexts(container, pods, maps);
+  const mounted = mountedEntries(container, pods, maps);
   const text = textRead(mounted, role, program, variables);
   const conf = text === null ? (program?.conf ?? null) : null;
   const made = conf === null ? null : generatedConfOf(pods, conf, textsOf(role, pods, maps));
@@ -80,10 +85,10 @@ function runOf(container: YamlTree, pods: PodTemplate, podName: string | null, m
     text,
     made,
     scripted:
-      program === null && words.length > 0 && typoIn(texts) === null
-        ? addedByScripts(texts, mounted, role, pods.replicas === 1 ? podName : null)
+      program === null && words.length > 0 && findProgramNameTypo(texts) === null
+        ? settingsAddedByScripts(texts, mounted, role, pods.replicas === 1 ? podName : null)
         : null,
-    version: releaseIn(
+    version: containerRelease(
       image,
       texts,
       container.at('volumeMounts').items.map((mount) => mount.at('mountPath').text ?? ''),
@@ -93,20 +98,26 @@ function runOf(container: YamlTree, pods: PodTemplate, podName: string | null, m
   };
 }
 
-function textsOf(role: Role, pods: PodTemplate, maps: ConfigMaps): MountedText[] {
-  const all = containersOf(pods).flatMap((container) => mountedTexts(container, pods, maps));
+function textsOf(role: Role, pods: PodTemplate, maps: ConfigMaps): MountedEntry[] {
+  const all = allPodContainers(pods).flatMap((container) => mountedEntries(container, pods, maps));
   const byId = new Map(all.map((text) => [text.id, text]));
-  const texts = [...byId.values()].filter(({ name, entry }) => roleOfText(name, entry) !== null);
-  const commands = commandWordsOf(pods).join(' ');
-  // The text that the pod's commands name is the template, whatever its name suggests.
+  const texts = [...byId.values()].filter(({ name, entry }) => roleOfConfigMapEntry(name, entry) !== null);
+  const commands = podCommandWords(pods).join(' ');
+  // If the pod's commands mention exactly one mounted file, that file is the template, whichever role its name
+  // suggests.
   const named = texts.filter(({ target }) => commands.includes(target));
-  return named.length === 1 ? named : texts.filter(({ name, entry }) => roleOfText(name, entry) === role);
+  return named.length === 1 ? named : texts.filter(({ name, entry }) => roleOfConfigMapEntry(name, entry) === role);
 }
 
 /** The mounted file that `-c` names or, if the program is unknown, the only one that configures `role`. */
-function textRead(texts: readonly MountedText[], role: Role, program: Program | null, variables: readonly Variable[]) {
+function textRead(
+  texts: readonly MountedEntry[],
+  role: Role,
+  program: ServerProgram | null,
+  variables: readonly ContainerEnvVariable[],
+) {
   if (program === null) {
-    const fitting = texts.filter(({ name, entry }) => roleOfText(name, entry) === role);
+    const fitting = texts.filter(({ name, entry }) => roleOfConfigMapEntry(name, entry) === role);
     return fitting.length === 1 ? fitting[0]! : null;
   }
   const asked = confPathOf(program);

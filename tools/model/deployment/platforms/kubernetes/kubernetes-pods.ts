@@ -1,5 +1,5 @@
 import type { KubernetesResource } from './manifests.ts';
-import { sameNamespace } from './manifests.ts';
+import { mayShareNamespace } from './manifests.ts';
 import type { YamlTree } from '../yaml-tree.ts';
 import { type PodCount, podCountOf } from './pod-count.ts';
 
@@ -24,7 +24,10 @@ const templates = new Set([
 ]);
 
 /** The resource's pod template; null if it creates no long-running pods. */
-export function podsOf(resource: KubernetesResource, scalers: readonly KubernetesResource[]): PodTemplate | null {
+export function podTemplateOf(
+  resource: KubernetesResource,
+  scalers: readonly KubernetesResource[],
+): PodTemplate | null {
   const { kind, name, tree } = resource;
   if (kind === 'Pod') {
     const metadata = tree.at('metadata');
@@ -48,7 +51,7 @@ export function podsOf(resource: KubernetesResource, scalers: readonly Kubernete
   };
 }
 
-/** The most pods of a StatefulSet that are modelled individually. */
+/** The maximum number of a StatefulSet's pods that are modelled individually. */
 const podsMax = 64;
 
 export class ConfigMaps {
@@ -64,46 +67,49 @@ export class ConfigMaps {
     readonly map: KubernetesResource;
     readonly entries: readonly (readonly [string, YamlTree])[];
   }[] {
-    return this.#resources.map((map) => ({ map, entries: entriesOf(map) }));
+    return this.#resources.map((map) => ({ map, entries: plainTextEntriesOf(map) }));
   }
 
   find(name: string | null, kind: 'ConfigMap' | 'Secret', user: KubernetesResource): KubernetesResource | null {
-    return this.#byName.get(`${kind} ${name}`)?.find((map) => sameNamespace(map, user)) ?? null;
+    return this.#byName.get(`${kind} ${name}`)?.find((map) => mayShareNamespace(map, user)) ?? null;
   }
 }
 
-export function entriesOf(map: KubernetesResource): readonly (readonly [string, YamlTree])[] {
+export function plainTextEntriesOf(map: KubernetesResource): readonly (readonly [string, YamlTree])[] {
   return map.tree.at(map.kind === 'Secret' ? 'stringData' : 'data').entries;
 }
 
-/** `value` is null if it is known only at run time. */
-export interface Variable {
+/** An environment variable of a container, and where it is defined. `value` is null if it is known only at run time. */
+export interface ContainerEnvVariable {
   readonly name: string;
   readonly value: string | null;
   readonly path: string;
   readonly line: number;
-  /** As in `PlacedLine`. */
+  /**
+   * Set if this entry is a placeholder for a ConfigMap or Secret that is not among the input files, and names that
+   * resource. See `LocatedSetting.unseenSource`.
+   */
   readonly unseenSource?: string;
 }
 
-const namesrvs = 'NAMESRV_ADDR';
+const namesrvAddrVariable = 'NAMESRV_ADDR';
 
-export function variablesOf(
+export function containerEnvVariables(
   container: YamlTree,
   resource: KubernetesResource,
   podName: string | null,
   maps: ConfigMaps,
-): Variable[] {
-  const taken = container.at('envFrom').items.flatMap((source): Variable[] => {
+): ContainerEnvVariable[] {
+  const taken = container.at('envFrom').items.flatMap((source): ContainerEnvVariable[] => {
     const kind = source.at('secretRef').exists ? 'Secret' : 'ConfigMap';
     const ref = source.at(kind === 'Secret' ? 'secretRef' : 'configMapRef');
     const map = maps.find(ref.at('name').text, kind, resource);
     const prefix = source.at('prefix').text ?? '';
     // A ConfigMap or Secret that is missing or Base64-encoded may define NAMESRV_ADDR.
     const isUnresolved =
-      (map === null || map.tree.at('data').exists !== (kind === 'ConfigMap')) && namesrvs.startsWith(prefix);
-    const unknown: Variable[] = isUnresolved
-      ? [{ name: namesrvs, value: null, path: resource.path, line: source.line }]
+      (map === null || map.tree.at('data').exists !== (kind === 'ConfigMap')) && namesrvAddrVariable.startsWith(prefix);
+    const unknown: ContainerEnvVariable[] = isUnresolved
+      ? [{ name: namesrvAddrVariable, value: null, path: resource.path, line: source.line }]
       : [];
     if (map === null) {
       const unseenSource = `${kind} ${ref.at('name').text}`;
@@ -112,10 +118,15 @@ export function variablesOf(
     const encoded = kind === 'Secret' ? map.tree.at('data').entries : [];
     return unknown.concat(
       encoded.map(([name, { line }]) => ({ name: prefix + name, value: null, path: map.path, line })),
-      entriesOf(map).map(([name, { text, line }]) => ({ name: prefix + name, value: text, path: map.path, line })),
+      plainTextEntriesOf(map).map(([name, { text, line }]) => ({
+        name: prefix + name,
+        value: text,
+        path: map.path,
+        line,
+      })),
     );
   });
-  const declared = container.at('env').items.map((item): Variable => {
+  const declared = container.at('env').items.map((item): ContainerEnvVariable => {
     const name = item.at('name').text ?? '';
     const value = item.at('value');
     const from = item.at('valueFrom');
@@ -133,7 +144,7 @@ export function variablesOf(
 }
 
 /** Expands `$(NAME)` references to earlier variables, as Kubernetes does. */
-function filledIn(variables: readonly Variable[]): Variable[] {
+function filledIn(variables: readonly ContainerEnvVariable[]): ContainerEnvVariable[] {
   const known = new Map<string, string | null>();
   return variables.map((variable) => {
     const value = variable.value === null ? null : fill(variable.value, known, /\$\((\w+)\)/g);
@@ -143,7 +154,7 @@ function filledIn(variables: readonly Variable[]): Variable[] {
 }
 
 /** Expands `$(NAME)`, `$NAME` and `${NAME}`; null if any of them is known only at run time. */
-export function expandPodVariables(text: string, variables: readonly Variable[]): string | null {
+export function expandPodVariables(text: string, variables: readonly ContainerEnvVariable[]): string | null {
   return fill(text, new Map(variables.map(({ name, value }) => [name, value])), /\$\((\w+)\)|\$\{(\w+)\}|\$(\w+)/g);
 }
 

@@ -1,4 +1,4 @@
-import { type KubernetesResource, sameNamespace } from './manifests.ts';
+import { type KubernetesResource, mayShareNamespace } from './manifests.ts';
 import type { PodTemplate } from './kubernetes-pods.ts';
 import type { PublishedPort, Service } from '../workload.ts';
 import type { YamlTree } from '../yaml-tree.ts';
@@ -9,7 +9,7 @@ export interface ServiceResource {
   readonly spec: YamlTree;
 }
 
-export class Services {
+export class ServiceIndex {
   readonly #byLabel: ReadonlyMap<string, readonly KubernetesResource[]>;
 
   constructor(resources: readonly KubernetesResource[]) {
@@ -21,7 +21,10 @@ export class Services {
     return this.with(metadata.at('labels').entries.map(labelId), podNames, resource);
   }
 
-  /** The Services in `user`'s namespace that select pods with the given labels, such as `app=broker`. */
+  /**
+   * Returns the Services that select pods with the given labels, such as `app=broker`. Only Services in the same
+   * namespace as the resource `user` are considered.
+   */
   with(given: readonly string[], podNames: readonly string[], user: KubernetesResource): ServiceResource[] {
     const labels = new Set(given);
     const podLabels = podNames.map((name) => `${podLabel}=${name}`);
@@ -30,7 +33,7 @@ export class Services {
         const asked = selectorOf(resource.tree).map(labelId);
         const pod = podNames.find((name) => asked.includes(`${podLabel}=${name}`)) ?? null;
         const isMet = asked.every((label) => labels.has(label) || label === `${podLabel}=${pod}`);
-        return isMet && sameNamespace(resource, user) ? [serviceOf(resource, pod)] : [];
+        return isMet && mayShareNamespace(resource, user) ? [serviceOf(resource, pod)] : [];
       }),
     );
   }
@@ -101,7 +104,7 @@ function targetPort(port: YamlTree, containerPorts: readonly YamlTree[]): number
   );
 }
 
-export function probesOf(container: YamlTree, file: string): { port: number; path: string; line: number }[] {
+export function healthProbePorts(container: YamlTree, file: string): { port: number; path: string; line: number }[] {
   const probes = ['startupProbe', 'readinessProbe', 'livenessProbe'].flatMap((name) =>
     ['tcpSocket', 'httpGet', 'grpc'].map((way) => container.at(name, way, 'port')),
   );

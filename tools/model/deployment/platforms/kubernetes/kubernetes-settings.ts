@@ -5,21 +5,26 @@ import { localFilesForPath } from '../meant-files.ts';
 import type { FileAccess } from '../reader.ts';
 import type { PodProcess } from './kubernetes-containers.ts';
 import { type ConfigMaps, expandPodVariables, type PodTemplate } from './kubernetes-pods.ts';
-import { containersOf, type GeneratedConf } from './kubernetes-scripts.ts';
-import { type MountedText, mountedTexts, textId } from './kubernetes-volumes.ts';
-import { pairsOf, roleOfText } from './manifest-configuration.ts';
+import { allPodContainers, type GeneratedConf } from './kubernetes-scripts.ts';
+import { type MountedEntry, mountedEntries, configMapEntryId } from './kubernetes-volumes.ts';
+import { parseEmbeddedConf, roleOfConfigMapEntry } from './manifest-configuration.ts';
 import { hasUnresolvedArguments } from '../program.ts';
 import { withNamesrvAddr } from '../process-pairs.ts';
-import type { FoundConf, PlacedLine, Workload } from '../workload.ts';
+import type { FoundConf, LocatedSetting, Workload } from '../workload.ts';
 import { isApacheImage } from '../image.ts';
 import { sampleSettings } from '../sample-files.ts';
 
-/** The configuration of a container; null if its file is not among the given ones. */
-export function confOf(run: PodProcess, pods: PodTemplate, workload: Workload, around: FileAccess): FoundConf | null {
+/** Returns the configuration of a pod's RocketMQ process; null if its file is not among the input files. */
+export function findPodConf(
+  run: PodProcess,
+  pods: PodTemplate,
+  workload: Workload,
+  around: FileAccess,
+): FoundConf | null {
   const { text, made, program, role, version } = run;
   const about = { role, version, workload };
   if (text !== null) {
-    const written = sourceOfEntry(text, around);
+    const written = configMapEntrySource(text, around);
     const writtenKeys = new Set(written.pairs.map(({ key }) => key));
     const pairs = [...written.pairs, ...(run.scripted ?? []).filter(({ key }) => !writtenKeys.has(key))];
     return {
@@ -27,16 +32,16 @@ export function confOf(run: PodProcess, pods: PodTemplate, workload: Workload, a
       ...written,
       ...(run.scripted !== null && { isPartial: true }),
       ...(program === null && { rewrittenAt: workload.command ?? workload }),
-      pairs: complete(pairs, run, written.path, workload),
+      pairs: withPodNamesrvAddr(pairs, run, written.path, workload),
     };
   }
-  if (made !== null) return madeConf(made, run, workload, around);
+  if (made !== null) return scriptGeneratedConf(made, run, workload, around);
   if (program === null) return null;
   const place = { path: workload.path, within: pods.resource.name, line: workload.command?.line ?? workload.line };
-  const withoutFile = (pairs: readonly PlacedLine[]) => ({
+  const withoutFile = (pairs: readonly LocatedSetting[]) => ({
     ...about,
     ...place,
-    pairs: complete(pairs, run, workload.path, workload),
+    pairs: withPodNamesrvAddr(pairs, run, workload.path, workload),
   });
   if (program.conf === null) return hasUnresolvedArguments(program) ? null : withoutFile([]);
   const { image } = workload.pods!;
@@ -52,14 +57,14 @@ function withImageHome(conf: string, { command, environment }: Workload): string
   return script === undefined || isSet ? conf : conf.replace(/^\$\{?ROCKETMQ_HOME\}?\//, '../');
 }
 
-function madeConf(made: GeneratedConf, run: PodProcess, workload: Workload, around: FileAccess): FoundConf {
+function scriptGeneratedConf(made: GeneratedConf, run: PodProcess, workload: Workload, around: FileAccess): FoundConf {
   const { template, added, line, isPartial } = made;
   const about = { role: run.role, version: run.version, workload, isPartial };
   if (template === null) {
     const place = { path: workload.path, within: run.program!.conf, line };
-    return { ...about, ...place, pairs: complete(added, run, workload.path, workload) };
+    return { ...about, ...place, pairs: withPodNamesrvAddr(added, run, workload.path, workload) };
   }
-  const written = sourceOfEntry(template, around);
+  const written = configMapEntrySource(template, around);
   const ofScript = added.flatMap((pair) => [written.path === workload.path ? pair : { ...pair, path: workload.path }]);
   const replaced = new Set(added.map(({ key }) => key));
   const keptPairs = written.pairs.filter(({ key }) => !replaced.has(key));
@@ -68,11 +73,14 @@ function madeConf(made: GeneratedConf, run: PodProcess, workload: Workload, arou
     ...about,
     ...written,
     rewrittenAt,
-    pairs: complete([...keptPairs, ...ofScript], run, written.path, workload),
+    pairs: withPodNamesrvAddr([...keptPairs, ...ofScript], run, written.path, workload),
   };
 }
 
-/** Finds the configuration among the given files, for a hostPath or a ConfigMap created with `--from-file`. */
+/**
+ * Looks for the configuration among the input files. This is needed when it is mounted from a hostPath, or from a
+ * ConfigMap created with `--from-file`.
+ */
 function besideManifest(conf: string, run: PodProcess, workload: Workload, around: FileAccess): FoundConf | null {
   const file = fileOf(expandPodVariables(conf, run.variables) ?? conf, workload, around);
   const pairs = file === null ? null : around.pairs(file);
@@ -83,7 +91,7 @@ function besideManifest(conf: string, run: PodProcess, workload: Workload, aroun
     role: run.role,
     version: run.version,
     workload,
-    pairs: complete(pairs, run, file, workload),
+    pairs: withPodNamesrvAddr(pairs, run, file, workload),
   };
 }
 
@@ -96,19 +104,19 @@ function fileOf(conf: string, { mounts, path: manifest }: Workload, around: File
   return around.pairs(beside) === null ? (localFilesForPath(name, manifest, around)[0] ?? null) : beside;
 }
 
-function complete(
-  pairs: readonly PlacedLine[],
+function withPodNamesrvAddr(
+  pairs: readonly LocatedSetting[],
   run: PodProcess,
   file: string,
   workload: Workload,
-): readonly PlacedLine[] {
+): readonly LocatedSetting[] {
   if (run.role !== 'broker') return pairs;
   const { program, words, variables } = run;
   const key = 'namesrvAddr';
   const option = program?.namesrvAddr ? expandPodVariables(program.namesrvAddr, variables) : null;
   const line = words.find(({ text }) => text?.includes(program?.namesrvAddr ?? ''))?.line ?? workload.line;
   const variable = variables.findLast(({ name, value }) => name === 'NAMESRV_ADDR' && value !== null && value !== '');
-  const placed = (line: PlacedLine): PlacedLine =>
+  const placed = (line: LocatedSetting): LocatedSetting =>
     line.path === file ? { key, value: line.value, line: line.line } : line;
   return withNamesrvAddr(
     pairs,
@@ -118,8 +126,10 @@ function complete(
 }
 
 /** The ids of all ConfigMap entries that the pods mount, from which a script may generate a configuration. */
-export function scriptTexts(templates: readonly PodTemplate[], maps: ConfigMaps): ReadonlySet<string> {
-  const lists = templates.flatMap((pods) => containersOf(pods).map((container) => mountedTexts(container, pods, maps)));
+export function mountedEntryIds(templates: readonly PodTemplate[], maps: ConfigMaps): ReadonlySet<string> {
+  const lists = templates.flatMap((pods) =>
+    allPodContainers(pods).map((container) => mountedEntries(container, pods, maps)),
+  );
   return new Set([...new Set(lists)].flat().map(({ id }) => id));
 }
 
@@ -132,10 +142,10 @@ export function unreadConfigurations(
 ): FoundConf[] {
   return maps.all.flatMap(({ map, entries }) =>
     entries.flatMap(([name, entry]) => {
-      const id = textId(map, name);
-      const role = read.has(id) ? null : roleOfText(name, entry);
+      const id = configMapEntryId(map, name);
+      const role = read.has(id) ? null : roleOfConfigMapEntry(name, entry);
       if (role === null) return [];
-      const written = sourceOfEntry({ map, name, entry }, around);
+      const written = configMapEntrySource({ map, name, entry }, around);
       const ofScript = ofScripts.has(id) && { isPartial: true, rewrittenAt: { path: map.path, line: entry.line } };
       return [{ ...written, role, version: null, workload: null, ...ofScript }];
     }),
@@ -143,14 +153,18 @@ export function unreadConfigurations(
 }
 
 /**
- * The source of a ConfigMap entry: a file next to the manifest with the same name and settings, or else the manifest.
+ * Returns the settings of a ConfigMap entry and the file to which they are attributed. That is a file next to the
+ * manifest with the same name and settings if one exists, and otherwise the manifest.
  */
-export function sourceOfEntry({ map, name, entry }: Pick<MountedText, 'map' | 'name' | 'entry'>, around: FileAccess) {
-  const pairs = pairsOf(name, entry);
+export function configMapEntrySource(
+  { map, name, entry }: Pick<MountedEntry, 'map' | 'name' | 'entry'>,
+  around: FileAccess,
+) {
+  const pairs = parseEmbeddedConf(name, entry);
   const file = path.join(path.dirname(map.path), name);
   const same = around.pairs(file);
-  if (same !== null && wording(same) === wording(pairs)) return { path: file, within: null, pairs: same };
+  if (same !== null && pairsAsText(same) === pairsAsText(pairs)) return { path: file, within: null, pairs: same };
   return { path: map.path, within: name, line: entry.line, pairs };
 }
 
-const wording = (pairs: readonly PropertyLine[]) => pairs.map(({ key, value }) => `${key}=${value}`).join('\n');
+const pairsAsText = (pairs: readonly PropertyLine[]) => pairs.map(({ key, value }) => `${key}=${value}`).join('\n');

@@ -1,23 +1,26 @@
 import path from 'node:path';
 import { normalizedPath } from '../../place-on-machine.ts';
-import { type ConfigMaps, entriesOf, type PodTemplate } from './kubernetes-pods.ts';
+import { type ConfigMaps, plainTextEntriesOf, type PodTemplate } from './kubernetes-pods.ts';
 import type { KubernetesResource } from './manifests.ts';
 import type { Mount } from '../workload.ts';
 import type { YamlTree } from '../yaml-tree.ts';
 
 /** A ConfigMap or Secret entry that is mounted as a file in a container. */
-export interface MountedText {
+export interface MountedEntry {
   /** Path in the container. */
   readonly target: string;
   readonly map: KubernetesResource;
-  /** Key in the map. */
+  /** The entry's key in the ConfigMap or Secret. */
   readonly name: string;
   /** Identifies the entry across all containers that mount it. */
   readonly id: string;
   readonly entry: YamlTree;
 }
 
-/** A container's mounts. Each is located at the line of its volume, which determines where the data is stored. */
+/**
+ * Returns a container's mounts. The line number of each mount is that of its volume's definition, because the volume
+ * determines where the data is stored.
+ */
 export function mountsOf(container: YamlTree, pods: PodTemplate): Mount[] {
   return container.at('volumeMounts').items.flatMap((item) => {
     const name = item.at('name').text ?? '';
@@ -32,7 +35,10 @@ export function mountsOf(container: YamlTree, pods: PodTemplate): Mount[] {
   });
 }
 
-/** Whether `subPathExpr` uses a field that a recreated pod does not keep. */
+/**
+ * Whether the mount's `subPathExpr` uses a pod field that changes when the pod is recreated, such as its UID or IP
+ * address.
+ */
 function isNamedAfterPod(mount: YamlTree, container: YamlTree, { podNames }: PodTemplate): boolean {
   const changing =
     podNames.length === 0 ? /^(metadata\.(name|uid)|status\.podIPs?)$/ : /^(metadata\.uid|status\.podIPs?)$/;
@@ -51,14 +57,17 @@ interface MountedMap {
   readonly subPath: string | null;
 }
 
-/** Hundreds of pods may mount one ConfigMap that has an entry for each of them, so equal mounts share one list. */
-const shared = new WeakMap<ConfigMaps, Map<string, readonly MountedText[]>>();
+/**
+ * Caches the lists of mounted entries, so that identical mounts share one list. Hundreds of pods may mount a single
+ * ConfigMap that has an entry for each of them.
+ */
+const entryListCache = new WeakMap<ConfigMaps, Map<string, readonly MountedEntry[]>>();
 
-export function mountedTexts(container: YamlTree, pods: PodTemplate, maps: ConfigMaps): readonly MountedText[] {
+export function mountedEntries(container: YamlTree, pods: PodTemplate, maps: ConfigMaps): readonly MountedEntry[] {
   const mounted = container.at('volumeMounts').items.flatMap((item) => mountedMaps(item, pods, maps));
   const key = JSON.stringify(mounted.map(({ map, ...mount }) => [map.path, map.line, map.kind, map.name, mount]));
-  const lists = shared.get(maps) ?? new Map<string, readonly MountedText[]>();
-  if (!lists.has(key)) shared.set(maps, lists.set(key, mounted.flatMap(textsOf)));
+  const lists = entryListCache.get(maps) ?? new Map<string, readonly MountedEntry[]>();
+  if (!lists.has(key)) entryListCache.set(maps, lists.set(key, mounted.flatMap(textsOf)));
   return lists.get(key)!;
 }
 
@@ -77,17 +86,17 @@ function mountedMaps(mount: YamlTree, pods: PodTemplate, maps: ConfigMaps): Moun
   });
 }
 
-function textsOf({ map, items, folder, subPath }: MountedMap): MountedText[] {
-  return entriesOf(map).flatMap(([name, entry]) => {
+function textsOf({ map, items, folder, subPath }: MountedMap): MountedEntry[] {
+  return plainTextEntriesOf(map).flatMap(([name, entry]) => {
     const file = items.length === 0 ? name : items.find(([from]) => from === name)?.[1];
     if (typeof file !== 'string') return [];
     if (subPath !== null && path.posix.normalize(subPath) !== path.posix.normalize(file)) return [];
     const target = subPath === null ? path.posix.join(folder, file) : folder;
-    return [{ map, name, id: textId(map, name), entry, target }];
+    return [{ map, name, id: configMapEntryId(map, name), entry, target }];
   });
 }
 
-export function textId(map: KubernetesResource, key: string): string {
+export function configMapEntryId(map: KubernetesResource, key: string): string {
   return `${map.path}:${map.line}#${key}`;
 }
 

@@ -1,17 +1,17 @@
 import { isApacheImageOrMirror } from '../image.ts';
 import type { PodProcess } from './kubernetes-containers.ts';
 import type { PodTemplate } from './kubernetes-pods.ts';
-import { probesOf, publishedPorts, type Services } from './kubernetes-services.ts';
+import { healthProbePorts, publishedPorts, type ServiceIndex } from './kubernetes-services.ts';
 import { mountsOf } from './kubernetes-volumes.ts';
 import type { KubernetesResource } from './manifests.ts';
-import type { Pods, Service, Workload } from '../workload.ts';
+import type { KubernetesPodFacts, Service, Workload } from '../workload.ts';
 import { isYamlTrue, type YamlTree } from '../yaml-tree.ts';
 import { userHomeIn } from '../jvm-options.ts';
 
-export function workloadOf(
+export function workloadOfPodProcess(
   run: PodProcess,
   pods: PodTemplate,
-  all: Services,
+  all: ServiceIndex,
   idle: readonly Service[],
   network: string,
 ): Workload {
@@ -30,7 +30,7 @@ export function workloadOf(
     role: run.role,
     path: file,
     line: container.line,
-    // A StatefulSet overrides the host name with that of the pod.
+    // `hostname` gives all pods the same host name, except in a StatefulSet, which overrides it with each pod's name.
     ...(pods.podNames.length === 0 && pods.spec.at('hostname').exists && { hasFixedHostName: true }),
     imageAt: { path: file, line: container.at('image').line },
     replicas: run.replicas,
@@ -50,7 +50,7 @@ export function workloadOf(
       image: container.at('image').text ?? '',
       container: container.at('name').text ?? undefined,
       graceSeconds: spec.at('terminationGracePeriodSeconds').number ?? undefined,
-      keepsNode: resource.kind === 'DaemonSet' || isPinned(spec),
+      keepsNode: resource.kind === 'DaemonSet' || isPinnedToNode(spec),
       ...(whenScaled.text === 'Delete' && { deletesClaims: { path: file, line: whenScaled.line } }),
       ...strategyOf(resource),
       size: { path: file, line: pods.sizeLine },
@@ -60,17 +60,17 @@ export function workloadOf(
       serviceName: resource.tree.at('spec', 'serviceName').text || null,
       namespace: resource.namespace,
       home: homeOf(run, pods),
-      memory: memoryOf(container, file),
+      memory: containerMemoryLimit(container, file),
       knowsServices: knowsServices(pods),
       overlaps: overlaps(resource),
       services: services.map(({ service }) => service),
       idleServices: idle,
-      probes: probesOf(container, file),
+      probes: healthProbePorts(container, file),
     },
   };
 }
 
-function strategyOf({ tree, path: file }: KubernetesResource): Pick<Pods, 'strategy'> {
+function strategyOf({ tree, path: file }: KubernetesResource): Pick<KubernetesPodFacts, 'strategy'> {
   const strategy = tree.at('spec', 'updateStrategy');
   if (!strategy.exists) return {};
   const type = strategy.at('type');
@@ -80,8 +80,11 @@ function strategyOf({ tree, path: file }: KubernetesResource): Pick<Pods, 'strat
 
 const hostLabel = 'kubernetes.io/hostname';
 
-/** Whether the pod is pinned to one node. Only the host name label is known to be unique. */
-export function isPinned(spec: YamlTree): boolean {
+/**
+ * Whether the pod is pinned to one node. Of the node labels, only `kubernetes.io/hostname` counts, because no other
+ * label is known to be unique to a node.
+ */
+export function isPinnedToNode(spec: YamlTree): boolean {
   const required = spec.at('affinity', 'nodeAffinity', 'requiredDuringSchedulingIgnoredDuringExecution');
   const terms = required.at('nodeSelectorTerms').items;
   const namesOneNode = (rule: YamlTree) =>
@@ -127,14 +130,17 @@ const units: Readonly<Record<string, number>> = {
   Ti: 2 ** 40,
 };
 
-export function memoryOf(container: YamlTree, path: string): Pods['memory'] {
+export function containerMemoryLimit(container: YamlTree, path: string): KubernetesPodFacts['memory'] {
   const limit = container.at('resources', 'limits', 'memory');
   const [, amount, unit = ''] = /^\+?([\d.]+(?:[eE][+-]?\d+)?)([mk]|Ki|[MGT]i?)?$/.exec(limit.text ?? '') ?? [];
   if (amount === undefined) return null;
   return { path, line: limit.line, text: limit.text!, bytes: Number(amount) * units[unit]! };
 }
 
-/** Whether an update starts a new pod before the old one stops. Only a Deployment does, unless it disables surge. */
+/**
+ * Whether an update starts a new pod before the old one stops. This is true only for a Deployment, and not if it uses
+ * the `Recreate` strategy or sets `maxSurge` to 0.
+ */
 function overlaps({ kind, tree }: KubernetesResource): boolean {
   const strategy = tree.at('spec', 'strategy');
   const surge = strategy.at('rollingUpdate', 'maxSurge').text;

@@ -1,31 +1,38 @@
-import { accountsIn } from '../../auxiliary-files/accounts.ts';
+import { embeddedAccountsFiles } from '../../auxiliary-files/accounts.ts';
 import { startsNoProgram } from '../idle.ts';
-import { type AppliedSet, appliedSets } from './applied-sets.ts';
-import { guessedStart, unknownProgramIn } from '../unknown-program.ts';
-import { scriptsOf, wordsOf } from './kubernetes-scripts.ts';
+import { type AppliedResourceSet, splitIntoAppliedSets } from './applied-sets.ts';
+import { reportAssumedConf, reportUnknownProgram } from '../unknown-program.ts';
+import { podScripts, containerCommandWords } from './kubernetes-scripts.ts';
 import { type PodProcess, podProcessesOf } from './kubernetes-containers.ts';
-import { ConfigMaps, podsOf, type PodTemplate } from './kubernetes-pods.ts';
-import { Services } from './kubernetes-services.ts';
-import { confOf, scriptTexts, unreadConfigurations, sourceOfEntry } from './kubernetes-settings.ts';
-import { textId } from './kubernetes-volumes.ts';
-import { workloadOf } from './kubernetes-workload.ts';
+import { ConfigMaps, podTemplateOf, type PodTemplate } from './kubernetes-pods.ts';
+import { ServiceIndex } from './kubernetes-services.ts';
+import { findPodConf, mountedEntryIds, unreadConfigurations, configMapEntrySource } from './kubernetes-settings.ts';
+import { configMapEntryId } from './kubernetes-volumes.ts';
+import { workloadOfPodProcess } from './kubernetes-workload.ts';
 import { isHelmValuesFile, isManifest, readManifests, type KubernetesResource } from './manifests.ts';
-import { commonText, isOperatorResource, operatedBrokers, operatedServices, operatedWorkload } from './operator.ts';
+import {
+  commonBrokerConfEntry,
+  isOperatorResource,
+  operatorBrokerConfs,
+  operatorResourceServices,
+  operatorResourceWorkload,
+} from './operator.ts';
 import type { SourceReader, FileAccess } from '../reader.ts';
 import type { ReaderResult, FoundConf, FileLocation, Workload } from '../workload.ts';
-import { replacedReleases } from './kustomize.ts';
+import { reportReleaseOverrides } from './kustomize.ts';
 import { isAutoscaler } from './pod-count.ts';
 
 export const kubernetesReader: SourceReader = {
   accepts: (name, text) => isManifest({ path: name, text }) || isHelmValuesFile({ path: name, text }),
   read(files, around) {
     const { resources, leftOut } = readManifests(files);
-    const { sets, leftOut: alternatives } = appliedSets(resources);
-    // An overlay is in another folder than the resources that it changes.
+    const { sets, leftOut: alternatives } = splitIntoAppliedSets(resources);
+    // Pass every Kustomize overlay to every set, because an overlay is not in the same folder as the resources that it
+    // changes.
     const overlays = resources.filter(({ kind }) => kind === 'Kustomization');
     const found = sets.map((set) => readSet(set, [...set.resources.filter(isAutoscaler), ...overlays], around));
     const workloads = found.flatMap((part) => part.workloads);
-    const replaced = overlays.flatMap((overlay) => replacedReleases(overlay, workloads));
+    const replaced = overlays.flatMap((overlay) => reportReleaseOverrides(overlay, workloads));
     return {
       confs: found.flatMap(({ confs }) => confs),
       workloads,
@@ -37,22 +44,24 @@ export const kubernetesReader: SourceReader = {
 };
 
 function readSet(
-  { folder, resources }: AppliedSet,
+  { folder, resources }: AppliedResourceSet,
   scalers: readonly KubernetesResource[],
   around: FileAccess,
 ): ReaderResult {
   const maps = new ConfigMaps(resources);
   const network = `Kubernetes ${folder}`;
   const templates = resources
-    .flatMap((resource) => podsOf(resource, scalers) ?? [])
+    .flatMap((resource) => podTemplateOf(resource, scalers) ?? [])
     .filter(({ replicas }) => replicas > 0);
-  const services = new Services(resources);
-  const ofOperator = resources.filter(isOperatorResource).flatMap((resource) => operatedServices(resource, services));
+  const services = new ServiceIndex(resources);
+  const ofOperator = resources
+    .filter(isOperatorResource)
+    .flatMap((resource) => operatorResourceServices(resource, services));
   const idle = services.idle(templates, ofOperator);
   const containers = templates.flatMap((pods) =>
     podProcessesOf(pods, maps).map((run) => {
-      const workload = workloadOf(run, pods, services, idle, network);
-      return { pods, run, workload, conf: confOf(run, pods, workload, around) };
+      const workload = workloadOfPodProcess(run, pods, services, idle, network);
+      return { pods, run, workload, conf: findPodConf(run, pods, workload, around) };
     }),
   );
   const operated = readOperated(resources, maps, services, network, around);
@@ -61,17 +70,17 @@ function readSet(
     ...operated.read,
   ]);
   const known = new Set(containers.map(({ workload }) => placeId(workload)));
-  const others = unreadConfigurations(maps, read, scriptTexts(templates, maps), around);
+  const others = unreadConfigurations(maps, read, mountedEntryIds(templates, maps), around);
   const knownPods = new Set(containers.map(({ pods }) => pods));
   const unknownPods = templates.filter((pods) => !knownPods.has(pods));
-  const hasUnknownReader = unreadConfigurations(maps, read, scriptTexts(unknownPods, maps), around).some(
+  const hasUnknownReader = unreadConfigurations(maps, read, mountedEntryIds(unknownPods, maps), around).some(
     ({ isPartial }) => isPartial,
   );
-  // Whether an entry is certainly unused. It may be in use if a pod of its role has an unknown configuration, or if its
-  // manifest has no connection to these pods.
-  const isSpare = ({ path: file, role, isPartial }: FoundConf) => {
+  // Whether a ConfigMap entry is certainly unused. The entry may still be in use if a pod of its role has an unknown
+  // configuration, or if its manifest has no connection to these pods.
+  const isUnusedEntry = ({ path: file, role, isPartial }: FoundConf) => {
     const ofRole = containers.filter(({ run }) => run.role === role);
-    // A chart has one ConfigMap with a text for each role, including the roles that it does not deploy.
+    // A Helm chart has one ConfigMap with an entry for each role, including the roles that it does not deploy.
     if (isPartial === true && ofRole.length === 0) return !hasUnknownReader;
     const isOfThese = ofRole.some(({ workload, conf }) => [workload.path, conf?.path].includes(file));
     return isPartial !== true && isOfThese && ofRole.every(({ conf }) => conf !== null);
@@ -80,21 +89,21 @@ function readSet(
     confs: [
       ...containers.flatMap(({ conf }) => conf ?? []),
       ...operated.confs,
-      ...others.filter((conf) => !isSpare(conf)),
+      ...others.filter((conf) => !isUnusedEntry(conf)),
     ],
     workloads: [...containers.map(({ workload }) => workload), ...operated.workloads],
-    scripts: containers.flatMap(({ pods, workload }) => scriptsOf(pods, workload, maps)),
-    auxiliaryFiles: maps.all.flatMap(({ map }) => accountsIn(map)),
+    scripts: containers.flatMap(({ pods, workload }) => podScripts(pods, workload, maps)),
+    auxiliaryFiles: maps.all.flatMap(({ map }) => embeddedAccountsFiles(map)),
     leftOut: [
-      ...others.filter(isSpare).map(({ path: file, within, line = 1, role, isPartial }) => ({
+      ...others.filter(isUnusedEntry).map(({ path: file, within, line = 1, role, isPartial }) => ({
         path: file,
         line,
         why: `${within ?? 'it'} is unused: ${isPartial ? `no container runs a ${role}` : `no container mounts it, and every ${role} container has another configuration`}`,
       })),
       ...containers.flatMap(({ run, workload, conf }) =>
-        conf === null ? withoutText(run, workload) : run.program === null ? guessedStart(workload) : [],
+        conf === null ? reportMissingConf(run, workload) : run.program === null ? reportAssumedConf(workload) : [],
       ),
-      ...templates.flatMap((pods) => unclear(pods, known, maps)),
+      ...templates.flatMap((pods) => unrecognizedContainers(pods, known, maps)),
     ],
   };
 }
@@ -102,22 +111,22 @@ function readSet(
 function readOperated(
   resources: readonly KubernetesResource[],
   maps: ConfigMaps,
-  services: Services,
+  services: ServiceIndex,
   network: string,
   around: FileAccess,
 ) {
   const operated = resources.filter(isOperatorResource);
   const brokers = operated
     .filter(({ kind }) => kind === 'Broker')
-    .map((broker) => ({ broker, common: commonText(broker, maps) }));
+    .map((broker) => ({ broker, common: commonBrokerConfEntry(broker, maps) }));
   return {
-    read: brokers.flatMap(({ common }) => (common === null ? [] : textId(common.map, common.name))),
-    workloads: operated.map((resource) => operatedWorkload(resource, maps, services, network)),
+    read: brokers.flatMap(({ common }) => (common === null ? [] : configMapEntryId(common.map, common.name))),
+    workloads: operated.map((resource) => operatorResourceWorkload(resource, maps, services, network)),
     confs: brokers.flatMap(({ broker, common }) => {
       const nothing = { path: broker.path, within: broker.name, line: broker.line, pairs: [] };
-      return operatedBrokers(
+      return operatorBrokerConfs(
         broker,
-        common === null ? nothing : sourceOfEntry(common, around),
+        common === null ? nothing : configMapEntrySource(common, around),
         resources,
         maps,
         services,
@@ -127,7 +136,7 @@ function readOperated(
   };
 }
 
-function unclear(
+function unrecognizedContainers(
   { resource, spec, replicas }: PodTemplate,
   known: ReadonlySet<string>,
   maps: ConfigMaps,
@@ -139,18 +148,19 @@ function unclear(
     const place = { path: resource.path, line: container.line };
     if (known.has(placeId(place))) return [];
     const image = container.at('image').text ?? '';
-    const words = wordsOf(container).map(({ text }) => text ?? '');
+    const words = containerCommandWords(container).map(({ text }) => text ?? '');
     const paths = container.at('volumeMounts').items.map((mount) => mount.at('mountPath').text ?? '');
-    // A sidecar shares the name of its pod's server.
+    // If the pod has several containers, use the container's name. With the resource's name, a sidecar would be
+    // mistaken for the pod's server.
     const name = spec.at('containers').items.length === 1 ? resource.name : (container.at('name').text ?? '');
-    return unknownProgramIn({ ...place, name, image, words, paths, replicas, sources: [resource.path], scriptAt });
+    return reportUnknownProgram({ ...place, name, image, words, paths, replicas, sources: [resource.path], scriptAt });
   });
 }
 
 const placeId = ({ path: file, line }: FileLocation) => `${file}:${line}`;
 
 /** Reports a server whose configuration is unavailable, for example because its image or a script generates it. */
-function withoutText({ role, program }: PodProcess, workload: Workload): ReaderResult['leftOut'] {
+function reportMissingConf({ role, program }: PodProcess, workload: Workload): ReaderResult['leftOut'] {
   const { name, path: file, line } = workload;
   if (startsNoProgram(workload)) return [];
   const what = program?.conf

@@ -1,16 +1,18 @@
-// Overlays are not applied. This module finds the facts of a manifest that one may change.
+// Kustomize overlays are not applied to the manifests. This module only detects which values of a manifest an overlay
+// may change.
 import path from 'node:path';
 import { shellQuoted } from '../../../../base/text/own-command.ts';
 import { releaseOfImage } from '../image.ts';
-import type { LeftOut, Workload } from '../workload.ts';
+import type { UncheckedInput, Workload } from '../workload.ts';
 import type { KubernetesResource } from './manifests.ts';
 
 const patchKeys = ['patches', 'patchesStrategicMerge', 'patchesJson6902'];
 
 /**
- * Whether a patch of the overlay may set the number of the resource's pods. A patch in a file of its own is not read.
+ * Whether a patch in the overlay may change the resource's number of pods. A patch in a separate file is not read, so
+ * it is assumed to do so.
  */
-export function mayPatchCount({ tree }: KubernetesResource, { name }: KubernetesResource): boolean {
+export function mayPatchReplicaCount({ tree }: KubernetesResource, { name }: KubernetesResource): boolean {
   return patchKeys
     .flatMap((key) => tree.at(key).items)
     .some((patch) => {
@@ -20,8 +22,14 @@ export function mayPatchCount({ tree }: KubernetesResource, { name }: Kubernetes
     });
 }
 
-/** Reports an overlay that gives a server another release, because the findings then concern the wrong one. */
-export function replacedReleases({ path: file, tree }: KubernetesResource, workloads: readonly Workload[]): LeftOut[] {
+/**
+ * Reports an overlay that changes a server's image to another release. Overlays are not applied, so the findings would
+ * be for the wrong release.
+ */
+export function reportReleaseOverrides(
+  { path: file, tree }: KubernetesResource,
+  workloads: readonly Workload[],
+): UncheckedInput[] {
   const images = workloads.flatMap(({ pods }) => pods?.image ?? []);
   return tree.at('images').items.flatMap((item) => {
     const name = item.at('name').text;

@@ -3,17 +3,17 @@
 //   broker.conf: "a=1\nb=2" several lines share one of the manifest, and a backslash can split a word across two
 import { parseAllProperties, type PropertyLine } from '../../../../../reference-impl/config/properties.ts';
 import { keysOfRole } from '../../conf-file.ts';
-import { proxyLines } from '../../read/proxy-file.ts';
+import { parseProxyConfig } from '../../read/proxy-file.ts';
 import type { Role } from '../../role.ts';
 import { inferRole } from '../../read/roles.ts';
 import type { YamlTree } from '../yaml-tree.ts';
 
-/** The pairs of the configuration, each with its line in the manifest. */
-export function pairsOf(name: string, entry: YamlTree): PropertyLine[] {
+/** Parses the configuration in a ConfigMap entry. Returns its settings, each with its line number in the manifest. */
+export function parseEmbeddedConf(name: string, entry: YamlTree): PropertyLine[] {
   const { text: written, line } = entry.written;
   const isBlock = written.startsWith('|');
   if (isJson(name)) {
-    const pairs = proxyLines(entry.text ?? '');
+    const pairs = parseProxyConfig(entry.text ?? '');
     return isBlock ? pairs.map((pair) => ({ ...pair, line: pair.line + line })) : placed(pairs, written, line);
   }
   // Java reads a properties file as Latin-1.
@@ -42,8 +42,8 @@ function placed(pairs: readonly PropertyLine[], written: string, first: number):
   });
 }
 
-/** The role that an entry configures; null if too few of its keys are RocketMQ's. */
-export function roleOfText(name: string, entry: YamlTree): Role | null {
+/** Returns the role that a ConfigMap entry configures; null if too few of its keys are RocketMQ settings. */
+export function roleOfConfigMapEntry(name: string, entry: YamlTree): Role | null {
   const text = entry.text ?? '';
   if (isJson(name))
     return /"(rocketMQClusterName|grpcServerPort|remotingListenPort|proxyMode)"/.test(text) ? 'proxy' : null;

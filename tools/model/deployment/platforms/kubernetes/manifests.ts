@@ -13,11 +13,14 @@ export interface KubernetesResource extends FileLocation {
 }
 
 /** Matches Helm template syntax, but not a plain `{{ name }}` placeholder. */
-const helm =
+const helmSyntaxPattern =
   /\{\{-?\s*(\/\*|\.(Values|Release|Chart|Files|Capabilities)\b|\$|(include|template|define|if|range|with|end|toYaml|tpl|printf|default)\b)/;
-const ofRocketMq = /rocketmq|mqbroker|mqnamesrv|namesrv/i;
+const rocketMqPattern = /rocketmq|mqbroker|mqnamesrv|namesrv/i;
 
-/** Kustomize finds its file by name, so `apiVersion` and `kind` are optional there. */
+/**
+ * Whether the file is a kustomization. Kustomize recognizes that file by name, so `apiVersion` and `kind` are optional
+ * in it.
+ */
 const isKustomization = (file: string) => /^kustomization\.ya?ml$/.test(path.basename(file));
 
 export function isManifest({ path: file, text }: SourceText): boolean {
@@ -31,7 +34,9 @@ export function isManifest({ path: file, text }: SourceText): boolean {
 
 export function isHelmValuesFile({ path: file, text }: SourceText): boolean {
   return (
-    /(^|[-_.])values[\w.-]*\.ya?ml$/i.test(path.basename(file)) && !/^services\s*:/m.test(text) && ofRocketMq.test(text)
+    /(^|[-_.])values[\w.-]*\.ya?ml$/i.test(path.basename(file)) &&
+    !/^services\s*:/m.test(text) &&
+    rocketMqPattern.test(text)
   );
 }
 
@@ -50,10 +55,10 @@ export function readManifests(files: readonly SourceText[]): {
         leftOut.push({ path: file.path, line: 1, why, isUnresolved: true });
       continue;
     }
-    const template = helm.exec(file.text);
+    const template = helmSyntaxPattern.exec(file.text);
     if (template !== null) {
       const chart = chartOf(file.path);
-      if (charts.has(chart) || !ofRocketMq.test(file.text)) continue;
+      if (charts.has(chart) || !rocketMqPattern.test(file.text)) continue;
       charts.add(chart);
       const line = file.text.slice(0, template.index).split('\n').length;
       leftOut.push({
@@ -66,7 +71,7 @@ export function readManifests(files: readonly SourceText[]): {
     }
     const trees = readYamlTrees(file.text);
     if ('why' in trees) {
-      if (ofRocketMq.test(file.text))
+      if (rocketMqPattern.test(file.text))
         leftOut.push({ path: file.path, line: trees.line, why: `invalid YAML: ${trees.why}`, isUnresolved: true });
       continue;
     }
@@ -79,7 +84,10 @@ export function readManifests(files: readonly SourceText[]): {
 
 const kinds = ['ConfigMap', 'Secret', 'StatefulSet', 'Deployment', 'DaemonSet', 'Pod', 'Service', 'Job'];
 
-/** Reports a kind that differs from a known one only in case or stray characters; null for any other. */
+/**
+ * Reports a resource whose `kind` differs from a known kind only in case or stray characters. Returns null for any
+ * other resource.
+ */
 function misspeltKind({ path: file, kind, tree }: KubernetesResource): ReaderResult['leftOut'][number] | null {
   const plain = kind.normalize('NFKC').replace(/\W+$/, '').toLowerCase();
   const meant = kinds.find((known) => known.toLowerCase() === plain);
@@ -103,7 +111,7 @@ function resourcesOf(tree: YamlTree, file: string): KubernetesResource[] {
   return [{ path: file, line: tree.line, apiVersion, kind, name, namespace: metadata.at('namespace').text, tree }];
 }
 
-export function sameNamespace(
+export function mayShareNamespace(
   a: Pick<KubernetesResource, 'namespace'>,
   b: Pick<KubernetesResource, 'namespace'>,
 ): boolean {

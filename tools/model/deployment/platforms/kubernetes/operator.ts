@@ -8,11 +8,11 @@
 import type { PropertyLine } from '../../../../../reference-impl/config/properties.ts';
 import type { Role } from '../../role.ts';
 import { releaseOfImage } from '../image.ts';
-import { publishedPorts, type ServiceResource, type Services } from './kubernetes-services.ts';
-import { isPinned, memoryOf } from './kubernetes-workload.ts';
-import { type ConfigMaps, entriesOf, variablesOf } from './kubernetes-pods.ts';
-import { type KubernetesResource, sameNamespace } from './manifests.ts';
-import { manyCopies, type FoundConf, type Mount, type PlacedLine, type Workload } from '../workload.ts';
+import { publishedPorts, type ServiceResource, type ServiceIndex } from './kubernetes-services.ts';
+import { isPinnedToNode, containerMemoryLimit } from './kubernetes-workload.ts';
+import { type ConfigMaps, plainTextEntriesOf, containerEnvVariables } from './kubernetes-pods.ts';
+import { type KubernetesResource, mayShareNamespace } from './manifests.ts';
+import { unboundedReplicaCount, type FoundConf, type Mount, type LocatedSetting, type Workload } from '../workload.ts';
 import { isYamlTrue, type YamlTree } from '../yaml-tree.ts';
 
 const kinds = new Map<string, { readonly role: Role; readonly label: string; readonly image: string }>([
@@ -21,31 +21,31 @@ const kinds = new Map<string, { readonly role: Role; readonly label: string; rea
   ['Broker', { role: 'broker', label: 'broker', image: 'brokerImage' }],
 ]);
 
-/** A cap on `size`. A larger value is assumed to be a typo. */
+/** The maximum number of broker groups (`size`) that is modelled. A larger value is assumed to be a typo. */
 const groupsMax = 1_000;
 
 export function isOperatorResource({ kind, apiVersion }: KubernetesResource): boolean {
   return kinds.has(kind) && apiVersion.startsWith('rocketmq.apache.org/');
 }
 
-export function operatedServices(resource: KubernetesResource, services: Services): ServiceResource[] {
+export function operatorResourceServices(resource: KubernetesResource, services: ServiceIndex): ServiceResource[] {
   const { label } = kinds.get(resource.kind)!;
   return services.with([`app=${label}`, `${label}_cr=${resource.name}`], [], resource);
 }
 
-export function operatedWorkload(
+export function operatorResourceWorkload(
   resource: KubernetesResource,
   maps: ConfigMaps,
-  services: Services,
+  services: ServiceIndex,
   network: string,
 ): Workload {
-  const inFront = operatedServices(resource, services);
+  const inFront = operatorResourceServices(resource, services);
   const { kind, path, line, name, namespace, tree } = resource;
   const { role, image: imageKey } = kinds.get(kind)!;
   const spec = tree.at('spec');
   const image = spec.at(imageKey);
   const size = spec.at('size');
-  const environment = variablesOf(spec, resource, null, maps).flatMap(
+  const environment = containerEnvVariables(spec, resource, null, maps).flatMap(
     ({ name: key, value, path: from, line: valueLine }) =>
       value === null || key === 'HOSTNAME' ? [] : [{ key, value, path: from, line: valueLine }],
   );
@@ -58,8 +58,8 @@ export function operatedWorkload(
     serviceName: null,
     namespace,
     home: '/root',
-    memory: memoryOf(spec, path),
-    keepsNode: isPinned(spec),
+    memory: containerMemoryLimit(spec, path),
+    keepsNode: isPinnedToNode(spec),
     knowsServices: true,
     overlaps: false,
     services: inFront.map(({ service }) => service),
@@ -77,7 +77,7 @@ export function operatedWorkload(
     replicas: (size.number ?? 1) * (role === 'broker' ? 1 + replicasOf(spec) : 1),
     ...([size, spec.at('replicaPerGroup')].some(({ text, number }) => text !== null && number === null) && {
       isCountUnknown: true,
-      otherCount: manyCopies,
+      otherCount: unboundedReplicaCount,
     }),
     ports: publishedPorts(spec.at('ports'), inFront, path),
     mounts: storeOf(spec, path),
@@ -102,20 +102,23 @@ function storeOf(spec: YamlTree, path: string): Mount[] {
   return [{ path, line: mode.line, source, target: '/root/store', kind, ...(claimTemplate && { claimTemplate }) }];
 }
 
-/** The ConfigMap entry that all brokers of the resource start from. */
-export function commonText(broker: KubernetesResource, maps: ConfigMaps) {
+/**
+ * Returns the ConfigMap entry that is mounted as `broker-common.conf`, on which the configurations of all of the
+ * resource's brokers are based; null if there is none.
+ */
+export function commonBrokerConfEntry(broker: KubernetesResource, maps: ConfigMaps) {
   const volume = broker.tree.at('spec', 'volumes').items[0]?.at('configMap');
   const map = volume === undefined ? null : maps.find(volume.at('name').text, 'ConfigMap', broker);
   const item = volume?.at('items').items.find((item) => item.at('path').text === mountedName);
   const name = item?.at('key').text ?? mountedName;
-  const entry = map === null ? undefined : entriesOf(map).find(([key]) => key === name)?.[1];
+  const entry = map === null ? undefined : plainTextEntriesOf(map).find(([key]) => key === name)?.[1];
   return map === null || entry === undefined ? null : { map, name, entry };
 }
 
 const mountedName = 'broker-common.conf';
 
 /** The configurations that the operator generates for a Broker resource from the common file. */
-export function operatedBrokers(
+export function operatorBrokerConfs(
   broker: KubernetesResource,
   common: {
     readonly path: string;
@@ -125,7 +128,7 @@ export function operatedBrokers(
   },
   resources: readonly KubernetesResource[],
   maps: ConfigMaps,
-  services: Services,
+  services: ServiceIndex,
   network: string,
 ): FoundConf[] {
   const spec = broker.tree.at('spec');
@@ -133,13 +136,13 @@ export function operatedBrokers(
   const mode = spec.at('clusterMode');
   // A 4.x broker ignores controller mode and keeps its configured role.
   const isElected = mode.text === 'CONTROLLER' && !version?.startsWith('4.');
-  const placed = (key: string, value: string | null, at: YamlTree): PlacedLine[] =>
+  const placed = (key: string, value: string | null, at: YamlTree): LocatedSetting[] =>
     value === null || value === ''
       ? []
       : [{ key, value, line: at.line, ...(common.path === broker.path ? {} : { path: broker.path }) }];
   const name = broker.tree.at('metadata', 'name');
   const controller = resources.find(
-    (resource) => resource.kind === 'Controller' && isOperatorResource(resource) && sameNamespace(resource, broker),
+    (resource) => resource.kind === 'Controller' && isOperatorResource(resource) && mayShareNamespace(resource, broker),
   );
   const switching =
     mode.text === 'CONTROLLER'
@@ -159,7 +162,7 @@ export function operatedBrokers(
     : common.pairs.filter((pair) => !isReplaced(pair));
   const groups = Array.from({ length: Math.min(spec.at('size').number ?? 1, groupsMax) }, (_, group) => group);
   const members = Array.from({ length: isElected ? 1 : 1 + Math.min(replicasOf(spec), 9) }, (_, id) => id);
-  const pairsOf = (group: number, id: number): PlacedLine[] => [
+  const pairsOf = (group: number, id: number): LocatedSetting[] => [
     ...roleLine.flatMap((pair) => [id > 0 && pair.key === 'brokerRole' ? { ...pair, value: 'SLAVE' } : pair]),
     ...placed('brokerClusterName', broker.name, name),
     ...placed('brokerName', `${broker.name}-${group}`, name),
@@ -168,7 +171,7 @@ export function operatedBrokers(
     ...switching,
   ];
   const replicas = isElected ? 1 + replicasOf(spec) : 1;
-  const alike = operatedWorkload(broker, maps, services, network);
+  const alike = operatorResourceWorkload(broker, maps, services, network);
   const replaced = common.pairs
     .filter((pair) => isReplaced(pair) && pair.value !== broker.name)
     .flatMap((pair) => [{ ...pair, path: common.path }]);

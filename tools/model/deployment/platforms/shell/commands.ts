@@ -1,11 +1,14 @@
 // Classifies shell commands without interpreting them. The lists name commands that are known to be harmless, so an
 // unlisted program can only make the doctor's findings less certain.
 import path from 'node:path';
-import { namesServer } from '../mentions.ts';
+import { mentionsServer } from '../mentions.ts';
 import { readShell, type ShellCommand } from './shell-text.ts';
 
-/** Commands that execute their arguments. After any other, such as `cp` or `grep`, a program's name is just data. */
-export const launcher =
+/**
+ * Matches commands that execute their arguments. In the arguments of any other command, such as `cp` or `grep`, a
+ * program's name is just data.
+ */
+export const launcherCommandPattern =
   /^(nohup|(ba|da|a|z|k)?sh|exec|sudo|su|runuser|gosu|env|setsid|numactl|taskset|nice|ionice|time|daemon|ssh|start|call|cmd(\.exe)?|if|[A-Za-z_]\w*=.*)$/is;
 
 /** Programs that start no server, and write to no file unless their output is redirected. */
@@ -13,7 +16,7 @@ const inert =
   /^(|\[\[?|test|echo|printf|cat|head|tail|e?grep|ls|diff|wc|ps|pgrep|pkill|kill|killall|chmod|chown|chgrp|cd|mkdir|touch|rm|export|local|readonly|declare|case|sleep|true|systemctl|mqadmin|mqshutdown)$/;
 
 /** Programs that copy or move a file without changing its content. */
-export const copier = /^(cp|mv|ln|scp|rsync|install|x?copy|add)$/i;
+export const copyCommandPattern = /^(cp|mv|ln|scp|rsync|install|x?copy|add)$/i;
 
 const engine = /^(docker|podman|nerdctl)(-compose)?$/;
 
@@ -31,40 +34,46 @@ export function isDistributionScript(file: string, text: string): boolean {
   return demoScript.test(name) || (programScript.test(name) && text.includes('Licensed to the Apache Software'));
 }
 
-/** The name of the program that a command runs, without launchers such as `nohup sh`; empty if it only assigns. */
+/**
+ * Returns the name of the program that a command runs, skipping launchers such as `nohup sh`. The name is empty if the
+ * command only assigns variables.
+ */
 export function programName({ words }: Pick<ShellCommand, 'words'>): string {
   const isPrefix = (text: string) =>
-    launcher.test(text) ||
-    launcher.test(path.posix.basename(text)) ||
+    launcherCommandPattern.test(text) ||
+    launcherCommandPattern.test(path.posix.basename(text)) ||
     /^(-|(elif|while|until|eval|source|\.)$)/.test(text);
   return path.posix.basename(words.find(({ text }) => !isPrefix(text))?.text ?? '');
 }
 
-export const isInert = (command: ShellCommand) => inert.test(programName(command));
+export const isHarmlessCommand = (command: ShellCommand) => inert.test(programName(command));
 
-export const isEngineCommand = (command: ShellCommand) => engine.test(programName(command));
+export const isContainerEngineCommand = (command: ShellCommand) => engine.test(programName(command));
 
 /** Replaces each command such as `sh -c "a; b"` or `ssh host "a; b"` with the commands in its arguments. */
-export function flattened(commands: readonly ShellCommand[]): ShellCommand[] {
+export function expandNestedCommands(commands: readonly ShellCommand[]): ShellCommand[] {
   return commands.flatMap((command) => {
     const [first, ...rest] = command.words;
-    const isLaunched = first !== undefined && launcher.test(path.posix.basename(first.text));
+    const isLaunched = first !== undefined && launcherCommandPattern.test(path.posix.basename(first.text));
     const last = rest.at(-1);
     const isScript = last !== undefined && /\s/.test(last.text);
     const takesScript = first?.text === 'ssh' || /^-[a-z]*c$/.test(rest.at(-2)?.text ?? '');
     if (!isLaunched || !isScript || !takesScript) return [command];
-    return Array.from(flattened(readShell(last.text)), (inner) => ({ ...inner, line: command.line }));
+    return Array.from(expandNestedCommands(readShell(last.text)), (inner) => ({ ...inner, line: command.line }));
   });
 }
 
-/** The commands that a container runs. */
-export function commandsOfWords(words: readonly string[], line: number): ShellCommand[] {
+/** Converts the words of a container's command into the shell commands that it runs, expanding `sh -c "…"`. */
+export function parseContainerCommand(words: readonly string[], line: number): ShellCommand[] {
   const placedWords = words.map((text) => ({ text, line, isUnresolved: false }));
-  return flattened([{ line, words: placedWords, outputs: [], input: null, isPiped: false }]);
+  return expandNestedCommands([{ line, words: placedWords, outputs: [], input: null, isPiped: false }]);
 }
 
-/** Whether the program is a script, or is known only at run time. Such a command can do anything. */
-export function isOpaque(command: ShellCommand): boolean {
+/**
+ * Whether the command's effects are unknown, because its program is a script or is determined only at run time. Such a
+ * command can do anything.
+ */
+export function hasUnknownEffects(command: ShellCommand): boolean {
   const name = programName(command);
   // The shell parser splits `[[ $a && $b ]]` at `&&`. Do not mistake the second half for a program named `$b`.
   if (command.words.at(-1)?.text === ']]' || name === '$0') return false;
@@ -78,16 +87,18 @@ export function isOpaque(command: ShellCommand): boolean {
  */
 export function mayStartServer(command: ShellCommand): boolean {
   const { words, input } = command;
-  // A here-document may be a unit, a manifest or a script for another host.
-  if (input?.some(({ text }) => namesServer(text))) return true;
+  // A here-document that mentions a server may be a systemd unit, a manifest or a script for another host.
+  if (input?.some(({ text }) => mentionsServer(text))) return true;
   const text = words.map((word) => word.text).join(' ');
-  if (isEngineCommand(command)) return /\s(run|create|exec)\s/.test(text) && namesServer(text);
+  if (isContainerEngineCommand(command)) return /\s(run|create|exec)\s/.test(text) && mentionsServer(text);
   const name = programName(command);
-  return !isInert(command) && !copier.test(name) && !/^(sed|awk)$/.test(name) && namesServer(text);
+  return (
+    !isHarmlessCommand(command) && !copyCommandPattern.test(name) && !/^(sed|awk)$/.test(name) && mentionsServer(text)
+  );
 }
 
 /** The commands that are inside a loop, and so run an unknown number of times. */
-export function repeatedCommands(commands: readonly ShellCommand[]): ShellCommand[] {
+export function commandsInLoops(commands: readonly ShellCommand[]): ShellCommand[] {
   let depth = 0;
   return commands.filter(({ words }) => {
     const first = words[0]?.text ?? '';

@@ -1,25 +1,31 @@
 import path from 'node:path';
-import { copier, isEngineCommand, isInert, isOpaque, programName } from './commands.ts';
+import {
+  copyCommandPattern,
+  isContainerEngineCommand,
+  isHarmlessCommand,
+  hasUnknownEffects,
+  programName,
+} from './commands.ts';
 import type { ShellCommand } from './shell-text.ts';
-import { programOf } from '../program.ts';
+import { programInCommand } from '../program.ts';
 
 /** A pipeline that may change files. */
-export interface Rewrite {
+export interface FileEditingPipeline {
   readonly line: number;
-  /** The base names of the files that it may read or write, possibly with variables and wildcards. */
+  /** The base names of the files that the pipeline may read or write, possibly with variables and wildcards. */
   readonly names: readonly string[];
-  /** The words in its other arguments, such as the markers that `sed` replaces. */
+  /** The words in the pipeline's other arguments, such as the placeholders that `sed` replaces. */
   readonly words: readonly string[];
-  /** True if it only prints text that the script contains, which `writtenFiles` reads. */
+  /** True if the pipeline only prints literal text from the script. `writtenFiles` extracts such text. */
   readonly isLiteral: boolean;
-  /** True if it is a `sed` that only replaces text. */
+  /** True if the pipeline is a `sed` command that only replaces text. */
   readonly isSubstitution: boolean;
-  /** True if it runs a script, which may change any file. */
+  /** True if the pipeline runs a script, which may change any file. */
   readonly isOpaque: boolean;
 }
 
 /** The pipelines of a script, except those that are known to leave the content of all files unchanged. */
-export function rewritesIn(commands: readonly ShellCommand[]): Rewrite[] {
+export function findFileEditingPipelines(commands: readonly ShellCommand[]): FileEditingPipeline[] {
   const pipelines: ShellCommand[][] = [];
   for (const command of commands) {
     if (command.isPiped && pipelines.length > 0) pipelines.at(-1)!.push(command);
@@ -31,17 +37,19 @@ export function rewritesIn(commands: readonly ShellCommand[]): Rewrite[] {
       .flatMap((command) => namesIn(command, pipeline))
       .flatMap((name) => [name].concat(assigned.get(bareVariable.exec(name)?.[1] ?? '') ?? []))
       .concat(pipeline.some((command) => editsUnknownFile(command, assigned)) ? ['*'] : []);
-    const opaque = pipeline.some(isOpaque);
+    const opaque = pipeline.some(hasUnknownEffects);
     if (names.length === 0 && !opaque) return [];
-    const words = pipeline.flatMap((command) => (isInert(command) || isStart(command) ? [] : wordsIn(command)));
+    const words = pipeline.flatMap((command) =>
+      isHarmlessCommand(command) || isStart(command) ? [] : wordsIn(command),
+    );
     const isLiteral = pipeline.every(isPrinter);
     const isSubstitution = pipeline.every(substitutes);
     return [{ line: pipeline[0]!.line, names, words, isLiteral, isSubstitution, isOpaque: opaque }];
   });
 }
 
-/** Whether a name from a command, with its variables and wildcards, can stand for the file `name`. */
-export function mayName(written: string, name: string): boolean {
+/** Whether a file name written in a command, which may contain variables and wildcards, can match the file `name`. */
+export function mayMatchFileName(written: string, name: string): boolean {
   if (written === name) return true;
   const pieces = written.split(/\$\([^)]*\)|\$\{[^}]*\}|\$\w+|[*?]/);
   // A name that is only a variable does not match, because it is more often a number or a host than a file.
@@ -57,7 +65,10 @@ export function mayName(written: string, name: string): boolean {
 
 const bareVariable = /^\$\{?(\w+)\}?$/;
 
-/** The base names of the values that each variable gets, as `broker.conf` in `CONF=$HOME/broker.conf`. */
+/**
+ * Maps each variable to the base names of the values assigned to it. For example, `CONF=$HOME/broker.conf` maps `CONF`
+ * to `broker.conf`.
+ */
 function assignedNames(commands: readonly ShellCommand[]): ReadonlyMap<string, readonly string[]> {
   const names = new Map<string, string[]>();
   for (const text of commands.flatMap(textsOf)) {
@@ -80,7 +91,7 @@ const textsOf = ({ words }: ShellCommand) => words.map(({ text }) => text);
 
 function isStart(command: ShellCommand): boolean {
   const runsInside = textsOf(command).includes('exec');
-  return programOf(textsOf(command)) !== null || (isEngineCommand(command) && !runsInside);
+  return programInCommand(textsOf(command)) !== null || (isContainerEngineCommand(command) && !runsInside);
 }
 
 function isPrinter(command: ShellCommand): boolean {
@@ -102,13 +113,13 @@ function namesIn(command: ShellCommand, pipeline: readonly ShellCommand[]): stri
   const outputs = command.outputs.map((output) => path.posix.basename(output.path));
   const name = programName(command);
   const operands = textsOf(command).filter((text) => !text.startsWith('-') || text.includes('='));
-  if (copier.test(name)) {
+  if (copyCommandPattern.test(name)) {
     const [source, target = ''] = operands.slice(-2).map((text) => path.posix.basename(text));
     return source === target ? [] : [target];
   }
   // In `cat template | sed … > copy`, the template is the pipeline's input, although `cat` itself changes nothing.
-  const feeds = name === 'cat' && (outputs.length > 0 || !pipeline.every(isInert));
-  if (isInert(command) && !feeds) return outputs;
+  const feeds = name === 'cat' && (outputs.length > 0 || !pipeline.every(isHarmlessCommand));
+  if (isHarmlessCommand(command) && !feeds) return outputs;
   const paths = [...operands, command.inputFile ?? ''].flatMap((text) => text.split(/[\s=:,"'[\]()]+/));
   // Ignore a lone `*`, which is a `case` pattern or a cron field rather than a file name.
   return [...outputs, ...paths.filter((text) => text !== '*').map((text) => path.posix.basename(text))];

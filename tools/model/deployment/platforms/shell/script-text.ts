@@ -5,9 +5,9 @@ export const isScriptName = (name: string) => /\.(sh|bash|cmd|bat|service|mk)$|^
 export const isSystemdUnit = (name: string) => /\.service$/i.test(name);
 
 /** Parses the commands of a shell script, a `.cmd` file or a systemd unit, keeping their line numbers. */
-export function commandsIn(name: string, text: string): ShellCommand[] {
-  if (isWindowsScript(name)) return readShell(asShell(text, ofWindows));
-  return readShell(isSystemdUnit(name) ? asShell(text.replace(/^﻿/, ''), ofUnit()) : text);
+export function parseScriptCommands(name: string, text: string): ShellCommand[] {
+  if (isWindowsScript(name)) return readShell(asShell(text, windowsLineToShell));
+  return readShell(isSystemdUnit(name) ? asShell(text.replace(/^﻿/, ''), createUnitLineTranslator()) : text);
 }
 
 function asShell(text: string, translate: (line: string) => string): string {
@@ -17,7 +17,7 @@ function asShell(text: string, translate: (line: string) => string): string {
     .join('\n');
 }
 
-function ofWindows(written: string): string {
+function windowsLineToShell(written: string): string {
   const line = written.trim().replace(/^@+\s*/, '');
   if (/^(rem\b|:)/i.test(line)) return '';
   const plain = line
@@ -33,10 +33,10 @@ function ofWindows(written: string): string {
 }
 
 /**
- * Translates a unit's start commands, Environment and WorkingDirectory to shell. Specifiers such as `%i` become
- * variables.
+ * Returns a function that translates a systemd unit's start commands, Environment and WorkingDirectory to shell, line
+ * by line. Specifiers such as `%i` become variables.
  */
-function ofUnit(): (line: string) => string {
+function createUnitLineTranslator(): (line: string) => string {
   let isContinued = false;
   return (written) => {
     const line = written.trim();

@@ -1,7 +1,7 @@
 import { parseAllProperties } from '../../../../../reference-impl/config/properties.ts';
 import type { ShellLine, ShellPiece } from './shell-piece.ts';
 import type { ShellCommand } from './shell-text.ts';
-import type { PlacedLine } from '../workload.ts';
+import type { LocatedSetting } from '../workload.ts';
 
 export interface WrittenFile {
   /** The path as written in the script. */
@@ -13,7 +13,8 @@ export interface WrittenFile {
 }
 
 /**
- * The files written with `cat`, `tee`, `echo` and `printf`. Overwriting starts a new entry, for another host or role.
+ * Returns the files that a script writes with `cat`, `tee`, `echo` and `printf`. Each time a file is overwritten, it
+ * gets a new entry, because the new content is for another host or role.
  */
 export function writtenFiles(commands: readonly ShellCommand[]): WrittenFile[] {
   const files: (WrittenFile & { lines: ShellLine[] })[] = [];
@@ -31,10 +32,10 @@ export function writtenFiles(commands: readonly ShellCommand[]): WrittenFile[] {
 }
 
 /** Parses the settings in lines of a script. Values that are known only at run time are marked as unresolved. */
-export function settingsIn(lines: readonly ShellLine[]): PlacedLine[] {
+export function parseSettingsFromLines(lines: readonly ShellLine[]): LocatedSetting[] {
   // Java reads a properties file as Latin-1.
   const text = Buffer.from(lines.map((line) => line.text).join('\n'), 'utf8').toString('latin1');
-  return parseAllProperties(text).flatMap(({ key, value, line: number, damage }): PlacedLine[] => {
+  return parseAllProperties(text).flatMap(({ key, value, line: number, damage }): LocatedSetting[] => {
     const { line, isUnresolved } = lines[number - 1]!;
     return isUnresolved && /[$`]/.test(key)
       ? []

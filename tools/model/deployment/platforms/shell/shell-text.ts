@@ -13,7 +13,8 @@ export interface ShellCommand {
 }
 
 /**
- * Parses all commands in order, also in conditions, loops and functions. Never throws: an unparsable rest is one word.
+ * Parses all commands of a shell script in order, including those in conditions, loops and functions. Never throws: any
+ * remaining text that cannot be parsed becomes a single word.
  */
 export function readShell(script: string, firstLine = 1): ShellCommand[] {
   const text = script.replaceAll(/\r\n?/g, '\n');
@@ -69,7 +70,7 @@ class ShellReader {
         const { isQuoted, text, isUnresolved } = this.#word();
         if (/^\w+=$/.test(text) && this.#text[this.#at] === '(')
           this.#words.push(...this.#array(text.slice(0, -1), line));
-        // `{` and `then` open a list of commands.
+        // Skip keywords such as `{` and `then`: they open a list of commands, and are not part of the first command.
         else if (isQuoted || this.#words.length > 0 || !/^([{}!]|then|do|else|time)$/.test(text))
           this.#words.push({ text, isUnresolved, line });
       }
@@ -79,8 +80,8 @@ class ShellReader {
   }
 
   /**
-   * Reads the list of `NAME=(a b)` as the assignments `NAME[0]=a NAME[1]=b`. If the indexes are uncertain, NAME is
-   * unresolved.
+   * Reads an array assignment `NAME=(a b)` as the assignments `NAME[0]=a NAME[1]=b`. If the indexes are uncertain, NAME
+   * is marked unresolved.
    */
   #array(name: string, line: number): ShellLine[] {
     const items: Redirect['word'][] = [];
@@ -171,7 +172,7 @@ class ShellReader {
     return lines;
   }
 
-  /** Reads up to the next blank or operator outside of quotes. */
+  /** Reads one word, up to the next blank or operator outside of quotes. */
   #word(): Redirect['word'] {
     let text = '';
     let isUnresolved = false;

@@ -1,11 +1,17 @@
 import { inputLimits } from '../../../../base/input/input-limits.ts';
 import type { ShellPiece } from './shell-piece.ts';
 
-/** The variables to which a script only ever assigns one value. All others are unresolved. */
+/**
+ * Expands the variables of a shell script. A variable is resolved only if the script always assigns it the same value;
+ * all others stay unresolved.
+ */
 export class ShellVariables {
   readonly #values: ReadonlyMap<string, string>;
   readonly #assigned: ReadonlySet<string>;
-  /** Nested variables can grow exponentially. Past this budget they stay unresolved. */
+  /**
+   * The number of bytes that expansions may still add. Nested variables can grow exponentially, so they stay unresolved
+   * once this budget is spent.
+   */
   #bytesLeft: number = inputLimits.expandedBytes;
 
   constructor(commands: readonly (readonly ShellPiece[])[] = []) {
@@ -38,7 +44,8 @@ export class ShellVariables {
     const plain = /^\$([A-Za-z_]\w*)/.exec(rest) ?? /^\$\{([A-Za-z_]\w*)\}/.exec(rest);
     if (plain !== null) return { ...this.#value(plain[1]!, plain[0]), length: plain[0].length };
     const element = /^\$\{((\w+)\[\d+\])\}/.exec(rest);
-    // An assignment to the bare name may have replaced the whole array.
+    // Resolve an array element only if the script never assigns to the array's bare name, because that may replace the
+    // whole array.
     if (element !== null && !this.#assigned.has(element[2]!))
       return { ...this.#value(element[1]!, element[0]), length: element[0].length };
     const withDefault = /^\$\{(\w+):?[-=]([^{}$`]*)\}/.exec(rest);
@@ -90,7 +97,7 @@ function assignments(words: readonly ShellPiece[]): (readonly [string, string | 
     const match = /^([A-Za-z_]\w*(?:\[\d+\])?)(\+?)=(.*)$/s.exec(text);
     return match === null ? null : ([match[1]!, isUnresolved || match[2] === '+' ? null : match[3]!] as const);
   });
-  // `A=1 command` sets A for that command alone.
+  // Ignore the assignments in `A=1 command`, which apply only to that command.
   return pairs.includes(null) && assignments === words ? [] : pairs.filter((pair) => pair !== null);
 }
 

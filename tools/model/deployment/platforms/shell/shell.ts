@@ -1,28 +1,28 @@
 import path from 'node:path';
-import { composeReader, mergeFound, networksOf } from '../docker/compose.ts';
+import { composeReader, mergeReaderResults, readContainersByProject } from '../docker/compose.ts';
 import type { Container } from '../docker/container.ts';
 import { readContainers } from '../docker/container-found.ts';
-import { containersOf } from '../docker/docker-run.ts';
+import { containersFromDockerRun } from '../docker/docker-run.ts';
 import type { SourceReader, FileAccess } from '../reader.ts';
-import { hasUnresolvedSettings, settingsIn, type WrittenFile, writtenFiles } from './shell-files.ts';
-import { commandsIn } from './script-text.ts';
-import { flattened, isDistributionScript } from './commands.ts';
-import { unfollowedIn } from './unfollowed.ts';
-import { startsIn } from './starts.ts';
+import { hasUnresolvedSettings, parseSettingsFromLines, type WrittenFile, writtenFiles } from './shell-files.ts';
+import { parseScriptCommands } from './script-text.ts';
+import { expandNestedCommands, isDistributionScript } from './commands.ts';
+import { reportUnanalyzedCommands } from './unfollowed.ts';
+import { findDirectServerStarts } from './starts.ts';
 import type { ReaderResult, FoundConf, SourceText } from '../workload.ts';
 
-const ofRocketMq =
+const rocketMqPattern =
   /rocketmq|mqbroker|mqnamesrv|mqcontroller|broker\w*\.(conf|properties)|brokerName|namesrvAddr|controllerDLeger/i;
 
 /** Reads scripts and systemd units: the files that they write, and the containers and programs that they start. */
 export const shellReader: SourceReader = {
   accepts: (name, text) =>
-    (/\.(sh|bash|cmd|bat|service)$/i.test(name) || /^#!.*sh\b/.test(text)) && ofRocketMq.test(text),
+    (/\.(sh|bash|cmd|bat|service)$/i.test(name) || /^#!.*sh\b/.test(text)) && rocketMqPattern.test(text),
   read(files, around) {
     const scripts = new Set(
       [...files.map((file) => file.path), ...(around.others ?? [])].map((file) => path.basename(file)),
     );
-    return mergeFound(
+    return mergeReaderResults(
       files.flatMap((file) => (isDistributionScript(file.path, file.text) ? [] : readScript(file, scripts, around))),
     );
   },
@@ -33,29 +33,29 @@ function readScript(
   scripts: ReadonlySet<string>,
   around: FileAccess,
 ): ReaderResult {
-  const commands = commandsIn(script, text);
+  const commands = parseScriptCommands(script, text);
   const written = writtenFiles(commands);
   const taken = new Set<WrittenFile>();
-  const run = withWritten(containersOf(commands, script, around), '.', written, taken);
+  const run = attachWrittenFiles(containersFromDockerRun(commands, script, around), '.', written, taken);
   const composed = written.flatMap((file) =>
-    networksOf(composeFile(file, script), around).networks.map((containers) =>
-      withWritten(containers, path.dirname(file.path), written, taken),
+    readContainersByProject(composeFile(file, script), around).networks.map((containers) =>
+      attachWrittenFiles(containers, path.dirname(file.path), written, taken),
     ),
   );
   const alone = written.filter((file) => !taken.has(file)).map((file) => writtenConf(file, script));
   const inContainers = [run, ...composed].map((containers) => readContainers(containers, around));
-  const started = startsIn(script, commands, alone, around);
+  const started = findDirectServerStarts(script, commands, alone, around);
   const read = new Set(started.confs.map(({ within }) => within));
   const others = alone.filter(({ within }) => !read.has(within) && /\.(conf|properties|cnf)$/.test(within!));
   const ofScript = {
     confs: others,
     workloads: [],
     leftOut: [],
-    scripts: [{ path: script, commands: flattened(commands) }],
+    scripts: [{ path: script, commands: expandNestedCommands(commands) }],
   };
-  const found = mergeFound([ofScript, { workloads: [], ...started }, ...inContainers]);
+  const found = mergeReaderResults([ofScript, { workloads: [], ...started }, ...inContainers]);
   const containerLines = [run, ...composed].flat().map(({ line }) => line);
-  return mergeFound([found], unfollowedIn(script, commands, found, containerLines, scripts));
+  return mergeReaderResults([found], reportUnanalyzedCommands(script, commands, found, containerLines, scripts));
 }
 
 /** A Compose file from a here-document, padded so that its line numbers match the script's. */
@@ -67,7 +67,7 @@ function composeFile({ path: name, lines }: WrittenFile, script: string): Source
 }
 
 /** Attaches the files that the script writes to the mounts that use them. `folder` is the base of the mounts' paths. */
-function withWritten(
+function attachWrittenFiles(
   containers: readonly Container[],
   folder: string,
   written: readonly WrittenFile[],
@@ -83,7 +83,8 @@ function withWritten(
       taken.add(file);
       return Object.assign(mount, { lines: file.lines });
     });
-    // The Compose file exists only once the script has run, so the call cannot be repeated on its own.
+    // The Compose file exists only after the script has run, so mark the Compose command as unresolved: it cannot be
+    // rerun without the script.
     const call = container.compose && { compose: { ...container.compose, script: container, isUnresolved: true } };
     return { ...container, mounts, ...call };
   });
@@ -91,6 +92,6 @@ function withWritten(
 
 function writtenConf({ path: within, line, lines, isAddition }: WrittenFile, script: string): FoundConf {
   const isPartial = isAddition || hasUnresolvedSettings(lines);
-  const pairs = settingsIn(lines);
+  const pairs = parseSettingsFromLines(lines);
   return { path: script, within, line, role: null, pairs, isPartial, version: null, workload: null };
 }

@@ -8,7 +8,7 @@ import type { FileLocation } from '../workload.ts';
  * Finds the `mqshutdown` call that stops the process of a unit or script. Looks in `ExecStop` and the script that it
  * names, in the start script itself, and in a sibling script named with `stop` or `shutdown` instead of `start`.
  */
-export function shutdownOf(file: string, role: Role, around: FileAccess): FileLocation | undefined {
+export function findShutdownCall(file: string, role: Role, around: FileAccess): FileLocation | undefined {
   const call = new RegExp(String.raw`\bmqshutdown["']?\s+${role}\b`);
   const linesOf = (name: string) =>
     (around.text(name) ?? '').split('\n').map((text, i) => ({ text: text.replace(/(^|\s)#.*/, ''), line: i + 1 }));

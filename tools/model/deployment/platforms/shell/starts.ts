@@ -5,21 +5,21 @@ import { confPathOf, mayBeSameFile } from '../docker/container-conf.ts';
 import { releaseOfFolder } from '../image.ts';
 import { localFilesForPath } from '../meant-files.ts';
 import { withNamesrvAddr } from '../process-pairs.ts';
-import { hasUnresolvedArguments, type Program, programOf } from '../program.ts';
+import { hasUnresolvedArguments, type ServerProgram, programInCommand } from '../program.ts';
 import type { FileAccess } from '../reader.ts';
-import { launcher } from './commands.ts';
+import { launcherCommandPattern } from './commands.ts';
 import type { ShellLine } from './shell-piece.ts';
-import { commandsIn, isSystemdUnit } from './script-text.ts';
-import { shutdownOf } from './shutdown.ts';
+import { parseScriptCommands, isSystemdUnit } from './script-text.ts';
+import { findShutdownCall } from './shutdown.ts';
 import type { ShellCommand } from './shell-text.ts';
-import type { ReaderResult, FoundConf, FileLocation, PlacedLine, StartCommand } from '../workload.ts';
+import type { ReaderResult, FoundConf, FileLocation, LocatedSetting, StartCommand } from '../workload.ts';
 import { userHomeIn } from '../jvm-options.ts';
 
 /**
  * The RocketMQ processes that a script starts outside containers, with the file that each one reads.
  * @param written the configurations that the script writes
  */
-export function startsIn(
+export function findDirectServerStarts(
   script: string,
   commands: readonly ShellCommand[],
   written: readonly FoundConf[],
@@ -55,19 +55,19 @@ interface Call {
 function startOf({ words, line }: Pick<ShellCommand, 'words' | 'line'>): Call[] {
   const [first] = words;
   if (first === undefined) return [];
-  const isStarted = [first.text, path.posix.basename(first.text)].some((word) => launcher.test(word));
+  const isStarted = [first.text, path.posix.basename(first.text)].some((word) => launcherCommandPattern.test(word));
   const at = words.findIndex(({ text }) => isProgram(text));
   if (at === 0 || (at > 0 && isStarted))
     return [{ line: words[at]!.line, words: words.slice(at).map(({ text }) => text) }];
   // Parse a launcher's quoted arguments as scripts. Skip the first word: `IP=$(hostname -I)` is not a script.
   const inner = isStarted ? words.slice(1).filter(({ text }: ShellLine) => /\s/.test(text)) : [];
   return inner.flatMap(({ text }) => {
-    const calls = commandsIn('', text).flatMap((command) => startOf(command));
+    const calls = parseScriptCommands('', text).flatMap((command) => startOf(command));
     return calls.map(({ words: callWords }) => ({ words: callWords, line }));
   });
 }
 
-const isProgram = (word: string) => /^\S+$/.test(word) && programOf([`./${path.posix.basename(word)}`]) !== null;
+const isProgram = (word: string) => /^\S+$/.test(word) && programInCommand([`./${path.posix.basename(word)}`]) !== null;
 
 interface Script {
   readonly commands: readonly ShellCommand[];
@@ -76,18 +76,18 @@ interface Script {
 }
 
 function read(words: readonly string[], place: FileLocation, { commands, written, around }: Script) {
-  const program = programOf(words)!;
+  const program = programInCommand(words)!;
   const { role } = program;
   const conf = confPathOf(program);
   const isUnresolved = hasUnresolvedArguments(program);
   const made = written.findLast(({ within }) => conf !== null && mayBeSameFile(within!, conf));
   const meant = conf === null || made !== undefined ? [] : localFilesForPath(conf, place.path, around);
-  const files = ofRole(meant, role, around);
+  const files = filterFilesByRole(meant, role, around);
   const reads = made !== undefined || files.length > 0 ? 'file' : conf !== null || isUnresolved ? 'absent' : 'nothing';
   const [firstWord] = words as [string];
-  const home = assigned('ROCKETMQ_HOME', commands);
+  const home = lastAssignment('ROCKETMQ_HOME', commands);
   const userHome = userHomeIn(environmentAt(place, commands));
-  const shutdown = shutdownOf(place.path, role, around);
+  const shutdown = findShutdownCall(place.path, role, around);
   const start: StartCommand = {
     ...place,
     role,
@@ -102,7 +102,7 @@ function read(words: readonly string[], place: FileLocation, { commands, written
     others: program.others,
   };
   const about = { role, version: releaseOf(firstWord, commands), workload: null, start };
-  const settings = (pairs: readonly PlacedLine[]) => complete(pairs, program, place, commands);
+  const settings = (pairs: readonly LocatedSetting[]) => withScriptNamesrvAddr(pairs, program, place, commands);
   const confs = Array.from(
     files,
     (file): FoundConf => ({ ...about, path: file, within: null, pairs: settings(around.pairs(file)!) }),
@@ -120,10 +120,11 @@ function read(words: readonly string[], place: FileLocation, { commands, written
 }
 
 /**
- * The command decides the role of the file that it names. Only where a variable in the name matches several files do
- * their keys, and then their names, tell which are meant.
+ * Keeps the files whose keys, or else names, fit the role that the command starts. This matters only if a variable in
+ * the file name matches several files. If none fits, all are kept, because the command determines the role of the file
+ * that it names.
  */
-function ofRole(files: readonly string[], role: Role, around: FileAccess): readonly string[] {
+function filterFilesByRole(files: readonly string[], role: Role, around: FileAccess): readonly string[] {
   const fitting = files.filter((file) => {
     const keys = around.pairs(file)!.map(({ key }) => key);
     return [role, null].includes(roleByKeys(keys) ?? inferRole(file, keys));
@@ -131,16 +132,16 @@ function ofRole(files: readonly string[], role: Role, around: FileAccess): reado
   return fitting.length > 0 ? fitting : files;
 }
 
-function complete(
-  pairs: readonly PlacedLine[],
-  { role, namesrvAddr }: Program,
+function withScriptNamesrvAddr(
+  pairs: readonly LocatedSetting[],
+  { role, namesrvAddr }: ServerProgram,
   place: FileLocation,
   commands: readonly ShellCommand[],
 ) {
   if (role !== 'broker') return pairs;
-  const declared = (value: string | null, line: number): PlacedLine | null =>
+  const declared = (value: string | null, line: number): LocatedSetting | null =>
     value === null ? null : { path: place.path, line, key: 'namesrvAddr', value, isUnresolved: /[$`]/.test(value) };
-  const variable = assigned('NAMESRV_ADDR', commands);
+  const variable = lastAssignment('NAMESRV_ADDR', commands);
   return withNamesrvAddr(
     pairs,
     declared(namesrvAddr, place.line),
@@ -155,11 +156,14 @@ function releaseOf(program: string, commands: readonly ShellCommand[]): string |
   );
   return (
     releaseOfFolder(program) ??
-    releaseOfFolder(folder?.words[1]?.text ?? assigned('ROCKETMQ_HOME', commands)?.value ?? '')
+    releaseOfFolder(folder?.words[1]?.text ?? lastAssignment('ROCKETMQ_HOME', commands)?.value ?? '')
   );
 }
 
-/** The variables that are assigned for the start at `place`. Those in front of another start apply only to that one. */
+/**
+ * Returns the variable assignments that apply to the start command at `place`. An assignment that prefixes another
+ * start command applies only to that command.
+ */
 function environmentAt(place: FileLocation, commands: readonly ShellCommand[]) {
   const applies = (command: ShellCommand) =>
     (command.line <= place.line || isSystemdUnit(place.path)) &&
@@ -172,7 +176,7 @@ function environmentAt(place: FileLocation, commands: readonly ShellCommand[]) {
   );
 }
 
-function assigned(name: string, commands: readonly ShellCommand[]): { value: string; line: number } | undefined {
+function lastAssignment(name: string, commands: readonly ShellCommand[]): { value: string; line: number } | undefined {
   return commands
     .flatMap(({ words }) => words)
     .flatMap(({ text, line }) => (text.startsWith(`${name}=`) ? [{ value: text.slice(name.length + 1), line }] : []))

@@ -1,12 +1,12 @@
 import { splitAddresses } from '../../../../../reference-impl/base/address.ts';
-import { addressKey, memberAddresses } from '../../../../model/deployment/controllers.ts';
+import { controllerAddressKey, memberAddresses } from '../../../../model/deployment/controllers.ts';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import { parseEndpoint, isLoopback } from '../../../../model/deployment/host.ts';
 import { diagnosticAt, type Rule } from '../../rule.ts';
 
 /** Describes a controller or broker on another machine, which makes a loopback address wrong; null if there is none. */
-function someoneElsewhere(file: ConfFile, deployment: Deployment): string | null {
+function describeRemoteServer(file: ConfFile, deployment: Deployment): string | null {
   const remote = memberAddresses(file).find((address) => !isLoopback(parseEndpoint(address)?.host ?? 'localhost'));
   if (remote !== undefined) return `a controller at ${remote}`;
   const dials = deployment.brokers.flatMap((broker) => splitAddresses(broker.text('controllerAddr')));
@@ -35,9 +35,9 @@ export const rule: Rule = {
   check: (deployment) =>
     deployment.controllers.flatMap((file) => {
       const loopback = memberAddresses(file).find((address) => isLoopback(parseEndpoint(address)?.host ?? ''));
-      const other = someoneElsewhere(file, deployment);
+      const other = describeRemoteServer(file, deployment);
       if (loopback === undefined || other === null) return [];
-      const key = addressKey(file);
+      const key = controllerAddressKey(file);
       return [diagnosticAt('loopback', file, key, `${key} lists ${loopback}, but the cluster has ${other}`)];
     }),
 };

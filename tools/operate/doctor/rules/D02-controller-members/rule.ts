@@ -1,32 +1,32 @@
-import { commaList, isJRaft, memberAddresses } from '../../../../model/deployment/controllers.ts';
+import { splitCommaList, isJRaft, memberAddresses } from '../../../../model/deployment/controllers.ts';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { hasEmbeddedController } from '../../../../model/deployment/deployment.ts';
 import { parseEndpoint, isLoopback } from '../../../../model/deployment/host.ts';
-import { peersWithoutContainer } from '../../analysis/peer-containers.ts';
+import { peerContainerMismatches } from '../../analysis/peer-containers.ts';
 import { raftGroupInconsistencies } from '../../analysis/raft-group.ts';
-import { raftKeys } from '../../../../model/deployment/raft-members.ts';
+import { raftConfigKeysOf } from '../../../../model/deployment/raft-members.ts';
 import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
-import { wrongMembers } from '../../analysis/wrong-members.ts';
+import { findRaftMembershipError } from '../../analysis/wrong-members.ts';
 
-function alone(file: ConfFile): Diagnostic[] {
-  const wrong = hasEmbeddedController(file) ? null : wrongMembers(file);
+function checkControllerFile(file: ConfFile): Diagnostic[] {
+  const wrong = hasEmbeddedController(file) ? null : findRaftMembershipError(file);
   const diagnostics: Diagnostic[] =
     wrong === null
       ? []
       : [{ ...diagnosticAt(wrong.what, file, wrong.key, wrong.text, wrong.part), lacks: wrong.lacks }];
-  const { group } = raftKeys(file);
+  const { group } = raftConfigKeysOf(file);
   return file.text(group) === ''
     ? [...diagnostics, diagnosticAt('group-missing', file, group, `${group} is not set`)]
     : diagnostics;
 }
 
-function size(first: ConfFile): Diagnostic[] {
-  const addresses = isJRaft(first) ? commaList(first.text('jRaftInitConf')) : memberAddresses(first);
+function checkGroupSize(first: ConfFile): Diagnostic[] {
+  const addresses = isJRaft(first) ? splitCommaList(first.text('jRaftInitConf')) : memberAddresses(first);
   if (addresses.every((address) => isLoopback(parseEndpoint(address)?.host ?? ''))) return [];
   if (addresses.length === 1)
-    return [diagnosticAt('single', first, raftKeys(first).members, 'the group has only one controller')];
+    return [diagnosticAt('single', first, raftConfigKeysOf(first).members, 'the group has only one controller')];
   return addresses.length % 2 === 0
-    ? [diagnosticAt('even', first, raftKeys(first).members, `the group has ${addresses.length} controllers`)]
+    ? [diagnosticAt('even', first, raftConfigKeysOf(first).members, `the group has ${addresses.length} controllers`)]
     : [];
 }
 
@@ -125,9 +125,9 @@ export const rule: Rule = {
     },
   },
   check: ({ controllers, controllerGroups, workloads }) => [
-    ...controllers.flatMap(alone),
+    ...controllers.flatMap(checkControllerFile),
     ...controllerGroups.flatMap(raftGroupInconsistencies),
-    ...controllerGroups.flatMap((files) => peersWithoutContainer(files, workloads)),
-    ...controllerGroups.flatMap(([first]) => size(first!)),
+    ...controllerGroups.flatMap((files) => peerContainerMismatches(files, workloads)),
+    ...controllerGroups.flatMap(([first]) => checkGroupSize(first!)),
   ],
 };

@@ -1,10 +1,10 @@
 import { ownAddress } from '../../../../model/deployment/controllers.ts';
 import { hasEmbeddedController } from '../../../../model/deployment/deployment.ts';
 import { parseEndpoint } from '../../../../model/deployment/host.ts';
-import { portsOf } from '../../../../model/deployment/ports.ts';
+import { listeningPortsOf } from '../../../../model/deployment/ports.ts';
 import { diagnosticAt, missingSettingDiagnostic, type Rule } from '../../rule.ts';
-import { wrongMembers } from '../../analysis/wrong-members.ts';
-import { fromSource } from '../../../../model/known-issues/advice-basis.ts';
+import { findRaftMembershipError } from '../../analysis/wrong-members.ts';
+import { markAdviceFromSource } from '../../../../model/known-issues/advice-basis.ts';
 
 const mode = 'enableControllerInNamesrv';
 
@@ -41,7 +41,7 @@ export const rule: Rule = {
       severity: 'warning',
       finds: 'controller settings in a NameServer without an embedded controller',
       consequence: 'No controller starts, so brokers that need it do not come online.',
-      remedy: fromSource('Set enableControllerInNamesrv = true, or remove the settings.'),
+      remedy: markAdviceFromSource('Set enableControllerInNamesrv = true, or remove the settings.'),
       requirement: 'CTL-CFG-01',
       proof: { scenario: 'namesrv-default' },
     },
@@ -54,11 +54,11 @@ export const rule: Rule = {
           ? []
           : [missingSettingDiagnostic('off', file, [mode, 'true'], set, `${set} is set, but ${mode} is not true`)];
       }
-      const wrong = wrongMembers(file);
+      const wrong = findRaftMembershipError(file);
       if (wrong !== null)
         return [{ ...diagnosticAt('members', file, wrong.key, wrong.text, wrong.part), lacks: wrong.lacks }];
       const endpoint = parseEndpoint(ownAddress(file) ?? '');
-      const routes = portsOf(file)[0]!.port;
+      const routes = listeningPortsOf(file)[0]!.port;
       if (endpoint?.port !== routes) return [];
       return [
         diagnosticAt('port', file, 'controllerDLegerPeers', `controller and NameServer both listen on ${routes}`),

@@ -1,6 +1,6 @@
 import { splitAddresses } from '../../../../../reference-impl/base/address.ts';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
-import { type ConfiguredControllerList, controllerList } from '../../analysis/controller-list.ts';
+import { type ConfiguredControllerList, analyzeControllerList } from '../../analysis/controller-list.ts';
 import { parseEndpoint, isIpAddress, normalizedAddress } from '../../../../model/deployment/host.ts';
 import { diagnosticAt, type Rule } from '../../rule.ts';
 import { commaSeparatorDiagnostic, invalidAddressDiagnostic } from '../../analysis/separators.ts';
@@ -164,7 +164,7 @@ export const rule: Rule = {
   },
   check: (deployment) =>
     deployment.controllerModeBrokers.flatMap((broker) => {
-      const list = controllerList(broker, deployment);
+      const list = analyzeControllerList(broker, deployment);
       const wrong = syntax(broker, list);
       return wrong.length > 0 || broker.flag('fetchControllerAddrByDnsLookup') ? wrong : coverage(broker, list);
     }),

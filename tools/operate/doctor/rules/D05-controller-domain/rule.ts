@@ -1,7 +1,7 @@
-import { controllerList } from '../../analysis/controller-list.ts';
+import { analyzeControllerList } from '../../analysis/controller-list.ts';
 import { parseEndpoint, isIpAddress, normalizedAddress } from '../../../../model/deployment/host.ts';
 import { diagnosticAt, type Rule } from '../../rule.ts';
-import { fromSource } from '../../../../model/known-issues/advice-basis.ts';
+import { markAdviceFromSource } from '../../../../model/known-issues/advice-basis.ts';
 
 export const rule: Rule = {
   title: 'A host name in controllerAddr for several controllers needs fetchControllerAddrByDnsLookup=true',
@@ -11,7 +11,7 @@ export const rule: Rule = {
       finds: 'one host name for several controllers, with fetchControllerAddrByDnsLookup off',
       consequence:
         'The broker treats the name as one controller. The others get no heartbeats and consider the broker dead.',
-      remedy: fromSource(
+      remedy: markAdviceFromSource(
         'List every controller, or set fetchControllerAddrByDnsLookup = true (brokers from 5.1.0 on).',
       ),
       requirement: 'CTL-BRK-06',
@@ -39,7 +39,7 @@ export const rule: Rule = {
   },
   check: (deployment) =>
     deployment.controllerModeBrokers.flatMap((broker) => {
-      const { items, wanted, isDomain } = controllerList(broker, deployment);
+      const { items, wanted, isDomain } = analyzeControllerList(broker, deployment);
       const key = 'controllerAddr';
       if (!broker.flag('fetchControllerAddrByDnsLookup')) {
         if (!isDomain) return [];

@@ -1,17 +1,17 @@
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import type { PropertyLine } from '../../../../../reference-impl/config/properties.ts';
 import type { Rule, Diagnostic } from '../../rule.ts';
-import { checkStoreFirstRemedy, shapesStore } from '../../analysis/stored-keys.ts';
+import { checkStoreFirstRemedy, isStoreShapingKey } from '../../analysis/stored-keys.ts';
 import { keyCases } from './key-cases.ts';
 import { damageAt } from '../../text/damage.ts';
-import { utf16Mark, utf8Mark } from '../../text/byte-order-marks.ts';
+import { utf16ByteOrderMarkPattern, utf8ByteOrderMark } from '../../text/byte-order-marks.ts';
 import { checkKeys, unusedSettingDiagnostics } from './keys.ts';
 import { checkValues, valueCases } from './values.ts';
 
 /** Reports a byte-order mark, which becomes part of the first key. It is harmless before a comment. */
-function mark(file: ConfFile, { key, line }: PropertyLine): Diagnostic[] {
-  const marked = key.slice(utf8Mark.length);
-  if (!key.startsWith(utf8Mark) || /^[#!]/.test(marked)) return [];
+function byteOrderMarkDiagnostics(file: ConfFile, { key, line }: PropertyLine): Diagnostic[] {
+  const marked = key.slice(utf8ByteOrderMark.length);
+  if (!key.startsWith(utf8ByteOrderMark) || /^[#!]/.test(marked)) return [];
   return [{ case: 'encoding', file, line, text: `a byte-order mark before ${marked} becomes part of the key` }];
 }
 
@@ -22,13 +22,13 @@ function licenceEnd({ facts: { pairs } }: ConfFile): number {
 
 /** Overrides the case's remedy if correcting the line would change how an existing store is read. */
 function remedyFor(key: string): Pick<Diagnostic, 'remedy'> {
-  const name = key.startsWith(utf8Mark) ? key.slice(utf8Mark.length) : key;
-  return shapesStore(name) ? { remedy: checkStoreFirstRemedy } : {};
+  const name = key.startsWith(utf8ByteOrderMark) ? key.slice(utf8ByteOrderMark.length) : key;
+  return isStoreShapingKey(name) ? { remedy: checkStoreFirstRemedy } : {};
 }
 
 function findProblems(file: ConfFile): Diagnostic[] {
   const [first] = file.facts.pairs;
-  if (first !== undefined && utf16Mark.test(first.key))
+  if (first !== undefined && utf16ByteOrderMarkPattern.test(first.key))
     return [
       {
         case: 'encoding',
@@ -39,14 +39,15 @@ function findProblems(file: ConfFile): Diagnostic[] {
       },
     ];
   const end = licenceEnd(file);
-  // Java parses the XML comment as settings, so real keys in it take effect. Ignore its other words.
+  // Java parses the XML comment as settings, so real keys in it take effect. Keep those, and ignore the comment's other
+  // lines.
   const meant = file.facts.pairs.filter(
     ({ key, line, damage }) => damage === undefined && (line > end || file.keys.has(key)),
   );
   const marked = meant.flatMap((pair) =>
-    mark(file, pair).map((diagnostic) => Object.assign(diagnostic, remedyFor(pair.key))),
+    byteOrderMarkDiagnostics(file, pair).map((diagnostic) => Object.assign(diagnostic, remedyFor(pair.key))),
   );
-  const typed = meant.filter((pair) => !pair.key.startsWith(utf8Mark) && !damageAt(file, pair)?.isLost);
+  const typed = meant.filter((pair) => !pair.key.startsWith(utf8ByteOrderMark) && !damageAt(file, pair)?.isLost);
   return marked.concat(checkKeys(file, typed), unusedSettingDiagnostics(file, typed), checkValues(file, meant));
 }
 

@@ -1,35 +1,35 @@
-import { convertValue, readStringValue } from '../../../../../reference-impl/config/convert.ts';
+import { convertSettingValue, readStringValue } from '../../../../../reference-impl/config/convert.ts';
 import type { PropertyLine } from '../../../../../reference-impl/config/properties.ts';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import type { RuleCase, Diagnostic } from '../../rule.ts';
 import { settingText } from '../../../../model/deployment/shown.ts';
-import { oneLine } from '../../../../base/text/one-line.ts';
-import { isSecret } from '../../../../base/secrets.ts';
-import type { PlacedLine } from '../../../../model/deployment/platforms/workload.ts';
-import { remedyForExistingStore, shapesStore } from '../../analysis/stored-keys.ts';
+import { toPrintableLine } from '../../../../base/text/one-line.ts';
+import { isSecretKey } from '../../../../base/secrets.ts';
+import type { LocatedSetting } from '../../../../model/deployment/platforms/workload.ts';
+import { remedyForExistingStore, isStoreShapingKey } from '../../analysis/stored-keys.ts';
 import { damageAt } from '../../text/damage.ts';
 import { intendedValue } from '../../text/intended.ts';
 import { isPlaceholder } from '../../../../model/deployment/text/placeholder.ts';
 import { diagnosticForLines, settingsListText } from './lines.ts';
 
-export function checkValues(file: ConfFile, lines: readonly PlacedLine[]): Diagnostic[] {
+export function checkValues(file: ConfFile, lines: readonly LocatedSetting[]): Diagnostic[] {
   // Skip unresolved values, which a script or Docker Compose fills in.
   const whole = lines.filter((line) => !line.isUnresolved && damageAt(file, line) === undefined);
   return [
-    ...wrong(file, whole),
+    ...invalidValueDiagnostics(file, whole),
     ...variables(file, whole),
     ...blanks(file, whole),
     ...comments(file, lines),
-    ...twice(file),
+    ...repeatedKeyDiagnostics(file),
   ];
 }
 
 /** Overrides the remedy if correcting the line would change how an existing store is read. */
 function remedyFor(file: ConfFile, key: string, meant: string): Pick<Diagnostic, 'remedy'> {
-  return shapesStore(key) ? { remedy: remedyForExistingStore(file, key, meant) } : {};
+  return isStoreShapingKey(key) ? { remedy: remedyForExistingStore(file, key, meant) } : {};
 }
 
-function wrong(file: ConfFile, lines: readonly PlacedLine[]): Diagnostic[] {
+function invalidValueDiagnostics(file: ConfFile, lines: readonly LocatedSetting[]): Diagnostic[] {
   const remarked = new Set(file.remarks.map(({ key, line }) => `${line} ${key}`));
   const all = lines.filter(({ key, value, line }) => remarked.has(`${line} ${key}`) && !isPlaceholder(key, value));
   const isRight = ({ key, value }: PropertyLine) => {
@@ -37,19 +37,19 @@ function wrong(file: ConfFile, lines: readonly PlacedLine[]): Diagnostic[] {
     const bare = value.trim();
     return spec.kind === 'boolean'
       ? /^(true|false)$/i.test(bare)
-      : convertValue(spec, bare, file.version) !== undefined;
+      : convertSettingValue(spec, bare, file.version) !== undefined;
   };
   const [padded, others] = [true, false].map((is) => all.filter((line) => isRight(line) === is));
-  return [...blankBehind(file, padded!), ...others!.flatMap((line) => wrongOne(file, line))];
+  return [...trailingSpaceDiagnostics(file, padded!), ...others!.flatMap((line) => wrongOne(file, line))];
 }
 
 /** Reports all values with a trailing space as one finding, since they usually have one cause. */
-function blankBehind(file: ConfFile, lines: readonly PlacedLine[]): Diagnostic[] {
+function trailingSpaceDiagnostics(file: ConfFile, lines: readonly LocatedSetting[]): Diagnostic[] {
   if (lines.length === 0) return [];
   const text = `a space at the end of ${settingsListText(lines)}`;
   const consequence =
     'The space is part of the value: numbers and enumerations keep their defaults, and true is read as false.';
-  const shaping = lines.find(({ key }) => shapesStore(key));
+  const shaping = lines.find(({ key }) => isStoreShapingKey(key));
   const over = shaping === undefined ? {} : remedyFor(file, shaping.key, shaping.value.trim());
   return [
     {
@@ -61,10 +61,10 @@ function blankBehind(file: ConfFile, lines: readonly PlacedLine[]): Diagnostic[]
   ];
 }
 
-function wrongOne(file: ConfFile, line: PlacedLine): Diagnostic[] {
+function wrongOne(file: ConfFile, line: LocatedSetting): Diagnostic[] {
   const { key, value } = line;
   const { kind, words = [] } = file.keys.get(key)!.spec;
-  const inForce = isSecret(key) ? 'the default' : file.text(key);
+  const inForce = isSecretKey(key) ? 'the default' : file.text(key);
   const what = {
     boolean: `neither true nor false, so it is read as false`,
     enum: `not one of ${words.join(', ')}; ${inForce} is in effect`,
@@ -82,9 +82,9 @@ function wrongOne(file: ConfFile, line: PlacedLine): Diagnostic[] {
 /** Matches the name of a nested Java class, such as `com.acme.Auth$Provider`. */
 const nestedClass = /^(\w+\.)+\w+\$\w+$/;
 
-function variables(file: ConfFile, lines: readonly PlacedLine[]): Diagnostic[] {
+function variables(file: ConfFile, lines: readonly LocatedSetting[]): Diagnostic[] {
   const open = lines.filter(
-    ({ key, value }) => /^~\/|\$\{?\w/.test(value) && !isSecret(key) && !nestedClass.test(value),
+    ({ key, value }) => /^~\/|\$\{?\w/.test(value) && !isSecretKey(key) && !nestedClass.test(value),
   );
   const [first] = open;
   if (first === undefined) return [];
@@ -94,18 +94,18 @@ function variables(file: ConfFile, lines: readonly PlacedLine[]): Diagnostic[] {
     open,
     `${settingsListText(open)}: RocketMQ does not expand variables or ~`,
   );
-  const shaping = open.find(({ key }) => shapesStore(key));
+  const shaping = open.find(({ key }) => isStoreShapingKey(key));
   if (shaping === undefined) return [diagnostic];
   if (!shaping.key.includes('Path')) return [{ ...diagnostic, ...remedyFor(file, shaping.key, '<value>') }];
   const remedy = `Check the store first. If the server has already written data to that folder, set ${shaping.key} to the folder's absolute path. Otherwise, choose any absolute path.`;
   return [{ ...diagnostic, remedy }];
 }
 
-/** Keys whose spaces are checked by other rules. */
+/** The keys with list values, whose spaces are checked by other rules. */
 const lists = ['namesrvAddr', 'controllerAddr', 'deleteWhen', 'messageDelayLevel'];
 
 /** Reports trailing spaces in names, addresses and folders, which releases up to 5.1.4 keep as part of the value. */
-function blanks(file: ConfFile, lines: readonly PlacedLine[]): Diagnostic[] {
+function blanks(file: ConfFile, lines: readonly LocatedSetting[]): Diagnostic[] {
   const known = lines.filter(({ key }) => file.keys.get(key)?.spec.kind === 'string' && !lists.includes(key));
   const kept = known.filter(
     ({ value }) => readStringValue(value, file.version) !== value.trimEnd() && value.trim() !== '',
@@ -117,7 +117,7 @@ function blanks(file: ConfFile, lines: readonly PlacedLine[]): Diagnostic[] {
     kept,
     `a space at the end of ${settingsListText(kept)}: ${file.version} does not trim it`,
   );
-  const shaping = kept.find(({ key }) => shapesStore(key));
+  const shaping = kept.find(({ key }) => isStoreShapingKey(key));
   if (shaping === undefined) return [diagnostic];
   const remedy = `Check the store first: it was created with the space. Remove the space on all replicas at once, and before an upgrade: from 5.2.0 on, ${shaping.key} is read without it.`;
   return [{ ...diagnostic, remedy }];
@@ -131,13 +131,13 @@ function comments(file: ConfFile, lines: readonly PropertyLine[]): Diagnostic[] 
     const meant = value.slice(0, value.length - damage.what.length).trim();
     const isText = file.keys.get(key)?.spec.kind === 'string';
     if (!isText && meant === file.text(key)) return [];
-    const inForce = isText || isSecret(key) ? '' : `; ${oneLine(file.text(key))} is in effect`;
+    const inForce = isText || isSecretKey(key) ? '' : `; ${toPrintableLine(file.text(key))} is in effect`;
     const text = `${settingText(key, meant)}${damage.what.slice(0, 3)}…: the comment is part of the value${inForce}`;
     return [{ ...diagnosticForLines('comment', file, [line], text), ...remedyFor(file, key, meant) }];
   });
 }
 
-function twice(file: ConfFile): Diagnostic[] {
+function repeatedKeyDiagnostics(file: ConfFile): Diagnostic[] {
   return file.facts.pairs.flatMap((pair, i) => {
     const { key, value } = pair;
     const last = file.facts.pairs.findLast((other) => other.key === key)!;
@@ -153,7 +153,7 @@ function twice(file: ConfFile): Diagnostic[] {
   });
 }
 
-const like = {
+const sharedCaseFields = {
   reason: 'RocketMQ reads everything after the separator as the value, and silently ignores a value of the wrong type.',
   proof: 'no scenario uses such a file; the effect is the same as that of a missing line, or of another value',
 } as const;
@@ -167,7 +167,7 @@ export const valueCases = {
     consequence: 'RocketMQ silently ignores the value. It uses the default instead, or false for a boolean.',
     remedy:
       "Write a value of the key's type: digits only, true or false, or one of the allowed words, spelled exactly.",
-    ...like,
+    ...sharedCaseFields,
   },
   variable: {
     severity: 'error',
@@ -186,7 +186,7 @@ export const valueCases = {
     finds: 'a space at the end of a name, an address or a folder, up to 5.1.4',
     consequence: 'The space becomes part of the value, so the name or address is wrong.',
     remedy: 'Remove the space.',
-    ...like,
+    ...sharedCaseFields,
   },
   comment: {
     severity: 'error',
@@ -195,14 +195,14 @@ export const valueCases = {
     consequence:
       'The comment becomes part of the value: a name, address or folder is wrong, and a number keeps its default.',
     remedy: 'Move the comment to a separate line.',
-    ...like,
+    ...sharedCaseFields,
   },
   twice: {
     severity: 'warning',
     finds: 'a key that is set twice, to different values',
     consequence: 'The last value takes effect.',
     remedy: 'Check which value you intend, and remove the other line. The last value is the one in effect.',
-    ...like,
+    ...sharedCaseFields,
     reason: 'In a properties file, a later line replaces an earlier one with the same key.',
   },
 } satisfies Record<string, RuleCase>;

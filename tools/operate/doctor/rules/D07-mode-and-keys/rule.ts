@@ -3,7 +3,7 @@ import { type ConfiguredGroup, inControllerMode } from '../../../../model/deploy
 import { isFixedSlave } from '../../../../model/deployment/fixed-roles.ts';
 import { diagnosticAt, missingSettingDiagnostic, type Rule, type Diagnostic } from '../../rule.ts';
 import { settingText } from '../../../../model/deployment/shown.ts';
-import { fromSource } from '../../../../model/known-issues/advice-basis.ts';
+import { markAdviceFromSource } from '../../../../model/known-issues/advice-basis.ts';
 
 /** Keys that have no effect with fixed roles. */
 const modeOnly = ['allAckInSyncStateSet', 'syncFromLastFile', 'asyncLearner', 'haMaxTimeSlaveNotCatchup'];
@@ -41,14 +41,14 @@ function fixedRoles(broker: ConfFile, groups: readonly ConfiguredGroup[]) {
   ];
 }
 
-function switching(broker: ConfFile) {
+function actingMasterKeyDiagnostics(broker: ConfFile) {
   const idle = actingMasterOnly.filter((key) => broker.changes(key));
   return idle.map((key) =>
     diagnosticAt('acting-master', broker, key, `${settingText(key, broker.given(key)!.value)} in controller mode`),
   );
 }
 
-function half({ name, replicas }: ConfiguredGroup) {
+function mixedModeDiagnostics({ name, replicas }: ConfiguredGroup) {
   const on = replicas.find(inControllerMode);
   if (on === undefined) return [];
   const off = replicas.filter((broker) => !inControllerMode(broker));
@@ -81,7 +81,7 @@ export const rule: Rule = {
       harm: 'misled',
       finds: 'the same, with enableControllerMode unset, in a group without a fixed-role slave',
       consequence: 'The broker never connects to a controller. Its role is fixed, and a failed master is not replaced.',
-      remedy: fromSource(
+      remedy: markAdviceFromSource(
         'Check which mode the group has run in. If it has no messages yet and controllers should elect its master, set enableControllerMode = true on every replica. If it has run with fixed roles, switching is an upgrade of the whole group: the rehearse command tests it on copies.',
       ),
       requirement: 'CTL-BRK-01',
@@ -121,7 +121,9 @@ export const rule: Rule = {
     },
   },
   check: ({ brokers, groups }) => [
-    ...brokers.flatMap((broker) => (inControllerMode(broker) ? switching(broker) : fixedRoles(broker, groups))),
-    ...groups.flatMap(half),
+    ...brokers.flatMap((broker) =>
+      inControllerMode(broker) ? actingMasterKeyDiagnostics(broker) : fixedRoles(broker, groups),
+    ),
+    ...groups.flatMap(mixedModeDiagnostics),
   ],
 };

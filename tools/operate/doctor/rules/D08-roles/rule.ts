@@ -4,12 +4,13 @@ import { hasFixedRole } from '../../../../model/deployment/fixed-roles.ts';
 import { diagnosticAt, missingSettingDiagnostic, type Rule, type Diagnostic } from '../../rule.ts';
 import { settingText } from '../../../../model/deployment/shown.ts';
 import { knownIssues, releaseMayHaveIssue } from '../../../../model/known-issues/known-issue.ts';
-import { fromSource } from '../../../../model/known-issues/advice-basis.ts';
+import { markAdviceFromSource } from '../../../../model/known-issues/advice-basis.ts';
 
 /** Reports all fixed-role settings of a broker in controller mode as one finding. */
 function ignored(broker: ConfFile): Diagnostic[] {
   const given = ['brokerRole', 'brokerId', 'haMasterAddress'].filter((key) => broker.given(key) !== undefined);
-  // RocketMQ's own samples use these values, and -1 is clearly not meant as an id.
+  // `brokerRole = SLAVE` with `brokerId = -1` is a harmless placeholder: RocketMQ's own samples use these values, and -1
+  // is clearly not meant as an id.
   const isPlaceholder = broker.number('brokerId') < 0 && broker.text('brokerRole') === 'SLAVE' && given.length === 2;
   const keys = needsRole(broker) ? given.filter((key) => key !== 'brokerRole' && !isPlaceholder) : given;
   const [first, ...others] = keys;
@@ -20,7 +21,10 @@ function ignored(broker: ConfFile): Diagnostic[] {
   return [{ ...diagnostic, places: others.map((key) => broker.place(key)) }];
 }
 
-/** Early releases start in the role that their file gives them, and the default role then loses messages. */
+/**
+ * Whether the broker must keep its `brokerRole` line in controller mode. Early releases start in the role that their
+ * file gives them, and the default role then loses messages.
+ */
 function needsRole(broker: ConfFile): boolean {
   if (broker.text('brokerRole') === 'ASYNC_MASTER') return false;
   const issue = knownIssues().find(({ id }) => id === 'broker-serves-before-its-role')!;
@@ -32,7 +36,7 @@ function isSlave(broker: ConfFile): boolean {
 }
 
 /** Checks a group's fixed roles for contradictions within a file and between files. */
-function fixed({ name, replicas }: ConfiguredGroup): Diagnostic[] {
+function fixedRoleDiagnostics({ name, replicas }: ConfiguredGroup): Diagnostic[] {
   const withFixedRole = replicas.filter(hasFixedRole);
   const idOf = (broker: ConfFile) => broker.number('brokerId');
   const [master, ...masters] = withFixedRole.filter((broker) => !isSlave(broker) && idOf(broker) === 0);
@@ -61,7 +65,10 @@ function fixed({ name, replicas }: ConfiguredGroup): Diagnostic[] {
   ];
 }
 
-/** Names the locations of two brokers. Containers are given by name, because they can share a file. */
+/**
+ * Returns a phrase that says where two brokers are configured. Brokers in containers are identified by container name,
+ * because they can share a file.
+ */
 function bothIn(broker: ConfFile, other: ConfFile): string {
   const [name, otherName] = [broker, other].map(({ facts }) => facts.workload?.name);
   return name === undefined || otherName === undefined || name === otherName
@@ -147,7 +154,7 @@ export const rule: Rule = {
       finds: 'a brokerId above 0 without brokerRole = SLAVE, in a group that already has a master',
       consequence:
         "The broker starts as a second master with brokerId 0. The two overwrite each other's registration, so clients alternate between them and the messages are split across two commit logs.",
-      remedy: fromSource(
+      remedy: markAdviceFromSource(
         'Check whether its store contains messages that the master does not have. If not, set brokerRole = SLAVE.',
       ),
       requirement: 'CTL-PAR-01',
@@ -159,7 +166,7 @@ export const rule: Rule = {
       finds: 'two fixed-role masters with the same brokerName',
       consequence:
         "The two overwrite each other's registration, so clients alternate between them and the messages are split across two commit logs.",
-      remedy: fromSource(
+      remedy: markAdviceFromSource(
         'Check both stores. If one has no messages of its own, make it the slave: brokerRole = SLAVE and brokerId = 1. If both have messages, they are two groups, and renaming one changes the route to its messages.',
       ),
       requirement: 'CTL-PAR-01',
@@ -176,5 +183,8 @@ export const rule: Rule = {
       proof: { scenario: 'fixed-slave-serves' },
     },
   },
-  check: ({ brokers, groups }) => [...brokers.filter(inControllerMode).flatMap(ignored), ...groups.flatMap(fixed)],
+  check: ({ brokers, groups }) => [
+    ...brokers.filter(inControllerMode).flatMap(ignored),
+    ...groups.flatMap(fixedRoleDiagnostics),
+  ],
 };

@@ -3,7 +3,10 @@ import { diagnosticAt, type Rule } from '../../rule.ts';
 
 const keys = ['brokerClusterName', 'brokerName'] as const;
 
-/** An unset brokerName defaults to the broker's host name, which the doctor does not know. */
+/**
+ * Whether the value of `key` is the broker's host name, which the doctor does not know. That is the default for an
+ * unset brokerName.
+ */
 function isHostName(broker: ConfFile, key: (typeof keys)[number]): boolean {
   return key === 'brokerName' && broker.given(key) === undefined;
 }

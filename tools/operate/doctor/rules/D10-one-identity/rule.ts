@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { lt } from 'semver';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
-import { copiedAddresses, sharesCopiedAddress } from '../../analysis/copied-address.ts';
+import { findCopiedAddresses, sharesCopiedAddress } from '../../analysis/copied-address.ts';
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
 import type { Workload } from '../../../../model/deployment/platforms/workload.ts';
@@ -56,7 +56,7 @@ function logKey(broker: ConfFile): string {
   return broker.given(key) === undefined ? 'storePathRootDir' : key;
 }
 
-/** The brokers that repeat an earlier broker's value, each with that earlier broker. */
+/** Returns each broker that has the same value as an earlier broker, together with that earlier broker. */
 function repeated(brokers: readonly ConfFile[], valueOf: (broker: ConfFile) => string | null) {
   const firsts = new Map<string, ConfFile>();
   return brokers.flatMap((broker) => {
@@ -136,7 +136,7 @@ export const rule: Rule = {
     },
   },
   check: (deployment) => [
-    ...[...copiedAddresses(deployment)].map(([broker, { first, address }]) =>
+    ...[...findCopiedAddresses(deployment)].map(([broker, { first, address }]) =>
       diagnosticAt('copied', broker, 'brokerIP1', `${address} is also announced by ${first.path}, with the same store`),
     ),
     ...repeated(deployment.brokers, identityOf).map(({ broker, first, value }) =>

@@ -4,7 +4,7 @@ import type { ConfiguredGroup, Deployment } from '../../../../model/deployment/d
 import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
 
 /** Reports stores in which the same epoch starts at different offsets, which means that their logs have diverged. */
-function split({ replicas }: ConfiguredGroup) {
+function divergedEpochDiagnostics({ replicas }: ConfiguredGroup) {
   return replicas.flatMap((broker, i) => {
     const epochs = broker.facts.store?.epochs ?? [];
     for (const other of replicas.slice(0, i)) {
@@ -20,7 +20,8 @@ function split({ replicas }: ConfiguredGroup) {
 
 function stale(deployment: Deployment) {
   const stores = deployment.controllers.flatMap(({ facts }) => facts.controllerStore ?? []);
-  // A controller whose store was not given may still have the data.
+  // Report stale epochs only if every controller's store was given and is empty. A controller whose store was not given
+  // may still have the data.
   if (stores.length === 0 || stores.length < deployment.controllers.length || !stores.every(({ empty }) => empty))
     return [];
   return deployment.controllerModeBrokers.flatMap((broker) => {
@@ -40,7 +41,7 @@ function stale(deployment: Deployment) {
 const key = 'storePathEpochFile';
 const root = 'storePathRootDir';
 
-function unread(broker: ConfFile): Diagnostic[] {
+function damagedEpochFileDiagnostics(broker: ConfFile): Diagnostic[] {
   const damage = broker.facts.store?.epochDamage ?? null;
   const place = broker.text(key) || `${broker.text(root)}/epochFileCheckpoint`;
   if (damage === 'folder') {
@@ -129,7 +130,10 @@ export const rule: Rule = {
   },
   check: (deployment) => [
     ...stale(deployment),
-    ...deployment.groups.flatMap(split),
-    ...deployment.controllerModeBrokers.flatMap((broker) => [...unread(broker), ...folder(broker)]),
+    ...deployment.groups.flatMap(divergedEpochDiagnostics),
+    ...deployment.controllerModeBrokers.flatMap((broker) => [
+      ...damagedEpochFileDiagnostics(broker),
+      ...folder(broker),
+    ]),
   ],
 };

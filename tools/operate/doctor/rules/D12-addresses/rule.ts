@@ -23,7 +23,7 @@ function announced(broker: ConfFile, deployment: Deployment) {
   const wildcard = given.find(({ host }) => isWildcard(host));
   if (wildcard !== undefined)
     return [diagnosticAt('wildcard', broker, wildcard.key, `${wildcard.key} = ${wildcard.host}`)];
-  // D30 checks a container's other addresses, which depend on its published ports.
+  // Skip containers with their own network. Rule D30 checks their addresses, which depend on the published ports.
   if (broker.facts.workload?.docker !== undefined && !broker.facts.workload.onHostNetwork) return [];
   const loopback = given.find(({ host }) => isLoopback(host));
   const other = deployment.otherHostThan(broker);
@@ -48,7 +48,7 @@ function announced(broker: ConfFile, deployment: Deployment) {
 }
 
 /** Merges all `ha-unset` diagnostics into one, since brokerIP2 is usually missing from every file. */
-function asOne(found: readonly Diagnostic[]): Diagnostic[] {
+function mergeHaUnsetDiagnostics(found: readonly Diagnostic[]): Diagnostic[] {
   const [first, ...others] = found.filter((diagnostic) => diagnostic.case === 'ha-unset');
   if (first === undefined) return [...found];
   const places = others.map(({ file, line }) => ({ path: file.path, line }));
@@ -131,7 +131,7 @@ export const rule: Rule = {
     },
   },
   check: (deployment) => [
-    ...asOne(deployment.brokers.flatMap((broker) => announced(broker, deployment))),
+    ...mergeHaUnsetDiagnostics(deployment.brokers.flatMap((broker) => announced(broker, deployment))),
     ...deployment.groups.flatMap(fixedMaster),
   ],
 };

@@ -2,16 +2,16 @@ import { sharesCopiedAddress } from '../../analysis/copied-address.ts';
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import { haPort, listenPort } from '../../../../model/deployment/ports.ts';
 import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
-import { type Collision, collisions } from './collisions.ts';
+import { type PortCollision, findPortCollisions } from './collisions.ts';
 
 const raftKey = 'dLegerPeers';
 
 function findProblems(deployment: Deployment): Diagnostic[] {
-  const all = collisions(deployment).filter(
+  const all = findPortCollisions(deployment).filter(
     (collision) =>
       !isReportedElsewhere(collision) && !sharesCopiedAddress(collision.first.file, collision.second.file, deployment),
   );
-  const isRaft = ({ first, second }: Collision) => [first, second].some(({ key }) => key === raftKey);
+  const isRaft = ({ first, second }: PortCollision) => [first, second].some(({ key }) => key === raftKey);
   return [
     ...all.filter((collision) => !isRaft(collision)).map(diagnostic),
     ...raftDiagnostics(all.filter(isRaft), deployment),
@@ -36,14 +36,17 @@ function neighbours(deployment: Deployment): Diagnostic[] {
   });
 }
 
-/** D3 reports a controller on its NameServer's port, and D2 and D24 report duplicate members of a group. */
-function isReportedElsewhere({ first, second }: Collision): boolean {
+/**
+ * Whether another rule reports this collision. D3 reports a controller on its NameServer's port, and D2 and D24 report
+ * duplicate members of a group.
+ */
+function isReportedElsewhere({ first, second }: PortCollision): boolean {
   if (first.file === second.file) return second.use === 'controller port' && first.use === 'NameServer port';
   if (first.use !== second.use) return false;
   return second.use === 'controller port' || (second.key === raftKey && listOf(first) === listOf(second));
 }
 
-function diagnostic({ first, second }: Collision): Diagnostic {
+function diagnostic({ first, second }: PortCollision): Diagnostic {
   const { file, key, use, port } = second;
   if (first.file === file) return diagnosticAt('within', file, key, `${use} and ${first.use} are both ${port}`);
   const found = diagnosticAt(
@@ -58,7 +61,7 @@ function diagnostic({ first, second }: Collision): Diagnostic {
 }
 
 /** Reports all Raft port collisions of a group as one finding, since every member has the same peer list. */
-function raftDiagnostics(found: readonly Collision[], deployment: Deployment): Diagnostic[] {
+function raftDiagnostics(found: readonly PortCollision[], deployment: Deployment): Diagnostic[] {
   const byList = Map.groupBy(found, ({ first, second }) => listOf(second.key === raftKey ? second : first));
   return [...byList].flatMap(([list, same]) => {
     const members = deployment.brokers.filter((file) => file.text(raftKey) === list);
@@ -71,7 +74,7 @@ function raftDiagnostics(found: readonly Collision[], deployment: Deployment): D
   });
 }
 
-function listOf({ file }: Collision['first']): string {
+function listOf({ file }: PortCollision['first']): string {
   return file.text(raftKey);
 }
 

@@ -1,6 +1,6 @@
 import { gte } from 'semver';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
-import { temporaryFolder } from '../../analysis/host-folders.ts';
+import { temporaryFolderPattern } from '../../analysis/host-folders.ts';
 import { diagnosticAt, type Rule } from '../../rule.ts';
 import { settingText } from '../../../../model/deployment/shown.ts';
 import { controllerFolderName } from '../../../../model/deployment/home-folder.ts';
@@ -23,7 +23,7 @@ function findProblems(file: ConfFile) {
       ];
     return [diagnosticAt('default', file, key, `${key} is not set, so the log is in ~/${controllerFolderName(file)}`)];
   }
-  if (temporaryFolder.test(folder))
+  if (temporaryFolderPattern.test(folder))
     return [diagnosticAt('temporary', file, key, `${key} = ${folder}, which a reboot or a cleanup job empties`)];
   const store = file.facts.controllerStore;
   if (store !== undefined && !store.exists) return [diagnosticAt('missing', file, key, `${store.path} does not exist`)];

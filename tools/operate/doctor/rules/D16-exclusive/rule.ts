@@ -41,7 +41,7 @@ function broker(file: ConfFile) {
 }
 
 /** Reports keys of the Raft implementation that `controllerType` does not select. */
-function kernel(file: ConfFile) {
+function unusedRaftKeyDiagnostics(file: ConfFile) {
   const begin = isJRaft(file) ? 'controllerDLeger' : 'jRaft';
   const idle = file.facts.pairs.find(({ key }) => key.startsWith(begin) && file.given(key) !== undefined);
   if (idle === undefined) return [];
@@ -98,5 +98,5 @@ export const rule: Rule = {
       proof: { scenario: 'controller-default/controllerType' },
     },
   },
-  check: ({ brokers, controllers }) => [...brokers.flatMap(broker), ...controllers.flatMap(kernel)],
+  check: ({ brokers, controllers }) => [...brokers.flatMap(broker), ...controllers.flatMap(unusedRaftKeyDiagnostics)],
 };

@@ -1,14 +1,14 @@
-import { counted } from '../../../../base/text/units.ts';
+import { countWithNoun } from '../../../../base/text/units.ts';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { type ConfiguredGroup, inControllerMode } from '../../../../model/deployment/deployment.ts';
 import { diagnosticAt, type Rule } from '../../rule.ts';
-import { fromSource, provedBy } from '../../../../model/known-issues/advice-basis.ts';
-import { ineffectiveCounts } from './ineffective-counts.ts';
+import { markAdviceFromSource, markAdviceAsProved } from '../../../../model/known-issues/advice-basis.ts';
+import { ineffectiveInSyncReplicasDiagnostics } from './ineffective-counts.ts';
 
 function findProblems(broker: ConfFile, replicas: number) {
   const least = broker.number('minInSyncReplicas');
   const acks = broker.number('inSyncReplicas');
-  const beside = `but the files define only ${counted(replicas, 'replica')} that can be in sync`;
+  const beside = `but the files define only ${countWithNoun(replicas, 'replica')} that can be in sync`;
   const diagnostics = [];
   if (least > replicas)
     diagnostics.push(diagnosticAt('min-above', broker, 'minInSyncReplicas', `minInSyncReplicas = ${least}, ${beside}`));
@@ -76,7 +76,7 @@ export const rule: Rule = {
       severity: 'error',
       finds: 'inSyncReplicas above the number of replicas',
       consequence: 'Every message is stored, but the send returns FLUSH_SLAVE_TIMEOUT.',
-      remedy: fromSource('Lower inSyncReplicas, or set allAckInSyncStateSet = true instead.'),
+      remedy: markAdviceFromSource('Lower inSyncReplicas, or set allAckInSyncStateSet = true instead.'),
       requirement: 'CTL-PAR-05',
       proof: { scenario: 'in-sync-replicas-time-out' },
     },
@@ -84,7 +84,7 @@ export const rule: Rule = {
       severity: 'warning',
       finds: 'inSyncReplicas equal to the number of replicas',
       consequence: 'While one replica is down, every send returns FLUSH_SLAVE_TIMEOUT.',
-      remedy: fromSource(
+      remedy: markAdviceFromSource(
         'Set allAckInSyncStateSet = true instead: the master then waits only for the replicas that are in sync.',
       ),
       requirement: 'CTL-PAR-05',
@@ -106,7 +106,7 @@ export const rule: Rule = {
       finds: 'inSyncReplicas in a group whose fixed master is an ASYNC_MASTER, the default',
       consequence:
         'inSyncReplicas has no effect. Sends return SEND_OK even if no slave runs, so a message can have only one copy.',
-      remedy: `Check that a slave replicates from the master, because sends will fail without one. ${provedBy(['sync-master'], 'Then set brokerRole = SYNC_MASTER on the master.')} If one copy is enough, remove inSyncReplicas instead.`,
+      remedy: `Check that a slave replicates from the master, because sends will fail without one. ${markAdviceAsProved(['sync-master'], 'Then set brokerRole = SYNC_MASTER on the master.')} If one copy is enough, remove inSyncReplicas instead.`,
       requirement: 'CTL-PAR-01',
       proof: { scenario: 'fixed-master-loses-slave/async-master' },
     },
@@ -116,7 +116,7 @@ export const rule: Rule = {
       losesData: true,
       finds: 'inSyncReplicas with duplicationEnable',
       consequence: 'inSyncReplicas has no effect: the master waits for no slave.',
-      remedy: fromSource(
+      remedy: markAdviceFromSource(
         'Remove duplicationEnable, unless your own code replicates the log. If it does, remove inSyncReplicas.',
       ),
       reason: 'CommitLog#needHandleHA is false with duplicationEnable.',
@@ -132,5 +132,5 @@ export const rule: Rule = {
       proof: 'no scenario sets it in DLedger mode',
     },
   },
-  check: ({ groups }) => [...groups.flatMap(group), ...groups.flatMap(ineffectiveCounts)],
+  check: ({ groups }) => [...groups.flatMap(group), ...groups.flatMap(ineffectiveInSyncReplicasDiagnostics)],
 };

@@ -4,7 +4,7 @@ import { type ConfiguredGroup, type Deployment, inControllerMode } from '../../.
 import { isFixedMaster, isFixedSlave, slavesWithoutMaster } from '../../../../model/deployment/fixed-roles.ts';
 import { parseEndpoint, isLoopback, normalizedHost } from '../../../../model/deployment/host.ts';
 import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
-import { fromSource, provedBy } from '../../../../model/known-issues/advice-basis.ts';
+import { markAdviceFromSource, markAdviceAsProved } from '../../../../model/known-issues/advice-basis.ts';
 
 const allAck = 'allAckInSyncStateSet';
 
@@ -16,7 +16,8 @@ function acknowledged(broker: ConfFile, deployment: Deployment) {
     return [diagnosticAt('memory', broker, allAck, `${allAck} with minInSyncReplicas 1 and ASYNC_FLUSH`)];
   }
   if (broker.number('inSyncReplicas') > 1) return [];
-  // Check this before brokerRole: a broker that persists its configuration also writes its current role.
+  // Check for an explicit allAckInSyncStateSet before looking at brokerRole, because a broker that saves its
+  // configuration also writes its current role.
   if (broker.given(allAck) !== undefined) return [diagnosticAt('chosen', broker, allAck, `${allAck} = false`)];
   if (broker.text('brokerRole') === 'SYNC_MASTER') {
     return [
@@ -32,7 +33,7 @@ function acknowledged(broker: ConfFile, deployment: Deployment) {
 }
 
 /** Evidence about whether a master has slaves whose files were not given. */
-interface Known {
+interface SlaveEvidence {
   /** Whether the files are presumably complete: they cover several machines, or everything runs on one. */
   hasAllFilesOf(master: ConfFile): boolean;
   readonly hasLostSlaves: boolean;
@@ -40,7 +41,7 @@ interface Known {
   readonly isLive: boolean;
 }
 
-function knownOf(deployment: Deployment): Known {
+function slaveEvidenceOf(deployment: Deployment): SlaveEvidence {
   const machines = new Set(deployment.brokers.map((broker) => deployment.hostOf(broker)));
   const isHere = (master: ConfFile, address: string) => {
     const host = normalizedHost(parseEndpoint(address)?.host ?? '');
@@ -56,8 +57,11 @@ function knownOf(deployment: Deployment): Known {
   };
 }
 
-/** Checks SYNC_MASTERs. In 4.9 one waits for a slave. In 5.x it waits for inSyncReplicas, by default only itself. */
-function syncMasters({ replicas }: ConfiguredGroup, known: Known): Diagnostic[] {
+/**
+ * Checks the masters with brokerRole SYNC_MASTER. In 4.9, such a master waits for a slave. In 5.x, it waits for
+ * inSyncReplicas replicas, which by default means only itself.
+ */
+function syncMasters({ replicas }: ConfiguredGroup, known: SlaveEvidence): Diagnostic[] {
   const slaves = replicas.filter(isFixedSlave).length;
   const masters = replicas.filter((broker) => isFixedMaster(broker) && broker.text('brokerRole') === 'SYNC_MASTER');
   return masters.flatMap((master) => {
@@ -71,7 +75,7 @@ function syncMasters({ replicas }: ConfiguredGroup, known: Known): Diagnostic[] 
       'brokerRole',
       `SYNC_MASTER with inSyncReplicas ${count}`,
     );
-    const remedy = provedBy(
+    const remedy = markAdviceAsProved(
       ['two-copies'],
       'Set inSyncReplicas = 2 on master and slave. While the slave is down, messages are then stored, but sends return FLUSH_SLAVE_TIMEOUT.',
     );
@@ -79,7 +83,7 @@ function syncMasters({ replicas }: ConfiguredGroup, known: Known): Diagnostic[] 
   });
 }
 
-function waitsInVain(master: ConfFile, count: number, slaves: number, { isLive }: Known): Diagnostic {
+function waitsInVain(master: ConfFile, count: number, slaves: number, { isLive }: SlaveEvidence): Diagnostic {
   const found = slaves === 0 ? 'no slave' : `${slaves} ${slaves === 1 ? 'slave' : 'slaves'}`;
   const rest = `but ${isLive ? 'the NameServers list' : 'the files define'} ${found} for ${master.text('brokerName')}`;
   const [key, wanted] =
@@ -127,7 +131,7 @@ export const rule: Rule = {
       losesData: true,
       consequence:
         'The master acknowledges messages before a slave has them. A failover loses those that were not replicated yet.',
-      remedy: provedBy(
+      remedy: markAdviceAsProved(
         ['all-ack'],
         'Set allAckInSyncStateSet = true on every replica, or set it to false explicitly to accept the loss.',
       ),
@@ -149,7 +153,7 @@ export const rule: Rule = {
       losesData: true,
       consequence:
         'The master does not wait for a slave, so a failover can lose acknowledged messages. With fixed roles, SYNC_MASTER prevented that.',
-      remedy: provedBy(['all-ack'], 'Set allAckInSyncStateSet = true.'),
+      remedy: markAdviceAsProved(['all-ack'], 'Set allAckInSyncStateSet = true.'),
       requirement: 'CTL-BRK-13',
       proof: { scenario: 'default-settings-loss' },
     },
@@ -169,7 +173,7 @@ export const rule: Rule = {
       finds: 'a fixed-role SYNC_MASTER that waits for more slaves than it has',
       consequence:
         'Every message is stored, but every send returns FLUSH_SLAVE_TIMEOUT (SLAVE_NOT_AVAILABLE in 4.9), which applications treat as a failure.',
-      remedy: fromSource(
+      remedy: markAdviceFromSource(
         'Set brokerRole = ASYNC_MASTER while it has no slave, or start the slaves that it waits for (and pass their files to the doctor).',
       ),
       requirement: 'CTL-PAR-01',
@@ -180,7 +184,7 @@ export const rule: Rule = {
       finds: 'replicas of one group with and without allAckInSyncStateSet',
       losesData: true,
       consequence: 'After a failover to the other replica, acknowledged messages can be lost.',
-      remedy: provedBy(['all-ack'], 'Set allAckInSyncStateSet = true on every replica.'),
+      remedy: markAdviceAsProved(['all-ack'], 'Set allAckInSyncStateSet = true on every replica.'),
       requirement: 'CTL-BRK-14',
       proof: { scenario: 'default-settings-loss' },
     },
@@ -190,7 +194,7 @@ export const rule: Rule = {
       losesData: true,
       consequence:
         'A master without an in-sync slave acknowledges messages that are only in its memory, so a power failure loses them.',
-      remedy: provedBy(
+      remedy: markAdviceAsProved(
         ['sync-flush'],
         'Set flushDiskType = SYNC_FLUSH. Every send then waits for the disk, which lowers throughput.',
       ),
@@ -218,7 +222,7 @@ export const rule: Rule = {
     },
   },
   check: (deployment) => {
-    const known = knownOf(deployment);
+    const known = slaveEvidenceOf(deployment);
     return [
       ...deployment.groups.flatMap((replicas) => group(replicas, deployment)),
       ...deployment.groups.flatMap((replicas) => syncMasters(replicas, known)),

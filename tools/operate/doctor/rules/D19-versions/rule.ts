@@ -1,14 +1,14 @@
 import { gte } from 'semver';
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
-import { adviceFor, movingServers, runningRelease } from '../../releases/advice.ts';
+import { adviceFor, serversChangingRelease, runningRelease } from '../../releases/advice.ts';
 import { adviceText } from '../../releases/advice-text.ts';
-import { changesOf } from '../../releases/hazard-changes.ts';
-import { needsNoCoincidence } from '../../releases/severity.ts';
+import { hazardChangesFromCurrent } from '../../releases/hazard-changes.ts';
+import { harmsWithoutCoincidence } from '../../releases/severity.ts';
 import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
 import { issueCases, knownIssueDiagnostics } from './issues.ts';
 
 /** The first release whose controllers identify brokers by id instead of by address. */
-const byId = '5.1.1';
+const firstReleaseWithBrokerIds = '5.1.1';
 
 function pairs({ controllerModeBrokers, controllers, namesrvs }: Deployment): Diagnostic[] {
   const broker = controllerModeBrokers[0];
@@ -19,10 +19,10 @@ function pairs({ controllerModeBrokers, controllers, namesrvs }: Deployment): Di
     const text = `controller mode is enabled, but none of these files defines a controller: ${namesrvs.map(({ path }) => path).join(', ')}`;
     return [diagnosticAt(isOld ? 'old-namesrv' : 'no-controller', broker, 'enableControllerMode', text)];
   }
-  const newer = controllers.find(({ version }) => gte(version, byId));
-  const older = controllers.find(({ version }) => !gte(version, byId));
+  const newer = controllers.find(({ version }) => gte(version, firstReleaseWithBrokerIds));
+  const older = controllers.find(({ version }) => !gte(version, firstReleaseWithBrokerIds));
   return controllerModeBrokers.flatMap((file) => {
-    const isNew = gte(file.version, byId);
+    const isNew = gte(file.version, firstReleaseWithBrokerIds);
     const odd = isNew ? older : newer;
     if (odd === undefined) return [];
     const text = `the broker runs ${file.version}, but the controller in ${odd.path} runs ${odd.version}`;
@@ -32,14 +32,19 @@ function pairs({ controllerModeBrokers, controllers, namesrvs }: Deployment): Di
 
 function mixedControllers({ controllerGroups }: Deployment): Diagnostic[] {
   return controllerGroups.flatMap((files) => {
-    const [older, newer] = [false, true].map((side) => files.find(({ version }) => gte(version, byId) === side));
+    const [older, newer] = [false, true].map((side) =>
+      files.find(({ version }) => gte(version, firstReleaseWithBrokerIds) === side),
+    );
     if (older === undefined || newer === undefined) return [];
     const text = `this controller runs ${older.version}, but the one in ${newer.path} runs ${newer.version}`;
     return [diagnosticAt('mixed-controllers', older, 'controllerDLegerPeers', text)];
   });
 }
 
-/** Reports controller and proxy files with a release before 5.0.0. All other findings about them would be false. */
+/**
+ * Reports controller and proxy files that are assigned a release before 5.0.0, which has no such programs. All other
+ * findings about those files would be false.
+ */
 function missingPrograms({ files }: Deployment): Diagnostic[] {
   return files
     .filter(
@@ -55,13 +60,17 @@ function missingPrograms({ files }: Deployment): Diagnostic[] {
     );
 }
 
-/** Reports each named upgrade that adds a hazard which needs no coincidence. */
+/** Reports each upgrade named by the user that adds a hazard which can occur without rare timing. */
 function hazardousUpgrades(deployment: Deployment): Diagnostic[] {
   const from = runningRelease(deployment);
   if (from === null) return [];
-  return [...Map.groupBy(movingServers(deployment), ({ version }) => version)].flatMap(([version, [file]]) => {
+  return [...Map.groupBy(serversChangingRelease(deployment), ({ version }) => version)].flatMap(([version, [file]]) => {
     const advice = adviceFor(deployment, from, undefined, version);
-    if (advice?.target.version !== version || !changesOf(advice.target).added.some(needsNoCoincidence)) return [];
+    if (
+      advice?.target.version !== version ||
+      !hazardChangesFromCurrent(advice.target).added.some(harmsWithoutCoincidence)
+    )
+      return [];
     const text = `the change from ${from} to ${version} adds a grave hazard`;
     return [{ ...diagnosticAt('advised-against', file!, '', text), remedy: adviceText(advice) }];
   });

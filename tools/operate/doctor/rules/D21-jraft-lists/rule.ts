@@ -1,4 +1,4 @@
-import { commaList, isJRaft } from '../../../../model/deployment/controllers.ts';
+import { splitCommaList, isJRaft } from '../../../../model/deployment/controllers.ts';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { parseEndpoint, normalizedHost } from '../../../../model/deployment/host.ts';
 import { diagnosticAt, type Rule } from '../../rule.ts';
@@ -13,8 +13,8 @@ function findProblems(file: ConfFile) {
   const semicolon = [raft, rpc].find((key) => file.text(key).includes(';'));
   if (semicolon !== undefined)
     return [diagnosticAt('separator', file, semicolon, `semicolons in ${semicolon} = ${file.text(semicolon)}`, ';')];
-  const members = commaList(file.text(raft));
-  const addresses = commaList(file.text(rpc));
+  const members = splitCommaList(file.text(raft));
+  const addresses = splitCommaList(file.text(rpc));
   if (members.length !== addresses.length) {
     return [
       diagnosticAt('length', file, rpc, `${raft} has ${members.length} entries, but ${rpc} has ${addresses.length}`),

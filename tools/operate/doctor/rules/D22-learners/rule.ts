@@ -1,9 +1,9 @@
 import { type ConfiguredGroup, type Deployment, inControllerMode } from '../../../../model/deployment/deployment.ts';
 import { diagnosticAt, type Rule } from '../../rule.ts';
-import { knownIssues, rangeText } from '../../../../model/known-issues/known-issue.ts';
+import { knownIssues, releaseRangeText } from '../../../../model/known-issues/known-issue.ts';
 
 const key = 'asyncLearner';
-const affected = rangeText(knownIssues().find(({ id }) => id === 'learner-becomes-master')!.affected);
+const affected = releaseRangeText(knownIssues().find(({ id }) => id === 'learner-becomes-master')!.affected);
 
 function group({ name, replicas }: ConfiguredGroup, { controllers }: Deployment) {
   const switching = replicas.filter(inControllerMode);

@@ -1,7 +1,11 @@
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { parseEndpoint } from '../../../../model/deployment/host.ts';
 import { diagnosticAt, missingSettingDiagnostic, type Rule, type Diagnostic } from '../../rule.ts';
-import { commaSeparatorDiagnostic, readEntries, invalidAddressDiagnostic } from '../../analysis/separators.ts';
+import {
+  commaSeparatorDiagnostic,
+  partitionEntriesByComma,
+  invalidAddressDiagnostic,
+} from '../../analysis/separators.ts';
 import { damageAt } from '../../text/damage.ts';
 import { isPlaceholder } from '../../../../model/deployment/text/placeholder.ts';
 
@@ -36,13 +40,16 @@ function syntax(broker: ConfFile) {
   return [diagnosticAt('blank', broker, key, `a space ${place} ${key} = ${text.trim()}`, /\s;|;\s/.exec(text)?.[0])];
 }
 
-/** Checks a proxy's list. Unlike a broker, a proxy starts with any value, so the consequences differ. */
+/**
+ * Checks a proxy's `namesrvAddr`. Unlike a broker, a proxy starts with any value, so the consequences of an error
+ * differ.
+ */
 function syntaxOfProxy(proxy: ConfFile): Diagnostic[] {
   const consequence =
     'RocketMQ keeps the space as part of the address, so the proxy cannot reach that NameServer. If there is no other, its clients find no topics.';
   const [found] = syntax(proxy);
   if (found?.case === 'commas') {
-    const { whole } = readEntries(proxy.text(key));
+    const { whole } = partitionEntriesByComma(proxy.text(key));
     const known = whole === '' ? 'no NameServer' : `only ${whole}`;
     return [{ ...found, consequence: `RocketMQ splits the list only at semicolons, so the proxy knows ${known}.` }];
   }

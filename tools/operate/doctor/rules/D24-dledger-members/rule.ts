@@ -3,18 +3,18 @@ import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import { dledgerGroups } from '../../../../model/deployment/dledger-groups.ts';
 import { isLoopback } from '../../../../model/deployment/host.ts';
 import { listenPort } from '../../../../model/deployment/ports.ts';
-import { peersWithoutContainer } from '../../analysis/peer-containers.ts';
+import { peerContainerMismatches } from '../../analysis/peer-containers.ts';
 import { raftGroupInconsistencies } from '../../analysis/raft-group.ts';
-import { membersOf } from '../../../../model/deployment/raft-members.ts';
+import { raftMembersOf } from '../../../../model/deployment/raft-members.ts';
 import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
-import { wrongMembers } from '../../analysis/wrong-members.ts';
+import { findRaftMembershipError } from '../../analysis/wrong-members.ts';
 
 const key = 'dLegerPeers';
 
 /** Reports each kind of peer list error once per group, since all members usually share it. */
-function alone(files: readonly ConfFile[]): Diagnostic[] {
+function peerListDiagnostics(files: readonly ConfFile[]): Diagnostic[] {
   const wrong = files.flatMap((file) => {
-    const found = wrongMembers(file);
+    const found = findRaftMembershipError(file);
     return found === null ? [] : [{ file, ...found }];
   });
   return [...Map.groupBy(wrong, ({ what }) => what)].map(([what, [first, ...others]]) => {
@@ -27,7 +27,7 @@ function alone(files: readonly ConfFile[]): Diagnostic[] {
 }
 
 function incomplete(file: ConfFile): Diagnostic[] {
-  const known = new Set(membersOf(file).map(({ id }) => id));
+  const known = new Set(raftMembersOf(file).map(({ id }) => id));
   const preferred = file.text('preferredLeaderId');
   const isUnknown = known.size > 0 && preferred !== '' && preferred.split(';').some((id) => !known.has(id));
   return [
@@ -49,7 +49,7 @@ function incomplete(file: ConfFile): Diagnostic[] {
 
 function loopback(files: readonly ConfFile[], deployment: Deployment): Diagnostic[] {
   return files.flatMap((file) => {
-    const member = membersOf(file).find(({ host }) => isLoopback(host));
+    const member = raftMembersOf(file).find(({ host }) => isLoopback(host));
     const other = member === undefined ? null : elsewhere(file, files, deployment);
     return other === null
       ? []
@@ -59,11 +59,12 @@ function loopback(files: readonly ConfFile[], deployment: Deployment): Diagnosti
 
 /** Describes the evidence that the group spans several machines; null if there is none. */
 function elsewhere(file: ConfFile, files: readonly ConfFile[], deployment: Deployment): string | null {
-  const remote = membersOf(file).find(({ host }) => !isLoopback(host));
+  const remote = raftMembersOf(file).find(({ host }) => !isLoopback(host));
   if (remote !== undefined) return `${remote.id} at ${remote.address}`;
   const hosts = [...new Set(files.flatMap((other) => deployment.hostOf(other) ?? []))];
   if (hosts.length > 1) return `its brokers are on ${hosts.join(', ')}`;
-  // On one machine, each broker would need its own port.
+  // If the hosts are unknown, equal ports show that the brokers are on different machines: on one machine, each would
+  // need its own port.
   const ports = new Set(files.map((other) => listenPort(other, 10911)));
   return hosts.length === 0 && ports.size === 1 && files.length > 1
     ? `its brokers all use listenPort ${[...ports][0]}, so they must be on different machines`
@@ -71,8 +72,8 @@ function elsewhere(file: ConfFile, files: readonly ConfFile[], deployment: Deplo
 }
 
 function size([first]: readonly ConfFile[]): Diagnostic[] {
-  const { length } = membersOf(first!);
-  if (length === 0 || membersOf(first!).every(({ host }) => isLoopback(host))) return [];
+  const { length } = raftMembersOf(first!);
+  if (length === 0 || raftMembersOf(first!).every(({ host }) => isLoopback(host))) return [];
   if (length === 1) return [diagnosticAt('single', first!, key, `one member in ${key}`)];
   return length % 2 === 0 ? [diagnosticAt('even', first!, key, `${length} members in ${key}`)] : [];
 }
@@ -225,10 +226,10 @@ export const rule: Rule = {
   check: (deployment) => {
     const groups = dledgerGroups(deployment);
     return [
-      ...groups.flatMap(alone),
+      ...groups.flatMap(peerListDiagnostics),
       ...groups.flat().flatMap(incomplete),
       ...groups.flatMap(raftGroupInconsistencies),
-      ...groups.flatMap((files) => peersWithoutContainer(files, deployment.workloads)),
+      ...groups.flatMap((files) => peerContainerMismatches(files, deployment.workloads)),
       ...groups.flatMap((files) => loopback(files, deployment)),
       ...groups.flatMap(size),
     ];

@@ -3,7 +3,10 @@ import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import { dledgerGroups } from '../../../../model/deployment/dledger-groups.ts';
 import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
 
-/** Reports the files whose value of `key` differs from the most common one, with one text so that they merge. */
+/**
+ * Reports the files whose value of `key` differs from the most common value. All diagnostics have the same text, so
+ * that they merge into one finding.
+ */
 function differing(
   files: readonly ConfFile[],
   key: string,
@@ -17,7 +20,7 @@ function differing(
   return files.filter((file) => !most.includes(file)).map((file) => diagnosticAt(name, file, key, text));
 }
 
-/** Without a brokerName, a broker is named after its host. */
+/** Returns a function that gives a broker's name. A broker without a brokerName is named after its host. */
 function nameOf(deployment: Deployment) {
   return (file: ConfFile) =>
     file.given('brokerName') === undefined

@@ -3,10 +3,10 @@ import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { inControllerMode } from '../../../../model/deployment/deployment.ts';
 import { inDLedgerMode } from '../../../../model/deployment/dledger-groups.ts';
 import { isLoopback } from '../../../../model/deployment/host.ts';
-import { temporaryFolder } from '../../analysis/host-folders.ts';
-import { membersOf } from '../../../../model/deployment/raft-members.ts';
+import { temporaryFolderPattern } from '../../analysis/host-folders.ts';
+import { raftMembersOf } from '../../../../model/deployment/raft-members.ts';
 import { diagnosticAt, missingSettingDiagnostic, type Rule, type Diagnostic } from '../../rule.ts';
-import { fromSource } from '../../../../model/known-issues/advice-basis.ts';
+import { markAdviceFromSource } from '../../../../model/known-issues/advice-basis.ts';
 
 const key = 'enableDLegerCommitLog';
 const deprecatedSince = '5.5.1';
@@ -33,8 +33,8 @@ function leaving(broker: ConfFile): Diagnostic[] {
  * Whether this is a demo setup like RocketMQ's samples: all members on loopback, and the store in a temporary folder.
  */
 function isTrial(broker: ConfFile): boolean {
-  const members = membersOf(broker);
-  return members.every(({ host }) => isLoopback(host)) && temporaryFolder.test(broker.text('storePathRootDir'));
+  const members = raftMembersOf(broker);
+  return members.every(({ host }) => isLoopback(host)) && temporaryFolderPattern.test(broker.text('storePathRootDir'));
 }
 
 /** Reports a peer list without enableDLegerCommitLog, unless the mode is explicitly turned off. */
@@ -57,7 +57,7 @@ export const rule: Rule = {
       severity: 'error',
       finds: 'members of a DLedger group without enableDLegerCommitLog',
       consequence: 'The broker runs as a standalone master: its messages have no replica, and there is no failover.',
-      remedy: fromSource(
+      remedy: markAdviceFromSource(
         'Check whether the broker already has messages. A new broker only needs enableDLegerCommitLog = true. Existing messages stay in the old commit log and are not replicated to the other members.',
       ),
       reason: 'DLedger settings take effect only in DLedger mode.',

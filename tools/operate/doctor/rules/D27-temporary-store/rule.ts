@@ -1,4 +1,4 @@
-import { temporaryFolder } from '../../analysis/host-folders.ts';
+import { temporaryFolderPattern } from '../../analysis/host-folders.ts';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import { isLoopback } from '../../../../model/deployment/host.ts';
@@ -7,12 +7,12 @@ import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
 const keys = ['storePathRootDir', 'storePathCommitLog', 'storePathDLedgerCommitLog'];
 
 function findProblems(broker: ConfFile, deployment: Deployment): Diagnostic[] {
-  const key = keys.find((name) => temporaryFolder.test(broker.text(name)));
+  const key = keys.find((name) => temporaryFolderPattern.test(broker.text(name)));
   if (key === undefined) return [];
   // In a container, the path does not show whether the storage is persistent.
   if (broker.facts.workload != null) return [];
   const isTrial = isLoopback(deployment.hostOf(broker) ?? '');
-  const [prefix, folder] = temporaryFolder.exec(broker.text(key))!;
+  const [prefix, folder] = temporaryFolderPattern.exec(broker.text(key))!;
   return [diagnosticAt(isTrial ? 'trial' : 'temporary', broker, key, `${key} is under ${folder}`, prefix)];
 }
 

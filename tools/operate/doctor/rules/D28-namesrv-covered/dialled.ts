@@ -11,7 +11,7 @@ export interface NamesrvAddress {
  * The NameServers that a broker registers with. Loopback is replaced by the broker's host. Empty if the broker looks
  * them up dynamically, or if the list is malformed.
  */
-export function namesrvsOf(broker: ConfFile, deployment: Deployment): NamesrvAddress[] {
+export function namesrvsListedBy(broker: ConfFile, deployment: Deployment): NamesrvAddress[] {
   if (broker.flag('fetchNameSrvAddrByDnsLookup') || broker.flag('fetchNamesrvAddrByAddressServer')) return [];
   const items = broker.text('namesrvAddr').replace(/;+$/, '').split(';');
   const list = items.map((item) => (item === item.trim() ? parseEndpoint(item) : null));

@@ -3,12 +3,12 @@ import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import { isIpAddress, isLoopback } from '../../../../model/deployment/host.ts';
 import { diagnosticAt, type Diagnostic } from '../../rule.ts';
-import { namesrvsOf, namesrvAddressText } from './dialled.ts';
+import { namesrvsListedBy, namesrvAddressText } from './dialled.ts';
 
 /** Reports brokers that omit a NameServer that most others in their cluster list. */
-export function differingLists(deployment: Deployment): Diagnostic[] {
+export function differingNamesrvListDiagnostics(deployment: Deployment): Diagnostic[] {
   const lists = deployment.brokers.flatMap((broker) => {
-    const list = namesrvsOf(broker, deployment);
+    const list = namesrvsListedBy(broker, deployment);
     // Compare only non-loopback IP addresses: a host name or loopback address could be any machine.
     const isClear = list.length > 0 && list.every(({ host }) => isIpAddress(host) && !isLoopback(host));
     return isClear ? [{ broker, list: new Set(list.map(namesrvAddressText)) }] : [];

@@ -1,7 +1,7 @@
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import type { Rule } from '../../rule.ts';
-import { differingLists } from './differing-lists.ts';
-import { unreachedNamesrvs } from './unreached-namesrvs.ts';
+import { differingNamesrvListDiagnostics } from './differing-lists.ts';
+import { unlistedNamesrvDiagnostics } from './unreached-namesrvs.ts';
 
 export const rule: Rule = {
   title: 'Every broker registers with every NameServer',
@@ -35,5 +35,8 @@ export const rule: Rule = {
       proof: 'no scenario leaves a NameServer out of namesrvAddr',
     },
   },
-  check: (deployment: Deployment) => [...unreachedNamesrvs(deployment), ...differingLists(deployment)],
+  check: (deployment: Deployment) => [
+    ...unlistedNamesrvDiagnostics(deployment),
+    ...differingNamesrvListDiagnostics(deployment),
+  ],
 };

@@ -3,21 +3,24 @@ import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import { isIpAddress } from '../../../../model/deployment/host.ts';
 import { listenPort } from '../../../../model/deployment/ports.ts';
 import { diagnosticAt, type Diagnostic } from '../../rule.ts';
-import { type NamesrvAddress, namesrvsOf, namesrvAddressText } from './dialled.ts';
+import { type NamesrvAddress, namesrvsListedBy, namesrvAddressText } from './dialled.ts';
 
 interface Namesrv {
   readonly file: ConfFile;
-  /** Null if unknown. */
+  /** The NameServer's host; null if it is unknown. */
   readonly host: string | null;
   /** The NameServer's listen port, and the host ports to which its container publishes it. */
   readonly ports: readonly number[];
 }
 
-/** Reports given NameServers that no broker lists: at the brokers if their ports are wrong, else at the NameServer. */
-export function unreachedNamesrvs(deployment: Deployment): Diagnostic[] {
+/**
+ * Reports the NameServers in the given files that no broker lists. If the brokers list the wrong ports, the finding is
+ * located in their files, and otherwise in the NameServer's file.
+ */
+export function unlistedNamesrvDiagnostics(deployment: Deployment): Diagnostic[] {
   // Skip pods: brokers reach them through Services, which have their own names and ports.
   const given = deployment.namesrvs.filter(({ facts }) => facts.workload?.pods === undefined);
-  const lists = deployment.brokers.map((broker) => ({ broker, list: namesrvsOf(broker, deployment) }));
+  const lists = deployment.brokers.map((broker) => ({ broker, list: namesrvsListedBy(broker, deployment) }));
   if (given.length === 0 || lists.every(({ list }) => list.length === 0)) return [];
   const namesrvs = given.map((file) => namesrvOf(file, deployment));
   // A container configured by its image has no file, but its published ports still count.

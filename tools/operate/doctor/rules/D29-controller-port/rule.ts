@@ -1,22 +1,22 @@
 import { splitAddresses } from '../../../../../reference-impl/base/address.ts';
-import { addressKey, ownAddress } from '../../../../model/deployment/controllers.ts';
+import { controllerAddressKey, ownAddress } from '../../../../model/deployment/controllers.ts';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import { parseEndpoint, normalizedAddress } from '../../../../model/deployment/host.ts';
 import type { Rule, Diagnostic } from '../../rule.ts';
 
 /** Keys that users invent for a controller's port. No release reads them. */
-const inventions = ['controllerPort', 'controllerListenPort', 'controllerServerPort'];
+const inventedPortKeys = ['controllerPort', 'controllerListenPort', 'controllerServerPort'];
 /** Values of listenPort that a controller writes when it persists its configuration. */
-const unset = new Set([0, 19876]);
+const defaultListenPorts = new Set([0, 19876]);
 
 function findProblems(file: ConfFile, dialled: ReadonlySet<string>): Diagnostic[] {
   const endpoint = parseEndpoint(ownAddress(file) ?? '');
   const idle = file.facts.pairs.filter(({ key, value }) => {
-    if (endpoint === null) return inventions.includes(key);
-    // In a NameServer's file, listenPort is that of the NameServer.
-    const isMeant = inventions.includes(key) || (key === 'listenPort' && file.role === 'controller');
-    return isMeant && Number(value) !== endpoint.port && !unset.has(Number(value));
+    if (endpoint === null) return inventedPortKeys.includes(key);
+    // In a NameServer's file, listenPort is the NameServer's own port, so check it only for a standalone controller.
+    const isMeant = inventedPortKeys.includes(key) || (key === 'listenPort' && file.role === 'controller');
+    return isMeant && Number(value) !== endpoint.port && !defaultListenPorts.has(Number(value));
   });
   const [first, ...others] = idle;
   if (first === undefined) return [];
@@ -28,7 +28,7 @@ function findProblems(file: ConfFile, dialled: ReadonlySet<string>): Diagnostic[
       case: isContacted ? 'dialled' : idle.some(({ key }) => key !== 'listenPort') ? 'invented' : 'idle',
       file: { path: first.path ?? file.path },
       line: first.line,
-      text: `${lines}: no effect, because the controller's port is ${port} in its ${addressKey(file)} entry`,
+      text: `${lines}: no effect, because the controller's port is ${port} in its ${controllerAddressKey(file)} entry`,
       places: others.map(({ path = file.path, line }) => ({ path, line })),
     },
   ];

@@ -1,4 +1,4 @@
-import { confName, type DockerBroker, diagnosticAtPlace } from '../../analysis/docker.ts';
+import { fileToEditText, type DockerBroker, diagnosticAtPlace } from '../../analysis/docker.ts';
 import { isLoopback } from '../../../../model/deployment/host.ts';
 import type { Diagnostic } from '../../rule.ts';
 import type { PublishedPort, Workload } from '../../../../model/deployment/platforms/workload.ts';
@@ -11,10 +11,11 @@ export function announcedAddressDiagnostics(broker: DockerBroker, all: readonly 
   const published = workload.ports.filter(({ target }) => target === listen);
   const ofProxy = isWithProxy(workload) ? workload.ports.filter(({ target }) => target === grpcPort) : [];
   if (address === null || address === '') {
-    const deaf = published.length === 0 ? workload.ports.find(({ target }) => target === usualPort) : undefined;
-    return deaf === undefined
+    const unusedMapping =
+      published.length === 0 ? workload.ports.find(({ target }) => target === usualPort) : undefined;
+    return unusedMapping === undefined
       ? [...published, ...ofProxy].slice(0, 1).map((port) => withProxy(workload, unannounced(broker, port, all)))
-      : [unreached(broker, deaf)];
+      : [unreached(broker, unusedMapping)];
   }
   if (isLoopback(address)) return loopback(broker);
   // A name or static address of the container network is meant for clients inside that network.
@@ -30,7 +31,9 @@ export function announcedAddressDiagnostics(broker: DockerBroker, all: readonly 
   if (direct.length > 0 || (published.length === 0 && ofProxy.length > 0)) return [];
   if (published.length > 0) return [moved(broker, published[0]!, all)];
   const text = `container "${workload.name}" announces ${address}:${listen}, but port ${listen} is not published`;
-  return [diagnosticAtPlace('unpublished', workload.ports[0] ?? workload, text, `Publish ${unchanged(listen)}.`)];
+  return [
+    diagnosticAtPlace('unpublished', workload.ports[0] ?? workload, text, `Publish ${portMappingsText(listen)}.`),
+  ];
 }
 
 const usualPort = 10911;
@@ -50,7 +53,7 @@ function withProxy(workload: Workload, diagnostic: Diagnostic): Diagnostic {
 function unreached(broker: DockerBroker, port: PublishedPort): Diagnostic {
   const { workload, listen } = broker;
   const text = `container "${workload.name}" listens on ${listen}, but host port ${port.published} is mapped to ${port.target}, where nothing listens`;
-  const remedy = `Publish ${unchanged(listen)}, and set brokerIP1 = <address of this machine> in ${confName(broker.broker)}.`;
+  const remedy = `Publish ${portMappingsText(listen)}, and set brokerIP1 = <address of this machine> in ${fileToEditText(broker.broker)}.`;
   return diagnosticAtPlace('unpublished', port, text, remedy, [broker.broker.place('listenPort')]);
 }
 
@@ -66,15 +69,18 @@ function unannounced(
   const what = address === null ? 'has no brokerIP1' : 'has an empty brokerIP1';
   const text = `container "${workload.name}" ${what}, but its port ${port.target} is published`;
   const announce = 'brokerIP1 = <address of this machine>';
-  const file = confName(broker);
+  const file = fileToEditText(broker);
   if (port.published === port.target || port.target === grpcPort)
     return diagnosticAtPlace('unannounced', port, text, `Set ${announce} in ${file}.`);
   const listen = freePort(workload.name, port.published, all);
-  const remedy = `Set ${announce} and listenPort = ${listen} in ${file}, and publish ${unchanged(listen)}.`;
+  const remedy = `Set ${announce} and listenPort = ${listen} in ${file}, and publish ${portMappingsText(listen)}.`;
   return diagnosticAtPlace('unannounced', port, text, remedy);
 }
 
-/** Reports a loopback brokerIP1 if there are client containers. It works only for clients on the host. */
+/**
+ * Reports a loopback brokerIP1 if there are client containers, because such an address works only for clients on the
+ * host.
+ */
 function loopback({ broker, workload, docker, address }: DockerBroker): Diagnostic[] {
   const [client] = docker.clients.toSorted((a, b) => Number(a.isTool) - Number(b.isTool));
   if (client === undefined) return [];
@@ -93,7 +99,7 @@ function moved({ broker, workload, listen, address }: DockerBroker, port: Publis
   const there = owner === undefined ? 'where nothing listens' : `which is mapped to ${owner.workload.name}`;
   const text = `container "${workload.name}" announces ${address}:${listen}, ${there}; this broker is published on port ${port.published}`;
   const suggestedPort = freePort(workload.name, port.published, all);
-  const remedy = `Set listenPort = ${suggestedPort} in ${confName(broker)}, and publish ${unchanged(suggestedPort)}.`;
+  const remedy = `Set listenPort = ${suggestedPort} in ${fileToEditText(broker)}, and publish ${portMappingsText(suggestedPort)}.`;
   return diagnosticAtPlace('moved', port, text, remedy, [broker.place('brokerIP1')]);
 }
 
@@ -112,7 +118,7 @@ function freePort(name: string, published: number, all: readonly DockerBroker[])
   return published;
 }
 
-function unchanged(listen: number): string {
+function portMappingsText(listen: number): string {
   const [fast, main, ha] = [listen - 2, listen, listen + 1].map((port) => `"${port}:${port}"`);
   return `${fast}, ${main} and ${ha}`;
 }

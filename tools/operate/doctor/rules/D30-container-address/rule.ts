@@ -13,7 +13,8 @@ function shared(all: readonly DockerBroker[]): Diagnostic[] {
   return all.flatMap((broker) => {
     const { address, listen, workload } = broker;
     const isDirect = workload.ports.some(({ published, target }) => published === listen && target === listen);
-    // A broker that nobody can reach under its address has a finding about that.
+    // Skip a broker that cannot be reached at its announced address, because that is already reported by another
+    // finding.
     const isReached = isDirect || announcedAddressDiagnostics(broker, [broker]).length === 0;
     if (!address || !isReached || broker.broker.isUnresolved('brokerIP1')) return [];
     const announced = `${address}:${listen}`;

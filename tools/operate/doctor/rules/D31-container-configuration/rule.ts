@@ -27,8 +27,11 @@ function mountedFor({ mounts, role }: Workload): Mount[] {
       );
 }
 
-/** @param roleOfFile the role of each file that a command reads */
-function readingOf(workload: Workload, roleOfFile: ReadonlyMap<string, Role>): Diagnostic[] {
+/**
+ * Checks that a container's command reads the configuration file that is mounted for it.
+ * @param roleOfFile the role of each file that a command reads
+ */
+function unreadMountDiagnostics(workload: Workload, roleOfFile: ReadonlyMap<string, Role>): Diagnostic[] {
   const { command, docker, name } = workload;
   if (docker === undefined) return [];
   const { from, path } = docker.reads;
@@ -67,7 +70,7 @@ function readingOf(workload: Workload, roleOfFile: ReadonlyMap<string, Role>): D
   ];
 }
 
-function ignoringOf({ files }: Deployment): Diagnostic[] {
+function ignoredConfDiagnostics({ files }: Deployment): Diagnostic[] {
   return files.flatMap(({ facts: { start } }) => {
     if (start?.ignored === undefined) return [];
     const text = `${start.name} is started without -c, so it does not read ${start.ignored}`;
@@ -128,6 +131,9 @@ export const rule: Rule = {
     const roleOfFile = new Map(
       deployment.files.flatMap(({ path, role, facts }) => (facts.workload && !facts.within ? [[path, role]] : [])),
     );
-    return [...deployment.workloads.flatMap((workload) => readingOf(workload, roleOfFile)), ...ignoringOf(deployment)];
+    return [
+      ...deployment.workloads.flatMap((workload) => unreadMountDiagnostics(workload, roleOfFile)),
+      ...ignoredConfDiagnostics(deployment),
+    ];
   },
 };

@@ -5,7 +5,7 @@ import { type DockerBroker, dockerBrokers, diagnosticAtPlace } from '../../analy
 import { parseEndpoint, isLoopback } from '../../../../model/deployment/host.ts';
 import { listenPort } from '../../../../model/deployment/ports.ts';
 import type { Rule, Diagnostic } from '../../rule.ts';
-import { programOf } from '../../../../model/deployment/platforms/program.ts';
+import { programInCommand } from '../../../../model/deployment/platforms/program.ts';
 import type { Workload } from '../../../../model/deployment/platforms/workload.ts';
 
 const proof = 'no scenario runs containers';
@@ -35,7 +35,11 @@ function namesrvOf({ broker, workload, docker }: DockerBroker, known: readonly N
   const text = broker.text('namesrvAddr').trim();
   if (broker.isUnresolved('namesrvAddr')) return [];
   if (broker.given('namesrvAddr') === undefined || text === '') {
-    if (known.length === 0 || broker.flag('fetchNamesrvAddrByAddressServer') || isProperty(workload.environment))
+    if (
+      known.length === 0 ||
+      broker.flag('fetchNamesrvAddrByAddressServer') ||
+      hasNamesrvJvmProperty(workload.environment)
+    )
       return [];
     return [
       diagnosticAtPlace(
@@ -88,7 +92,7 @@ function namesrvOf({ broker, workload, docker }: DockerBroker, known: readonly N
 }
 
 /** Reports broker pods without a NameServer address, although their manifests define NameServers. */
-function untoldPods({ brokers, namesrvs }: Deployment): Diagnostic[] {
+function podsWithoutNamesrvAddress({ brokers, namesrvs }: Deployment): Diagnostic[] {
   const known = namesrvs.flatMap((namesrv) => {
     const { workload } = namesrv.facts;
     if (workload?.kind !== 'kubernetes') return [];
@@ -97,22 +101,22 @@ function untoldPods({ brokers, namesrvs }: Deployment): Diagnostic[] {
   if (known.length === 0) return [];
   return brokers.flatMap((broker) => {
     const { workload } = broker.facts;
-    if (workload?.kind !== 'kubernetes' || isReported(broker, workload)) return [];
+    if (workload?.kind !== 'kubernetes' || hasNamesrvAddress(broker, workload)) return [];
     const remedy = `Add to its env: name: NAMESRV_ADDR, value: "${known.join(';')}"`;
     return [diagnosticAtPlace('none', workload, `container "${workload.name}" has no NameServer address`, remedy)];
   });
 }
 
-function isReported(broker: ConfFile, { command, environment }: Workload): boolean {
+function hasNamesrvAddress(broker: ConfFile, { command, environment }: Workload): boolean {
   if (broker.text('namesrvAddr').trim() !== '' || broker.isUnresolved('namesrvAddr')) return true;
   const isSearching = broker.flag('fetchNamesrvAddrByAddressServer');
   // An address that is known only at run time counts as configured.
-  const isOption = command !== null && (programOf(command.words)?.namesrvAddr ?? null) !== null;
+  const isOption = command !== null && (programInCommand(command.words)?.namesrvAddr ?? null) !== null;
   const isVariable = environment.some(({ key, isUnresolved: open }) => key === 'NAMESRV_ADDR' && open === true);
-  return isSearching || isOption || isVariable || isProperty(environment);
+  return isSearching || isOption || isVariable || hasNamesrvJvmProperty(environment);
 }
 
-function isProperty(environment: Workload['environment']): boolean {
+function hasNamesrvJvmProperty(environment: Workload['environment']): boolean {
   return environment.some(({ value }) => value.includes('-Drocketmq.namesrv.addr='));
 }
 
@@ -162,6 +166,6 @@ export const rule: Rule = {
     const ofDocker = dockerBrokers(deployment).flatMap((broker) =>
       namesrvOf(broker, known.get(broker.workload.path) ?? []),
     );
-    return [...ofDocker, ...untoldPods(deployment)];
+    return [...ofDocker, ...podsWithoutNamesrvAddress(deployment)];
   },
 };

@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { type DockerBroker, dockerBrokers, diagnosticAtPlace } from '../../analysis/docker.ts';
 import {
-  isBelow,
+  isPathWithin,
   type PersistentLocation,
   persistentLocationOf,
 } from '../../../../model/deployment/place-on-machine.ts';
@@ -20,31 +20,38 @@ function storeOf({ broker, docker }: DockerBroker): string | null {
 }
 
 /** The host folder or named volume that holds a broker's store. */
-function keptIn(broker: DockerBroker): PersistentLocation | null {
+function persistentStoreLocation(broker: DockerBroker): PersistentLocation | null {
   const store = storeOf(broker);
   const kept = store === null ? null : persistentLocationOf(store, broker.workload.mounts);
   return kept?.source === '' ? null : kept;
 }
 
-function unkept(broker: DockerBroker): Diagnostic[] {
+function missingVolumeDiagnostics(broker: DockerBroker): Diagnostic[] {
   const { workload } = broker;
   const store = storeOf(broker);
   const folders = workload.mounts.filter(({ target, kind }) => kind !== 'configuration' && !/\.\w+$/.test(target));
-  if (store === null || folders.some(({ target }) => isBelow(store, target) || isBelow(target, store))) return [];
+  if (store === null || folders.some(({ target }) => isPathWithin(store, target) || isPathWithin(target, store)))
+    return [];
   const meant = folders.find(({ target }) => /(store|data)\/?$/.test(target));
   if (meant === undefined)
     return [
-      diagnosticAtPlace('none', workload, `messages are stored in ${store}, which is not on a volume`, moveTo(store)),
+      diagnosticAtPlace(
+        'none',
+        workload,
+        `messages are stored in ${store}, which is not on a volume`,
+        mountVolumeRemedy(store),
+      ),
     ];
   const text = `messages are stored in ${store}, but the volume is mounted at ${meant.target}`;
-  return [diagnosticAtPlace('missed', meant, text, moveTo(store))];
+  return [diagnosticAtPlace('missed', meant, text, mountVolumeRemedy(store))];
 }
 
 /**
- * A missing volume is usual in a trial, but an error in a group that replicates synchronously and has no volume at all.
+ * Reports stores that are not on a volume. That is usual in a trial setup, but is an error if the group replicates
+ * synchronously and none of its brokers has a volume.
  */
 function unkeptStores(brokers: readonly DockerBroker[], groups: readonly ConfiguredGroup[]): Diagnostic[] {
-  const found = new Map(brokers.map((broker) => [broker.broker, unkept(broker)]));
+  const found = new Map(brokers.map((broker) => [broker.broker, missingVolumeDiagnostics(broker)]));
   for (const { replicas } of groups) {
     const isSynchronous =
       replicas.length > 1 && replicas.some((replica) => replica.text('brokerRole') === 'SYNC_MASTER');
@@ -54,13 +61,16 @@ function unkeptStores(brokers: readonly DockerBroker[], groups: readonly Configu
   return [...found.values()].flat();
 }
 
-/** The remedy. It starts with a backup, because changing volumes recreates the container and deletes its data. */
-function moveTo(store: string): string {
+/**
+ * Returns the remedy for a store that is not on a volume. It starts with a backup, because changing volumes recreates
+ * the container and deletes its data.
+ */
+function mountVolumeRemedy(store: string): string {
   return `Check first whether the container has messages that you need. If so, stop it and back up its whole store with docker cp, because recreating the container deletes it. Then mount a volume that contains the store at ${store}.`;
 }
 
 /** The uid and gid of Apache's images. */
-const rocketmq = 3000;
+const rocketmqUserId = 3000;
 
 /** Whether the mount's source is below the Compose file's folder. */
 function isBeside({ path: file, source }: Mount): boolean {
@@ -74,34 +84,34 @@ function unwritable(broker: DockerBroker): Diagnostic[] {
   const isOfOld = docker.home === null && /(^|\/)rocketmqinc\/rocketmq([:@]|$)/.test(docker.image);
   const mount = isOfOld
     ? workload.mounts.find(({ target }) => target === '/home/rocketmq/store')
-    : keptIn(broker)?.mount;
+    : persistentStoreLocation(broker)?.mount;
   if (mount?.owner === undefined || mount.owner === 'unknown' || !(isOfOld || docker.home === '/home/rocketmq'))
     return [];
   const folder = mount.source;
-  const remedy = `Check the folder's owner: ls -ldn ${folder}. If it is not ${rocketmq}, run: sudo chown -R ${rocketmq}:${rocketmq} ${folder}`;
+  const remedy = `Check the folder's owner: ls -ldn ${folder}. If it is not ${rocketmqUserId}, run: sudo chown -R ${rocketmqUserId}:${rocketmqUserId} ${folder}`;
   if (mount.owner === 'absent')
-    // A folder outside the project may well exist on the real host.
+    // Report a missing folder only if it is inside the project. A folder elsewhere may well exist on the real host.
     return !isBeside(mount)
       ? []
       : [
           diagnosticAtPlace(
             'no-folder',
             mount,
-            `${folder} does not exist yet, and the broker runs as user ${rocketmq}`,
+            `${folder} does not exist yet, and the broker runs as user ${rocketmqUserId}`,
             remedy,
           ),
         ];
   const { user, group, mode } = mount.owner;
-  const mayWrite = user === rocketmq ? 0o200 : group === rocketmq ? 0o020 : 0o002;
+  const mayWrite = user === rocketmqUserId ? 0o200 : group === rocketmqUserId ? 0o020 : 0o002;
   if ((mode & mayWrite) !== 0) return [];
-  const text = `${folder} belongs to user ${user}, but the broker runs as user ${rocketmq}`;
+  const text = `${folder} belongs to user ${user}, but the broker runs as user ${rocketmqUserId}`;
   return [diagnosticAtPlace('unwritable', mount, text, remedy)];
 }
 
 function shared(brokers: readonly DockerBroker[]): Diagnostic[] {
   const owners = new Map<string, DockerBroker>();
   return brokers.flatMap((broker) => {
-    const kept = keptIn(broker);
+    const kept = persistentStoreLocation(broker);
     if (kept === null) return [];
     const { workload } = broker;
     const place = `${workload.path} ${kept.source}`;
@@ -109,7 +119,7 @@ function shared(brokers: readonly DockerBroker[]): Diagnostic[] {
     if (owner === undefined) owners.set(place, broker);
     if (owner === undefined || owner.workload === workload) return [];
     const text = `containers "${owner.workload.name}" and "${workload.name}" store their messages in the same folder, ${kept.source}`;
-    return [diagnosticAtPlace('shared', kept.mount, text, undefined, [keptIn(owner)!.mount])];
+    return [diagnosticAtPlace('shared', kept.mount, text, undefined, [persistentStoreLocation(owner)!.mount])];
   });
 }
 

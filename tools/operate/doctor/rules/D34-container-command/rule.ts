@@ -4,7 +4,7 @@ import { diagnosticAtPlace } from '../../analysis/docker.ts';
 import type { Rule, Diagnostic } from '../../rule.ts';
 import { startsNoProgram } from '../../../../model/deployment/platforms/idle.ts';
 import { isApacheImage } from '../../../../model/deployment/platforms/image.ts';
-import { programOf, typoIn } from '../../../../model/deployment/platforms/program.ts';
+import { programInCommand, findProgramNameTypo } from '../../../../model/deployment/platforms/program.ts';
 import type { FileLocation, Workload } from '../../../../model/deployment/platforms/workload.ts';
 
 const proof = 'no scenario runs containers';
@@ -18,12 +18,12 @@ function commandOf(workload: Workload, { files }: Deployment): Diagnostic[] {
     return [diagnosticAtPlace('none', workload, text, remedy)];
   }
   if (command === null) return [];
-  const typo = isApacheImage(docker?.image ?? pods?.image ?? '') ? typoIn(command.words) : null;
+  const typo = isApacheImage(docker?.image ?? pods?.image ?? '') ? findProgramNameTypo(command.words) : null;
   if (typo !== null) {
     const text = `container "${name}" is started with ${typo.written}, but its image has no such program`;
     return [diagnosticAtPlace('misspelt', command, text, `Use ${typo.meant}.`)];
   }
-  const { others } = docker ?? programOf(command.words) ?? { others: [] };
+  const { others } = docker ?? programInCommand(command.words) ?? { others: [] };
   const ofJava = others.find((word) => /^-(D\w|X|server$)/.test(word));
   if (ofJava !== undefined) {
     const text = `container "${name}" has the JVM option ${ofJava} among the arguments of its RocketMQ command`;

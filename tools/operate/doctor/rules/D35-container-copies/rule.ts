@@ -1,7 +1,7 @@
 import { inControllerMode } from '../../../../model/deployment/deployment.ts';
 import { diagnosticAtPlace } from '../../analysis/docker.ts';
 import type { Rule } from '../../rule.ts';
-import { areCopiesNamedByHost } from '../../analysis/host-named.ts';
+import { areReplicasNamedByHost } from '../../analysis/host-named.ts';
 
 const proof = 'no scenario runs containers';
 
@@ -35,7 +35,7 @@ export const rule: Rule = {
       if (workload?.docker === undefined || workload.replicas < 2) return [];
       const text = `service "${workload.name}" has ${workload.replicas} replicas`;
       if (file.role === 'namesrv') return [diagnosticAtPlace('namesrv', workload, text)];
-      return file.role === 'broker' && !inControllerMode(file) && !areCopiesNamedByHost(file)
+      return file.role === 'broker' && !inControllerMode(file) && !areReplicasNamedByHost(file)
         ? [diagnosticAtPlace('broker', workload, text)]
         : [];
     }),

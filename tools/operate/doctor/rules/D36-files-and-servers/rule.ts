@@ -2,28 +2,29 @@ import type { ServerSnapshot } from '../../../../model/cluster/snapshot.ts';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
-import { serversIn, serversOf } from '../../live/servers-of.ts';
-import { asConfigured, settingsLines } from '../../live/settings-lines.ts';
+import { serversByRole, serversMatchingFile } from '../../live/servers-of.ts';
+import { undoSlaveRatioAdjustment, nonDefaultSettings } from '../../live/settings-lines.ts';
 import { settingText } from '../../../../model/deployment/shown.ts';
 import { normalizedValue } from '../../../../model/deployment/values.ts';
 
 /** Keys that are not compared, because the controllers or the machine determine their values. */
-const ofOthers =
+const uncomparedKeyPattern =
   /^(brokerId|brokerRole|haMasterAddress|haListenPort|listenPort|brokerIP[12]|namesrvAddr|bindAddress|\w*[pP]ath\w*)$/;
 
 function check({ running, kept }: Deployment): Diagnostic[] {
   if (running === null) return [];
   return kept.flatMap((file) => {
-    const servers = serversOf(file, running);
+    const servers = serversMatchingFile(file, running);
     // If several servers match, the file cannot be attributed to one.
     if (servers.length > 1) return [];
     const [server] = servers;
     if (server !== undefined) {
       const settings =
-        server.settings && asConfigured(server.settings, server.release, file.given('brokerRole')?.value.trim());
-      return [...changed(file, { ...server, settings }), ...unfiled(file, { ...server, settings })];
+        server.settings &&
+        undoSlaveRatioAdjustment(server.settings, server.release, file.given('brokerRole')?.value.trim());
+      return [...changed(file, { ...server, settings }), ...missingFromFileDiagnostics(file, { ...server, settings })];
     }
-    const isSure = serversIn(running)[file.role].every(({ settings }) => settings !== null);
+    const isSure = serversByRole(running)[file.role].every(({ settings }) => settings !== null);
     return isSure && file.role !== 'proxy'
       ? [diagnosticAt('no-server', file, '', 'no running server uses this file')]
       : [];
@@ -34,7 +35,8 @@ function changed(file: ConfFile, { address, settings }: ServerSnapshot): Diagnos
   const lines = new Map(file.facts.pairs.map((pair) => [pair.key, pair]));
   return [...lines.values()].flatMap(({ key, isUnresolved }) => {
     const runs = settings?.get(key);
-    if (runs === undefined || isUnresolved || ofOthers.test(key) || file.given(key) === undefined) return [];
+    if (runs === undefined || isUnresolved || uncomparedKeyPattern.test(key) || file.given(key) === undefined)
+      return [];
     const wanted = file.text(key);
     if (isSame(normalizedValue(key, runs), wanted)) return [];
     return [
@@ -49,10 +51,10 @@ function changed(file: ConfFile, { address, settings }: ServerSnapshot): Diagnos
 }
 
 /** Reports non-default settings of the running server that the file lacks. */
-function unfiled(file: ConfFile, { address, settings, release }: ServerSnapshot): Diagnostic[] {
+function missingFromFileDiagnostics(file: ConfFile, { address, settings, release }: ServerSnapshot): Diagnostic[] {
   if (file.facts.isPartial || settings === null || release === null) return [];
-  return settingsLines(file.role, release, settings)
-    .filter(([key]) => file.given(key) === undefined && !ofOthers.test(key) && file.keys.has(key))
+  return nonDefaultSettings(file.role, release, settings)
+    .filter(([key]) => file.given(key) === undefined && !uncomparedKeyPattern.test(key) && file.keys.has(key))
     .filter(([key, value]) => !isSame(normalizedValue(key, value), file.text(key)))
     .map(([key, value]) =>
       diagnosticAt('unfiled', file, key, `${address} runs with ${settingText(key, value)}, which is not in the file`),

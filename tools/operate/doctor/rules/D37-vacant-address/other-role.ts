@@ -3,7 +3,7 @@ import { ownAddressKeys } from '../../../../model/deployment/assumed-keys.ts';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import { parseEndpoint } from '../../../../model/deployment/host.ts';
-import { programOf } from '../../../../model/deployment/platforms/program.ts';
+import { programInCommand } from '../../../../model/deployment/platforms/program.ts';
 import type { Workload } from '../../../../model/deployment/platforms/workload.ts';
 import { type Role, roles } from '../../../../model/deployment/role.ts';
 import { backendsOfService } from '../../../../model/deployment/service-names.ts';
@@ -21,9 +21,11 @@ export function addressesOfOtherRole(file: ConfFile, key: string, role: Role, de
     const owners = ownersOf(host, workload, deployment.workloads);
     const [owner] = owners;
     if (owner === undefined || owners.some((owner) => mayRun(owner, role, deployment))) return [];
-    // Outside clients resolve an announced name themselves, and a container's alias can be the name of the Docker host.
+    // Accept an announced name that is only another container's alias. Outside clients resolve that name themselves,
+    // and it may also be the name of the Docker host.
     if (isOwn && workload.docker && workload.ports.length > 0 && !isIPv4(host) && host !== owner.name) return [];
-    // A Service can also select pods of manifests that were not given.
+    // If no workload of that role was given, report nothing: the Service may also select pods from manifests that were
+    // not given.
     if (workload.pods && !deployment.workloads.some((workload) => workload.role === role)) return [];
     const text = `${key} contains ${host}, which belongs to the ${nouns[owner.role]} "${owner.name}", not to a ${nouns[role]}`;
     const containerAddress = isOwn ? workload.docker?.names.find((name) => isIPv4(name)) : undefined;
@@ -35,16 +37,18 @@ export function addressesOfOtherRole(file: ConfFile, key: string, role: Role, de
 function ownersOf(host: string, caller: Workload, workloads: readonly Workload[]): Workload[] {
   if (caller.pods) return roles.flatMap((role) => backendsOfService(host, role, workloads)?.workloads ?? []);
   const project = workloads.filter(({ path }) => path === caller.path);
-  // A container without known neighbours may share the network, and so the address, of another.
+  // Report nothing if some container's neighbours are unknown: it may share another container's network, and therefore
+  // its address.
   if (project.some(({ docker }) => docker?.neighbours === null)) return [];
   return project.filter(({ docker, onHostNetwork }) => !onHostNetwork && docker?.names.includes(host));
 }
 
 function mayRun(workload: Workload, role: Role, { namesrvs, controllers }: Deployment): boolean {
   const words = workload.command?.words ?? [];
-  if (workload.role === role || programOf(words) === null || words.join(' ').includes(`mq${role}`)) return true;
+  if (workload.role === role || programInCommand(words) === null || words.join(' ').includes(`mq${role}`)) return true;
   if (role !== 'controller' || workload.role !== 'namesrv') return false;
-  // Without any controller, the mistake is the NameServer's missing switch, which other rules report.
+  // If there is no controller at all, the real mistake is the missing enableControllerInNamesrv, which other rules
+  // report.
   const file = namesrvs.find(({ facts }) => facts.workload === workload);
   return file === undefined || controllers.length === 0 || controllers.includes(file);
 }

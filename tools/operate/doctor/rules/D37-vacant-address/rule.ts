@@ -5,8 +5,8 @@ import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
 import { addressesOfOtherRole } from './other-role.ts';
 import { inControllerMode } from '../../../../model/deployment/deployment.ts';
 
-/** The keys of a broker that hold addresses, each with the role that it addresses. */
-const addressed = {
+/** The broker keys that hold addresses, each mapped to the role of the server that it refers to. */
+const roleByAddressKey = {
   namesrvAddr: 'namesrv',
   controllerAddr: 'controller',
   brokerIP1: 'broker',
@@ -32,14 +32,15 @@ function vacant({ broker, workload, docker }: DockerBroker, workloads: readonly 
   const { subnets = [], neighbours } = docker;
   if (subnets.length === 0 || neighbours === null) return [];
   const project = workloads.filter(({ path }) => path === workload.path);
-  return Object.entries(addressed).flatMap(([key, role]) => {
+  return Object.entries(roleByAddressKey).flatMap(([key, role]) => {
     const ofRole = project.filter((other) => other.role === role);
-    // A NameServer can embed the controller.
+    // If there is no controller container, use the NameServers, which may embed the controller.
     const servers =
       ofRole.length === 0 && role === 'controller'
         ? project.filter((container) => container.role === 'namesrv')
         : ofRole;
-    // Docker may give any free address to a container without a fixed one.
+    // Report nothing unless all of these servers have fixed addresses, because Docker may give any free address to a
+    // container without one.
     if (servers.length === 0 || servers.some((server) => fixedAddresses(server).length === 0)) return [];
     const addresses = broker.given(key)?.value.match(/(?<![\w.])\d+(?:\.\d+){3}(?![\w.])/g) ?? [];
     const known = servers
@@ -78,7 +79,7 @@ export const rule: Rule = {
   check: (deployment) => [
     ...dockerBrokers(deployment).flatMap((broker) => vacant(broker, deployment.workloads)),
     ...deployment.files.flatMap((file) =>
-      Object.entries(addressed)
+      Object.entries(roleByAddressKey)
         .filter(([key]) => key !== 'controllerAddr' || inControllerMode(file))
         .flatMap(([key, role]) => addressesOfOtherRole(file, key, role, deployment)),
     ),

@@ -3,7 +3,7 @@ import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { type Deployment, inControllerMode } from '../../../../model/deployment/deployment.ts';
 import { parseEndpoint } from '../../../../model/deployment/host.ts';
 import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
-import { backendsOfService, listOfPods } from '../../../../model/deployment/service-names.ts';
+import { backendsOfService, podAddressList } from '../../../../model/deployment/service-names.ts';
 
 const lists = {
   namesrv: { key: 'namesrvAddr', lookup: 'fetchNameSrvAddrByDnsLookup', several: 'NameServers' },
@@ -22,7 +22,7 @@ function findProblems(broker: ConfFile, role: keyof typeof lists, { workloads }:
       const found = address === null ? null : backendsOfService(address.host, role, workloads);
       if (found === null || found.pods < 2 || (isLookedUp && found.service.isHeadless)) return [];
       const { service, pods } = found;
-      const podList = listOfPods(found.workloads, address!.port);
+      const podList = podAddressList(found.workloads, address!.port);
       const list =
         podList === null
           ? `Run the ${several} as a StatefulSet with a headless Service, and list each pod`

@@ -1,16 +1,16 @@
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { hasEmbeddedController } from '../../../../model/deployment/deployment.ts';
-import { mountAbove, normalizedPath } from '../../../../model/deployment/place-on-machine.ts';
+import { mountContaining, normalizedPath } from '../../../../model/deployment/place-on-machine.ts';
 import type { Rule, Diagnostic } from '../../rule.ts';
 import type { Mount, Workload } from '../../../../model/deployment/platforms/workload.ts';
 import { controllerFolderName } from '../../../../model/deployment/home-folder.ts';
-import { storeKeyOf } from '../../../../model/deployment/data-paths.ts';
+import { storeFolderKey } from '../../../../model/deployment/data-paths.ts';
 
 /** The folder in the container that holds the process's persistent data; null if unknown. */
 function dataFolder(file: ConfFile | undefined, { role, pods }: Workload): string | null {
   const home = pods?.home ?? null;
   const isController = role === 'controller' || (file !== undefined && hasEmbeddedController(file));
-  const key = storeKeyOf(isController ? 'controller' : 'broker');
+  const key = storeFolderKey(isController ? 'controller' : 'broker');
   const given = file?.given(key)?.value.trim() ?? '';
   if (given !== '') return given.startsWith('/') ? normalizedPath(given) : null;
   if (file === undefined || home === null) return null;
@@ -35,7 +35,7 @@ function findProblems(workload: Workload, file: ConfFile | undefined): Diagnosti
   }
   const folder = dataFolder(file, workload);
   const kept = mounts.filter(isKept).map(({ target }) => target);
-  const mount = folder === null ? mounts.find(isScratchForData) : mountAbove(folder, mounts);
+  const mount = folder === null ? mounts.find(isScratchForData) : mountContaining(folder, mounts);
   if (folder === null ? kept.length > 0 : mount !== undefined && mount.kind !== 'scratch') return [];
   const stores = `the ${workload.role} stores its data in ${folder ?? mount?.target ?? 'its home folder'}`;
   if (mount !== undefined)

@@ -2,8 +2,11 @@ import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { inControllerMode, hasEmbeddedController } from '../../../../model/deployment/deployment.ts';
 import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
 
-/** The identity key for which each pod needs a different value; null if the pods may be identical. */
-function ownKey(file: ConfFile): string | null {
+/**
+ * Returns the key that identifies the server, for which each pod needs a different value; null if the pods may be
+ * identical.
+ */
+function perPodIdentityKey(file: ConfFile): string | null {
   if (file.role === 'controller' || hasEmbeddedController(file))
     return file.text('controllerType') === 'jRaft' ? 'jRaftServerId' : 'controllerDLegerSelfId';
   if (file.role !== 'broker' || inControllerMode(file)) return null;
@@ -12,8 +15,8 @@ function ownKey(file: ConfFile): string | null {
 
 function findProblems(file: ConfFile): Diagnostic[] {
   const { workload } = file.facts;
-  const key = ownKey(file);
-  // A script may give each pod a value of its own.
+  const key = perPodIdentityKey(file);
+  // Skip a configuration that a script completes, because the script may give each pod its own value.
   if (!workload?.pods || workload.replicas < 2 || key === null || file.facts.isPartial) return [];
   const given = file.given(key);
   if (given === undefined) return [];
@@ -32,7 +35,7 @@ function shared(files: readonly ConfFile[]): Diagnostic[] {
   const byText = Map.groupBy(reading, ({ path, facts }) => `${path}:${facts.begins}`);
   return [...byText.values()].flatMap((same) => {
     const [file] = same as [ConfFile, ...ConfFile[]];
-    const key = ownKey(file);
+    const key = perPodIdentityKey(file);
     const given = key === null ? undefined : file.given(key);
     const workloads = same.flatMap(({ facts }) => facts.workload ?? []);
     if (same.length < 2 || key === null || given === undefined) return [];

@@ -63,7 +63,8 @@ function ofService(
     };
   }
   const { ports, isHeadless } = service;
-  // Unless servers of that role were given, the Service's pods may be in other manifests.
+  // Report a Service without pods only if servers of that role were given. Otherwise its pods may be in other
+  // manifests.
   const servers = key === 'namesrvAddr' ? namesrvs : controllers;
   if (servers.length > 0 && selectsNoPod(service, workloads))
     return {
@@ -75,7 +76,10 @@ function ofService(
   return { ...diagnosticAt('port', file, key, text), places: [placeOf(service)] };
 }
 
-/** Reports a Kubernetes name used by a pod with the node's DNS, which cannot resolve it. */
+/**
+ * Reports a Service or pod name in the configuration of a pod that uses its node's DNS, which cannot resolve such
+ * names.
+ */
 function ofMachine(file: ConfFile, key: string, { host }: Endpoint, { workloads }: Deployment): Diagnostic | null {
   const isName = servicesNamed(host, workloads).length > 0 || podOfHostName(host, workloads) !== null;
   if (!isName || file.facts.workload?.pods?.knowsServices !== false) return null;

@@ -5,7 +5,8 @@ import { heapSizeIn } from '../../../../model/deployment/platforms/jvm-options.t
 function findProblems({ role, environment, pods, docker, path }: Workload): Diagnostic[] {
   const limit = pods?.memory ?? docker?.memory ?? null;
   if (role !== 'broker' || limit === null) return [];
-  // By default, Docker allows a container as much swap as memory.
+  // By default, Docker allows a container as much swap as memory, so there a heap that only equals the limit still
+  // fits.
   const exceeds = (bytes: number) => (docker === undefined ? bytes >= limit.bytes : bytes > limit.bytes);
   const initial = heapSizeIn(environment, 'initial');
   const maximum = heapSizeIn(environment, 'maximum');

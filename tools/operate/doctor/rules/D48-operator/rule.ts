@@ -3,7 +3,7 @@ import { inControllerMode } from '../../../../model/deployment/deployment.ts';
 import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
 import { isApacheImage, releaseOfImage } from '../../../../model/deployment/platforms/image.ts';
 import type { Workload } from '../../../../model/deployment/platforms/workload.ts';
-import { fromSource } from '../../../../model/known-issues/advice-basis.ts';
+import { markAdviceFromSource } from '../../../../model/known-issues/advice-basis.ts';
 
 function brokers(broker: ConfFile): Diagnostic[] {
   const { workload, within } = broker.facts;
@@ -46,7 +46,10 @@ function controllers({ kind, role, replicas, pods }: Workload): Diagnostic[] {
   return [{ case: replicas === 1 ? 'single' : 'even', file: { path }, line, text }];
 }
 
-/** Reports Apache's plain image. The operator sets no command, so the image must start the server itself. */
+/**
+ * Reports an operator resource that uses Apache's plain image. The operator sets no command, so the image must start
+ * the server itself.
+ */
 function images({ kind, role, name, pods, imageAt }: Workload): Diagnostic[] {
   const image = pods?.image ?? '';
   if (kind !== 'operator' || imageAt === undefined || !isApacheImage(image)) return [];
@@ -75,7 +78,9 @@ export const rule: Rule = {
       finds: 'a Broker resource with replicas, whose broker-common.conf has no brokerRole',
       consequence:
         'The operator makes a replica a slave by changing this line. Without the line, each replica starts as a second master with the same name.',
-      remedy: fromSource('Set brokerRole=ASYNC_MASTER, or SYNC_MASTER. The operator writes SLAVE for replicas.'),
+      remedy: markAdviceFromSource(
+        'Set brokerRole=ASYNC_MASTER, or SYNC_MASTER. The operator writes SLAVE for replicas.',
+      ),
       link,
       proof,
       leadsTo: ['D8', 'D60'],
@@ -84,7 +89,9 @@ export const rule: Rule = {
       severity: 'error',
       finds: 'a Broker resource whose broker-common.conf has brokerRole=SLAVE',
       consequence: 'The line also applies to the master, which exits at start with code 253.',
-      remedy: fromSource('Set brokerRole=ASYNC_MASTER, or SYNC_MASTER. The operator writes SLAVE for replicas.'),
+      remedy: markAdviceFromSource(
+        'Set brokerRole=ASYNC_MASTER, or SYNC_MASTER. The operator writes SLAVE for replicas.',
+      ),
       link,
       proof,
       leadsTo: ['D8', 'D60'],

@@ -1,5 +1,5 @@
-import { defaultOf } from '../../../../../reference-impl/config/key-table.ts';
-import { keysAt } from '../../../../../reference-impl/config/keys-at.ts';
+import { keyDefaultValue } from '../../../../../reference-impl/config/key-table.ts';
+import { keysInRelease } from '../../../../../reference-impl/config/keys-at.ts';
 import {
   broker,
   type RuleTestCase,
@@ -12,8 +12,8 @@ import {
 /** The settings that a broker of this release persists in its file after `updateBrokerConfig`. */
 function writtenBy(version: string): Keys {
   const machine = { cores: 2, home: '/root', hostName: 'broker-a', address: '10.0.1.1', env: {} };
-  const entries = [...keysAt('broker', version).values()].map(
-    ({ key, spec }) => [key, String(defaultOf(spec, version, machine))] as const,
+  const entries = [...keysInRelease('broker', version).values()].map(
+    ({ key, spec }) => [key, String(keyDefaultValue(spec, version, machine))] as const,
   );
   return Object.fromEntries(entries.filter(([key, value]) => value !== '' && key !== 'listenPort'));
 }

@@ -1,7 +1,7 @@
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
 import { generatingReleaseOf } from '../../analysis/generated-file.ts';
-import { changedDefaults, sizedForMachine } from './defaults.ts';
+import { changedDefaults, cpuDependentKeys } from './defaults.ts';
 import { movedControllerDataDiagnostics, movedDataDiagnostics } from '../../analysis/moved-data.ts';
 
 function otherDefaults(file: ConfFile, from: string): Diagnostic[] {
@@ -19,22 +19,24 @@ function otherDefaults(file: ConfFile, from: string): Diagnostic[] {
 }
 
 /** Reports old defaults in a file that an older release generated. They now act as explicit settings. */
-function pinned(file: ConfFile, writer: string): Diagnostic[] {
-  const old = changedDefaults(file, writer).filter(({ key, before }) => file.given(key)?.value.trim() === before);
+function pinned(file: ConfFile, generatingRelease: string): Diagnostic[] {
+  const old = changedDefaults(file, generatingRelease).filter(
+    ({ key, before }) => file.given(key)?.value.trim() === before,
+  );
   const [first] = old;
   if (first === undefined) return [];
   const list = old.map(({ key, before, after }) => `${key} = ${before} (now ${after || 'unset'})`).join(', ');
-  const sized = sizedForMachine(file);
+  const sized = cpuDependentKeys(file);
   const pools = sized.length === 0 ? '' : `, and values sized for that machine's processors: ${sized.join(', ')}`;
-  const text = `release ${writer} wrote this file and included its defaults: ${list}${pools}`;
+  const text = `release ${generatingRelease} wrote this file and included its defaults: ${list}${pools}`;
   const places = old.slice(1).map(({ key }) => file.place(key));
   return [{ ...diagnosticAt('pinned', file, first.key, text), places }];
 }
 
 function findProblems(file: ConfFile): Diagnostic[] {
   const { from } = file.facts;
-  const writer = generatingReleaseOf(file);
-  const pins = writer === null || writer === file.version ? [] : pinned(file, writer);
+  const generatingRelease = generatingReleaseOf(file);
+  const pins = generatingRelease === null || generatingRelease === file.version ? [] : pinned(file, generatingRelease);
   if (from === undefined || from === file.version) return pins;
   return [
     ...movedDataDiagnostics(file, from),

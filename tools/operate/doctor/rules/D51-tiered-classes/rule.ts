@@ -5,7 +5,10 @@ import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
 const keys = ['tieredBackendServiceProvider', 'tieredMetadataServiceProvider'] as const;
 const prefix = 'org.apache.rocketmq.tieredstore.';
 const movedIn = '5.3.0';
-/** Pairs of class names: before `movedIn`, and from it on. */
+/**
+ * The tiered store classes that were renamed. Each pair has the name before the release `movedIn`, and the name from
+ * that release on.
+ */
 const moved = [
   ['provider.posix.PosixFileSegment', 'provider.PosixFileSegment'],
   ['provider.memory.MemoryFileSegment', 'provider.MemoryFileSegment'],

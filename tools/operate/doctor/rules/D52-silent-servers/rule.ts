@@ -1,12 +1,12 @@
 import type { ServerSnapshot, Snapshot } from '../../../../model/cluster/snapshot.ts';
-import { isOutOfReach, unreachableText } from '../../../../model/cluster/unreachable.ts';
+import { hasNoRoute, unreachableText } from '../../../../model/cluster/unreachable.ts';
 import { readPeers } from '../../../../model/deployment/controllers.ts';
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import type { Rule, Diagnostic } from '../../rule.ts';
-import { atServer, abbreviatedList } from '../../live/at-server.ts';
+import { diagnosticAtServer, abbreviatedList } from '../../live/at-server.ts';
 import { groupsOf } from '../../../../model/cluster/groups.ts';
 
-/** The server may be healthy, and unreachable only from this machine. */
+/** The consequence and remedy for a server that may be healthy, and unreachable only from this machine. */
 const outOfReach = {
   consequence: 'Programs on this machine cannot reach it. Programs on other machines may be able to.',
   remedy:
@@ -19,8 +19,8 @@ function check({ running }: Deployment): Diagnostic[] {
     servers
       .filter(({ unreachable }) => unreachable !== null)
       .map((server) => {
-        const diagnostic = atServer(name, server, `${what(server)} ${unreachableText(server.unreachable!)}`);
-        return Object.assign(diagnostic, isOutOfReach(server) ? outOfReach : {});
+        const diagnostic = diagnosticAtServer(name, server, `${what(server)} ${unreachableText(server.unreachable!)}`);
+        return Object.assign(diagnostic, hasNoRoute(server) ? outOfReach : {});
       });
   const { brokers, controllers, namesrvs } = running;
   const ofGroup = new Map<ServerSnapshot, string>(brokers.map((broker) => [broker, broker.brokerName]));
@@ -36,7 +36,10 @@ function check({ running }: Deployment): Diagnostic[] {
   ];
 }
 
-/** Finds missing DLedger members from their peers' settings, because NameServers drop a stopped broker. */
+/**
+ * Reports DLedger members that no NameServer lists. They are found through the other members' dLegerPeers, because
+ * NameServers drop a stopped broker.
+ */
 function unlistedMembers(running: Snapshot): Diagnostic[] {
   return groupsOf(running).flatMap(({ name, replicas }) => {
     const [first] = replicas;
@@ -45,7 +48,7 @@ function unlistedMembers(running: Snapshot): Diagnostic[] {
     const missing = readPeers(first!.settings!.get('dLegerPeers') ?? '').peers.filter(({ id }) => !listed.has(id));
     if (missing.length === 0) return [];
     const names = abbreviatedList(missing.map(({ id, host }) => `${id} on ${host}`));
-    return [atServer('member', first!, `no NameServer lists ${names} from the DLedger group of ${name}`)];
+    return [diagnosticAtServer('member', first!, `no NameServer lists ${names} from the DLedger group of ${name}`)];
   });
 }
 

@@ -1,9 +1,9 @@
 import type { ControllerSnapshot, Snapshot } from '../../../../model/cluster/snapshot.ts';
-import { evaluate } from '../../../../model/cluster/conditions/conditions.ts';
+import { evaluateClusterCondition } from '../../../../model/cluster/conditions/conditions.ts';
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import type { Rule, Diagnostic } from '../../rule.ts';
-import { atServer, abbreviatedList } from '../../live/at-server.ts';
-import { counted } from '../../../../base/text/units.ts';
+import { diagnosticAtServer, abbreviatedList } from '../../live/at-server.ts';
+import { countWithNoun } from '../../../../base/text/units.ts';
 
 function check({ running }: Deployment): Diagnostic[] {
   if (running === null) return [];
@@ -24,17 +24,18 @@ function withoutLeader(
   groups: readonly (readonly ControllerSnapshot[])[],
   silent: readonly ControllerSnapshot[],
 ): Diagnostic[] {
-  // A controller that refuses the request may be the leader.
+  // Report nothing if a controller refused the metadata request, because it may be the leader.
   if (groups.flat().some(({ metadata }) => metadata === null)) return [];
-  // A member that disagrees, such as one that is cut off, does not keep a leader from working.
+  // A group has a leader if any member reports itself as leader. Another member that disagrees, for example because it
+  // is cut off, does not prevent the leader from working.
   const isLeaderless = (members: readonly ControllerSnapshot[]) =>
     !members.some(({ metadata }) => metadata!.isLeader) &&
-    evaluate('led', { ...snapshot, controllers: [...members, ...silent] }).value === 'no';
+    evaluateClusterCondition('led', { ...snapshot, controllers: [...members, ...silent] }).value === 'no';
   return (groups.length === 0 && silent.length > 0 ? [[]] : groups).filter(isLeaderless).map((members) => {
     const why =
       silent.length === 0 ? '' : `; no response from ${abbreviatedList(silent.map(({ address }) => address))}`;
-    const text = `no leader among ${counted(members.length + silent.length, 'controller')}${why}`;
-    return atServer('no-leader', members[0] ?? silent[0]!, text);
+    const text = `no leader among ${countWithNoun(members.length + silent.length, 'controller')}${why}`;
+    return diagnosticAtServer('no-leader', members[0] ?? silent[0]!, text);
   });
 }
 
@@ -45,7 +46,7 @@ function ofDifferentReleases(controllers: readonly ControllerSnapshot[]): Diagno
   const list = [...releases].map(
     ([release, ofRelease]) => `${release} (${abbreviatedList(ofRelease.map(({ address }) => address))})`,
   );
-  return [atServer('releases', controllers[0]!, `the controllers run ${list.join(' and ')}`)];
+  return [diagnosticAtServer('releases', controllers[0]!, `the controllers run ${list.join(' and ')}`)];
 }
 
 export const rule: Rule = {

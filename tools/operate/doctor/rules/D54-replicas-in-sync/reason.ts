@@ -2,17 +2,17 @@ import { bytesText } from '../../../../base/text/units.ts';
 import type { BrokerSnapshot } from '../../../../model/cluster/snapshot.ts';
 
 /** A slave counts as cut off after this long without data. A master sends a heartbeat at least every 5 s. */
-const quietMs = 15_000;
+const slaveSilenceLimitMs = 15_000;
 
-/** A sentence suffix that says since when and by how much a slave lags, as far as that is known. */
+/** Returns text to append to a finding, saying since when and by how much a slave lags, as far as that is known. */
 export function lagReasonText(slave: BrokerSnapshot, master: BrokerSnapshot | undefined): string {
   const heardMs = slave.ha?.haClientRuntimeInfo.lastReadTimestamp ?? 0;
   const nowMs = clockOf(slave);
-  const since = heardMs > 0 && nowMs !== null && nowMs - heardMs > quietMs;
-  const [slaveEnd, masters] = [slave, master].map((broker) =>
+  const since = heardMs > 0 && nowMs !== null && nowMs - heardMs > slaveSilenceLimitMs;
+  const [slaveEnd, masterEnd] = [slave, master].map((broker) =>
     Number(broker?.runtime?.commitLogMaxOffset ?? Number.NaN),
   );
-  const behind = masters! - slaveEnd!;
+  const behind = masterEnd! - slaveEnd!;
   return [
     ...(since ? [`it has received nothing from its master since ${timeText(heardMs)}`] : []),
     ...(behind > 0 ? [`it is ${bytesText(behind)} behind its master`] : []),

@@ -1,44 +1,50 @@
 import {
-  changedStoreIn,
+  findChangedStore,
   changedStoreProcedures,
   changedStoreRemedy,
   changedStoreText,
 } from '../../../../model/cluster/changed-store.ts';
-import { evaluate } from '../../../../model/cluster/conditions/conditions.ts';
-import { type BrokerGroup, electableReplicas, groupsOf, lagOf } from '../../../../model/cluster/groups.ts';
+import { evaluateClusterCondition } from '../../../../model/cluster/conditions/conditions.ts';
+import {
+  type BrokerGroup,
+  electableReplicas,
+  groupsOf,
+  replicationLagBytes,
+} from '../../../../model/cluster/groups.ts';
 import type { BrokerSnapshot, Snapshot } from '../../../../model/cluster/snapshot.ts';
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import type { Rule, Diagnostic } from '../../rule.ts';
-import { atServer } from '../../live/at-server.ts';
+import { diagnosticAtServer } from '../../live/at-server.ts';
 import { lagReasonText } from './reason.ts';
 
 function check({ running }: Deployment): Diagnostic[] {
   if (running === null) return [];
   return groupsOf(running).flatMap((group) => {
-    const changed = group.record === undefined ? null : changedStoreIn(group.record);
-    if (changed !== null) return [atServer('changed-store', changed, changedStoreText(group.name, changed))];
+    const changed = group.record === undefined ? null : findChangedStore(group.record);
+    if (changed !== null) return [diagnosticAtServer('changed-store', changed, changedStoreText(group.name, changed))];
     return withoutMaster(running, group).concat(outOfSync(running, group));
   });
 }
 
 function withoutMaster(snapshot: Snapshot, { name, replicas, master }: BrokerGroup): Diagnostic[] {
-  // D52 reports a master that is still listed and does not respond.
-  if (master !== undefined || evaluate('has master', snapshot, { groups: [name] }).value !== 'no') return [];
-  return [atServer('no-master', replicas[0]!, `${name} has no master`)];
+  // Skip a master that is still listed but does not respond. Rule D52 reports it.
+  if (master !== undefined || evaluateClusterCondition('has master', snapshot, { groups: [name] }).value !== 'no')
+    return [];
+  return [diagnosticAtServer('no-master', replicas[0]!, `${name} has no master`)];
 }
 
 function outOfSync(snapshot: Snapshot, group: BrokerGroup): Diagnostic[] {
   if (group.record === undefined) return [];
   return electableReplicas(group)
-    .filter(({ name }) => evaluate('in the SyncStateSet', snapshot, { servers: [name] }).value === 'no')
+    .filter(({ name }) => evaluateClusterCondition('in the SyncStateSet', snapshot, { servers: [name] }).value === 'no')
     .map((broker) => {
       const text = `this replica is not in the SyncStateSet of ${group.name}${lagReasonText(broker, group.master)}`;
-      return Object.assign(atServer('out', broker, text), isStalled(snapshot, group, broker) ? stalled : {});
+      return Object.assign(diagnosticAtServer('out', broker, text), isStalled(snapshot, group, broker) ? stalled : {});
     });
 }
 
 function isStalled(snapshot: Snapshot, group: BrokerGroup, slave: BrokerSnapshot): boolean {
-  return (lagOf(snapshot, group, slave) ?? 0) > 0 && slave.logEnd!.sinceMs < snapshot.atMs;
+  return (replicationLagBytes(snapshot, group, slave) ?? 0) > 0 && slave.logEnd!.sinceMs < snapshot.atMs;
 }
 
 const stalled = {

@@ -1,7 +1,7 @@
 import type { Snapshot, NamesrvSnapshot } from '../../../../model/cluster/snapshot.ts';
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import type { Rule, Diagnostic } from '../../rule.ts';
-import { atServer, abbreviatedList } from '../../live/at-server.ts';
+import { diagnosticAtServer, abbreviatedList } from '../../live/at-server.ts';
 
 function check({ running }: Deployment): Diagnostic[] {
   return running === null ? [] : [...withoutBrokers(running), ...unlisted(running), ...otherMasters(running)];
@@ -12,27 +12,31 @@ function listedBy({ groups }: NamesrvSnapshot): string[] {
 }
 
 function withoutBrokers({ namesrvs, brokers }: Snapshot): Diagnostic[] {
-  const telling = namesrvs.find(({ groups }) => groups !== null);
-  return brokers.length > 0 || telling === undefined ? [] : [atServer('no-broker', telling, 'no broker is registered')];
+  const responding = namesrvs.find(({ groups }) => groups !== null);
+  return brokers.length > 0 || responding === undefined
+    ? []
+    : [diagnosticAtServer('no-broker', responding, 'no broker is registered')];
 }
 
 /** Reports running brokers that only some of the NameServers list. */
 function unlisted({ namesrvs, brokers }: Snapshot): Diagnostic[] {
-  const telling = namesrvs.filter(({ groups }) => groups !== null);
-  const known = new Set(telling.flatMap(listedBy));
+  const responding = namesrvs.filter(({ groups }) => groups !== null);
+  const known = new Set(responding.flatMap(listedBy));
   const serving = brokers.filter(({ unreachable, address }) => unreachable === null && known.has(address));
-  return telling.flatMap((namesrv) => {
+  return responding.flatMap((namesrv) => {
     const listed = new Set(listedBy(namesrv));
     const missing = serving.filter(({ address }) => !listed.has(address));
     if (missing.length === 0) return [];
     const names = missing.map(({ address, brokerName }) => `${brokerName} (${address})`);
     const unnamed = missing.some(({ settings }) => settings?.get('namesrvAddr')?.includes(namesrv.address) === false);
     const why = unnamed ? ', whose namesrvAddr does not include it' : '';
-    return [atServer('unlisted', namesrv, `this NameServer does not list ${abbreviatedList(names)}${why}`)];
+    return [diagnosticAtServer('unlisted', namesrv, `this NameServer does not list ${abbreviatedList(names)}${why}`)];
   });
 }
 
-/** Reports groups on whose master the NameServers disagree with each other or with the controllers. */
+/**
+ * Reports groups for which the NameServers list different masters, or a different master than the controllers elected.
+ */
 function otherMasters({ namesrvs, records }: Snapshot): Diagnostic[] {
   const names = new Set(namesrvs.flatMap(({ groups }) => [...(groups?.keys() ?? [])]));
   return [...names].flatMap((name) => {
@@ -46,7 +50,7 @@ function otherMasters({ namesrvs, records }: Snapshot): Diagnostic[] {
     if (wrong === undefined) return [];
     const others = elected === null ? reported[0]!.namesrv.address : 'the controllers';
     const text = `this NameServer lists ${wrong.master} as master of ${name}, but according to ${others} it is ${right}`;
-    return [atServer('other-master', wrong.namesrv, text)];
+    return [diagnosticAtServer('other-master', wrong.namesrv, text)];
   });
 }
 

@@ -1,36 +1,36 @@
 import type { ReplicatedTables, BrokerSnapshot } from '../../../../model/cluster/snapshot.ts';
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import type { Rule, Diagnostic } from '../../rule.ts';
-import { atServer, abbreviatedList } from '../../live/at-server.ts';
+import { diagnosticAtServer, abbreviatedList } from '../../live/at-server.ts';
 import { groupsOf } from '../../../../model/cluster/groups.ts';
-import { counted } from '../../../../base/text/units.ts';
+import { countWithNoun } from '../../../../base/text/units.ts';
 
 /** System topics and groups, which each broker maintains for itself. */
-const ofSystem = /^(rmq_sys_|RMQ_SYS_|CID_RMQ_SYS_|%LMQ%)|@(CID_RMQ_SYS_|%LMQ%)/;
+const systemNamePattern = /^(rmq_sys_|RMQ_SYS_|CID_RMQ_SYS_|%LMQ%)|@(CID_RMQ_SYS_|%LMQ%)/;
 
 function lackedBy(slave: BrokerSnapshot, master: BrokerSnapshot, kind: keyof ReplicatedTables): string[] {
   const slaveTable = slave.tables?.[kind];
-  const masters = master.settled?.[kind];
-  if (slaveTable === undefined || masters === undefined) return [];
-  return [...masters].filter((name) => !slaveTable.has(name) && !ofSystem.test(name));
+  const masterTable = master.settled?.[kind];
+  if (slaveTable === undefined || masterTable === undefined) return [];
+  return [...masterTable].filter((name) => !slaveTable.has(name) && !systemNamePattern.test(name));
 }
 
 function checkSlave(slave: BrokerSnapshot, master: BrokerSnapshot): Diagnostic[] {
   const topics = lackedBy(slave, master, 'topics');
   const groups = lackedBy(slave, master, 'groups');
   const names = [
-    topics.length === 0 ? '' : `${counted(topics.length, 'topic')} (${abbreviatedList(topics)})`,
-    groups.length === 0 ? '' : `${counted(groups.length, 'consumer group')} (${abbreviatedList(groups)})`,
+    topics.length === 0 ? '' : `${countWithNoun(topics.length, 'topic')} (${abbreviatedList(topics)})`,
+    groups.length === 0 ? '' : `${countWithNoun(groups.length, 'consumer group')} (${abbreviatedList(groups)})`,
   ].filter((text) => text !== '');
   const offsets = lackedBy(slave, master, 'offsets');
   const readers = [...new Set(offsets.map((name) => name.slice(name.lastIndexOf('@') + 1)))];
   const have = `${abbreviatedList(readers)} ${readers.length === 1 ? 'has' : 'have'}`;
-  const tables = atServer(
+  const tables = diagnosticAtServer(
     'tables',
     slave,
     `this slave is missing ${names.join(' and ')} that its master ${master.address} has`,
   );
-  const progress = atServer(
+  const progress = diagnosticAtServer(
     'offsets',
     slave,
     `this slave is missing the offsets that ${have} on its master ${master.address}`,

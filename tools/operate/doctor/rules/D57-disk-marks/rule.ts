@@ -2,7 +2,7 @@ import { gte } from 'semver';
 import type { BrokerSnapshot } from '../../../../model/cluster/snapshot.ts';
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import type { Rule, Diagnostic } from '../../rule.ts';
-import { atServer } from '../../live/at-server.ts';
+import { diagnosticAtServer } from '../../live/at-server.ts';
 
 function check(broker: BrokerSnapshot): Diagnostic[] {
   const { runtime, release, settings } = broker;
@@ -14,17 +14,23 @@ function check(broker: BrokerSnapshot): Diagnostic[] {
     isNew ? Math.max(least, Math.min(most, Number(settings?.get(key) ?? most))) : most;
   const full = mark('diskSpaceWarningLevelRatio', 35, 90);
   if (used > full)
-    return [atServer('full', broker, `the broker's disk is ${used} % full, and it refuses messages above ${full} %`)];
+    return [
+      diagnosticAtServer(
+        'full',
+        broker,
+        `the broker's disk is ${used} % full, and it refuses messages above ${full} %`,
+      ),
+    ];
   // The consume queues may be on a different disk than the commit log.
   const ofQueues = percent('consumeQueueDiskRatio');
   if (ofQueues > full) {
     const text = `the broker's consume queue disk is ${ofQueues} % full, and it refuses messages above ${full} %`;
-    return [atServer('full', broker, text)];
+    return [diagnosticAtServer('full', broker, text)];
   }
   const cleaned = Math.min(full, mark('diskSpaceCleanForciblyRatio', 30, 85));
   if (used > cleaned)
     return [
-      atServer(
+      diagnosticAtServer(
         'deletes',
         broker,
         `the broker's disk is ${used} % full; above ${cleaned} % it deletes its oldest messages`,
@@ -33,7 +39,7 @@ function check(broker: BrokerSnapshot): Diagnostic[] {
   const most = Number(settings?.get('diskMaxUsedSpaceRatio') ?? 75);
   if (used <= most) return [];
   const text = `the broker's disk is ${used} % full, more than diskMaxUsedSpaceRatio = ${most}; above ${full} % it refuses messages`;
-  return [atServer('tight', broker, text)];
+  return [diagnosticAtServer('tight', broker, text)];
 }
 
 const common = {

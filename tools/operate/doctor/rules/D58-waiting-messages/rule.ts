@@ -1,8 +1,8 @@
 import type { BrokerSnapshot } from '../../../../model/cluster/snapshot.ts';
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import type { Rule, Diagnostic } from '../../rule.ts';
-import { atServer } from '../../live/at-server.ts';
-import { counted } from '../../../../base/text/units.ts';
+import { diagnosticAtServer } from '../../live/at-server.ts';
+import { countWithNoun } from '../../../../base/text/units.ts';
 
 /** The smallest backlog to report. A smaller one is normal for any consumer group. */
 const unreadMin = 1000;
@@ -16,19 +16,19 @@ function delayed(broker: BrokerSnapshot): Diagnostic[] {
   }, 0);
   const timers = Number(broker.runtime.timerCongestNum ?? 0);
   const kinds = [
-    byLevel > 0 ? counted(byLevel, 'delayed message') : '',
-    timers > 0 ? counted(timers, 'timer message') : '',
+    byLevel > 0 ? countWithNoun(byLevel, 'delayed message') : '',
+    timers > 0 ? countWithNoun(timers, 'timer message') : '',
   ].filter((text) => text !== '');
   return kinds.length === 0
     ? []
-    : [atServer('later', broker, `${broker.brokerName} has ${kinds.join(' and ')} pending`)];
+    : [diagnosticAtServer('later', broker, `${broker.brokerName} has ${kinds.join(' and ')} pending`)];
 }
 
 function unread(broker: BrokerSnapshot): Diagnostic[] {
   const behind = broker.unread?.filter(({ messages }) => messages >= unreadMin) ?? [];
   return behind.map(({ group, messages, readUntilMs }) => {
     const until = new Date(readUntilMs).toLocaleString('sv');
-    return atServer(
+    return diagnosticAtServer(
       'unread',
       broker,
       `${group} has ${messages} unconsumed messages on ${broker.brokerName}; it has consumed up to ${until}`,

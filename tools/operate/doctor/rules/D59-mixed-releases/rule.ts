@@ -2,10 +2,10 @@ import { compare } from 'semver';
 import type { BrokerSnapshot } from '../../../../model/cluster/snapshot.ts';
 import { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { Deployment } from '../../../../model/deployment/deployment.ts';
-import { issueHitsOf } from '../../releases/known-issues.ts';
+import { applicableIssuesOf } from '../../releases/known-issues.ts';
 import type { Rule, Diagnostic } from '../../rule.ts';
-import { atServer, abbreviatedList } from '../../live/at-server.ts';
-import { textWithBasis } from '../../../../model/known-issues/known-issue.ts';
+import { diagnosticAtServer, abbreviatedList } from '../../live/at-server.ts';
+import { workaroundTextWithBasis } from '../../../../model/known-issues/known-issue.ts';
 
 function check({ running, files }: Deployment): Diagnostic[] {
   const clusters = Map.groupBy(running?.brokers ?? [], ({ cluster }) => cluster);
@@ -24,7 +24,7 @@ function ofCluster(brokers: readonly BrokerSnapshot[], files: readonly ConfFile[
     ([release, ofRelease]) =>
       `${release} (${abbreviatedList([...new Set(ofRelease.map((broker) => broker.brokerName))])})`,
   );
-  return [atServer('groups', releases[0]![1][0]!, `the brokers run ${list.join(' and ')}`)];
+  return [diagnosticAtServer('groups', releases[0]![1][0]!, `the brokers run ${list.join(' and ')}`)];
 }
 
 function byRelease(brokers: readonly BrokerSnapshot[]): [release: string, brokers: BrokerSnapshot[]][] {
@@ -43,11 +43,11 @@ function ofGroup(name: string, releases: ReturnType<typeof byRelease>, files: re
     oldest![0],
     files.filter((file) => isOf(name, file)),
   )[0];
-  if (issue === undefined) return atServer('replicas', oldest![1][0]!, text);
+  if (issue === undefined) return diagnosticAtServer('replicas', oldest![1][0]!, text);
   return {
-    ...atServer('loses', oldest![1][0]!, text),
+    ...diagnosticAtServer('loses', oldest![1][0]!, text),
     consequence: issue.title,
-    remedy: issue.avoid === null ? finish : textWithBasis(issue.avoid),
+    remedy: issue.avoid === null ? finish : workaroundTextWithBasis(issue.avoid),
     procedures: issue.avoid?.procedures,
   };
 }
@@ -57,7 +57,9 @@ const isOf = (name: string, file: ConfFile) => file.role === 'broker' && file.te
 /** The known issues that affect these replicas while others in their group still run `from`. */
 function issuesBetween(from: string, files: readonly ConfFile[]) {
   const upgraded = files.map(({ facts }) => new ConfFile({ ...facts, from }));
-  return issueHitsOf(new Deployment(upgraded)).flatMap(({ issue }) => (issue.hits.during === 'upgrade' ? [issue] : []));
+  return applicableIssuesOf(new Deployment(upgraded)).flatMap(({ issue }) =>
+    issue.hits.during === 'upgrade' ? [issue] : [],
+  );
 }
 
 const finish = 'Finish or roll back that upgrade before you begin another one.';

@@ -22,7 +22,8 @@ function withoutMaster(deployment: Deployment): Diagnostic[] {
     const slaveValue = slave.text(name);
     const meant = alike.find(slaveValue);
     if (meant !== undefined) return [otherName(slave, meant)];
-    // If only one machine's files were given, the slave's master is probably on another.
+    // Report the slave only if a master on another machine was given too. With the files of only one machine, the
+    // slave's master is probably just not among them.
     const host = deployment.hostOf(slave);
     const isElsewhere = host !== null && [...hosts].some((other) => other !== null && other !== host);
     if (!isElsewhere) return [];
@@ -37,7 +38,10 @@ function withoutMaster(deployment: Deployment): Diagnostic[] {
   });
 }
 
-/** A remedy that suggests the cluster's only master without a slave; null unless there is exactly one. */
+/**
+ * Returns a remedy that suggests attaching the slave to the master in its cluster that has no slave; null unless there
+ * is exactly one such master.
+ */
 function remedyFor(slave: ConfFile, { groups }: Deployment): string | null {
   const masters = groups.flatMap(({ replicas }) => (replicas.length === 1 ? replicas.filter(isFixedMaster) : []));
   const [master, ...others] = masters.filter((master) => master.text(cluster) === slave.text(cluster));
@@ -75,7 +79,7 @@ function otherNamesrvs(slave: ConfFile, master: ConfFile): Diagnostic {
 }
 
 /** Reports a slave that has its master's brokerName, but another cluster name or other NameServers. */
-function strangers({ brokers, namesrvs }: Deployment): Diagnostic[] {
+function mismatchedSlaveDiagnostics({ brokers, namesrvs }: Deployment): Diagnostic[] {
   const masters = Map.groupBy(brokers.filter(isFixedMaster), (broker) => broker.text(name));
   return brokers.filter(isFixedSlave).flatMap((slave) => {
     const namesakes = slave.given(name) === undefined ? [] : (masters.get(slave.text(name)) ?? []);
@@ -152,5 +156,5 @@ export const rule: Rule = {
       leadsTo: ['D14/namesrvs'],
     },
   },
-  check: (deployment) => [...withoutMaster(deployment), ...strangers(deployment)],
+  check: (deployment) => [...withoutMaster(deployment), ...mismatchedSlaveDiagnostics(deployment)],
 };

@@ -1,12 +1,12 @@
 import { gte, lt } from 'semver';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { diagnosticAt, missingSettingDiagnostic, type Rule, type Diagnostic } from '../../rule.ts';
-import { isOn } from '../../../../base/input/settings-file.ts';
-import { fromSource } from '../../../../model/known-issues/advice-basis.ts';
+import { isSettingTrue } from '../../../../base/input/settings-file.ts';
+import { markAdviceFromSource } from '../../../../model/known-issues/advice-basis.ts';
 
-/** The first release without ACL 1.0 (`aclEnable`). `newSince` is the first release with ACL 2.0. */
-const oldUntil = '5.3.3';
-const newSince = '5.3.0';
+/** The first release without ACL 1.0 (`aclEnable`). `firstReleaseWithNewAcl` is the first release with ACL 2.0. */
+const firstReleaseWithoutOldAcl = '5.3.3';
+const firstReleaseWithNewAcl = '5.3.0';
 
 const sampleSecret = /"(password|secretKey)"\s*:\s*"12345678"/;
 
@@ -23,7 +23,7 @@ const providers = {
 } as const;
 
 /** Whether the file sets `key` to true, whether or not the release supports it. */
-function isWritten(broker: ConfFile, key: string): boolean {
+function isSetToTrue(broker: ConfFile, key: string): boolean {
   return (
     broker.facts.pairs
       .findLast((pair) => pair.key === key)
@@ -34,20 +34,32 @@ function isWritten(broker: ConfFile, key: string): boolean {
 
 /** Checks a proxy, which authenticates gRPC clients itself. */
 function checkProxy(proxy: ConfFile): Diagnostic[] {
-  if (lt(proxy.version, oldUntil) || !isWritten(proxy, 'enableACL') || isWritten(proxy, switches[0])) return [];
-  return [diagnosticAt('gone-from-proxy', proxy, 'enableACL', `enableACL = true has no effect from ${oldUntil} on`)];
+  if (
+    lt(proxy.version, firstReleaseWithoutOldAcl) ||
+    !isSetToTrue(proxy, 'enableACL') ||
+    isSetToTrue(proxy, switches[0])
+  )
+    return [];
+  return [
+    diagnosticAt(
+      'gone-from-proxy',
+      proxy,
+      'enableACL',
+      `enableACL = true has no effect from ${firstReleaseWithoutOldAcl} on`,
+    ),
+  ];
 }
 
 function findProblems(broker: ConfFile): Diagnostic[] {
-  const on = switches.filter((key) => isWritten(broker, key));
-  if (lt(broker.version, newSince)) {
+  const on = switches.filter((key) => isSetToTrue(broker, key));
+  if (lt(broker.version, firstReleaseWithNewAcl)) {
     const [key] = on;
-    const isProtected = isWritten(broker, 'aclEnable');
+    const isProtected = isSetToTrue(broker, 'aclEnable');
     const early =
       key === undefined || isProtected ? [] : [diagnosticAt('too-early', broker, key, `${key} = true before 5.3.0`)];
     return [...early, ...ending(broker)];
   }
-  if (gte(broker.version, oldUntil) && isWritten(broker, 'aclEnable') && on.length === 0)
+  if (gte(broker.version, firstReleaseWithoutOldAcl) && isSetToTrue(broker, 'aclEnable') && on.length === 0)
     return [
       diagnosticAt('gone', broker, 'aclEnable', `aclEnable = true does not enable access control in ${broker.version}`),
     ];
@@ -55,7 +67,12 @@ function findProblems(broker: ConfFile): Diagnostic[] {
 }
 
 function ending(broker: ConfFile): Diagnostic[] {
-  if (gte(broker.version, oldUntil) || !isWritten(broker, 'aclEnable') || isWritten(broker, switches[0])) return [];
+  if (
+    gte(broker.version, firstReleaseWithoutOldAcl) ||
+    !isSetToTrue(broker, 'aclEnable') ||
+    isSetToTrue(broker, switches[0])
+  )
+    return [];
   return [
     diagnosticAt(
       'ends',
@@ -67,18 +84,22 @@ function ending(broker: ConfFile): Diagnostic[] {
 }
 
 /** Settings that create a user at startup, even if authentication is off. */
-const makers = ['initAuthenticationUser', 'innerClientAuthenticationCredentials'];
+const userCreatingKeys = ['initAuthenticationUser', 'innerClientAuthenticationCredentials'];
 
 function knownSecrets(broker: ConfFile): Diagnostic[] {
-  const known = makers.filter((key) => sampleSecret.test(broker.given(key)?.value ?? ''));
+  const known = userCreatingKeys.filter((key) => sampleSecret.test(broker.given(key)?.value ?? ''));
   return known.map((key) =>
     diagnosticAt('known-secret', broker, key, `the password in ${key} is the example password from the documentation`),
   );
 }
 
-/** Advice to add an initial user, since none can be created once access control is on. */
+/**
+ * Returns a clause that advises adding an initial user, because no user can be created once access control is on. The
+ * clause is empty if the file already provides for a user.
+ */
 function firstUser(broker: ConfFile): string {
-  if (makers.some((key) => broker.given(key) !== undefined) || broker.flag('migrateAuthFromV1Enabled')) return '';
+  if (userCreatingKeys.some((key) => broker.given(key) !== undefined) || broker.flag('migrateAuthFromV1Enabled'))
+    return '';
   return ', and initAuthenticationUser = {"username":"…","password":"…"} unless the broker already has users';
 }
 
@@ -93,14 +114,18 @@ function incomplete(broker: ConfFile, on: readonly (typeof switches)[number][]):
       { ...diagnosticAt('no-provider', broker, first, text), remedy: `Add ${lines} to the file${firstUser(broker)}.` },
     ];
   }
-  const maker = on.length === 0 ? makers.find((key) => broker.text(key).trim() !== '') : undefined;
+  const maker = on.length === 0 ? userCreatingKeys.find((key) => broker.text(key).trim() !== '') : undefined;
   const [provider, local] = providers.authenticationEnabled;
   if (maker !== undefined && broker.text(provider) === '') {
     const remedy = `Add "${provider} = ${local}" and "${providers.authorizationEnabled.join(' = ')}" to the file.`;
     return [{ ...diagnosticAt('no-provider', broker, maker, `${maker} without ${provider}`), remedy }];
   }
   const user = on.length === 0 && broker.given('initAuthenticationUser') !== undefined;
-  if (user && isOn(broker.commentedOut(switches[0])?.value.trim()) && broker.given(switches[0]) === undefined) {
+  if (
+    user &&
+    isSettingTrue(broker.commentedOut(switches[0])?.value.trim()) &&
+    broker.given(switches[0]) === undefined
+  ) {
     const text = `initAuthenticationUser is set, but ${switches[0]} is not`;
     return [missingSettingDiagnostic('put-out', broker, [switches[0], 'true'], 'initAuthenticationUser', text)];
   }
@@ -126,7 +151,7 @@ export const rule: Rule = {
       finds: 'aclEnable from 5.3.3 on, without its replacement, ACL 2.0',
       consequence:
         'The broker accepts the line but performs no access checks. It no longer reads plain_acl.yml, and logs no warning.',
-      remedy: fromSource(`Before a broker of this release starts, set ${migration}.`),
+      remedy: markAdviceFromSource(`Before a broker of this release starts, set ${migration}.`),
       reason: '5.3.3 and later never read aclEnable.',
       proof,
       leadsTo: ['D19/acl-enable-protects-nothing'],
@@ -146,7 +171,7 @@ export const rule: Rule = {
       harm: 'advice',
       finds: 'aclEnable up to 5.3.2',
       consequence: 'After an upgrade to 5.3.3 or newer, the broker performs no access checks, and logs no warning.',
-      remedy: fromSource(`No action is needed now. In an upgrade to 5.3.3 or newer, set ${migration}.`),
+      remedy: markAdviceFromSource(`No action is needed now. In an upgrade to 5.3.3 or newer, set ${migration}.`),
       reason: '5.3.3 and later never read aclEnable.',
       proof,
     },
@@ -156,7 +181,7 @@ export const rule: Rule = {
       finds: 'authenticationEnabled or authorizationEnabled before 5.3.0, without aclEnable',
       consequence:
         'This release does not recognize the key. The broker performs no access checks, and logs no warning.',
-      remedy: fromSource(
+      remedy: markAdviceFromSource(
         'Set aclEnable = true, with the accounts in conf/plain_acl.yml. The keys in this file exist only from 5.3.0 on.',
       ),
       reason: 'These keys were added in 5.3.0.',
@@ -197,7 +222,7 @@ export const rule: Rule = {
       harm: 'open',
       finds: 'authorizationEnabled without authenticationEnabled',
       consequence: "Clients are not authenticated, so the users' permissions protect nothing.",
-      remedy: fromSource('Set authenticationEnabled = true and authenticationMetadataProvider too.'),
+      remedy: markAdviceFromSource('Set authenticationEnabled = true and authenticationMetadataProvider too.'),
       reason: 'Permissions belong to users, and only authentication establishes the user.',
       proof,
     },

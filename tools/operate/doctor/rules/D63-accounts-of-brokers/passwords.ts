@@ -1,10 +1,10 @@
 import {
   accessControlOf,
   type Credentials,
-  firstUserOf,
-  signerOf,
+  initialUserCredentials,
+  signingCredentials,
 } from '../../../../model/deployment/access-control.ts';
-import { accountsOf } from '../../../../model/deployment/auxiliary-lookup.ts';
+import { accountsFilesFor } from '../../../../model/deployment/auxiliary-lookup.ts';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import type { ConfiguredGroup, Deployment } from '../../../../model/deployment/deployment.ts';
 import type { FileLocation } from '../../../../model/deployment/platforms/workload.ts';
@@ -20,15 +20,17 @@ interface Definition extends Credentials {
 const initial = 'initAuthenticationUser';
 
 /**
- * Reports users that the brokers of a group define with different passwords. Neither names nor passwords are quoted.
+ * Reports users that the brokers of a group define with different passwords. The diagnostics contain neither user names
+ * nor passwords.
  */
-export function conflictingPasswords({ replicas }: ConfiguredGroup, deployment: Deployment): Diagnostic[] {
+export function conflictingPasswordDiagnostics({ replicas }: ConfiguredGroup, deployment: Deployment): Diagnostic[] {
   const all = [...new Set(replicas)].flatMap((broker) =>
     accessControlOf(broker) === 'users' ? configuredUsers(broker).concat(importedUsers(broker, deployment)) : [],
   );
   return [...Map.groupBy(all, ({ accessKey }) => accessKey).values()].flatMap((same) => {
     const first = same.find(({ source }) => source === initial) ?? same[0]!;
-    // Differences among internal credentials, or among account files, have their own findings.
+    // Skip differences between two sets of internal credentials, or between two accounts files. Other findings report
+    // those.
     const others = same.filter(
       ({ source, secretKey }) => secretKey !== first.secretKey && (source !== first.source || source === initial),
     );
@@ -42,7 +44,10 @@ export function conflictingPasswords({ replicas }: ConfiguredGroup, deployment: 
 }
 
 function configuredUsers(broker: ConfFile): Definition[] {
-  const users = { [initial]: firstUserOf(broker), innerClientAuthenticationCredentials: signerOf(broker) };
+  const users = {
+    [initial]: initialUserCredentials(broker),
+    innerClientAuthenticationCredentials: signingCredentials(broker),
+  };
   return Object.entries(users).flatMap(([source, user]) =>
     user === null || broker.given(source) === undefined || broker.isUnresolved(source)
       ? []
@@ -52,7 +57,7 @@ function configuredUsers(broker: ConfFile): Definition[] {
 
 function importedUsers(broker: ConfFile, deployment: Deployment): Definition[] {
   if (!broker.flag('migrateAuthFromV1Enabled')) return [];
-  return accountsOf(broker, deployment).flatMap(({ path, accounts }) =>
+  return accountsFilesFor(broker, deployment).flatMap(({ path, accounts }) =>
     accounts.flatMap(({ accessKey, secretKey }) => {
       if (!accessKey || !secretKey) return [];
       const place = { path, line: secretKey.line };

@@ -1,19 +1,19 @@
 import {
   type AuthenticationMode,
   accessControlOf,
-  signerOf,
+  signingCredentials,
   signsRequests,
 } from '../../../../model/deployment/access-control.ts';
 import { compileAddressPattern } from '../../../../../reference-impl/access/accounts/white-address.ts';
-import { accountsOf } from '../../../../model/deployment/auxiliary-lookup.ts';
+import { accountsFilesFor } from '../../../../model/deployment/auxiliary-lookup.ts';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { type ConfiguredGroup, type Deployment, inControllerMode } from '../../../../model/deployment/deployment.ts';
 import { isFixedMaster, isFixedSlave } from '../../../../model/deployment/fixed-roles.ts';
 import { isIpAddress } from '../../../../model/deployment/host.ts';
 import { diagnosticAt, missingSettingDiagnostic, type Rule, type Diagnostic } from '../../rule.ts';
 import type { ParsedAccountsFile } from '../../../../model/deployment/auxiliary-files/auxiliary-file.ts';
-import { conflictingPasswords } from './passwords.ts';
-import { isOn } from '../../../../base/input/settings-file.ts';
+import { conflictingPasswordDiagnostics } from './passwords.ts';
+import { isSettingTrue } from '../../../../base/input/settings-file.ts';
 
 const credentials = 'innerClientAuthenticationCredentials';
 
@@ -34,10 +34,10 @@ function refusedAddresses(deployment: Deployment): Diagnostic[] {
   for (const group of deployment.groups) {
     const { slaves, masters } = sidesOf(group);
     for (const master of masters.filter((broker) => accessControlOf(broker) === 'accounts')) {
-      const files = accountsOf(master, deployment);
+      const files = accountsFilesFor(master, deployment);
       const [first] = files;
       if (first === undefined || files.some(({ damage }) => damage !== null)) continue;
-      const out = slaves.filter((slave) => slave !== master && !signsRequests(slave) && !isWhite(slave, files));
+      const out = slaves.filter((slave) => slave !== master && !signsRequests(slave) && !isOnAllowList(slave, files));
       if (out.length === 0) continue;
       const known = refused.get(first) ?? new Set();
       refused.set(first, known);
@@ -53,8 +53,8 @@ function refusedAddresses(deployment: Deployment): Diagnostic[] {
   });
 }
 
-/** Whether the slave is on an allow list. One with an unknown address is assumed to be on any non-empty list. */
-function isWhite(slave: ConfFile, files: readonly ParsedAccountsFile[]): boolean {
+/** Whether the slave is on an allow list. A slave whose address is unknown is assumed to be on any non-empty list. */
+function isOnAllowList(slave: ConfFile, files: readonly ParsedAccountsFile[]): boolean {
   const entries = files.flatMap(({ white }) => white.entries);
   const address = addressOf(slave);
   if (address === null) return entries.length > 0;
@@ -70,11 +70,11 @@ function addressOf(broker: ConfFile): string | null {
 function unknownSigners(group: ConfiguredGroup, deployment: Deployment): Diagnostic[] {
   const { slaves, masters } = sidesOf(group);
   return slaves.flatMap((slave) => {
-    const signer = signerOf(slave);
+    const signer = signingCredentials(slave);
     const refuses = (master: ConfFile) => {
-      const files = accountsOf(master, deployment);
+      const files = accountsFilesFor(master, deployment);
       const isReadable = files.length > 0 && files.every(({ damage }) => damage === null);
-      if (signer === null || !isReadable || isWhite(slave, files)) return false;
+      if (signer === null || !isReadable || isOnAllowList(slave, files)) return false;
       const accounts = files.flatMap((file) => file.accounts);
       return !accounts.some(
         ({ accessKey, secretKey }) => accessKey?.text === signer.accessKey && secretKey?.text === signer.secretKey,
@@ -115,8 +115,10 @@ function unprotected({ brokers }: Deployment): Diagnostic[] {
     const example = clusterBrokers.find((broker) => accessControlOf(broker) !== 'nothing');
     if (example === undefined) return [];
     const key = keyOf[accessControlOf(example)];
-    // D62 reports brokers whose access control keys have no effect.
-    const open = clusterBrokers.filter((broker) => accessControlOf(broker) === 'nothing' && !isMeant(broker));
+    // Skip brokers that enable access control with keys that have no effect. Rule D62 reports those.
+    const open = clusterBrokers.filter(
+      (broker) => accessControlOf(broker) === 'nothing' && !hasAccessControlLine(broker),
+    );
     return open.map((broker) =>
       missingSettingDiagnostic(
         'half',
@@ -140,9 +142,9 @@ function mixed({ replicas }: ConfiguredGroup): Diagnostic[] {
 
 function withoutAccounts({ replicas }: ConfiguredGroup, deployment: Deployment): Diagnostic[] {
   const checking = replicas.filter((broker) => accessControlOf(broker) === 'accounts');
-  const [example] = checking.flatMap((broker) => accountsOf(broker, deployment));
+  const [example] = checking.flatMap((broker) => accountsFilesFor(broker, deployment));
   if (example === undefined) return [];
-  const lacking = checking.filter((broker) => accountsOf(broker, deployment).length === 0);
+  const lacking = checking.filter((broker) => accountsFilesFor(broker, deployment).length === 0);
   return lacking.map((broker) => {
     const text = `${keyOf.accounts} = true, but no plain_acl.yml was found for this broker (another broker in its group has ${example.path})`;
     return diagnosticAt('no-accounts', broker, keyOf.accounts, text);
@@ -155,8 +157,8 @@ const keyOf: Readonly<Record<AuthenticationMode, string>> = {
   nothing: 'aclEnable',
 };
 
-function isMeant({ facts: { pairs } }: ConfFile): boolean {
-  return pairs.some(({ key, value }) => /^(aclEnable|auth\w+Enabled)$/.test(key) && isOn(value.trim()));
+function hasAccessControlLine({ facts: { pairs } }: ConfFile): boolean {
+  return pairs.some(({ key, value }) => /^(aclEnable|auth\w+Enabled)$/.test(key) && isSettingTrue(value.trim()));
 }
 
 const proof = { scenario: 'acl-brokers-without-account' };
@@ -190,7 +192,7 @@ export const rule: Rule = {
       reason: 'At its first start, a broker creates the user named in its own credentials, and knows no other.',
       proof,
     },
-    // Not an error: the password may have been changed with mqadmin since the user was created.
+    // This is only a warning, because the password may have been changed with mqadmin since the user was created.
     'two-passwords': {
       severity: 'warning',
       finds: 'one user that two settings of a group define with different passwords',
@@ -242,7 +244,7 @@ export const rule: Rule = {
     ...deployment.groups.flatMap((group) => [
       ...unknownSigners(group, deployment),
       ...unsigned(group),
-      ...conflictingPasswords(group, deployment),
+      ...conflictingPasswordDiagnostics(group, deployment),
       ...mixed(group),
       ...withoutAccounts(group, deployment),
     ]),

@@ -2,13 +2,13 @@ import { startOptionsOf } from '../../../../model/deployment/auxiliary-lookup.ts
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import type { Diagnostic } from '../../rule.ts';
 import { readJavaOptions } from '../../../../model/deployment/auxiliary-files/java-options.ts';
-import type { PlacedLine, FileLocation, Workload } from '../../../../model/deployment/platforms/workload.ts';
-import { isOn } from '../../../../base/input/settings-file.ts';
+import type { LocatedSetting, FileLocation, Workload } from '../../../../model/deployment/platforms/workload.ts';
+import { isSettingTrue } from '../../../../base/input/settings-file.ts';
 
 type Mode = 'disabled' | 'permissive' | 'enforcing';
 
 /** A process and its TLS settings. */
-interface Speaker {
+interface TlsProcess {
   readonly place: FileLocation;
   readonly name: string;
   readonly isBroker: boolean;
@@ -17,21 +17,21 @@ interface Speaker {
   readonly asks: 'tls' | 'plain';
 }
 
-type Option = Pick<PlacedLine, 'key' | 'value' | 'line' | 'path'>;
+type Option = Pick<LocatedSetting, 'key' | 'value' | 'line' | 'path'>;
 
 /** Derives a process's TLS settings from its JVM options. The last occurrence of an option wins. */
-function speaker(name: string, isBroker: boolean, where: FileLocation, options: readonly Option[]): Speaker {
+function tlsProcessOf(name: string, isBroker: boolean, where: FileLocation, options: readonly Option[]): TlsProcess {
   const find = (wanted: string) => options.findLast(({ key }) => key === wanted);
   const mode = find('tls.server.mode');
   const enable = find('tls.enable');
   const known = mode?.value === 'disabled' || mode?.value === 'enforcing' ? mode.value : 'permissive';
-  const usesTls = enable === undefined ? known === 'enforcing' : isOn(enable.value);
+  const usesTls = enable === undefined ? known === 'enforcing' : isSettingTrue(enable.value);
   const wording = mode ?? enable;
   const place = wording === undefined ? where : { path: wording.path ?? where.path, line: wording.line };
   return { place, name, isBroker, mode: known, asks: usesTls ? 'tls' : 'plain' };
 }
 
-function ofContainer(workload: Workload): Speaker {
+function ofContainer(workload: Workload): TlsProcess {
   const { environment, command, path } = workload;
   const texts = [
     ...environment.map(({ value, path: from = path, line }) => ({ text: value, place: { path: from, line } })),
@@ -41,24 +41,27 @@ function ofContainer(workload: Workload): Speaker {
     const read = readJavaOptions({ path, text })?.options ?? [];
     return read.map(({ key, value }) => ({ key, value, path: place.path, line: place.line }));
   });
-  return speaker(workload.name, workload.role === 'broker', workload, options);
+  return tlsProcessOf(workload.name, workload.role === 'broker', workload, options);
 }
 
-/** The TLS settings of the processes that have a start script with JVM options. The others are unknown. */
-function byScripts(deployment: Deployment): Speaker[] {
+/**
+ * Returns the TLS settings of the processes that have a start script with JVM options. The settings of other processes
+ * are unknown.
+ */
+function byScripts(deployment: Deployment): TlsProcess[] {
   const files = deployment.files.filter(({ role, facts }) => role !== 'proxy' && !facts.workload);
   return files.flatMap((file) => {
     const [startOptions] = startOptionsOf(file, deployment);
     return startOptions === undefined
       ? []
-      : [speaker(file.path, file.role === 'broker', { path: startOptions.path, line: 1 }, startOptions.options)];
+      : [tlsProcessOf(file.path, file.role === 'broker', { path: startOptions.path, line: 1 }, startOptions.options)];
   });
 }
 
 /**
  * Reports the first server whose TLS mode rejects a broker. Brokers connect to NameServers, controllers and each other.
  */
-export function modeClash(deployment: Deployment): Diagnostic[] {
+export function tlsModeConflictDiagnostics(deployment: Deployment): Diagnostic[] {
   const containers = deployment.workloads.filter(({ role }) => role !== 'proxy').map(ofContainer);
   const servers = [...containers, ...byScripts(deployment)];
   const byAsking = Map.groupBy(

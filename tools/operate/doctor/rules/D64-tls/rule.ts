@@ -3,14 +3,17 @@ import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
 import type { TlsFile } from '../../../../model/deployment/auxiliary-files/auxiliary-file.ts';
-import { modeClash } from './modes.ts';
-import { isOn } from '../../../../base/input/settings-file.ts';
-import { fromSource } from '../../../../model/known-issues/advice-basis.ts';
+import { tlsModeConflictDiagnostics } from './modes.ts';
+import { isSettingTrue } from '../../../../base/input/settings-file.ts';
+import { markAdviceFromSource } from '../../../../model/known-issues/advice-basis.ts';
 
-/** Settings that show an intent to encrypt, strongest first. */
+/** Patterns for the settings that show an intent to encrypt, the clearest first. */
 const demands = [/^tls\.server\.mode=enforcing$/, /^tls\.enable=true$/, /^tls\.server\.(certPath|keyPath)=./];
 
-/** Reports all `tls.` lines of a configuration file as one finding, at the line with the strongest intent. */
+/**
+ * Reports all `tls.` lines of a configuration file, where they have no effect, as one finding. It is located at the
+ * line that most clearly asks for encryption.
+ */
 function inConfiguration(file: ConfFile): Diagnostic[] {
   const lines = file.facts.pairs.filter(({ key }) => key.startsWith('tls.'));
   const demanding = demands
@@ -35,11 +38,12 @@ function inOwnFile(file: TlsFile): Diagnostic[] {
     ...(option === undefined
       ? []
       : [diagnostic('option', option, `${option} = ${pairOf(option)!.value.trim()} has no effect in this file`)]),
-    ...(ownKey === undefined || !isOn(pairOf('tls.test.mode.enable')?.value ?? true)
+    ...(ownKey === undefined || !isSettingTrue(pairOf('tls.test.mode.enable')?.value ?? true)
       ? []
       : [diagnostic('test-mode', ownKey, `${ownKey} without tls.test.mode.enable = false`)]),
     ...file.faults.map(({ key, text }) => diagnostic('certificate', key, text)),
-    ...(pairOf(needed)?.value.trim().toLowerCase() === 'require' && !isOn(pairOf('tls.server.authClient')?.value)
+    ...(pairOf(needed)?.value.trim().toLowerCase() === 'require' &&
+    !isSettingTrue(pairOf('tls.server.authClient')?.value)
       ? [diagnostic('any-certificate', needed, `${needed} = require without tls.server.authClient = true`)]
       : []),
   ];
@@ -96,7 +100,9 @@ export const rule: Rule = {
       harm: 'open',
       finds: 'client certificates that are required but not verified',
       consequence: 'Every certificate is accepted, whoever signed it.',
-      remedy: fromSource('Add tls.server.authClient=true, and list your CA certificates in tls.server.trustCertPath.'),
+      remedy: markAdviceFromSource(
+        'Add tls.server.authClient=true, and list your CA certificates in tls.server.trustCertPath.',
+      ),
       reason: 'tls.server.authClient is false by default.',
       proof,
     },
@@ -123,6 +129,6 @@ export const rule: Rule = {
   check: (deployment: Deployment) => [
     ...deployment.files.filter(({ role }) => role !== 'proxy').flatMap(inConfiguration),
     ...tlsFilesOf(deployment).flatMap(inOwnFile),
-    ...modeClash(deployment),
+    ...tlsModeConflictDiagnostics(deployment),
   ],
 };

@@ -1,10 +1,10 @@
 import { gte } from 'semver';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
-import type { SegmentFacts, SizeKey } from '../../../../model/deployment/store/store-facts.ts';
-import { fromSource } from '../../../../model/known-issues/advice-basis.ts';
+import type { SegmentFacts, SegmentSizeKey } from '../../../../model/deployment/store/store-facts.ts';
+import { markAdviceFromSource } from '../../../../model/known-issues/advice-basis.ts';
 
-/** The size of a consume queue entry. The file size is rounded up to a multiple of it. */
+/** The size of a consume queue entry. A broker rounds the size of its consume queue files up to a multiple of this. */
 const entryBytes = 20;
 /** The first release that spells `mapedFileSize…` as `mappedFileSize…`. */
 const renamedSince = '4.5.2';
@@ -13,7 +13,7 @@ const renamed = {
   mapedFileSizeCommitLog: 'mappedFileSizeCommitLog',
 } as const;
 
-function sizeOf(broker: ConfFile, key: SizeKey): number {
+function sizeOf(broker: ConfFile, key: SegmentSizeKey): number {
   const bytes = broker.number(key);
   return key === 'mappedFileSizeConsumeQueue' ? Math.ceil(bytes / entryBytes) * entryBytes : bytes;
 }
@@ -22,7 +22,7 @@ function sizeOf(broker: ConfFile, key: SizeKey): number {
 function wrongSizes(broker: ConfFile): Diagnostic[] {
   const { store } = broker.facts;
   if (store === undefined || broker.flag('enableDLegerCommitLog')) return [];
-  const sizes = Object.entries(store.sizes) as [SizeKey, SegmentFacts][];
+  const sizes = Object.entries(store.sizes) as [SegmentSizeKey, SegmentFacts][];
   const wrong = sizes.filter(([key, { bytes }]) => sizeOf(broker, key) !== bytes);
   const [first, ...others] = wrong.toSorted(([a], [b]) => Number(!broker.given(a)) - Number(!broker.given(b)));
   if (first === undefined) return [];
@@ -33,7 +33,7 @@ function wrongSizes(broker: ConfFile): Diagnostic[] {
   });
   const lines = [first, ...others].map(([key, { bytes }]) => `${key} = ${bytes}`);
   const places = others.filter(([key]) => broker.given(key)).map(([key]) => broker.place(key));
-  const remedy = fromSource(`Set ${lines.join(' and ')} to match the store.`);
+  const remedy = markAdviceFromSource(`Set ${lines.join(' and ')} to match the store.`);
   return [{ ...diagnosticAt('other-size', broker, first[0], wording.join('; ')), remedy, places }];
 }
 
@@ -62,7 +62,10 @@ function formerNames(broker: ConfFile): Diagnostic[] {
   return [{ ...diagnosticAt('former-name', broker, first.key, text), places, remedy }];
 }
 
-/** A remedy that has the user check the file sizes, which alone show whether the old key took effect. */
+/**
+ * Returns a remedy that tells the user to check the sizes of the store's files. Only these sizes show whether the old
+ * key ever took effect.
+ */
 function bySize(broker: ConfFile, lines: readonly { readonly key: string; readonly value: string }[]): string {
   const root = broker.text('storePathRootDir').replace(/\/$/, '');
   const advice = lines.map(({ key, value }) => {

@@ -38,10 +38,10 @@ function otherCluster(proxy: ConfFile, { clusters }: Brokers): Diagnostic[] {
 /** Reports a proxy that shares no NameServer with the brokers. Only IP addresses are compared. */
 function otherNamesrvs(proxy: ConfFile, { namesrvs: theirs }: Brokers): Diagnostic[] {
   const proxyNamesrvs = splitAddresses(proxy.text(namesrvs)).map(normalizedAddress);
-  const isReported = [proxyNamesrvs, theirs].every(
+  const areAllIpAddresses = [proxyNamesrvs, theirs].every(
     (list) => list.length > 0 && list.every((address) => isIpAddress(parseEndpoint(address)?.host ?? '')),
   );
-  if (!isReported || proxyNamesrvs.some((address) => theirs.includes(address))) return [];
+  if (!areAllIpAddresses || proxyNamesrvs.some((address) => theirs.includes(address))) return [];
   const text = `${namesrvs} = ${proxyNamesrvs.join(';')}, but the brokers register with ${theirs.join(' and ')}`;
   return [diagnosticAt('namesrvs', proxy, namesrvs, text)];
 }

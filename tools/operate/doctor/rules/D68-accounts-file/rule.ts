@@ -1,7 +1,7 @@
 import { gte, lt } from 'semver';
 import { accessControlOf, isCoercedByYaml } from '../../../../model/deployment/access-control.ts';
 import { matchesAllHosts } from '../../../../../reference-impl/access/accounts/white-address.ts';
-import { accountsOf } from '../../../../model/deployment/auxiliary-lookup.ts';
+import { accountsFilesFor } from '../../../../model/deployment/auxiliary-lookup.ts';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import type { Rule, Diagnostic } from '../../rule.ts';
@@ -41,7 +41,7 @@ function differing(deployment: Deployment): Diagnostic[] {
   return deployment.groups.flatMap(({ replicas }) => {
     const [first, ...others] = replicas
       .filter((broker) => accessControlOf(broker) === 'accounts')
-      .map((broker) => accountsOf(broker, deployment))
+      .map((broker) => accountsFilesFor(broker, deployment))
       .filter((files) => files.length > 0 && files.every(({ damage }) => damage === null));
     if (first === undefined) return [];
     const other = others.find((files) => contentOf(files) !== contentOf(first));
@@ -141,7 +141,7 @@ export const rule: Rule = {
   check: (deployment) => {
     const readers = new Map<ParsedAccountsFile, ConfFile[]>();
     for (const broker of deployment.brokers.filter((broker) => accessControlOf(broker) === 'accounts'))
-      for (const file of accountsOf(broker, deployment)) {
+      for (const file of accountsFilesFor(broker, deployment)) {
         const fileReaders = readers.get(file);
         if (fileReaders === undefined) readers.set(file, [broker]);
         else fileReaders.push(broker);

@@ -2,7 +2,7 @@ import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { inControllerMode } from '../../../../model/deployment/deployment.ts';
 import { hasFixedRole } from '../../../../model/deployment/fixed-roles.ts';
 import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
-import { fromSource } from '../../../../model/known-issues/advice-basis.ts';
+import { markAdviceFromSource } from '../../../../model/known-issues/advice-basis.ts';
 
 function queues(broker: ConfFile): Diagnostic[] {
   const { store } = broker.facts;
@@ -58,7 +58,10 @@ function modes(broker: ConfFile): Diagnostic[] {
   ];
 }
 
-/** Either file alone is reported, because an operator may have removed only the other. */
+/**
+ * Reports an epoch file or broker id that controller mode left in the store of a broker that no longer uses that mode.
+ * Either file alone is reported, because an operator may have removed only one of them.
+ */
 function leftovers(broker: ConfFile): Diagnostic[] {
   const { store } = broker.facts;
   if (store === undefined || inControllerMode(broker)) return [];
@@ -85,7 +88,7 @@ export const rule: Rule = {
       finds: 'storeType = defaultRocksDB on a store whose queues are files (--store)',
       consequence:
         'The messages already in the store can no longer be consumed, because RocksDB has no consume queues for them.',
-      remedy: fromSource(
+      remedy: markAdviceFromSource(
         'Check the store first. If it has messages that you need, keep storeType = default with rocksdbCQDoubleWriteEnable = true until all messages from before that change have expired. Then change the type.',
       ),
       link: 'https://github.com/apache/rocketmq/issues/8589',
@@ -97,7 +100,7 @@ export const rule: Rule = {
       finds: 'file-based queues on a store whose queues are in RocksDB (--store)',
       consequence:
         'Messages that were written with RocksDB can no longer be consumed, because there are no consume queue files for them.',
-      remedy: fromSource(
+      remedy: markAdviceFromSource(
         'Check the store first: it was written with storeType = defaultRocksDB, and still needs that setting.',
       ),
       link: 'https://github.com/apache/rocketmq/issues/8589',
@@ -109,7 +112,7 @@ export const rule: Rule = {
       finds: 'a fixed-role broker on a store with a DLedger commit log (--store)',
       consequence:
         'The broker starts without an error, but its messages are missing: they remain in a folder that it does not read.',
-      remedy: fromSource(
+      remedy: markAdviceFromSource(
         'Check whether everything in the DLedger log was consumed. Until it has been, the group needs enableDLegerCommitLog = true, as before.',
       ),
       requirement: 'CTL-UPG-05',
@@ -122,7 +125,7 @@ export const rule: Rule = {
       losesData: true,
       consequence:
         'The broker takes the role set in its file. If another replica was the last master, the messages that exist only on that replica are lost.',
-      remedy: fromSource(
+      remedy: markAdviceFromSource(
         'Check whether the group is meant to leave controller mode. If not, set enableControllerMode = true again. If so, the replica with the longest commit log has to be the master.',
       ),
       reason: 'In controller mode any replica may have been the last master.',

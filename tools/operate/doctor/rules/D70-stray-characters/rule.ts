@@ -1,15 +1,15 @@
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { diagnosticAtLines, type Rule, type Diagnostic } from '../../rule.ts';
-import { damagesOf } from '../../text/damage.ts';
-import { valueInForce } from '../../text/in-force.ts';
+import { findDamagedLines } from '../../text/damage.ts';
+import { describeEffectiveValue } from '../../text/in-force.ts';
 import { storeSafeRemedy } from '../../text/store-safe-remedy.ts';
 
 function findProblems(file: ConfFile): Diagnostic[] {
-  return damagesOf(file).flatMap((damage) => {
+  return findDamagedLines(file).flatMap((damage) => {
     const { kind, key, what, isLost, line } = damage;
     if (kind !== 'stray') return [];
     const text = isLost ? `${what}: the line has no effect` : `${key}: ${what}`;
-    const consequence = valueInForce(file, key);
+    const consequence = describeEffectiveValue(file, key);
     return [
       {
         ...diagnosticAtLines(isLost ? 'key' : 'value', file, line, text),

@@ -1,16 +1,16 @@
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { diagnosticAtLines, type Rule, type Diagnostic } from '../../rule.ts';
-import { shapesStore } from '../../analysis/stored-keys.ts';
-import { damagesOf } from '../../text/damage.ts';
+import { isStoreShapingKey } from '../../analysis/stored-keys.ts';
+import { findDamagedLines } from '../../text/damage.ts';
 import { storeSafeRemedy } from '../../text/store-safe-remedy.ts';
 
 function findProblems(file: ConfFile): Diagnostic[] {
-  const quoted = damagesOf(file).filter(({ kind }) => kind === 'quotes');
+  const quoted = findDamagedLines(file).filter(({ kind }) => kind === 'quotes');
   if (quoted.length === 0) return [];
   const names = [...new Set(quoted.map(({ key }) => key))];
   const listed = names.length > 5 ? [...names.slice(0, 4), `${names.length - 4} more`] : names;
   const lines = quoted.map(({ line }) => line);
-  const shaping = quoted.find(({ key }) => shapesStore(key));
+  const shaping = quoted.find(({ key }) => isStoreShapingKey(key));
   const text = `quotes around ${new Intl.ListFormat('en').format(listed)}`;
   return [{ ...diagnosticAtLines('quotes', file, lines, text), ...(shaping && storeSafeRemedy(file, shaping)) }];
 }

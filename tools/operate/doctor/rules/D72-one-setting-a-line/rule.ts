@@ -1,8 +1,8 @@
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { diagnosticAtLines, type Rule, type Diagnostic } from '../../rule.ts';
 import { settingText } from '../../../../model/deployment/shown.ts';
-import { checkStoreFirstRemedy, shapesStore } from '../../analysis/stored-keys.ts';
-import { type LineDamage, damagesOf } from '../../text/damage.ts';
+import { checkStoreFirstRemedy, isStoreShapingKey } from '../../analysis/stored-keys.ts';
+import { type LineDamage, findDamagedLines } from '../../text/damage.ts';
 import { storeSafeRemedy } from '../../text/store-safe-remedy.ts';
 
 const texts: Readonly<Partial<Record<LineDamage['kind'], (damage: LineDamage) => string>>> = {
@@ -13,10 +13,10 @@ const texts: Readonly<Partial<Record<LineDamage['kind'], (damage: LineDamage) =>
 };
 
 function findProblems(file: ConfFile): Diagnostic[] {
-  return damagesOf(file).flatMap((damage) => {
+  return findDamagedLines(file).flatMap((damage) => {
     const text = texts[damage.kind]?.(damage);
     if (text === undefined) return [];
-    const remedy = damage.what.split(', ').some(shapesStore) ? { remedy: checkStoreFirstRemedy } : {};
+    const remedy = damage.what.split(', ').some(isStoreShapingKey) ? { remedy: checkStoreFirstRemedy } : {};
     return [
       { ...diagnosticAtLines(damage.kind, file, damage.line, text), ...remedy, ...storeSafeRemedy(file, damage) },
     ];

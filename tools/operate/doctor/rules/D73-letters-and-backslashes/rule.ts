@@ -2,15 +2,17 @@ import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import { diagnosticAtLines, type Rule, type Diagnostic } from '../../rule.ts';
 import { settingText } from '../../../../model/deployment/shown.ts';
-import { oneLine } from '../../../../base/text/one-line.ts';
-import type { PlacedLine } from '../../../../model/deployment/platforms/workload.ts';
+import { toPrintableLine } from '../../../../base/text/one-line.ts';
+import type { LocatedSetting } from '../../../../model/deployment/platforms/workload.ts';
 import { damageAt } from '../../text/damage.ts';
 import { storeSafeRemedy } from '../../text/store-safe-remedy.ts';
 import { isPlaceholder } from '../../../../model/deployment/text/placeholder.ts';
 import { decodedForDisplay } from '../../../../model/deployment/text/readable.ts';
 
-/** String settings with non-ASCII characters or backslashes, except those that other rules report. */
-function typed(file: ConfFile): PlacedLine[] {
+/**
+ * Returns the string settings that contain non-ASCII characters or backslashes, except those that other rules report.
+ */
+function unusualStringLines(file: ConfFile): LocatedSetting[] {
   const odd = file.facts.pairs.filter(
     ({ value, written, damage }) => damage === undefined && (/[^\t -~]|\\/.test(value) || written?.includes('\\')),
   );
@@ -22,34 +24,36 @@ function typed(file: ConfFile): PlacedLine[] {
   );
 }
 
-const valueAsWritten = ({ written = '' }: PlacedLine) => written.replace(/^\s*\w+\s*[=:]?\s*/, '').trimEnd();
+const valueAsWritten = ({ written = '' }: LocatedSetting) => written.replace(/^\s*\w+\s*[=:]?\s*/, '').trimEnd();
 
 /** Whether the value has a backslash that Java treats as an unintended escape. Escaped quotes are read as intended. */
-function isEaten(line: PlacedLine): boolean {
+function hasUnintendedEscape(line: LocatedSetting): boolean {
   return /(?<!\\)(?:\\\\)*\\[^\\:=#!"'\su]/.test(valueAsWritten(line));
 }
 
-function eaten(file: ConfFile, line: PlacedLine): Diagnostic {
+function unintendedEscapeDiagnostic(file: ConfFile, line: LocatedSetting): Diagnostic {
   const meant = valueAsWritten(line);
   const diagnostic = diagnosticAtLines(
     'eaten',
     file,
     line,
-    `${settingText(line.key, meant)} is read as ${oneLine(decodedForDisplay(line.value))}`,
+    `${settingText(line.key, meant)} is read as ${toPrintableLine(decodedForDisplay(line.value))}`,
   );
   const remedy = `Set ${line.key} = ${decodedForDisplay(meant).replaceAll(/\\+/g, '/')}.`;
   return { ...diagnostic, remedy, ...storeSafeRemedy(file, { key: line.key, meant }) };
 }
 
 /** Reports values that RocketMQ misreads, or that change when it rewrites the file. */
-function unstable(file: ConfFile): Diagnostic[] {
-  const [broken, fine] = [true, false].map((is) => typed(file).filter((line) => isEaten(line) === is));
+function findUnstableValues(file: ConfFile): Diagnostic[] {
+  const [broken, fine] = [true, false].map((is) =>
+    unusualStringLines(file).filter((line) => hasUnintendedEscape(line) === is),
+  );
   const letters = fine!.filter(({ value }) => /[^\t -~]/.test(value));
   const slashes = fine!.filter(({ value }) => /^[\t -~]*$/.test(value) && value.includes('\\'));
-  const listed = (lines: readonly PlacedLine[]) =>
+  const listed = (lines: readonly LocatedSetting[]) =>
     new Intl.ListFormat('en').format(lines.map(({ key, value }) => settingText(key, value)));
   return [
-    ...broken!.map((line) => eaten(file, line)),
+    ...broken!.map((line) => unintendedEscapeDiagnostic(file, line)),
     ...(letters.length === 0
       ? []
       : [diagnosticAtLines('letters', file, letters, `non-ASCII characters in ${listed(letters)}`)]),
@@ -59,8 +63,8 @@ function unstable(file: ConfFile): Diagnostic[] {
   ];
 }
 
-/** Reports a name that two files encode differently. */
-function differing({ files }: Deployment): Diagnostic[] {
+/** Reports a cluster name or broker name that two files encode differently. */
+function findEncodingMismatches({ files }: Deployment): Diagnostic[] {
   return ['brokerClusterName', 'brokerName'].flatMap((key) => {
     const lines = files.flatMap((file) => {
       const line = file.given(key);
@@ -123,7 +127,7 @@ export const rule: Rule = {
     },
   },
   check: (deployment) => [
-    ...deployment.files.filter(({ role }) => role !== 'proxy').flatMap(unstable),
-    ...differing(deployment),
+    ...deployment.files.filter(({ role }) => role !== 'proxy').flatMap(findUnstableValues),
+    ...findEncodingMismatches(deployment),
   ],
 };

@@ -1,7 +1,7 @@
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { diagnosticAtLines, type Rule, type Diagnostic } from '../../rule.ts';
 import { settingText } from '../../../../model/deployment/shown.ts';
-import { isSecret } from '../../../../base/secrets.ts';
+import { isSecretKey } from '../../../../base/secrets.ts';
 import { damageAt } from '../../text/damage.ts';
 import { isPlaceholder } from '../../../../model/deployment/text/placeholder.ts';
 
@@ -11,7 +11,7 @@ function findProblems(file: ConfFile): Diagnostic[] {
   const lines = file.facts.pairs.filter(
     (line) =>
       !line.isUnresolved &&
-      !isSecret(line.key) &&
+      !isSecretKey(line.key) &&
       file.keys.has(line.key) &&
       damageAt(file, line) === undefined &&
       isPlaceholder(line.key, line.value),

@@ -11,7 +11,7 @@ function findProblems(broker: ConfFile): Diagnostic[] {
     const given = broker.given(key);
     if (given === undefined || damageAt(broker, given) !== undefined) return [];
     if (isPlaceholder(key, given.value) && !broker.isUnresolved(key)) return [];
-    // The spaces in `{{ name }}` do not reach the generated file.
+    // Remove the space from a template expression such as `{{ name }}`, because the generated file will not contain it.
     const value = given.value.trim().replaceAll(/\{\{ ([\w.]+) \}\}/g, '{{$1}}');
     const text = settingText(key, value);
     const host = value.replace(/^\w+:\/\//, '').replace(/[/,; ].*$/, '');

@@ -1,4 +1,4 @@
-import { defaultAt } from '../../../../../reference-impl/config/keys-at.ts';
+import { defaultInRelease } from '../../../../../reference-impl/config/keys-at.ts';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import type { ConfiguredGroup } from '../../../../model/deployment/deployment.ts';
 import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
@@ -10,9 +10,9 @@ const machine = { cores: 1, home: '', hostName: '', address: '', env: {} };
 const unitSeconds: Readonly<Record<string, number>> = { s: 1, m: 60, h: 3600, d: 86_400 };
 const secondsOf = (level: string) => Number(level.slice(0, -1)) * unitSeconds[level.at(-1)!]!;
 
-/** Corrects a list of delay levels that RocketMQ cannot parse; null if the list is valid. */
-function mended(levels: string): string | null {
-  // RocketMQ drops only trailing empty words.
+/** Returns a corrected list of delay levels if RocketMQ cannot parse `levels`, or null if the list is valid. */
+function correctedLevels(levels: string): string | null {
+  // Split the list as RocketMQ does: trailing spaces are ignored, but any other extra space produces an empty word.
   const words = levels.replace(/ +$/, '').split(' ');
   if (words.every((word) => /^[+-]?\d+[smhd]$/.test(word))) return null;
   const units = { s: 's', m: 'm', h: 'h', d: 'd' } as const;
@@ -23,7 +23,7 @@ function mended(levels: string): string | null {
 function unreadable(broker: ConfFile): Diagnostic[] {
   const given = broker.given(key);
   if (given === undefined || damageAt(broker, given) !== undefined) return [];
-  const wanted = mended(broker.text(key));
+  const wanted = correctedLevels(broker.text(key));
   if (wanted === null) return [];
   const diagnostic = diagnosticAt('unreadable', broker, key, `${key} = ${given.value.trim()} cannot be parsed`);
   const isSure = /\d/.test(wanted);
@@ -34,7 +34,7 @@ function unreadable(broker: ConfFile): Diagnostic[] {
 
 function differing({ replicas, name }: ConfiguredGroup): Diagnostic[] {
   const levels = (broker: ConfFile) => broker.text(key).trim().split(/\s+/).map(secondsOf);
-  const readable = replicas.filter((broker) => mended(broker.text(key)) === null);
+  const readable = replicas.filter((broker) => correctedLevels(broker.text(key)) === null);
   const longest = readable.toSorted((a, b) => levels(b).length - levels(a).length)[0];
   const other = readable.find((broker) => levels(broker).join(' ') !== levels(longest!).join(' '));
   if (longest === undefined || other === undefined) return [];
@@ -44,7 +44,7 @@ function differing({ replicas, name }: ConfiguredGroup): Diagnostic[] {
     most.length === fewer.length
       ? `the replicas of ${name} have different delay levels: ${other.text(key).trim()} here`
       : `${fewer.length} delay levels here, but ${most.length} in another replica of ${name}`;
-  const isDefault = longest.text(key) === defaultAt('broker', longest.version, key, machine);
+  const isDefault = longest.text(key) === defaultInRelease('broker', longest.version, key, machine);
   const remedy = `Check which list the master has, because pending messages use it, and set that list on every replica${isDefault ? '' : `: ${key} = ${longest.text(key).trim()} is the longer one`}.`;
   return [{ ...diagnosticAt('differ', other, key, text), remedy, places: [longest.place(key)] }];
 }

@@ -3,12 +3,15 @@ import { diagnosticAtLines, type Rule, type Diagnostic } from '../../rule.ts';
 import { settingText } from '../../../../model/deployment/shown.ts';
 import { damageAt } from '../../text/damage.ts';
 import { isPlaceholder } from '../../../../model/deployment/text/placeholder.ts';
-import { choices } from '../../../../model/deployment/values.ts';
+import { implementationChoicesByKey } from '../../../../model/deployment/values.ts';
 
-type Look = (file: ConfFile, key: string) => string | null;
+type ValueCheck = (file: ConfFile, key: string) => string | null;
 
-/** By key pattern, a check that returns the name of the violated case, or null for a valid value. */
-const looks: readonly (readonly [RegExp, Look])[] = [
+/**
+ * Pairs of a key pattern and a check for the values of such keys. A check returns the name of the rule's case to
+ * report, or null for a valid value.
+ */
+const valueChecks: readonly (readonly [RegExp, ValueCheck])[] = [
   [
     /^deleteWhen$/,
     (file, key) => {
@@ -18,26 +21,33 @@ const looks: readonly (readonly [RegExp, Look])[] = [
     },
   ],
   [/^fileReservedTime$/, (file, key) => (file.number(key) <= 0 ? 'reserved' : null)],
-  // 4 is read, 2 is write.
+  // In the permission bit mask, 4 allows reading and 2 allows writing.
   [/^brokerPermission$/, (file, key) => ((file.number(key) & 6) === 0 ? 'permission' : null)],
   [/[a-z]Port$/, (file, key) => (file.number(key) >= 0 && file.number(key) <= 65535 ? null : 'port')],
 ];
 
 function findProblems(file: ConfFile): Diagnostic[] {
-  return looks.flatMap(([keys, look]) =>
+  return valueChecks.flatMap(([keys, checkValue]) =>
     file.facts.pairs.flatMap((line) => {
       const { key, value, isUnresolved } = line;
       if (!keys.test(key) || isUnresolved || file.given(key) !== line || damageAt(file, line) !== undefined) return [];
-      const name = isPlaceholder(key, value) ? null : look(file, key);
+      const name = isPlaceholder(key, value) ? null : checkValue(file, key);
       return name === null
         ? []
-        : [diagnosticAtLines(name, file, line, `${settingText(key, value)} ${says[name as keyof typeof says]}`)];
+        : [
+            diagnosticAtLines(
+              name,
+              file,
+              line,
+              `${settingText(key, value)} ${problemTexts[name as keyof typeof problemTexts]}`,
+            ),
+          ];
     }),
   );
 }
 
 function unknownWords(file: ConfFile): Diagnostic[] {
-  return [...choices].flatMap(([key, { words }]) => {
+  return [...implementationChoicesByKey].flatMap(([key, { words }]) => {
     const line = file.isUnresolved(key) ? undefined : file.given(key);
     if (line === undefined || damageAt(file, line) !== undefined || isPlaceholder(key, line.value)) return [];
     if (['', file.text(key).trim().toLowerCase()].includes(line.value.trim().toLowerCase())) return [];
@@ -46,7 +56,7 @@ function unknownWords(file: ConfFile): Diagnostic[] {
   });
 }
 
-const says = {
+const problemTexts = {
   hours: 'is not a list of hours',
   'no-hour': 'is not an hour of the day',
   reserved: 'deletes files immediately',

@@ -3,10 +3,16 @@ import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
 
 const key = 'diskMaxUsedSpaceRatio';
 /** The disk usage, in percent, above which a broker rejects messages. */
-const refusesAt = 90;
-/** The disk usage above which 5.x deletes files regardless of their age. Neither limit can be raised in 5.x. */
-const cleansAt = 85;
-const limits = { diskSpaceWarningLevelRatio: refusesAt, diskSpaceCleanForciblyRatio: cleansAt } as const;
+const rejectSendsPercent = 90;
+/**
+ * The disk usage, in percent, above which a 5.x broker deletes files regardless of their age. In 5.x, neither this
+ * limit nor `rejectSendsPercent` can be raised.
+ */
+const forcedCleanupPercent = 85;
+const limits = {
+  diskSpaceWarningLevelRatio: rejectSendsPercent,
+  diskSpaceCleanForciblyRatio: forcedCleanupPercent,
+} as const;
 
 function findProblems(broker: ConfFile): Diagnostic[] {
   const raised = Object.entries(limits).flatMap(([limit, most]) =>
@@ -14,8 +20,8 @@ function findProblems(broker: ConfFile): Diagnostic[] {
       ? [diagnosticAt('capped', broker, limit, `${limit} = ${broker.text(limit)} is treated as ${most}`)]
       : [],
   );
-  if (broker.given(key) === undefined || broker.number(key) < refusesAt) return raised;
-  const text = `${key} = ${broker.text(key)}, but the broker refuses messages once the disk is ${refusesAt} % full`;
+  if (broker.given(key) === undefined || broker.number(key) < rejectSendsPercent) return raised;
+  const text = `${key} = ${broker.text(key)}, but the broker refuses messages once the disk is ${rejectSendsPercent} % full`;
   return [diagnosticAt(broker.release === 'old' ? 'too-late' : 'no-effect', broker, key, text), ...raised];
 }
 

@@ -1,7 +1,7 @@
 import { lt } from 'semver';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
-import { fromSource } from '../../../../model/known-issues/advice-basis.ts';
+import { markAdviceFromSource } from '../../../../model/known-issues/advice-basis.ts';
 
 const unitSeconds: Readonly<Record<string, number>> = { s: 1, m: 60, h: 3600, d: 86_400 };
 /** The timer rewrites a pending message to the commit log at this interval, which keeps it from expiring. */
@@ -22,7 +22,7 @@ function findProblems(broker: ConfFile): Diagnostic[] {
   const { level, hours } = longestLevel(broker);
   if (broker.given('messageDelayLevel') !== undefined && hours > kept) {
     const text = `messages can be delayed by up to ${level}, but are deleted after ${reserved}`;
-    const remedy = fromSource(
+    const remedy = markAdviceFromSource(
       `Set fileReservedTime = ${Math.ceil(hours) + 24} on every replica, if the disk has enough space; otherwise stop using the longer levels.`,
     );
     found.push({ ...diagnosticAt('level', broker, 'messageDelayLevel', text), places, remedy });
@@ -59,7 +59,9 @@ export const rule: Rule = {
       finds: 'timerMaxDelaySec longer than a fileReservedTime of less than 48 hours',
       consequence:
         'A message that is delayed for longer than files are kept is deleted with its file, and never delivered.',
-      remedy: fromSource('Set fileReservedTime = 72, if the disk has enough space. That is enough for any delay.'),
+      remedy: markAdviceFromSource(
+        'Set fileReservedTime = 72, if the disk has enough space. That is enough for any delay.',
+      ),
       reason: 'Every two days, the timer rewrites pending messages to the commit log.',
       proof,
     },

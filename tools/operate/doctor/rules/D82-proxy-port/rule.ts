@@ -1,19 +1,22 @@
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
-import { confName, diagnosticAtPlace } from '../../analysis/docker.ts';
+import { fileToEditText, diagnosticAtPlace } from '../../analysis/docker.ts';
 import type { Rule, Diagnostic } from '../../rule.ts';
 import type { Workload } from '../../../../model/deployment/platforms/workload.ts';
 
 const key = 'grpcServerPort';
-const usual = 8081;
+const defaultGrpcPort = 8081;
 
-/** The gRPC port that a containerized proxy announces; null if unknown, or if it echoes the client's port. */
+/**
+ * Returns the gRPC port that a proxy in a container announces to clients. Returns null if the port is unknown, or if
+ * the proxy announces whichever port the client connected to.
+ */
 function grpcPort(workload: Workload, { files }: Deployment): number | null {
   const conf = files.find((file) => file.role === 'proxy' && file.facts.workload === workload);
   if (conf !== undefined) return conf.flag('useEndpointPortFromRequest') ? null : conf.number(key);
   const isConfigured =
     workload.mounts.some(({ target }) => /proxy[^/]*\.json$/.test(target)) || workload.command?.words.includes('-pc');
   const hasProxy = workload.role === 'broker' && workload.command?.words.includes('--enable-proxy');
-  return hasProxy && !isConfigured ? usual : null;
+  return hasProxy && !isConfigured ? defaultGrpcPort : null;
 }
 
 function findProblems(workload: Workload, deployment: Deployment): Diagnostic[] {
@@ -27,7 +30,7 @@ function findProblems(workload: Workload, deployment: Deployment): Diagnostic[] 
   const conf = deployment.files.find((file) => file.role === 'proxy' && file.facts.workload === workload);
   const isWritten = conf !== undefined && conf.facts.workload?.docker?.reads.from === 'file';
   const edit = isWritten
-    ? `Set "${key}": ${publishedPort} in ${confName(conf)}.`
+    ? `Set "${key}": ${publishedPort} in ${fileToEditText(conf)}.`
     : `Create rmq-proxy.json with your "rocketMQClusterName" and "${key}": ${publishedPort}. Mount it in RocketMQ's conf folder.`;
   return [diagnosticAtPlace('moved', moved, text, `${edit} Publish "${publishedPort}:${publishedPort}".`)];
 }

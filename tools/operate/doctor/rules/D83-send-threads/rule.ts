@@ -1,14 +1,15 @@
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
-import { fromSource } from '../../../../model/known-issues/advice-basis.ts';
+import { markAdviceFromSource } from '../../../../model/known-issues/advice-basis.ts';
 
 const threads = 'sendMessageThreadPoolNums';
 const lock = 'useReentrantLockWhenPutMessage';
-/** RocketMQ's sample files use this many threads without problems. */
-const usual = 16;
+/** The highest number of send threads that is not reported. RocketMQ's sample files use this many without problems. */
+const maxSpinLockThreads = 16;
 
 function findProblems(broker: ConfFile): Diagnostic[] {
-  if (broker.given(threads) === undefined || broker.number(threads) <= usual || broker.flag(lock)) return [];
+  if (broker.given(threads) === undefined || broker.number(threads) <= maxSpinLockThreads || broker.flag(lock))
+    return [];
   const wording = broker.given(lock) === undefined ? `${lock} is false by default` : `${lock} = false`;
   return [diagnosticAt('spinning', broker, threads, `${threads} = ${broker.text(threads)}, and ${wording}`)];
 }
@@ -21,7 +22,7 @@ export const rule: Rule = {
       finds: 'more than 16 send threads without useReentrantLockWhenPutMessage',
       consequence:
         'Only one thread writes at a time. The others spin and take CPU time from it. Under load, sending fails with "[TIMEOUT_CLEAN_QUEUE]broker busy, start flow control for a while".',
-      remedy: fromSource(
+      remedy: markAdviceFromSource(
         'Set useReentrantLockWhenPutMessage = true, and use about as many threads as there are processors.',
       ),
       reason: 'The default lock is a spin lock, which suits few threads.',

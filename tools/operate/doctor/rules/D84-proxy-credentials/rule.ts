@@ -2,12 +2,12 @@ import { gte } from 'semver';
 import {
   accessControlOf,
   type Credentials,
-  firstUserOf,
-  signerOf,
+  initialUserCredentials,
+  signingCredentials,
   firstReleaseWithAcl2,
 } from '../../../../model/deployment/access-control.ts';
 import { matchesAllHosts, compileAddressPattern } from '../../../../../reference-impl/access/accounts/white-address.ts';
-import { accountsOf, toolsFilesOf } from '../../../../model/deployment/auxiliary-lookup.ts';
+import { accountsFilesFor, toolsFilesOf } from '../../../../model/deployment/auxiliary-lookup.ts';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
@@ -18,7 +18,7 @@ const credentials = 'innerClientAuthenticationCredentials';
 /** Checks that a proxy can authenticate to a broker with access control. */
 function findProblems(proxy: ConfFile, broker: ConfFile, deployment: Deployment): Diagnostic[] {
   const isByFile = accessControlOf(broker) === 'accounts';
-  if (isByFile && isWhite(proxy, broker, deployment)) return [];
+  if (isByFile && isWhitelisted(proxy, broker, deployment)) return [];
   const whose = isByFile ? 'an account from plain_acl.yml that has admin: true' : 'a user that exists on the brokers';
   const account = gte(proxy.version, firstReleaseWithAcl2)
     ? `set "${credentials}": "{\\"accessKey\\":\\"…\\",\\"secretKey\\":\\"…\\"}" for ${whose}`
@@ -40,10 +40,12 @@ function findProblems(proxy: ConfFile, broker: ConfFile, deployment: Deployment)
       },
     ];
   }
-  const signer = signerOf(proxy) ?? toolsFilesOf(proxy, deployment)[0]?.account ?? null;
-  if (signer !== null) return isUnknown(signer, broker, deployment) ? [unknown(proxy, broker)] : [];
-  // The proxy may have a tools.yml that was not given.
-  if (isByFile && toolsFilesOf(proxy, deployment).length === 0 && accountsOf(proxy, deployment).length === 0) return [];
+  const signer = signingCredentials(proxy) ?? toolsFilesOf(proxy, deployment)[0]?.account ?? null;
+  if (signer !== null) return areCredentialsRejected(signer, broker, deployment) ? [unknown(proxy, broker)] : [];
+  // Report nothing if no ACL file of the proxy was passed to the doctor: the proxy may have an account in a tools.yml
+  // that the doctor has not seen.
+  if (isByFile && toolsFilesOf(proxy, deployment).length === 0 && accountsFilesFor(proxy, deployment).length === 0)
+    return [];
   return [
     {
       ...diagnosticAt('no-account', proxy, key, `"${key}" is true, but the proxy has no account to sign requests with`),
@@ -52,10 +54,10 @@ function findProblems(proxy: ConfFile, broker: ConfFile, deployment: Deployment)
   ];
 }
 
-function isWhite(proxy: ConfFile, broker: ConfFile, deployment: Deployment): boolean {
+function isWhitelisted(proxy: ConfFile, broker: ConfFile, deployment: Deployment): boolean {
   const host = deployment.hostOf(proxy);
   const beside = deployment.hostOf(broker) ?? '';
-  const entries = accountsOf(broker, deployment).flatMap(({ white }) => white.entries);
+  const entries = accountsFilesFor(broker, deployment).flatMap(({ white }) => white.entries);
   return entries.some(({ text }) => {
     if (matchesAllHosts(text)) return true;
     // A proxy with an unknown host is assumed to be in the broker's subnet.
@@ -63,15 +65,18 @@ function isWhite(proxy: ConfFile, broker: ConfFile, deployment: Deployment): boo
   });
 }
 
-/** Whether the broker certainly rejects these credentials. Of ACL 2.0 users, only those in its file are known. */
-function isUnknown(signer: Credentials, broker: ConfFile, deployment: Deployment): boolean {
+/**
+ * Whether the broker is certain to reject these credentials. With ACL 2.0, only the users that the broker's
+ * configuration file names can be checked.
+ */
+function areCredentialsRejected(signer: Credentials, broker: ConfFile, deployment: Deployment): boolean {
   if (accessControlOf(broker) === 'users') {
-    const knownAccount = [signerOf(broker), firstUserOf(broker)].find(
+    const knownAccount = [signingCredentials(broker), initialUserCredentials(broker)].find(
       (account) => account?.accessKey === signer.accessKey,
     );
     return knownAccount != null && knownAccount.secretKey !== signer.secretKey;
   }
-  const accounts = accountsOf(broker, deployment).flatMap((file) => file.accounts);
+  const accounts = accountsFilesFor(broker, deployment).flatMap((file) => file.accounts);
   const isOwn = ({ accessKey, secretKey }: (typeof accounts)[number]) =>
     accessKey?.text === signer.accessKey && secretKey?.text === signer.secretKey;
   return accounts.length > 0 && !accounts.some(isOwn);

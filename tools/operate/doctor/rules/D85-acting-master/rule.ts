@@ -1,6 +1,6 @@
 import { hasFixedRole } from '../../../../model/deployment/fixed-roles.ts';
 import { diagnosticAt, type Rule } from '../../rule.ts';
-import { fromSource } from '../../../../model/known-issues/advice-basis.ts';
+import { markAdviceFromSource } from '../../../../model/known-issues/advice-basis.ts';
 
 const ofBroker = 'enableSlaveActingMaster';
 const ofNamesrv = 'supportActingMaster';
@@ -13,7 +13,7 @@ export const rule: Rule = {
       finds: 'enableSlaveActingMaster with a NameServer that has no supportActingMaster = true',
       consequence:
         'When the master is down, this NameServer reports no master to clients. Ordered consumption stops, and consumer offsets are not stored.',
-      remedy: fromSource(`Set ${ofNamesrv} = true on every NameServer, and restart them one at a time.`),
+      remedy: markAdviceFromSource(`Set ${ofNamesrv} = true on every NameServer, and restart them one at a time.`),
       link: 'https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/docs/cn/SlaveActingMasterMode.md',
       proof: 'no scenario gives an acting master such a NameServer',
     },

@@ -13,11 +13,11 @@ function findProblems(broker: ConfFile): Diagnostic[] {
   const brokerNamesrvs = broker.given('namesrvAddr');
   const words = command.words.join(' ');
   if (brokerNamesrvs === undefined || !words.includes('--enable-proxy')) return [];
-  const isReported =
+  const proxyMayHaveNamesrvs =
     /(^|\s)(-n|--namesrvAddr)\s|NAMESRV_ADDR|-Drocketmq\.namesrv/.test(words) ||
     workload.environment.some(({ key, value }) => key === 'NAMESRV_ADDR' || value.includes('rocketmq.namesrv')) ||
     workload.mounts.some(({ target }) => /proxy[^/]*\.json$/.test(target) || /\/conf\/?$/.test(target));
-  if (isReported) return [];
+  if (proxyMayHaveNamesrvs) return [];
   const text = `${workload.name} is started with --enable-proxy but without -n; the proxy ignores namesrvAddr in the broker's file`;
   return [
     diagnosticAtPlace('untold', command, text, `Add -n "${brokerNamesrvs.value.trim()}" to the command.`, [

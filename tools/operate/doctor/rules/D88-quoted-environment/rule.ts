@@ -1,4 +1,4 @@
-import { clientsIn, diagnosticAtPlace } from '../../analysis/docker.ts';
+import { clientContainersIn, diagnosticAtPlace } from '../../analysis/docker.ts';
 import type { Rule, Diagnostic } from '../../rule.ts';
 import type { Workload } from '../../../../model/deployment/platforms/workload.ts';
 
@@ -33,8 +33,8 @@ export const rule: Rule = {
   },
   check: (deployment) => [
     ...deployment.workloads.filter(({ kind }) => kind === 'compose').flatMap(quoted),
-    // Check only known tools: other applications may strip the quotes themselves.
-    ...clientsIn(deployment)
+    // Among client containers, check only the known tools, because other applications may strip the quotes themselves.
+    ...clientContainersIn(deployment)
       .filter(({ isTool }) => isTool)
       .flatMap(quoted),
   ],

@@ -1,11 +1,11 @@
 import { splitAddresses } from '../../../../../reference-impl/base/address.ts';
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
-import { clientsIn, diagnosticAtPlace } from '../../analysis/docker.ts';
+import { clientContainersIn, diagnosticAtPlace } from '../../analysis/docker.ts';
 import { parseEndpoint, isLoopback } from '../../../../model/deployment/host.ts';
 import { listenPort } from '../../../../model/deployment/ports.ts';
 import type { Rule, Diagnostic } from '../../rule.ts';
 
-/** The address at which another container reaches the NameServer that the file at `path` defines. */
+/** Returns the address at which another container can reach the NameServer that is defined in the file at `path`. */
 function namesrvIn(path: string, { namesrvs }: Deployment): string {
   const namesrv = namesrvs.find(({ facts }) => facts.workload?.path === path);
   const { workload = null } = namesrv?.facts ?? {};
@@ -15,7 +15,7 @@ function namesrvIn(path: string, { namesrvs }: Deployment): string {
 }
 
 function findProblems(deployment: Deployment): Diagnostic[] {
-  return clientsIn(deployment).flatMap(({ path, name, namesrvAddr }) => {
+  return clientContainersIn(deployment).flatMap(({ path, name, namesrvAddr }) => {
     if (namesrvAddr === null) return [];
     const addresses = splitAddresses(namesrvAddr.value);
     const loopback = addresses.find((address) => isLoopback(parseEndpoint(address)?.host ?? ''));

@@ -1,12 +1,12 @@
 import { accessControlOf } from '../../../../model/deployment/access-control.ts';
 import { compileAddressPattern } from '../../../../../reference-impl/access/accounts/white-address.ts';
-import { accountsOf } from '../../../../model/deployment/auxiliary-lookup.ts';
+import { accountsFilesFor } from '../../../../model/deployment/auxiliary-lookup.ts';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
-import { controllerList } from '../../analysis/controller-list.ts';
+import { analyzeControllerList } from '../../analysis/controller-list.ts';
 import { type Deployment, inControllerMode } from '../../../../model/deployment/deployment.ts';
 import { parseEndpoint, isIpAddress } from '../../../../model/deployment/host.ts';
 import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
-import { fromSource } from '../../../../model/known-issues/advice-basis.ts';
+import { markAdviceFromSource } from '../../../../model/known-issues/advice-basis.ts';
 
 /** The request code with which a controller notifies a broker of its role. Controllers do not sign requests. */
 const roleChange = '1008';
@@ -15,7 +15,7 @@ const lists = [
   ['authorizationEnabled', 'authorizationWhitelist'],
 ] as const;
 
-/** With ACL 2.0, reports allow lists of request codes that omit the role change. */
+/** For a broker with ACL 2.0, reports allow lists that lack the request code of the role change notification. */
 function byCode(broker: ConfFile): Diagnostic[] {
   const lacking = lists.flatMap(([key, list]) =>
     broker.flag(key) && !codesIn(broker.text(list)).includes(roleChange) ? [list] : [],
@@ -34,11 +34,11 @@ function codesIn(list: string): string[] {
 
 /** With ACL 1.0, reports controllers whose IP address is not on the allow list. */
 function byAddress(broker: ConfFile, deployment: Deployment): Diagnostic[] {
-  const files = accountsOf(broker, deployment);
+  const files = accountsFilesFor(broker, deployment);
   const [file] = files;
   if (file === undefined || files.some(({ damage }) => damage !== null)) return [];
   const white = files.flatMap((file) => file.white.entries).map(({ text }) => compileAddressPattern(text));
-  const { items, wanted } = controllerList(broker, deployment);
+  const { items, wanted } = analyzeControllerList(broker, deployment);
   const hosts = [...items, ...wanted].map((address) => parseEndpoint(address.trim())?.host ?? '');
   const out = [...new Set(hosts)].filter((host) => isIpAddress(host) && !white.some((lets) => lets?.(host)));
   if (out.length === 0) return [];
@@ -59,7 +59,7 @@ export const rule: Rule = {
       harm: 'advice',
       finds: 'authenticationEnabled in controller mode without 1008 on the allow lists',
       consequence,
-      remedy: fromSource(
+      remedy: markAdviceFromSource(
         `No action is needed if that is fast enough. Otherwise set authenticationWhitelist = ${roleChange} and authorizationWhitelist = ${roleChange}, and restrict the port to brokers and controllers if you can: anyone who reaches it can then change the broker's role.`,
       ),
       reason,

@@ -1,5 +1,5 @@
-import { accessControlOf, firstUserOf } from '../../../../model/deployment/access-control.ts';
-import { accountsOf, toolsFilesOf } from '../../../../model/deployment/auxiliary-lookup.ts';
+import { accessControlOf, initialUserCredentials } from '../../../../model/deployment/access-control.ts';
+import { accountsFilesFor, toolsFilesOf } from '../../../../model/deployment/auxiliary-lookup.ts';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import type { Rule, Diagnostic } from '../../rule.ts';
@@ -7,7 +7,10 @@ import type { ToolsFile } from '../../../../model/deployment/auxiliary-files/aux
 
 const firstUser = 'initAuthenticationUser';
 
-/** Checks mqadmin's account against a broker. Reports nothing if it is an admin, or cannot be verified. */
+/**
+ * Checks mqadmin's account against a broker's access control. Reports nothing if the account is an admin, or if it
+ * cannot be verified.
+ */
 function findProblems(tools: ToolsFile, broker: ConfFile, deployment: Deployment): Diagnostic[] {
   const diagnostic = (name: string, text: string) => ({ case: name, file: tools, line: tools.line, text });
   const control = accessControlOf(broker);
@@ -16,11 +19,11 @@ function findProblems(tools: ToolsFile, broker: ConfFile, deployment: Deployment
   if (account === null) return [diagnostic('unsigned', damage?.why ?? 'accessKey or secretKey is missing')];
   if (control === 'users') {
     // Only the initial user can be verified. All others are in the broker's database.
-    const first = firstUserOf(broker);
+    const first = initialUserCredentials(broker);
     const isOther = first?.accessKey === account.accessKey && first.secretKey !== account.secretKey;
     return isOther ? [diagnostic('unknown', `secretKey differs from the one in ${firstUser} of ${broker.path}`)] : [];
   }
-  const files = accountsOf(broker, deployment);
+  const files = accountsFilesFor(broker, deployment);
   if (files.length === 0 || files.some((file) => file.damage !== null)) return [];
   const declared = files
     .flatMap(({ accounts }) => accounts)

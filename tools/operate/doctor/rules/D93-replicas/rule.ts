@@ -2,15 +2,15 @@ import { lt } from 'semver';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { type Deployment, inControllerMode } from '../../../../model/deployment/deployment.ts';
 import { diagnosticAt, diagnosticAtLines, type Rule, type Diagnostic } from '../../rule.ts';
-import { areCopiesNamedByHost } from '../../analysis/host-named.ts';
-import { fromSource } from '../../../../model/known-issues/advice-basis.ts';
+import { areReplicasNamedByHost } from '../../analysis/host-named.ts';
+import { markAdviceFromSource } from '../../../../model/known-issues/advice-basis.ts';
 
 const key = 'brokerName';
 
 function findProblems({ groups }: Deployment): Diagnostic[] {
   const controlledGroups = groups.map(({ replicas }) => replicas.filter(inControllerMode));
   const alone = controlledGroups.filter(({ length }) => length === 1).flat();
-  const moved = alone.filter(isKnownByChance).map(atNoAddress);
+  const moved = alone.filter(hasUnstableIdentity).map(missingAddressDiagnostic);
   if (controlledGroups.some(({ length }) => length > 1))
     return [
       ...moved,
@@ -18,16 +18,19 @@ function findProblems({ groups }: Deployment): Diagnostic[] {
         diagnosticAt('one-alone', broker, key, `no other broker in these files is named ${nameOf(broker)}`),
       ),
     ];
-  // A single file may be one of several replicas.
+  // Do not report a single broker as alone: the user may have passed the file of only one of its group's replicas.
   return alone.length < 2 ? moved : [...moved, ...allAlone(alone)];
 }
 
-/** Whether the broker's identity is unstable: before 5.1.1 it is its address, which is auto-detected at each start. */
-function isKnownByChance(broker: ConfFile): boolean {
+/**
+ * Whether the broker's identity can change at a restart. Before 5.1.1, a broker is identified by its address, which is
+ * auto-detected at each start unless brokerIP1 is set.
+ */
+function hasUnstableIdentity(broker: ConfFile): boolean {
   return lt(broker.version, '5.1.1') && broker.text('brokerIP1').trim() === '';
 }
 
-function atNoAddress(broker: ConfFile): Diagnostic {
+function missingAddressDiagnostic(broker: ConfFile): Diagnostic {
   return diagnosticAt(
     'moved',
     broker,
@@ -39,7 +42,7 @@ function atNoAddress(broker: ConfFile): Diagnostic {
 function allAlone(brokers: readonly ConfFile[]): Diagnostic[] {
   const named = brokers.filter((broker) => broker.given(key) !== undefined);
   const names = new Set(named.map((broker) => broker.text(key)));
-  // D14 reports a name that several clusters use.
+  // Report nothing if brokers of different clusters share a brokerName, because rule D14 reports that.
   if (names.size < named.length) return [];
   const why =
     named.length < brokers.length
@@ -56,9 +59,11 @@ function hostNamedCopies(broker: ConfFile): Diagnostic[] {
   const text = `${key} ${isSet ? 'contains' : 'is not set and defaults to'} the host name, so each of the ${workload.replicas} copies of "${workload.name}" forms its own group`;
   const needsGroup =
     inControllerMode(broker) || broker.flag('enableDLegerCommitLog') || broker.text('brokerRole') === 'SLAVE';
-  // Pods named after their hosts are a usual way to run several masters.
+  // Do not report pods that need no replicas: taking brokerName from the pod's host name is a usual way to run several
+  // masters.
   if (!needsGroup && workload.pods !== undefined) return [];
-  // A finding at the line of an unresolved value would be dropped.
+  // If brokerName is set, locate the finding at the replica count instead, because a finding on a line with an
+  // unresolved value would be dropped.
   const places = isSet ? [size, broker.place(key)] : [broker.place(key), size];
   return [diagnosticAtLines(needsGroup ? 'host-names' : 'separate-masters', broker, places, text)];
 }
@@ -109,7 +114,7 @@ export const rule: Rule = {
       finds: 'a broker up to 5.1.0 that is alone in its group in controller mode and has no brokerIP1',
       consequence:
         "When the machine's address changes, the controllers treat the broker as a new one. It starts as a slave, and its group has no master. From 5.1.1 on, brokers have a persistent id.",
-      remedy: fromSource(
+      remedy: markAdviceFromSource(
         "Set brokerIP1 to a stable address. If it is already a slave, check whether another broker has any of the group's messages. If none has, set enableElectUncleanMaster = true on the controllers, make this broker master with mqadmin electMaster, and set the option back to false.",
       ),
       requirement: 'CTL-REG-20',
@@ -126,7 +131,7 @@ export const rule: Rule = {
     },
   },
   check: (deployment) => [
-    ...deployment.brokers.filter(areCopiesNamedByHost).flatMap(hostNamedCopies),
+    ...deployment.brokers.filter(areReplicasNamedByHost).flatMap(hostNamedCopies),
     ...findProblems(deployment),
   ],
 };

@@ -1,8 +1,8 @@
 import { parseAllProperties } from '../../../../../reference-impl/config/properties.ts';
 import { type RuleTestCase, file, usualCluster } from '../../testing/cluster.fixture.ts';
-import { proxyLines } from '../../../../model/deployment/read/proxy-file.ts';
+import { parseProxyConfig } from '../../../../model/deployment/read/proxy-file.ts';
 
-const proxy = (text: string) => file('rmq-proxy.json', 'proxy', {}, { more: proxyLines(text) });
+const proxy = (text: string) => file('rmq-proxy.json', 'proxy', {}, { more: parseProxyConfig(text) });
 const broker = (text: string) => file('b.conf', 'broker', {}, { more: parseAllProperties(text) });
 
 export const cases: readonly RuleTestCase[] = [

@@ -4,9 +4,10 @@ import { isLoopback } from '../../../../model/deployment/host.ts';
 import type { Diagnostic, Rule } from '../../rule.ts';
 
 /**
- * Each instance of a template unit is stopped by itself. All other servers of one script or unit are stopped together.
+ * Whether two servers are always stopped together, because they have the same script or systemd unit. The instances of
+ * a template unit (`name@.service`) are stopped separately.
  */
-function stopsWith({ facts: { start } }: ConfFile, other: ConfFile): boolean {
+function isStoppedTogetherWith({ facts: { start } }: ConfFile, other: ConfFile): boolean {
   return start!.path === other.facts.start?.path && !start!.path.endsWith('@.service');
 }
 
@@ -17,7 +18,8 @@ function findProblems(deployment: Deployment): Diagnostic[] {
   return [...together.values()].flatMap((files) =>
     files.flatMap((file): Diagnostic[] => {
       const shutdown = file.facts.start?.shutdown;
-      if (shutdown === undefined || files.every((other) => other === file || stopsWith(file, other))) return [];
+      if (shutdown === undefined || files.every((other) => other === file || isStoppedTogetherWith(file, other)))
+        return [];
       const text = `mqshutdown ${file.role} stops every ${file.role} on ${machineOf(file)}: ${files.map(({ path }) => path).join(', ')}`;
       return [{ case: 'stops-all', file: { path: shutdown.path }, line: shutdown.line, text }];
     }),

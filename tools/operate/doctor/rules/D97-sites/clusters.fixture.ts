@@ -1,8 +1,8 @@
-import type { Sites } from '../../../../base/sites.ts';
+import type { HostsBySite } from '../../../../base/sites.ts';
 import { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { broker, controller, type RuleTestCase } from '../../testing/cluster.fixture.ts';
 
-const inSites = (sites: Sites, files = [controller(), broker(0), broker(1)]) =>
+const inSites = (sites: HostsBySite, files = [controller(), broker(0), broker(1)]) =>
   files.map(({ facts }) => new ConfFile({ ...facts, sites }));
 const spread = { east: ['10.0.0.1', '10.0.1.1'], west: ['10.0.0.2', '10.0.1.2'], north: ['10.0.0.3'] };
 const two = { east: ['10.0.0.1', '10.0.0.3', '10.0.1.1'], west: spread.west };

@@ -1,33 +1,36 @@
-import { siteOfHost, type Sites } from '../../../../base/sites.ts';
+import { siteOfHost, type HostsBySite } from '../../../../base/sites.ts';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
-import { addressKey } from '../../../../model/deployment/controllers.ts';
+import { controllerAddressKey } from '../../../../model/deployment/controllers.ts';
 import type { ConfiguredGroup, Deployment } from '../../../../model/deployment/deployment.ts';
 import { type PlacedServer, placedControllers, placedReplicas } from '../../../../model/deployment/placed-servers.ts';
-import { controllerSets } from '../../../../model/deployment/sites.ts';
+import { controllerGroupFiles } from '../../../../model/deployment/sites.ts';
 import { type Diagnostic, diagnosticAt, type Rule } from '../../rule.ts';
 
 /** The site with the most of these servers, and how many it has. */
-function fullest(servers: readonly PlacedServer[], sites: Sites): [site: string | null, count: number] {
+function siteWithMostServers(
+  servers: readonly PlacedServer[],
+  sites: HostsBySite,
+): [site: string | null, count: number] {
   const bySite = [...Map.groupBy(servers, ({ host }) => siteOfHost(sites, host))];
   const [site, siteServers] = bySite.sort(([, a], [, b]) => b.length - a.length)[0] ?? [null, []];
   return [site, siteServers.length];
 }
 
-function controllers(deployment: Deployment, files: readonly ConfFile[], sites: Sites): Diagnostic[] {
+function controllers(deployment: Deployment, files: readonly ConfFile[], sites: HostsBySite): Diagnostic[] {
   const members = placedControllers(deployment, files);
-  const [site, count] = fullest(members, sites);
+  const [site, count] = siteWithMostServers(members, sites);
   // A site with exactly half of the controllers is reported too, because the other sites have no majority without it.
   if (site === null || count * 2 < members.length) return [];
   const text = `site ${site} has ${count} of the ${members.length} controllers`;
   const [file] = files;
   return file === undefined
     ? [diagnosticAt('controllers', deployment.controllerModeBrokers[0]!, 'controllerAddr', text)]
-    : [diagnosticAt('controllers', file, addressKey(file), text)];
+    : [diagnosticAt('controllers', file, controllerAddressKey(file), text)];
 }
 
-function replicas(deployment: Deployment, group: ConfiguredGroup, sites: Sites): Diagnostic[] {
+function replicas(deployment: Deployment, group: ConfiguredGroup, sites: HostsBySite): Diagnostic[] {
   const electable = placedReplicas(deployment, group).filter(({ file }) => !file!.flag('asyncLearner'));
-  const [site, count] = fullest(electable, sites);
+  const [site, count] = siteWithMostServers(electable, sites);
   if (site === null || count < electable.length) return [];
   const learners = count < group.replicas.length ? ', except learners' : '';
   return [
@@ -67,7 +70,7 @@ export const rule: Rule = {
     const sites = deployment.files[0]?.facts.sites;
     if (sites === undefined) return [];
     return [
-      ...controllerSets(deployment).flatMap((files) => controllers(deployment, files, sites)),
+      ...controllerGroupFiles(deployment).flatMap((files) => controllers(deployment, files, sites)),
       ...deployment.groups.flatMap((group) => replicas(deployment, group, sites)),
     ];
   },

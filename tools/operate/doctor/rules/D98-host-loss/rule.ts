@@ -1,21 +1,27 @@
-import { addressKey } from '../../../../model/deployment/controllers.ts';
+import { controllerAddressKey } from '../../../../model/deployment/controllers.ts';
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import { controllerDomains } from '../../../../model/deployment/failure-domains.ts';
-import { type HostLoss, hostLossesOf, isOneHost, type LossEffect } from '../../../../model/deployment/host-losses.ts';
-import { domainsText, effectsText } from '../../analysis/loss-text.ts';
+import {
+  type HostLoss,
+  hostLossesOf,
+  isSingleHostCluster,
+  type LossEffect,
+} from '../../../../model/deployment/host-losses.ts';
+import { failureDomainsText, hostLossEffectsText } from '../../analysis/loss-text.ts';
 import { type Diagnostic, diagnosticAt, type Rule } from '../../rule.ts';
 
 function keyOf({ kind, file }: LossEffect): string {
-  if (file.role !== 'broker') return addressKey(file);
+  if (file.role !== 'broker') return controllerAddressKey(file);
   if (kind === 'no-failover' || kind === 'controller-majority') return 'controllerAddr';
   if (kind === 'needed-slave') return file.release === 'old' ? 'brokerRole' : 'inSyncReplicas';
   return kind === 'all-namesrvs' ? 'namesrvAddr' : 'brokerName';
 }
 
 /**
- * Whether another finding says the same: that of a group which cannot fail over, or that of D2 about two controllers.
+ * Whether another finding already reports this loss of the controller majority: either the finding that a group cannot
+ * fail over, or rule D2's finding about two controllers.
  */
-function isRepeated({ kind, file }: LossEffect, { effects }: HostLoss, deployment: Deployment): boolean {
+function isReportedElsewhere({ kind, file }: LossEffect, { effects }: HostLoss, deployment: Deployment): boolean {
   if (kind !== 'controller-majority') return false;
   const group = deployment.controllerGroups.find((files) => files.includes(file));
   return (
@@ -105,12 +111,12 @@ export const rule: Rule = {
   },
   check(deployment) {
     const losses = hostLossesOf(deployment);
-    if (isOneHost(losses)) return oneHost(losses[0]!);
+    if (isSingleHostCluster(losses)) return oneHost(losses[0]!);
     return losses.flatMap((loss) =>
       loss.effects
-        .filter((effect) => effect.kind in rule.cases && !isRepeated(effect, loss, deployment))
+        .filter((effect) => effect.kind in rule.cases && !isReportedElsewhere(effect, loss, deployment))
         .map((effect) => {
-          const text = `if ${domainsText([loss.domain])} is lost, ${effectsText([effect])}`;
+          const text = `if ${failureDomainsText([loss.domain])} is lost, ${hostLossEffectsText([effect])}`;
           return diagnosticAt(effect.kind, effect.file, keyOf(effect), text);
         }),
     );

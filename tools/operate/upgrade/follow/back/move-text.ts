@@ -6,16 +6,16 @@ import { addressNamed, serverNamed, type Snapshot } from '../../../../model/clus
 import { isStopped } from '../../../../model/cluster/unreachable.ts';
 import { instructionBlock } from '../instruction.ts';
 import type { OperatorMessage } from '../text/operator-message.ts';
-import type { Outline } from '../outline.ts';
+import type { RunbookOutline } from '../outline.ts';
 import { adviceDelayMs, remedyFor } from '../text/remedies.ts';
-import { isHopeless, meaningOf, reasonsText, type RequirementResult } from '../decide/step-conditions.ts';
+import { canNeverBeMet, describeRequirement, reasonsText, type RequirementResult } from '../decide/step-conditions.ts';
 import { isManualMove } from './move-state.ts';
-import { type Move, moveInstructions, moveTitle } from './moves.ts';
+import { type RollbackMove, moveInstructions, moveTitle } from './moves.ts';
 import { afterStopNotice, beforeStartNotice } from '../text/exit-notices.ts';
-import { stops, storedEffects, launches, awaitsCondition } from '../observe/expected-state.ts';
+import { isStopStep, storedEffects, isLaunchStep, awaitsCondition } from '../observe/expected-state.ts';
 
-/** `verify` lists the conditions that only the operator can check. */
-export type MoveStatus = { readonly move: Move } & (
+/** The state of a rollback move. Its field `verify` lists the conditions that only the operator can check. */
+export type MoveStatus = { readonly move: RollbackMove } & (
   | { readonly kind: 'needless'; readonly isChecked: boolean }
   | { readonly kind: 'due'; readonly servers: readonly string[]; readonly verify: readonly RequirementResult[] }
   | { readonly kind: 'done'; readonly verify: readonly RequirementResult[] }
@@ -30,7 +30,7 @@ interface Blocked {
   readonly waitedMs: number;
 }
 
-export const movePrompt = () => t`Press Enter when that is done: follow cannot observe it.`;
+export const manualMovePrompt = () => t`Press Enter when that is done: follow cannot observe it.`;
 
 export function closingMessage(isComplete: boolean): OperatorMessage {
   return isComplete
@@ -41,8 +41,11 @@ export function closingMessage(isComplete: boolean): OperatorMessage {
       };
 }
 
-/** A server that neither responds nor has stopped does not show which steps were run on it. */
-export function unclearServers({ tracks }: Outline, now: Snapshot): string[] {
+/**
+ * Returns a waiting message for each server that neither responds nor is known to have stopped. It is impossible to
+ * tell which steps were run on such a server.
+ */
+export function unresponsiveServerMessages({ tracks }: RunbookOutline, now: Snapshot): string[] {
   return tracks.flatMap(({ name }) => {
     const server = serverNamed(now, name);
     if (server?.unreachable == null || isStopped(server)) return [];
@@ -58,40 +61,40 @@ export function statusMessages(status: MoveStatus, now: Snapshot, isInteractive:
     return status.isChecked
       ? []
       : [{ kind: 'event', text: t`Left out, because the controllers have no leader: ${title}.` }];
-  const verify = status.verify.map((result) => t` Verify that ${meaningOf(result)}.`).join('');
+  const verify = status.verify.map((result) => t` Verify that ${describeRequirement(result)}.`).join('');
   if (status.kind === 'done') {
     const text = isManualMove(move) ? t`Assuming that this was done: ${title}.` : t`Done: ${title}.`;
-    const exit = stops(move) ? ` ${afterStopNotice(move.servers)}` : '';
+    const exit = isStopStep(move) ? ` ${afterStopNotice(move.servers)}` : '';
     return [{ kind: 'done', text: text + verify + exit }];
   }
   const lines = [
     ...notices(move, now),
     `${title}:${verify}${instructionBlock(moveInstructions(move, status.servers))}`,
-    ...(isInteractive && isManualMove(move) ? [movePrompt()] : []),
+    ...(isInteractive && isManualMove(move) ? [manualMovePrompt()] : []),
   ];
   return [{ kind: 'next', text: lines.join('\n'), topic: title, isOnce: true }];
 }
 
-function notices(move: Move, now: Snapshot): string[] {
+function notices(move: RollbackMove, now: Snapshot): string[] {
   const { servers } = move;
   const { groups } = move.steps[0];
   const effects = storedEffects(move);
   const { name: group, master, record } = groupOf(now, groups[0] ?? '');
   if (effects.writes === 'suspends' || effects.writes === 'forbids')
     return [t`Downtime begins: writes to ${group} stop with this entry.`];
-  if (stops(move) && master !== undefined && servers.includes(master.name))
+  if (isStopStep(move) && master !== undefined && servers.includes(master.name))
     return [t`${master.name} is now the master of ${group}.`];
-  if (launches(move)) return [beforeStartNotice(servers)];
+  if (isLaunchStep(move)) return [beforeStartNotice(servers)];
   if (effects.record !== 'elects' || record === undefined) return [];
   const id = replicasAt(record, addressNamed(now, servers[0]!)).at(-1)?.brokerId ?? firstBrokerId;
   return id === firstBrokerId ? [] : [t`${servers[0]} has the brokerId ${id}.`];
 }
 
-function blockedMessages(move: Move, { phase, unmet, problems, waitedMs }: Blocked): OperatorMessage[] {
+function blockedMessages(move: RollbackMove, { phase, unmet, problems, waitedMs }: Blocked): OperatorMessage[] {
   const title = moveTitle(move);
   const prefix = phase === 'before' ? t`Do not begin "${title}" yet` : t`Waiting for "${title}"`;
   const waysOut = t`If you have done and verified this entry yourself, type skip. follow --back without --live prints the remaining entries.`;
-  const isStuck = unmet.length > 0 && (waitedMs >= adviceDelayMs || unmet.some(isHopeless));
+  const isStuck = unmet.length > 0 && (waitedMs >= adviceDelayMs || unmet.some(canNeverBeMet));
   const advice = problems.length === 0 && isStuck ? [remedyFor(unmet[0]!)] : problems;
   const hand = move.task === null || !awaitsCondition(move) ? [] : [`${title}:${instructionBlock(move.task.hand)}`];
   const topic = `${prefix} ${unmet.map(({ condition }) => condition).join()}`;

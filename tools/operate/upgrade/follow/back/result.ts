@@ -3,11 +3,14 @@ import type { CommandResult } from '../../../../base/text/result.ts';
 import { refusedRollback } from '../decide/rollback.ts';
 import type { RollbackTracker } from './tracker.ts';
 
-export type RollbackEnd = Pick<RollbackTracker, 'progress' | 'isOver' | 'isLeftToOperator' | 'refusal'>;
+export type RollbackFinalState = Pick<RollbackTracker, 'progress' | 'isOver' | 'isLeftToOperator' | 'refusal'>;
 
-/** @param again the command that resumes the rollback */
+/**
+ * Returns the verdict and the next step that are printed when `follow --back` exits.
+ * @param again the command that resumes the rollback
+ */
 export function rollbackResult(
-  { isOver, isLeftToOperator, refusal }: RollbackEnd,
+  { isOver, isLeftToOperator, refusal }: RollbackFinalState,
   again: string,
 ): Pick<CommandResult, 'verdict' | 'next'> {
   if (refusal !== null) return refusedRollback(refusal);

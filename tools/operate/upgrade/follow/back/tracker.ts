@@ -1,73 +1,98 @@
 import { t } from '../../../../base/text/language.ts';
 import { groupOf } from '../../../../model/cluster/groups.ts';
-import { brokerNamed, responds, serverNamed, type Snapshot, takesWrites } from '../../../../model/cluster/snapshot.ts';
+import {
+  brokerNamed,
+  isResponding,
+  serverNamed,
+  type Snapshot,
+  hasWritePermission,
+} from '../../../../model/cluster/snapshot.ts';
 import type { StepsFile } from '../../runbook/steps-file.ts';
-import { runningAfter, storedEffects, awaitsCondition, launches, stops } from '../observe/expected-state.ts';
-import { lastingEnd } from '../observe/live-guarantees.ts';
-import { MessageFilter, type OperatorMessage } from '../text/operator-message.ts';
-import { Outline } from '../outline.ts';
-import { Position } from '../observe/position.ts';
-import { progressAfter, type RollbackProgress, type UpgradeProgress } from '../progress.ts';
-import { Reachability } from '../observe/reachability.ts';
-import { successorFor } from '../decide/requirements.ts';
+import {
+  serversRunningAfterStep,
+  storedEffects,
+  awaitsCondition,
+  isLaunchStep,
+  isStopStep,
+} from '../observe/expected-state.ts';
+import { requiredLogEndOffset } from '../observe/live-guarantees.ts';
+import { RepeatedMessageFilter, type OperatorMessage } from '../text/operator-message.ts';
+import { RunbookOutline } from '../outline.ts';
+import { UpgradePosition } from '../observe/position.ts';
+import { progressWithDoneSteps, type RollbackProgress, type UpgradeProgress } from '../progress.ts';
+import { ReachabilityTracker } from '../observe/reachability.ts';
+import { successorRequirements } from '../decide/requirements.ts';
 import { rollbackIntroduction, whyNoRollback } from '../decide/rollback.ts';
 import { withoutStaleRecords } from '../observe/stale-records.ts';
 import {
-  blocks,
+  isBlocking,
   checkRequirement,
-  isManual,
+  needsManualCheck,
   type RequirementResult,
   type StepRequirement,
 } from '../decide/step-conditions.ts';
 import { defaultQuietMs, settlingPolls } from '../tracker.ts';
 import {
-  dangersOf,
+  dataLossDangersOfMove,
   displacedMaster,
   isManualMove,
-  isNeeded,
+  isMoveNeeded,
   pendingServers,
-  type Scene,
-  startProblems,
+  type RollbackMoveContext,
+  problemsOfStartedServers,
 } from './move-state.ts';
-import { closingMessage, unclearServers, movePrompt, type MoveStatus, statusMessages } from './move-text.ts';
-import { type Move, movesOf, moveTitle } from './moves.ts';
-import { observedEntries } from './observed-entries.ts';
-import { commandsOf, hostsOf, instructionsFor } from '../instruction.ts';
+import {
+  closingMessage,
+  unresponsiveServerMessages,
+  manualMovePrompt,
+  type MoveStatus,
+  statusMessages,
+} from './move-text.ts';
+import { type RollbackMove, buildRollbackMoves, moveTitle } from './moves.ts';
+import { findStepsToUndo } from './observed-entries.ts';
+import { commandsOf, hostsOf, instructionsForServers } from '../instruction.ts';
 import { type VerbEffects, changesProcess } from '../../../../lab/upgrade/effects.ts';
 
 /**
- * Guides a rollback. It finds the moves from the cluster, and then takes them in order: a move is offered while its
- * preconditions hold, and is done when its effect shows and its postconditions hold. It does no I/O.
+ * Guides the operator through a rollback. It derives the moves from the cluster's state and goes through them in order.
+ * A move is offered while its preconditions hold, and is done when its effect is visible and its postconditions hold.
+ * This class does no I/O.
  */
 export class RollbackTracker {
   isInteractive = false;
-  /** Whether there is nothing more to check, although the rollback is not known to be complete. */
+  /**
+   * True if the remaining work cannot be observed, so that there is nothing more to check although the rollback is not
+   * known to be complete.
+   */
   isLeftToOperator = false;
-  readonly #outline: Outline;
-  /** Where the upgrade had got to. */
-  readonly #upgrade: Position;
+  readonly #outline: RunbookOutline;
+  /** How far the upgrade had progressed before the rollback. */
+  readonly #upgrade: UpgradePosition;
   readonly #quietMs: number;
-  readonly #reachability: Reachability;
-  readonly #filter = new MessageFilter();
+  readonly #reachability: ReachabilityTracker;
+  readonly #filter = new RepeatedMessageFilter();
   #progress: UpgradeProgress;
   #state: RollbackProgress;
-  /** Until the operator has been asked to do something, every poll derives the moves again. */
+  /** True once the operator has been asked to do something. Until then, every poll derives the moves again. */
   #hasBegun: boolean;
-  #moves: readonly Move[];
+  #moves: readonly RollbackMove[];
   #current: MoveStatus | undefined;
   #previous: Snapshot | null = null;
-  /** The conditions that are being checked, the snapshot in which that began, and the number of polls since. */
+  /**
+   * The check in progress: a key that identifies its conditions, the snapshot at which it began, and the number of
+   * polls since then.
+   */
   #checking: { readonly key: string; readonly since: Snapshot; polls: number } | undefined;
 
   constructor(runbook: StepsFile, progress: UpgradeProgress, quietMs = defaultQuietMs) {
-    this.#outline = new Outline(runbook);
-    this.#upgrade = new Position(this.#outline, progress);
-    this.#reachability = new Reachability(runbook);
+    this.#outline = new RunbookOutline(runbook);
+    this.#upgrade = new UpgradePosition(this.#outline, progress);
+    this.#reachability = new ReachabilityTracker(runbook);
     this.#progress = progress;
     this.#quietMs = quietMs;
     this.#hasBegun = progress.rollback !== undefined;
     this.#state = { ...(progress.rollback ?? { entries: [], done: 0, brokers: [] }) };
-    this.#moves = movesOf(runbook, this.#state.entries);
+    this.#moves = buildRollbackMoves(runbook, this.#state.entries);
   }
 
   /** The number of the last step that is still in effect. */
@@ -85,12 +110,12 @@ export class RollbackTracker {
   }
 
   get progress(): UpgradeProgress {
-    if (this.isOver) return progressAfter(this.#progress, 0);
+    if (this.isOver) return progressWithDoneSteps(this.#progress, 0);
     return this.#hasBegun ? { ...this.#progress, rollback: { ...this.#state } } : this.#progress;
   }
 
   get prompt(): string | null {
-    return this.#current?.kind === 'due' && isManualMove(this.#current.move) ? movePrompt() : null;
+    return this.#current?.kind === 'due' && isManualMove(this.#current.move) ? manualMovePrompt() : null;
   }
 
   /** Records that the operator has done a manual move. Returns false if no such answer was expected. */
@@ -98,7 +123,7 @@ export class RollbackTracker {
     return isDone && this.prompt !== null && this.#pass();
   }
 
-  /** Passes the current move without its checks. Returns false if there is none. */
+  /** Marks the current move as done without checking it. Returns false if there is no current move. */
   skip(): boolean {
     if (this.#current !== undefined)
       this.#record(this.#previous!.atMs, t`The operator skipped the checks of "${moveTitle(this.#current.move)}".`);
@@ -112,11 +137,11 @@ export class RollbackTracker {
     const { runbook } = this.#outline;
     const { now, notices } = this.#reachability.apply(polled, this.#dueToBeDown());
     if (!this.#hasBegun) {
-      this.#state = { entries: observedEntries(this.#outline, this.#progress, now), done: 0, brokers: [] };
-      this.#moves = movesOf(runbook, this.#state.entries);
+      this.#state = { entries: findStepsToUndo(this.#outline, this.#progress, now), done: 0, brokers: [] };
+      this.#moves = buildRollbackMoves(runbook, this.#state.entries);
     }
     const { refusal } = this;
-    const silent = this.#hasBegun ? [] : unclearServers(this.#outline, now);
+    const silent = this.#hasBegun ? [] : unresponsiveServerMessages(this.#outline, now);
     const statuses = refusal === null && silent.length === 0 ? this.#advance(now) : [];
     this.isLeftToOperator ||= refusal !== null;
     const opening = refusal === null ? rollbackIntroduction(runbook, this.#state.entries) : [refusal];
@@ -133,7 +158,10 @@ export class RollbackTracker {
     return { statuses, messages };
   }
 
-  /** Without a terminal, manual moves are offered together with the next one, and count as done when that is. */
+  /**
+   * Advances past the moves that are done, and returns the status of each move examined. Without a terminal, a manual
+   * move is offered together with the next move, and counts as done when that move is done.
+   */
   #advance(now: Snapshot): MoveStatus[] {
     const scene = { outline: this.#outline, now, brokers: this.#state.brokers };
     const statuses: MoveStatus[] = [];
@@ -152,20 +180,23 @@ export class RollbackTracker {
     return statuses;
   }
 
-  /** Returns to the tasks of a step after another failover, or after a restart that has allowed writes again. */
-  #repeatHandover(scene: Scene): void {
+  /**
+   * Goes back to the tasks that hand the master role back, if there has been another failover or a restart has allowed
+   * writes again.
+   */
+  #repeatHandover(scene: RollbackMoveContext): void {
     const move = this.#moves[this.#state.done];
     if (move === undefined) return;
     const [step] = move.steps;
     const isReopened =
-      storedEffects(move).record === 'elects' && groupOf(scene.now, step.groups[0]!).replicas.some(takesWrites);
+      storedEffects(move).record === 'elects' && groupOf(scene.now, step.groups[0]!).replicas.some(hasWritePermission);
     if (!isReopened && displacedMaster(move, scene) === undefined) return;
     const section = this.#outline.sectionOf(step);
     const first = this.#moves.findIndex(({ task, steps }) => task?.place === 'before' && section.includes(steps[0]));
     if (first !== -1) this.#state.done = first;
   }
 
-  #statusOf(index: number, scene: Scene): MoveStatus {
+  #statusOf(index: number, scene: RollbackMoveContext): MoveStatus {
     const move = this.#moves[index]!;
     const on = (conditions: readonly StepRequirement['condition'][], servers = move.servers) =>
       conditions.map((condition) => ({ condition, step: { ...move.steps[0], servers: [...servers] } }));
@@ -177,9 +208,9 @@ export class RollbackTracker {
       problems: readonly string[] = [],
     ) => {
       const waitedMs = scene.now.atMs - this.#checking!.since.atMs;
-      return { kind: 'blocked', move, phase, unmet: results.filter(blocks), problems, waitedMs } as const;
+      return { kind: 'blocked', move, phase, unmet: results.filter(isBlocking), problems, waitedMs } as const;
     };
-    const needed = isNeeded(move, scene);
+    const needed = isMoveNeeded(move, scene);
     if (needed === null) return blocked('before', check('before', on(['master elected'])));
     if (needed === false && this.#current?.move === move) return { kind: 'done', move, verify: [] };
     if (needed !== true) return { kind: 'needless', move, isChecked: needed === false };
@@ -189,33 +220,37 @@ export class RollbackTracker {
         ...on(this.#hasFailed(move) ? [] : move.before, servers),
         ...this.#guards(index, servers),
       ]);
-      const dangers = dangersOf(move, scene);
+      const dangers = dataLossDangersOfMove(move, scene);
       if (dangers.length > 0) return blocked('before', results, dangers);
-      // A server that is stopping or starting no longer meets the preconditions.
+      // Do not block a move that is already under way: a server that is stopping or starting no longer meets the
+      // preconditions.
       const isUnderWay =
         this.#current?.kind === 'due' &&
         this.#current.move === move &&
-        !servers.every((name) => responds(serverNamed(scene.now, name)));
-      return results.some(blocks) && !isUnderWay
+        !servers.every((name) => isResponding(serverNamed(scene.now, name)));
+      return results.some(isBlocking) && !isUnderWay
         ? blocked('before', results)
-        : { kind: 'due', move, servers, verify: results.filter(isManual) };
+        : { kind: 'due', move, servers, verify: results.filter(needsManualCheck) };
     }
     if (awaitsCondition(move) && !move.isCertain) return { kind: 'needless', move, isChecked: true };
     const awaited = awaitsCondition(move) ? [...move.before, move.condition!] : [];
     const results = check('after', on([...awaited, ...move.after.filter((condition) => condition !== 'stopped')]));
-    const problems = startProblems(move, scene);
-    if (results.some(blocks) || problems.length > 0) return blocked('after', results, problems);
-    return { kind: 'done', move, verify: results.filter(isManual) };
+    const problems = problemsOfStartedServers(move, scene);
+    if (results.some(isBlocking) || problems.length > 0) return blocked('after', results, problems);
+    return { kind: 'done', move, verify: results.filter(needsManualCheck) };
   }
 
-  #hasFailed({ task, steps: [step] }: Move): boolean {
-    return task === null && launches(step) && this.#upgrade.isShown(step) && !this.#upgrade.isComplete(step);
+  #hasFailed({ task, steps: [step] }: RollbackMove): boolean {
+    return task === null && isLaunchStep(step) && this.#upgrade.isShown(step) && !this.#upgrade.isComplete(step);
   }
 
-  /** A server stops only while another can take over, unless they all stop. */
+  /**
+   * Returns the extra preconditions for a move that stops a server. A server may be stopped only while another can take
+   * over, unless all of them are being stopped.
+   */
   #guards(index: number, servers: readonly string[]): StepRequirement[] {
     const move = this.#moves[index]!;
-    if (!stops(move) || this.#hasFailed(move)) return [];
+    if (!isStopStep(move) || this.#hasFailed(move)) return [];
     const [step] = move.steps;
     const { group, role } = this.#outline.track(servers[0]!);
     const section = this.#outline.sectionOf(step);
@@ -228,12 +263,19 @@ export class RollbackTracker {
           this.#nextChange(index, track.name) !== 'starts',
       )
       .flatMap(({ name, steps }) => (steps.some((step) => section.includes(step)) ? [] : name));
-    return [{ condition: 'serves', step: { ...step, servers: peers } }, ...successorFor(this.#upgrade, step, servers)];
+    return [
+      { condition: 'serves', step: { ...step, servers: peers } },
+      ...successorRequirements(this.#upgrade, step, servers),
+    ];
   }
 
-  /** Work on the files of a stopped server must not be offered once that server runs again. */
+  /**
+   * Returns the move's servers, except those that have already been started again. Work on the files of a stopped
+   * server must not be offered once that server is running.
+   */
   #notRestarted(index: number, now: Snapshot): string[] {
-    const hasStarted = (name: string) => this.#nextChange(index, name) === 'starts' && responds(serverNamed(now, name));
+    const hasStarted = (name: string) =>
+      this.#nextChange(index, name) === 'starts' && isResponding(serverNamed(now, name));
     return this.#moves[index]!.servers.filter((name) => !hasStarted(name));
   }
 
@@ -260,22 +302,25 @@ export class RollbackTracker {
     );
   }
 
-  #noteOffer(move: Move, servers: readonly string[], now: Snapshot): void {
+  #noteOffer(move: RollbackMove, servers: readonly string[], now: Snapshot): void {
     const step = move.steps[0].number;
     this.#hasBegun = true;
-    for (const broker of stops(move) ? servers.map((name) => brokerNamed(now, name)).filter(responds) : []) {
+    for (const broker of isStopStep(move) ? servers.map((name) => brokerNamed(now, name)).filter(isResponding) : []) {
       const { name, bootMs } = broker!;
       const others = this.#state.brokers.filter((broker) => broker.name !== name);
-      this.#state.brokers = [...others, { name, step, bootMs, logEnd: lastingEnd(now, broker) }];
+      this.#state.brokers = [...others, { name, step, bootMs, logEnd: requiredLogEndOffset(now, broker) }];
     }
   }
 
-  /** The servers that the steps in effect leave stopped, and those that the operator stops next. */
+  /**
+   * Returns the servers that are expected to be down: those that the steps still in effect leave stopped, and those
+   * that the operator is asked to stop next.
+   */
   #dueToBeDown(): Set<string> {
     const { tracks, runbook } = this.#outline;
-    const running = runningAfter(runbook, this.done);
+    const running = serversRunningAfterStep(runbook, this.done);
     const move = this.#current;
-    const stopping = move?.kind === 'due' && stops(move.move) ? move.servers : [];
+    const stopping = move?.kind === 'due' && isStopStep(move.move) ? move.servers : [];
     return new Set([...tracks.flatMap(({ name }) => (running.has(name) ? [] : name)), ...stopping]);
   }
 
@@ -288,12 +333,12 @@ export class RollbackTracker {
     return true;
   }
 
-  /** Adds the moves that are about to count as done to the record. */
+  /** Appends the moves that are about to count as done to `undone` in the saved progress. */
   #recordMoves(statuses: readonly MoveStatus[], atMs: number): void {
     const entries = statuses.flatMap(({ kind, move }) => {
       if (kind === 'needless' || this.#moves.indexOf(move) < this.#state.done) return [];
       const { task, steps, servers } = move;
-      const hand = task?.hand ?? steps.flatMap((step) => instructionsFor(servers, step, step.back!.hand));
+      const hand = task?.hand ?? steps.flatMap((step) => instructionsForServers(servers, step, step.back!.hand));
       return { atMs, title: moveTitle(move), servers: [...servers], hosts: hostsOf(hand), commands: commandsOf(hand) };
     });
     this.#progress = { ...this.#progress, undone: [...(this.#progress.undone ?? []), ...entries] };

@@ -2,16 +2,16 @@ import { t } from '../../../../base/text/language.ts';
 import type { CommandResult } from '../../../../base/text/result.ts';
 import { type Condition, conditionMeanings } from '../../../../lab/upgrade/conditions/condition.ts';
 import type { StepsFile } from '../../runbook/steps-file.ts';
-import { leavesNoTrace } from '../observe/evidence.ts';
+import { isRestartUndetectable } from '../observe/evidence.ts';
 import { beforeStartNotice } from '../text/exit-notices.ts';
-import { changesServerState, starts, type StoredStep, launches } from '../observe/expected-state.ts';
+import { changesServerState, isSuccessfulStartStep, type StoredStep, isLaunchStep } from '../observe/expected-state.ts';
 import { instructionBlock } from '../instruction.ts';
-import { Outline, type Track } from '../outline.ts';
-import { Position } from '../observe/position.ts';
+import { RunbookOutline, type ServerWithRestarts } from '../outline.ts';
+import { UpgradePosition } from '../observe/position.ts';
 import type { RollbackProgress, UpgradeProgress } from '../progress.ts';
 import { isManualStep } from './step-conditions.ts';
-import { skipText } from '../../runbook/task-triggers.ts';
-import { type Move, moveInstructions, movesOf, moveTitle } from '../back/moves.ts';
+import { whenToSkipTaskText } from '../../runbook/task-triggers.ts';
+import { type RollbackMove, moveInstructions, buildRollbackMoves, moveTitle } from '../back/moves.ts';
 import { lacksRollbackTasks } from '../observe/stale-records.ts';
 
 type Progress = Pick<UpgradeProgress, 'done' | 'executed' | 'position' | 'rollback'>;
@@ -20,23 +20,27 @@ type Entries = RollbackProgress['entries'];
 export interface RollbackEntry {
   readonly step: StoredStep;
   readonly servers: readonly string[];
-  /** False for steps that may have been run while `follow` was not looking. */
+  /** False if it is unknown whether the step was run, because that may have happened while `follow` was not running. */
   readonly isCertain: boolean;
 }
 
 export interface Rollback {
   /** The steps to undo, in order. */
   readonly entries: readonly RollbackEntry[];
-  /** Whether the rollback includes steps that leave no trace, so that a second attempt needs `--done`. */
+  /**
+   * Whether the rollback includes steps whose effect `follow` cannot observe, so that a second upgrade attempt needs
+   * the option `--done`.
+   */
   readonly needsDone: boolean;
 }
 
 /**
- * Returns the way back from the recorded position: the section that is under way, and then the others, latest first.
+ * Returns the rollback from the recorded position: first the steps of the section that is under way, and then the
+ * others, latest first.
  */
-export function rollbackOf(runbook: StepsFile, progress: Progress): Rollback {
-  const outline = new Outline(runbook);
-  const position = new Position(outline, progress);
+export function planRollback(runbook: StepsFile, progress: Progress): Rollback {
+  const outline = new RunbookOutline(runbook);
+  const position = new UpgradePosition(outline, progress);
   const current = [position.current ?? [], ...outline.sections].find((section) => !position.isFinished(section)) ?? [];
   const open = [...current, ...runbook.steps.slice(current.at(-1)?.number)].filter(
     (step) => !position.isComplete(step),
@@ -55,34 +59,37 @@ export function rollbackOf(runbook: StepsFile, progress: Progress): Rollback {
     const mayHaveRun = position.isUncertain(step) || (isPassed && isManualStep(step));
     return mayHaveRun ? [{ step, servers: step.servers, isCertain: false }] : [];
   });
-  const isSeen = (step: StoredStep, track: Track) =>
+  const isSeen = (step: StoredStep, track: ServerWithRestarts) =>
     track.restarts.some(
       (restart) =>
         [restart.stop, ...restart.work, restart.start].includes(step) &&
-        (restart.stop === null || !leavesNoTrace(track, restart)),
+        (restart.stop === null || !isRestartUndetectable(track, restart)),
     );
   const needsDone = entries.some(
     ({ step, servers }) =>
-      (isManualStep(step) || starts(step)) &&
+      (isManualStep(step) || isSuccessfulStartStep(step)) &&
       step.condition === null &&
       !servers.every((name) => isSeen(step, outline.track(name))),
   );
   return { entries, needsDone };
 }
 
-/** What `follow --back` prints without `--live`. Its details are the warnings and the entries. */
+/**
+ * Returns the output of `follow --back` without `--live`. Its `details` hold the warnings and the rollback
+ * instructions.
+ */
 export function rollbackInstructions(
   runbook: StepsFile,
   progress: Progress,
 ): CommandResult & { readonly details: readonly string[] } {
-  const { entries: recorded, needsDone } = rollbackOf(runbook, progress);
+  const { entries: recorded, needsDone } = planRollback(runbook, progress);
   const entries =
     progress.rollback?.entries ??
     recorded.map(({ step: { number }, servers, isCertain }) => ({ number, servers: [...servers], isCertain }));
   const refusal = whyNoRollback(runbook, entries);
   const notTested = [t`the state of the cluster (--live)`];
   if (refusal !== null) return { details: [], notTested, ...refusedRollback(refusal) };
-  const blocks = movesOf(runbook, entries).slice(progress.rollback?.done).map(moveText);
+  const blocks = buildRollbackMoves(runbook, entries).slice(progress.rollback?.done).map(moveText);
   const unrecorded =
     progress.done === 0 && progress.rollback === undefined
       ? [
@@ -120,7 +127,7 @@ export function whyNoRollback(runbook: StepsFile, entries: Entries): string | nu
   return end === undefined ? null : t`Rollback is not possible after step ${end.number}: ${end.noReturn}`;
 }
 
-/** The warnings and the work that come before the first entry. */
+/** Returns the warnings and the preparatory instructions that are printed before the first rollback entry. */
 export function rollbackIntroduction(runbook: StepsFile, entries: Entries): string[] {
   const steps = stepsIn(runbook, entries);
   const end = steps.find(({ noReturn }) => noReturn !== null);
@@ -137,15 +144,15 @@ export function rollbackIntroduction(runbook: StepsFile, entries: Entries): stri
 const stepsIn = ({ steps }: StepsFile, entries: Entries) =>
   entries.flatMap(({ number, servers }) => (servers.length === 0 ? [] : steps[number - 1]!)).toReversed();
 
-function moveText(move: Move): string {
+function moveText(move: RollbackMove): string {
   const { task, before, after, servers } = move;
   const line = (words: string, conditions: readonly Condition[]) =>
     conditions.length === 0
       ? ''
       : `\n  ${words} ${conditions.map((condition) => conditionMeanings()[condition]).join('; ')}.`;
-  const skip = task?.onlyIf == null ? '' : `\n  ${skipText(task.onlyIf, task.master)}`;
+  const skip = task?.onlyIf == null ? '' : `\n  ${whenToSkipTaskText(task.onlyIf, task.master)}`;
   const first = task === null ? t`Unless the step itself has failed, first check that` : t`First check that`;
-  const exit = launches(move) ? `\n  ${beforeStartNotice(servers)}` : '';
+  const exit = isLaunchStep(move) ? `\n  ${beforeStartNotice(servers)}` : '';
   const hand = instructionBlock(moveInstructions(move, servers));
   return `${moveTitle(move)}:${skip}${line(first, before)}${exit}${hand}${line(t`Continue when`, after)}`;
 }

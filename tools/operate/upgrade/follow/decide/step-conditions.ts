@@ -1,9 +1,9 @@
 import { t } from '../../../../base/text/language.ts';
 import { type Condition, conditionMeanings } from '../../../../lab/upgrade/conditions/condition.ts';
-import { type ConditionAnswer, final, no, yes } from '../../../../model/cluster/conditions/answer.ts';
+import { type ConditionAnswer, markAsFinal, no, yes } from '../../../../model/cluster/conditions/answer.ts';
 import {
   type ClusterCondition,
-  evaluate,
+  evaluateClusterCondition,
   isClusterCondition,
 } from '../../../../model/cluster/conditions/conditions.ts';
 import { groupOf } from '../../../../model/cluster/groups.ts';
@@ -32,10 +32,10 @@ export interface StepObservation {
 }
 
 /**
- * Maps a condition to one that a snapshot can decide. `follow` sends no messages, so a growing commit log stands in for
- * acknowledgements.
+ * Maps a step's condition to one that a snapshot can decide, or to null if there is none. `follow` sends no messages,
+ * so it checks that the commit log grows instead of checking for acknowledgements.
  */
-function rowFor(condition: StepRequirement['condition']): ClusterCondition | null {
+function toClusterCondition(condition: StepRequirement['condition']): ClusterCondition | null {
   if (condition === 'acknowledged') return 'written';
   return isClusterCondition(condition) ? condition : null;
 }
@@ -45,7 +45,7 @@ function rowFor(condition: StepRequirement['condition']): ClusterCondition | nul
  * and its condition also holds before that work.
  */
 export function isManualStep(step: StoredStep): boolean {
-  return !changesServerState(step) && !(awaitsCondition(step) && rowFor(step.condition!) !== null);
+  return !changesServerState(step) && !(awaitsCondition(step) && toClusterCondition(step.condition!) !== null);
 }
 
 export function checkRequirement(requirement: StepRequirement, observation: StepObservation): RequirementResult {
@@ -59,25 +59,33 @@ function answerTo({ condition, step }: StepRequirement, observation: StepObserva
   const { servers, groups } = step;
   if (condition === 'routes refreshed')
     return now.atMs - executed.atMs >= quietMs / 2 ? yes : no(t`producers may still have their old routes`);
-  const row = rowFor(condition);
+  const row = toClusterCondition(condition);
   // wipeWritePerm changes only the routes, which `follow` does not read.
   const isInRoutes = storedEffects(step).command === 'mqadmin' && row === 'writes forbidden';
   if (row === null || isInRoutes) return { value: 'unknown', reasons: [], isFinal: true };
-  const answer = evaluate(row, now, { servers, groups, earlier: row === 'written' ? executed : previous, quietMs });
-  if (row === 'written' && answer.value === 'unknown' && isSettled) return final(answer);
-  if (row === 'group unknown' && answer.value === 'no' && step.before.includes(row)) return final(answer);
+  const answer = evaluateClusterCondition(row, now, {
+    servers,
+    groups,
+    earlier: row === 'written' ? executed : previous,
+    quietMs,
+  });
+  if (row === 'written' && answer.value === 'unknown' && isSettled) return markAsFinal(answer);
+  if (row === 'group unknown' && answer.value === 'no' && step.before.includes(row)) return markAsFinal(answer);
   const lacksMaster = answer.value === 'no' && needingMaster.has(row);
-  return lacksMaster && groups.some((group) => cannotElect(now, group)) ? final(answer) : answer;
+  return lacksMaster && groups.some((group) => cannotElect(now, group)) ? markAsFinal(answer) : answer;
 }
 
 function cannotElect(now: Snapshot, group: string): boolean {
   const isElected = groupOf(now, group).replicas.some(runsInControllerMode);
   const hasNoController = now.controllers.length > 0 && now.controllers.every(isStopped);
-  return (isElected && hasNoController) || stoppedCandidates(now, group).length > 0;
+  return (isElected && hasNoController) || stoppedSyncStateSetMembers(now, group).length > 0;
 }
 
-/** The members of a group's SyncStateSet if all of them have stopped. The controllers elect no other replica. */
-export function stoppedCandidates(now: Snapshot, group: string): BrokerSnapshot[] {
+/**
+ * Returns the members of a group's SyncStateSet if all of them have stopped, and an empty list otherwise. The
+ * controllers elect no replica outside that set.
+ */
+export function stoppedSyncStateSetMembers(now: Snapshot, group: string): BrokerSnapshot[] {
   const { record, replicas } = groupOf(now, group);
   if (record === undefined) return [];
   const members = record.inSyncReplicas.map(({ brokerAddress }) =>
@@ -88,16 +96,18 @@ export function stoppedCandidates(now: Snapshot, group: string): BrokerSnapshot[
 }
 
 /** Whether `follow` can never decide the condition, so that the operator must verify it. */
-export const isManual = ({ answer }: RequirementResult): boolean => answer.value === 'unknown' && answer.isFinal;
+export const needsManualCheck = ({ answer }: RequirementResult): boolean =>
+  answer.value === 'unknown' && answer.isFinal;
 
-export const blocks = (result: RequirementResult): boolean => result.answer.value !== 'yes' && !isManual(result);
+export const isBlocking = (result: RequirementResult): boolean =>
+  result.answer.value !== 'yes' && !needsManualCheck(result);
 
 /** Whether waiting cannot make the condition true. */
-export const isHopeless = ({ answer }: RequirementResult): boolean => answer.value === 'no' && answer.isFinal;
+export const canNeverBeMet = ({ answer }: RequirementResult): boolean => answer.value === 'no' && answer.isFinal;
 
 export const reasonsText = (results: readonly RequirementResult[]): string =>
   [...new Set(results.flatMap(({ answer }) => answer.reasons))].join('; ');
 
-export function meaningOf({ condition }: StepRequirement): string {
+export function describeRequirement({ condition }: StepRequirement): string {
   return condition === 'has successor' ? t`another replica can become master` : conditionMeanings()[condition];
 }

@@ -5,36 +5,36 @@ import {
   type BrokerSnapshot,
   brokerNamed,
   runsInControllerMode,
-  responds,
+  isResponding,
   type Snapshot,
 } from '../../../../model/cluster/snapshot.ts';
 import { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import {
   type GuaranteeDifference,
   guaranteeDifferences,
-  type Guarantee,
-  type Guarantees,
+  type GuaranteeName,
+  type BrokerGuarantees,
   guaranteesOf,
   guaranteeDescriptions,
 } from '../../guarantees/guarantees.ts';
 import type { StepsFile } from '../../runbook/steps-file.ts';
-import { type StoredStep, launches } from './expected-state.ts';
+import { type StoredStep, isLaunchStep } from './expected-state.ts';
 import { deviationMessage, type OperatorMessage } from '../text/operator-message.ts';
-import type { Baseline } from '../progress.ts';
+import type { PreUpgradeBaseline } from '../progress.ts';
 
 export interface RestartCheckInput {
   readonly runbook: StepsFile;
   readonly step: StoredStep;
   readonly now: Snapshot;
-  readonly baseline: Baseline;
+  readonly baseline: PreUpgradeBaseline;
 }
 
 /**
  * Derives the guarantees of a running broker from its settings. Null if it has not reported its settings or its
  * release.
  */
-function liveGuarantees({ servers }: StepsFile, broker: BrokerSnapshot | undefined): Guarantees | null {
-  if (broker?.settings == null || !responds(broker) || valid(broker.release) === null) return null;
+function liveGuarantees({ servers }: StepsFile, broker: BrokerSnapshot | undefined): BrokerGuarantees | null {
+  if (broker?.settings == null || !isResponding(broker) || valid(broker.release) === null) return null;
   const pairs = [...broker.settings]
     .filter(([, value]) => value !== 'null')
     .map(([key, value], i) => ({ key, value, line: i + 1 }));
@@ -44,18 +44,21 @@ function liveGuarantees({ servers }: StepsFile, broker: BrokerSnapshot | undefin
 }
 
 /**
- * Updates the baseline for brokers that no step has stopped yet: adds missing ones and advances their log ends.
- * @param isRenewed replace the entries that an earlier run recorded
+ * Updates the baseline (each broker's guarantees and log end before the upgrade) for the brokers that no step has
+ * stopped yet: adds the missing brokers, and advances the log ends of the others.
+ * @param isRenewed if true, the entries that an earlier run recorded are replaced
  */
-export function withBaseline(
+export function updateBaseline(
   runbook: StepsFile,
-  baseline: Baseline,
+  baseline: PreUpgradeBaseline,
   stopped: ReadonlySet<string>,
   now: Snapshot,
   isRenewed: boolean,
-): Baseline {
+): PreUpgradeBaseline {
   const kept = baseline.map((baselineEntry) => {
-    const logEnd = stopped.has(baselineEntry.name) ? null : lastingEnd(now, brokerNamed(now, baselineEntry.name));
+    const logEnd = stopped.has(baselineEntry.name)
+      ? null
+      : requiredLogEndOffset(now, brokerNamed(now, baselineEntry.name));
     return logEnd !== null && logEnd > (baselineEntry.logEnd ?? -1)
       ? Object.assign({}, baselineEntry, { logEnd })
       : baselineEntry;
@@ -66,17 +69,17 @@ export function withBaseline(
     const guarantees = liveGuarantees(runbook, broker);
     if (guarantees === null || group === null) return [];
     const logStart = Number(broker!.runtime?.commitLogMinOffset);
-    return [{ name, group, guarantees, logEnd: lastingEnd(now, broker), ...(logStart >= 0 && { logStart }) }];
+    return [{ name, group, guarantees, logEnd: requiredLogEndOffset(now, broker), ...(logStart >= 0 && { logStart }) }];
   });
   const names = new Set(added.map(({ name }) => name));
   return [...kept.filter(({ name }) => !names.has(name)), ...added];
 }
 
 /**
- * Returns the log end that must survive a restart. In controller mode it is the group's lowest, because a former master
- * truncates what its successor has not replicated.
+ * Returns the commit log offset up to which a broker's data must survive a restart. In controller mode, this is the
+ * lowest log end in the group, because a former master truncates what its successor has not replicated.
  */
-export function lastingEnd(now: Snapshot, broker: BrokerSnapshot | undefined): number | null {
+export function requiredLogEndOffset(now: Snapshot, broker: BrokerSnapshot | undefined): number | null {
   if (broker?.logEnd?.atMs !== now.atMs) return null;
   const replicas = runsInControllerMode(broker) ? groupOf(now, broker.brokerName).replicas : [broker];
   return Math.min(...replicas.flatMap(({ logEnd }) => logEnd?.offset ?? []));
@@ -86,7 +89,7 @@ export function lastingEnd(now: Snapshot, broker: BrokerSnapshot | undefined): n
  * Guarantees that no plan changes temporarily. Only these are compared while the expected values of the others are
  * unknown.
  */
-const invariants: ReadonlySet<Guarantee> = new Set(['flush', 'access', 'data']);
+const invariants: ReadonlySet<GuaranteeName> = new Set(['flush', 'access', 'data']);
 
 export const skipStepAdvice = ({ number }: StoredStep) =>
   t`If that is intended, continue with follow --done ${number}.`;
@@ -99,10 +102,13 @@ export function changedGuarantees(
   const live = liveGuarantees(runbook, brokerNamed(now, name));
   if (recorded === undefined || live === null) return [];
   const group = baseline.filter((peer) => peer.group === recorded.group).map(({ guarantees }) => guarantees);
-  const isLastStart = !runbook.steps.slice(step.number).some((step) => launches(step) && step.servers.includes(name));
+  const isLastStart = !runbook.steps
+    .slice(step.number)
+    .some((step) => isLaunchStep(step) && step.servers.includes(name));
   const isCompared = ({ guarantee }: GuaranteeDifference) =>
     invariants.has(guarantee) || (isLastStart && runbook.changes !== undefined);
-  // A runbook writes the home folder as `~`, so such a path cannot be compared.
+  // Whether the runbook lists this change. A runbook writes the home folder as `~`, so an expected value that contains
+  // `~` cannot be compared and is accepted.
   const isAnnounced = ({ guarantee, after }: GuaranteeDifference) =>
     runbook.changes?.some(
       (change) =>
@@ -123,11 +129,11 @@ export function changedGuarantees(
 export function uncomparedBrokerMessages(
   runbook: StepsFile,
   step: StoredStep,
-  baseline: Baseline,
+  baseline: PreUpgradeBaseline,
   now: Snapshot,
 ): OperatorMessage[] {
   const restarted = runbook.servers.filter(
-    ({ name, group, runs }) => launches(step) && runs && group !== null && step.servers.includes(name),
+    ({ name, group, runs }) => isLaunchStep(step) && runs && group !== null && step.servers.includes(name),
   );
   return restarted
     .filter(

@@ -1,13 +1,13 @@
 import {
   changesServerState,
   replacesLog,
-  starts,
+  isSuccessfulStartStep,
   type StoredStep,
-  stops,
-  launches,
+  isStopStep,
+  isLaunchStep,
   allowsWrites,
 } from './expected-state.ts';
-import type { Outline, Restart, Section, Track } from '../outline.ts';
+import type { RunbookOutline, PlannedRestart, RunbookSection, ServerWithRestarts } from '../outline.ts';
 import type { StoredPosition, UpgradeProgress } from '../progress.ts';
 
 interface StepState {
@@ -22,16 +22,16 @@ interface StepState {
  * The progress of an upgrade: for each step, the servers on which it is in effect. `reconcile` corrects it from every
  * snapshot, so the stored state matters only for what snapshots cannot show. The fields are described in `progress.ts`.
  */
-export class Position {
-  readonly outline: Outline;
+export class UpgradePosition {
+  readonly outline: RunbookOutline;
   readonly processes: Map<string, number | 'stopped'>;
   readonly logEnds: Map<string, number>;
-  current: Section | undefined;
+  current: RunbookSection | undefined;
   accepted: number;
   isPrepared: boolean;
   readonly #steps: readonly StepState[];
 
-  constructor(outline: Outline, progress: Pick<UpgradeProgress, 'done' | 'executed' | 'position'>) {
+  constructor(outline: RunbookOutline, progress: Pick<UpgradeProgress, 'done' | 'executed' | 'position'>) {
     const stored = progress.position ?? positionAfter(outline, progress);
     const byNumber = new Map(stored.steps.map((step) => [step.number, step]));
     this.outline = outline;
@@ -65,8 +65,8 @@ export class Position {
     return open === -1 ? this.#steps.length : open;
   }
 
-  copy(): Position {
-    return new Position(this.outline, { done: this.done, position: this.stored });
+  copy(): UpgradePosition {
+    return new UpgradePosition(this.outline, { done: this.done, position: this.stored });
   }
 
   /** Whether a step is in effect on the named server or, if `name` is omitted, on any server. */
@@ -99,14 +99,14 @@ export class Position {
   }
 
   /**
-   * Whether a section has changed the state of a server. Allowed writes do not count, because a restart can allow them
-   * too.
+   * Whether any step of a section has changed the state of a server. A step that allows writes does not count, because
+   * a restart can have the same effect.
    */
-  hasBegun(section: Section): boolean {
+  hasBegun(section: RunbookSection): boolean {
     return section.some((step) => changesServerState(step) && !allowsWrites(step) && this.hasRun(step));
   }
 
-  isFinished(section: Section): boolean {
+  isFinished(section: RunbookSection): boolean {
     return section.every((step) => this.isComplete(step));
   }
 
@@ -116,27 +116,27 @@ export class Position {
    */
   isIrreversible(step: StoredStep): boolean {
     if (step.noReturn === null) return false;
-    const isEarlier = (section: Section) => section.at(-1)!.number < step.number;
-    return !stops(step) || this.outline.sections.some((section) => isEarlier(section) && this.hasBegun(section));
+    const isEarlier = (section: RunbookSection) => section.at(-1)!.number < step.number;
+    return !isStopStep(step) || this.outline.sections.some((section) => isEarlier(section) && this.hasBegun(section));
   }
 
   /** The latest of a server's planned restarts that has been carried out. */
-  restartOf({ name, restarts }: Track): Restart | undefined {
+  restartOf({ name, restarts }: ServerWithRestarts): PlannedRestart | undefined {
     return restarts.findLast(({ start }) => this.hasRun(start, name));
   }
 
   /** Whether the steps that are in effect leave the server running. */
-  runs({ name, steps, runs }: Track): boolean {
-    const last = steps.findLast((step) => (stops(step) || starts(step)) && this.hasRun(step, name));
-    return last === undefined ? runs : launches(last);
+  runs({ name, steps, runs }: ServerWithRestarts): boolean {
+    const last = steps.findLast((step) => (isStopStep(step) || isSuccessfulStartStep(step)) && this.hasRun(step, name));
+    return last === undefined ? runs : isLaunchStep(last);
   }
 
   /**
    * Where a broker's commit log ended when it last stopped. Undefined if that was not seen, or a step has replaced the
    * log.
    */
-  logEndOf({ name, steps }: Track): number | undefined {
-    const stop = steps.findLast((step) => stops(step) && this.hasRun(step, name))?.number ?? 0;
+  logEndOf({ name, steps }: ServerWithRestarts): number | undefined {
+    const stop = steps.findLast((step) => isStopStep(step) && this.hasRun(step, name))?.number ?? 0;
     const isReplaced = steps.some((step) => step.number > stop && replacesLog(step) && this.hasRun(step, name));
     return isReplaced ? undefined : this.logEnds.get(name);
   }
@@ -153,7 +153,8 @@ export class Position {
 
   /**
    * Records that a step was shown to the operator.
-   * @param isDue true if the step is known not to have been run, which then also holds for the rest of its section
+   * @param isDue true if the step is known not to have been run; the later steps of its section are then known not to
+   * have been run either
    */
   markShown(step: StoredStep, isDue: boolean): void {
     this.#of(step).isShown = true;
@@ -198,7 +199,7 @@ export class Position {
 
 /** Builds a position from a step number, as given by `--done` or by a progress file from an older version. */
 function positionAfter(
-  outline: Outline,
+  outline: RunbookOutline,
   { done, executed = 0 }: Pick<UpgradeProgress, 'done' | 'executed'>,
 ): StoredPosition {
   const { steps } = outline.runbook;

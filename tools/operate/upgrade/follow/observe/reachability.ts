@@ -7,11 +7,11 @@ import {
   type BrokerSnapshot,
   brokerNamed,
   noBrokerState,
-  responds,
+  isResponding,
   type ServerSnapshot,
   type Snapshot,
 } from '../../../../model/cluster/snapshot.ts';
-import { isOutOfReach, isStopped, unreachableText } from '../../../../model/cluster/unreachable.ts';
+import { hasNoRoute, isStopped, unreachableText } from '../../../../model/cluster/unreachable.ts';
 import type { StepsFile } from '../../runbook/steps-file.ts';
 import type { OperatorMessage } from '../text/operator-message.ts';
 
@@ -19,7 +19,7 @@ import type { OperatorMessage } from '../text/operator-message.ts';
  * The number of consecutive failed polls before a server may count as stopped. It is higher for NameServers and
  * controllers, because no other server reports on them.
  */
-const failuresLeast = { broker: 2, namesrv: 3, controller: 3 };
+const minFailedPolls = { broker: 2, namesrv: 3, controller: 3 };
 
 const evidences = () => ({
   refused: t`it refused connections, and has been unreachable since`,
@@ -41,7 +41,7 @@ interface History {
  * connections, because its address disappears with it. A running server behind a network fault looks the same, so a
  * failed poll alone proves nothing.
  */
-export class Reachability {
+export class ReachabilityTracker {
   readonly #runbook: StepsFile;
   /** Keyed by role and address. */
   readonly #histories = new Map<string, History>();
@@ -52,13 +52,14 @@ export class Reachability {
 
   /**
    * Marks vanished servers as stopped and removes servers that this machine cannot reach, with a notice for each.
-   * @param due the servers that earlier steps have left stopped, and those that the operator stops next
+   * @param due the servers that are expected to be down: those that earlier steps have left stopped, and those that the
+   * operator stops next
    */
   apply(
     polled: Snapshot,
     due: ReadonlySet<string>,
   ): { readonly now: Snapshot; readonly notices: OperatorMessage[]; readonly assumedStopped: string[] } {
-    const canReachOthers = allServers(polled).some(responds);
+    const canReachOthers = allServers(polled).some(isResponding);
     const byTurn = <S extends ServerSnapshot>(server: S) =>
       this.#update(polled, server, due.has(server.name) && canReachOthers ? evidences().due : null);
     const namesrvs = polled.namesrvs.map(byTurn);
@@ -75,7 +76,8 @@ export class Reachability {
     );
     const absent = hasLists ? this.#undiscovered({ ...partial, brokers }, due) : [];
     const now = { ...partial, brokers: [...brokers, ...absent] };
-    // Earlier pods of a broker stay in the snapshot under their addresses, and need no notice.
+    // Give a notice only for servers in the runbook. A broker's earlier pods stay in the snapshot under their old
+    // addresses, and need none.
     const assumptions = allServers(now).flatMap(({ name, unreachable }) => {
       const evidence = unreachable?.kind === 'stopped' ? unreachable.evidence : undefined;
       if (evidence === undefined || evidence === evidences().refused || !this.#isPlanned({ name })) return [];
@@ -94,7 +96,7 @@ export class Reachability {
    */
   #update<S extends ServerSnapshot>(polled: Snapshot, server: S, evidence: string | null): S {
     const before = this.#histories.get(keyOf(server)) ?? { hasResponded: false, failures: 0, evidence: null };
-    const hasResponded = before.hasResponded || responds(server);
+    const hasResponded = before.hasResponded || isResponding(server);
     if (!mayHaveVanished(server)) {
       const refused = isStopped(server) ? evidences().refused : null;
       this.#histories.set(keyOf(server), { hasResponded, failures: 0, evidence: refused });
@@ -102,7 +104,7 @@ export class Reachability {
     }
     const failures = before.failures + 1;
     const kept = isRegistered(polled, server) ? null : before.evidence;
-    const found = kept ?? (failures >= failuresLeast[server.role] ? evidence : null);
+    const found = kept ?? (failures >= minFailedPolls[server.role] ? evidence : null);
     this.#histories.set(keyOf(server), { hasResponded, failures, evidence: found });
     return found === null ? server : { ...server, unreachable: { kind: 'stopped', evidence: found } };
   }
@@ -112,7 +114,7 @@ export class Reachability {
    * by addresses that only brokers can reach.
    */
   #isHidden(server: ServerSnapshot): boolean {
-    return isOutOfReach(server) && !this.#histories.get(keyOf(server))!.hasResponded && !this.#isPlanned(server);
+    return hasNoRoute(server) && !this.#histories.get(keyOf(server))!.hasResponded && !this.#isPlanned(server);
   }
 
   /**
@@ -123,7 +125,8 @@ export class Reachability {
     return this.#runbook.servers.flatMap(({ name, address, group }): BrokerSnapshot[] => {
       if (group === null || brokerNamed(now, name) !== undefined) return [];
       const running = groupOf(now, group).replicas.filter((replica) => !isStopped(replica));
-      // An empty group is no evidence, because a NameServer that has just started lists no brokers.
+      // Do not infer a stop from a group with no running replica, unless the runbook expects the broker to be down: a
+      // NameServer that has just started lists no brokers.
       if (!running.every((replica) => this.#isPlanned(replica)) || (running.length === 0 && !due.has(name))) return [];
       const identity = { name, address, role: 'broker', cluster: '', brokerName: group, brokerId: null } as const;
       const unreachable = { kind: 'stopped', evidence: evidences().undiscovered } as const;

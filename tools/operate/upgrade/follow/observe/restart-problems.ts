@@ -1,19 +1,19 @@
 import { t } from '../../../../base/text/language.ts';
-import { responds, serverNamed } from '../../../../model/cluster/snapshot.ts';
-import { earlyEdit } from './evidence.ts';
+import { isResponding, serverNamed } from '../../../../model/cluster/snapshot.ts';
+import { findPrematureEdit } from './evidence.ts';
 import { replacesLog } from './expected-state.ts';
 import { changedGuarantees, type RestartCheckInput, skipStepAdvice } from './live-guarantees.ts';
-import { checkChangedStore, checkLostStore, type RestartedLogs } from './lost-store.ts';
+import { checkChangedStore, checkLostStore, type RestartedLogTracker } from './lost-store.ts';
 import { deviationMessage, type OperatorMessage } from '../text/operator-message.ts';
-import type { Position } from './position.ts';
+import type { UpgradePosition } from './position.ts';
 
-type Restarted = Omit<RestartCheckInput, 'runbook'> & { readonly restartedLogs: RestartedLogs };
+type Restarted = Omit<RestartCheckInput, 'runbook'> & { readonly restartedLogs: RestartedLogTracker };
 
 /**
  * Checks the servers that a step has started, in every poll until the step is complete. Only the first check that a
  * server fails is reported, because it explains the later ones.
  */
-export function restartProblems(position: Position, restarted: Restarted): OperatorMessage[] {
+export function restartProblems(position: UpgradePosition, restarted: Restarted): OperatorMessage[] {
   const { outline } = position;
   const { step, now } = restarted;
   const input = { ...restarted, runbook: outline.runbook };
@@ -21,7 +21,7 @@ export function restartProblems(position: Position, restarted: Restarted): Opera
     const track = outline.track(name);
     const server = serverNamed(now, name);
     const isLatest = position.restartOf(track)?.start === step;
-    const early = isLatest && responds(server) ? earlyEdit(track, step, server!) : undefined;
+    const early = isLatest && isResponding(server) ? findPrematureEdit(track, step, server!) : undefined;
     if (early !== undefined) {
       const what = t`${name} runs with the change of step ${early.number}, which belongs to a later restart`;
       return [

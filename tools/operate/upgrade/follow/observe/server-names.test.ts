@@ -8,7 +8,7 @@ import {
 } from '../../../../model/cluster/snapshot.fixture.ts';
 import type { BrokerSnapshot } from '../../../../model/cluster/snapshot.ts';
 import type { StepsFile } from '../../runbook/steps-file.ts';
-import { ServerNames } from './server-names.ts';
+import { ServerNameMatcher } from './server-names.ts';
 import { storedRunbook } from '../stored.fixture.ts';
 
 /** Replaces the runbook's host names with loopback addresses, to avoid DNS lookups. */
@@ -20,7 +20,7 @@ const onLoopback = (runbook: StepsFile): StepsFile => ({
 const pod = (host: number, id: number, facts: Partial<BrokerSnapshot> = {}) =>
   replica(id, { address: `127.0.1.${host}:10911`, ...facts, settings: new Map([['brokerId', String(id)]]) });
 
-async function namesOf(names: ServerNames, done: number, ...brokers: BrokerSnapshot[]): Promise<string[]> {
+async function namesOf(names: ServerNameMatcher, done: number, ...brokers: BrokerSnapshot[]): Promise<string[]> {
   const namesrvs = [
     namesrvWith(
       brokers.map(({ address }) => address),
@@ -32,7 +32,7 @@ async function namesOf(names: ServerNames, done: number, ...brokers: BrokerSnaps
 }
 
 test('pods are matched by group and broker id, even when they restart with other addresses', async () => {
-  const names = new ServerNames(onLoopback(storedRunbook('kubernetes')), () => undefined);
+  const names = new ServerNameMatcher(onLoopback(storedRunbook('kubernetes')), () => undefined);
   const all = ['namesrv', 'broker-a-master-0', 'broker-a-slave-0'];
   assert.deepEqual(await namesOf(names, 0, pod(7, 0), pod(3, 1)), all);
   assert.deepEqual(await namesOf(names, 4, pod(7, 0), pod(3, 1, stoppedServerFields)), all);
@@ -44,13 +44,13 @@ test('pods are matched by group and broker id, even when they restart with other
 });
 
 test("after an interruption, a group's only running pod is matched to the server that should be running", async () => {
-  const names = new ServerNames(onLoopback(storedRunbook('kubernetes')), () => undefined);
+  const names = new ServerNameMatcher(onLoopback(storedRunbook('kubernetes')), () => undefined);
   assert.deepEqual(await namesOf(names, 3, pod(7, 0)), ['namesrv', 'broker-a-master-0']);
-  const later = new ServerNames(onLoopback(storedRunbook('kubernetes')), () => undefined);
+  const later = new ServerNameMatcher(onLoopback(storedRunbook('kubernetes')), () => undefined);
   assert.deepEqual(await namesOf(later, 4, pod(7, 0)), ['namesrv', 'broker-a-master-0']);
 });
 
 test('servers on hosts are matched by address alone', async () => {
-  const names = new ServerNames(storedRunbook('fixed-roles'), () => undefined);
+  const names = new ServerNameMatcher(storedRunbook('fixed-roles'), () => undefined);
   assert.deepEqual(await namesOf(names, 0, pod(7, 0)), ['127.0.0.1:9876', '127.0.1.7:10911']);
 });

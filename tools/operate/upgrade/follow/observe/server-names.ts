@@ -4,12 +4,12 @@ import {
   allServers,
   type BrokerSnapshot,
   runsInControllerMode,
-  responds,
+  isResponding,
   type ServerSnapshot,
   type Snapshot,
 } from '../../../../model/cluster/snapshot.ts';
 import type { StepsFile } from '../../runbook/steps-file.ts';
-import { runningAfter, storedEffects, launches, stops } from './expected-state.ts';
+import { serversRunningAfterStep, storedEffects, isLaunchStep, isStopStep } from './expected-state.ts';
 import { hostsOf } from '../instruction.ts';
 import { changesProcess } from '../../../../lab/upgrade/effects.ts';
 
@@ -19,7 +19,7 @@ type Planned = StepsFile['servers'][number];
  * Gives the servers of a snapshot their names in the runbook. Servers on hosts are matched by address. Containers and
  * pods can come back at other addresses, so their brokers are also matched by group and broker id.
  */
-export class ServerNames {
+export class ServerNameMatcher {
   readonly #runbook: StepsFile;
   readonly #announce: (line: string) => void;
   readonly #hasContainers: boolean;
@@ -32,7 +32,10 @@ export class ServerNames {
     this.#hasContainers = hasContainers(runbook);
   }
 
-  /** @param done the number of the last completed step */
+  /**
+   * Returns the snapshot with each matched server renamed to its name in the runbook.
+   * @param done the number of the last completed step
+   */
   async apply(snapshot: Snapshot, done: number): Promise<Snapshot> {
     const servers = allServers(snapshot);
     const addresses = [...servers, ...this.#runbook.servers].map(({ address }) => address);
@@ -63,7 +66,7 @@ export class ServerNames {
     const atOwnAddress = (planned: Planned, among: ServerSnapshot[]) =>
       among.find(({ address }) => resolved.get(address) === resolved.get(planned.address));
     if (this.#hasContainers) {
-      const live = (among: ServerSnapshot[]) => among.filter(responds);
+      const live = (among: ServerSnapshot[]) => among.filter(isResponding);
       const withKnownId = ({ name }: Planned, among: ServerSnapshot[]) =>
         among.find(
           (candidate) => idOf(candidate, snapshot) !== null && idOf(candidate, snapshot) === this.#known.get(name)?.id,
@@ -74,7 +77,7 @@ export class ServerNames {
         match((planned, among) => pick(planned, live(among)));
       const infer = (planned: Planned, among: ServerSnapshot[]) =>
         this.#inferred(planned, [...unmatched], live(among), snapshot, done);
-      // The first pass matches fixed masters, and the second their slaves.
+      // Infer twice: the first pass matches the masters of groups with fixed roles, and the second their slaves.
       match(infer);
       match(infer);
       match(atKnownAddress);
@@ -100,14 +103,14 @@ export class ServerNames {
   ): ServerSnapshot | undefined {
     const { steps } = this.#runbook;
     const peers = unmatched.filter(({ role, group }) => role === planned.role && group === planned.group);
-    const running = runningAfter(this.#runbook, done);
+    const running = serversRunningAfterStep(this.#runbook, done);
     const nextStart = steps.slice(done).find((step) => changesProcess(storedEffects(step)));
     const shouldRun = ({ name }: Planned) =>
-      running.has(name) || (nextStart !== undefined && launches(nextStart) && nextStart.servers.includes(name));
+      running.has(name) || (nextStart !== undefined && isLaunchStep(nextStart) && nextStart.servers.includes(name));
     const wanted = peers.length === among.length ? peers : peers.filter(shouldRun);
     const lastStop = steps.findLast(
       (step) =>
-        stops(step) &&
+        isStopStep(step) &&
         step.groups.includes(planned.group!) &&
         step.servers.some((name) => peers.some((peer) => peer.name === name)),
     );
@@ -129,7 +132,10 @@ export const hasContainers = ({ steps }: StepsFile): boolean => steps.some(({ ha
 const groupNameOf = (server: ServerSnapshot) =>
   server.role === 'broker' ? (server as BrokerSnapshot).brokerName : null;
 
-/** The id that a broker keeps across restarts, as long as its mode stays the same. */
+/**
+ * Returns the id that a broker keeps across restarts as long as its mode stays the same: the configured brokerId, or
+ * the id that the controllers assigned.
+ */
 function idOf(server: ServerSnapshot, { records }: Snapshot): string | null {
   if (server.role !== 'broker') return null;
   if (!runsInControllerMode(server)) {

@@ -1,14 +1,14 @@
 import { groupOf } from '../../../../model/cluster/groups.ts';
 import {
   type BrokerSnapshot,
-  responds,
+  isResponding,
   runsInControllerMode,
   type Snapshot,
 } from '../../../../model/cluster/snapshot.ts';
 import { isStopped } from '../../../../model/cluster/unreachable.ts';
 import { t } from '../../../../base/text/language.ts';
 import type { StepsFile } from '../../runbook/steps-file.ts';
-import { starts, type StoredStep } from './expected-state.ts';
+import { isSuccessfulStartStep, type StoredStep } from './expected-state.ts';
 import { deviationMessage, type OperatorMessage } from '../text/operator-message.ts';
 
 /**
@@ -18,12 +18,16 @@ import { deviationMessage, type OperatorMessage } from '../text/operator-message
 export function withoutStaleRecords(now: Snapshot): Snapshot {
   const isStale = (group: string) => {
     const replicas = groupOf(now, group).replicas.filter((replica) => !isStopped(replica));
-    return replicas.some(responds) && replicas.every(takesNoRole);
+    return replicas.some(isResponding) && replicas.every(isOutsideControllerMode);
   };
   return { ...now, records: now.records && new Map([...now.records].filter(([group]) => !isStale(group))) };
 }
 
-/** Older runbooks neither check for the leftovers of an earlier attempt nor remove them. A stale record betrays one. */
+/**
+ * Warns about groups that were in controller mode in an earlier upgrade attempt, which a stale record in the
+ * controllers reveals. This is needed only for older runbooks, which neither check for the leftovers of such an attempt
+ * nor remove them.
+ */
 export function leftoverWarnings({ steps }: StepsFile, polled: Snapshot): OperatorMessage[] {
   const groups = new Set(steps.filter(lacksRollbackTasks).flatMap((step) => step.groups));
   return [...groups]
@@ -35,10 +39,13 @@ export function leftoverWarnings({ steps }: StepsFile, polled: Snapshot): Operat
     );
 }
 
-/** Whether a step of an older runbook starts a group in controller mode. */
+/** Whether a step starts a group in controller mode but has no rollback tasks, as is the case in older runbooks. */
 export const lacksRollbackTasks = (step: StoredStep): boolean =>
-  starts(step) && step.after.includes('elected') && step.back !== null && step.back.tasks === undefined;
+  isSuccessfulStartStep(step) && step.after.includes('elected') && step.back !== null && step.back.tasks === undefined;
 
-/** A 4.x broker reports `enableControllerMode` if its file has the key, but ignores it. */
-export const takesNoRole = (broker: BrokerSnapshot) =>
+/**
+ * Whether a broker is known to run outside controller mode. A 4.x broker always does: it reports `enableControllerMode`
+ * if its file has the key, but ignores it.
+ */
+export const isOutsideControllerMode = (broker: BrokerSnapshot) =>
   broker.release?.startsWith('4.') === true || (broker.settings !== null && !runsInControllerMode(broker));

@@ -1,6 +1,6 @@
-import type { Action } from '../decide/action.ts';
+import type { OperatorAction } from '../decide/action.ts';
 import type { StoredStep } from './expected-state.ts';
-import type { Position } from './position.ts';
+import type { UpgradePosition } from './position.ts';
 import type { UpgradeProgress } from '../progress.ts';
 
 /** Records when each step was shown, run and complete. A step that is repeated gets another entry. */
@@ -13,7 +13,7 @@ export class StepTimes {
     this.all = earlier;
   }
 
-  update(position: Position, actions: readonly Action[], atMs: number): void {
+  update(position: UpgradePosition, actions: readonly OperatorAction[], atMs: number): void {
     for (const step of position.outline.runbook.steps) {
       const { number } = step;
       if (!position.hasRun(step) || position.isComplete(step)) this.#typedMs.delete(number);
@@ -25,7 +25,10 @@ export class StepTimes {
     }
   }
 
-  /** Returns the time since the step was shown; null if it was not. */
+  /**
+   * Records that a step is complete, and returns the time in milliseconds since it was shown to the operator; null if
+   * it was never shown.
+   */
   complete({ number }: StoredStep, heldMs: number): number | null {
     const offeredMs = this.#offeredMs.get(number);
     const typedMs = this.#typedMs.get(number) ?? heldMs;

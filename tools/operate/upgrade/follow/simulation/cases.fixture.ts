@@ -1,8 +1,8 @@
 // The faults of the simulation. Each is injected at every step to which it applies.
 import assert from 'node:assert/strict';
 import type { ScriptStep } from '../../../../lab/upgrade/script/script.ts';
-import type { Unreachable } from '../../../../model/cluster/unreachable.ts';
-import { initialProgress, progressAfter, type UpgradeProgress } from '../progress.ts';
+import type { UnreachableReason } from '../../../../model/cluster/unreachable.ts';
+import { initialProgress, progressWithDoneSteps, type UpgradeProgress } from '../progress.ts';
 import { referenceOf, settlingTicks } from './hazards.fixture.ts';
 import { SimulatedRun } from './run.fixture.ts';
 import type { ModelServer } from './server.fixture.ts';
@@ -146,14 +146,17 @@ function rollbacks(step: ScriptStep, { script }: SimulatedSite): SimulatedCase[]
       until(run, step.number);
       const done = run.rollBack(first, isWatched);
       if (first === 1) run.assertRolledBack();
-      if (done !== null) run.startFollow(progressAfter(run.tracker.progress, done));
+      if (done !== null) run.startFollow(progressWithDoneSteps(run.tracker.progress, done));
       else if (!isWatched) run.startFollow();
     },
   });
   return [...new Set([1, stage + 1])].flatMap((first) => [attempt(first, false), attempt(first, true)]);
 }
 
-const failures: readonly Unreachable[] = [{ kind: 'timeout' }, { kind: 'no-route', detail: 'connect EHOSTUNREACH' }];
+const failures: readonly UnreachableReason[] = [
+  { kind: 'timeout' },
+  { kind: 'no-route', detail: 'connect EHOSTUNREACH' },
+];
 /** The length of an outage. It exceeds the time that `follow` waits before it gives advice. */
 const outageTicks = 15;
 
@@ -171,7 +174,7 @@ function incidents(step: ScriptStep, site: SimulatedSite): SimulatedCase[] {
   };
   // A moved controller keeps its address, so `follow` cannot detect the move and must be resumed with `--done`.
   const resumed = (progress: UpgradeProgress, done: number) =>
-    site.plan.start.controllersMove ? progressAfter(progress, done) : progress;
+    site.plan.start.controllersMove ? progressWithDoneSteps(progress, done) : progress;
   const groups = [...new Set(members.flatMap(({ group }) => group ?? []))];
   const events: [name: string, happen: (run: SimulatedRun) => void, needsTerminal?: boolean][] = [
     ['follow is restarted', (run) => run.startFollow()],

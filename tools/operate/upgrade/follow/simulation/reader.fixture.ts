@@ -8,7 +8,7 @@ import {
   type ServerSnapshot,
   type Snapshot,
 } from '../../../../model/cluster/snapshot.ts';
-import type { Unreachable } from '../../../../model/cluster/unreachable.ts';
+import type { UnreachableReason } from '../../../../model/cluster/unreachable.ts';
 import { type GroupRecord, type ModelCluster, tickMs } from './cluster.fixture.ts';
 import type { ModelServer } from './server.fixture.ts';
 
@@ -49,7 +49,7 @@ export class ModelReader {
     };
   }
 
-  #failure(server: ModelServer | undefined): Unreachable | null {
+  #failure(server: ModelServer | undefined): UnreachableReason | null {
     if (server?.cutOff) return server.cutOff;
     if (server?.process == null) return { kind: 'stopped' };
     return this.#cluster.isUp(server) ? null : { kind: 'timeout' };

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { planNames } from '../../../../lab/upgrade/plan-file.ts';
-import { initialProgress, progressAfter } from '../progress.ts';
+import { initialProgress, progressWithDoneSteps } from '../progress.ts';
 import { referenceOf, settlingTicks } from './hazards.fixture.ts';
 import { SimulatedRun } from './run.fixture.ts';
 import { type SimulatedSite, siteFor, siteOf, withOlderRunbook } from './sites.fixture.ts';
@@ -110,7 +110,7 @@ test('a second upgrade does not begin while the controllers have the record of t
     run.type(step, true);
     run.idle(settlingTicks);
   }
-  run.startFollow(progressAfter(run.tracker.progress, 0));
+  run.startFollow(progressWithDoneSteps(run.tracker.progress, 0));
   assert.throws(() => run.obeyUntil(), /does not get on/);
   assert.match(run.transcript.at(-1)!, /record from an earlier attempt/);
   assert.ok(run.cluster.mastersOf(group)[0]!.isWritable);
@@ -163,6 +163,9 @@ for (const isInteractive of [true, false]) {
 }
 
 test('steps that only --done has recorded stay in the record when the position is reset', () => {
-  const record = upgradeRecordMarkdown(moving.runbook, progressAfter(progressAfter(initialProgress, 3), 0));
+  const record = upgradeRecordMarkdown(
+    moving.runbook,
+    progressWithDoneSteps(progressWithDoneSteps(initialProgress, 3), 0),
+  );
   assert.equal(record.match(/^\| \d .*\(undone\)/gm)?.length, 3);
 });

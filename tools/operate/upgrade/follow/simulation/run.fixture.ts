@@ -1,16 +1,16 @@
 import assert from 'node:assert/strict';
 import type { ScriptStep } from '../../../../lab/upgrade/script/script.ts';
 import { changesAccounts } from '../observe/expected-state.ts';
-import { type Action, laterEditsOf, needsAnswer } from '../decide/action.ts';
-import { initialProgress, progressAfter, type UpgradeProgress } from '../progress.ts';
-import { rollbackOf } from '../decide/rollback.ts';
-import { type Guidance, UpgradeTracker } from '../tracker.ts';
+import { type OperatorAction, laterEditsOf, needsOperatorConfirmation } from '../decide/action.ts';
+import { initialProgress, progressWithDoneSteps, type UpgradeProgress } from '../progress.ts';
+import { planRollback } from '../decide/rollback.ts';
+import { type PollGuidance, UpgradeTracker } from '../tracker.ts';
 import { ModelCluster } from './cluster.fixture.ts';
 import { hazardsOf, lostMessages, type Reference, settlingTicks, shorterLog, stateOf } from './hazards.fixture.ts';
 import { ModelReader } from './reader.fixture.ts';
 import { emptyStore } from './server.fixture.ts';
 import { nameOf, type SimulatedSite } from './sites.fixture.ts';
-import type { Move } from '../back/moves.ts';
+import type { RollbackMove } from '../back/moves.ts';
 import { RollbackTracker } from '../back/tracker.ts';
 
 /** The longest that `follow` may go without a step being completed: 15 minutes. */
@@ -91,7 +91,7 @@ export class SimulatedRun {
     }
   }
 
-  poll(): Guidance {
+  poll(): PollGuidance {
     const guidance = this.tracker.update(this.#reader.poll());
     for (const { text } of guidance.messages) this.#note(`> ${text}`);
     return guidance;
@@ -110,7 +110,7 @@ export class SimulatedRun {
       const isAnswered = !isMisled && this.#obeyAll(actions);
       if (isDue()) return;
       if (this.tracker.isLeftToOperator && isAnswered)
-        this.startFollow(progressAfter(this.tracker.progress, this.site.script.length));
+        this.startFollow(progressWithDoneSteps(this.tracker.progress, this.site.script.length));
       if (this.tracker.done !== best) {
         best = this.tracker.done;
         sinceTick = this.cluster.tick;
@@ -125,7 +125,7 @@ export class SimulatedRun {
 
   /** Undoes the steps from `first` on as `follow --back` lists them. Returns the `--done` that it asks for, if any. */
   rollBack(first: number, isWatched: boolean): number | null {
-    const { entries, needsDone } = rollbackOf(this.site.runbook, this.tracker.progress);
+    const { entries, needsDone } = planRollback(this.site.runbook, this.tracker.progress);
     for (const { step, servers } of entries.filter((entry) => entry.step.number >= first)) {
       const completedServers = servers.filter((name) => this.#done.has(`${step.number} ${name}`));
       if (completedServers.length === 0 || step.back === null) continue;
@@ -143,7 +143,7 @@ export class SimulatedRun {
   obeyRollback(progress: UpgradeProgress, polls?: number): UpgradeProgress {
     const tracker = new RollbackTracker(this.site.runbook, JSON.parse(JSON.stringify(progress)) as UpgradeProgress);
     tracker.isInteractive = this.#isInteractive;
-    let offered: Move[] = [];
+    let offered: RollbackMove[] = [];
     for (let i = 0; i !== polls && !tracker.isOver && !tracker.isLeftToOperator; i++) {
       assert.ok(i < ticksMax / 10, `the rollback does not get on:\n${this.transcript.slice(-8).join('\n')}`);
       const { statuses, messages } = tracker.update(this.#reader.poll());
@@ -157,7 +157,7 @@ export class SimulatedRun {
     return tracker.progress;
   }
 
-  #make({ task, steps, isCertain }: Move, servers: readonly string[]): void {
+  #make({ task, steps, isCertain }: RollbackMove, servers: readonly string[]): void {
     for (const { number } of steps) {
       const step = this.site.script[number - 1]!;
       const plannedTask = step.rollback!.tasks.find(({ title }) => title === task?.title);
@@ -195,13 +195,13 @@ export class SimulatedRun {
   }
 
   /** Returns false if the operator has stopped at a condition that `follow` asks to verify. */
-  #obeyAll(actions: readonly Action[]): boolean {
+  #obeyAll(actions: readonly OperatorAction[]): boolean {
     const obeyed = this.#obeyed;
     this.#obeyed = new Set();
     for (const action of actions) {
       // Without a terminal, a manual step stays pending until a later one shows, but it is printed only once.
       const key =
-        'servers' in action && !this.#isInteractive && needsAnswer(action)
+        'servers' in action && !this.#isInteractive && needsOperatorConfirmation(action)
           ? `${action.kind} ${action.step.number}`
           : null;
       if (key !== null && obeyed.has(key)) {
@@ -218,7 +218,7 @@ export class SimulatedRun {
       const caused = isIdle ? [] : hazardsOf(this.cluster).filter(isForbidden);
       assert.ok(caused.length === 0, `obeying follow leads to a forbidden state: ${caused.join('; ')}`);
       if (key !== null) this.#obeyed.add(key);
-      if (this.#isInteractive && needsAnswer(action)) assert.ok(this.tracker.answer(answer));
+      if (this.#isInteractive && needsOperatorConfirmation(action)) assert.ok(this.tracker.answer(answer));
     }
     return true;
   }
@@ -234,7 +234,7 @@ export class SimulatedRun {
   }
 
   /** Returns the operator's answer. */
-  #obey(action: Action): boolean {
+  #obey(action: OperatorAction): boolean {
     if (action.kind === 'wait') for (const name of action.resync) this.#resync(name);
     if (!('servers' in action)) return true;
     const { kind, servers } = action;
@@ -259,7 +259,7 @@ export class SimulatedRun {
       this.type(
         step,
         true,
-        servers.filter((name) => !needsAnswer(action) || this.#done.has(`${step.number} ${name}`)),
+        servers.filter((name) => !needsOperatorConfirmation(action) || this.#done.has(`${step.number} ${name}`)),
       );
     return true;
   }

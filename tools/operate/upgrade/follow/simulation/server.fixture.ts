@@ -1,6 +1,6 @@
 import { lt } from 'semver';
 import type { SiteMember } from '../../../../lab/upgrade/site.ts';
-import type { Unreachable } from '../../../../model/cluster/unreachable.ts';
+import type { UnreachableReason } from '../../../../model/cluster/unreachable.ts';
 import { nameOf } from './sites.fixture.ts';
 
 export interface Store {
@@ -47,7 +47,7 @@ export class ModelServer {
    * How requests from the operator's machine fail; null if they succeed. Other servers can reach this server either
    * way.
    */
-  cutOff: Unreachable | null = null;
+  cutOff: UnreachableReason | null = null;
 
   constructor(member: SiteMember, release: string) {
     this.name = nameOf(member);

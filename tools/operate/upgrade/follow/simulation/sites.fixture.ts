@@ -5,14 +5,14 @@ import type { Settings } from '../../../../base/input/settings-file.ts';
 import { projectRoot } from '../../../../base/paths/project-root.ts';
 import { propertiesText } from '../../../../base/text/properties-text.ts';
 import { temporaryFolder } from '../../../../lab/machine/folders.ts';
-import { withoutLaunching } from '../../../../lab/targets/target.ts';
+import { nonLaunchingTarget } from '../../../../lab/targets/target.ts';
 import { parseOneTarget } from '../../../../lab/targets/targets.ts';
 import { readPlan, type UpgradePlan } from '../../../../lab/upgrade/plan-file.ts';
 import type { ScriptStep } from '../../../../lab/upgrade/script/script.ts';
 import type { SiteMember } from '../../../../lab/upgrade/site.ts';
 import { runbookSectionsOf } from '../../runbook/around-steps.ts';
 import { outagesOf } from '../../runbook/outages.ts';
-import { type StepsFile, stepsFileSchema, stepsOf } from '../../runbook/steps-file.ts';
+import { type StepsFile, stepsFileSchema, buildStepsFile } from '../../runbook/steps-file.ts';
 import type { DeployedServer } from '../../site/server.ts';
 import { writeFiles } from '../../testing/containers.fixture.ts';
 import { planForServers } from '../../testing/planned.fixture.ts';
@@ -61,14 +61,14 @@ export async function siteOf(
   [old, next]: readonly [from: string, to: string],
 ): Promise<SimulatedSite> {
   const plan = typeof named === 'string' ? readPlan(named) : named;
-  const from = withoutLaunching(parseOneTarget(old));
-  const to = withoutLaunching(parseOneTarget(next));
+  const from = nonLaunchingTarget(parseOneTarget(old));
+  const to = nonLaunchingTarget(parseOneTarget(next));
   const planned = await planForServers(servers, plan, to, from);
   const sections = runbookSectionsOf(planned);
   const assessment = { ...sections, hazards: null, advice: null, ownServer: null, fixFirst: [], notes: [] };
   const printed = () => runbookOf({ plan, files: planned, masters: planned.masters, assessment, rehearsed: null });
   const around = { ...sections, outages: outagesOf(planned, planned.masters) };
-  const steps = stepsOf({ plan, from, to }, planned.script, null, around);
+  const steps = buildStepsFile({ plan, from, to }, planned.script, null, around);
   const runbook = stepsFileSchema.parse(JSON.parse(JSON.stringify(steps)));
   return { plan, from: old, to: next, members: planned.members, script: planned.script, runbook, printed };
 }

@@ -1,41 +1,47 @@
 import { t } from '../../../../base/text/language.ts';
 import { secondsText } from '../../../../base/text/units.ts';
-import { evaluate } from '../../../../model/cluster/conditions/conditions.ts';
+import { evaluateClusterCondition } from '../../../../model/cluster/conditions/conditions.ts';
 import { groupOf } from '../../../../model/cluster/groups.ts';
 import { serverNamed, type Snapshot } from '../../../../model/cluster/snapshot.ts';
 import type { StepsFile } from '../../runbook/steps-file.ts';
-import { type Action, type Cause, laterEditsOf, needsAnswer, type Wait } from '../decide/action.ts';
+import {
+  type OperatorAction,
+  type DeviationCause,
+  laterEditsOf,
+  needsOperatorConfirmation,
+  type WaitAction,
+} from '../decide/action.ts';
 import { downtimeNotices } from '../observe/downtime.ts';
 import {
   changesServerState,
-  isEdit,
-  starts,
+  isFileEditStep,
+  isSuccessfulStartStep,
   type StoredStep,
-  stops,
+  isStopStep,
   switchesRelease,
 } from '../observe/expected-state.ts';
 import {
   instructionBlock,
-  instructionsFor,
+  instructionsForServers,
   mergedInstructions,
   startCommands,
   startInstructionBlock,
 } from '../instruction.ts';
 import { deviationMessage, type OperatorMessage } from './operator-message.ts';
-import type { Position } from '../observe/position.ts';
-import { aheadOfMasterText, remediesFor, whyToGoBack } from './remedies.ts';
-import { blocks, isManual, meaningOf, reasonsText } from '../decide/step-conditions.ts';
+import type { UpgradePosition } from '../observe/position.ts';
+import { aheadOfMasterText, remediesFor, explainWhyToUndoStop } from './remedies.ts';
+import { isBlocking, needsManualCheck, describeRequirement, reasonsText } from '../decide/step-conditions.ts';
 import { beforeStartNotice } from './exit-notices.ts';
 
 interface Context {
-  readonly position: Position;
+  readonly position: UpgradePosition;
   readonly now: Snapshot;
   /** For each broker, the group that it was master of when it last responded. */
   readonly led: ReadonlyMap<string, string | null>;
   readonly isInteractive: boolean;
 }
 
-type Of<Kind> = Action & { readonly kind: Kind };
+type Of<Kind> = OperatorAction & { readonly kind: Kind };
 
 const next = (text: string): OperatorMessage => ({ kind: 'next', text });
 /**
@@ -43,8 +49,15 @@ const next = (text: string): OperatorMessage => ({ kind: 'next', text });
  */
 const once = (message: OperatorMessage, topic: string): OperatorMessage => ({ ...message, topic, isOnce: true });
 
-/** @param previous the action that precedes this one in the same poll */
-export function actionMessages(action: Action, previous: Action | undefined, context: Context): OperatorMessage[] {
+/**
+ * Returns the messages that tell the operator about an action.
+ * @param previous the action that precedes this one in the same poll
+ */
+export function actionMessages(
+  action: OperatorAction,
+  previous: OperatorAction | undefined,
+  context: Context,
+): OperatorMessage[] {
   const { runbook } = context.position.outline;
   const unobserved =
     (previous?.kind === 'run' || previous?.kind === 'ask') && context.position.pending(previous.step).length > 0
@@ -63,12 +76,12 @@ export function actionMessages(action: Action, previous: Action | undefined, con
             t`follow cannot observe step ${unobserved.number}. When it is done, continue with step ${action.step.number}.`,
           ),
         ];
-  const prompt = context.isInteractive && needsAnswer(action) ? [next(promptFor(action))] : [];
+  const prompt = context.isInteractive && needsOperatorConfirmation(action) ? [next(confirmationPrompt(action))] : [];
   return [...bridge, ...ownMessages(action, unobserved, context), ...prompt];
 }
 
 function ownMessages(
-  action: Exclude<Action, Of<'finish'>>,
+  action: Exclude<OperatorAction, Of<'finish'>>,
   previous: StoredStep | undefined,
   context: Context,
 ): OperatorMessage[] {
@@ -80,7 +93,7 @@ function ownMessages(
     case 'ask': {
       const { position, isInteractive } = context;
       if (!isInteractive && position.isShown(action.step) && position.hasRun(action.step))
-        return isEdit(action.step)
+        return isFileEditStep(action.step)
           ? []
           : [{ kind: 'waits', text: t`Assuming that step ${action.step.number} was done. If not, do it now.` }];
       const question = t`The cluster does not show whether ${subjectOf(action.step)} was run.`;
@@ -97,9 +110,9 @@ function ownMessages(
 }
 
 const subjectOf = (step: StoredStep) =>
-  stops(step) ? t`the restart that begins with step ${step.number}` : t`step ${step.number}`;
+  isStopStep(step) ? t`the restart that begins with step ${step.number}` : t`step ${step.number}`;
 
-export function promptFor(action: Action): string {
+export function confirmationPrompt(action: OperatorAction): string {
   if (!('step' in action)) return t`Press Enter when the preparation is done, and the open decisions are made.`;
   const { number } = action.step;
   const last = laterEditsOf(action).at(-1);
@@ -123,14 +136,18 @@ function offerLines(action: Of<'run'>, previous: StoredStep | undefined, context
   const { position, now } = context;
   const { step, servers, verify, resync } = action;
   const { number, noReturn, harm } = step;
-  const unmet = verify.filter(blocks);
+  const unmet = verify.filter(isBlocking);
   const open = position.outline.runbook.steps[position.done];
   const section = position.outline.sectionOf(step);
   const restarted = servers.filter((name) =>
     position.outline.track(name).restarts.some(({ stop, start }) => start === step && stop !== null),
   );
   const isSwapped =
-    stops(step) && open !== undefined && stops(open) && !section.includes(open) && !position.hasBegun(section);
+    isStopStep(step) &&
+    open !== undefined &&
+    isStopStep(open) &&
+    !section.includes(open) &&
+    !position.hasBegun(section);
   return [
     ...(unmet.length === 0
       ? []
@@ -147,7 +164,11 @@ function offerLines(action: Of<'run'>, previous: StoredStep | undefined, context
             t`${open.servers[0]} is now the master, unlike in the rehearsal. ${servers[0]} is restarted first, so that the group fails over only once.`,
           ]
         : []),
-      ...new Set(verify.filter(isManual).map((result) => t`Before step ${number}, verify that ${meaningOf(result)}.`)),
+      ...new Set(
+        verify
+          .filter(needsManualCheck)
+          .map((result) => t`Before step ${number}, verify that ${describeRequirement(result)}.`),
+      ),
       ...(noReturn === null ? [] : [t`NO ROLLBACK AFTER STEP ${number}: ${noReturn}`]),
       ...(harm === undefined ? [] : [t`DATA LOSS WITH STEP ${number}: ${harm}`]),
       ...(restarted.length === 0 ? [] : [beforeStartNotice(restarted)]),
@@ -175,7 +196,7 @@ function stepLine(
   return once(next(`${heading}:${instructionBlock(hand)}`), t`step ${number}`);
 }
 
-function waitLines(action: Wait, context: Context): OperatorMessage[] {
+function waitLines(action: WaitAction, context: Context): OperatorMessage[] {
   const { step, phase, unmet, problems, waitedMs, resync } = action;
   const prefix = {
     before: t`Do not run step ${step.number} yet`,
@@ -201,7 +222,7 @@ function startLines(name: string, { step, cause }: Of<'start' | 'stop'>, context
   const why = `${causeText(cause, name, context)} ${beforeStartNotice([name])}`;
   if (cause.kind !== 'stopped' && cause.kind !== 'early')
     return [once(deviationMessage(t`${why} Undo step ${step.number} for ${name}:${how}`), `${name} stopped`)];
-  const [reason = t`${name} is not running`] = evaluate('serves', now, { servers: [name] }).reasons;
+  const [reason = t`${name} is not running`] = evaluateClusterCondition('serves', now, { servers: [name] }).reasons;
   const group = led.get(name) ?? null;
   const text = [
     `${reason}.`,
@@ -224,12 +245,14 @@ function startLines(name: string, { step, cause }: Of<'start' | 'stop'>, context
  * Returns the commands that start a server as it last ran: those of its last start step, or of the rollback of its
  * stop.
  */
-function howToStart(name: string, position: Position): string {
+function howToStart(name: string, position: UpgradePosition): string {
   const track = position.outline.track(name);
   const steps = [position.restartOf(track)?.start ?? [], track.steps].flat();
   const instructions = steps
-    .filter((step) => starts(step) || stops(step))
-    .map((step) => instructionsFor([name], step, starts(step) ? step.hand : (step.back?.hand ?? [])))
+    .filter((step) => isSuccessfulStartStep(step) || isStopStep(step))
+    .map((step) =>
+      instructionsForServers([name], step, isSuccessfulStartStep(step) ? step.hand : (step.back?.hand ?? [])),
+    )
     .find((candidate) => candidate.flatMap(startCommands).length > 0);
   return instructions === undefined ? t` start it again.` : startInstructionBlock(name, instructions);
 }
@@ -242,23 +265,24 @@ function repairText({ kind, step, servers, cause }: Of<'undo' | 'start' | 'stop'
       : causeText(cause, names, context);
   if (kind === 'undo') {
     const isCertain = changesServerState(step) || context.position.hasRun(step);
-    const hand = instructionBlock(instructionsFor(servers, step, step.back?.hand ?? []));
+    const hand = instructionBlock(instructionsForServers(servers, step, step.back?.hand ?? []));
     const heading = t`Undo step ${step.number}${isCertain ? '' : t`, if you have run it`}`;
     return `${isCertain || cause.kind !== 'early' ? `${why} ` : ''}${heading}${hand === '' ? '.' : `:${hand}`}`;
   }
   const { outline } = context.position;
   const hands = servers.map((name) => {
-    const stop = outline.track(name).steps.findLast((earlier) => stops(earlier) && earlier.number <= step.number);
-    const concerned = stop ?? outline.track(name).steps.find(stops);
+    const stop = outline.track(name).steps.findLast((earlier) => isStopStep(earlier) && earlier.number <= step.number);
+    const concerned = stop ?? outline.track(name).steps.find(isStopStep);
     return concerned === undefined
-      ? instructionsFor([name], step, step.back?.hand ?? [])
-      : instructionsFor([name], concerned, concerned.hand);
+      ? instructionsForServers([name], step, step.back?.hand ?? [])
+      : instructionsForServers([name], concerned, concerned.hand);
   });
   return t`${why} Stop ${names}${hands.flat().length === 0 ? '.' : `:${instructionBlock(hands.flat())}`}`;
 }
 
-function causeText(cause: Cause, name: string, { now }: Context): string {
-  if (cause.kind === 'unmet') return t`Waiting will not help: ${reasonsText(cause.unmet)}. ${whyToGoBack(cause.unmet)}`;
+function causeText(cause: DeviationCause, name: string, { now }: Context): string {
+  if (cause.kind === 'unmet')
+    return t`Waiting will not help: ${reasonsText(cause.unmet)}. ${explainWhyToUndoStop(cause.unmet)}`;
   if (cause.kind === 'roles')
     return t`The runbook needs ${cause.master} as master, but ${name} is. A restart of ${name} makes another replica take over.`;
   if (cause.kind !== 'missed') return t`${name} should be running.`;

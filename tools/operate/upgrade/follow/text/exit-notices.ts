@@ -1,4 +1,5 @@
-// A poll sees only that a server has closed its port, which happens before it has flushed its store.
+// Reminders to wait until a stopped server's process has exited. A poll sees only that the server has closed its port,
+// which happens before it has flushed its store.
 import { t } from '../../../../base/text/language.ts';
 
 export const afterStopNotice = (servers: readonly string[]) =>

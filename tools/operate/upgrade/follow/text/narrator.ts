@@ -1,27 +1,36 @@
 import { t } from '../../../../base/text/language.ts';
 import { durationText } from '../../../../base/text/units.ts';
-import { responds, serverNamed, type Snapshot } from '../../../../model/cluster/snapshot.ts';
+import { isResponding, serverNamed, type Snapshot } from '../../../../model/cluster/snapshot.ts';
 import { pluralRoleNames } from '../../plan/fit.ts';
 import { actionMessages, preparationText } from './action-text.ts';
-import type { Action } from '../decide/action.ts';
-import { groupLedBy } from '../decide/current-section.ts';
-import type { Completion } from '../decide/decision.ts';
+import type { OperatorAction } from '../decide/action.ts';
+import { groupWhereServerIsMaster } from '../decide/current-section.ts';
+import type { StepCompletion } from '../decide/decision.ts';
 import {
   changesServerState,
-  starts,
+  isSuccessfulStartStep,
   type StoredStep,
   storedEffects,
-  stops,
+  isStopStep,
   switchesRelease,
   allowsWrites,
 } from '../observe/expected-state.ts';
-import { deviationMessage, MessageFilter, type OperatorMessage } from './operator-message.ts';
-import type { Position } from '../observe/position.ts';
-import type { Change } from '../observe/reconcile.ts';
-import { blocks, isManual, isManualStep, meaningOf, reasonsText } from '../decide/step-conditions.ts';
+import { deviationMessage, RepeatedMessageFilter, type OperatorMessage } from './operator-message.ts';
+import type { UpgradePosition } from '../observe/position.ts';
+import type { ObservedStepChange } from '../observe/reconcile.ts';
+import {
+  isBlocking,
+  needsManualCheck,
+  isManualStep,
+  describeRequirement,
+  reasonsText,
+} from '../decide/step-conditions.ts';
 import { afterStopNotice } from './exit-notices.ts';
 
-/** What a broker does once a step that switched it is no longer in effect. */
+/**
+ * Describes a broker's state after a step that changed a run-time setting is no longer in effect, such as
+ * `accepts writes`.
+ */
 function undoneSwitch(step: StoredStep): string {
   const { writes, appends } = storedEffects(step);
   if (writes !== undefined) return writes === 'allows' ? t`refuses writes` : t`accepts writes`;
@@ -31,17 +40,17 @@ function undoneSwitch(step: StoredStep): string {
 const notice = (text: string): OperatorMessage => ({ kind: 'waits', text });
 
 /** Turns what the tracker has found and decided into messages. Nothing here affects a decision. */
-export class Narrator {
-  readonly #position: Position;
-  readonly filter = new MessageFilter();
+export class GuidanceMessageBuilder {
+  readonly #position: UpgradePosition;
+  readonly filter = new RepeatedMessageFilter();
   /** For each broker, the group that it was master of when it last responded. */
   readonly #led = new Map<string, string | null>();
 
-  constructor(position: Position) {
+  constructor(position: UpgradePosition) {
     this.#position = position;
   }
 
-  /** The notices that `follow` prints once at startup, before any step. */
+  /** Returns the notices that `follow` prints once at startup, before any step. */
   opening(isUntouched: boolean): OperatorMessage[] {
     if (!this.filter.isUnused) return [];
     const { runbook } = this.#position.outline;
@@ -67,14 +76,20 @@ export class Narrator {
    * Reports the changes that the operator was not told to make, followed by the state of each group.
    * @param before the actions of the previous poll
    */
-  changes(changes: readonly Change[], before: readonly Action[], next: Action, now: Snapshot): OperatorMessage[] {
-    for (const broker of now.brokers) if (responds(broker)) this.#led.set(broker.name, groupLedBy(broker.name, now));
-    const isRepaired = (server: string) => (action: Action) =>
+  changes(
+    changes: readonly ObservedStepChange[],
+    before: readonly OperatorAction[],
+    next: OperatorAction,
+    now: Snapshot,
+  ): OperatorMessage[] {
+    for (const broker of now.brokers)
+      if (isResponding(broker)) this.#led.set(broker.name, groupWhereServerIsMaster(broker.name, now));
+    const isRepaired = (server: string) => (action: OperatorAction) =>
       action.kind === 'wait'
         ? action.phase === 'undoing' && action.step.servers.includes(server)
         : 'cause' in action && action.servers.includes(server);
     const unasked = changes.filter(({ server }) => ![...before, next].some(isRepaired(server)));
-    const isResync = ({ server }: Change) =>
+    const isResync = ({ server }: ObservedStepChange) =>
       before.some((earlierAction) => earlierAction.kind === 'wait' && earlierAction.resync.includes(server));
     const undone = unasked.filter((change) => change.kind === 'undone' && !isResync(change));
     const run = unasked
@@ -85,23 +100,28 @@ export class Narrator {
     return [...lines.map(deviationMessage), ...(undone.length > 0 || isResumed ? [notice(this.#positionText())] : [])];
   }
 
-  actions(actions: readonly Action[], isInteractive: boolean, now: Snapshot): OperatorMessage[] {
+  actions(actions: readonly OperatorAction[], isInteractive: boolean, now: Snapshot): OperatorMessage[] {
     const context = { position: this.#position, now, led: this.#led, isInteractive };
     return actions.flatMap((action, i) => actionMessages(action, actions[i - 1], context));
   }
 
-  /** @param tookMs time since the step was shown; null if it was not */
-  completion({ step, results }: Completion, tookMs: number | null, now: Snapshot): OperatorMessage[] {
+  /**
+   * Returns the messages that report a step as complete.
+   * @param tookMs the time since the step was shown; null if it was never shown
+   */
+  completion({ step, results }: StepCompletion, tookMs: number | null, now: Snapshot): OperatorMessage[] {
     const { outline } = this.#position;
-    const releases = (starts(step) ? outline.serversOf(step) : []).flatMap((name) => {
+    const releases = (isSuccessfulStartStep(step) ? outline.serversOf(step) : []).flatMap((name) => {
       const { release } = outline.track(name).restarts.find(({ start }) => start === step)!;
       const server = serverNamed(now, name);
-      const isHidden = responds(server) && server!.release === null && release !== null;
+      const isHidden = isResponding(server) && server!.release === null && release !== null;
       return isHidden ? t`${name} runs ${release} (it does not report its release)` : [];
     });
-    const checks = [...results.filter(isManual).map(meaningOf), ...releases].map((what) => t` Verify that ${what}.`);
-    if (stops(step)) checks.push(` ${afterStopNotice(step.servers)}`);
-    const unmet = results.filter(blocks);
+    const checks = [...results.filter(needsManualCheck).map(describeRequirement), ...releases].map(
+      (what) => t` Verify that ${what}.`,
+    );
+    if (isStopStep(step)) checks.push(` ${afterStopNotice(step.servers)}`);
+    const unmet = results.filter(isBlocking);
     const took = tookMs === null ? '' : t`, ${durationText(tookMs)} after it was shown`;
     const done: OperatorMessage = { kind: 'done', text: t`Step ${step.number} is done${took}.${checks.join('')}` };
     if (unmet.length > 0)
@@ -112,10 +132,10 @@ export class Narrator {
     return isManualStep(step) && checks.length === 0 ? [] : [done];
   }
 
-  #undoneText({ step, server }: Change, now: Snapshot): string {
+  #undoneText({ step, server }: ObservedStepChange, now: Snapshot): string {
     const { number } = step;
-    if (starts(step)) return t`${server} has stopped again, so step ${number} counts as undone.`;
-    if (!stops(step)) return t`${server} ${undoneSwitch(step)} again, so step ${number} counts as undone.`;
+    if (isSuccessfulStartStep(step)) return t`${server} has stopped again, so step ${number} counts as undone.`;
+    if (!isStopStep(step)) return t`${server} ${undoneSwitch(step)} again, so step ${number} counts as undone.`;
     const release = serverNamed(now, server)?.release ?? null;
     const restart = this.#position.outline.track(server).restarts.find(({ stop }) => stop === step);
     const install = restart?.work.find((step) => switchesRelease(step));
@@ -126,9 +146,9 @@ export class Narrator {
     return t`${server} ${state}. Its steps from ${number} on count as undone.`;
   }
 
-  #runText(step: StoredStep | undefined, before: Action | undefined): string[] {
-    // A writable broker does not prove that the operator ran `allow writes`, because a broker that cannot save its
-    // configuration is writable after any restart.
+  #runText(step: StoredStep | undefined, before: OperatorAction | undefined): string[] {
+    // Do not report a step that allows writes. A writable broker does not prove that the operator ran it, because a
+    // broker that cannot save its configuration is writable after any restart.
     if (step === undefined || allowsWrites(step)) return [];
     const position = this.#position;
     const isWaiting = before?.kind === 'wait' && before.phase !== 'unclear' && before.step.number <= step.number;
@@ -137,11 +157,13 @@ export class Narrator {
       .sectionOf(step)
       .filter((earlierStep) => earlierStep.number < step.number && changesServerState(earlierStep));
     // Kubernetes recreates a deleted pod at once, so such a start is not the operator's mistake.
-    const isRecreated = isWaiting && starts(step) && stops(before.step) && before.phase === 'after';
+    const isRecreated = isWaiting && isSuccessfulStartStep(step) && isStopStep(before.step) && before.phase === 'after';
     if (unmet.length > 0 && !isRecreated)
       return [t`Step ${step.number} was run too early: ${reasonsText(unmet)}. follow --back prints its rollback.`];
     const isNext =
-      starts(step) && earlier.length > 0 && earlier.every((step) => position.hasRun(step) && position.isShown(step));
+      isSuccessfulStartStep(step) &&
+      earlier.length > 0 &&
+      earlier.every((step) => position.hasRun(step) && position.isShown(step));
     return position.isShown(step) || isNext
       ? []
       : [t`The cluster shows that step ${step.number} was run. Continuing from there.`];

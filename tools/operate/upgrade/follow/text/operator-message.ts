@@ -5,9 +5,11 @@ import { commandIndent } from '../instruction.ts';
 export interface OperatorMessage {
   readonly kind: 'next' | 'waits' | 'done' | 'event';
   readonly text: string;
-  /** Identifies messages that differ only in numbers, such as offsets. Default: the text. */
+  /**
+   * A key that is the same for messages that differ only in numbers, such as offsets. If omitted, the text is the key.
+   */
   readonly topic?: string;
-  /** Do not print the message again when only its numbers change. */
+  /** If true, the message is not printed again when only its numbers change. */
   readonly isOnce?: boolean;
 }
 
@@ -29,7 +31,7 @@ export function wrapMessage(text: string, columns: number | undefined): string {
 /** The interval at which a message is repeated when only its numbers change. */
 const repeatMs = 20_000;
 
-export class MessageFilter {
+export class RepeatedMessageFilter {
   /**
    * The messages for the previous snapshot, keyed by topic, with the text and time of their last printing. Null before
    * the first snapshot.

@@ -1,8 +1,12 @@
 import { t } from '../../../../base/text/language.ts';
 import { durationText } from '../../../../base/text/units.ts';
-import { controllerScope, withProcedures, writesText } from '../../../../model/procedures/references.ts';
+import {
+  controllerModeRepairScope,
+  withProcedures,
+  writeEffectsText,
+} from '../../../../model/procedures/references.ts';
 import { deviationMessage, type OperatorMessage } from './operator-message.ts';
-import { meaningOf, type StepRequirement, type RequirementResult } from '../decide/step-conditions.ts';
+import { describeRequirement, type StepRequirement, type RequirementResult } from '../decide/step-conditions.ts';
 
 /** How long a condition may stay unmet before the operator is told what to check. */
 export const adviceDelayMs = 120_000;
@@ -28,8 +32,8 @@ const whenUnknown = () => t`Check that this machine can reach these servers, and
 const waysOut = () => t`follow --back prints the rollback; follow --done skips a step that you have verified yourself.`;
 
 /**
- * Returns advice for a blocking condition that waiting cannot resolve, or that has been unmet for `adviceDelayMs`.
- * @param resync the replicas that have stopped copying
+ * Returns advice for a blocking condition that waiting cannot resolve, or that has been unmet for
+ * `adviceDelayMs`.\n@param resync the replicas that have stopped replicating
  */
 export function remediesFor(
   blocking: readonly RequirementResult[],
@@ -46,7 +50,7 @@ export function remediesFor(
   const advice = resync.length === 0 ? remedy : withResync(remedy, stalled);
   return [
     deviationMessage(
-      t`This condition is still not met after ${durationText(adviceDelayMs)}: ${meaningOf(first)}. ${advice} ${waysOut()}`,
+      t`This condition is still not met after ${durationText(adviceDelayMs)}: ${describeRequirement(first)}. ${advice} ${waysOut()}`,
     ),
   ];
 }
@@ -55,8 +59,8 @@ export function remedyFor({ condition, answer }: RequirementResult): string {
   return answer.value === 'no' ? (remedies()[condition] ?? otherwise()) : whenUnknown();
 }
 
-/** Explains why conditions that cannot come true require a stopped server to run again. */
-export function whyToGoBack(hopeless: readonly RequirementResult[]): string {
+/** Explains why a stopped server must be started again, given the conditions that can no longer be met. */
+export function explainWhyToUndoStop(hopeless: readonly RequirementResult[]): string {
   return hopeless.some(({ condition }) => condition === 'aligned')
     ? t`A slave that enters controller mode with a shorter log never gets in sync, so the brokers have to run as before again.`
     : t`No running replica can become master.`;
@@ -68,6 +72,6 @@ export function aheadOfMasterText(name: string): string {
 }
 
 function withResync(text: string, condition: string): string {
-  const advice = withProcedures(text, { 'resync-replica': condition }, controllerScope);
-  return `${advice.remedy} ${writesText(advice)}`;
+  const advice = withProcedures(text, { 'resync-replica': condition }, controllerModeRepairScope);
+  return `${advice.remedy} ${writeEffectsText(advice)}`;
 }

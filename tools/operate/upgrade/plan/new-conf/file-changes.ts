@@ -1,22 +1,23 @@
 import type { FileEdit } from '../../../../lab/upgrade/instructions/instruction.ts';
 import { propertiesText } from '../../../../base/text/properties-text.ts';
-import { platformIn } from '../../platforms/platform.ts';
+import { platformOfMember } from '../../platforms/platform.ts';
 import type { DeployedServer } from '../../site/server.ts';
 import { confIdOf, isGeneratedFromTemplate } from '../../site/shared-conf.ts';
 import { type ConfLines, confLinesAfterPlan, confLinesAtLastStart, type PlannedFiles } from '../new-files.ts';
 import { conflictingKeys } from '../shared-settings.ts';
-import { isUpgraded, stepsOn } from '../steps-on.ts';
-import type { StoredText } from './stored-text.ts';
+import { isUpgraded, stepsOnMember } from '../steps-on.ts';
+import type { EditableTextFile } from './stored-text.ts';
 
 /**
- * The changes that a plan makes to one file, combined over all servers that read it. Lines are identified by number.
+ * The changes that a plan makes to one file, combined over all servers that read it. Lines are identified by their line
+ * numbers.
  */
 export interface FileChanges {
   readonly file: string;
   /** For a template, the server that this copy is generated for; otherwise null. */
   readonly generatedFor: DeployedServer | null;
   readonly replaced: Map<number, string>;
-  /** The removed settings: the key of each, by the number of its first line. */
+  /** The settings to remove, as a map from the number of each setting's first line to its key. */
   readonly removed: Map<number, string>;
   /** Settings to insert after the setting `after`, or at the end of the file if `after` is null. */
   readonly added: Map<string, { readonly after: ConfLines[number] | null; readonly settings: Map<string, string> }>;
@@ -46,15 +47,15 @@ export function fileChangesOf(files: PlannedFiles): FileChanges[] {
   };
   for (const member of members) {
     const server = serverOf(member);
-    if (server === null || stepsOn(script, member).length === 0) continue;
+    if (server === null || stepsOnMember(script, member).length === 0) continue;
     const workload = server.container?.workload;
     const startFile = (workload ?? server.file.facts.start)?.path;
     if (startFile !== undefined && workload?.kind !== 'operator' && !member.joins) {
-      edit(startFile, platformIn(member)!.lastingEdits);
-      if (isUpgraded(script, member)) edit(startFile, platformIn(member)!.releaseEdits);
+      edit(startFile, platformOfMember(member)!.lastingEdits);
+      if (isUpgraded(script, member)) edit(startFile, platformOfMember(member)!.releaseEdits);
     }
-    // A Kubernetes manifest is compared after the whole plan, so it gets the final settings. Other files get the
-    // settings that the server has at its last start.
+    // Use the final settings for a Kubernetes manifest, because the operator compares it with theirs after the whole
+    // plan. For other files, use the settings that the server has at its last start.
     const linesOf =
       workload?.pods !== undefined && server.file.facts.within != null ? confLinesAfterPlan : confLinesAtLastStart;
     const { removed, added } = differences(server.file.facts.pairs, linesOf(script, member, server.file));
@@ -98,8 +99,11 @@ function changeSettings(changes: FileChanges, server: DeployedServer, removed: C
     changes.isExact &&= isPartial !== true && !ofFile.some(({ isUnresolved }) => isUnresolved);
 }
 
-/** Returns the lines of the changed file; null if a setting is not on a line of its own, as in a quoted YAML string. */
-export function changedLines(text: StoredText, changes: FileChanges): string[] | null {
+/**
+ * Returns the lines of the file with the changes applied; null if a setting does not have a line to itself, as in a
+ * quoted YAML string.
+ */
+export function changedLines(text: EditableTextFile, changes: FileChanges): string[] | null {
   const lines = [...text.lines];
   const replace = (number: number, content: string) => {
     lines[number - 1] = content + /[\r\n]*$/.exec(lines[number - 1]!)![0];

@@ -2,11 +2,11 @@ import { mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { resolveUserPath } from '../../../../base/paths/user-folder.ts';
 import { t } from '../../../../base/text/language.ts';
-import { withoutSavedRelease } from '../../../../model/deployment/read/saved-release.ts';
+import { stripReleaseComment } from '../../../../model/deployment/read/saved-release.ts';
 import type { DeployedServer } from '../../site/server.ts';
 import type { PlannedFiles } from '../new-files.ts';
 import { changedLines, type FileChanges, fileChangesOf } from './file-changes.ts';
-import { storedText } from './stored-text.ts';
+import { decodeEditableTextFile } from './stored-text.ts';
 
 /**
  * Writes copies of the files that a plan changes, in their final state. Copies are exact and never masked, so only
@@ -25,7 +25,8 @@ export function writeNewConf(files: PlannedFiles, folder: string, shown: (place:
     writeFileSync(place, copy, { mode: 0o600 });
     return [changes];
   });
-  // The plan writes the home folder as `~`, which RocketMQ does not expand.
+  // Check whether the user must be told to replace `~`: the plan writes the home folder as `~`, which RocketMQ does not
+  // expand.
   const isBelowHome = written.some(({ added }) =>
     [...added.values()].some(({ settings }) => [...settings.values()].some((value) => value.startsWith('~/'))),
   );
@@ -54,15 +55,15 @@ export function writeNewConf(files: PlannedFiles, folder: string, shown: (place:
   ];
 }
 
-/** Null if the changes cannot all be applied. */
+/** Returns the content of a file with the changes applied, or null if they cannot all be applied. */
 function copyOf(changes: FileChanges): Buffer | null {
   const file = resolveUserPath(changes.file);
-  // A pipe cannot be read again.
+  // Give up unless the file is a regular file, because a pipe cannot be read again.
   if (!changes.isExact || !statSync(file, { throwIfNoEntry: false })?.isFile()) return null;
-  const text = storedText(readFileSync(file));
+  const text = decodeEditableTextFile(readFileSync(file));
   const lines = changedLines(text, changes);
-  // The release in a saved file is that before the upgrade.
-  return lines && text.encode(lines.map(withoutSavedRelease));
+  // Remove the release that is recorded in a saved file, because it is the release before the upgrade.
+  return lines && text.encode(lines.map(stripReleaseComment));
 }
 
 /**

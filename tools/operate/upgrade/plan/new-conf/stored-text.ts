@@ -2,9 +2,10 @@ import { isUtf8 } from 'node:buffer';
 import { encodingOf } from '../../../../base/input/decoded.ts';
 
 /** A text file whose lines can be changed while all other bytes are preserved. */
-export interface StoredText {
+export interface EditableTextFile {
   /**
-   * The lines, including their line endings. In a non-Unicode encoding such as GBK, each character stands for one byte.
+   * The lines, including their line endings. If the file has a non-Unicode encoding such as GBK, each character of
+   * these strings represents one byte.
    */
   readonly lines: readonly string[];
   readonly lineEnd: string;
@@ -16,7 +17,7 @@ export interface StoredText {
 
 const nonAscii = /[^\0-\x7f]+/g;
 
-export function storedText(bytes: Buffer): StoredText {
+export function decodeEditableTextFile(bytes: Buffer): EditableTextFile {
   const unicode = encodingOf(bytes);
   const markSize = unicode !== 'utf-8' ? 2 : bytes.toString('latin1', 0, 3) === '\xef\xbb\xbf' ? 3 : 0;
   const isUnicode = unicode !== 'utf-8' || isUtf8(bytes);

@@ -9,7 +9,7 @@ import { parseOneTarget } from '../../../../lab/targets/targets.ts';
 import type { Target } from '../../../../lab/targets/target.ts';
 import { readPlan } from '../../../../lab/upgrade/plan-file.ts';
 import { isConfiguredMaster } from '../../../../lab/upgrade/site.ts';
-import { scriptOf } from '../../../../lab/upgrade/script/script.ts';
+import { expandPlanToScript } from '../../../../lab/upgrade/script/script.ts';
 import { assertCommitLogPathKept } from '../../plan/commit-log-path.ts';
 import { sampleControllers, sampleServers } from '../../testing/samples.fixture.ts';
 import { type DoctorNote, doctorNotes } from './doctor-notes.ts';
@@ -51,7 +51,7 @@ async function notesAfter({ plan: name, to, line = '' }: Asked): Promise<DoctorN
       .groups(false)
       .map((group) => [group, site.replicas(group).find(({ prepared }) => isConfiguredMaster(prepared.config))!]),
   );
-  return doctorNotes({ ...upgrade, members: site.members, script: scriptOf(plan, site, masters), serverOf });
+  return doctorNotes({ ...upgrade, members: site.members, script: expandPlanToScript(plan, site, masters), serverOf });
 }
 
 const textOf = (notes: readonly DoctorNote[]) => notes.map(({ text }) => text).join('\n');

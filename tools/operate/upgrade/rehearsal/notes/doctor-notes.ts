@@ -1,9 +1,9 @@
 import { currentLanguage, t, translated, translatedCount } from '../../../../base/text/language.ts';
 import { titleWithEvidence } from '../../../../model/known-issues/evidence.ts';
-import { rangeText } from '../../../../model/known-issues/known-issue.ts';
-import { issueHitsOf, issueCount } from '../../../doctor/releases/known-issues.ts';
-import { diagnose, type Finding, placesOf } from '../../../doctor/diagnose.ts';
-import { deploymentsOf, type UserFiles } from '../../runbook/planned-deployments.ts';
+import { releaseRangeText } from '../../../../model/known-issues/known-issue.ts';
+import { applicableIssuesOf, knownIssueCountSummary } from '../../../doctor/releases/known-issues.ts';
+import { diagnose, type Finding, findingLocations } from '../../../doctor/diagnose.ts';
+import { deploymentsBeforeAndAfter, type UserFiles } from '../../runbook/planned-deployments.ts';
 
 export interface DoctorNote {
   /**
@@ -24,14 +24,14 @@ export type { UserFiles };
  */
 export function unrehearsedIssueNotes(files: UserFiles): string[] {
   const { from, to } = files;
-  const { after } = deploymentsOf(files);
-  const count = issueCount(after);
+  const { after } = deploymentsBeforeAndAfter(files);
+  const count = knownIssueCountSummary(after);
   if (!(from.isReference || to.isReference) || count === null) return [];
-  const worst = issueHitsOf(after).slice(0, 3);
+  const worst = applicableIssuesOf(after).slice(0, 3);
   const hidden = to.isReference ? t` A rehearsal on Switchlab's own server cannot show them.` : '';
   return [
     t`${count.text}.${hidden} The most serious ones follow.`,
-    ...worst.map(({ issue }) => t`Known issue in ${rangeText(issue.affected)}: ${titleWithEvidence(issue)}`),
+    ...worst.map(({ issue }) => t`Known issue in ${releaseRangeText(issue.affected)}: ${titleWithEvidence(issue)}`),
   ];
 }
 
@@ -40,8 +40,9 @@ export function unrehearsedIssueNotes(files: UserFiles): string[] {
  * cluster from starting, and problems that arise only after the upgrade, such as settings that the new release ignores.
  */
 export function doctorNotes(files: UserFiles): DoctorNote[] {
-  const { before, after } = deploymentsOf(files);
-  // A server that the plan adds does not run yet, so whatever is wrong with its file is new.
+  const { before, after } = deploymentsBeforeAndAfter(files);
+  // Leave the files of added servers out of the state before the upgrade: those servers do not run yet, so any problem
+  // in their files is new.
   const joining = new Set(
     files.members.flatMap((member) => (member.joins ? (files.serverOf(member)?.file.path ?? []) : [])),
   );
@@ -52,11 +53,12 @@ export function doctorNotes(files: UserFiles): DoctorNote[] {
     ...causes(foundNow)
       .filter(({ severity }) => severity === 'error')
       .map((finding) => noteOf('before', finding)),
-    // An error counts even as a consequence, unless its cause is reported as one.
+    // Keep a finding that is a consequence of another only if it is an error and its cause is not reported as an error.
     ...diagnose(after)
       .filter(({ severity, follows }) => follows === null || (severity === 'error' && follows.severity !== 'error'))
       .filter((finding) => finding.severity !== 'note' && !known.has(kindOf(finding)))
-      // The runbook has its own account of lost hosts, and of the hazards that it adds.
+      // Leave out the findings about host loss and about the hazards that the upgrade adds, which the runbook describes
+      // separately.
       .filter(({ rule, caseName }) => rule.name !== 'host-loss' && caseName !== 'advised-against')
       .map((finding) => noteOf('after', finding)),
   ];
@@ -70,7 +72,7 @@ const introductions = () => ({ before: t`Before the upgrade`, after: t`After the
 
 function noteOf(when: DoctorNote['when'], finding: Finding): DoctorNote {
   const { rule, text, about, severity, caseName } = finding;
-  const [first, ...more] = placesOf(finding);
+  const [first, ...more] = findingLocations(finding);
   const where = `${first!.path}:${first!.line}${more.length === 0 ? '' : t` (and ${translatedCount(more.length, 'other line')})`}`;
   const details = `${text}. ${about.consequence} ${about.remedy}`;
   // Only the titles of the doctor's rules have translations.

@@ -2,8 +2,8 @@ import { t } from '../../../../base/text/language.ts';
 import { settingsIgnoredByOwnServer } from '../../../doctor/releases/own-server.ts';
 import type { DeploymentReading } from '../../../../model/deployment/read/read-deployment.ts';
 import type { UpgradePlan } from '../../../../lab/upgrade/plan-file.ts';
-import { containerNotes, podsThatMustLead } from '../../platforms/container-notes.ts';
-import type { Upgrade } from '../../plan/fit.ts';
+import { containerNotes, podsThatMustBeMaster } from '../../platforms/container-notes.ts';
+import type { UpgradeInput } from '../../plan/fit.ts';
 import { liveSettingsNotes } from '../../site/live-settings.ts';
 import type { DeployedServer } from '../../site/server.ts';
 import { launchOf } from '../../platforms/launch.ts';
@@ -12,7 +12,7 @@ import { launchOf } from '../../platforms/launch.ts';
  * Returns the runbook's general notes: what the files do not show, and what the operator must consider besides the
  * steps.
  */
-export function generalRunbookNotes(plan: UpgradePlan, { servers }: Pick<Upgrade, 'servers'>): string[] {
+export function generalRunbookNotes(plan: UpgradePlan, { servers }: Pick<UpgradeInput, 'servers'>): string[] {
   return [
     ...withoutFiles(servers),
     ...misreadNames(servers),
@@ -39,7 +39,7 @@ export function leftOutNotes({ deployment, leftOut }: Pick<DeploymentReading, 'd
   ];
 }
 
-export function notRehearsedNotes({ servers, from, to }: Upgrade): string[] {
+export function notRehearsedNotes({ servers, from, to }: UpgradeInput): string[] {
   if (!from.isReference && !to.isReference) return [];
   return settingsIgnoredByOwnServer(servers.map(({ file }) => file)).map(
     (setting) => t`Switchlab's own server runs without ${setting}.`,
@@ -95,7 +95,7 @@ function leaderLast({ stages }: UpgradePlan): string[] {
 }
 
 function electedRoles(plan: UpgradePlan, servers: readonly DeployedServer[]): string[] {
-  return plan.start.roles === 'elected' && podsThatMustLead(plan, servers).length === 0
+  return plan.start.roles === 'elected' && podsThatMustBeMaster(plan, servers).length === 0
     ? [
         t`The controllers assign the roles, so your masters may differ from those in the rehearsal. Find the current master of each group with mqadmin getSyncStateSet. If it is a different broker, swap the two brokers in every step, including the rollback.`,
       ]

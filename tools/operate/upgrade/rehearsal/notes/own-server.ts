@@ -10,8 +10,9 @@ export interface OwnServerNotice {
 }
 
 /**
- * Returns null if neither target is Switchlab's own server.
- * @param example the new release for the command, in place of the one that Switchlab's own server imitates
+ * Returns the notice that the rehearsal runs Switchlab's own server, or null if neither target is that server.
+ * @param example the new release to use in the suggested command, in place of the release that Switchlab's own server
+ * imitates
  */
 export function ownServerNoticeOf(
   from: Target,
@@ -23,7 +24,8 @@ export function ownServerNoticeOf(
   if (standIns.length === 0) return null;
   const what = from === to || standIns.length === 2 ? '' : t` as ${standIns[0]!.name}`;
   const real = (target: Target, version = target.rocketmq) => (target.isReference ? `apache:${version}` : target.name);
-  // A pasted guess would count as the user's answer, and close the runbook's open decision.
+  // Put a placeholder in the command instead of an assumed release. If the user pasted the guess, it would count as
+  // their answer and close the runbook's open decision.
   const running = isReleaseAssumed(from) ? 'YOUR_RELEASE' : real(from);
   const guess = isReleaseAssumed(from) ? t` (replace YOUR_RELEASE with the release that you run)` : '';
   const keepsRelease = from.isReference && to.isReference && from.rocketmq === to.rocketmq;
@@ -37,7 +39,10 @@ export function ownServerNoticeOf(
   };
 }
 
-/** Drops the targets, and the profile whose timeouts are meant only for Switchlab's own server. */
+/**
+ * Removes from the arguments `--from`, `--to`, and the `compressed` profile, whose timeouts are meant only for
+ * Switchlab's own server.
+ */
 function withoutOwnServer(argv: readonly string[]): string[] {
   const isDropped = (option: string) => /^--(?:from=|to=|profile=compressed$)/.test(option);
   const startsPair = (i: number) => argv[i]?.includes('=') === false && isDropped(`${argv[i]}=${argv[i + 1]}`);

@@ -3,7 +3,7 @@ import { globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
 import { projectRoot } from '../../../../base/paths/project-root.ts';
-import { withoutLaunching } from '../../../../lab/targets/target.ts';
+import { nonLaunchingTarget } from '../../../../lab/targets/target.ts';
 import { parseOneTarget } from '../../../../lab/targets/targets.ts';
 import { readPlan } from '../../../../lab/upgrade/plan-file.ts';
 import { planForServers, serversIn } from '../../testing/planned.fixture.ts';
@@ -12,7 +12,7 @@ import { releaseAdviceFor } from './release-advice.ts';
 
 async function adviceFor(plan: string, to: string, more: readonly string[] = []) {
   const servers = sampleServers(['production-4.9', ...more]);
-  const files = await planForServers(servers, plan, withoutLaunching(parseOneTarget(to)));
+  const files = await planForServers(servers, plan, nonLaunchingTarget(parseOneTarget(to)));
   return releaseAdviceFor(files, { ...files, servers, plan: readPlan(plan) }, ['conf/']);
 }
 
@@ -38,7 +38,7 @@ test('a named release is assessed for its known issues', async () => {
 test('a release is also assessed if only the mode changes', async () => {
   const servers = sampleServers(['production-4.9', ...sampleControllers]);
   const plan = 'cluster-to-controller-mode';
-  const release = withoutLaunching(parseOneTarget('5.3.3'));
+  const release = nonLaunchingTarget(parseOneTarget('5.3.3'));
   const files = await planForServers(servers, plan, release, release);
   const { advice } = releaseAdviceFor(files, { ...files, servers, plan: readPlan(plan) }, []);
   assert.match(advice!, /message type/);
@@ -51,7 +51,7 @@ test('a group in controller mode that does not wait for its slaves is told the o
       readFileSync(file, 'utf8').replace('allAckInSyncStateSet = true', `allAckInSyncStateSet = ${allAck}`),
     ]);
     const servers = await serversIn(Object.fromEntries(texts) as Record<string, string>);
-    const [to, from] = ['5.3.3', '5.1.4'].map((release) => withoutLaunching(parseOneTarget(release)));
+    const [to, from] = ['5.3.3', '5.1.4'].map((release) => nonLaunchingTarget(parseOneTarget(release)));
     const files = await planForServers(servers, 'elected-roles', to, from);
     return releaseAdviceFor(files, { ...files, servers, plan: readPlan('elected-roles') }, []).advice!;
   };

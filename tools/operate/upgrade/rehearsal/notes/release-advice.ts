@@ -1,9 +1,9 @@
 import { t } from '../../../../base/text/language.ts';
-import { comparisonPagePath, measuredOutcome } from '../../../../model/comparison/outcome-text.ts';
+import { comparisonPagePath, describeMeasuredLosses } from '../../../../model/comparison/outcome-text.ts';
 import {
   adviceText,
-  followedBy,
-  graveTexts,
+  joinSentences,
+  severeIssueSentences,
   hazardsText,
   unknownReleaseText,
 } from '../../../doctor/releases/advice-text.ts';
@@ -11,24 +11,28 @@ import { type Advice, adviceFor } from '../../../doctor/releases/advice.ts';
 import { graveIssues } from '../../../doctor/releases/severity.ts';
 import type { UpgradePlan } from '../../../../lab/upgrade/plan-file.ts';
 import { listedReleases } from '../../../../model/known-issues/apache-releases.ts';
-import { planFitOf, type Upgrade } from '../../plan/fit.ts';
-import { comparedDeploymentsOf, deploymentsOf, type UserFiles } from '../../runbook/planned-deployments.ts';
+import { planFitOf, type UpgradeInput } from '../../plan/fit.ts';
+import {
+  deploymentsForIssueComparison,
+  deploymentsBeforeAndAfter,
+  type UserFiles,
+} from '../../runbook/planned-deployments.ts';
 import { isReleaseAssumed } from '../../site/running-release.ts';
 import { type OwnServerNotice, ownServerNoticeOf } from './own-server.ts';
 
 export interface ReleaseAdvice {
   /**
-   * The hazards that the upgrade adds, removes and keeps. Null if the release is unknown, or if release and mode stay
-   * the same.
+   * A description of the hazards that the upgrade adds, removes and keeps. Null if the release is unknown, or if the
+   * release and the broker mode stay the same.
    */
   readonly hazards: string | null;
-  /** `hazards`, followed by the settings to change and the measurements. */
+  /** The text of `hazards`, followed by the settings to change and the measurements. */
   readonly advice: string | null;
-  /** Null when only real releases take part. */
+  /** The notice that the rehearsal runs Switchlab's own server; null if it runs only real releases. */
   readonly ownServer: OwnServerNotice | null;
 }
 
-type PlannedUpgrade = Upgrade & { readonly plan: UpgradePlan };
+type PlannedUpgrade = UpgradeInput & { readonly plan: UpgradePlan };
 
 /**
  * Compares the hazards of the files before the first step and after the last.
@@ -36,8 +40,9 @@ type PlannedUpgrade = Upgrade & { readonly plan: UpgradePlan };
  */
 export function releaseAdviceFor(files: UserFiles, upgrade: PlannedUpgrade, argv: readonly string[]): ReleaseAdvice {
   const { from, to } = upgrade;
-  const { before, after } = comparedDeploymentsOf(files);
-  // Automatic failovers can trigger a release's issues that fixed roles never met.
+  const { before, after } = deploymentsForIssueComparison(files);
+  // Entering controller mode matters even if the release stays the same: automatic failovers can trigger issues that
+  // never occur with fixed roles.
   const entersMode = after.controllerModeBrokers.length > 0 && before.controllerModeBrokers.length === 0;
   const mayDiffer = !to.isReference && (entersMode || isReleaseAssumed(from));
   if (to.rocketmq === null || (from.rocketmq === to.rocketmq && !mayDiffer))
@@ -49,8 +54,10 @@ export function releaseAdviceFor(files: UserFiles, upgrade: PlannedUpgrade, argv
     return { hazards: unknown, advice: withAckHint(unknown, files), ownServer };
   }
   if (from.rocketmq === null || isReleaseAssumed(from)) {
-    // A grave issue of the target does not depend on the running release.
-    const hazards = [unknownReleaseText(), ...graveTexts(to.rocketmq, graveIssues(compared.target))].reduce(followedBy);
+    // The running release is unknown, so list only the grave issues of the target release, which do not depend on it.
+    const hazards = [unknownReleaseText(), ...severeIssueSentences(to.rocketmq, graveIssues(compared.target))].reduce(
+      joinSentences,
+    );
     return { hazards, advice: withAckHint(hazards, files), ownServer };
   }
   const imitated = to.isReference ? t` These steps are for ${to.rocketmq}, because --to names no Apache release.` : '';
@@ -61,7 +68,10 @@ export function releaseAdviceFor(files: UserFiles, upgrade: PlannedUpgrade, argv
   };
 }
 
-/** If the user named no new release, the command for Apache RocketMQ has the newest, as `releases` does. */
+/**
+ * Returns the release to suggest in the command for Apache RocketMQ if the user named no new release. It is the newest
+ * one, as in the `releases` command, provided that the plan fits it.
+ */
 function exampleReleaseOf(upgrade: PlannedUpgrade): string | undefined {
   const { plan, to } = upgrade;
   const [newest] = listedReleases();
@@ -71,17 +81,21 @@ function exampleReleaseOf(upgrade: PlannedUpgrade): string | undefined {
 
 function withMeasurement(text: string, { target: { version, layout } }: Advice): string {
   if (layout === undefined) return text;
-  return t`${[text, measuredOutcome(version, layout)].join(' ')} See ${comparisonPagePath}.`;
+  return t`${[text, describeMeasuredLosses(version, layout)].join(' ')} See ${comparisonPagePath}.`;
 }
 
-/** Waiting for slaves costs latency, so a plan leaves an asynchronous group asynchronous unless the user asks. */
+/**
+ * Appends a hint about `allAckInSyncStateSet` to the advice. Waiting for slaves costs latency, so a plan leaves an
+ * asynchronous group asynchronous unless the user asks otherwise.
+ */
 function withAckHint(advice: string, files: UserFiles): string {
-  const { before, after } = deploymentsOf(files);
+  const { before, after } = deploymentsBeforeAndAfter(files);
   const waits = after.controllerModeBrokers.every(
     (controllerModeBroker) =>
       controllerModeBroker.flag('asyncLearner') || controllerModeBroker.flag('allAckInSyncStateSet'),
   );
-  // Such a group stays synchronous, so no change of a guarantee reports its new rule.
+  // Detect a group that now waits for `inSyncReplicas` copies. It stays synchronous with `allAckInSyncStateSet`, so the
+  // new acknowledgement rule is not reported as a changed guarantee, and must be mentioned here.
   const countsCopies = before.controllerModeBrokers.some(
     (controllerModeBroker) =>
       !controllerModeBroker.flag('asyncLearner') &&

@@ -1,15 +1,15 @@
 import { t } from '../../../../base/text/language.ts';
 import type { UpgradePlan } from '../../../../lab/upgrade/plan-file.ts';
 import { releaseOfFolder, releaseOfImage } from '../../../../model/deployment/platforms/image.ts';
-import type { Upgrade } from '../../plan/fit.ts';
-import { imageIn } from '../../platforms/images.ts';
+import type { UpgradeInput } from '../../plan/fit.ts';
+import { workloadImage } from '../../platforms/images.ts';
 import { isReleaseAssumed } from '../../site/running-release.ts';
 import type { DeployedServer } from '../../site/server.ts';
 
 const namedMost = 5;
 
 /** Returns the open decisions about releases that the user did not name, or that the files contradict. */
-export function releaseQuestionsOf({ start }: UpgradePlan, { servers, from, to }: Upgrade): string[] {
+export function releaseQuestionsOf({ start }: UpgradePlan, { servers, from, to }: UpgradeInput): string[] {
   const others = servers.flatMap((server) => {
     const inFiles = releaseInFiles(server);
     const expected = (start[server.role] === 'from' ? from : to).rocketmq;
@@ -30,6 +30,6 @@ export function releaseQuestionsOf({ start }: UpgradePlan, { servers, from, to }
 }
 
 function releaseInFiles({ container, file: { facts } }: DeployedServer): string | null {
-  if (container !== null) return releaseOfImage(imageIn(container.workload));
+  if (container !== null) return releaseOfImage(workloadImage(container.workload));
   return releaseOfFolder(facts.start?.program ?? '') ?? releaseOfFolder(facts.start?.home?.value ?? '');
 }

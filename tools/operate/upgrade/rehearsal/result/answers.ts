@@ -1,7 +1,7 @@
-// The two questions of an operator. The steps and the rollback answer the first; the known issues and the trials the
-// second.
+// Formats the answers to an operator's two questions: "Does this procedure work?", which the steps and the rollback
+// answer, and "What can the resulting cluster lose?", which the known issues and the trial failovers answer.
 import { t } from '../../../../base/text/language.ts';
-import { type Exposure, exposureSentences } from '../../guarantees/exposure.ts';
+import { type DataLossExposure, exposureSentences } from '../../guarantees/exposure.ts';
 import type { RehearsalOutcome } from './conclusion.ts';
 
 export type ProcedureAnswer = 'works' | 'fails' | 'harmful order' | 'unknown';
@@ -29,8 +29,11 @@ export function procedureLine(answer: ProcedureAnswer, isDryRun: boolean): strin
   return t`Does this procedure work? ${answers[answer]}`;
 }
 
-/** @param trials what the trial failovers have shown */
-export function exposureLines(exposure: Exposure, trials: readonly string[] = []): string[] {
+/**
+ * Returns the lines that answer the question of what the upgraded cluster can lose.
+ * @param trials sentences about what the trial failovers have shown
+ */
+export function exposureLines(exposure: DataLossExposure, trials: readonly string[] = []): string[] {
   return [
     t`What can the resulting cluster lose?`,
     ...[...exposureSentences(exposure), ...trials].map((text) => `- ${text}`),

@@ -2,24 +2,35 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { temporaryFolder } from '../../../../lab/machine/folders.ts';
-import { triage } from '../../../doctor/accepted.ts';
-import { settle } from '../../guarantees/acceptance.ts';
+import { separateAcceptedFindings } from '../../../doctor/accepted.ts';
+import { applyAcceptances } from '../../guarantees/acceptance.ts';
 import { writeFiles } from '../../testing/containers.fixture.ts';
 import { dryRun, dryRunOf } from '../../testing/dry-run.fixture.ts';
 import { nightSite } from '../../testing/night-site.fixture.ts';
-import { conclusionOf } from './conclusion.ts';
+import { decideWhetherToGoAhead } from './conclusion.ts';
 import type { Runbook } from '../../runbook/runbook.ts';
 
-const clean = { dangers: [], risks: [], fixFirst: [], decisions: [], ownServer: null, settlement: settle([], []) };
+const clean = {
+  dangers: [],
+  risks: [],
+  fixFirst: [],
+  decisions: [],
+  ownServer: null,
+  settlement: applyAcceptances([], []),
+};
 
 test('only a passed rehearsal on Apache RocketMQ with nothing open says to go ahead', () => {
-  assert.equal(conclusionOf(clean, 'passed').kind, 'go ahead');
-  for (const outcome of ['failed', 'weakened'] as const) assert.equal(conclusionOf(clean, outcome).kind, 'do not');
+  assert.equal(decideWhetherToGoAhead(clean, 'passed').kind, 'go ahead');
+  for (const outcome of ['failed', 'weakened'] as const)
+    assert.equal(decideWhetherToGoAhead(clean, outcome).kind, 'do not');
   for (const outcome of ['not run', 'unfinished', 'stalled', 'deviates', 'lossy'] as const)
-    assert.equal(conclusionOf(clean, outcome).kind, 'after changes', outcome);
+    assert.equal(decideWhetherToGoAhead(clean, outcome).kind, 'after changes', outcome);
   for (const open of ['dangers', 'risks', 'fixFirst', 'decisions'])
-    assert.equal(conclusionOf({ ...clean, [open]: ['one'] }, 'passed').kind, 'after changes', open);
-  assert.equal(conclusionOf({ ...clean, ownServer: { said: '', command: '' } }, 'passed').kind, 'after changes');
+    assert.equal(decideWhetherToGoAhead({ ...clean, [open]: ['one'] }, 'passed').kind, 'after changes', open);
+  assert.equal(
+    decideWhetherToGoAhead({ ...clean, ownServer: { said: '', command: '' } }, 'passed').kind,
+    'after changes',
+  );
 });
 
 test('a verdict begins with its conclusion, and follow gets the grave hazard of a release in every language', async () => {
@@ -52,7 +63,7 @@ test('what the cluster can lose comes first, and an accepted loss stays in the h
     exposure.knownLosses!.flatMap(({ id, isAccepted }) => (isAccepted ? id : [])),
     ['lone-master-acknowledges'],
   );
-  const { kind, text } = conclusionOf({ ...clean, exposure }, 'passed');
+  const { kind, text } = decideWhetherToGoAhead({ ...clean, exposure }, 'passed');
   assert.equal(kind, 'go ahead');
   assert.match(text, /can lose acknowledged messages.*upgrade\/lone-master-acknowledges/);
 });
@@ -93,8 +104,8 @@ test('the offered entries settle the decisions and risks, each only its own, and
 
 test('an accepted loss in a trial excuses no failure, and the doctor leaves such entries to rehearse', () => {
   const entries = [{ finding: 'upgrade/trial-loss', reason: 'only logs' }];
-  const facts = { ...clean, settlement: settle([], entries) };
-  assert.equal(conclusionOf(facts, 'lossy').kind, 'go ahead');
-  assert.equal(conclusionOf(facts, 'failed').kind, 'do not');
-  assert.deepEqual(triage([], entries, '/').unused, []);
+  const facts = { ...clean, settlement: applyAcceptances([], entries) };
+  assert.equal(decideWhetherToGoAhead(facts, 'lossy').kind, 'go ahead');
+  assert.equal(decideWhetherToGoAhead(facts, 'failed').kind, 'do not');
+  assert.deepEqual(separateAcceptedFindings([], entries, '/').unused, []);
 });

@@ -1,19 +1,21 @@
 import { t } from '../../../../base/text/language.ts';
-import type { Assessment } from '../assessment.ts';
-import { upgradePrefix } from '../../../doctor/accepted.ts';
+import type { UpgradeAssessment } from '../assessment.ts';
+import { upgradeFindingPrefix } from '../../../doctor/accepted.ts';
 
-/** Whether to carry out a runbook. */
-export interface Conclusion {
+/** The recommendation of whether to carry out a runbook in production. */
+export interface GoAheadConclusion {
   readonly kind: 'go ahead' | 'after changes' | 'do not';
   readonly text: string;
-  /** What has to be done first. */
+  /** The changes that the user must make before going ahead. */
   readonly changes: readonly string[];
 }
 
 /**
- * With `stalled` and `lossy`, the steps passed, but in a trial after them a new master accepted no writes, or messages
- * were lost. With `weakened`, they passed too, but a trial lost what the settings do not allow. With `deviates`, a
- * check failed through a known issue.
+ * The overall outcome of a rehearsal.
+ * - `stalled`: the steps passed, but in a trial failover after them a new master accepted no writes.
+ * - `lossy`: the steps passed, but a trial failover lost messages.
+ * - `weakened`: the steps passed, but a trial failover lost messages that the settings do not allow it to lose.
+ * - `deviates`: a check failed because of a known issue.
  */
 export type RehearsalOutcome =
   | 'not run'
@@ -25,16 +27,19 @@ export type RehearsalOutcome =
   | 'lossy'
   | 'passed';
 
-type Facts = Pick<Assessment, 'dangers' | 'risks' | 'fixFirst' | 'decisions' | 'ownServer' | 'settlement'> &
-  Partial<Pick<Assessment, 'mistakes' | 'exposure'>> & {
+type ConclusionInput = Pick<
+  UpgradeAssessment,
+  'dangers' | 'risks' | 'fixFirst' | 'decisions' | 'ownServer' | 'settlement'
+> &
+  Partial<Pick<UpgradeAssessment, 'mistakes' | 'exposure'>> & {
     /** The measured outages that the runbook does not announce. */
     readonly surprises?: readonly string[];
     readonly unfinished?: readonly string[];
   };
 
-export function conclusionOf(facts: Facts, outcome: RehearsalOutcome): Conclusion {
+export function decideWhetherToGoAhead(facts: ConclusionInput, outcome: RehearsalOutcome): GoAheadConclusion {
   const { dangers, risks, fixFirst, decisions, ownServer, settlement, mistakes = [], surprises = [] } = facts;
-  const doNot = (text: string): Conclusion => ({ kind: 'do not', text, changes: [] });
+  const doNot = (text: string): GoAheadConclusion => ({ kind: 'do not', text, changes: [] });
   if (outcome === 'failed') return doNot(t`Do not go ahead: the rehearsal failed.`);
   if (mistakes.length > 0) return doNot(t`Do not go ahead: the order of the steps can do harm.`);
   if (outcome === 'weakened')
@@ -68,10 +73,10 @@ function decisionsText(decisions: readonly string[]): string {
   return t`Settle the "Open decisions" in the runbook (${decisions.length}).${example}`;
 }
 
-function goAheadText({ settlement, exposure }: Facts, outcome: RehearsalOutcome): string {
+function goAheadText({ settlement, exposure }: ConclusionInput, outcome: RehearsalOutcome): string {
   const losses = (exposure?.knownLosses ?? []).filter(({ isGrave, isAccepted }) => isGrave && isAccepted);
   if (losses.length > 0)
-    return t`Go ahead: the procedure works. The resulting cluster can lose acknowledged messages, which you accepted: ${losses.map(({ id }) => upgradePrefix + id).join(', ')}.`;
+    return t`Go ahead: the procedure works. The resulting cluster can lose acknowledged messages, which you accepted: ${losses.map(({ id }) => upgradeFindingPrefix + id).join(', ')}.`;
   if (outcome === 'lossy')
     return t`Go ahead, although the trial failover lost acknowledged messages. The notes list what you accepted.`;
   return settlement.accepted.length > 0

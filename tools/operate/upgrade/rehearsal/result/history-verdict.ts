@@ -1,27 +1,33 @@
 import path from 'node:path';
 import { globSync } from 'node:fs';
-import type { Check } from '../../../../lab/judge/checks.ts';
+import type { CheckName } from '../../../../lab/judge/checks.ts';
 import { type History, judgeHistory } from '../../../../lab/judge/judge.ts';
 import type { Violation } from '../../../../lab/judge/history/ledger.ts';
-import { historyFile, readHistory } from '../../../../lab/run/history-file.ts';
+import { historyFileName, readHistory } from '../../../../lab/run/history-file.ts';
 
-/** What the judge makes of everything that a rehearsal and its trials have recorded. */
+/** The result of judging all the histories that a rehearsal and its trial failovers have recorded. */
 export interface RehearsalEvidence {
-  /** The checks that had evidence, and the required ones that had none. */
-  readonly checked: readonly Check[];
-  readonly unproved: readonly Check[];
+  /**
+   * The checks for which the histories had evidence (`checked`), and the required checks for which they had none
+   * (`unproved`).
+   */
+  readonly checked: readonly CheckName[];
+  readonly unproved: readonly CheckName[];
   readonly violations: readonly Violation[];
-  /** The texts of the violations that only the separate clusters of the trials have. */
+  /** The texts of the violations that occurred only in the separate clusters of the disconnection trials. */
   readonly ofTrials?: readonly string[];
 }
 
-/** The history of the upgraded cluster, and one for each cluster of a trial. */
+/** Reads the history of the upgraded cluster, followed by that of each trial's separate cluster. */
 export function rehearsalHistories(evidenceFolder: string): History[] {
-  const files = globSync([historyFile, `server-logs/*/${historyFile}`], { cwd: evidenceFolder }).sort();
+  const files = globSync([historyFileName, `server-logs/*/${historyFileName}`], { cwd: evidenceFolder }).sort();
   return files.map((file) => readHistory(path.join(evidenceFolder, path.dirname(file))));
 }
 
-/** @param histories the first is that of the upgraded cluster */
+/**
+ * Judges the histories of a rehearsal, and combines the results.
+ * @param histories the first must be that of the upgraded cluster
+ */
 export function judgeRehearsal(histories: readonly History[]): RehearsalEvidence {
   const verdicts = histories.map(judgeHistory);
   const violations = verdicts.flatMap(({ findings }) => findings.map(({ violation }) => violation));

@@ -7,13 +7,16 @@ import type { ScriptStep } from '../../../../lab/upgrade/script/script.ts';
 import { outagesOf, rollbackDowntimeOf, stepRange } from '../../runbook/outages.ts';
 import type { RehearsalResult } from '../rehearsal.ts';
 import { effectsOf } from '../../../../lab/upgrade/verbs/verbs.ts';
-import { distinct } from '../../../../lab/upgrade/instructions/instruction.ts';
+import { distinctByJson } from '../../../../lab/upgrade/instructions/instruction.ts';
 
-/** A gap in the acknowledgements, compared with the runbook. These fields appear in the JSON output. */
+/**
+ * A measured period in which a group acknowledged no messages, and whether the runbook announces it. These fields
+ * appear in the JSON output.
+ */
 export interface MeasuredOutage {
   readonly group: string;
   readonly ms: number;
-  /** The steps that ran or were undone meanwhile, in that order. */
+  /** The numbers of the steps that were run or undone during the outage, in the order in which that happened. */
   readonly steps: readonly number[];
   readonly isRollback: boolean;
   readonly isAnnounced: boolean;
@@ -63,11 +66,13 @@ export function measuredOutages({
 
 const withoutSkips = (gaps: readonly WriteGap[] = []) => gaps.filter(({ isSkipped }) => !isSkipped);
 
-/** Says which groups the producers left out for a while, although they accepted writes. */
+/**
+ * Returns a note about the groups that producers stopped sending to for a while, although those groups accepted writes.
+ */
 export function skippedGroupLines(gaps: readonly WriteGap[] = []): string[] {
   const [longest] = gaps.filter(({ isSkipped }) => isSkipped).toSorted((a, b) => b.ms - a.ms);
   if (longest === undefined) return [];
-  const groups = distinct(gaps.flatMap(({ group, isSkipped }) => (isSkipped ? group : []))).join(', ');
+  const groups = distinctByJson(gaps.flatMap(({ group, isSkipped }) => (isSkipped ? group : []))).join(', ');
   const steps = stepRange(longest.steps[0]!.number, longest.steps.at(-1)!.number);
   return [
     t`Producers skipped ${groups} for up to ${secondsText(longest.ms)}, during step ${steps}. No send failed or waited, so that is no outage. A producer of ordered messages chooses among fewer queues meanwhile, so messages with one key can be consumed out of order.`,
@@ -80,7 +85,7 @@ function announcesPause(step: ScriptStep, group: string, isRollback: boolean): b
   return step.groups.includes(group) && (suspends || rollbackDowntimeOf(step).begins !== null);
 }
 
-export function surprisesIn(measured: readonly MeasuredOutage[]): string[] {
+export function unannouncedOutageMessages(measured: readonly MeasuredOutage[]): string[] {
   return measured.flatMap(({ group, ms, steps, isRollback, isAnnounced }) => {
     const numbers = stepRange(steps[0]!, steps.at(-1)!);
     const where = isRollback ? t`the rollback of step ${numbers}` : t`step ${numbers}`;

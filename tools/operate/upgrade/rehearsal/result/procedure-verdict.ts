@@ -1,11 +1,11 @@
 import { t, translated, translatedCount } from '../../../../base/text/language.ts';
 import { secondsText } from '../../../../base/text/units.ts';
 import { isLoss } from '../../../../lab/judge/checks.ts';
-import { noticedMs } from '../../../../lab/upgrade/load/write-gaps.ts';
+import { minWriteGapMs } from '../../../../lab/upgrade/load/write-gaps.ts';
 import type { PlanResult } from '../../../../lab/upgrade/run/plan-result.ts';
-import { choiceNotes } from '../../../../lab/traffic/workload/choose-parts.ts';
+import { workloadChoiceNotes } from '../../../../lab/traffic/workload/choose-parts.ts';
 import { knownIssues } from '../../../../model/known-issues/known-issue.ts';
-import type { PendingOutcome } from '../../stores/pending-outcome.ts';
+import type { PendingMessageOutcome } from '../../stores/pending-outcome.ts';
 import { outagesOf } from '../../runbook/outages.ts';
 import { durationRangeText } from '../../runbook/manual-duration.ts';
 import type { RehearsalResult } from '../rehearsal.ts';
@@ -15,13 +15,13 @@ import type { Violation } from '../../../../lab/judge/history/ledger.ts';
 import type { Downtime } from '../../../../lab/upgrade/load/load.ts';
 import { skippedGroupLines } from './measured-outages.ts';
 
-/** What the steps and the rollback have shown. The trials cannot fail it. */
+/** The verdict on the upgrade's steps and their rollback. The trial failovers cannot make it fail. */
 export interface ProcedureVerdict {
   readonly hasFailed: boolean;
   readonly answer: string;
-  /** The evidence, and every line about a loss or a failure. */
+  /** The lines that say what was checked, and every line about a loss or a failure. */
   readonly summary: readonly string[];
-  /** Those lines, and all figures. */
+  /** The lines of the detailed report: the losses and failures, together with all figures. */
   readonly details: readonly string[];
 }
 
@@ -105,7 +105,8 @@ function brokenChecks(result: RehearsalResult): { readonly check: string; readon
 }
 
 /**
- * The violations in the history that no part of the result has. Lost and skipped messages have sentences of their own.
+ * Returns the violations in the recorded history that no other part of the result reports. Lost and skipped messages
+ * are left out, because they are reported in separate sentences.
  */
 function unreported(
   { evidence, messageCheck, wayBack }: RehearsalResult,
@@ -119,7 +120,10 @@ function unreported(
   );
 }
 
-/** The messages are not compared between the election and the rollback, so either can have lost them. */
+/**
+ * Describes a message loss that was found after the rollback. If there was a trial election, either it or the rollback
+ * can be the cause, because the messages are not compared between the two.
+ */
 function lateLossText(count: number, { failover }: RehearsalResult): string {
   const messages = translatedCount(count, 'acknowledged message');
   return (failover?.elections ?? []).length === 0
@@ -142,7 +146,10 @@ function endOf({ outcome, steps }: PlanResult, total: number): string[] {
   return ends[outcome];
 }
 
-/** The longest silence of each group, other than those in which producers only skipped it. */
+/**
+ * Returns each group's longest period without acknowledgements, excluding periods in which producers merely skipped the
+ * group.
+ */
 function longestOutages({ downtimes, gaps = [] }: PlanResult): Downtime[] {
   return downtimes.map((downtime) => {
     const ofGroup = gaps.filter(({ group }) => group === downtime.group);
@@ -154,10 +161,10 @@ function longestOutages({ downtimes, gaps = [] }: PlanResult): Downtime[] {
 function outageOf(run: PlanResult): string[] {
   const { steps, refusedOnPurpose } = run;
   const noticed = longestOutages(run)
-    .filter(({ ms }) => ms >= noticedMs)
+    .filter(({ ms }) => ms >= minWriteGapMs)
     .sort((a, b) => b.ms - a.ms);
   if (noticed.length === 0 && refusedOnPurpose > 0)
-    return [t`Writes stopped as planned, for less than ${secondsText(noticedMs)}.`];
+    return [t`Writes stopped as planned, for less than ${secondsText(minWriteGapMs)}.`];
   if (noticed.length === 0) return steps.length === 0 ? [] : [t`Writes were never interrupted.`];
   const stopped = noticed.map(({ group, ms, ended }, i) => {
     const again = ended ? '' : t` and did not resume`;
@@ -168,7 +175,7 @@ function outageOf(run: PlanResult): string[] {
 
 /** Estimates the write outage when the steps are run by hand, which is longer than in the rehearsal. */
 function byHand({ script, run: { downtimes, refusedOnPurpose }, masters }: RehearsalResult): string[] {
-  const noticed = new Set(downtimes.flatMap(({ ms, group }) => (ms >= noticedMs ? [group] : [])));
+  const noticed = new Set(downtimes.flatMap(({ ms, group }) => (ms >= minWriteGapMs ? [group] : [])));
   const stops = outagesOf({ members: [], script }, masters).flatMap(({ group, seconds }) =>
     noticed.has(group) || refusedOnPurpose > 0 ? [seconds] : [],
   );
@@ -224,7 +231,7 @@ function figuresOf({ figures, repeated, delayed, retries = 0, production }: Mess
       ? []
       : [
           t`${production.acknowledged} messages of the production workload were acknowledged as well, and checked.`,
-          ...choiceNotes(production),
+          ...workloadChoiceNotes(production),
         ]),
   ];
 }
@@ -233,7 +240,7 @@ function figuresOf({ figures, repeated, delayed, retries = 0, production }: Mess
  * Describes what became of a group's pending messages: those awaiting a transaction's producer, a timer or a POP
  * consumer.
  */
-function pendingLine({ group, waited, isRetired, ...kept }: PendingOutcome, startsEmpty: boolean): string {
+function pendingLine({ group, waited, isRetired, ...kept }: PendingMessageOutcome, startsEmpty: boolean): string {
   const { delivered, repeated, waiting, givenUp, overdue, lost } = kept;
   const ends = [
     t`delivered: ${delivered}${repeated === 0 ? '' : t`, of which ${repeated} more than once`}`,

@@ -12,11 +12,11 @@ type Settings = Pick<RehearsalOptions, 'from' | 'to' | 'stores'>;
 
 /** Says what was rehearsed on which server, and what was not. */
 export function rehearsalScopeOf(settings: Settings, rehearsed: Rehearsed): [rehearsed: string, notRehearsed: string] {
-  const { servers, done, missing } = rehearsedParts(settings, rehearsed);
+  const { servers, done, missing } = summarizeRehearsedParts(settings, rehearsed);
   return [t`Rehearsed on this machine, with ${servers}: ${done.join('; ')}.`, t`Not rehearsed: ${missing.join('; ')}.`];
 }
 
-export function rehearsedParts(
+export function summarizeRehearsedParts(
   { from, to, stores }: Settings,
   { script, run, failover, wayBack }: Rehearsed,
 ): { servers: string; done: string[]; missing: string[] } {

@@ -3,12 +3,12 @@ import { test } from 'node:test';
 import type { SendAttempt } from '../../../../lab/judge/history/ledger.ts';
 import type { PlanResult, PlanStepResult } from '../../../../lab/upgrade/run/plan-result.ts';
 import type { ScriptStep } from '../../../../lab/upgrade/script/script.ts';
-import type { FailoverTrial } from '../../guarantees/failover-trial.ts';
+import type { FailoverTrialResults } from '../../guarantees/failover-trial.ts';
 import type { RehearsalResult } from '../rehearsal.ts';
 import { rehearsalOutcomeOf, rehearsalVerdictOf } from './verdict.ts';
 import type { MessageCheck } from '../../../../lab/upgrade/load/message-check.ts';
 import { verbs } from '../../../../lab/upgrade/verbs/verbs.ts';
-import { type Disconnection, lossPeriodsOf } from '../../guarantees/disconnection-trial.ts';
+import { type DisconnectionTrialResult, lossPeriodsOf } from '../../guarantees/disconnection-trial.ts';
 import { disconnectionText } from '../../guarantees/failover-text.ts';
 import { measuredOutages } from './measured-outages.ts';
 import type { PlanVerb } from '../../../../lab/upgrade/action.ts';
@@ -264,7 +264,7 @@ test('a rehearsal passes only if every trial has a result, and writes resumed af
   const cutOff = { groups: ['g'], wasSynchronous: false, acknowledged: 9, lost: 0, stoppedMs: 12_000 };
   const elected = { group: 'g', stoppedMs: 0 };
   const trial = { groups: [frozen], skipped: [], elections: [elected], disconnected: [cutOff] };
-  const outcomeOf = (overrides: Partial<FailoverTrial>) =>
+  const outcomeOf = (overrides: Partial<FailoverTrialResults>) =>
     rehearsalOutcomeOf({ ...whole, failover: { ...trial, ...overrides } });
   assert.equal(outcomeOf({}), 'passed');
   assert.equal(outcomeOf({ elections: [elected, { group: 'h', stoppedMs: null }] }), 'stalled');
@@ -311,8 +311,12 @@ const knownLoss = {
 } as const;
 
 test('a loss in a trial leaves the procedure working, and passes only as the accepted issue that explains it', () => {
-  const judged = (trial: Partial<Disconnection>, accepted: readonly string[], more: Partial<RehearsalResult> = {}) => {
-    const disconnected = [{ ...knownLoss, ...trial } as Disconnection];
+  const judged = (
+    trial: Partial<DisconnectionTrialResult>,
+    accepted: readonly string[],
+    more: Partial<RehearsalResult> = {},
+  ) => {
+    const disconnected = [{ ...knownLoss, ...trial } as DisconnectionTrialResult];
     const evidence = {
       checked: [],
       unproved: [],

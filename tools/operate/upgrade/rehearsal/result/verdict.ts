@@ -4,30 +4,35 @@ import {
   recoveryLines,
   weakenedGroups,
   disconnectionText,
-  isAccepted,
+  areTrialIssuesAccepted,
   issuesShownBy,
 } from '../../guarantees/failover-text.ts';
 import type { RehearsalOutcome } from './conclusion.ts';
 import type { RehearsalResult } from '../rehearsal.ts';
-import { trialLoss } from '../../guarantees/acceptance.ts';
+import { trialLossRiskName } from '../../guarantees/acceptance.ts';
 import { procedureVerdictOf } from './procedure-verdict.ts';
 
 export interface RehearsalVerdict {
   /** The first line is the overall result; figures and reasons follow. */
   readonly lines: readonly string[];
-  /** The result of the steps and the rollback with its evidence, and every line about a loss or a failure in them. */
+  /**
+   * The lines that give the result of the steps and the rollback, what was checked, and every loss or failure in them.
+   */
   readonly summary: readonly string[];
-  /** What the trial failovers have lost, or that they lost nothing. */
+  /** The lines that say what the trial failovers lost, or that they lost nothing. */
   readonly trials: readonly string[];
   /**
-   * 0 if every step succeeded, writes resumed and nothing was lost; otherwise 1, even if the loss was deliberate. 2
-   * without evidence. A loss in a trial counts only if the old settings did not allow it, and it is not an accepted
-   * known issue.
+   * The exit code: 0 if every step succeeded, writes resumed and nothing was lost; 1 otherwise, even if the loss was
+   * deliberate; 2 if nothing failed but a required check had no evidence. A loss in a trial counts only if the old
+   * settings did not allow it, and it is not an accepted known issue.
    */
   readonly exitCode: 0 | 1 | 2;
 }
 
-/** @param accepted the ids of the known issues that the operator has accepted */
+/**
+ * Returns the verdict on a rehearsal: its report lines and exit code.
+ * @param accepted the ids of the known issues that the operator has accepted
+ */
 export function rehearsalVerdictOf(result: RehearsalResult, accepted: readonly string[] = []): RehearsalVerdict {
   const { failover } = result;
   const procedure = procedureVerdictOf(result);
@@ -62,49 +67,51 @@ export function rehearsalVerdictOf(result: RehearsalResult, accepted: readonly s
 }
 
 /**
- * The failed checks of the trials with a disconnected master. Those that only their histories show cannot be accepted.
+ * Returns the failed checks of the disconnection trials, except those that accepted known issues explain. A violation
+ * that appears only in a trial's recorded history cannot be accepted.
  */
 function unacceptedViolations({ failover, evidence }: RehearsalResult, accepted: readonly string[]) {
   const trials = failover?.disconnected ?? [];
   const counted = new Set(trials.flatMap(({ violations = [] }) => violations.map(({ text }) => text)));
   const others = evidence?.violations.filter(({ text }) => evidence.ofTrials?.includes(text) && !counted.has(text));
   return [
-    ...trials.flatMap((trial) => (isAccepted(trial, accepted) ? [] : (trial.violations ?? []))),
+    ...trials.flatMap((trial) => (areTrialIssuesAccepted(trial, accepted) ? [] : (trial.violations ?? []))),
     ...(others ?? []),
   ];
 }
 
 export function rehearsalOutcomeOf(result: RehearsalResult, accepted: readonly string[] = []): RehearsalOutcome {
   const { run, failover, shownIssues = [] } = result;
-  // Stopping is no failure, even while writes are stopped, but a loss up to that point is one.
+  // If the user stopped the rehearsal, judge it as if it had completed. Stopping is not a failure, even during a write
+  // outage, but a loss up to that point is.
   const judged =
     run.outcome === 'stopped' ? { ...result, run: { ...run, outcome: 'completed' as const, downtimes: [] } } : result;
   if (procedureVerdictOf(judged).hasFailed) return 'failed';
   const { exitCode } = rehearsalVerdictOf(judged, accepted);
   if (exitCode === 1) return 'weakened';
   const { groups: frozen = [], elections = [], disconnected = [] } = failover ?? {};
-  // The trial with frozen slaves elects no master, so it expects no writes.
+  // Expect writes to resume only in the trials that elect a new master. The trial with frozen slaves elects none.
   const replaced = [...elections, ...disconnected.filter((trial) => trial.lost !== null)];
   if (replaced.some(({ stoppedMs }) => stoppedMs === null)) return 'stalled';
   if (exitCode === 2 || unfinishedParts(result).length > 0) return 'unfinished';
   if (shownIssues.some((id) => !accepted.includes(id))) return 'deviates';
-  const trials = [...frozen, ...disconnected.filter((trial) => !isAccepted(trial, accepted))];
+  const trials = [...frozen, ...disconnected.filter((trial) => !areTrialIssuesAccepted(trial, accepted))];
   return trials.some(({ lost }) => lost !== 0) ? 'lossy' : 'passed';
 }
 
-/** Whether every step ran, the rollback did too if there is one, and the checks had their evidence. */
+/** Whether every step was run, the rollback was run if one is possible, and all required checks had evidence. */
 export function isProcedureComplete({ script, run, wayBack, evidence }: RehearsalResult): boolean {
   const isRolledBack = wayBack !== null || script.some(({ noReturn }) => noReturn !== null);
   return run.outcome === 'completed' && isRolledBack && (evidence?.unproved ?? []).length === 0;
 }
 
-/** The names under which `--accept` takes what the rehearsal has shown. */
-export function shownRisks(result: RehearsalResult, outcome: RehearsalOutcome): string[] {
+/** Returns the names with which `--accept` can accept the risks that the rehearsal has demonstrated. */
+export function risksShownByRehearsal(result: RehearsalResult, outcome: RehearsalOutcome): string[] {
   const ofTrials = (result.failover?.disconnected ?? []).flatMap(issuesShownBy);
-  return [...ofTrials, ...(result.shownIssues ?? []), ...(outcome === 'lossy' ? [trialLoss] : [])];
+  return [...ofTrials, ...(result.shownIssues ?? []), ...(outcome === 'lossy' ? [trialLossRiskName] : [])];
 }
 
-/** The parts of a rehearsal that have no result, each with the option that can be the cause. */
+/** Describes the parts of a rehearsal that have no result, each with the command-line option that may be the cause. */
 export function unfinishedParts({ script, run, failover, wayBack }: RehearsalResult): string[] {
   if (run.outcome === 'stopped') return [t`the steps from ${run.steps.length + 1} on`];
   return [

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { readWorkDurations } from '../../../../lab/targets/work-durations.ts';
 import type { ScriptStep } from '../../../../lab/upgrade/script/script.ts';
-import { phasesOf, RehearsalProgress } from './progress.ts';
+import { estimatePhaseDurations, RehearsalProgress } from './progress.ts';
 
 test('a silent rehearsal repeats its activity with the time left, except while it is paused', ({ mock }) => {
   mock.timers.enable({ apis: ['setInterval', 'Date'] });
@@ -37,8 +37,8 @@ test('the estimate includes only the trials and the rollback that will run', () 
     action: { verb: 'stop' },
     rollback: { action: { verb: 'start' } },
   };
-  const timed = (extent: Parameters<typeof phasesOf>[1], noReturn: string | null = null) =>
-    phasesOf([{ ...stop, noReturn } as unknown as ScriptStep], extent, recorded)
+  const timed = (extent: Parameters<typeof estimatePhaseDurations>[1], noReturn: string | null = null) =>
+    estimatePhaseDurations([{ ...stop, noReturn } as unknown as ScriptStep], extent, recorded)
       .flatMap(([phase, seconds]) => (seconds > 0 ? phase : []))
       .join(', ');
   const all = { failover: true, wayBack: true, hasControllers: true };

@@ -21,12 +21,19 @@ interface Extent {
   readonly failover?: boolean;
   readonly wayBack?: boolean;
   readonly hasControllers: boolean;
-  /** How often brokers register. A NameServer that has started has to wait for that. */
+  /**
+   * The interval at which brokers register with the NameServers. A NameServer that has just started must wait that long
+   * for them.
+   */
   readonly registrationSeconds?: number;
 }
 
 /** The phases of a successful rehearsal in order, with their estimated durations. */
-export function phasesOf(script: readonly ScriptStep[], extent: Extent, recorded: WorkDurations): PhaseDurations {
+export function estimatePhaseDurations(
+  script: readonly ScriptStep[],
+  extent: Extent,
+  recorded: WorkDurations,
+): PhaseDurations {
   const secondsOf = ({ members }: ScriptStep, action: PlanAction | undefined) => {
     const { process, waits }: Effects = action === undefined ? {} : effectsOf(action);
     if (process === 'stops') return recorded.stopBroker * members.filter(({ role }) => role === 'broker').length;
@@ -50,7 +57,7 @@ export function phasesOf(script: readonly ScriptStep[], extent: Extent, recorded
 
 const silenceMaxMs = 30_000;
 
-/** Repeats what a rehearsal is doing, with the time left, whenever it has been silent for a while. */
+/** Prints what a rehearsal is doing and the estimated time left, whenever nothing has been printed for a while. */
 export class RehearsalProgress implements Disposable {
   readonly #say: (text: string) => void;
   /** The current phase, followed by the later ones. */
@@ -63,7 +70,10 @@ export class RehearsalProgress implements Disposable {
     this.#say = say;
   }
 
-  /** @param phase the phase that begins or continues with this activity. Default: the current one */
+  /**
+   * Begins an activity, whose description is then printed periodically.
+   * @param phase the phase that begins or continues with this activity. Default: the current one
+   */
   begin(activity: string, phase?: RehearsalPhase): void {
     const sinceMs = Date.now();
     const index = this.#phases.findIndex(([name]) => name === phase);

@@ -7,25 +7,28 @@ import { tableLines } from '../../../../base/text/table.ts';
 import { t, translatedCount } from '../../../../base/text/language.ts';
 import { warningsOf } from '../../../../lab/upgrade/rules/order-rule.ts';
 import type { ScriptStep } from '../../../../lab/upgrade/script/script.ts';
-import { settlementOffer } from '../../guarantees/acceptance.ts';
+import { suggestAcceptEntries } from '../../guarantees/acceptance.ts';
 import { displayText } from '../../runbook/pages/display-text.ts';
 import { outageSummary, pauseSummary } from '../../runbook/outages.ts';
 import type { Runbook } from '../../runbook/runbook.ts';
-import type { Assessment } from '../assessment.ts';
+import type { UpgradeAssessment } from '../assessment.ts';
 import { rehearsalCommand } from '../command-line.ts';
-import { dryRunScope, type rehearsedParts } from '../result/scope.ts';
+import { dryRunScope, type summarizeRehearsedParts } from '../result/scope.ts';
 import { effectsOf, actionText } from '../../../../lab/upgrade/verbs/verbs.ts';
 import { procedureLine, exposureLines } from '../result/answers.ts';
 
-/** Everything that prevents "go ahead" whatever the rehearsal shows, with the entries that would accept it. */
-export function obstacleLines(assessment: Assessment): string[] {
+/**
+ * Returns the lines that list everything that prevents a "go ahead", whatever the rehearsal shows, followed by the
+ * `--accept` entries that would accept it.
+ */
+export function obstacleLines(assessment: UpgradeAssessment): string[] {
   const { dangers, fixFirst, decisions, risks, settlement } = assessment;
   const texts = [...dangers, ...risks, ...fixFirst.map((note) => t`Fix first: ${note}`), ...decisions];
   if (texts.length === 0) return [];
   return [
     t`Known before any server starts, and in the way of "go ahead":`,
     ...texts.map((text) => `- ${displayText(text)}`),
-    ...settlementOffer(settlement),
+    ...suggestAcceptEntries(settlement),
     '',
   ];
 }
@@ -36,7 +39,7 @@ export function mistakeLines(script: readonly ScriptStep[]): string[] {
   );
 }
 
-/** For example, `[3/12] stop (broker-a-1)`. */
+/** Formats a step as one line, such as `[3/12] stop (broker-a-1)`. */
 export function stepLine(
   { number, action, members, isInserted }: Pick<ScriptStep, 'isInserted' | 'number' | 'action' | 'members'>,
   total: number,
@@ -52,19 +55,19 @@ export function stepLine(
   );
 }
 
-interface Closing {
+interface RehearsalResultInput {
   readonly runbook: Runbook;
   readonly script: readonly ScriptStep[];
   readonly evidence: readonly string[];
   readonly offer: readonly string[];
-  /** Null after a dry run. */
-  readonly parts: ReturnType<typeof rehearsedParts> | null;
+  /** Which parts were and were not rehearsed; null after a dry run. */
+  readonly parts: ReturnType<typeof summarizeRehearsedParts> | null;
   /** The folder of the results, as the user would type it. */
   readonly folder: string;
   readonly argv: readonly string[];
 }
 
-export function rehearsalResult(closing: Closing): CommandResult {
+export function rehearsalCommandResult(closing: RehearsalResultInput): CommandResult {
   const { runbook, script, evidence, offer, parts, folder } = closing;
   const { overview, conclusion, outages } = runbook;
   const findings = [parts === null ? dryRunScope() : t`Rehearsed on a local copy, with ${parts.servers}.`, ...evidence];
@@ -92,7 +95,13 @@ export function rehearsalResult(closing: Closing): CommandResult {
   };
 }
 
-function nextStep({ runbook: { conclusion, procedure, ownServer }, parts, folder, argv, offer }: Closing): NextStep {
+function nextStep({
+  runbook: { conclusion, procedure, ownServer },
+  parts,
+  folder,
+  argv,
+  offer,
+}: RehearsalResultInput): NextStep {
   if (conclusion.kind === 'do not' && (procedure === 'works' || procedure === 'unknown'))
     return [
       offer.length > 0

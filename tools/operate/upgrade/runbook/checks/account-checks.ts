@@ -1,24 +1,24 @@
 import { t } from '../../../../base/text/language.ts';
 import { shellQuotedPath } from '../../../../base/text/own-command.ts';
 import { type SiteMember, operationsOf } from '../../../../lab/upgrade/site.ts';
-import { platformIn } from '../../platforms/platform.ts';
+import { platformOfMember } from '../../platforms/platform.ts';
 import type { CheckRow } from './check-row.ts';
 import { addressOf, type CheckSubject } from './check-subject.ts';
-import { besideProcess } from './server-files.ts';
+import { scriptAtServerCommand } from './server-files.ts';
 
 const users = '/^#UserName/ { listed++ } listed { if ($4 == "enable") users[$1]; next }';
-/** \047 stands for a quote. */
+/** The awk rule that collects the accessKey values of an account file. In it, \047 is the escape for a single quote. */
 const accounts = String.raw`{ sub(/(^|[ \t])#.*/, ""); gsub(/["\047{},:\r]/, " "); for (i = 1; i < NF; i++) if ($i == "accessKey") accounts[$(i + 1)] }`;
 
 /**
- * Compares the files that the operator has edited with the broker's users. Both have secrets, so only a count is
- * printed.
+ * Returns the checks that compare the account files that the operator has edited with each broker's users. Both contain
+ * secrets, so only a count is printed.
  */
-export function accountRows(subject: CheckSubject): CheckRow[] {
+export function accountCheckRows(subject: CheckSubject): CheckRow[] {
   return subject.members.map((member) => {
     const home = homeOf(member);
     const folder = `${home ?? '"${OLD_HOME:?}"'}/conf`;
-    const files = besideProcess(
+    const files = scriptAtServerCommand(
       member,
       `cd ${folder} && find -L . '(' -path ./plain_acl.yml -o -path './acl/*.y*ml' ')' -exec grep -h accessKey {} +`,
     );
@@ -40,9 +40,9 @@ export function accountRows(subject: CheckSubject): CheckRow[] {
   });
 }
 
-/** The shell word for the release folder whose account files the operator edits; null if it is unknown. */
+/** Returns the release folder whose account files the operator edits, quoted for the shell; null if it is unknown. */
 function homeOf(member: SiteMember): string | null {
   if (operationsOf(member).hostPath !== undefined) return '"${ROCKETMQ_HOME:?}"';
-  const home = platformIn(member)?.oldHome ?? null;
+  const home = platformOfMember(member)?.oldHome ?? null;
   return home === null ? null : shellQuotedPath(home);
 }

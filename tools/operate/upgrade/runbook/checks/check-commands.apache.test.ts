@@ -10,7 +10,7 @@ import { propertiesText } from '../../../../base/text/properties-text.ts';
 import { until } from '../../../../base/waiting/until.ts';
 import { subscriptionGroupDefaults } from '../../../../lab/assertions/metadata/copied-tables.ts';
 import { Cluster } from '../../../../lab/cluster/cluster.ts';
-import { addressOf, type PlannedServer } from '../../../../lab/cluster/plan-servers.ts';
+import { plannedAddress, type PlannedServer } from '../../../../lab/cluster/plan-servers.ts';
 import { prepareTargets } from '../../../../lab/cluster/prepare-targets.ts';
 import { realHost } from '../../../../lab/host/real/real-host.ts';
 import { temporaryFolder } from '../../../../lab/machine/folders.ts';
@@ -22,7 +22,7 @@ import { runbookFor, runbookForFiles } from '../../testing/cases.fixture.ts';
 import { writeFiles } from '../../testing/containers.fixture.ts';
 import { resultOf } from '../testing/check-shell.fixture.ts';
 import { type StockMqadmin, stockMqadmin } from '../testing/stock-mqadmin.fixture.ts';
-import { checksOf, type OperatorCheck, subjectFinderFor } from './checks.ts';
+import { checksForConditions, type OperatorCheck, subjectFinderFor } from './checks.ts';
 import { checksBeforeStop } from './stop-checks.ts';
 
 const release = '5.3.3';
@@ -50,29 +50,29 @@ test('the commands that read settings, users and topics pass and fail as the clu
   };
 
   const topic = { topicName: 'Orders', readQueueNums: 1, writeQueueNums: 1, perm: 6 };
-  await retried(() => operator.createTopic(addressOf(master), topic));
+  await retried(() => operator.createTopic(plannedAddress(master), topic));
   const group = { ...subscriptionGroupDefaults, groupName: 'billing' };
-  await retried(() => operator.createSubscriptionGroup(addressOf(master), group));
+  await retried(() => operator.createSubscriptionGroup(plannedAddress(master), group));
   await expect(checks.of('elected', master), /^PASS/);
   await expect(checks.of('elected', slave), /^FAIL/);
   await expect(checks.notMaster(master), /^FAIL/);
   await expect(checks.notMaster(slave), /^PASS/);
 
   for (const isOn of [true, false]) {
-    await retried(() => operator.updateConfig('broker', addressOf(slave), 'slaveReadEnable', String(isOn)));
+    await retried(() => operator.updateConfig('broker', plannedAddress(slave), 'slaveReadEnable', String(isOn)));
     await expect(checks.readFromSlave, isOn ? /^PASS/ : /^FAIL/);
   }
 
   writeFiles(folder.path, { 'conf/plain_acl.yml': 'accounts:\n- accessKey: billing\n  secretKey: 12345678\n' });
   await expect(checks.of('accounts accepted', master), /^FAIL.*1 missing/);
-  await operator.createUser(addressOf(master), { username: 'billing', password: '12345678', userType: 'Normal' });
+  await operator.createUser(plannedAddress(master), { username: 'billing', password: '12345678', userType: 'Normal' });
   await expect(checks.of('accounts accepted', master), /^PASS/);
 
   await expect(checks.of('topics known', slave), /^PASS/);
   await expect(checks.of('does not serve', slave), /^FAIL/);
   await cluster.process(slave.name).kill();
   await expect(checks.of('does not serve', slave), /^PASS/);
-  await retried(() => operator.createTopic(addressOf(master), { ...topic, topicName: 'Late' }));
+  await retried(() => operator.createTopic(plannedAddress(master), { ...topic, topicName: 'Late' }));
   await expect(checks.of('topics known', slave), /^FAIL.*1 missing.*Late/);
   assert.deepEqual(wrong, []);
 });
@@ -123,8 +123,8 @@ async function checksFor(cluster: Cluster, master: PlannedServer, slave: Planned
   const conf = (broker: PlannedServer) =>
     propertiesText({
       brokerName: 'pair',
-      brokerIP1: addressOf(broker).split(':')[0]!,
-      listenPort: addressOf(broker).split(':')[1]!,
+      brokerIP1: plannedAddress(broker).split(':')[0]!,
+      listenPort: plannedAddress(broker).split(':')[1]!,
       namesrvAddr: cluster.addresses('namesrv').join(';'),
       enableControllerMode: true,
       controllerAddr: controllerAddr!,
@@ -133,7 +133,8 @@ async function checksFor(cluster: Cluster, master: PlannedServer, slave: Planned
   const controller = `controllerDLegerGroup=c\ncontrollerDLegerPeers=n0-${controllerAddr}\ncontrollerDLegerSelfId=n0\n`;
   const texts = { 'm.conf': conf(master), 's.conf': conf(slave), 'controller.conf': controller };
   const { files } = await runbookForFiles(texts, { plan: 'rolling-restart', from: release, to: release });
-  const memberOf = (broker: PlannedServer) => files.members.find(({ labels }) => labels.address === addressOf(broker))!;
+  const memberOf = (broker: PlannedServer) =>
+    files.members.find(({ labels }) => labels.address === plannedAddress(broker))!;
   const subjectOf = (broker: PlannedServer) => {
     const stop = files.script.find(
       ({ effects, members }) => effects.process === 'stops' && members[0] === memberOf(broker),
@@ -141,9 +142,9 @@ async function checksFor(cluster: Cluster, master: PlannedServer, slave: Planned
     return Object.assign(subjectFinderFor(files)(stop, 'before'), { isListedByAddress: () => false });
   };
   const pods = (await runbookFor({ paths: ['statefulsets'] })).files;
-  const ofPod = checksOf(subjectFinderFor(pods)(pods.script.at(-1)!, 'after'), ['read from slaves'])[0]!;
+  const ofPod = checksForConditions(subjectFinderFor(pods)(pods.script.at(-1)!, 'after'), ['read from slaves'])[0]!;
   return {
-    of: (condition: Condition, broker: PlannedServer) => checksOf(subjectOf(broker), [condition])[0]!,
+    of: (condition: Condition, broker: PlannedServer) => checksForConditions(subjectOf(broker), [condition])[0]!,
     notMaster: (broker: PlannedServer) =>
       checksBeforeStop(subjectOf(broker), new Map([['pair', memberOf(broker === master ? slave : master)]]))[0]!,
     readFromSlave: { ...ofPod, test: { ...ofPod.test!, sources: [subjectOf(slave).settings(memberOf(slave))] } },

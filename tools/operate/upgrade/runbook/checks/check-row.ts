@@ -4,22 +4,25 @@ import type { CommandPart } from '../../../../lab/upgrade/instructions/instructi
 import type { CheckSubject } from './check-subject.ts';
 import type { OutputTest } from './output-test.ts';
 
-/** One check of a condition. A condition has one for each group or server that needs a command of its own. */
+/**
+ * One check of a condition in the runbook. A condition has one row for each group or server that needs a separate
+ * command.
+ */
 export interface CheckRow {
   /** What the check establishes or, if it has no test, what the operator must confirm. */
   readonly expected: string;
-  /** The `mqadmin` queries whose output shows it. */
+  /** The `mqadmin` queries whose output shows whether the condition holds. */
   readonly commands?: readonly CommandPart[];
-  /** Absent if no command can decide. */
+  /** The automatic test that prints PASS or FAIL; absent if no command can decide the condition. */
   readonly test?: OutputTest | undefined;
-  /** What to do if it fails. Default: read the log. */
+  /** What the operator should do if the check fails. The default is to read the server's log. */
   readonly remedy?: string;
 }
 
-export type CheckRows = Readonly<Partial<Record<Condition, (subject: CheckSubject) => CheckRow[]>>>;
+export type CheckRowBuilders = Readonly<Partial<Record<Condition, (subject: CheckSubject) => CheckRow[]>>>;
 
-/** A row whose test reads the output of its queries. */
-export function tested(
+/** Adds to a row a test that reads the output of the row's own queries. */
+export function withOutputTest(
   row: CheckRow & { readonly commands: readonly CommandPart[] },
   test: Omit<OutputTest, 'sources'>,
 ): CheckRow {

@@ -1,4 +1,4 @@
-import { isOn } from '../../../../base/input/settings-file.ts';
+import { isSettingTrue } from '../../../../base/input/settings-file.ts';
 import { t } from '../../../../base/text/language.ts';
 import type { CommandPart } from '../../../../lab/upgrade/instructions/instruction.ts';
 import type { ScriptStep } from '../../../../lab/upgrade/script/script-step.ts';
@@ -6,42 +6,45 @@ import { type SiteMember, isConfiguredMaster, operationsOf } from '../../../../l
 import type { MemberState } from '../../../../lab/upgrade/state/member-state.ts';
 import { effectsOf } from '../../../../lab/upgrade/verbs/verbs.ts';
 import { announcedHost } from '../../../../model/deployment/host.ts';
-import type { Upgrade } from '../../plan/fit.ts';
+import type { UpgradeInput } from '../../plan/fit.ts';
 import type { PlannedFiles } from '../../plan/new-files.ts';
 import { isUpgraded } from '../../plan/steps-on.ts';
-import { platformIn } from '../../platforms/platform.ts';
+import { platformOfMember } from '../../platforms/platform.ts';
 
 /** Maximum number of groups that a cluster-wide step queries, so that the runbook does not grow quadratically. */
 const groupsMax = 4;
 
-/** The cluster that a runbook is for. A cluster of the lab has no files. */
+/** The cluster that a runbook is for. The file-related fields are absent for a lab cluster, which has no user files. */
 export type CheckedFiles = Pick<PlannedFiles, 'members' | 'script'> &
-  Partial<PlannedFiles & Pick<Upgrade, 'from' | 'to'>>;
+  Partial<PlannedFiles & Pick<UpgradeInput, 'from' | 'to'>>;
 
-/** Before or after a step. Its rollback leads from the second to the first. */
-export type Moment = 'before' | 'after';
+/** Whether a check looks at the state before or after a step. The step's rollback leads from `after` to `before`. */
+export type BeforeOrAfterStep = 'before' | 'after';
 
 export const addressOf = ({ labels, address }: SiteMember): string => labels.address ?? address;
 
-/** Awk rules for the output of `settings`. They collect the addresses under which the brokers register in `listed`. */
-export const listedAddresses =
+/**
+ * Awk rules that read the output of `CheckSubject.settings`, and collect in the array `listed` the addresses under
+ * which the brokers register.
+ */
+export const listedAddressesAwkRules =
   '$1 == "brokerIP1" { ip = $3 } $1 == "listenPort" { port = $3 } ip && port { listed[ip ":" port]; ip = port = "" }';
 
 /** The servers that a step's condition concerns, in their state at one moment, and the commands that query them. */
 export class CheckSubject {
   readonly files: CheckedFiles;
   readonly members: readonly SiteMember[];
-  /** The step's groups, or the first few. */
+  /** The groups to check: those of the step, limited to the first `groupsMax`. */
   readonly groups: readonly string[];
   readonly step: ScriptStep;
-  readonly moment: Moment;
+  readonly moment: BeforeOrAfterStep;
   readonly #byGroup: ReadonlyMap<string | null, readonly SiteMember[]>;
 
   constructor(
     files: CheckedFiles,
     byGroup: ReadonlyMap<string | null, readonly SiteMember[]>,
     step: ScriptStep,
-    moment: Moment,
+    moment: BeforeOrAfterStep,
   ) {
     this.files = files;
     this.members = step.members;
@@ -67,9 +70,14 @@ export class CheckSubject {
     return this.hasManyGroups ? t`each group` : this.groups.join(', ');
   }
 
-  /** The general remedy, with the log folders of the servers. */
+  /**
+   * The default remedy for a failed check: a sentence that tells the operator to read the servers' logs, and where they
+   * are.
+   */
   get readLog(): string {
-    const folders = new Set(this.members.map((member) => `${platformIn(member)?.userHome ?? '~'}/logs/rocketmqlogs`));
+    const folders = new Set(
+      this.members.map((member) => `${platformOfMember(member)?.userHome ?? '~'}/logs/rocketmqlogs`),
+    );
     return t`Read the server's log in ${[...folders].join(t` or `)}.`;
   }
 
@@ -95,7 +103,8 @@ export class CheckSubject {
   }
 
   /**
-   * Undefined if the group elects its master, because the real cluster may have elected another than the plan expects.
+   * Returns the running master of a group with fixed roles. Returns undefined if the group elects its master, because
+   * the real cluster may have elected a different one than the plan expects.
    */
   fixedMaster(group: string): SiteMember | undefined {
     return this.running(group).find((replica) => isConfiguredMaster(this.stateOf(replica).settings));
@@ -110,7 +119,7 @@ export class CheckSubject {
   /** The addresses of the running controllers. */
   get controllers(): string[] {
     const isController = (member: SiteMember) =>
-      member.role === 'controller' || isOn(this.stateOf(member).process?.settings.enableControllerInNamesrv);
+      member.role === 'controller' || isSettingTrue(this.stateOf(member).process?.settings.enableControllerInNamesrv);
     const running = this.runningServers.filter(isController);
     const addresses = running.flatMap(
       (member) =>
@@ -121,7 +130,10 @@ export class CheckSubject {
     return addresses.length > 0 ? addresses : (this.first.labels.controllers ?? '').split(';');
   }
 
-  /** @param from the server on whose host the query runs */
+  /**
+   * Returns a read-only `mqadmin` command with these arguments.
+   * @param from the server on whose host the query runs
+   */
   ask(args: readonly string[], from: SiteMember = this.first): CommandPart {
     return { ...operationsOf(from).mqadmin(args, isUpgraded(this.files.script, from)), readOnly: true };
   }
@@ -130,7 +142,10 @@ export class CheckSubject {
     return this.ask(['brokerStatus', '-b', addressOf(broker)], from);
   }
 
-  /** Its output can have secrets, so it is only a source of a test, and never a query for the operator to read. */
+  /**
+   * Returns the query for a broker's configuration. Its output can contain secrets, so it is used only as the input of
+   * a test, and never shown as a query for the operator to read.
+   */
   settings(broker: SiteMember): CommandPart {
     return this.ask(['getBrokerConfig', '-b', addressOf(broker)]);
   }
@@ -143,7 +158,10 @@ export class CheckSubject {
     return this.ask(['getSyncStateSet', '-a', this.controllers[0]!, '-b', group]);
   }
 
-  /** A NameServer that the step has started is asked itself, because brokers need time to register with it. */
+  /**
+   * The `clusterList` query. If the step has started a NameServer, that NameServer is queried, because brokers need
+   * time to register with it.
+   */
   get clusterList(): CommandPart {
     const hasStarted =
       this.first.role === 'namesrv' && this.runs(this.first) && effectsOf(this.step.action).process === 'starts';

@@ -10,9 +10,9 @@ import {
 import { AsyncDisposableStack } from '../../../../base/disposable-stack.ts';
 import { until } from '../../../../base/waiting/until.ts';
 import { subscriptionGroupDefaults } from '../../../../lab/assertions/metadata/copied-tables.ts';
-import { clientOptions } from '../../../../lab/cluster/client-options.ts';
+import { labClientOptions } from '../../../../lab/cluster/client-options.ts';
 import { Cluster } from '../../../../lab/cluster/cluster.ts';
-import { addressOf, type PlannedServer } from '../../../../lab/cluster/plan-servers.ts';
+import { plannedAddress, type PlannedServer } from '../../../../lab/cluster/plan-servers.ts';
 import { prepareTargets } from '../../../../lab/cluster/prepare-targets.ts';
 import { temporaryFolder } from '../../../../lab/machine/folders.ts';
 import { startLinkServer } from '../../../../lab/network/link-server.ts';
@@ -21,7 +21,11 @@ import type { TopologyGroup } from '../../../../lab/settings/topology.ts';
 import { apacheTarget } from '../../../../lab/targets/apache.ts';
 import { parseTargets } from '../../../../lab/targets/targets.ts';
 import type { ConditionScope } from '../../../../model/cluster/conditions/answer.ts';
-import { type ClusterCondition, evaluate, sourcesOf } from '../../../../model/cluster/conditions/conditions.ts';
+import {
+  type ClusterCondition,
+  evaluateClusterCondition,
+  snapshotSourcesFor,
+} from '../../../../model/cluster/conditions/conditions.ts';
 import { fetchPendingMessages, type PendingMessages } from '../../../../model/cluster/pending-messages.ts';
 import { CheckRunner, type CheckedGroup } from '../testing/check-runner.fixture.ts';
 import { testUserName } from '../testing/expectations.fixture.ts';
@@ -126,7 +130,7 @@ async function start(cluster: Cluster, runner: CheckRunner): Promise<CheckedGrou
     const slave = cluster.replicas(name).find((replica) => replica !== master)!;
     await reaches(cluster, 'listed with a master', { groups: [name], servers: [master.name, slave.name] });
     await retried(() =>
-      observer.operator.createTopic(addressOf(master), {
+      observer.operator.createTopic(plannedAddress(master), {
         topicName: topic,
         readQueueNums: 1,
         writeQueueNums: 1,
@@ -134,7 +138,7 @@ async function start(cluster: Cluster, runner: CheckRunner): Promise<CheckedGrou
       }),
     );
     await retried(() =>
-      observer.operator.createSubscriptionGroup(addressOf(master), {
+      observer.operator.createSubscriptionGroup(plannedAddress(master), {
         ...subscriptionGroupDefaults,
         groupName: consumerGroup,
       }),
@@ -154,7 +158,12 @@ async function fallBehind(cluster: Cluster, runner: CheckRunner, groups: readonl
   if (hasControllers(cluster)) await reaches(cluster, 'in the SyncStateSet', { servers: [pair.slave.name] });
   await cluster.link(pair.slave.name, pair.master.name).refuse();
   const send = ({ name, master }: CheckedGroup) =>
-    operator.send(addressOf(master), 'PG', { topic, brokerName: name, queueId: 0 }, { body: Buffer.from('order') });
+    operator.send(
+      plannedAddress(master),
+      'PG',
+      { topic, brokerName: name, queueId: 0 },
+      { body: Buffer.from('order') },
+    );
   for (const group of [...groups, ...groups]) await retried(() => send(group));
   for (const { master } of groups) await commit(cluster, master, 1);
   const traffic = new AbortController();
@@ -194,7 +203,7 @@ async function fallBehind(cluster: Cluster, runner: CheckRunner, groups: readonl
 /** Runs the checks with an open transaction, after its end, and with the first message of a delay level. */
 async function holdBack(cluster: Cluster, runner: CheckRunner, group: CheckedGroup): Promise<void> {
   const { operator } = cluster.observer;
-  const address = addressOf(group.master);
+  const address = plannedAddress(group.master);
   const queue = { topic, brokerName: group.name, queueId: 0 };
   const body = Buffer.from('order');
   const sendDelayed = (level: number) =>
@@ -212,7 +221,7 @@ async function holdBack(cluster: Cluster, runner: CheckRunner, group: CheckedGro
   };
   let outcome: LocalTransactionState = 'UNKNOW';
   await using producer = await createTransactionProducer({
-    ...clientOptions(cluster, cluster.addresses('namesrv'), 'old'),
+    ...labClientOptions(cluster, cluster.addresses('namesrv'), 'old'),
     ...senderIntervals,
     producerGroup: 'PG_transactions',
     topic,
@@ -233,11 +242,11 @@ async function settle(cluster: Cluster, runner: CheckRunner, groups: readonly Ch
   const [pair] = groups as [CheckedGroup];
   await sendRateIs(cluster, groups, (rate) => rate === 0);
   const settleGroup = async ({ master, slave }: CheckedGroup) => {
-    const end = await retried(() => operator.maxOffset(addressOf(master), topic, 0));
+    const end = await retried(() => operator.maxOffset(plannedAddress(master), topic, 0));
     await commit(cluster, master, end);
     for (const broker of [master, slave])
-      await retried(() => operator.updateConfig('broker', addressOf(broker), 'brokerPermission', '4'));
-    const copied = async () => (await operator.consumeStats(addressOf(slave), consumerGroup, topic)).queues[0];
+      await retried(() => operator.updateConfig('broker', plannedAddress(broker), 'brokerPermission', '4'));
+    const copied = async () => (await operator.consumeStats(plannedAddress(slave), consumerGroup, topic)).queues[0];
     await until(
       `${slave.name} has all offsets`,
       copied,
@@ -252,15 +261,15 @@ async function settle(cluster: Cluster, runner: CheckRunner, groups: readonly Ch
     const entries = [{ resource: `Topic:${topic}`, actions: ['Sub', 'Get'], decision: 'Allow' }];
     await retried(
       async () =>
-        (await operator.user(addressOf(pair.master), testUserName)) ??
-        (await operator.createUser(addressOf(pair.master), {
+        (await operator.user(plannedAddress(pair.master), testUserName)) ??
+        (await operator.createUser(plannedAddress(pair.master), {
           username: testUserName,
           password: 'not a secret',
           userType: 'Normal',
         })),
     );
     await retried(() =>
-      operator.createAcl(addressOf(pair.master), { subject: `User:${testUserName}`, policies: [{ entries }] }),
+      operator.createAcl(plannedAddress(pair.master), { subject: `User:${testUserName}`, policies: [{ entries }] }),
     );
   }
   await runner.expect('the groups are idle', groups, {
@@ -292,7 +301,7 @@ async function breakDown(cluster: Cluster, runner: CheckRunner, groups: readonly
   const isListed = async () =>
     (await cluster.observer.snapshot(['listings'])).namesrvs.some((namesrv) =>
       groups.some(({ name, slave }) =>
-        [...(namesrv.groups?.get(name)?.brokerAddrs.values() ?? [])].includes(addressOf(slave)),
+        [...(namesrv.groups?.get(name)?.brokerAddrs.values() ?? [])].includes(plannedAddress(slave)),
       ),
     );
   await until('no NameServer lists the slaves', isListed, (listed) => !listed, deadline);
@@ -323,12 +332,15 @@ const retried = <T>(request: () => Promise<T>) => until('a request succeeds', re
 const hasControllers = (cluster: Cluster) => cluster.addresses('controller').length > 0;
 
 async function commit({ observer }: Cluster, broker: PlannedServer, offset: number): Promise<void> {
-  await retried(() => observer.operator.commitOffset(addressOf(broker), { topic, consumerGroup, queueId: 0, offset }));
+  await retried(() =>
+    observer.operator.commitOffset(plannedAddress(broker), { topic, consumerGroup, queueId: 0, offset }),
+  );
 }
 
 /** Waits until the lab's own client confirms a condition, so that mqadmin is tested against a known state. */
 async function reaches({ observer }: Cluster, condition: ClusterCondition, scope: ConditionScope = {}): Promise<void> {
-  const answer = async () => evaluate(condition, await observer.snapshot(sourcesOf(condition), [topic]), scope);
+  const answer = async () =>
+    evaluateClusterCondition(condition, await observer.snapshot(snapshotSourcesFor(condition), [topic]), scope);
   await until(condition, answer, ({ value }) => value === 'yes', deadline);
 }
 
@@ -339,7 +351,8 @@ async function sendRateIs(
   accept: (rate: number) => boolean,
 ): Promise<void> {
   for (const { master } of groups) {
-    const rate = async () => Number.parseFloat((await observer.operator.brokerRuntimeInfo(addressOf(master))).putTps!);
+    const rate = async () =>
+      Number.parseFloat((await observer.operator.brokerRuntimeInfo(plannedAddress(master))).putTps!);
     await until(`the send rate of ${master.name} has changed`, rate, accept, { ...deadline, pollMs: 3000 });
   }
 }

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { planForServers } from '../../testing/planned.fixture.ts';
 import { sampleControllers, sampleServers } from '../../testing/samples.fixture.ts';
 import { runbookSectionsOf } from '../around-steps.ts';
-import { checksOf, subjectFinderFor } from './checks.ts';
+import { checksForConditions, subjectFinderFor } from './checks.ts';
 import { type Claim, expectations } from '../testing/expectations.fixture.ts';
 import { printedChecks } from '../testing/printed-checks.fixture.ts';
 
@@ -35,7 +35,7 @@ test('before a NameServer stops, the check that another one responds does not qu
   const files = await upgrade();
   const stop = files.script.find(({ action, members }) => action.verb === 'stop' && members[0]!.role === 'namesrv')!;
   const other = files.members.find((member) => member.role === 'namesrv' && member !== stop.members[0])!;
-  const [check] = checksOf(subjectFinderFor(files)(stop, 'before'), ['another serves']);
+  const [check] = checksForConditions(subjectFinderFor(files)(stop, 'before'), ['another serves']);
   assert.deepEqual(
     check!.commands.map(({ argv }) => argv.at(-1)),
     [other.labels.address],

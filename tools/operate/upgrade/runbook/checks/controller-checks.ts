@@ -1,11 +1,11 @@
 // The checks of the controllers and their records.
-import { isOn } from '../../../../base/input/settings-file.ts';
+import { isSettingTrue } from '../../../../base/input/settings-file.ts';
 import { t, translated } from '../../../../base/text/language.ts';
 import type { SiteMember } from '../../../../lab/upgrade/site.ts';
 import { changedStoreRemedy } from '../../../../model/cluster/changed-store.ts';
-import { type CheckRows, tested, replicationRemedy } from './check-row.ts';
+import { type CheckRowBuilders, withOutputTest, replicationRemedy } from './check-row.ts';
 import type { CheckSubject } from './check-subject.ts';
-import { addressOf, listedAddresses } from './check-subject.ts';
+import { addressOf, listedAddressesAwkRules } from './check-subject.ts';
 import { awkString } from './output-test.ts';
 
 const electionRemedy = () => t`Check controllerAddr, and that the controllers have a leader. Read broker.log.`;
@@ -22,17 +22,22 @@ export const controllerChecks = {
       };
       const rules = '$1 == "#MasterAddr" { master = $2 }';
       if (brokers.every((broker) => subject.isListedByAddress(broker)))
-        return tested(row, {
+        return withOutputTest(row, {
           rules,
           passes: addresses.map((address) => `master == ${awkString(address)}`).join(' || '),
           shows: 'master',
         });
-      // A live master must be one of these brokers if no other runs.
+      // If no other replica runs, it is enough to check that the master is alive: it must then be one of these brokers.
       const isAlone = subject.running(group).every((replica) => brokers.includes(replica));
       const alive = '/alive=true/ && master ~ /:/ && index($0, master) { alive++ }';
-      if (isAlone) return tested(row, { rules: `${rules} ${alive}`, passes: 'alive', shows: 'master' });
+      if (isAlone) return withOutputTest(row, { rules: `${rules} ${alive}`, passes: 'alive', shows: 'master' });
       const sources = [...brokers.map((broker) => subject.settings(broker)), ...row.commands];
-      const test = { sources, rules: `${listedAddresses} ${rules}`, passes: 'master in listed', shows: 'master' };
+      const test = {
+        sources,
+        rules: `${listedAddressesAwkRules} ${rules}`,
+        passes: 'master in listed',
+        shows: 'master',
+      };
       return Object.assign(row, { test });
     }),
   'master elected': (subject) =>
@@ -42,7 +47,11 @@ export const controllerChecks = {
         commands: [subject.syncStateSet(group)],
         remedy: electionRemedy(),
       };
-      return tested(row, { rules: '$1 == "#MasterAddr" { master = $2 }', passes: 'master ~ /:/', shows: 'master' });
+      return withOutputTest(row, {
+        rules: '$1 == "#MasterAddr" { master = $2 }',
+        passes: 'master ~ /:/',
+        shows: 'master',
+      });
     }),
   'in the SyncStateSet': (subject) =>
     brokersByGroup(subject).map(([group, brokers]) => {
@@ -56,14 +65,14 @@ export const controllerChecks = {
       if (!brokers.every((broker) => subject.isListedByAddress(broker))) {
         const electable = subject
           .running(group)
-          .filter((replica) => !isOn(subject.stateOf(replica).settings.asyncLearner));
-        return tested(row, { rules: `${inSync} { n++ }`, passes: `n >= ${electable.length}` });
+          .filter((replica) => !isSettingTrue(subject.stateOf(replica).settings.asyncLearner));
+        return withOutputTest(row, { rules: `${inSync} { n++ }`, passes: `n >= ${electable.length}` });
       }
-      // The address is in quotes, which \047 stands for.
+      // mqadmin prints the address in single quotes, which are written as \047 in awk.
       const isWanted = addresses
         .map((address) => String.raw`index($0, "\047" ${awkString(address)} "\047")`)
         .join(' || ');
-      return tested(row, { rules: `${inSync} && (${isWanted}) { n++ }`, passes: `n >= ${addresses.length}` });
+      return withOutputTest(row, { rules: `${inSync} && (${isWanted}) { n++ }`, passes: `n >= ${addresses.length}` });
     }),
   led: (subject) => {
     const row = {
@@ -76,7 +85,9 @@ export const controllerChecks = {
       .split(';')
       .filter((address) => address !== '' && !subject.controllers.includes(address));
     const isRunning = stopped.map((address) => ` && leader != ${awkString(address)}`).join('');
-    return [tested(row, { rules, passes: `n == ${row.commands.length} && !differ${isRunning}`, shows: 'leader' })];
+    return [
+      withOutputTest(row, { rules, passes: `n == ${row.commands.length} && !differ${isRunning}`, shows: 'leader' }),
+    ];
   },
   'led by it': (subject) => {
     const addresses = subject.members.map((member) => member.labels.controllerAddress ?? addressOf(member));
@@ -85,9 +96,10 @@ export const controllerChecks = {
       commands: [subject.metadata(subject.controllers[0]!)],
     };
     const passes = addresses.map((address) => `leader == ${awkString(address)}`).join(' || ');
-    return [tested(row, { rules: `${hasLeader} { leader = $2 }`, passes, shows: 'leader' })];
+    return [withOutputTest(row, { rules: `${hasLeader} { leader = $2 }`, passes, shows: 'leader' })];
   },
-  // The response for an unknown group is empty, so another query shows that the controller answers at all.
+  // The response for an unknown group is empty, so a second query is needed to show that the controller responds at
+  // all.
   'group unknown': (subject) =>
     subject.groups.map((group) => ({
       expected: t`The controllers know no replica of ${group}.`,
@@ -99,7 +111,7 @@ export const controllerChecks = {
         readsErrors: true,
       },
     })),
-} satisfies CheckRows;
+} satisfies CheckRowBuilders;
 
 function brokersByGroup({ members, groups }: CheckSubject): [group: string, brokers: readonly SiteMember[]][] {
   return groups.map((group) => {

@@ -7,7 +7,7 @@ import { SetupError } from '../../../../base/errors.ts';
 import { planNames, readPlan, type UpgradePlan } from '../../../../lab/upgrade/plan-file.ts';
 import { siteFor } from '../../follow/simulation/sites.fixture.ts';
 import { imageKeyOf } from '../../platforms/images.ts';
-import { platformIn } from '../../platforms/platform.ts';
+import { platformOfMember } from '../../platforms/platform.ts';
 import { casesFolder, runbookFor } from '../../testing/cases.fixture.ts';
 import { sampleServers } from '../../testing/samples.fixture.ts';
 import { instructionText } from '../instruction-text.ts';
@@ -64,7 +64,7 @@ test(
         const { runbook, files } = (await fitted(plan, site)) ?? {};
         if (runbook === undefined || files === undefined) continue;
         runbooks++;
-        const open = files.members.flatMap((member) => platformIn(member)?.unread ?? []);
+        const open = files.members.flatMap((member) => platformOfMember(member)?.unread ?? []);
         const asked = open.filter(({ question }) => runbook.decisions.some((decision) => decision.includes(question)));
         const isStartUnknown = asked.some(({ name }) => name === 'container-start');
         for (const { name, commands } of withoutCommand(runbook)) {

@@ -2,22 +2,22 @@
 // exits.
 import path from 'node:path';
 import { t } from '../../../../base/text/language.ts';
-import { processPattern } from '../../../../lab/upgrade/instructions/exit-wait.ts';
+import { serverProcessPattern } from '../../../../lab/upgrade/instructions/exit-wait.ts';
 import { command } from '../../../../lab/upgrade/instructions/instruction.ts';
 import type { ServerState } from '../../../../lab/upgrade/instructions/operations.ts';
 import { operationsOf, type SiteMember } from '../../../../lab/upgrade/site.ts';
 import { effectsOf } from '../../../../lab/upgrade/verbs/verbs.ts';
-import { stepsOn } from '../../plan/steps-on.ts';
-import { platformIn } from '../../platforms/platform.ts';
-import { hasProxy } from '../warnings/unprotected-proxies.ts';
+import { stepsOnMember } from '../../plan/steps-on.ts';
+import { platformOfMember } from '../../platforms/platform.ts';
+import { hasEmbeddedProxy } from '../warnings/unprotected-proxies.ts';
 import type { CheckRow } from './check-row.ts';
 import type { CheckSubject } from './check-subject.ts';
 import { awkString, type OutputTest } from './output-test.ts';
 
-export function exitRow(member: SiteMember, subject: CheckSubject): CheckRow {
+export function exitCheckRow(member: SiteMember, subject: CheckSubject): CheckRow {
   const test = exitTest(member, subject);
   const exited = t`The process or container of ${member.labels.name ?? member.name} has exited.`;
-  const limit = platformIn(member)?.stopLimit;
+  const limit = platformOfMember(member)?.stopLimit;
   if (limit === undefined)
     return {
       expected: exited,
@@ -25,7 +25,7 @@ export function exitRow(member: SiteMember, subject: CheckSubject): CheckRow {
       remedy: t`Keep waiting as long as the server still writes to its log file. Do not use kill -9.`,
     };
   // With `--enable-proxy`, the shutdown hook is that of ProxyStartup, which logs no last line.
-  const withProxy = hasProxy(subject.files.serverOf?.(member) ?? null);
+  const withProxy = hasEmbeddedProxy(subject.files.serverOf?.(member) ?? null);
   const sign = withProxy ? t`removes the file abort from the store` : t`logs "Shutdown hook over" in broker.log`;
   const clean = member.role === 'broker' ? t` A clean shutdown ${sign}.` : '';
   return {
@@ -35,10 +35,14 @@ export function exitRow(member: SiteMember, subject: CheckSubject): CheckRow {
   };
 }
 
-/** Undefined if the files do not show how the server runs. */
+/**
+ * Returns the test that a server's process or container has exited; undefined if the files do not show how the server
+ * runs.
+ */
 function exitTest(member: SiteMember, subject: CheckSubject): OutputTest | undefined {
-  const platform = platformIn(member);
-  // A controller that leaves a NameServer has no files yet, and is the only one on its host.
+  const platform = platformOfMember(member);
+  // Only a controller that is moved out of a NameServer has no platform. It has no files yet, and is the only
+  // controller on its host.
   if (platform === null) return processTest(member, [], subject);
   if (platform.neighbours !== undefined) return processTest(member, platform.neighbours, subject);
   const remains = platform.remains?.(stateAtStop(member, subject));
@@ -53,10 +57,13 @@ function exitTest(member: SiteMember, subject: CheckSubject): OutputTest | undef
   };
 }
 
-/** How a pod is stopped depends on the step that stops it, which can precede the step of the check. */
+/**
+ * Returns a server's state at the step that stops it. How a pod is stopped depends on that step, which can come before
+ * the step being checked.
+ */
 function stateAtStop(member: SiteMember, subject: CheckSubject): ServerState {
   const { step, files } = subject;
-  const earlierStop = stepsOn(files.script, member).findLast(
+  const earlierStop = stepsOnMember(files.script, member).findLast(
     ({ number, effects }) => number < step.number && effects.process === 'stops',
   );
   const stop = effectsOf(step.action).process === 'stops' ? step : (earlierStop ?? step);
@@ -64,14 +71,15 @@ function stateAtStop(member: SiteMember, subject: CheckSubject): ServerState {
 }
 
 /**
- * Tells a server from others of its role by its configuration file or, if its start files name none, by their number.
+ * Returns the test that a server's process has exited, based on `ps`. The process is distinguished from others of its
+ * role by its configuration file or, if its start files name none, by counting the processes.
  */
 function processTest(member: SiteMember, neighbourNames: readonly string[], subject: CheckSubject): OutputTest {
   const sources = [command(operationsOf(member).host, ['ps', 'axww'], { readOnly: true })];
-  const ofRole = `/${processPattern(member.role)}/`;
+  const ofRole = `/${serverProcessPattern(member.role)}/`;
   const neighbours = subject.files.members.filter(({ name }) => neighbourNames.includes(name));
   const confOf = (server: SiteMember) =>
-    platformIn(server)?.conf(subject.stateOf(server).isSwitched).pathOnHost ?? null;
+    platformOfMember(server)?.conf(subject.stateOf(server).isSwitched).pathOnHost ?? null;
   const names = [member, ...neighbours].map(confOf).map((file) => file && path.posix.basename(file));
   const [name, ...otherNames] = names;
   // The start script may give the path in another form, so only the file's name is compared.

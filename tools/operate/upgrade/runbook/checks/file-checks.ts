@@ -3,10 +3,10 @@ import path from 'node:path';
 import { t } from '../../../../base/text/language.ts';
 import { command } from '../../../../lab/upgrade/instructions/instruction.ts';
 import { type SiteMember, operationsOf } from '../../../../lab/upgrade/site.ts';
-import type { CheckRows } from './check-row.ts';
+import type { CheckRowBuilders } from './check-row.ts';
 import type { CheckSubject } from './check-subject.ts';
 import { awkString, type OutputTest } from './output-test.ts';
-import { inStore, withoutReturns } from './server-files.ts';
+import { scriptInStoreCommand, stripCarriageReturnAwkRule } from './server-files.ts';
 
 export const fileChecks = {
   'read from slaves': (subject) =>
@@ -43,9 +43,9 @@ export const fileChecks = {
       expected: t`The store of ${member.name} has neither epochFileCheckpoint nor epochFileCheckpoint.bak.`,
       test: storeTest(member, String.raw`/\/epochFileCheckpoint(\.bak)?$/`, '!found', subject),
     })),
-} satisfies CheckRows;
+} satisfies CheckRowBuilders;
 
-/** Tests a setting that is off by default. */
+/** Returns the test that a boolean setting, which is false by default, has the value `isOn`. */
 function settingTest(member: SiteMember, key: string, isOn: boolean, subject: CheckSubject): OutputTest {
   const operations = operationsOf(member);
   const { file, within, pathOnHost } = operations.conf(subject.stateOf(member).isSwitched);
@@ -56,7 +56,8 @@ function settingTest(member: SiteMember, key: string, isOn: boolean, subject: Ch
       rules: `$1 == "${key}" { value = $3 }`,
       passes: `value == "${isOn}"`,
     };
-  // Without a host, the commands of the steps name a manifest by the path that was given.
+  // A Kubernetes manifest is not on any host, so name it by the path that the user gave, as the commands of the steps
+  // do.
   const isManifest = within !== null && subject.files.serverOf?.(member)?.container?.workload.pods !== undefined;
   const known = isManifest ? file : pathOnHost;
   const place = known === null ? { beside: file } : {};
@@ -70,7 +71,8 @@ function settingTest(member: SiteMember, key: string, isOn: boolean, subject: Ch
 }
 
 /**
- * Reads the manifest or Compose file from which a stopped server gets its settings.
+ * Returns the awk test for a setting in the manifest or Compose file from which a stopped server gets its
+ * configuration.
  * @param within the configuration's name. If it is a key of a ConfigMap, only the lines below that key are read.
  */
 function embeddedSettingTest(key: string, isOn: boolean, within: string | null): Omit<OutputTest, 'sources'> {
@@ -80,9 +82,12 @@ function embeddedSettingTest(key: string, isOn: boolean, within: string | null):
   return { rules: `${section} ${line}`, passes: isOn ? 'on' : 'seen && !on' };
 }
 
-/** @param pattern finds a path in the store */
+/**
+ * Returns a test that lists a server's store and counts the matching paths in the awk variable `found`.\n@param pattern
+ * an awk pattern for a path in the store
+ */
 function storeTest(member: SiteMember, pattern: string, passes: string, subject: CheckSubject): OutputTest | undefined {
-  const listing = inStore(member, 'find -L . -maxdepth 3 -name lost+found -prune -o -print', subject);
-  const rules = `${withoutReturns} $0 == "." { listed++ } ${pattern} { found++ }`;
+  const listing = scriptInStoreCommand(member, 'find -L . -maxdepth 3 -name lost+found -prune -o -print', subject);
+  const rules = `${stripCarriageReturnAwkRule} $0 == "." { listed++ } ${pattern} { found++ }`;
   return listing && { sources: [listing], needsSuccess: true, rules, passes: `listed && ${passes}` };
 }

@@ -2,14 +2,17 @@
 import { t } from '../../../../base/text/language.ts';
 import type { SiteMember } from '../../../../lab/upgrade/site.ts';
 import { scheduleTopic } from '../../../../model/cluster/pending-messages.ts';
-import { type CheckRows, replicationRemedy, tested, type CheckRow } from './check-row.ts';
+import { type CheckRowBuilders, replicationRemedy, withOutputTest, type CheckRow } from './check-row.ts';
 import type { CheckSubject } from './check-subject.ts';
-import { sleep } from './output-test.ts';
-import { inStore, withoutReturns } from './server-files.ts';
+import { sleepCommand } from './output-test.ts';
+import { scriptInStoreCommand, stripCarriageReturnAwkRule } from './server-files.ts';
 
 const logEnd = '$1 == "commitLogMaxOffset"';
-export const sameEnds = `${logEnd} { if (n++ && $3 != offset) differ++; offset = $3 }`;
-/** Reads the highest offset from the first `leaders` responses, and counts the later ones that are lower. */
+export const sameLogEndAwkRules = `${logEnd} { if (n++ && $3 != offset) differ++; offset = $3 }`;
+/**
+ * Returns awk rules that take the highest commitLogMaxOffset of the first `leaders` responses as the goal, and count in
+ * `behind` the later responses that are lower.
+ */
 const reachedEnds = (leaders: number) =>
   leaders === 1
     ? `${logEnd} { if (++n == 1) goal = $3; else if ($3 < goal) behind++ }`
@@ -24,7 +27,10 @@ export const logChecks = {
         commands: [...leaders, ...followers].map((replica) => subject.status(replica)),
         remedy: replicationRemedy(),
       };
-      return tested(row, { rules: reachedEnds(leaders.length), passes: `n == ${row.commands.length} && !behind` });
+      return withOutputTest(row, {
+        rules: reachedEnds(leaders.length),
+        passes: `n == ${row.commands.length} && !behind`,
+      });
     }),
   'not written': (subject) =>
     subject.members.map((member) => {
@@ -32,11 +38,12 @@ export const logChecks = {
       return {
         expected: t`The commitLogMaxOffset of ${member.name} does not change for a minute.`,
         commands: [status],
-        test: { sources: [status, sleep(60), status], rules: sameEnds, passes: 'n == 2 && !differ' },
+        test: { sources: [status, sleepCommand(60), status], rules: sameLogEndAwkRules, passes: 'n == 2 && !differ' },
         remedy: t`Something is still writing: a producer with a stale route, a probe, consumer retries, or timer messages. Stop it, or roll back. Do not continue.`,
       };
     }),
-  // The figure is also 0 until the master has sent its confirm offset, which an idle one does every 5 s.
+  // dispatchBehindBytes is read twice, because it is also 0 until the master has sent its confirm offset, which an idle
+  // master does every 5 s.
   'queues built': (subject) =>
     subject.members.map((member) => {
       const others = subject
@@ -49,7 +56,7 @@ export const logChecks = {
         expected: t`${member.name} reaches the commitLogMaxOffset that the master showed a moment earlier, and its dispatchBehindBytes is 0 in two runs, 10 s apart.`,
         commands: [...others, status],
         test: {
-          sources: [...others, status, sleep(10), status],
+          sources: [...others, status, sleepCommand(10), status],
           rules,
           passes: `n == ${others.length + 2} && !behind`,
         },
@@ -65,7 +72,7 @@ export const logChecks = {
         commands: subject.running(group).map((replica) => subject.consumerOffsets(replica)),
         remedy: t`Keep waiting while the backlog shrinks. Otherwise start the consumers that are missing.`,
       };
-      return tested(row, { rules: '/^Diff Total: 0$/ { n++ }', passes: `n == ${row.commands.length}` });
+      return withOutputTest(row, { rules: '/^Diff Total: 0$/ { n++ }', passes: `n == ${row.commands.length}` });
     }),
   'offsets copied': (subject) =>
     subject.groups.map((group) => {
@@ -78,15 +85,18 @@ export const logChecks = {
         expected: t`Each running slave of ${group} has the consumer offsets that the master had a minute earlier.`,
         commands: [...leaders, ...followers],
         test: {
-          sources: [...leaders, sleep(60), ...followers],
+          sources: [...leaders, sleepCommand(60), ...followers],
           rules: `/^#Topic/ { n++ } $6 ~ /^[0-9]+$/ { queue = $1 " " $2 " " $4; if (n <= ${leaders.length}) { ${note} } else ${compare} }`,
           passes: `n == ${leaders.length + followers.length} && copied == queues * ${followers.length}`,
         },
       };
     }),
-} satisfies CheckRows;
+} satisfies CheckRowBuilders;
 
-/** The replicas that can be the master, which are asked first, and those that must have caught up with it. */
+/**
+ * Splits a group's running replicas into those that can be the master (`leaders`), which are queried first, and those
+ * that must have caught up with the master (`followers`).
+ */
 function roundsOf(group: string, subject: CheckSubject): Record<'leaders' | 'followers', SiteMember[]> {
   const running = subject.running(group);
   const master = running.length === 1 ? running[0] : subject.fixedMaster(group);
@@ -94,10 +104,13 @@ function roundsOf(group: string, subject: CheckSubject): Record<'leaders' | 'fol
   return { leaders: [master], followers: running.filter((replica) => replica !== master) };
 }
 
-/** A 5.x `topicStatus` fails on 4.x brokers, so the queues of the delay levels are listed in the store. */
+/**
+ * Returns the check that a replica holds no pending delayed or transactional messages. The queues of the delay levels
+ * are listed from the store's folders, because the `topicStatus` command of 5.x fails on 4.x brokers.
+ */
 function pendingRow(replica: SiteMember, subject: CheckSubject): CheckRow {
   const status = subject.status(replica, replica);
-  const folders = inStore(replica, 'find ./consumequeue -maxdepth 2', subject);
+  const folders = scriptInStoreCommand(replica, 'find ./consumequeue -maxdepth 2', subject);
   const quietSeconds = (2 * Number(subject.stateOf(replica).settings.transactionCheckInterval ?? 60_000)) / 1000;
   const remedy = t`Keep waiting, and keep transactional producers running. Delayed messages and retries wait for up to the longest messageDelayLevel, 2 hours by default. Do not continue: they would be lost with the store.`;
   if (folders === undefined) {
@@ -110,8 +123,8 @@ function pendingRow(replica: SiteMember, subject: CheckSubject): CheckRow {
     expected: t`${replica.name} holds back no message. Only the check of the master (BID 0) has to pass.`,
     commands: [status],
     test: {
-      sources: [folders, status, sleep(Math.ceil(quietSeconds)), status],
-      rules: `${withoutReturns} ${levels} ${rows} ${sameEnds}`,
+      sources: [folders, status, sleepCommand(Math.ceil(quietSeconds)), status],
+      rules: `${stripCarriageReturnAwkRule} ${levels} ${rows} ${sameLogEndAwkRules}`,
       atEnd: 'for (level in levels) if (!(level in rows)) pending++',
       passes: 'listed && n == 2 && !differ && !pending',
     },

@@ -1,8 +1,10 @@
-// `mqadmin` prints an error and exits with 0, so its exit code cannot stop a block of commands.
+// Detects the success of an `mqadmin` command from its output. `mqadmin` exits with 0 even after printing an error, so
+// its exit code cannot stop a block of commands.
 import type { CommandPart } from '../../../../lab/upgrade/instructions/instruction.ts';
 
 /**
- * Lists only the subcommands whose line proves that all their work is done. Others print one for each server or user.
+ * Maps subcommands to the text that they print on success. Only subcommands for which that text proves that all their
+ * work is done are listed; others print a line for each server or user.
  */
 const successLines: ReadonlyMap<string, string> = new Map([
   ['updateBrokerConfig', 'update broker config success'],
@@ -24,5 +26,5 @@ export function successLineOf(part: CommandPart): string | null {
 }
 
 /** Whether a command changes something, and only the operator can tell from its output that it has succeeded. */
-export const hidesFailure = (part: CommandPart): boolean =>
+export const needsManualOutputCheck = (part: CommandPart): boolean =>
   mqadminIndex(part) !== -1 && part.readOnly !== true && successLineOf(part) === null;

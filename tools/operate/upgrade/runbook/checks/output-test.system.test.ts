@@ -14,9 +14,9 @@ import { nightSite } from '../../testing/night-site.fixture.ts';
 import { passesIn } from '../testing/check-shell.fixture.ts';
 import { planForFiles } from '../../testing/planned.fixture.ts';
 import type { CheckSubject } from './check-subject.ts';
-import { subjectFinderFor, type OperatorCheck, checksOf, checkOf } from './checks.ts';
+import { subjectFinderFor, type OperatorCheck, checksForConditions, toOperatorCheck } from './checks.ts';
 import { stillAlignedRow } from './alignment-checks.ts';
-import { testLine } from './output-test.ts';
+import { testCommandLine } from './output-test.ts';
 
 const golden = JSON.parse(
   readFileSync(path.join(projectRoot, 'golden/tools/mqadmin-pair-5.3.3.json'), 'utf8'),
@@ -54,7 +54,7 @@ async function passes(
   home: string,
 ): Promise<boolean> {
   const sources = outputs.map((output) => command(null, ['printf', '%s\\n', ...output.split('\n')]));
-  const line = testLine(name, { ...outputTest!, sources });
+  const line = testCommandLine(name, { ...outputTest!, sources });
   const { stdout, exitCode } = await execa('sh', ['-c', line], { env: { HOME: home }, reject: false });
   assert.match(stdout, new RegExp(`^${exitCode === 0 ? 'PASS' : 'FAIL'}: ${name}`), line);
   return exitCode === 0;
@@ -120,11 +120,11 @@ test('each check passes on the output that it expects, and fails on any other an
   await using home = await temporaryFolder();
   const subject = await pairSubject();
   for (const [condition, passing, ...failing] of cases) {
-    const check = checksOf(subject, [condition])[0]!;
+    const check = checksForConditions(subject, [condition])[0]!;
     assert.equal(await passes(check, passing, home.path), true, condition);
     for (const [i, outputs] of failing.entries())
       assert.equal(await passes(check, outputs, home.path), false, `${condition} ${i}`);
-    const silent = testLine(condition, { ...check.test!, sources: [command(null, ['true'])] });
+    const silent = testCommandLine(condition, { ...check.test!, sources: [command(null, ['true'])] });
     assert.equal(
       (await execa('sh', ['-c', silent], { env: { HOME: home.path }, reject: false })).exitCode,
       1,
@@ -136,9 +136,9 @@ test('each check passes on the output that it expects, and fails on any other an
 test('the last comparison before a stop uses the offset at which the logs were aligned', async () => {
   await using home = await temporaryFolder();
   const subject = await pairSubject();
-  const stillAligned = checkOf('still aligned', stillAlignedRow('broker-a', subject), subject);
+  const stillAligned = toOperatorCheck('still aligned', stillAlignedRow('broker-a', subject), subject);
   assert.equal(await passes(stillAligned, [status], home.path), false);
-  await passes(checksOf(subject, ['aligned'])[0]!, [behind, behind], home.path);
+  await passes(checksForConditions(subject, ['aligned'])[0]!, [behind, behind], home.path);
   assert.equal(await passes(stillAligned, [behind], home.path), true);
   assert.equal(await passes(stillAligned, [status], home.path), false);
 });
@@ -147,10 +147,10 @@ test('stopped replicas are aligned only if both comparisons before their stop ha
   await using home = await temporaryFolder();
   const { files } = await runbookForFiles(nightSite(), { plan: 'cluster-to-controller-mode' });
   const step = files.script.find(({ before, effects }) => before.includes('aligned') && effects.process !== 'stops')!;
-  const stopped = checksOf(subjectFinderFor(files)(step, 'before'), ['aligned'])[0]!;
+  const stopped = checksForConditions(subjectFinderFor(files)(step, 'before'), ['aligned'])[0]!;
   const subject = await pairSubject();
-  const aligned = checksOf(subject, ['aligned'])[0]!;
-  const stillAligned = checkOf('still aligned', stillAlignedRow('broker-a', subject), subject);
+  const aligned = checksForConditions(subject, ['aligned'])[0]!;
+  const stillAligned = toOperatorCheck('still aligned', stillAlignedRow('broker-a', subject), subject);
   const history = [
     [aligned, [status, status], false],
     [stillAligned, [status], true],
@@ -170,7 +170,7 @@ test('a stopped replica is behind only if the log of a running one grows', async
   await using home = await temporaryFolder();
   const { files, step } = await pairSubject();
   const stop = files.script.find(({ number, effects }) => number > step.number && effects.process === 'stops')!;
-  const check = checksOf(subjectFinderFor(files)(stop, 'after'), ['not aligned'])[0]!;
+  const check = checksForConditions(subjectFinderFor(files)(stop, 'after'), ['not aligned'])[0]!;
   assert.deepEqual(
     check.test!.sources.map(({ argv }) => argv.at(-1)),
     ['127.0.0.1:20208', '10', '127.0.0.1:20208'],
@@ -183,7 +183,7 @@ test('a controller leads only if it is reported as the leader', async () => {
   await using home = await temporaryFolder();
   const { files } = await runbookForFiles(nightSite(), { plan: 'cluster-to-controller-mode' });
   const start = files.script.find(({ members }) => members[0]!.role === 'controller')!;
-  const check = checksOf(subjectFinderFor(files)(start, 'after'), ['led by it'])[0]!;
+  const check = checksForConditions(subjectFinderFor(files)(start, 'after'), ['led by it'])[0]!;
   const ledBy = (address: string) => metadata.replace(/(#ControllerLeaderAddress\t).*/, `$1${address}`);
   assert.equal(await passes(check, [ledBy('ns1:9878')], home.path), true);
   assert.equal(await passes(check, [ledBy('ns9:9878')], home.path), false);

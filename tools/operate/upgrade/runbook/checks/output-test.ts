@@ -1,5 +1,5 @@
-// Turns queries into one command that prints PASS or FAIL. `mqadmin` exits with 0 after an error, so a test passes only
-// on output that it has seen. It needs a POSIX shell and awk, and no Switchlab.
+// Turns queries into one shell command that prints PASS or FAIL. `mqadmin` exits with 0 after an error, so a test
+// passes only if it finds the expected output. The command needs a POSIX shell and awk, but not Switchlab.
 import { shellQuoted } from '../../../../base/text/own-command.ts';
 import { type CommandPart, command } from '../../../../lab/upgrade/instructions/instruction.ts';
 import { commandLine } from '../instruction-text.ts';
@@ -7,26 +7,33 @@ import { commandLine } from '../instruction-text.ts';
 export interface OutputTest {
   /** The commands whose output is read, in order. */
   readonly sources: readonly CommandPart[];
-  /** The awk rules for each line of it. Without any, it is enough that the commands succeed. */
+  /**
+   * The awk rules that are applied to each line of the output. If there are none, it is enough that the commands
+   * succeed.
+   */
   readonly rules?: string;
-  /** Awk statements for after the last line. */
+  /** The awk statements that run after the last line, in the END block. */
   readonly atEnd?: string;
-  /** The awk expression that decides. */
+  /** The awk expression that is true if the test passes. */
   readonly passes?: string;
   /** An awk variable that is printed with the result. */
   readonly shows?: string;
   readonly readsErrors?: boolean;
-  /** For commands whose good result is no output: the test fails unless they succeed. */
+  /**
+   * If true, the test fails unless its commands exit successfully. This is needed where empty output is the passing
+   * result.
+   */
   readonly needsSuccess?: boolean;
 }
 
 export const awkString = (text: string): string =>
   `"${text.replaceAll(/["\\]/g, String.raw`\$&`).replaceAll('\n', String.raw`\n`)}"`;
 
-export const sleep = (seconds: number): CommandPart => command(null, ['sleep', String(seconds)], { readOnly: true });
+export const sleepCommand = (seconds: number): CommandPart =>
+  command(null, ['sleep', String(seconds)], { readOnly: true });
 
-/** The command line. It exits with 1 after FAIL. */
-export function testLine(name: string, test: OutputTest): string {
+/** Returns the shell command line that runs a test. The command exits with 1 after printing FAIL. */
+export function testCommandLine(name: string, test: OutputTest): string {
   const { sources, atEnd, shows, readsErrors } = test;
   const { rules, passes } = test.needsSuccess ? failingOnError(test) : test;
   const lines = sources.map(commandLine);

@@ -3,31 +3,31 @@ import { parseAddress } from '../../../../../reference-impl/base/address.ts';
 import { t } from '../../../../base/text/language.ts';
 import type { CommandPart } from '../../../../lab/upgrade/instructions/instruction.ts';
 import type { SiteMember } from '../../../../lab/upgrade/site.ts';
-import { type CheckRows, tested } from './check-row.ts';
+import { type CheckRowBuilders, withOutputTest } from './check-row.ts';
 import type { CheckSubject } from './check-subject.ts';
 import { addressOf } from './check-subject.ts';
-import { exitRow } from './exit-checks.ts';
-import { sleep, type OutputTest, awkString } from './output-test.ts';
+import { exitCheckRow } from './exit-checks.ts';
+import { sleepCommand, type OutputTest, awkString } from './output-test.ts';
 
 export const serverChecks = {
   serves: (subject) =>
     subject.members.map((member) => {
       const row = { expected: t`${member.name} responds.`, commands: [probeOf(member, subject)] };
-      return tested(row, member.role === 'broker' ? releaseTest(member, subject) : responseTest);
+      return withOutputTest(row, member.role === 'broker' ? releaseTest(member, subject) : responseTest);
     }),
   'another serves': (subject) => {
     const { first, members, names } = subject;
     const peers = first.group === null ? subject.runningServers : subject.running(first.group);
     const others = peers.filter((peer) => peer.role === first.role && !members.includes(peer));
     const expected = t`Another server of the same kind as ${names} responds to mqadmin without an error.`;
-    return [tested({ expected, commands: others.map((other) => probeOf(other, subject)) }, responseTest)];
+    return [withOutputTest({ expected, commands: others.map((other) => probeOf(other, subject)) }, responseTest)];
   },
-  stopped: (subject) => subject.members.map((member) => exitRow(member, subject)),
+  stopped: (subject) => subject.members.map((member) => exitCheckRow(member, subject)),
   'does not serve': (subject) =>
     subject.members.map((member) => ({
       expected: t`${member.name} refuses connections a minute after its start.`,
       test: {
-        sources: [sleep(60), probeOf(member, subject)],
+        sources: [sleepCommand(60), probeOf(member, subject)],
         rules: `${responseTest.rules} /Remoting(Connect|SendRequest)Exception/ && index($0, ${awkString(`:${parseAddress(addressOf(member)).port}`)}) { refused++ }`,
         passes: 'refused && !responds',
         readsErrors: true,
@@ -40,7 +40,7 @@ export const serverChecks = {
       commands: namesrvs.map((address) => subject.ask(['clusterList', '-n', address])),
     };
     const rules = `/^#Cluster Name/ { n++ } ${rowsOfGroups(subject)}$4 ~ /:/ { brokers++ }`;
-    return [tested(row, { rules, passes: `n == ${namesrvs.length} && !brokers` })];
+    return [withOutputTest(row, { rules, passes: `n == ${namesrvs.length} && !brokers` })];
   },
   online: (subject) => {
     const { groups } = subject.step;
@@ -51,7 +51,7 @@ export const serverChecks = {
       remedy: t`${subject.readLog} If a broker is missing from the list, check its namesrvAddr.`,
     };
     const rules = `${rowsOfGroups(subject)}$5 ~ /^V/ { brokers++; if ($3 == 0) masters++ }`;
-    return [tested(row, { rules, passes: `brokers >= ${brokers} && masters >= ${groups.length}` })];
+    return [withOutputTest(row, { rules, passes: `brokers >= ${brokers} && masters >= ${groups.length}` })];
   },
   acknowledged: (subject) => {
     const row = {
@@ -60,9 +60,9 @@ export const serverChecks = {
       remedy: t`Producers need up to 30 s to return to a group, and this check cannot pass while none is sending. Read their logs.`,
     };
     const rules = `${rowsOfGroups(subject)}$3 == 0 && $6 + 0 > 0 { busy++ }`;
-    return [tested(row, { rules, passes: `busy >= ${subject.hasManyGroups ? 1 : subject.groups.length}` })];
+    return [withOutputTest(row, { rules, passes: `busy >= ${subject.hasManyGroups ? 1 : subject.groups.length}` })];
   },
-  // Each broker has a topic that is named after its group.
+  // Query the route of the topic that is named after the group, because every broker has such a topic.
   'writes forbidden': (subject) =>
     subject.groups.map((group) => {
       const row = {
@@ -70,10 +70,12 @@ export const serverChecks = {
         commands: [subject.ask(['topicRoute', '-n', subject.first.labels.namesrvs ?? '', '-t', group])],
         remedy: t`Repeat the command that forbids writes, and read its output.`,
       };
-      return tested(row, { rules: '/"perm": *[0145]/ { closed++ }', passes: 'closed' });
+      return withOutputTest(row, { rules: '/"perm": *[0145]/ { closed++ }', passes: 'closed' });
     }),
-  'routes refreshed': () => [{ expected: t`Writes have been forbidden for 30 s.`, test: { sources: [sleep(30)] } }],
-} satisfies CheckRows;
+  'routes refreshed': () => [
+    { expected: t`Writes have been forbidden for 30 s.`, test: { sources: [sleepCommand(30)] } },
+  ],
+} satisfies CheckRowBuilders;
 
 const responseTest = {
   rules: '/^(#Cluster Name|#ControllerGroup|brokerVersionDesc)/ { responds++ }',
@@ -88,7 +90,8 @@ function probeOf(member: SiteMember, subject: CheckSubject): CommandPart {
 }
 
 /**
- * Fails if the broker reports the release that it should not run. A build need not report the exact number of its own.
+ * Returns a test that fails if the broker reports the other release of the upgrade, which it should not be running. The
+ * expected release is not required, because a custom build need not report its exact number.
  */
 function releaseTest(broker: SiteMember, subject: CheckSubject): Omit<OutputTest, 'sources'> {
   const { from, to } = subject.files;

@@ -12,7 +12,7 @@ import { commandsAmong, runbookFor, runbookForFiles } from '../../testing/cases.
 import { writeFiles } from '../../testing/containers.fixture.ts';
 import { passesIn, resultOf } from '../testing/check-shell.fixture.ts';
 import type { CheckedFiles } from './check-subject.ts';
-import { checksOf, subjectFinderFor } from './checks.ts';
+import { checksForConditions, subjectFinderFor } from './checks.ts';
 
 function writeProgram(folder: string, name: string, text: string): void {
   writeFiles(folder, { [`bin/${name}`]: text });
@@ -24,7 +24,7 @@ function checkFor(files: CheckedFiles, condition: Condition, state: 'running' | 
   const broker = files.members.find(({ role }) => role === 'broker')!;
   const step = { ...files.script[0]!, members: [broker], groups: [broker.group!], before: [] };
   const subject = Object.assign(subjectFinderFor(files)(step, 'before'), { runs: () => state === 'running' });
-  return checksOf(subject, [condition])[0]!;
+  return checksForConditions(subject, [condition])[0]!;
 }
 
 /** Runs the script of `exec`, `run` or `--overrides`, with the container's folders below the working folder. */

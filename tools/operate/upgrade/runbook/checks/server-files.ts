@@ -2,36 +2,46 @@
 import { shellQuotedPath } from '../../../../base/text/own-command.ts';
 import { type CommandPart, command, type InstructionPart } from '../../../../lab/upgrade/instructions/instruction.ts';
 import { type SiteMember, operationsOf } from '../../../../lab/upgrade/site.ts';
-import { platformIn } from '../../platforms/platform.ts';
+import { platformOfMember } from '../../platforms/platform.ts';
 import type { CheckSubject } from './check-subject.ts';
 import { awkString } from './output-test.ts';
 
 /** An awk rule for output from a container, whose lines end with a carriage return if it was given a terminal. */
-export const withoutReturns = String.raw`{ sub(/\r$/, "") }`;
+export const stripCarriageReturnAwkRule = String.raw`{ sub(/\r$/, "") }`;
 
-/** Runs a script where a running server has its files. Undefined if no command is known to reach its container. */
-export function besideProcess(member: SiteMember, script: string): CommandPart | undefined {
+/**
+ * Returns a command that runs a script where a running server has its files: on its host or in its container. Returns
+ * undefined if no command is known to reach the container.
+ */
+export function scriptAtServerCommand(member: SiteMember, script: string): CommandPart | undefined {
   const { host, hostPath, inContainer } = operationsOf(member);
   const argv = ['sh', '-c', script];
   const part = hostPath === undefined ? command(host, argv) : inContainer?.(argv).find(isCommand);
   return part && { ...part, readOnly: true };
 }
 
-/** Runs a script in a server's store. Undefined if the files do not show how to reach it. */
-export function inStore(member: SiteMember, script: string, subject: CheckSubject): CommandPart | undefined {
+/**
+ * Returns a command that runs a script in a server's store folder. Returns undefined if the user's files do not show
+ * how to reach the store.
+ */
+export function scriptInStoreCommand(
+  member: SiteMember,
+  script: string,
+  subject: CheckSubject,
+): CommandPart | undefined {
   const { store } = member.labels;
   if (store === undefined) return undefined;
   if (subject.runs(member) || operationsOf(member).hostPath === undefined)
-    return besideProcess(member, `cd ${shellQuotedPath(store)} && ${script}`);
-  const part = platformIn(member)?.inStoppedStore?.(store, script);
+    return scriptAtServerCommand(member, `cd ${shellQuotedPath(store)} && ${script}`);
+  const part = platformOfMember(member)?.inStoppedStore?.(store, script);
   return part && { ...part, readOnly: true };
 }
 
 /**
- * The awk expression for a file in which a check leaves what a later one needs, because stopped replicas report
- * nothing.
+ * Returns the awk expression for the path of a file in which one check saves data for a later check. This is needed
+ * because stopped replicas cannot be queried.
  */
-export const recordFile = (kind: string, group: string): string =>
+export const savedCheckFileExpression = (kind: string, group: string): string =>
   `(ENVIRON["HOME"] ${awkString(`/.switchlab-${kind}-${group.replaceAll(/[^\w.-]/g, '_')}`)})`;
 
 const isCommand = (part: InstructionPart): part is CommandPart => part.kind === 'command';

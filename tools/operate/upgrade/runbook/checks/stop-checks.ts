@@ -2,32 +2,39 @@
 // operator must look them up.
 import { t } from '../../../../base/text/language.ts';
 import { changesProcess } from '../../../../lab/upgrade/effects.ts';
-import type { Masters } from '../../../../lab/upgrade/script/script-step.ts';
+import type { InitialMasters } from '../../../../lab/upgrade/script/script-step.ts';
 import { roleModeOf } from '../../../../lab/upgrade/site.ts';
 import { hasSavedOffset, stillAlignedRow } from './alignment-checks.ts';
 import type { CheckSubject } from './check-subject.ts';
-import { addressOf, listedAddresses } from './check-subject.ts';
-import { type OperatorCheck, checkOf, checksOf } from './checks.ts';
-import { awkString, sleep } from './output-test.ts';
+import { addressOf, listedAddressesAwkRules } from './check-subject.ts';
+import { type OperatorCheck, toOperatorCheck, checksForConditions } from './checks.ts';
+import { awkString, sleepCommand } from './output-test.ts';
 
-/** @param subject in the state before the step */
-export function checksBeforeStop(subject: CheckSubject, masters: Masters): OperatorCheck[] {
+/**
+ * Returns the extra checks before a step that stops brokers: that the broker is not the master, and that the commit
+ * logs are still aligned.
+ * @param subject the step's servers in their state before the step
+ */
+export function checksBeforeStop(subject: CheckSubject, masters: InitialMasters): OperatorCheck[] {
   if (subject.step.effects.process !== 'stops' || subject.first.role !== 'broker') return [];
   return [...notMaster(subject, masters), ...lastComparison(subject)];
 }
 
-/** A frozen master refuses the sends of producers that have not yet learned that its group is closed. */
+/**
+ * Returns the wait for producers to refresh their routes before a master is frozen. A frozen master refuses the sends
+ * of producers that have not yet learned that its group accepts no writes.
+ */
 export function checksBeforeFreeze(subject: CheckSubject): OperatorCheck[] {
   const { effects, before } = subject.step;
   const needsWait = effects.appends === 'freezes' && !before.includes('routes refreshed');
-  return needsWait ? checksOf(subject, ['routes refreshed']) : [];
+  return needsWait ? checksForConditions(subject, ['routes refreshed']) : [];
 }
 
 /**
  * Checks that the server to be stopped is not the master. A rolling upgrade restarts the master last, and the real
  * cluster may have elected a different master than the rehearsal did.
  */
-function notMaster(subject: CheckSubject, masters: Masters): OperatorCheck[] {
+function notMaster(subject: CheckSubject, masters: InitialMasters): OperatorCheck[] {
   const { first: member, members, step, files } = subject;
   const master = masters.get(member.group!);
   const mode = roleModeOf(member.settings ?? {});
@@ -37,15 +44,16 @@ function notMaster(subject: CheckSubject, masters: Masters): OperatorCheck[] {
   const expected = t`${member.name} is not the ${mode === 'dledger' ? 'leader' : 'master'}, which has BID 0. If it is, swap it with ${master.name} in the remaining steps, and in their rollback.`;
   const row = { expected, commands: [subject.clusterList], remedy: t`Swap the two brokers, as the step says.` };
   const isListed = subject.isListedByAddress(member);
-  const isMember = isListed ? `$4 == ${awkString(addressOf(member))}` : `${listedAddresses} ($4 in listed)`;
+  const isMember = isListed ? `$4 == ${awkString(addressOf(member))}` : `${listedAddressesAwkRules} ($4 in listed)`;
   const sources = isListed ? row.commands : [subject.settings(member), ...row.commands];
   const test = { sources, rules: `${isMember} && $3 > 0 { slave++ }`, passes: 'slave' };
-  return [checkOf('not the master', { ...row, test }, subject)];
+  return [toOperatorCheck('not the master', { ...row, test }, subject)];
 }
 
 /**
- * Stopped brokers report no offsets, so the stop before a step that needs equal logs is the last chance to compare
- * them. Without a saved offset, the check of that step compares the stores instead.
+ * Returns the `still aligned` checks for a stop that directly precedes a step that needs equal commit logs. Stopped
+ * brokers report no offsets, so this is the last chance to compare them. If no offset was saved earlier, the check of
+ * the next step compares the stores instead.
  */
 function lastComparison(subject: CheckSubject): OperatorCheck[] {
   const { step, files } = subject;
@@ -53,15 +61,16 @@ function lastComparison(subject: CheckSubject): OperatorCheck[] {
   if (next === undefined || next.effects.process === 'stops' || !next.before.includes('aligned')) return [];
   return step.groups
     .filter((group) => hasSavedOffset(group, step.number, subject))
-    .map((group) => checkOf('still aligned', stillAlignedRow(group, subject), subject));
+    .map((group) => toOperatorCheck('still aligned', stillAlignedRow(group, subject), subject));
 }
 
 /**
- * A producer returns to a reopened group only when it refreshes its routes. If the next group closes before that, its
- * sends fail. Returns the check of each step that has to wait for that.
+ * Returns, by step number, a wait for each step that closes a group to writes just after another group was reopened. A
+ * producer returns to a reopened group only when it refreshes its routes, and its sends fail if the next group closes
+ * before that.
  * @param changes the groups that each step closes and opens, in the order in which the steps or their rollbacks run
  */
-export function routeWaits(
+export function routeRefreshWaits(
   changes: readonly {
     readonly number: number;
     readonly closes: readonly string[];
@@ -78,7 +87,7 @@ export function routeWaits(
         name: 'routes refreshed',
         expected,
         commands: [],
-        test: { sources: [sleep(30)] },
+        test: { sources: [sleepCommand(30)] },
         remedy: '',
       });
     }

@@ -1,4 +1,4 @@
-// The check that a store has the topics and consumer groups of its group.
+// The check that a broker's store has all topics and consumer groups of its broker group.
 import { t } from '../../../../base/text/language.ts';
 import { shellQuotedPath } from '../../../../base/text/own-command.ts';
 import type { CommandPart } from '../../../../lab/upgrade/instructions/instruction.ts';
@@ -6,9 +6,12 @@ import type { SiteMember } from '../../../../lab/upgrade/site.ts';
 import type { CheckRow } from './check-row.ts';
 import { addressOf, type CheckSubject } from './check-subject.ts';
 import { mqadminIndex } from './mqadmin-outcome.ts';
-import { inStore, recordFile } from './server-files.ts';
+import { scriptInStoreCommand, savedCheckFileExpression } from './server-files.ts';
 
-/** Each record ends at a comma, so that it has one name whether or not the JSON is indented. */
+/**
+ * The awk rules that collect the names of topics and consumer groups. Records are split at commas, so that each has at
+ * most one name, whether or not the JSON is indented.
+ */
 const names = [
   'BEGIN { RS = "," }',
   '/switchlab-store/ { stored = 1 }',
@@ -18,14 +21,17 @@ const names = [
 const comparison =
   'for (name in wanted) if (!(name in has)) { missing++; example = name }; result = (missing + 0) " missing" (missing ? ", such as " example : "")';
 
-/** The running replicas say what there must be. Once they have stopped, the list that the last check has saved does. */
-export function topicRows(subject: CheckSubject): CheckRow[] {
+/**
+ * Returns the checks that each store has all topics and consumer groups. The expected names come from the running
+ * replicas or, once these have stopped, from the list that the previous check saved.
+ */
+export function topicCheckRows(subject: CheckSubject): CheckRow[] {
   return subject.members.map((member) => {
     const group = subject.files.serverOf?.(member)?.replaces ?? member.group!;
     const brokers = subject.running(group);
-    const record = recordFile('topics', group);
-    // The commas keep the mark and the two files in separate records.
-    const store = inStore(
+    const record = savedCheckFileExpression('topics', group);
+    // The commas put the marker `switchlab-store` and the two files into separate awk records.
+    const store = scriptInStoreCommand(
       member,
       'echo ,switchlab-store, && cat config/topics.json && echo , && cat config/subscriptionGroup.json',
       subject,
@@ -60,7 +66,10 @@ export function topicRows(subject: CheckSubject): CheckRow[] {
   });
 }
 
-/** `exportMetadata` writes only to files, so they are printed where it runs, which can be a temporary container. */
+/**
+ * Returns a command that prints the brokers' topics and consumer groups. `mqadmin exportMetadata` writes only to files,
+ * so the same script prints them where it runs, which can be a temporary container.
+ */
 function exportedMetadata(brokers: readonly SiteMember[], from: SiteMember, subject: CheckSubject): CommandPart {
   const query = subject.ask([], from);
   const at = mqadminIndex(query);

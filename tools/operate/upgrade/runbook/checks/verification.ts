@@ -3,12 +3,12 @@ import { command, type Instruction, textPart } from '../../../../lab/upgrade/ins
 import { confLinesAfterPlan, type PlannedFiles } from '../../plan/new-files.ts';
 import { isConfiguredMaster, operationsOf, type SiteMember } from '../../../../lab/upgrade/site.ts';
 import { hasInternalName } from '../../platforms/containers.ts';
-import { isOn } from '../../../../base/input/settings-file.ts';
-import { isUpgraded, stepsOn, runsAtEnd } from '../../plan/steps-on.ts';
-import { switchlabArguments } from '../../../../base/text/own-command.ts';
+import { isSettingTrue } from '../../../../base/input/settings-file.ts';
+import { isUpgraded, stepsOnMember, runsAtEnd } from '../../plan/steps-on.ts';
+import { switchlabCommandPrefix } from '../../../../base/text/own-command.ts';
 import type { TaskSection } from '../../platforms/platform.ts';
 
-export function verificationOf(files: PlannedFiles): TaskSection[] {
+export function verificationSections(files: PlannedFiles): TaskSection[] {
   const namesrvs = files.members[0]?.labels.namesrvs ?? '';
   const servers = files.members.flatMap((member) => files.serverOf(member) ?? []);
   const where = servers.some(hasInternalName)
@@ -16,7 +16,7 @@ export function verificationOf(files: PlannedFiles): TaskSection[] {
     : t`From a host that has Switchlab and can reach the servers`;
   const doctor = [
     textPart(t`${where}, run this command. If it reports errors, check whether the upgrade caused them:`),
-    command(null, [...switchlabArguments('doctor'), '--live', namesrvs], { readOnly: true }),
+    command(null, [...switchlabCommandPrefix('doctor'), '--live', namesrvs], { readOnly: true }),
   ];
   return [
     { title: t`Check the running cluster`, hand: [{ host: null, parts: doctor }] },
@@ -31,10 +31,10 @@ export function verificationOf(files: PlannedFiles): TaskSection[] {
 function trialFailover({ members, script, serverOf }: PlannedFiles): Instruction[] {
   const isElected = (member: SiteMember) =>
     member.role === 'broker' &&
-    stepsOn(script, member).some(({ effects }) => effects.process === 'starts') &&
+    stepsOnMember(script, member).some(({ effects }) => effects.process === 'starts') &&
     runsAtEnd(script, member) &&
     confLinesAfterPlan(script, member, serverOf(member)!.file).some(
-      ({ key, value }) => key === 'enableControllerMode' && isOn(value),
+      ({ key, value }) => key === 'enableControllerMode' && isSettingTrue(value),
     );
   const replicas = [...Map.groupBy(members.filter(isElected), ({ group }) => group).values()].find(
     ({ length }) => length > 1,

@@ -11,12 +11,12 @@ export type RunbookBlock =
       readonly label?: string;
       readonly tone?: 'verdict' | 'warning' | 'aside';
     }
-  /** Leads to another page of the runbook. */
+  /** A link to another page of the runbook. */
   | { readonly kind: 'link'; readonly file: string; readonly text: string }
   | { readonly kind: 'list'; readonly items: readonly string[] }
-  /** The first row has the headings. The cells are already printable. */
+  /** A table, whose first row has the headings. The cells have already been escaped for display. */
   | { readonly kind: 'table'; readonly rows: readonly (readonly string[])[] }
-  /** The lines are already printable. Each command is one line. */
+  /** A block of code, whose lines have already been escaped for display. Each command is one line. */
   | {
       readonly kind: 'code';
       readonly language: 'sh' | 'diff' | 'text';
@@ -31,7 +31,10 @@ export type RunbookBlock =
       readonly boxes: readonly { readonly id: string; readonly label: string }[];
       readonly blocks: readonly RunbookBlock[];
     }
-  /** A part that the upgrade itself does not need. HTML folds it, and Markdown can put it into the file `name`. */
+  /**
+   * An appendix, which the upgrade itself does not need. The HTML format collapses it, and the Markdown format can put
+   * it into the separate file `name`.
+   */
   | {
       readonly kind: 'appendix';
       readonly name: 'rollback' | 'findings';
@@ -49,9 +52,9 @@ export const paragraph = (text: string, more: Pick<Paragraph, 'label' | 'tone'> 
 });
 export const list = (items: readonly string[]): RunbookBlock[] =>
   items.length === 0 ? [] : [{ kind: 'list', items: items.map(displayText) }];
-export const titled = (title: string, blocks: readonly RunbookBlock[]) =>
+export const withHeading = (title: string, blocks: readonly RunbookBlock[]) =>
   blocks.length === 0 ? [] : [heading(title), ...blocks];
-export const chapter = (id: string, text: string, blocks: readonly RunbookBlock[]): RunbookBlock[] =>
+export const chapterBlocks = (id: string, text: string, blocks: readonly RunbookBlock[]): RunbookBlock[] =>
   blocks.length === 0 ? [] : [{ kind: 'heading', level: 2, id, text }, ...blocks];
 export const step = (id: string, title: string, blocks: readonly RunbookBlock[]): RunbookBlock => ({
   kind: 'step',

@@ -1,5 +1,5 @@
 import { decodedForDisplay } from '../../../../model/deployment/text/readable.ts';
-import { printable } from '../../../../base/text/printable.ts';
+import { escapeUnprintable } from '../../../../base/text/printable.ts';
 
 /**
  * Prepares one line of text for display: values that RocketMQ reads as ISO-8859-1 are shown as the user wrote them, and
@@ -13,10 +13,10 @@ export function displayText(text: string): string {
     );
     return written.includes('\ufffd') ? run : written;
   });
-  return printable(decoded);
+  return escapeUnprintable(decoded);
 }
 
-/** Line breaks and tabs stay, so that a script can be pasted. */
+/** Applies `displayText` to a text of several lines. Line breaks and tabs are kept, so that a script can be pasted. */
 export function displayTextLines(text: string): string {
   return text.replaceAll(/[^\n\t]+/g, displayText);
 }

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { hostRunbooks, hostsIn } from './host-runbooks.ts';
+import { hostRunbooks, hostsWithSteps } from './host-runbooks.ts';
 import type { Runbook } from '../runbook.ts';
 import { instructionText } from '../instruction-text.ts';
 import { textPart } from '../../../../lab/upgrade/instructions/instruction.ts';
@@ -65,7 +65,7 @@ const runbookOfHost = (whole: Runbook, host: string) => new Map(hostRunbooks(who
 
 test("each host's runbook has only its own steps, and names the steps on other hosts that they wait for", () => {
   const whole = runbook(step(1, 'mq1'), step(2, 'mq2'), step(3, 'mq2'), step(4, 'mq1', 'mq2'), step(5, 'mq1'));
-  assert.deepEqual(hostsIn(whole), ['mq1', 'mq2']);
+  assert.deepEqual(hostsWithSteps(whole), ['mq1', 'mq2']);
   const { title, preparation, steps } = runbookOfHost(whole, 'mq1');
   assert.deepEqual(
     preparation[0]!.hand.map(({ host }) => host),
@@ -98,8 +98,8 @@ test('a rollback does not wait for a step that has no rollback', () => {
 });
 
 test('no per-host runbooks are made when all steps run in one place', () => {
-  assert.deepEqual(hostsIn(runbook(step(1, null), step(2, null))), []);
-  assert.deepEqual(hostsIn(runbook(step(1, 'mq1'), step(2, 'mq1'))), []);
+  assert.deepEqual(hostsWithSteps(runbook(step(1, null), step(2, null))), []);
+  assert.deepEqual(hostsWithSteps(runbook(step(1, 'mq1'), step(2, 'mq1'))), []);
 });
 
 test('the runbook of one host does not grow with the cluster', () => {

@@ -6,7 +6,7 @@ import type { TaskSection } from '../../platforms/platform.ts';
 import type { RunbookStep } from '../runbook-steps.ts';
 
 /** Returns the hosts that have steps, in step order; empty if all steps run in one place. */
-export function hostsIn({ steps }: Runbook): string[] {
+export function hostsWithSteps({ steps }: Runbook): string[] {
   const hosts = [...new Set(steps.flatMap(({ hand }) => hand.flatMap(({ host }) => host ?? [])))];
   return hosts.length < 2 ? [] : hosts;
 }
@@ -25,8 +25,8 @@ const textLengthMax = 2_000;
 const seeWhole = () => t`See the runbook for the whole cluster for the rest.`;
 
 /**
- * Yields a runbook for each host in `hostsIn`, with that host's steps and what must be done elsewhere before each.
- * Steps keep their numbers.
+ * Yields a runbook for each host in `hostsWithSteps`, with that host's steps and what must be done elsewhere before
+ * each. Steps keep their numbers.
  */
 export function* hostRunbooks(runbook: Runbook): Generator<[host: string, Runbook]> {
   const all = runbook.steps;
@@ -49,7 +49,7 @@ export function* hostRunbooks(runbook: Runbook): Generator<[host: string, Runboo
     addedIssues: abridged(runbook.addedIssues),
     result: abridged(runbook.result),
   };
-  for (const host of hostsIn(runbook)) {
+  for (const host of hostsWithSteps(runbook)) {
     const indexes = visitsByHost.get(host)!.map(({ i }) => i);
     const steps = indexes.map((i, n) => stepOfHost(all, host, indexes[n - 1] ?? -1, i, indexes[n + 1] ?? all.length));
     const ofHost = {

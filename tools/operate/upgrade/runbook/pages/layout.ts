@@ -1,70 +1,73 @@
 // The order and wording of a runbook, shared by its HTML and Markdown formats.
 
 import { t } from '../../../../base/text/language.ts';
-import { distinct } from '../../../../lab/upgrade/instructions/instruction.ts';
+import { distinctByJson } from '../../../../lab/upgrade/instructions/instruction.ts';
 import { conditionWaitMs } from '../checks/checks.ts';
 import type { Runbook } from '../runbook.ts';
-import { chapter, list, paragraph, type RunbookBlock, step, titled } from './blocks.ts';
+import { chapterBlocks, list, paragraph, type RunbookBlock, step, withHeading } from './blocks.ts';
 import { displayText } from './display-text.ts';
 import { dryRunScope } from '../../rehearsal/result/scope.ts';
 import { outageSummary, outageText, pauseSummary } from '../outages.ts';
 import { type TaskSection, taskTitles } from '../../platforms/platform.ts';
-import { forwardBlocks, rollbackBlocks } from './step-blocks.ts';
+import { upgradeStepBlocks, rollbackBlocks } from './step-blocks.ts';
 import { taskBlocks } from './task-blocks.ts';
 import { exposureSentences } from '../../guarantees/exposure.ts';
 import { procedureLine } from '../../rehearsal/result/answers.ts';
 
-/** The whole runbook as one page, as each host gets it. */
+/** Lays out the whole runbook as a single page. The per-host runbooks use this layout. */
 export function runbookLayoutOf(runbook: Runbook): RunbookBlock[] {
   return [...beforeWindow(runbook), ...windowLayoutOf(runbook, afterWindow(runbook))];
 }
 
 /**
- * What the operator reads and does before and after the maintenance window.
- * @param windowFile the page that has the window
+ * Lays out the main page: what the operator reads and does before and after the maintenance window.
+ * @param windowFile the file name of the page that has the steps of the maintenance window
  */
 export function mainLayoutOf(runbook: Runbook, windowFile: string): RunbookBlock[] {
   const link: RunbookBlock = { kind: 'link', file: windowFile, text: t`The steps, their checks and their rollback` };
   return [
     ...beforeWindow(runbook),
-    ...chapter('maintenance', t`Maintenance window`, [...downtime(runbook), link]),
+    ...chapterBlocks('maintenance', t`Maintenance window`, [...downtime(runbook), link]),
     ...afterWindow(runbook),
-    ...chapter('rollback', t`Rollback`, rollbackWarnings(runbook)),
+    ...chapterBlocks('rollback', t`Rollback`, rollbackWarnings(runbook)),
   ];
 }
 
-/** @param beforeRollback what comes between the steps and their rollback */
+/**
+ * Lays out the page for the maintenance window: the steps, their checks and their rollback.
+ * @param beforeRollback the blocks to place between the steps and their rollback
+ */
 export function windowLayoutOf(runbook: Runbook, beforeRollback: readonly RunbookBlock[]): RunbookBlock[] {
   return [
-    ...chapter('maintenance', t`Maintenance window`, [
+    ...chapterBlocks('maintenance', t`Maintenance window`, [
       ...downtime(runbook),
       ...howToCheck(runbook),
-      ...forwardBlocks(runbook),
+      ...upgradeStepBlocks(runbook),
     ]),
-    ...chapter('checks', t`If a check fails`, remedies(runbook)),
+    ...chapterBlocks('checks', t`If a check fails`, remedies(runbook)),
     ...beforeRollback,
-    ...chapter('rollback', t`Rollback`, [...rollbackWarnings(runbook), ...rollback(runbook)]),
+    ...chapterBlocks('rollback', t`Rollback`, [...rollbackWarnings(runbook), ...rollback(runbook)]),
   ];
 }
 
 function beforeWindow(runbook: Runbook): RunbookBlock[] {
   return [
     { kind: 'table', rows: runbook.overview },
-    ...chapter('verdict', t`Verdict`, verdict(runbook)),
-    ...chapter('open', t`Open decisions`, list(runbook.decisions)),
-    ...chapter('preparation', t`Preparation, without downtime`, [
-      ...titled(t`Fix these files first, and restart their servers one at a time`, list(runbook.fixFirst)),
+    ...chapterBlocks('verdict', t`Verdict`, verdict(runbook)),
+    ...chapterBlocks('open', t`Open decisions`, list(runbook.decisions)),
+    ...chapterBlocks('preparation', t`Preparation, without downtime`, [
+      ...withHeading(t`Fix these files first, and restart their servers one at a time`, list(runbook.fixFirst)),
       ...chores('P', runbook.preparation),
-      ...titled(t`Notes`, list(runbook.notes)),
+      ...withHeading(t`Notes`, list(runbook.notes)),
     ]),
   ];
 }
 
 function afterWindow(runbook: Runbook): RunbookBlock[] {
-  return chapter('verification', t`Verification`, [
+  return chapterBlocks('verification', t`Verification`, [
     ...chores('V', runbook.verification),
     ...findings(runbook),
-    ...titled(taskTitles().cleanup, taskBlocks('cleanup', runbook.cleanup)),
+    ...withHeading(taskTitles().cleanup, taskBlocks('cleanup', runbook.cleanup)),
   ]);
 }
 
@@ -101,8 +104,8 @@ function verdict(runbook: Runbook): RunbookBlock[] {
 
 function findings({ addedIssues, result, summary = result, trials }: Runbook): RunbookBlock[] {
   const blocks = [
-    ...titled(t`Known issues that this upgrade adds`, list(addedIssues)),
-    ...titled(
+    ...withHeading(t`Known issues that this upgrade adds`, list(addedIssues)),
+    ...withHeading(
       t`Figures of the rehearsal`,
       list(result.slice(1).filter((line) => ![...summary, ...trials].includes(line))),
     ),
@@ -126,7 +129,7 @@ function chores(prefix: string, sections: readonly TaskSection[]): RunbookBlock[
   });
 }
 
-/** More outages than this are summed up. */
+/** The maximum number of outages that are listed individually. If there are more, they are summarized. */
 const outagesListedMax = 4;
 
 function downtime(runbook: Runbook): RunbookBlock[] {
@@ -167,12 +170,12 @@ function remedies({ steps }: Runbook): RunbookBlock[] {
   );
   // The label quotes what the command prints, which is English in every language.
   return [...byName].map(([name, same]) =>
-    paragraph(distinct(same.map(({ remedy }) => remedy)).join(' '), { label: `"${name}"` }),
+    paragraph(distinctByJson(same.map(({ remedy }) => remedy)).join(' '), { label: `"${name}"` }),
   );
 }
 
 function rollbackWarnings({ backWarnings }: Runbook): RunbookBlock[] {
-  return titled(
+  return withHeading(
     t`A rollback can lose data`,
     taskBlocks(
       'warning',
@@ -190,13 +193,13 @@ function rollback(runbook: Runbook): RunbookBlock[] {
     paragraph(
       t`The entries below undo the steps in reverse order. Skip the entries for steps that you never started, and carry out all the others. If a step failed, skip the checks before its own entry.${end}`,
     ),
-    ...titled(taskTitles()['before rollback'], taskBlocks('before-rollback', runbook.beforeRollback)),
+    ...withHeading(taskTitles()['before rollback'], taskBlocks('before-rollback', runbook.beforeRollback)),
     ...entries,
   ];
   return [{ kind: 'appendix', name: 'rollback', summary: t`Open this only to roll back`, blocks }];
 }
 
-/** The link from the page of the window back to the rest. */
+/** Returns the link from the maintenance window's page back to the "Verification" chapter of the main page. */
 export const verificationLink = (file: string): RunbookBlock => ({
   kind: 'link',
   file,

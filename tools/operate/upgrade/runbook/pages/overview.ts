@@ -1,11 +1,12 @@
-// The table with which a runbook begins and a rehearsal ends: one row for each pass through a stage.
+// Builds the overview table that begins a runbook and ends a rehearsal's output. It has one row for each repetition of
+// a stage, such as one for each server.
 
-import { runsOf } from '../../../../base/runs.ts';
+import { groupConsecutive } from '../../../../base/runs.ts';
 import { t, translatedCount } from '../../../../base/text/language.ts';
 import { secondsText } from '../../../../base/text/units.ts';
-import { distinct } from '../../../../lab/upgrade/instructions/instruction.ts';
-import { enteringControllerMode } from '../../../../lab/upgrade/script/leaving-controller-mode.ts';
-import type { Masters } from '../../../../lab/upgrade/script/script-step.ts';
+import { distinctByJson } from '../../../../lab/upgrade/instructions/instruction.ts';
+import { brokersEnteringControllerMode } from '../../../../lab/upgrade/script/leaving-controller-mode.ts';
+import type { InitialMasters } from '../../../../lab/upgrade/script/script-step.ts';
 import type { ScriptStep } from '../../../../lab/upgrade/script/script.ts';
 import { type SiteMember, groupsOf } from '../../../../lab/upgrade/site.ts';
 import { pluralRoleNames } from '../../plan/fit.ts';
@@ -17,8 +18,8 @@ import { changedKeys } from '../../../../lab/upgrade/effects.ts';
 import { actionText } from '../../../../lab/upgrade/verbs/verbs.ts';
 
 interface OverviewInput {
-  readonly masters: Masters;
-  /** Null after a dry run. */
+  readonly masters: InitialMasters;
+  /** The results of the rehearsal; null after a dry run. */
   readonly rehearsed: {
     readonly steps: readonly unknown[];
     readonly outages?: readonly MeasuredOutage[];
@@ -30,12 +31,12 @@ interface OverviewInput {
   readonly to: string;
 }
 
-/** More passes of one stage share a row. */
+/** If a stage is repeated more often than this, all of its repetitions share one row. */
 const passesMax = 3;
 
-export function overviewOf(input: OverviewInput): string[][] {
-  const passes = runsOf(input.script, ([first], { pass }) => first!.pass === pass);
-  const rows = runsOf(passes, ([first], [step]) => first![0]!.stage === step!.stage).flatMap((same) =>
+export function buildOverviewTable(input: OverviewInput): string[][] {
+  const passes = groupConsecutive(input.script, ([first], { pass }) => first!.pass === pass);
+  const rows = groupConsecutive(passes, ([first], [step]) => first![0]!.stage === step!.stage).flatMap((same) =>
     same.length > passesMax ? [same.flat()] : same,
   );
   return [
@@ -71,13 +72,13 @@ function changeText(steps: readonly ScriptStep[], { to }: OverviewInput): string
   const changes = [
     steps.some((step) => step.effects.process === 'starts' && step.members[0]!.joins) && t`added`,
     effects.some(({ release }) => release !== undefined) && to,
-    steps.some((step) => enteringControllerMode(step).length > 0) && t`controller mode`,
+    steps.some((step) => brokersEnteringControllerMode(step).length > 0) && t`controller mode`,
     keys.size > 0 && translatedCount(keys.size, 'setting'),
     effects.some(({ store }) => store === 'empties' || store === 'converts') && t`new store`,
   ].filter((text) => text !== false);
   if (changes.length > 0) return changes.join(', ');
   if (stops) return starts ? t`restarted` : t`stopped`;
-  return distinct(steps.map(({ action }) => actionText(action))).join(', ');
+  return distinctByJson(steps.map(({ action }) => actionText(action))).join(', ');
 }
 
 function sendsText(steps: readonly ScriptStep[], { outages, rehearsed }: OverviewInput): string {
@@ -85,7 +86,9 @@ function sendsText(steps: readonly ScriptStep[], { outages, rehearsed }: Overvie
   const last = steps.at(-1)!.number;
   if (rehearsed !== null && rehearsed.steps.length < first) return t`not reached`;
   const planned = outages.filter(({ stops, resumes }) => stops <= last && first <= (resumes ?? stops));
-  const kinds = distinct(planned.map(({ isUnconfirmed }) => (isUnconfirmed ? 'SLAVE_NOT_AVAILABLE' : t`refused`)));
+  const kinds = distinctByJson(
+    planned.map(({ isUnconfirmed }) => (isUnconfirmed ? 'SLAVE_NOT_AVAILABLE' : t`refused`)),
+  );
   const measured = (rehearsed?.outages ?? []).filter(
     ({ isRollback, steps: [begins] }) => !isRollback && first <= begins! && begins! <= last,
   );

@@ -1,5 +1,5 @@
 import { hash } from 'node:crypto';
-import { escape } from '../../../../base/text/html.ts';
+import { escapeHtml } from '../../../../base/text/html.ts';
 import { currentLanguage, t } from '../../../../base/text/language.ts';
 import type { RunbookBlock } from './blocks.ts';
 import { runbookLayoutOf, mainLayoutOf, windowLayoutOf, verificationLink } from './layout.ts';
@@ -66,7 +66,7 @@ export function renderRunbookHtml(runbook: Runbook): string {
   return pageOf(runbook, 'whole', runbookLayoutOf(runbook));
 }
 
-/** The runbook and its maintenance window, by file name. */
+/** Renders the runbook's main page and its maintenance window page as HTML, keyed by file name. */
 export function renderHtmlFiles(runbook: Runbook): Map<string, string> {
   return new Map([
     ['runbook.html', pageOf(runbook, 'main', mainLayoutOf(runbook, 'window.html'))],
@@ -78,13 +78,13 @@ export function renderHtmlFiles(runbook: Runbook): Map<string, string> {
 }
 
 function pageOf(runbook: Runbook, name: string, blocks: readonly RunbookBlock[]): string {
-  const title = escape(displayText(runbook.title));
+  const title = escapeHtml(displayText(runbook.title));
   // Saved checkboxes are keyed by a hash of the instructions, so that a different runbook at the same path starts
   // unchecked.
   const instructions = [name, runbook.title, runbook.preparation, runbook.steps.map(({ hand }) => hand)];
   const identity = hash('sha256', JSON.stringify(instructions)).slice(0, 16);
   const links = blocks.flatMap((block) =>
-    block.kind === 'heading' && block.level === 2 ? [`<a href="#${block.id}">${escape(block.text)}</a>`] : [],
+    block.kind === 'heading' && block.level === 2 ? [`<a href="#${block.id}">${escapeHtml(block.text)}</a>`] : [],
   );
   return `<!doctype html>
 <html lang="${currentLanguage()}"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width,initial-scale=1">
@@ -102,32 +102,34 @@ const htmlOf = (blocks: readonly RunbookBlock[]): string => blocks.map(blockHtml
 function blockHtml(block: RunbookBlock): string {
   switch (block.kind) {
     case 'heading':
-      return block.level === 2 ? `<h2 id="${block.id}">${escape(block.text)}</h2>` : `<h3>${escape(block.text)}</h3>`;
+      return block.level === 2
+        ? `<h2 id="${block.id}">${escapeHtml(block.text)}</h2>`
+        : `<h3>${escapeHtml(block.text)}</h3>`;
     case 'paragraph': {
       const { text, label, tone } = block;
-      return `<p${tone === undefined ? '' : ` class="${tone}"`}>${label === undefined ? '' : `<b>${label}:</b> `}${escape(text)}</p>`;
+      return `<p${tone === undefined ? '' : ` class="${tone}"`}>${label === undefined ? '' : `<b>${label}:</b> `}${escapeHtml(text)}</p>`;
     }
     case 'link':
-      return `<p class="verdict"><a href="${block.file}">${escape(block.text)}</a></p>`;
+      return `<p class="verdict"><a href="${block.file}">${escapeHtml(block.text)}</a></p>`;
     case 'list':
-      return `<ul>${block.items.map((item) => `<li>${escape(item)}</li>`).join('')}</ul>`;
+      return `<ul>${block.items.map((item) => `<li>${escapeHtml(item)}</li>`).join('')}</ul>`;
     case 'table': {
       const row = (cells: readonly string[], i: number) =>
-        `<tr>${cells.map((cell) => (i === 0 ? `<th>${escape(cell)}</th>` : `<td>${escape(cell)}</td>`)).join('')}</tr>`;
+        `<tr>${cells.map((cell) => (i === 0 ? `<th>${escapeHtml(cell)}</th>` : `<td>${escapeHtml(cell)}</td>`)).join('')}</tr>`;
       return `<table>${block.rows.map(row).join('')}</table>`;
     }
     case 'code': {
       const { language, lines, prefixLengths = [] } = block;
       const sh = (line: string, i: number) =>
         prefixLengths[i] ? withSmallPrefix(line, prefixLengths[i]) : commandHtml(line);
-      const content = lines.map({ sh, diff: diffHtml, text: escape }[language]).join('\n');
+      const content = lines.map({ sh, diff: diffHtml, text: escapeHtml }[language]).join('\n');
       return `<div class="code ${language}"><pre>${content}</pre>${language === 'diff' ? '' : `<button>${t`Copy`}</button>`}</div>`;
     }
     case 'step':
-      return `<section class="step" id="${block.id}"><h4>${escape(block.title)}</h4>${htmlOf(block.blocks)}</section>`;
+      return `<section class="step" id="${block.id}"><h4>${escapeHtml(block.title)}</h4>${htmlOf(block.blocks)}</section>`;
     case 'task': {
       const boxes = block.boxes.map(
-        ({ id, label }) => `<label><input type="checkbox" id="${id}">${escape(label)}</label>`,
+        ({ id, label }) => `<label><input type="checkbox" id="${id}">${escapeHtml(label)}</label>`,
       );
       return `<div class="task">${boxes.join('')}${htmlOf(block.blocks)}</div>`;
     }
@@ -136,19 +138,22 @@ function blockHtml(block: RunbookBlock): string {
   }
 }
 
-/** A long command wraps between its arguments, not at a hyphen or slash within one. */
+/**
+ * Renders a command as HTML, so that a long command wraps between its arguments and not at a hyphen or slash within
+ * one.
+ */
 function commandHtml(line: string): string {
   return line
     .split(/([ \t\n])/)
-    .map((word) => (/[-/]/.test(word) ? `<span class="word">${escape(word)}</span>` : escape(word)))
+    .map((word) => (/[-/]/.test(word) ? `<span class="word">${escapeHtml(word)}</span>` : escapeHtml(word)))
     .join('');
 }
 
 function withSmallPrefix(line: string, length: number): string {
-  return `<small>${escape(line.slice(0, length))}</small><b>${commandHtml(line.slice(length))}</b>`;
+  return `<small>${escapeHtml(line.slice(0, length))}</small><b>${commandHtml(line.slice(length))}</b>`;
 }
 
 function diffHtml(line: string): string {
   const tag = /^(---|\+\+\+|@@) /.test(line) ? 'span' : line.startsWith('+') ? 'ins' : 'del';
-  return `<${tag}>${escape(line)}</${tag}>`;
+  return `<${tag}>${escapeHtml(line)}</${tag}>`;
 }

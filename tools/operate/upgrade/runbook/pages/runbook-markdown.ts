@@ -9,7 +9,8 @@ export function renderMarkdown(runbook: Runbook): string {
 }
 
 /**
- * The runbook, its maintenance window and their appendices, by file name. A plain file cannot fold an appendix away.
+ * Renders the runbook's main page, its maintenance window page and their appendices as Markdown, keyed by file name.
+ * Appendices get separate files, because a plain text file cannot collapse them.
  */
 export function renderMarkdownFiles(runbook: Runbook): Map<string, string> {
   const pages = new Map([
@@ -35,7 +36,10 @@ function pageOf(title: string, blocks: readonly RunbookBlock[]): string {
   return paragraphs.map((text, i) => `${text}\n${needsBlankLine(text, paragraphs[i + 1]) ? '\n' : ''}`).join('');
 }
 
-/** Fences, headings and list items delimit themselves, so a step fits on a screen without blank lines around them. */
+/**
+ * Whether a blank line must separate two Markdown paragraphs. None is put around fences, headings and list items, which
+ * delimit themselves, so that a step fits on a screen.
+ */
 function needsBlankLine(text: string, next: string | undefined): boolean {
   if (next === undefined) return false;
   return /^[#|]/.test(next) || /^[<|]/.test(text) || !(/^(```|#)/.test(text) || /^(```|- )/.test(next));

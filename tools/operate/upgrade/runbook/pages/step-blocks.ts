@@ -1,9 +1,9 @@
 // Lays out the numbered steps and their rollback.
-import { runsOf } from '../../../../base/runs.ts';
+import { groupConsecutive } from '../../../../base/runs.ts';
 import { t } from '../../../../base/text/language.ts';
-import { distinct } from '../../../../lab/upgrade/instructions/instruction.ts';
+import { distinctByJson } from '../../../../lab/upgrade/instructions/instruction.ts';
 import { inTaskOrder } from '../../../../lab/upgrade/script/rollback-task.ts';
-import { type RunbookEntry, entriesOf } from '../entries.ts';
+import { type RunbookEntry, groupStepsIntoEntries } from '../entries.ts';
 import type { PrintedCheck, PrintedTask } from '../runbook-steps.ts';
 import type { Runbook } from '../runbook.ts';
 import { paragraph, type RunbookBlock, step, heading } from './blocks.ts';
@@ -11,7 +11,7 @@ import { taskBlocks, partBlocks } from './task-blocks.ts';
 
 const notice = (text: string | null | false) => (text ? [paragraph(text, { tone: 'warning' })] : []);
 
-export function forwardBlocks(runbook: Runbook): RunbookBlock[] {
+export function upgradeStepBlocks(runbook: Runbook): RunbookBlock[] {
   const groupsAt = (moment: 'stops' | 'readsStop' | 'resumes') => {
     const byStep = Map.groupBy(runbook.outages, (outage) => outage[moment]);
     return (number: number) =>
@@ -49,11 +49,13 @@ export function forwardBlocks(runbook: Runbook): RunbookBlock[] {
         : [paragraph(rehearsed, { label: t`In the lab, which did not run these commands`, tone: 'aside' })]),
     ]);
   };
-  return byStage(entriesOf(runbook)).flatMap((entries) => [heading(entries[0]!.stage)].concat(entries.map(layout)));
+  return byStage(groupStepsIntoEntries(runbook)).flatMap((entries) =>
+    [heading(entries[0]!.stage)].concat(entries.map(layout)),
+  );
 }
 
 export function rollbackBlocks(runbook: Runbook): RunbookBlock[] {
-  const reversible = entriesOf(runbook)
+  const reversible = groupStepsIntoEntries(runbook)
     .filter(({ rollback }) => rollback.length > 0)
     .reverse();
   const layout = (entry: RunbookEntry) =>
@@ -65,7 +67,8 @@ export function rollbackBlocks(runbook: Runbook): RunbookBlock[] {
   );
 }
 
-const byStage = (entries: readonly RunbookEntry[]) => runsOf(entries, ([first], { stage }) => first!.stage === stage);
+const byStage = (entries: readonly RunbookEntry[]) =>
+  groupConsecutive(entries, ([first], { stage }) => first!.stage === stage);
 
 function precondition(waitsFor: readonly string[], checks: readonly PrintedCheck[]): RunbookBlock[] {
   const label = t`Only if`;
@@ -73,7 +76,7 @@ function precondition(waitsFor: readonly string[], checks: readonly PrintedCheck
 }
 
 function checkBlocks(label: string, checks: readonly PrintedCheck[]): RunbookBlock[] {
-  return distinct(checks).flatMap(({ expected, host, commands }) => {
+  return distinctByJson(checks).flatMap(({ expected, host, commands }) => {
     const where = host === null || commands.length === 0 ? '' : t` Check on ${host}:`;
     return [paragraph(expected + where, { label })].concat(partBlocks(commands));
   });

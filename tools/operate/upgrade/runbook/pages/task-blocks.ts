@@ -20,7 +20,7 @@ import {
   mqadminPrefixLength,
   outputHints,
 } from '../instruction-text.ts';
-import { runsOf } from '../../../../base/runs.ts';
+import { groupConsecutive } from '../../../../base/runs.ts';
 
 interface Sentence {
   readonly text: string;
@@ -44,7 +44,7 @@ export function taskBlocks(id: string, hand: readonly Instruction[]): RunbookBlo
     task.host !== null &&
     codeOf(task) === codeOf(run[0]!) &&
     run.every(({ host }) => host !== null && host !== task.host);
-  return runsOf(tasks, isAlike).map((same) => ({
+  return groupConsecutive(tasks, isAlike).map((same) => ({
     kind: 'task',
     boxes: same.map((task) => ({
       id: task.id,
@@ -103,7 +103,8 @@ function passagesOf(parts: readonly InstructionPart[]): Passage[] {
 
 function sharesBlock(first: Runnable, between: readonly Sentence[], second: Runnable): boolean {
   if (!isChainable(first) || !isChainable(second) || folderHint(first) !== folderHint(second)) return false;
-  // The output of a query decides whether the next change may be made.
+  // Do not chain a change after a query, because the operator must read the query's output to decide whether the change
+  // may be made.
   if ((isQuery(first) && !isQuery(second)) || between.some(({ isManual }) => isManual)) return false;
   if (between.length === 0 || (first.kind === 'command' && first.goesWith === 'next')) return true;
   return second.kind === 'command'
@@ -113,24 +114,30 @@ function sharesBlock(first: Runnable, between: readonly Sentence[], second: Runn
 
 const isQuery = (part: Runnable) => part.kind === 'command' && part.readOnly === true;
 
-/** A list of commands changes its meaning next to `&&`, and so does a command that follows a change of folder. */
+/**
+ * Whether a part can be joined to others with `&&`. A list of several commands cannot, because `&&` would change its
+ * meaning; nor can a command that changes the folder, because that would affect the commands after it.
+ */
 const isChainable = (part: Runnable) =>
   isFileChange(part) || (part.kind === 'command' && part.followedBy === undefined && part.folder === undefined);
 
 function proseBlocks(prose: readonly Sentence[]): RunbookBlock[] {
-  return runsOf(prose, (_, { isManual }) => !isManual).map((run) =>
+  return groupConsecutive(prose, (_, { isManual }) => !isManual).map((run) =>
     paragraph(joined(run), run[0]!.isManual ? { label: t`By hand` } : {}),
   );
 }
 
-/** Only the last sentence of a paragraph keeps the colon that introduces a command. */
+/** Joins sentences into a paragraph. Only the last sentence keeps the colon that introduces a command. */
 function joined(sentences: readonly Sentence[]): string {
   return sentences
     .map(({ text }, i) => (i === sentences.length - 1 ? text : text.replace(/:$/, '.').replace(/：$/, '。')))
     .join(' ');
 }
 
-/** A block of commands stops at the first one that fails. */
+/**
+ * Returns the code block of a passage. Shell commands are joined with `&&`, so that the block stops at the first
+ * command that fails.
+ */
 function codeBlocks({ language, code }: Passage): RunbookBlock[] {
   const lines = code.map(({ line }, i) => (language === 'sh' && i < code.length - 1 ? `${line} &&` : line));
   return code.length === 0

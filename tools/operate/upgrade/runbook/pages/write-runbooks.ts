@@ -1,15 +1,15 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { hostRunbooks, hostsIn } from './host-runbooks.ts';
+import { hostRunbooks, hostsWithSteps } from './host-runbooks.ts';
 import { renderMarkdown, renderMarkdownFiles } from './runbook-markdown.ts';
 import type { Runbook } from '../runbook.ts';
 import { renderRunbookHtml, renderHtmlFiles } from './runbook-html.ts';
 
-/** Writes the runbook, and one per host in `hosts`, each as Markdown and HTML. */
+/** Writes the runbook, and a runbook for each host in the subfolder `hosts`, each as Markdown and HTML. */
 export function writeRunbooks(runbook: Runbook, folder: string): void {
   for (const [name, text] of [...renderMarkdownFiles(runbook), ...renderHtmlFiles(runbook)])
     writeFileSync(path.join(folder, name), text);
-  const hosts = hostsIn(runbook);
+  const hosts = hostsWithSteps(runbook);
   const hostsFolder = path.join(folder, 'hosts');
   if (hosts.length > 0) mkdirSync(hostsFolder, { recursive: true });
   for (const [host, ofHost] of hostRunbooks(runbook))

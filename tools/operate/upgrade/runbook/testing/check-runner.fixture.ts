@@ -3,7 +3,7 @@ import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { Inconclusive } from '../../../../base/errors.ts';
 import type { Cluster } from '../../../../lab/cluster/cluster.ts';
-import { addressOf, type PlannedServer } from '../../../../lab/cluster/plan-servers.ts';
+import { plannedAddress, type PlannedServer } from '../../../../lab/cluster/plan-servers.ts';
 import { type Claim, type CheckContext, expectations } from './expectations.fixture.ts';
 import type { PrintedCheck } from './printed-checks.fixture.ts';
 import type { StockMqadmin, MqadminOutput } from './stock-mqadmin.fixture.ts';
@@ -83,12 +83,12 @@ export class CheckRunner {
     const namesrv = cluster.plan.servers.find(
       ({ role, name }) => role === 'namesrv' && cluster.prepared(name).target.rocketmq === check.namesrv,
     );
-    const controllers = cluster.running('controller').map(addressOf);
+    const controllers = cluster.running('controller').map(plannedAddress);
     const run: CheckContext['run'] = async (address, which) => {
       const values: Record<string, string | undefined> = {
         '{group}': group.name,
-        '{namesrv}': namesrv && addressOf(namesrv),
-        '{broker}': address ?? addressOf(group.slave),
+        '{namesrv}': namesrv && plannedAddress(namesrv),
+        '{broker}': address ?? plannedAddress(group.slave),
         '{controller}':
           address ?? (check.claim.endsWith('serves') ? cluster.addresses('controller') : controllers).at(-1),
       };
@@ -99,8 +99,8 @@ export class CheckRunner {
       outputs.push(output);
       return output.error === null ? output.stdout : null;
     };
-    const master = addressOf(group.master);
-    const slave = addressOf(group.slave);
+    const master = plannedAddress(group.master);
+    const slave = plannedAddress(group.slave);
     const store = String(cluster.configOf(group.master).storePathRootDir);
     const listStore = (folder: string) => readdirSync(path.join(store, folder));
     const view = { group: group.name, release: check.release, master, slave, controllers, run, listStore };

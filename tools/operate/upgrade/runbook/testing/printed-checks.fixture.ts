@@ -2,22 +2,22 @@ import { satisfies } from 'semver';
 import { temporaryFolder } from '../../../../lab/machine/folders.ts';
 import { readProfile } from '../../../../lab/settings/profile.ts';
 import { apacheTarget } from '../../../../lab/targets/apache.ts';
-import { withoutLaunching } from '../../../../lab/targets/target.ts';
+import { nonLaunchingTarget } from '../../../../lab/targets/target.ts';
 import { prepareClusterSite } from '../../../../lab/upgrade/scenarios/cluster-site.ts';
 import type { Condition } from '../../../../lab/upgrade/conditions/condition.ts';
 import {
   type CommandPart,
   command,
-  distinct,
+  distinctByJson,
   type Instruction,
 } from '../../../../lab/upgrade/instructions/instruction.ts';
 import { planNames, readPlan, type UpgradePlan } from '../../../../lab/upgrade/plan-file.ts';
 import { upgradedRoles } from '../../../../lab/upgrade/script/plan-requirements.ts';
-import { type ScriptStep, scriptOf } from '../../../../lab/upgrade/script/script.ts';
+import { type ScriptStep, expandPlanToScript } from '../../../../lab/upgrade/script/script.ts';
 import { operationsOf, roleModeOf, type SiteMember } from '../../../../lab/upgrade/site.ts';
 import type { PlanAction } from '../../../../lab/upgrade/action.ts';
-import { stepsOn } from '../../plan/steps-on.ts';
-import { subjectFinderFor, checksOf } from '../checks/checks.ts';
+import { stepsOnMember } from '../../plan/steps-on.ts';
+import { subjectFinderFor, checksForConditions } from '../checks/checks.ts';
 
 export const checkedReleases: readonly string[] = ['4.9.7', '5.3.3', '5.5.1'];
 
@@ -51,7 +51,7 @@ export async function printedChecks(): Promise<PrintedCheck[]> {
   const checks: PrintedCheck[] = [];
   for (const plan of planNames().map(readPlan))
     for (const [from, to] of pairsFor(plan)) checks.push(...(await checksOfPlan(plan, from, to)));
-  return distinct(checks);
+  return distinctByJson(checks);
 }
 
 function pairsFor(plan: UpgradePlan): (readonly [from: string, to: string])[] {
@@ -74,8 +74,8 @@ async function checksOfPlan(plan: UpgradePlan, from: string, to: string): Promis
   await using prepared = await prepareClusterSite({
     plan,
     shape: { namesrvs: 2, controllers: hasThree ? 3 : 2, groups: 1, replicas: Math.max(2, plan.start.replicasLeast) },
-    from: withoutLaunching(apacheTarget(from)),
-    to: withoutLaunching(apacheTarget(to)),
+    from: nonLaunchingTarget(apacheTarget(from)),
+    to: nonLaunchingTarget(apacheTarget(to)),
     cluster: { profile: readProfile('tuned'), seed: 0, evidenceFolder: folder.path },
   });
   const { site } = prepared;
@@ -90,12 +90,16 @@ async function checksOfPlan(plan: UpgradePlan, from: string, to: string): Promis
       command(null, ['mqadmin', isUpgraded ? to : installed(member), ...args]);
     Object.assign(member, { labels, operations: { ...operationsOf(member), mqadmin } });
   }
-  const script = scriptOf(plan, site, new Map(site.groups(false).map((group) => [group, site.replicas(group)[0]!])));
+  const script = expandPlanToScript(
+    plan,
+    site,
+    new Map(site.groups(false).map((group) => [group, site.replicas(group)[0]!])),
+  );
   const subjectOf = subjectFinderFor({ members, script });
 
   /** Returns a server's release and mode after the first `done` steps. */
   const stateOf = (member: SiteMember, done: number) => {
-    const pastSteps = stepsOn(script, member).filter(({ number }) => number <= done);
+    const pastSteps = stepsOnMember(script, member).filter(({ number }) => number <= done);
     const effective = pastSteps.slice(0, pastSteps.findLastIndex(({ action }) => action.verb === 'start') + 1);
     const has = (matches: (action: PlanAction) => boolean) => effective.some(({ action }) => matches(action));
     const leftDledger = has((action) => action.verb === 'unset' && action.of.includes('enableDLegerCommitLog'));
@@ -131,8 +135,8 @@ async function checksOfPlan(plan: UpgradePlan, from: string, to: string): Promis
 
   const ofConditions = (step: ScriptStep, conditions: readonly Condition[], done: number) =>
     conditions.flatMap((condition) =>
-      checksOf(subjectOf(step, done < step.number ? 'before' : 'after'), [condition]).flatMap(({ commands }) =>
-        commands.flatMap((query) => kindsOf(condition, query, step, done)),
+      checksForConditions(subjectOf(step, done < step.number ? 'before' : 'after'), [condition]).flatMap(
+        ({ commands }) => commands.flatMap((query) => kindsOf(condition, query, step, done)),
       ),
     );
   const ofInstructions = (step: ScriptStep, hand: readonly Instruction[], done: number) =>

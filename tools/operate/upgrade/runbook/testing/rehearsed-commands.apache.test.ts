@@ -6,13 +6,13 @@ import { errorText } from '../../../../../reference-impl/base/errors.ts';
 import type { Settings } from '../../../../base/input/settings-file.ts';
 import { until } from '../../../../base/waiting/until.ts';
 import { Cluster } from '../../../../lab/cluster/cluster.ts';
-import { addressOf } from '../../../../lab/cluster/plan-servers.ts';
+import { plannedAddress } from '../../../../lab/cluster/plan-servers.ts';
 import { prepareTargets } from '../../../../lab/cluster/prepare-targets.ts';
 import { temporaryFolder } from '../../../../lab/machine/folders.ts';
 import { skipWithout } from '../../../../lab/machine/needs.fixture.ts';
 import { readProfile } from '../../../../lab/settings/profile.ts';
 import { parseTargets } from '../../../../lab/targets/targets.ts';
-import { adminCallOf } from '../../../../lab/upgrade/commands/admin-call.ts';
+import { parseAdminCall } from '../../../../lab/upgrade/commands/admin-call.ts';
 import { mqadminRefusal } from '../../../../lab/upgrade/commands/named-mqadmin.ts';
 import { fillPlaceholders } from '../../../../lab/upgrade/instructions/placeholders.ts';
 import { type AdminSample, adminSamples, lastAdminSamples } from './rehearsed-commands.fixture.ts';
@@ -23,7 +23,7 @@ const group = 'broker-a';
 const deadline = { deadlineMs: 120_000, pollMs: 500 };
 
 test('the samples have every option of every rehearsed command', () => {
-  const calls = [...adminSamples.flat(), ...lastAdminSamples].map(([line]) => adminCallOf(line.split(' '))!);
+  const calls = [...adminSamples.flat(), ...lastAdminSamples].map(([line]) => parseAdminCall(line.split(' '))!);
   const missing = adminCommands.flatMap((command) => {
     const used = calls.filter((call) => call.command === command).flatMap(({ options }) => Array.from(options.keys()));
     if (!calls.some((call) => call.command === command)) return [command.name];
@@ -89,7 +89,7 @@ async function startPair(version: string, folder: string): Promise<Cluster> {
 
 /** A 4.x broker resets and shows only the offsets of a group that has consumed. */
 async function commitOffsets(cluster: Cluster): Promise<void> {
-  const master = addressOf(cluster.replicas(group)[0]!);
+  const master = plannedAddress(cluster.replicas(group)[0]!);
   for (const queueId of [0, 1])
     await cluster.observer.operator.commitOffset(master, {
       topic: 'Orders',
@@ -103,19 +103,20 @@ async function valuesOf(cluster: Cluster): Promise<Record<string, string>> {
   const listed = await until('the group has a master', () => cluster.observer.master(group), Boolean, deadline);
   const master = cluster.server(listed.name);
   const slave = cluster.replicas(group).find((replica) => replica !== master)!;
-  const addressesOf = (role: string) => cluster.plan.servers.filter((server) => server.role === role).map(addressOf);
+  const addressesOf = (role: string) =>
+    cluster.plan.servers.filter((server) => server.role === role).map(plannedAddress);
   const controllers = addressesOf('controller');
-  const config = await cluster.observer.operator.config('broker', addressOf(master));
+  const config = await cluster.observer.operator.config('broker', plannedAddress(master));
   const inSync = async () => (await cluster.observer.record(group))?.inSyncReplicas ?? [];
   const replicas =
     controllers.length === 0 ? [] : await until('the slave is in sync', inSync, ({ length }) => length === 2, deadline);
   const idOf = (server: typeof master) =>
-    String(replicas.find(({ brokerAddress }) => brokerAddress === addressOf(server))?.brokerId ?? 0);
+    String(replicas.find(({ brokerAddress }) => brokerAddress === plannedAddress(server))?.brokerId ?? 0);
   return {
     group,
     cluster: config.get('brokerClusterName')!,
-    address: addressOf(master),
-    slave: addressOf(slave),
+    address: plannedAddress(master),
+    slave: plannedAddress(slave),
     namesrvs: addressesOf('namesrv').join(';'),
     controllers: controllers.join(';') || 'none',
     controller: controllers[0] ?? 'none',

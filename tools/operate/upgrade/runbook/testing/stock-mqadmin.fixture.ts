@@ -5,9 +5,9 @@ import { execa } from 'execa';
 import { writeToolsAccount } from '../../../../lab/access/tools-account.ts';
 import type { Cluster } from '../../../../lab/cluster/cluster.ts';
 import { clusterPorts } from '../../../../lab/machine/ports.ts';
-import { hostsOf } from '../../../../lab/stock-clients/hosts.ts';
+import { clusterHostsFileText } from '../../../../lab/stock-clients/hosts.ts';
 import { javaArguments } from '../../../../lab/stock-clients/java-client.ts';
-import { withoutVerification } from '../../../../lab/targets/class-data-archives.ts';
+import { skipVerificationOption } from '../../../../lab/targets/class-data-archives.ts';
 import { installApache } from '../../../../lab/targets/apache-installation.ts';
 
 export interface MqadminOutput {
@@ -36,11 +36,11 @@ export async function stockMqadmin(version: string, cluster: Cluster, scratch: s
   // 4.x runs no command without this file.
   writeFileSync(path.join(home, 'conf', 'logback_tools.xml'), '<configuration/>');
   if (cluster.plan.account !== null) writeToolsAccount(cluster.plan.account, home);
-  const hosts = hostsOf(cluster);
+  const hosts = clusterHostsFileText(cluster);
   const archive = installation.archiveOf('broker');
   const options = [
     '-XX:+UnlockDiagnosticVMOptions',
-    withoutVerification,
+    skipVerificationOption,
     ...(existsSync(archive) ? [`-XX:SharedArchiveFile=${archive}`] : []),
     // Without -n, mqadmin asks a web server for the NameServers. This keeps that request on an unused local port.
     `-Drocketmq.namesrv.domain=127.0.0.1:${await clusterPorts().reserve()}`,

@@ -1,15 +1,15 @@
-// Stopping a slave while it replicates can hide a message. It is not among the added issues, because the cluster
-// already has the issue.
+// Warns that stopping a slave while it replicates can hide a message. This is reported separately from the issues that
+// the upgrade adds, because the cluster already has the issue.
 import { t } from '../../../../base/text/language.ts';
 import type { ScriptStep } from '../../../../lab/upgrade/script/script.ts';
 import { type SiteMember, groupsOf } from '../../../../lab/upgrade/site.ts';
 import { isFixedMaster } from '../../../../model/deployment/fixed-roles.ts';
 import { titleWithEvidence } from '../../../../model/known-issues/evidence.ts';
-import { issueHitsOf } from '../../../doctor/releases/known-issues.ts';
-import { comparedDeploymentsOf, type UserFiles } from '../planned-deployments.ts';
+import { applicableIssuesOf } from '../../../doctor/releases/known-issues.ts';
+import { deploymentsForIssueComparison, type UserFiles } from '../planned-deployments.ts';
 
-export function busySlaveNotes(files: UserFiles): string[] {
-  const hit = issueHitsOf(comparedDeploymentsOf(files).before).find(
+export function slaveStoppedUnderLoadNotes(files: UserFiles): string[] {
+  const hit = applicableIssuesOf(deploymentsForIssueComparison(files).before).find(
     ({ issue }) => issue.id === 'half-written-message-survives-crash',
   );
   if (hit === undefined) return [];
@@ -25,7 +25,7 @@ export function busySlaveNotes(files: UserFiles): string[] {
   ];
 }
 
-/** The stops of brokers whose group accepts writes until then. */
+/** Returns the steps that stop a broker while its group still accepts writes, each with that broker. */
 function busyStopsOf({ script }: UserFiles): { step: ScriptStep; member: SiteMember }[] {
   const closed = new Set<SiteMember['group']>();
   return script.flatMap((step) => {

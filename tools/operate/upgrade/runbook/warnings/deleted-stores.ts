@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { t } from '../../../../base/text/language.ts';
-import { isBelow, persistentLocationOf } from '../../../../model/deployment/place-on-machine.ts';
-import { commandsIn } from '../../../../model/deployment/platforms/shell/script-text.ts';
+import { isPathWithin, persistentLocationOf } from '../../../../model/deployment/place-on-machine.ts';
+import { parseScriptCommands } from '../../../../model/deployment/platforms/shell/script-text.ts';
 import type { SourceText } from '../../../../model/deployment/platforms/workload.ts';
 import type { PlannedFiles } from '../../plan/new-files.ts';
 import { launchOf } from '../../platforms/launch.ts';
@@ -58,12 +58,12 @@ function deletingLines({ path: file, text }: SourceText, keeper: StoreOwner): nu
       .replace(/^\$\{?HOME\}?/, '~')
       .replace(/^\$\{?PWD\}?/, '.');
     const place = /^[/~]/.test(named) ? named : path.join(path.dirname(file), named);
-    return folders.some((folder) => isBelow(`${folder}/commitlog`, place));
+    return folders.some((folder) => isPathWithin(`${folder}/commitlog`, place));
   };
   const everyCommand = text.replaceAll(/^\s*Exec(StartPre|StartPost|StopPost|Stop)\b/gm, (key) =>
     key.replace(/Exec\w+/, 'ExecStart'),
   );
-  return commandsIn(file, everyCommand).flatMap(({ words, line }) => {
+  return parseScriptCommands(file, everyCommand).flatMap(({ words, line }) => {
     const texts = words.map((word) => word.text);
     const call = texts.join(' ');
     const deletes = /\bvolume (rm|remove)\b/.test(call)
@@ -88,5 +88,5 @@ function isInFolderOfUnit(keeper: StoreOwner): boolean {
       `/var/run/${name}`,
     ]),
   ];
-  return dataFolders(keeper).some((folder) => removed.some((removedFolder) => isBelow(folder, removedFolder)));
+  return dataFolders(keeper).some((folder) => removed.some((removedFolder) => isPathWithin(folder, removedFolder)));
 }

@@ -3,8 +3,8 @@ import type { ScriptStep } from '../../../../lab/upgrade/script/script.ts';
 import type { SiteMember } from '../../../../lab/upgrade/site.ts';
 import { listText } from '../../../../base/text/list.ts';
 import type { PlannedFiles } from '../../plan/new-files.ts';
-import { stepsOn } from '../../plan/steps-on.ts';
-import { platformIn } from '../../platforms/platform.ts';
+import { stepsOnMember } from '../../plan/steps-on.ts';
+import { platformOfMember } from '../../platforms/platform.ts';
 import { confIdOf } from '../../site/shared-conf.ts';
 
 /**
@@ -14,13 +14,13 @@ import { confIdOf } from '../../site/shared-conf.ts';
 export function earlySwitchDecisions({ members, script, serverOf }: PlannedFiles): string[] {
   const memberOf = new Map(members.map((member) => [serverOf(member), member]));
   const switchOf = (member: SiteMember) =>
-    stepsOn(script, member).find(({ states }) => states.after(member).isSwitched)?.number ?? Infinity;
+    stepsOnMember(script, member).find(({ states }) => states.after(member).isSwitched)?.number ?? Infinity;
   const early = members.flatMap((member) => {
-    const others = (platformIn(member)?.switchedWith ?? []).flatMap((server) => memberOf.get(server) ?? []);
+    const others = (platformOfMember(member)?.switchedWith ?? []).flatMap((server) => memberOf.get(server) ?? []);
     const [first] = others.toSorted((a, b) => switchOf(a) - switchOf(b));
     if (member.role !== 'broker' || first === undefined || switchOf(first) >= switchOf(member)) return [];
     const sharesConf = confIdOf(serverOf(first)!) === confIdOf(serverOf(member)!);
-    return [{ first, member, keys: sharesConf ? [] : keysLackingAt(switchOf(first), stepsOn(script, member)) }];
+    return [{ first, member, keys: sharesConf ? [] : keysLackingAt(switchOf(first), stepsOnMember(script, member)) }];
   });
   return [...Map.groupBy(early, ({ first }) => first)].map(([first, switchedEarly]) => {
     const names = listText(switchedEarly.map(({ member }) => member.name));
@@ -34,7 +34,7 @@ export function earlySwitchDecisions({ members, script, serverOf }: PlannedFiles
   });
 }
 
-/** The keys that a server's steps set, and that do not have their final value when the step `number` begins. */
+/** Returns the keys that a server's steps set, but that do not have their final value yet when step `number` begins. */
 function keysLackingAt(number: number, steps: readonly ScriptStep[]): string[] {
   const present = settingsSetBy(steps.filter((step) => step.number < number));
   return [...settingsSetBy(steps)].flatMap(([key, value]) => (present.get(key) === value ? [] : key));

@@ -1,17 +1,22 @@
 import path from 'node:path';
 import { t } from '../../../../base/text/language.ts';
-import { isBelow, persistentLocationOf } from '../../../../model/deployment/place-on-machine.ts';
+import { isPathWithin, persistentLocationOf } from '../../../../model/deployment/place-on-machine.ts';
 import { isConfiguredMaster, operationsOf } from '../../../../lab/upgrade/site.ts';
 import type { PlannedFiles } from '../../plan/new-files.ts';
 import type { DeployedServer } from '../../site/server.ts';
-import { isUpgraded, stepsOn } from '../../plan/steps-on.ts';
-import { command, type Instruction, manualWork, textPart } from '../../../../lab/upgrade/instructions/instruction.ts';
+import { isUpgraded, stepsOnMember } from '../../plan/steps-on.ts';
+import {
+  command,
+  type Instruction,
+  manualWorkPart,
+  textPart,
+} from '../../../../lab/upgrade/instructions/instruction.ts';
 import { hostPathOf } from '../../platforms/host-paths.ts';
-import { dataFolders, storeOwnersIn, logFolders } from './store-owners.ts';
+import { dataFolders, storeOwnersIn, configuredCommitLogFolders } from './store-owners.ts';
 import { storeDeletionDangers } from './deleted-stores.ts';
 import { dataMounts, volumeLossDangers } from './lost-volumes.ts';
-import { platformIn } from '../../platforms/platform.ts';
-import { storeKeyOf, pathsIn } from '../../../../model/deployment/data-paths.ts';
+import { platformOfMember } from '../../platforms/platform.ts';
+import { storeFolderKey, splitPathList } from '../../../../model/deployment/data-paths.ts';
 
 export function dataLossDangers(files: PlannedFiles): string[] {
   return [
@@ -24,7 +29,7 @@ export function dataLossDangers(files: PlannedFiles): string[] {
 }
 
 function folderKeysOf(role: DeployedServer['role']): string[] {
-  return [storeKeyOf(role), ...(role === 'broker' ? ['storePathCommitLog'] : [])];
+  return [storeFolderKey(role), ...(role === 'broker' ? ['storePathCommitLog'] : [])];
 }
 
 /**
@@ -33,9 +38,9 @@ function folderKeysOf(role: DeployedServer['role']): string[] {
  */
 function leftBehind(files: PlannedFiles): string[] {
   const places = storeOwnersIn(files).flatMap(({ member, server: { file, role } }) => {
-    if (!isUpgraded(files.script, member) || platformIn(member)!.keepsWorkingFolder) return [];
+    if (!isUpgraded(files.script, member) || platformOfMember(member)!.keepsWorkingFolder) return [];
     return folderKeysOf(role).flatMap((key) =>
-      pathsIn(file.given(key)?.value)
+      splitPathList(file.given(key)?.value)
         // `path.win32` recognizes both POSIX and Windows absolute paths.
         .filter((folder) => !path.win32.isAbsolute(folder))
         .map((folder) => `${member.labels.name} (${key}=${folder})`),
@@ -96,11 +101,13 @@ export function backupInstructions(files: PlannedFiles): Instruction[] {
     const { host } = operationsOf(member);
     if (replicas.length === 1) {
       const all = t`all data of ${member.labels.name} after the step that stops it, because it has no replica`;
-      const folders = [store, ...logFolders(server).filter((log) => !isBelow(log, store))];
+      const folders = [store, ...configuredCommitLogFolders(server).filter((log) => !isPathWithin(log, store))];
       return [
         {
           host,
-          parts: [manualWork('copy', t`Copy ${all}: ${folders.map((folder) => placeOf(folder, server)).join(', ')}`)],
+          parts: [
+            manualWorkPart('copy', t`Copy ${all}: ${folders.map((folder) => placeOf(folder, server)).join(', ')}`),
+          ],
         },
       ];
     }
@@ -110,7 +117,7 @@ export function backupInstructions(files: PlannedFiles): Instruction[] {
     const parts =
       operationsOf(member).hostPath === undefined && store.startsWith('/')
         ? [textPart(text), command(host, ['cp', '-aT', config, `${config}.before-upgrade`])]
-        : [manualWork('copy', `${text} ${placeOf(config, server)}`)];
+        : [manualWorkPart('copy', `${text} ${placeOf(config, server)}`)];
     return [{ host, parts }];
   });
 }
@@ -124,7 +131,7 @@ function placeOf(folder: string, server: DeployedServer): string {
 /** Returns questions about the host paths of the stores that manual steps operate on. */
 export function storeQuestions(files: PlannedFiles): string[] {
   return storeOwnersIn(files).flatMap(({ member, server, store }) => {
-    const steps = stepsOn(files.script, member).filter(({ hand, rollback }) =>
+    const steps = stepsOnMember(files.script, member).filter(({ hand, rollback }) =>
       [...hand, ...(rollback?.hand ?? [])].some(({ parts }) =>
         parts.some((part) => part.kind === 'manual' && part.task === 'copy' && part.path === store),
       ),

@@ -3,22 +3,25 @@
 import path from 'node:path';
 import { t } from '../../../../base/text/language.ts';
 import { isHomeAssumed } from '../../../../model/deployment/assumptions.ts';
-import { isBelow, mountAbove } from '../../../../model/deployment/place-on-machine.ts';
-import { unseenSourcesOf } from '../../../../model/deployment/platforms/jvm-options.ts';
+import { isPathWithin, mountContaining } from '../../../../model/deployment/place-on-machine.ts';
+import { unknownSourcesOfOption } from '../../../../model/deployment/platforms/jvm-options.ts';
 import type { Mount } from '../../../../model/deployment/platforms/workload.ts';
 import type { PlannedFiles } from '../../plan/new-files.ts';
 import { isUpgraded } from '../../plan/steps-on.ts';
 import { sourceLines } from '../../platforms/source-texts.ts';
-import { platformIn } from '../../platforms/platform.ts';
+import { platformOfMember } from '../../platforms/platform.ts';
 import { dataFolders, type StoreOwner, storeOwnersIn } from './store-owners.ts';
-import { storeKeyOf } from '../../../../model/deployment/data-paths.ts';
+import { storeFolderKey } from '../../../../model/deployment/data-paths.ts';
 
 const unmounted = () => t`this data is not on a volume, and is deleted with its container`;
 const drain = () => t`Let consumers read all its messages, and mount a volume there.`;
 const nameVolume = () =>
   t`Find the volume's name with docker inspect, and write it in front of the path, as in -v NAME:/path.`;
 
-/** For each kind of loss: what happens to the data, and how to prevent it. */
+/**
+ * For each way in which a container can lose its data: a text that says what happens to the data, and a text that says
+ * how to prevent it.
+ */
 const losses = () =>
   ({
     'in container': [
@@ -97,8 +100,8 @@ function dataPlaces(keeper: StoreOwner): { folder: string; mount: Mount | undefi
   return dataFolders(keeper).flatMap((folder) => {
     if (folder.startsWith('~'))
       return mounts.filter(({ target }) => `${target}/`.includes(`${folder.slice(1)}/`)).map(placed);
-    const inside = mounts.filter(({ target }) => target !== folder && isBelow(target, folder));
-    return [{ folder, mount: mountAbove(folder, mounts) }].concat(inside.map(placed));
+    const inside = mounts.filter(({ target }) => target !== folder && isPathWithin(target, folder));
+    return [{ folder, mount: mountContaining(folder, mounts) }].concat(inside.map(placed));
   });
 }
 
@@ -108,7 +111,8 @@ function lossOf(folder: string, mount: Mount | undefined, keeper: StoreOwner, is
   if (pods !== undefined) {
     if (mount === undefined || mount.kind === 'scratch') return 'in pod';
     if (mount.isPerPod) return 'per pod';
-    const isDeleted = mount.isClaimOfSet && pods.deletesClaims !== undefined && platformIn(keeper.member)!.scalesDown;
+    const isDeleted =
+      mount.isClaimOfSet && pods.deletesClaims !== undefined && platformOfMember(keeper.member)!.scalesDown;
     return isDeleted ? 'claim deleted' : null;
   }
   const { compose, isRemovedOnStop } = docker!;
@@ -135,11 +139,12 @@ function isComputed({ path: file, line, source }: Mount, { server }: StoreOwner,
 }
 
 /**
- * For a default store: whether the image's home folder is only assumed, and the unseen sources that may set another.
+ * For a store at the default path, returns whether the image's home folder is only assumed, and which sources of
+ * environment variables that Switchlab has not read may set a different one.
  */
 function homeDoubts(folder: string, { store, server: { container, file, role } }: StoreOwner) {
-  const key = storeKeyOf(role);
+  const key = storeFolderKey(role);
   if (folder !== store || file.given(key) !== undefined) return { isAssumed: false, unseen: [] };
   const { workload } = container!;
-  return { isAssumed: isHomeAssumed(workload), unseen: unseenSourcesOf(workload.environment, 'home') };
+  return { isAssumed: isHomeAssumed(workload), unseen: unknownSourcesOfOption(workload.environment, 'home') };
 }

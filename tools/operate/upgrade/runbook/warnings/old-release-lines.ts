@@ -6,7 +6,7 @@ import { isUpgraded } from '../../plan/steps-on.ts';
 import { sourceLines } from '../../platforms/source-texts.ts';
 import type { DeployedServer } from '../../site/server.ts';
 import type { UserFiles } from '../planned-deployments.ts';
-import { namesDataKey, dataPathsOf } from '../../../../model/deployment/data-paths.ts';
+import { mentionsDataPathKey, dataPathsOf } from '../../../../model/deployment/data-paths.ts';
 
 const namedMax = 8;
 
@@ -16,9 +16,9 @@ interface Line {
 }
 
 /**
- * Asks about each line that names the old release after the last step, such as a health check with its folder. A line
- * that says
- * where data is must not change, because its server would start empty.
+ * Returns open decisions about the lines that still name the old release after the last step, such as a health check
+ * that uses its folder. A line that gives the location of data must not be changed, because its server would then start
+ * empty.
  */
 export function oldReleaseDecisions(files: UserFiles): string[] {
   const { members, script, serverOf, from, to } = files;
@@ -29,7 +29,7 @@ export function oldReleaseDecisions(files: UserFiles): string[] {
   const release = new RegExp(`(?<![\\d.])${from.rocketmq.replaceAll('.', '\\.')}(?!\\.?\\d)`);
   const namesRelease = (text: string) => release.test(text.replace(/(^|\s)#.*/, ''));
   const changes = new Map(fileChangesOf(files).map((change) => [change.file, change]));
-  // The files of servers that stay on the old release are meant to name it.
+  // Skip the start files of servers that stay on the old release, because those files are meant to name it.
   const startFiles = (servers: readonly DeployedServer[]) =>
     new Set(servers.map(({ container, file }) => (container?.workload ?? file.facts.start)?.path));
   const staying = startFiles(serversOf(false)).difference(startFiles(upgraded));
@@ -48,7 +48,8 @@ export function oldReleaseDecisions(files: UserFiles): string[] {
     ),
   );
   const dataFolders = members.flatMap((member) => dataFolderNames(member, serverOf(member))).filter(namesRelease);
-  const holdsData = ({ text }: Line) => namesDataKey(text) || dataFolders.some((folder) => text.includes(folder));
+  const holdsData = ({ text }: Line) =>
+    mentionsDataPathKey(text) || dataFolders.some((folder) => text.includes(folder));
   const lines = [...inStartFiles, ...inSettings];
   const kept = lines.filter(holdsData);
   const others = lines.filter((line) => !holdsData(line));
@@ -60,14 +61,18 @@ export function oldReleaseDecisions(files: UserFiles): string[] {
   ].filter((text) => text !== false);
 }
 
-/** The texts by which a start file can refer to a server's data: its paths, and the volumes that hold them. */
+/**
+ * Returns the strings by which a start file can refer to a server's data: the data paths, and the volumes that hold
+ * them.
+ */
 function dataFolderNames({ labels }: SiteMember, server: DeployedServer | null): string[] {
   if (server === null) return [];
 
   const folders = [...dataPathsOf(server.file), labels.store ?? []].flat().map((folder) => folder.trim());
   const mounts = server.container?.workload.mounts ?? [];
   const volumes = folders.flatMap((folder) => persistentLocationOf(folder, mounts)?.mount ?? []);
-  // A relative source was made absolute, so its line has only its end.
+  // Also return every suffix of a mount's source. A relative source was made absolute when it was read, so the file's
+  // line contains only the end of it.
   const endsOf = (source: string) => source.split('/').map((_, i, names) => `${names.slice(i).join('/')}:`);
   return [...folders, ...volumes.flatMap(({ source, target }) => [source, target].concat(endsOf(source)))];
 }

@@ -1,23 +1,24 @@
-// A plan that restarts a group's replicas in turn causes a failover itself, and so does its rollback. An issue that
-// needs nothing more is then part of the plan. It is not among the added issues, because the cluster already has it.
+// Warns about known issues that a plan triggers itself. A plan that restarts a group's replicas one at a time causes a
+// failover, and so does its rollback, so it triggers any issue that needs only a failover. Such an issue is not among
+// those that the upgrade adds, because the cluster already has it.
 import { t, translated } from '../../../../base/text/language.ts';
 import type { ScriptStep } from '../../../../lab/upgrade/script/script.ts';
 import { roleModeOf, type SiteMember } from '../../../../lab/upgrade/site.ts';
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import { titleWithEvidence } from '../../../../model/known-issues/evidence.ts';
 import { failoverTrigger } from '../../../../model/known-issues/known-issue.ts';
-import { issueHitsOf } from '../../../doctor/releases/known-issues.ts';
-import type { OpenPoint } from '../../guarantees/acceptance.ts';
-import { comparedDeploymentsOf, type UserFiles } from '../planned-deployments.ts';
+import { applicableIssuesOf } from '../../../doctor/releases/known-issues.ts';
+import type { AcceptableRisk } from '../../guarantees/acceptance.ts';
+import { deploymentsForIssueComparison, type UserFiles } from '../planned-deployments.ts';
 
 /**
- * Warns about the issues that the steps trigger. Slaves are upgraded first, so an issue that the upgrade fixes is not
- * among them.
+ * Returns warnings about the known issues that the plan's own failovers trigger. An issue that the upgrade fixes is not
+ * included, because slaves are upgraded before the failover.
  */
-export function plannedFailoverMessages(files: UserFiles): { dangers: string[]; decisions: OpenPoint[] } {
-  const { before, after } = comparedDeploymentsOf(files);
+export function plannedFailoverMessages(files: UserFiles): { dangers: string[]; decisions: AcceptableRisk[] } {
+  const { before, after } = deploymentsForIssueComparison(files);
   const present = new Set(triggeredIssues(files, before).map(({ issue }) => issue));
-  const messages = { dangers: [] as string[], decisions: [] as OpenPoint[] };
+  const messages = { dangers: [] as string[], decisions: [] as AcceptableRisk[] };
   for (const { issue, isConditional, step, release } of triggeredIssues(files, after)) {
     if (!present.has(issue)) continue;
     const text = t`Step ${step.number} replaces a master on ${release}. ${titleWithEvidence(issue)}`;
@@ -39,9 +40,12 @@ export function plannedFailoverMessages(files: UserFiles): { dangers: string[]; 
   return messages;
 }
 
-/** Warns about the issues of the old release that the rollback triggers, each from the step `first` on. */
+/**
+ * Returns warnings about the old release's issues that the rollback's failovers trigger. Each applies from step number
+ * `first` on.
+ */
 export function rollbackFailoverWarnings(files: UserFiles): { first: number; text: string }[] {
-  return triggeredIssues(files, comparedDeploymentsOf(files).before)
+  return triggeredIssues(files, deploymentsForIssueComparison(files).before)
     .filter(({ step }) => step.rollback !== null)
     .map(({ issue, step: { number }, release }) => ({
       first: number,
@@ -49,10 +53,13 @@ export function rollbackFailoverWarnings(files: UserFiles): { first: number; tex
     }));
 }
 
-/** The issues that need only a failover, each with the first step that causes one in an affected group. */
+/**
+ * Returns the known issues that a failover alone triggers, each with the first step that causes a failover in an
+ * affected group.
+ */
 function triggeredIssues(planned: UserFiles, deployment: Deployment) {
   const failovers = failoversOf(planned);
-  return issueHitsOf(deployment).flatMap(({ issue, files, isConditional }) => {
+  return applicableIssuesOf(deployment).flatMap(({ issue, files, isConditional }) => {
     if (issue.trigger !== failoverTrigger) return [];
     const paths = new Set(files.map(({ path }) => path));
     const first = failovers.find(({ replicas }) =>
@@ -62,7 +69,10 @@ function triggeredIssues(planned: UserFiles, deployment: Deployment) {
   });
 }
 
-/** Any replica can be the master, so a failover is certain once each has been stopped while another ran. */
+/**
+ * Returns the steps by which a group has certainly failed over. Any replica can be the master, so a failover is certain
+ * once each replica has been stopped while another was running.
+ */
 function failoversOf({ members, script }: UserFiles): { step: ScriptStep; replicas: SiteMember[] }[] {
   const electable = members.filter(
     ({ role, joins, prepared, settings }) =>

@@ -3,7 +3,7 @@ import { t, translated } from '../../../../base/text/language.ts';
 import { knownIssues } from '../../../../model/known-issues/known-issue.ts';
 import type { ScriptStep } from '../../../../lab/upgrade/script/script.ts';
 import { isConfiguredMaster, roleModeOf, type SiteMember } from '../../../../lab/upgrade/site.ts';
-import type { Upgrade } from '../../plan/fit.ts';
+import type { UpgradeInput } from '../../plan/fit.ts';
 import type { PlannedFiles } from '../../plan/new-files.ts';
 import { type Instruction, textPart } from '../../../../lab/upgrade/instructions/instruction.ts';
 import { rollbackFailoverWarnings } from './planned-failovers.ts';
@@ -14,13 +14,13 @@ export interface RollbackWarning {
   readonly steps: readonly number[];
 }
 
-export function rollbackWarningsOf(files: PlannedFiles & Pick<Upgrade, 'from' | 'to'>): RollbackWarning[] {
+export function rollbackWarningsOf(files: PlannedFiles & Pick<UpgradeInput, 'from' | 'to'>): RollbackWarning[] {
   if (!files.script.some(({ rollback }) => rollback !== null)) return [];
   const ofFailovers = rollbackFailoverWarnings(files).map(({ first, text }) => ({
     instruction: { host: null, parts: [textPart(text)] },
     steps: files.script.slice(first - 1).map(({ number }) => number),
   }));
-  return [...oldMasters(files), ...ofFailovers, ...unreadByOld(files)];
+  return [...oldMasters(files), ...ofFailovers, ...oldReleaseStoreWarnings(files)];
 }
 
 /**
@@ -38,8 +38,12 @@ function oldMasters({ script }: PlannedFiles): RollbackWarning[] {
 }
 
 /** Warns about the old release's known issues with stores that the new release has written to. */
-function unreadByOld({ script, from, to }: PlannedFiles & Pick<Upgrade, 'from' | 'to'>): RollbackWarning[] {
-  const first = firstOwnMessages(script);
+function oldReleaseStoreWarnings({
+  script,
+  from,
+  to,
+}: PlannedFiles & Pick<UpgradeInput, 'from' | 'to'>): RollbackWarning[] {
+  const first = firstUpgradedMasterStep(script);
   const old = from.rocketmq;
   const next = to.rocketmq;
   if (first === null || old === null || next === null) return [];
@@ -64,7 +68,7 @@ function unreadByOld({ script, from, to }: PlannedFiles & Pick<Upgrade, 'from' |
  * Returns the first step that starts an upgraded broker that can be master. Until then, all messages were written by
  * the old release.
  */
-function firstOwnMessages(script: readonly ScriptStep[]): number | null {
+function firstUpgradedMasterStep(script: readonly ScriptStep[]): number | null {
   const startsUpgradedMaster = ({ effects, members, states }: ScriptStep) =>
     effects.process === 'starts' && members.some((member) => states.after(member).isSwitched && mayBeMaster(member));
   return script.find(startsUpgradedMaster)?.number ?? null;

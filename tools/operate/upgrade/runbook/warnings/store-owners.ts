@@ -1,9 +1,9 @@
 import path from 'node:path';
 import type { SiteMember } from '../../../../lab/upgrade/site.ts';
 import type { PlannedFiles } from '../../plan/new-files.ts';
-import { stepsOn } from '../../plan/steps-on.ts';
+import { stepsOnMember } from '../../plan/steps-on.ts';
 import type { DeployedServer } from '../../site/server.ts';
-import { storePartKeys, pathsIn } from '../../../../model/deployment/data-paths.ts';
+import { storePartKeys, splitPathList } from '../../../../model/deployment/data-paths.ts';
 
 /** A server that has a store and is affected by the plan's steps. */
 export interface StoreOwner {
@@ -16,16 +16,16 @@ export function storeOwnersIn({ members, script, serverOf }: PlannedFiles): Stor
   return members.flatMap((member) => {
     const server = serverOf(member);
     const store = member.labels.store ?? '';
-    const isTouched = stepsOn(script, member).length > 0;
+    const isTouched = stepsOnMember(script, member).length > 0;
     return server === null || store === '' || !isTouched ? [] : [{ member, server, store }];
   });
 }
 
 export function dataFolders({ server, store }: StoreOwner): string[] {
-  const parts = storePartKeys.flatMap((key) => pathsIn(server.file.given(key)?.value));
+  const parts = storePartKeys.flatMap((key) => splitPathList(server.file.given(key)?.value));
   return [store, ...parts].map((folder) => path.posix.normalize(folder));
 }
 
-export function logFolders({ file, role }: DeployedServer): string[] {
-  return role === 'broker' ? pathsIn(file.given('storePathCommitLog')?.value) : [];
+export function configuredCommitLogFolders({ file, role }: DeployedServer): string[] {
+  return role === 'broker' ? splitPathList(file.given('storePathCommitLog')?.value) : [];
 }

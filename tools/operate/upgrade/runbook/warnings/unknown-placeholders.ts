@@ -3,7 +3,10 @@ import type { ScriptStep } from '../../../../lab/upgrade/script/script.ts';
 
 const braced = (name: string) => `{${name}}`;
 
-/** Warns about each name in braces that has no value. It can be a typing error, or meant for a program such as awk. */
+/**
+ * Returns a warning for each `{name}` in the plan that is not a known placeholder. Such a name can be a typing error,
+ * or can be meant for a program such as awk.
+ */
 export function unknownPlaceholderDecisions(script: readonly ScriptStep[]): string[] {
   const texts = script.flatMap(({ unknownPlaceholders: unknown }) => {
     if (unknown === undefined) return [];

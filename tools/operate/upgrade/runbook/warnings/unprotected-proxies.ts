@@ -1,6 +1,6 @@
 import { t } from '../../../../base/text/language.ts';
 import { ConfFile } from '../../../../model/deployment/conf-file.ts';
-import type { Upgrade } from '../../plan/fit.ts';
+import type { UpgradeInput } from '../../plan/fit.ts';
 import type { PlannedFiles } from '../../plan/new-files.ts';
 import { isUpgraded } from '../../plan/steps-on.ts';
 import type { DeployedServer } from '../../site/server.ts';
@@ -9,7 +9,7 @@ import type { DeployedServer } from '../../site/server.ts';
  * Warns about proxies inside brokers that would lose their access control, because the new release ignores `enableACL`.
  */
 export function unprotectedProxyDangers(
-  { members, script, serverOf, from, to }: PlannedFiles & Pick<Upgrade, 'from' | 'to'>,
+  { members, script, serverOf, from, to }: PlannedFiles & Pick<UpgradeInput, 'from' | 'to'>,
   proxies: readonly ConfFile[],
 ): string[] {
   const isChecking = ({ facts }: ConfFile, version: string | null) => {
@@ -17,14 +17,17 @@ export function unprotectedProxyDangers(
     return ['enableACL', 'authenticationEnabled'].some((key) => read.given(key) !== undefined && read.flag(key));
   };
   const opened = proxies.filter((proxy) => isChecking(proxy, from.rocketmq) && !isChecking(proxy, to.rocketmq));
-  if (opened.length === 0 || !members.some((member) => isUpgraded(script, member) && hasProxy(serverOf(member))))
+  if (
+    opened.length === 0 ||
+    !members.some((member) => isUpgraded(script, member) && hasEmbeddedProxy(serverOf(member)))
+  )
     return [];
   return [
     t`Do not begin yet: ${to.rocketmq} ignores enableACL in ${[...new Set(opened.map(({ path }) => path))].join(', ')}, so the proxy of an upgraded broker would accept gRPC clients without an account. Set authenticationEnabled and authorizationEnabled, with their providers, in the file that the new release reads.`,
   ];
 }
 
-export function hasProxy(server: DeployedServer | null): boolean {
+export function hasEmbeddedProxy(server: DeployedServer | null): boolean {
   const start =
     server?.container?.workload.command?.words.join(' ') ?? server?.sources.get(server.file.facts.start?.path ?? '');
   return server?.role === 'broker' && start?.includes('--enable-proxy') === true;

@@ -3,7 +3,7 @@ import { matchesAllHosts, compileAddressPattern } from '../../../../../reference
 import type { ScalarAtLine } from '../../../../model/deployment/auxiliary-files/auxiliary-file.ts';
 
 /** The source address of every server in a rehearsal. */
-export const serverAddress = '127.0.0.1';
+export const rehearsalSourceAddress = '127.0.0.1';
 
 interface Replaced {
   readonly entries: readonly string[];
@@ -22,7 +22,7 @@ export function rewriteAllowList(given: readonly ScalarAtLine[], hosts: readonly
     if (lets === null || matchesAllHosts(from)) return { line, from, to: from };
     // A host name is assumed to match, because only the user's machines can resolve it.
     const isForServer = hosts.some((host) => !isIpAddress(host) || lets(host));
-    return { line, from, to: isForServer ? serverAddress : null };
+    return { line, from, to: isForServer ? rehearsalSourceAddress : null };
   });
   return {
     entries: [...new Set(replaced.flatMap(({ to }) => to ?? []))],
@@ -33,8 +33,8 @@ export function rewriteAllowList(given: readonly ScalarAtLine[], hosts: readonly
 }
 
 /**
- * Returns the servers that the allow list excludes but the rehearsal admits, because all servers share one address
- * there.
+ * Returns the hosts that the user's allow list excludes, but that the rehearsal admits because all of its servers share
+ * one address.
  */
 export function hostsOutsideAllowList(entries: readonly string[], hosts: readonly string[]): string[] {
   const isLetIn = (host: string) => !isIpAddress(host) || entries.some((entry) => compileAddressPattern(entry)?.(host));

@@ -3,7 +3,7 @@ import type { ParsedAccountsFile } from '../../../../model/deployment/auxiliary-
 import type { HomeFiles } from '../../../../lab/access/access-control.ts';
 import type { Account } from '../../../../../reference-impl/remoting/types.ts';
 import type { SettingChange } from '../../../../lab/user-cluster/copy-settings.ts';
-import { rewriteAllowList, serverAddress } from './allow-list.ts';
+import { rewriteAllowList, rehearsalSourceAddress } from './allow-list.ts';
 
 const mainFile = 'plain_acl.yml';
 const white = 'globalWhiteRemoteAddresses';
@@ -12,7 +12,7 @@ const white = 'globalWhiteRemoteAddresses';
  * Builds a broker's accounts files for the rehearsal, with the user's addresses replaced by local ones.
  * @param accounts the user's files; if there are none, a file is created so that the servers can still connect to each
  * other
- * @param own an admin account to add; null if the lab signs with one of the user's accounts
+ * @param labAccount an admin account to add; null if the lab signs with one of the user's accounts
  * @param hosts the hosts of brokers and controllers
  */
 export function labAccountsFiles(
@@ -32,7 +32,7 @@ export function labAccountsFiles(
     });
   }
   // If all accounts are in `acl`, the main file is empty, like the one that the broker would create.
-  homeFiles[mainFile] ??= accounts.length === 0 ? `${white}:\n- ${serverAddress}\n` : '';
+  homeFiles[mainFile] ??= accounts.length === 0 ? `${white}:\n- ${rehearsalSourceAddress}\n` : '';
   if (labAccount !== null) {
     homeFiles[mainFile] = edited(homeFiles[mainFile], (document) => addAccount(document, labAccount));
     const key = `accounts in ${accounts.at(-1)?.path ?? mainFile}`;
@@ -53,7 +53,7 @@ function isInFolder({ path: file }: ParsedAccountsFile): boolean {
 function edited(text: string, edit: (document: Document) => void): string {
   const document = parseDocument(text.replaceAll(/\r\n?/g, '\n'), { schema: 'failsafe', uniqueKeys: false });
   const { contents } = document;
-  // If a key is repeated, the last one wins.
+  // If a key is repeated, keep only its last occurrence.
   if (isMap(contents)) {
     const names = contents.items.map(({ key }) => String(key));
     contents.items = contents.items.filter((_pair, i) => names.lastIndexOf(names[i]!) === i);
@@ -69,7 +69,9 @@ function addAccount(document: Document, { accessKey, secretKey }: Account): void
   else document.set('accounts', document.createNode([account]));
 }
 
-/** Without quotes, digits would be a number. */
+/**
+ * Returns a double-quoted YAML scalar. Without the quotes, a text that consists of digits would be read as a number.
+ */
 function quoted(text: string): Scalar {
   const scalar = new Scalar(text);
   scalar.type = Scalar.QUOTE_DOUBLE;

@@ -1,14 +1,14 @@
 import { t } from '../../../../base/text/language.ts';
 import { type HomeFiles, hasAccessControl } from '../../../../lab/access/access-control.ts';
-import { clientAddress, initialUser, innerUser, newAccount } from '../../../../lab/access/account.ts';
+import { clientSourceAddress, initialUser, innerClientAccount, newAccount } from '../../../../lab/access/account.ts';
 import type { Account } from '../../../../../reference-impl/remoting/types.ts';
 import { parseAddress } from '../../../../model/deployment/host.ts';
-import { isOn, type Settings } from '../../../../base/input/settings-file.ts';
-import { settingsOf } from '../../plan/fit.ts';
+import { isSettingTrue, type Settings } from '../../../../base/input/settings-file.ts';
+import { settingsOfConfFile } from '../../plan/fit.ts';
 import type { SettingChange } from '../../../../lab/user-cluster/copy-settings.ts';
 import type { DeployedServer } from '../server.ts';
 import type { ParsedAccountsFile, AuxiliaryFile } from '../../../../model/deployment/auxiliary-files/auxiliary-file.ts';
-import { accountsFor, adminsIn } from './accounts-files.ts';
+import { accountsFilesOfBroker, adminAccountsIn } from './accounts-files.ts';
 import { labAccountsFiles } from './lab-files.ts';
 import { toolsAccountIn, toolsAccountOf } from './tools-file.ts';
 import { hostsOutsideAllowList } from './allow-list.ts';
@@ -31,19 +31,19 @@ export interface SiteAccessOptions {
 export interface BrokerAccess {
   readonly config: Settings;
   readonly homeFiles: HomeFiles;
-  /** The changes in `homeFiles`. */
+  /** The changes that were made to the user's accounts files to produce `homeFiles`. */
   readonly changes: readonly SettingChange[];
 }
 
 export interface SiteAccess {
-  /** The account with which the lab's clients sign requests; null if no broker checks. */
+  /** The account with which the lab's clients sign requests; null if no broker has access control. */
   readonly account: Account | null;
   readonly notes: readonly string[];
   of(server: DeployedServer): BrokerAccess;
 }
 
 /** A broker that authenticates clients, with its settings and accounts files. */
-interface Checking {
+interface AuthenticatingBroker {
   readonly server: DeployedServer;
   readonly settings: Settings;
   readonly accounts: readonly ParsedAccountsFile[];
@@ -67,10 +67,10 @@ export function siteAccessOf({
   auxiliaryFiles,
   base,
 }: SiteAccessOptions): SiteAccess {
-  const checking = servers.flatMap((server): Checking[] => {
-    const settings = { ...settingsOf(server.file), ...overrides };
+  const checking = servers.flatMap((server): AuthenticatingBroker[] => {
+    const settings = { ...settingsOfConfFile(server.file), ...overrides };
     if (server.role !== 'broker' || !hasAccessControl(settings)) return [];
-    const accounts = accountsFor(server, auxiliaryFiles, base);
+    const accounts = accountsFilesOfBroker(server, auxiliaryFiles, base);
     return [{ server, settings, accounts, hasStore: stores.has(server) }];
   });
   if (checking.length === 0) return withoutAccessControl;
@@ -79,7 +79,7 @@ export function siteAccessOf({
     ...checking.map(({ server }) => toolsAccountOf(server.file.path, base)),
   ];
   const known = [...ofTools.filter((account) => account !== null), ...checking.flatMap(knownTo)];
-  const fitting = known.find((account) => checking.every((broker) => lets(broker, account)));
+  const fitting = known.find((account) => checking.every((broker) => acceptsAccount(broker, account)));
   const account = fitting ?? newAccount();
   const labAccount = fitting === undefined ? account : null;
   const hosts = hostsOf(servers);
@@ -88,30 +88,33 @@ export function siteAccessOf({
 }
 
 /**
- * Returns the accounts that have full permissions on a broker according to its files. Configured users do not count if
- * it has a store, which may contain other users or passwords.
+ * Returns the accounts that have full permissions on a broker according to its files. The users in its configuration do
+ * not count if it starts from the user's store, which may contain other users or passwords.
  */
-function knownTo({ settings, accounts, hasStore }: Checking): Account[] {
-  const users = hasUsers(settings) && !hasStore ? [initialUser(settings), innerUser(settings)] : [];
-  return [...users.filter((user) => user !== null), ...adminsIn(accounts)];
+function knownTo({ settings, accounts, hasStore }: AuthenticatingBroker): Account[] {
+  const users = hasUsers(settings) && !hasStore ? [initialUser(settings), innerClientAccount(settings)] : [];
+  return [...users.filter((user) => user !== null), ...adminAccountsIn(accounts)];
 }
 
-function lets(broker: Checking, { accessKey, secretKey }: Account): boolean {
+function acceptsAccount(broker: AuthenticatingBroker, { accessKey, secretKey }: Account): boolean {
   const { settings, accounts, hasStore } = broker;
   const isIn = (some: readonly (Account | null)[]) =>
     some.some((account) => account?.accessKey === accessKey && account.secretKey === secretKey);
-  const byFile = !isOn(settings.aclEnable) || isIn(adminsIn(accounts));
-  const byUser = !hasUsers(settings) || (!hasStore && isIn([initialUser(settings), innerUser(settings)]));
+  const byFile = !isSettingTrue(settings.aclEnable) || isIn(adminAccountsIn(accounts));
+  const byUser = !hasUsers(settings) || (!hasStore && isIn([initialUser(settings), innerClientAccount(settings)]));
   return byFile && byUser;
 }
 
 function hasUsers({ authenticationEnabled, authorizationEnabled }: Settings): boolean {
-  return isOn(authenticationEnabled) || isOn(authorizationEnabled);
+  return isSettingTrue(authenticationEnabled) || isSettingTrue(authorizationEnabled);
 }
 
-/** @param own the lab user to add to the broker; null if the broker already knows the signing account */
+/**
+ * Returns the extra settings and accounts files that a broker gets in the rehearsal.
+ * @param labAccount the lab's user to add to the broker; null if the broker already knows the signing account
+ */
 function accessOf(
-  { settings, accounts }: Checking,
+  { settings, accounts }: AuthenticatingBroker,
   labAccount: Account | null,
   hosts: readonly string[],
 ): BrokerAccess {
@@ -122,7 +125,7 @@ function accessOf(
       : { username: labAccount.accessKey, password: labAccount.secretKey };
   const value = JSON.stringify(user);
   // A 5.3 broker can import the accounts of a file even when `aclEnable` is off.
-  const readsFiles = isOn(settings.aclEnable) || accounts.length > 0;
+  const readsFiles = isSettingTrue(settings.aclEnable) || accounts.length > 0;
   const { homeFiles, changes } = readsFiles ? labAccountsFiles(accounts, labAccount, hosts) : nothing;
   return {
     config: user === null ? {} : { [key]: value },
@@ -132,8 +135,12 @@ function accessOf(
 }
 
 /** Returns notes on how access control in the rehearsal differs from production. */
-function notesOf(checking: readonly Checking[], labAccount: Account | null, hosts: readonly string[]): string[] {
-  const inFile = checking.filter(({ settings }) => isOn(settings.aclEnable));
+function notesOf(
+  checking: readonly AuthenticatingBroker[],
+  labAccount: Account | null,
+  hosts: readonly string[],
+): string[] {
+  const inFile = checking.filter(({ settings }) => isSettingTrue(settings.aclEnable));
   const lacking = inFile.filter(({ accounts }) => accounts.length === 0).map(({ server }) => server.file.path);
   const files = inFile.flatMap(({ accounts }) => accounts);
   const white = [...new Set(files.flatMap((file) => file.white.entries.map(({ text }) => text)))];
@@ -148,7 +155,7 @@ function notesOf(checking: readonly Checking[], labAccount: Account | null, host
     outside.length === 0
       ? []
       : t`globalWhiteRemoteAddresses does not include ${outside.join(', ')}. In the rehearsal all servers share one address, so all of them are allowed.`,
-    inFile.length === 0 || clientAddress !== undefined
+    inFile.length === 0 || clientSourceAddress !== undefined
       ? []
       : t`On this machine, clients have the same address as the servers, so brokers with aclEnable accept them without checking their account.`,
   ].flat();

@@ -2,7 +2,7 @@ import { statSync } from 'node:fs';
 import path from 'node:path';
 import { readToolsFile } from '../../../../model/deployment/auxiliary-files/tools-file.ts';
 import type { Account } from '../../../../../reference-impl/remoting/types.ts';
-import { findNearFile, readUserFile } from '../../plan/find-near-file.ts';
+import { searchFoldersNearFile, readUserFile } from '../../plan/find-near-file.ts';
 
 const toolsFile = 'tools.yml';
 
@@ -12,7 +12,7 @@ export function isToolsFile(file: string): boolean {
 
 /** Returns mqadmin's account from the `tools.yml` nearest to a configuration file; null if there is none. */
 export function toolsAccountOf(file: string, base: string): Account | null {
-  return findNearFile(file, base, (folder) => {
+  return searchFoldersNearFile(file, base, (folder) => {
     const tools = path.join(folder, toolsFile);
     const isThere = statSync(path.resolve(base, tools), { throwIfNoEntry: false })?.isFile();
     return isThere ? toolsAccountIn(tools, base) : null;

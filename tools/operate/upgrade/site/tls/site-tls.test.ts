@@ -4,7 +4,7 @@ import path from 'node:path';
 import { test } from 'node:test';
 import { silentLog } from '../../../../../reference-impl/base/log.ts';
 import { javaProperties } from '../../../../../reference-impl/base/java-options.ts';
-import { processTls } from '../../../../../reference-impl/tls/process-tls.ts';
+import { createProcessTls } from '../../../../../reference-impl/tls/process-tls.ts';
 import { readTlsSettings } from '../../../../../reference-impl/tls/settings.ts';
 import { temporaryFolder } from '../../../../lab/machine/folders.ts';
 import { projectRoot } from '../../../../base/paths/project-root.ts';
@@ -28,7 +28,7 @@ test('servers keep their own TLS settings, with generated certificates in place 
     );
     assert.match(readFileSync(serverSide.keyPath, 'utf8'), /PRIVATE KEY/);
     const role = { release: 'new', log: silentLog, isBroker: true, useTLS: false } as const;
-    assert.equal(processTls(properties, role).server?.servesPlain, false);
+    assert.equal(createProcessTls(properties, role).server?.servesPlain, false);
   }
 });
 

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { t } from '../../../../base/text/language.ts';
 import { prepareTls, type TlsOfProcesses } from '../../../../lab/access/tls.ts';
 import type { JavaProperties } from '../../../../../reference-impl/base/java-options.ts';
-import { findNearFile } from '../../plan/find-near-file.ts';
+import { searchFoldersNearFile } from '../../plan/find-near-file.ts';
 import type { DeployedServer } from '../server.ts';
 import { type TlsOptionsCache, tlsOptionsOf } from './tls-options.ts';
 
@@ -13,7 +13,10 @@ export interface SiteTls extends Pick<TlsOfProcesses<DeployedServer>, 'client' |
 
 export const plaintextSiteTls: SiteTls = { client: null, notes: [], optionsOf: () => [] };
 
-/** @param folder where certificates and settings are written */
+/**
+ * Derives the rehearsal's TLS setup from the Java options of the user's servers.
+ * @param folder where certificates and settings are written
+ */
 export function siteTlsOf(servers: readonly DeployedServer[], base: string, folder: string): SiteTls {
   const known: TlsOptionsCache = new Map();
   const options = servers.map((server) => [server, optionsHere(server, base, known)] as const);
@@ -49,7 +52,7 @@ function optionsHere(server: DeployedServer, base: string, known: TlsOptionsCach
   if (named === undefined || existsSync(named)) return options;
   const mount = server.container?.workload.mounts.find(({ target }) => target === named);
   const places = [mount?.source ?? [], path.basename(named)].flat();
-  const here = findNearFile(server.file.path, base, (folder) => {
+  const here = searchFoldersNearFile(server.file.path, base, (folder) => {
     const found = places.map((place) => path.resolve(base, folder, place)).find((file) => existsSync(file));
     return found ?? null;
   });

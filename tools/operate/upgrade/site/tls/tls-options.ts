@@ -2,7 +2,7 @@ import { globSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { isStartFile, readJavaOptions } from '../../../../model/deployment/auxiliary-files/java-options.ts';
 import type { JavaProperties } from '../../../../../reference-impl/base/java-options.ts';
-import { findNearFile, readUserFile } from '../../plan/find-near-file.ts';
+import { searchFoldersNearFile, readUserFile } from '../../plan/find-near-file.ts';
 import type { DeployedServer } from '../server.ts';
 
 /** Larger files are skipped, because they cannot be start scripts. */
@@ -25,7 +25,7 @@ export function tlsOptionsOf(
     return known.get(folder) ?? null;
   };
   if (container === null)
-    return findNearFile(file.path, base, (folder) => inFolder(path.resolve(base, folder))) ?? new Map();
+    return searchFoldersNearFile(file.path, base, (folder) => inFolder(path.resolve(base, folder))) ?? new Map();
   const { environment, command } = container.workload;
   return optionsIn([...environment.map(({ value }) => value), ...(command?.words ?? [])].join(' ')) ?? new Map();
 }

@@ -10,7 +10,7 @@ import { createInterface } from 'node:readline';
 import { text } from 'node:stream/consumers';
 import { execa } from 'execa';
 import { AsyncDisposableStack } from '../../../../base/disposable-stack.ts';
-import { secretFile } from '../../../../lab/access/home-files.ts';
+import { secretFileOptions } from '../../../../lab/access/home-files.ts';
 import { createProcess } from '../../../../lab/machine/processes.ts';
 import type { UsersFiles } from '../stand-ins/stand-in.fixture.ts';
 
@@ -168,9 +168,9 @@ export class ControlPlane implements AsyncDisposable {
       contexts: [{ name: 'test', context: { cluster: 'test', user: 'test' } }],
       'current-context': 'test',
     };
-    writeFileSync(this.#file('accounts.key'), privateKey.export({ type: 'sec1', format: 'pem' }), secretFile);
-    writeFileSync(this.#file('tokens.csv'), `${this.#token},test,1,system:masters\n`, secretFile);
-    writeFileSync(this.#file('kubeconfig'), JSON.stringify(kubeconfig), secretFile);
+    writeFileSync(this.#file('accounts.key'), privateKey.export({ type: 'sec1', format: 'pem' }), secretFileOptions);
+    writeFileSync(this.#file('tokens.csv'), `${this.#token},test,1,system:masters\n`, secretFileOptions);
+    writeFileSync(this.#file('kubeconfig'), JSON.stringify(kubeconfig), secretFileOptions);
   }
 
   #file(name: string): string {

@@ -12,7 +12,7 @@ import { propertiesText } from '../../../../base/text/properties-text.ts';
 import { clusterPorts } from '../../../../lab/machine/ports.ts';
 import { javaArguments } from '../../../../lab/stock-clients/java-client.ts';
 import { installApache } from '../../../../lab/targets/apache-installation.ts';
-import { openedModules } from '../../../../lab/targets/java.ts';
+import { moduleAccessOptions } from '../../../../lab/targets/java.ts';
 import { writeFiles } from '../containers.fixture.ts';
 
 export const releases = { from: '4.9.7', to: '5.5.1' } as const;
@@ -105,7 +105,7 @@ async function install(version: string, home: string, pidFile: string, unusedPor
   for (const [program, mainClass] of Object.entries(mainClasses)) {
     const run = { mainClass, args: [], folder: path.join(home, `${program}-${version}`) };
     const args = [
-      ...openedModules(release, installation.java),
+      ...moduleAccessOptions(release, installation.java),
       ...(existsSync(archive) ? [`-XX:SharedArchiveFile=${archive}`] : []),
       `-Djava.library.path=${installation.native}`,
       `-Drocketmq.namesrv.domain=127.0.0.1:${unusedPort}`,

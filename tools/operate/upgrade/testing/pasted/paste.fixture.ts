@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import path from 'node:path';
 import { execa } from 'execa';
-import { runsOf } from '../../../../base/runs.ts';
+import { groupConsecutive } from '../../../../base/runs.ts';
 import { until } from '../../../../base/waiting/until.ts';
 import { conditionWaitMs } from '../../runbook/checks/checks.ts';
 
@@ -58,7 +58,7 @@ export async function pasteAll(blocks: readonly PastedBlock[], terminal: Termina
       { deadlineMs: conditionWaitMs, pollMs: 2000 },
       ({ output }) => output.slice(-2000),
     );
-  for (const run of runsOf(blocks, ([first], block) => isCheck(first!) && isCheck(block))) {
+  for (const run of groupConsecutive(blocks, ([first], block) => isCheck(first!) && isCheck(block))) {
     const block = run[0]!;
     if (isCheck(block)) await Promise.all(run.map(untilPassed));
     else {

@@ -7,7 +7,7 @@ import { pairsIn } from './image.fixture.ts';
 import type { Restart, StandInFactory, StandIn, UsersFiles } from './stand-in.fixture.ts';
 import { StandInServerProcess } from './user-process.fixture.ts';
 import type { CommandPart, ManualWork } from '../../../../lab/upgrade/instructions/instruction.ts';
-import { roleExitWait } from '../../../../lab/upgrade/instructions/exit-wait.ts';
+import { waitForRoleExitCommand } from '../../../../lab/upgrade/instructions/exit-wait.ts';
 
 export interface Releases {
   readonly old: string;
@@ -99,7 +99,8 @@ class Distributions implements StandIn {
   async run({ argv: [shell, script, ...args], host }: CommandPart): Promise<string> {
     if (shell === 'sh' && script === 'bin/mqadmin') return await this.#ask(args);
     // The simulated mqshutdown returns after the exit, and the real wait would see the servers of other tests.
-    if ((['namesrv', 'controller', 'broker'] as const).some((role) => roleExitWait(role)[2] === args[0])) return '';
+    if ((['namesrv', 'controller', 'broker'] as const).some((role) => waitForRoleExitCommand(role)[2] === args[0]))
+      return '';
     if (shell === 'sh' && script === '-c') return this.#machineOf(host).running('broker')[0]!.runInFolder(args[0]!);
     if (shell !== 'sh' || script !== 'bin/mqshutdown') throw new Error(`${shell} ${script}: command not found`);
     await shutDown(this.#machineOf(host), args[0] ?? '');

@@ -5,7 +5,7 @@ import { type Deadline, until } from '../../../../base/waiting/until.ts';
 import type { Condition } from '../../../../lab/upgrade/conditions/condition.ts';
 import { checkCondition } from '../../../../lab/upgrade/conditions/conditions.ts';
 import type { SiteMember } from '../../../../lab/upgrade/site.ts';
-import { untilHolds } from '../../../../lab/upgrade/conditions/until-holds.ts';
+import { waitUntilConditionHolds } from '../../../../lab/upgrade/conditions/until-holds.ts';
 import type { UpgradeLoad } from '../../../../lab/upgrade/load/upgrade-load.ts';
 import { Editor } from './edits.fixture.ts';
 import type { Machines } from './machines.fixture.ts';
@@ -174,7 +174,7 @@ export class RunbookExecutor {
     const groups = groupNames.length > 0 ? groupNames : site.groups(false);
     for (const condition of conditions) {
       const sight = { site, load: this.#load, members, groups, memory: new Map() };
-      await untilHolds(condition, () => checkCondition(condition, sight), this.#deadline);
+      await waitUntilConditionHolds(condition, () => checkCondition(condition, sight), this.#deadline);
     }
   }
 

@@ -3,11 +3,11 @@ import path from 'node:path';
 import { parseOffsetMsgId } from '../../../../../reference-impl/message/ids.ts';
 import type { Simulation } from '../../../../lab/host/simulated/simulation.ts';
 import type { MissingCopies } from '../../../../lab/judge/broken-promises.ts';
-import { simulatedSizes } from '../layout.ts';
+import { simulatedStoreSettings } from '../layout.ts';
 import type { ReplicaFiles } from './log-tails.ts';
 
-const fileBytes = Number(simulatedSizes.mappedFileSizeCommitLog);
-/** A record has its own offset in the log at this byte. */
+const fileBytes = Number(simulatedStoreSettings.mappedFileSizeCommitLog);
+/** The byte position, within a commit log record, of the field that holds the record's physical offset. */
 const offsetField = 28;
 
 /**
@@ -18,7 +18,7 @@ export function monitorCopies(simulation: Simulation, replicas: readonly Replica
   const missing: MissingCopies[] = [];
   const look = (when: MissingCopies['when'], atMs: number, offset: number) => {
     const lacking = replicas.filter(({ logFolder }) => !hasRecordAt(logFolder, offset)).map(({ name }) => name);
-    // What no log has is expired or lost, which the check of the messages decides.
+    // Ignore a message that no replica has. It has expired or is lost, and the message check decides which.
     if (lacking.length > 0 && lacking.length < replicas.length) missing.push({ when, atMs, lacking });
   };
   simulation.on('sent', ({ atMs, outcome, offsetMsgId = '' }) => {

@@ -3,29 +3,40 @@ import type { Operator } from '../../../../../reference-impl/client/operator.ts'
 import { PropertyName } from '../../../../../reference-impl/message/properties.ts';
 import type { SimulatorEvent } from '../../../../lab/host/simulated/protocol.ts';
 import type { Simulation } from '../../../../lab/host/simulated/simulation.ts';
-import { alterationOf, bornInClient, derivedContents, keyOf } from '../../../../lab/judge/history/contents.ts';
+import {
+  detectAlteration,
+  clientSetBornTimestamp,
+  derivedContents,
+  messageLedgerKey,
+} from '../../../../lab/judge/history/contents.ts';
 import { senderIntervals } from '../../../../lab/traffic/sender.ts';
-import { drawSend } from '../../../../lab/traffic/workload/draw.ts';
+import { chooseRandomSend } from '../../../../lab/traffic/workload/draw.ts';
 import { consumerGroupFor, type MessageKind, messageKinds } from '../../../../lab/traffic/workload/kinds.ts';
-import { popPace } from '../../../../lab/traffic/workload/pop-consumer.ts';
+import { popConsumerSettings } from '../../../../lab/traffic/workload/pop-consumer.ts';
 import { Workload, type WorkloadOptions } from '../../../../lab/traffic/workload/workload.ts';
 import { subscriptionGroupDefaults } from '../../../../../tools/lab/assertions/metadata/copied-tables.ts';
-import { consumerGroupOf, startBackgroundConsumer } from '../../../../lab/traffic/background-consumer.ts';
+import { consumerGroupName, startBackgroundConsumer } from '../../../../lab/traffic/background-consumer.ts';
 import type { SendAttempt } from '../../../../lab/judge/history/ledger.ts';
 
 const pushGroup = consumerGroupFor('ordinary');
 const offsetReader = 'offsets';
 const compressedEvery = 9;
-/** A client that outwaits its broker's own timeouts sees responses that others miss. */
-const patientMs = 30_000;
-/** This long after the last fault's burst, the lab only waits for a deadline, and a tenth of the messages is enough. */
+/**
+ * A send timeout that is longer than the broker's own timeouts. A client that waits this long sees responses that other
+ * clients miss.
+ */
+const longSendTimeoutMs = 30_000;
+/**
+ * How long the workload keeps its full rate after the last fault's burst. From then on the lab is only waiting for a
+ * deadline, so a tenth of the messages is enough.
+ */
 const fullRateMs = 30_000;
 const clientStartMs = 200;
 
 interface JavaOptions {
   readonly simulation: Simulation;
   readonly brokerName: string;
-  /** The push consumer fails some messages, and sends them back. */
+  /** If true, the push consumer fails some messages, and sends them back for a retry. */
   readonly hasRetries: boolean;
 }
 
@@ -56,10 +67,10 @@ export class JavaWorkload extends Workload {
     const id = ++this.#lastId;
     const sentMs = Date.now();
     const queueId = random.int(queues);
-    const { count, hold, decision, awaitsCheck } = drawSend(kind, random, sentMs);
+    const { count, hold, decision, awaitsCheck } = chooseRandomSend(kind, random, sentMs);
     const keys = this.nextKeys(kind, count);
     const messages = keys.map((key) => messageOf(key, bodyBytes, hold?.properties));
-    const timeoutMs = random.int(4) === 0 ? patientMs : senderIntervals.sendMsgTimeout;
+    const timeoutMs = random.int(4) === 0 ? longSendTimeoutMs : senderIntervals.sendMsgTimeout;
     const isCompressed = bodyBytes === undefined && id % compressedEvery === 0;
     if (simulation.failure !== undefined) return;
     simulation.tell({
@@ -109,7 +120,10 @@ export class JavaWorkload extends Workload {
     return this.random.int(4);
   }
 
-  /** Every replica gets the groups first, as in a cluster with a history. */
+  /**
+   * Starts the consumers. Their groups are first created on every replica, as in a cluster that has been running for a
+   * while.
+   */
   protected override async startConsumers(operator: Operator): Promise<void> {
     const { simulation, brokerName, hasRetries } = this.#java;
     const { brokers, client } = this.options;
@@ -121,7 +135,7 @@ export class JavaWorkload extends Workload {
         writeQueueNums: 1,
         perm: 6,
       });
-      for (const groupName of [pushGroup, popGroup, consumerGroupOf(offsetReader)])
+      for (const groupName of [pushGroup, popGroup, consumerGroupName(offsetReader)])
         await operator.createSubscriptionGroup(address, { ...subscriptionGroupDefaults, groupName });
     }
     await this.#startOffsetReader();
@@ -129,19 +143,31 @@ export class JavaWorkload extends Workload {
     await delay(clientStartMs);
     const popTopic = messageKinds.pop.topic;
     const topics = this.topics.filter((topic) => topic !== popTopic);
-    simulation.tell({ do: 'consume', group: pushGroup, topics, failsEvery: hasRetries ? 2 * popPace.failsEvery : 0 });
+    simulation.tell({
+      do: 'consume',
+      group: pushGroup,
+      topics,
+      failsEvery: hasRetries ? 2 * popConsumerSettings.failsEvery : 0,
+    });
     if (this.kinds.includes('pop'))
-      simulation.tell({ do: 'consume', group: popGroup, topics: [popTopic], isPop: true, brokerName, ...popPace });
+      simulation.tell({
+        do: 'consume',
+        group: popGroup,
+        topics: [popTopic],
+        isPop: true,
+        brokerName,
+        ...popConsumerSettings,
+      });
   }
 
   /**
-   * The Java client overwrites a new master's offsets before the lab can see them, so a slow consumer of the lab
-   * records its own.
+   * Starts a slow consumer, using the lab's own client, that records the consumer offsets it finds. The Java client
+   * overwrites its offsets on a new master before the lab can read them.
    */
   async #startOffsetReader(): Promise<void> {
     const consumer = await startBackgroundConsumer({
       client: this.options.client,
-      // Its deliveries would hide those that the Java client misses.
+      // Do not record this consumer's deliveries: they would hide messages that the Java client failed to receive.
       ledger: { ...this.ledger, delivered: () => undefined },
       name: offsetReader,
       topic: messageKinds[this.kinds.includes('ordered') ? 'ordered' : 'ordinary'].topic,
@@ -157,20 +183,20 @@ export class JavaWorkload extends Workload {
     const message = {
       properties: event.properties,
       body: Buffer.from(event.body, 'latin1'),
-      bornTimestamp: bornInClient,
+      bornTimestamp: clientSetBornTimestamp,
     };
-    const key = keyOf(message);
-    // A retry is a copy in another topic, and counts for the place of its original.
+    const key = messageLedgerKey(message);
+    // A retry is a copy in another topic, so record it with the topic, queue and offsets of the original message.
     const { topic, queueId, queueOffset, physicalOffset } = (event.isRetry && this.failed.get(key)) || event;
     const from = { consumer: event.group, brokerName: this.#java.brokerName, address: '', readMs: event.atMs };
-    const delivery = { ...from, key, topic, queueId, queueOffset, physicalOffset, ...alterationOf(key, message) };
+    const delivery = { ...from, key, topic, queueId, queueOffset, physicalOffset, ...detectAlteration(key, message) };
     if (event.isFailed) this.failed.set(key, delivery);
     else this.ledger.delivered(delivery);
   }
 }
 
 function messageOf(key: string, bodyBytes?: number, more?: Readonly<Record<string, string>>) {
-  const { body, keys, tags, properties } = derivedContents(key, bornInClient, bodyBytes);
+  const { body, keys, tags, properties } = derivedContents(key, clientSetBornTimestamp, bodyBytes);
   return {
     body: body.toString('latin1'),
     properties: { ...properties, ...more, [PropertyName.KEYS]: keys, [PropertyName.TAGS]: tags },

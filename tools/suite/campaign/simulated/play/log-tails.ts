@@ -1,12 +1,12 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { hostHex, offsetMsgId } from '../../../../../reference-impl/message/ids.ts';
 import { decodeRecords } from '../../../../../reference-impl/message/record.ts';
-import { keyOf } from '../../../../lab/judge/history/contents.ts';
+import { messageLedgerKey } from '../../../../lab/judge/history/contents.ts';
 import { keysOf, physicalOffsetOf, type SendAttempt } from '../../../../lab/judge/history/ledger.ts';
 import type { SurvivingCopy } from '../../../../lab/judge/history/reading.ts';
 import { messageKinds } from '../../../../lab/traffic/workload/kinds.ts';
 import { keysInDledgerLog, segmentFiles } from '../../../../lab/traffic/commit-log.ts';
-import { inflated, servedOf } from '../../../../lab/traffic/deliveries.ts';
+import { decompressMessage, keyAndAlteration } from '../../../../lab/traffic/deliveries.ts';
 import type { MessagesReading } from '../../../../lab/judge/history/messages-reading.ts';
 
 export interface ReplicaFiles {
@@ -21,14 +21,22 @@ export class LogTails {
   fromOffset = 0;
   /** The records that were about to be truncated or to lose power. */
   readonly #endangered = new Map<string, ReturnType<typeof recordsOf>[number]>();
-  /** The key and `offsetMsgId` of each retry that was in danger, by place and in the order of discovery. */
+  /**
+   * The key and `offsetMsgId` of each retry record that was at risk of being lost. The entries are keyed by the
+   * record's `place`, in the order of discovery.
+   */
   readonly #retries = new Map<string, readonly [string, string]>();
 
-  /** A slave's last message can be incomplete, and is no copy then. */
+  /**
+   * Returns the keys of the messages in a slave's log. Its last message can be incomplete, and then does not count as a
+   * copy.
+   */
   copyOf(slave: ReplicaFiles): SurvivingCopy {
     return {
       broker: slave.name,
-      keys: keysOf(recordsOf(slave, this.fromOffset).filter(({ message }) => servedOf(message).altered === undefined)),
+      keys: keysOf(
+        recordsOf(slave, this.fromOffset).filter(({ message }) => keyAndAlteration(message).altered === undefined),
+      ),
     };
   }
 
@@ -39,8 +47,8 @@ export class LogTails {
   }
 
   /**
-   * A consumer does not learn where its retry is stored. The record in the retry topic is only a later copy of the
-   * delayed one.
+   * Records where retries are stored in a replica's log, which a consumer is never told. Only the delayed record is
+   * noted, because the record in the retry topic is just a later copy of it.
    */
   noteRetries(replica: ReplicaFiles, records = recordsOf(replica, this.fromOffset)): void {
     for (const { key, place, offset, message } of records)
@@ -49,8 +57,8 @@ export class LogTails {
   }
 
   /**
-   * What the master's log has, and for which messages it lacks a later record, such as a due timer's or a POP
-   * checkpoint.
+   * Returns the messages that the master's log contains, and the messages for which it lacks a later record, such as
+   * that of a due timer or a POP checkpoint.
    */
   compareWith(
     master: ReplicaFiles,
@@ -75,7 +83,10 @@ export class LogTails {
   }
 }
 
-/** Whether a replica that is down has only the beginning of a message, with zeros for the rest of its properties. */
+/**
+ * Whether the log of a stopped replica ends with a partly written message, in which the rest of the properties is
+ * zeros.
+ */
 export function endsWithinMessage(replica: ReplicaFiles): boolean {
   // The last two files may be preallocated and empty.
   const records = filesOf(replica)
@@ -88,13 +99,16 @@ function filesOf({ logFolder }: ReplicaFiles): ReturnType<typeof segmentFiles> {
   return existsSync(logFolder) ? segmentFiles(logFolder) : [];
 }
 
-/** Reads whole files, and so also some records before the offset. */
+/**
+ * Returns the records of a replica's log from `fromOffset` on. Whole files are read, so some earlier records are
+ * included too.
+ */
 function recordsOf(replica: ReplicaFiles, fromOffset: number) {
   return filesOf(replica)
     .filter(({ startOffset, size }) => startOffset + size > fromOffset)
-    .flatMap(({ file }) => decodeRecords(readFileSync(file)).map(inflated))
+    .flatMap(({ file }) => decodeRecords(readFileSync(file)).map(decompressMessage))
     .map((message) => {
-      const key = keyOf(message);
+      const key = messageLedgerKey(message);
       const offset = message.physicalOffset;
       return {
         key,
@@ -106,7 +120,10 @@ function recordsOf(replica: ReplicaFiles, fromOffset: number) {
     });
 }
 
-/** The offsets in the workload's POP queue that a checkpoint covers. Empty for any other record. */
+/**
+ * If `body` is a POP checkpoint, returns the offsets that it covers in the workload's POP queue. Otherwise returns an
+ * empty array.
+ */
 function poppedIn(body: Uint8Array): number[] {
   const text = Buffer.from(body).toString();
   const [count, start] = [/"n":(\d+)/, /"so":(\d+)/].map((field) => Number(field.exec(text)?.[1] ?? 0));

@@ -5,52 +5,58 @@ import { failureDetails, ignoreUnlessLabBug } from '../../../../base/errors.ts';
 import { within } from '../../../../base/waiting/within.ts';
 import { recoverGroup } from '../../../../lab/actions/faults/heal-everything.ts';
 import { RecoveryCheck } from '../../../../lab/actions/faults/recovery-check.ts';
-import { damageText, StoreDamages } from '../../../../lab/actions/faults/store-damage.ts';
+import { damageText, StoreDamageInjector } from '../../../../lab/actions/faults/store-damage.ts';
 import { SurvivingCopies } from '../../../../lab/assertions/messages/surviving-copies.ts';
 import { WorkloadCheck } from '../../../../lab/assertions/messages/workload-check.ts';
 import { logFolder } from '../../../../lab/assertions/replication/replica-logs.ts';
 import { awaitGroupOnline } from '../../../../lab/assertions/roles/group.ts';
 import { Audit } from '../../../../lab/audit/audit.ts';
-import { stateOf } from '../../../../lab/cluster/group-state.ts';
+import { fetchGroupState } from '../../../../lab/cluster/group-state.ts';
 import type { PlannedServer } from '../../../../lab/cluster/plan-servers.ts';
 import { faults } from '../../../../lab/faults/faults.ts';
 import type { ServerCommand } from '../../../../lab/host/simulated/protocol.ts';
 import type { SimulatedHost } from '../../../../lab/host/simulated/simulated-host.ts';
-import type { Fate } from '../../../../lab/judge/account.ts';
-import { isGrave } from '../../../../lab/judge/checks.ts';
+import type { MessageFate } from '../../../../lab/judge/account.ts';
+import { isSafetyViolationOrLoss } from '../../../../lab/judge/checks.ts';
 import { passedCheckLine } from '../../../../lab/judge/credit/simulated.ts';
-import type { RecordEvent } from '../../../../lab/judge/history/events.ts';
+import type { ControllerRecordEvent } from '../../../../lab/judge/history/events.ts';
 import type { Violation } from '../../../../lab/judge/history/ledger.ts';
-import { type RecoveryReading, recoveryMs } from '../../../../lab/judge/recovery.ts';
+import { type RecoveryReading, recoveryDeadlineMs } from '../../../../lab/judge/recovery.ts';
 import { type Profile, readProfile } from '../../../../lab/settings/profile.ts';
 import { parseTargets } from '../../../../lab/targets/targets.ts';
 import { Trial } from '../../../../lab/trial/trial.ts';
-import { topologyOf } from '../layout.ts';
-import { retries, type SimulatedSchedule } from '../vocabulary.ts';
+import { simulatedTopology } from '../layout.ts';
+import { retryingConsumerPhrase, type SimulatedSchedule } from '../vocabulary.ts';
 import { JavaWorkload } from './java-workload.ts';
 import { endsWithinMessage, LogTails, type ReplicaFiles } from './log-tails.ts';
-import { brokenPromises, type MissingCopies } from '../../../../lab/judge/broken-promises.ts';
-import { logEnd, segmentFiles } from '../../../../lab/traffic/commit-log.ts';
+import { countReplicationShortfalls, type MissingCopies } from '../../../../lab/judge/broken-promises.ts';
+import { commitLogEndOffset, segmentFiles } from '../../../../lab/traffic/commit-log.ts';
 import { monitorCopies } from './copy-monitor.ts';
 
-/** How long an action waits for its trigger, its server or its failpoint. It is longer than a failover. */
-export const patienceMs = 20_000;
+/** How long an action waits for its trigger, its server or its failpoint. This is longer than a failover takes. */
+export const actionWaitMs = 20_000;
 /** Threads are still held at random for this long after the faults have ended. */
 const lastHoldsMs = 10_000;
-/** Such a slave learns of its master at its second registration at the latest, and then connects within 5 s. */
+/**
+ * How long a slave with a fixed role needs to connect to its master. It learns the master's address at its second
+ * registration at the latest, and then connects within 5 s.
+ */
 const fixedSlaveMs = 16_000;
-/** A consumer that is ahead of a slave repeats its pulls without a pause, so only latency limits their cost. */
+/**
+ * Adds latency to the clients' connections. A consumer that is ahead of a slave repeats its pulls without a pause, so
+ * only latency limits their cost.
+ */
 const toClients = { to: 'clients', delayMs: 20 };
 
 /**
- * The trial of a schedule. It adds what only a simulation can observe, and writes to the servers' logs the notes that
- * known issues refer to.
+ * The broker group on which a simulated schedule runs. It wraps the `Trial`, adds observations that only a simulation
+ * can make, and writes into the servers' logs the notes that known issues refer to.
  */
-export class SearchedGroup implements AsyncDisposable {
+export class SimulatedGroupTrial implements AsyncDisposable {
   readonly host: SimulatedHost;
   readonly trial: Trial;
-  /** The latest decision on each message. */
-  readonly fates = new Map<string, Fate>();
+  /** The judge's latest decision on each message, by key. */
+  readonly fates = new Map<string, MessageFate>();
   readonly #deadlines: Record<keyof Profile['deadlines'], number>;
   readonly #violations: Violation[] = [];
   readonly #tails = new LogTails();
@@ -69,18 +75,18 @@ export class SearchedGroup implements AsyncDisposable {
   }
 
   /** Starts the servers. */
-  static async start(host: SimulatedHost, release: string, schedule: SimulatedSchedule): Promise<SearchedGroup> {
+  static async start(host: SimulatedHost, release: string, schedule: SimulatedSchedule): Promise<SimulatedGroupTrial> {
     const profile = readProfile(schedule.profile);
-    const deadlineMs = schedule.recoveryMs ?? recoveryMs;
+    const deadlineMs = schedule.recoveryMs ?? recoveryDeadlineMs;
     const trial = await Trial.start({
       host,
-      topology: topologyOf(schedule),
+      topology: simulatedTopology(schedule),
       targets: parseTargets(release),
       profile: {
         ...profile,
         deadlines: {
           ...profile.deadlines,
-          quiet: patienceMs,
+          quiet: actionWaitMs,
           ready: deadlineMs,
           online: deadlineMs,
           switch: deadlineMs,
@@ -90,7 +96,7 @@ export class SearchedGroup implements AsyncDisposable {
       evidenceFolder: host.simulation.folder,
       observe: () => undefined,
     });
-    return new SearchedGroup(host, trial);
+    return new SimulatedGroupTrial(host, trial);
   }
 
   get workload(): JavaWorkload {
@@ -98,7 +104,7 @@ export class SearchedGroup implements AsyncDisposable {
   }
 
   /** The latest report of the controllers. */
-  get record(): RecordEvent | undefined {
+  get record(): ControllerRecordEvent | undefined {
     return this.trial.cluster.timeline.events.findLast((event) => event.kind === 'record');
   }
 
@@ -113,7 +119,7 @@ export class SearchedGroup implements AsyncDisposable {
 
   get logEnds(): Record<string, number> {
     const { trial } = this;
-    const endOf = (folder: string) => (existsSync(folder) ? logEnd(segmentFiles(folder)) : 0);
+    const endOf = (folder: string) => (existsSync(folder) ? commitLogEndOffset(segmentFiles(folder)) : 0);
     return Object.fromEntries(trial.replicas.map((server) => [server.name, endOf(logFolder(trial, server))]));
   }
 
@@ -125,7 +131,7 @@ export class SearchedGroup implements AsyncDisposable {
       size: replicas.length,
       settings: cluster.configOf(replicas[0]!),
     };
-    return brokenPromises(this.#missingCopies, group);
+    return countReplicationShortfalls(this.#missingCopies, group);
   }
 
   async startWorkload(schedule: SimulatedSchedule): Promise<void> {
@@ -139,7 +145,11 @@ export class SearchedGroup implements AsyncDisposable {
     if (bytes !== undefined)
       host.simulation.tell({ do: 'limit-buffers', between: trial.replicas.map(({ process }) => process), bytes });
     this.#watchLogs();
-    const java = { simulation: host.simulation, brokerName: trial.group, hasRetries: pending === retries };
+    const java = {
+      simulation: host.simulation,
+      brokerName: trial.group,
+      hasRetries: pending === retryingConsumerPhrase,
+    };
     await trial.with(WorkloadCheck).start(workload?.without ?? [], (options) => new JavaWorkload(options, java));
     if (hasWholeAudit) await trial.with(Audit).begin();
     // A cluster in production has long had its identity and configuration on disk.
@@ -155,7 +165,10 @@ export class SearchedGroup implements AsyncDisposable {
     for (const { name } of this.trial.cluster.plan.processes) this.host.machine(name).tell(command());
   }
 
-  /** Holds a thread of each server at one method in `oneIn`, or at none for 0. */
+  /**
+   * Makes each server hold threads at randomly chosen methods, with a probability of 1 in `oneIn`. A value of 0 turns
+   * this off.
+   */
   holdRandomly(oneIn: number): void {
     this.#holdsRandomly = oneIn > 0;
     this.tellAll(() => ({ do: 'hold-randomly', salt: Math.floor(Math.random() * 2 ** 31), oneIn }));
@@ -164,7 +177,7 @@ export class SearchedGroup implements AsyncDisposable {
   /** Runs an action with short deadlines, because it may wait for something that only a later action brings back. */
   async withShortDeadlines<T>(action: () => Promise<T>): Promise<T> {
     const usual = { ...this.#deadlines };
-    Object.assign(this.#deadlines, { online: patienceMs, switch: patienceMs });
+    Object.assign(this.#deadlines, { online: actionWaitMs, switch: actionWaitMs });
     return await action().finally(() => Object.assign(this.#deadlines, usual));
   }
 
@@ -186,7 +199,7 @@ export class SearchedGroup implements AsyncDisposable {
     return [];
   }
 
-  /** Ends the sends, and requires that every protected message has reached its consumer. */
+  /** Stops sending, and checks that every protected message has reached its consumer. */
   async audit(): Promise<Violation[]> {
     return await this.#violationsOf(async () => {
       await this.trial.with(WorkloadCheck).assertAllKept();
@@ -198,14 +211,18 @@ export class SearchedGroup implements AsyncDisposable {
     await this.trial[Symbol.asyncDispose]();
   }
 
-  /** A check that fails without a violation has waited in vain for the group. */
+  /**
+   * Runs a check and returns its violations. If the check fails without any violation, it timed out waiting for the
+   * group, and that is recorded as a failure to recover.
+   */
   async #violationsOf(check: () => Promise<void>): Promise<Violation[]> {
     try {
       await check();
       this.trial.cluster.assertNoUnexpectedExit();
     } catch (thrown) {
       ignoreUnlessLabBug(thrown);
-      // The audit's checks of routes and lookups are not in the history.
+      // Take these violations from the error itself, because the audit's checks of routes and lookups are not recorded
+      // in the history.
       const { violations: unrecorded, message: text } = failureDetails(thrown);
       if (this.#violations.length === 0 && unrecorded !== undefined)
         return unrecorded.map((violation) => Object.assign({ text, rows: [] }, violation) as Violation);
@@ -214,17 +231,20 @@ export class SearchedGroup implements AsyncDisposable {
     return this.#violations.splice(0);
   }
 
-  /** After another violation, looks for the messages that the master can serve without a healthy group. */
+  /**
+   * Checks for lost messages after another violation, as far as the master can serve them while the group is unhealthy.
+   */
   async #remainingLosses(): Promise<Violation[]> {
     const { trial, workload } = this;
     const messages = trial.with(WorkloadCheck);
     workload.resume();
-    const isWritable = (await workload.awaitAcknowledged(['ordinary'], patienceMs).catch(ignoreUnlessLabBug)) !== null;
+    const isWritable =
+      (await workload.awaitAcknowledged(['ordinary'], actionWaitMs).catch(ignoreUnlessLabBug)) !== null;
     const check = isWritable
       ? messages.assertKeptSoFar({ after: trial.with(RecoveryCheck).after })
       : messages.checkRemaining(false);
     await check.catch(ignoreUnlessLabBug);
-    return this.#violations.splice(0).filter((violation) => isWritable || isGrave(violation));
+    return this.#violations.splice(0).filter((violation) => isWritable || isSafetyViolationOrLoss(violation));
   }
 
   #watchLogs(): void {
@@ -239,7 +259,7 @@ export class SearchedGroup implements AsyncDisposable {
     };
     if (trial.isElected) this.#missingCopies = monitorCopies(host.simulation, trial.replicas.map(filesOf));
     trial.with(WorkloadCheck).readLogs = (master, sends) => tails.compareWith(filesOf(master), sends);
-    trial.with(StoreDamages).onDamage.add((server, damages) => {
+    trial.with(StoreDamageInjector).onDamage.add((server, damages) => {
       this.tell(server, { do: 'sync-disk', sparesLogs: false });
       this.tell(server, { do: 'note', text: `Restarts with ${damageText(damages)}` });
     });
@@ -259,7 +279,7 @@ export class SearchedGroup implements AsyncDisposable {
       const server = trial.replicas.find((replica) => replica.name === name);
       if (server === undefined) return;
       if (endsWithinMessage(filesOf(server))) this.tell(server, { do: 'note', text: 'The log ends within a message.' });
-      // The log may be damaged or shortened before the broker serves again.
+      // Record the retries now, because the log may be damaged or truncated before the broker serves again.
       if (trial.with(WorkloadCheck).isStarted && this.workload.failed.size > 0) tails.noteRetries(filesOf(server));
     });
   }
@@ -267,7 +287,7 @@ export class SearchedGroup implements AsyncDisposable {
 
 async function unrecovered(trial: Trial, thrown: unknown): Promise<Omit<RecoveryReading, 'atMs'>> {
   const { cluster, group } = trial;
-  const { elected, stopped, syncStateSet, outOfSync, lacks: ofState } = await stateOf(cluster.observer, group);
+  const { elected, stopped, syncStateSet, outOfSync, lacks: ofState } = await fetchGroupState(cluster.observer, group);
   const crashed = cluster.plan.processes.flatMap(({ name }) => {
     const exit = cluster.process(name).unexpectedExit?.details.fields?.exit;
     return exit === undefined ? [] : { server: name, status: Number(/\d+/.exec(exit)) };
