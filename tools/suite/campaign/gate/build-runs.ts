@@ -43,6 +43,11 @@ export class BuildRuns implements ObservedBuild {
     this.#idle = [...options.runners];
   }
 
+  /** The number of requested runs that the cache keeps. It keeps no run that ended with an error. */
+  get cachedCount(): number {
+    return this.#runs().filter(({ run }) => !run.hasError).length;
+  }
+
   /** The observation from attempt 0 of each requested case. */
   get firstRuns(): RunObservation[] {
     return this.#runs()

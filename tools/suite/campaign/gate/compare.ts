@@ -60,7 +60,7 @@ const absentSeeds = 5;
  * The baseline attempts that are used to screen suspects. The extra runs rule out most chance differences, and cost
  * nothing once they are cached.
  */
-const screeningAttempts = [0, -1, -2];
+export const screeningAttempts = [0, -1, -2];
 
 interface CompareOptions {
   /** How many suspects are examined at a time. */

@@ -107,7 +107,7 @@ export async function runGate(options: GateOptions): Promise<GateResult> {
     suspects: rounds.last.suspects,
     losses: buildOnlyLossLines(runs, path.join(options.folder, lossFolder)),
     isUnchanged: changes.isEmpty,
-    ...(options.fillsCache && { cached: runs.baseline.firstRuns.filter(({ hasError }) => !hasError).length }),
+    ...(options.fillsCache && { cached: runs.baseline.cachedCount }),
     everywhere: changes.everywhere,
     unusedMethods: changes.unexecutedIn(runs.build.firstRuns),
     durationMs: Date.now() - startedMs,
@@ -161,11 +161,12 @@ async function verdictOf(
   rounds: ComparisonRounds,
   runs: BuildAndBaseline<BuildRuns>,
   changes: BuildChanges,
-  { builds, folder, interrupted }: GateOptions,
+  { builds, folder, fillsCache, interrupted }: GateOptions,
 ): Promise<Pick<GateResult, 'undecided' | 'finding'>> {
   let finding: readonly string[] = [];
   try {
     await rounds.run();
+    if (fillsCache) await rounds.cacheScreeningRuns();
     const { worse } = rounds.last;
     const shown = {
       runs: runs.build,

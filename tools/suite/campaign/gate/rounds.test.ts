@@ -13,6 +13,7 @@ type Behavior = (cell: number, attempt: number) => Partial<RunObservation>;
 
 const names = Array.from({ length: 100 }, (_, i) => String(i));
 const changes = new BuildChanges(inventoryOf({ 'p.A.run()V': 2 }), inventoryOf({ 'p.A.run()V': 1 }));
+const roundOptions = { changes, level: 0.01, workers: 2, stop: new AbortController().signal };
 const loss = { symptoms: { 'no-acknowledged-loss': 2 }, lost: { 'no-acknowledged-loss': 2 } };
 
 function buildOf(behavior: Behavior) {
@@ -34,12 +35,7 @@ async function compare(ofBuild: Behavior, ofBaseline: Behavior, isCached = true)
   const baseline = buildOf(ofBaseline);
   if (isCached) await baseline.runs.observe(names, [0]);
   const builds = { build: build.runs, baseline: baseline.runs };
-  const rounds = new ComparisonRounds(names, builds, {
-    changes,
-    level: 0.01,
-    workers: 2,
-    stop: new AbortController().signal,
-  });
+  const rounds = new ComparisonRounds(names, builds, roundOptions);
   await rounds.run();
   return { rounds, builds, log: build.log, baselineLog: baseline.log };
 }
@@ -59,6 +55,19 @@ test('the case that executes the change most often runs first, and its regressio
   assert.deepEqual(rounds.last.worse[0]?.cases, ['77']);
   assert.equal(log[0], '77/0');
   assert.ok(log.length <= 16, String(log));
+});
+
+test('a filled cache clears a suspect without a further run of the baseline', async () => {
+  const often: Behavior = (cell, attempt) => (cell === 3 && attempt !== 0 ? { symptoms: { repeats: 9 } } : {});
+  const filled = await compare(often, often);
+  await filled.rounds.cacheScreeningRuns();
+  assert.equal(filled.builds.baseline.cachedCount, 3 * names.length);
+  const build = buildOf((cell) => often(cell, 1));
+  const builds = { build: build.runs, baseline: filled.builds.baseline };
+  const rounds = new ComparisonRounds(names, builds, roundOptions);
+  await rounds.run();
+  assert.deepEqual(rounds.last, { worse: [], undecided: [], suspects: 0 });
+  assert.equal(filled.baselineLog.length, 3 * names.length);
 });
 
 test('an empty cache does not delay a plain regression', async () => {

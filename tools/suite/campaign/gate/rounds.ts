@@ -1,7 +1,13 @@
 // Runs the cases that a change can affect in rounds, starting with those most likely to be affected, and compares the
 // builds after each round.
 import type { BuildChanges } from './changes.ts';
-import { type BuildAndBaseline, compareBuilds, type BuildComparison, type SymptomDifference } from './compare.ts';
+import {
+  type BuildAndBaseline,
+  compareBuilds,
+  screeningAttempts,
+  type BuildComparison,
+  type SymptomDifference,
+} from './compare.ts';
 
 /**
  * The number of cases that have run after each round. The first rounds are short, so that a plain regression ends the
@@ -72,6 +78,12 @@ export class ComparisonRounds {
       this.done = soFar;
       if (isWhole || this.last.worse.length > 0 || stop.aborted) return;
     }
+  }
+
+  /** Runs the baseline's screening attempts in advance, so that later comparisons find them in the cache. */
+  async cacheScreeningRuns(): Promise<void> {
+    const supported = this.#baselineRuns().flatMap(({ name, isUnsupported }) => (isUnsupported ? [] : name));
+    await this.#builds.baseline.observe(supported, screeningAttempts, this.#options.stop);
   }
 
   #waiting(): string[] {

@@ -39,7 +39,7 @@ export interface GateResult {
   /** True if the builds differ in no instruction, declaration, resource or library. */
   readonly isUnchanged: boolean;
   /**
-   * The number of cases that have run on the baseline. Present only if the purpose of the run was to fill the cache.
+   * The number of the baseline's runs in the cache. Present only if the purpose of the run was to fill the cache.
    */
   readonly cached?: number;
   /** The changes that can affect any case, so that no case could be skipped. */
@@ -169,9 +169,7 @@ export function gateSummary(
     evidence: [
       `Compared: ${grid.compared.length} of ${countWithNoun(grid.cases.length, 'cell')} of the grid, and ${scenarios.compared.length} of ${countWithNoun(scenarios.cases.length, 'scenario')}, in ${durationText(durationMs)}. Rerun with new seeds: ${countWithNoun(suspects, 'suspect')}.`,
       `With the baseline's history: ${total('equal')} of these. Left out, because they execute no change: ${total('leftOut')}.`,
-      ...(cached === undefined
-        ? []
-        : [`The cache has the first runs of ${countWithNoun(cached, 'case')} on the baseline.`]),
+      ...(cached === undefined ? [] : [`The cache has ${countWithNoun(cached, 'run')} of the baseline.`]),
       ...(losses.length === 0
         ? []
         : [`Only this build lost messages in ${countWithNoun(losses.length, 'run')}, listed above.`]),

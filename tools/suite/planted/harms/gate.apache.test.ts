@@ -81,5 +81,5 @@ test('equal builds end the gate at once, unless --baseline names the build itsel
   assert.equal(exitCode, 0);
   assert.match(stdout, /has the same code as apache:5\.5\.1[^]*0 of 98 cells/);
   const filled = await gate('5.5.1', `${folder.path}/out`, '--baseline', '5.5.1', '--shard', '25/98');
-  assert.match(filled.stdout, /has the same code[^]*cache has the first runs of 2 cases/);
+  assert.match(filled.stdout, /has the same code[^]*cache has 6 runs of the baseline/);
 });
