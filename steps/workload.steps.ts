@@ -4,7 +4,7 @@ import {
   causeElection,
   type EventDuringHold,
   holdAtFailpoint,
-  type FailpointSituation,
+  type FailpointTrigger,
   failpointSituations,
 } from '../tools/lab/actions/faults/hold-points.ts';
 import { RecoveryCheck, recoveryCheckStep } from '../tools/lab/actions/faults/recovery-check.ts';
@@ -77,11 +77,11 @@ When(
 When(
   '{situation} is held {point}, {crossing}',
   traits(
-    (situation: FailpointSituation, { name }: Failpoint) =>
+    (situation: FailpointTrigger, { name }: Failpoint) =>
       traitsOfFaultOnRole(failpointSituations[situation].held, `held@${name}`),
     declares({ kills: 'the server, with "until it is killed"' }),
   ),
-  async function (this: SwitchlabWorld, situation: FailpointSituation, point: Failpoint, crossing: EventDuringHold) {
+  async function (this: SwitchlabWorld, situation: FailpointTrigger, point: Failpoint, crossing: EventDuringHold) {
     await holdAtFailpoint(this.trial, situation, point, crossing);
   },
 );

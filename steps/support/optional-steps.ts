@@ -1,9 +1,9 @@
 import { errorText } from '../../reference-impl/base/errors.ts';
 import { failureDetails, isLabBug, ProcessExit } from '../../tools/base/errors.ts';
-import { cutOffObservation, recoveryCheckStep } from '../../tools/lab/actions/faults/recovery-check.ts';
+import { cutOffObservationName, recoveryCheckStep } from '../../tools/lab/actions/faults/recovery-check.ts';
 import { isLoss, isSafetyFailure, violationsInFailure } from '../../tools/lab/judge/checks.ts';
 import type { RecordObservation } from '../../tools/lab/trial/trial.ts';
-import { skippedStepObservation } from '../../tools/suite/report/types.ts';
+import { skippedStepObservationName } from '../../tools/suite/report/types.ts';
 
 /**
  * Decides which steps of a generated scenario are skipped: steps that cannot be carried out, and steps that remain when
@@ -28,7 +28,7 @@ export class OptionalSteps {
       this.#checks++;
       this.#isCutOff = Date.now() > this.#cutOffMs;
       if (this.#isCutOff)
-        this.#observe(cutOffObservation, this.#checks, 'the time is up, so the remaining faults are left out');
+        this.#observe(cutOffObservationName, this.#checks, 'the time is up, so the remaining faults are left out');
     }
     this.#leavesOutStep = this.#isCutOff && (isOptional || sentence === recoveryCheckStep);
     this.#sentence = sentence;
@@ -55,7 +55,7 @@ export class OptionalSteps {
     if (details.id === 'process-stops' || isSafetyFailure(details) || violationsInFailure(details).some(isLoss))
       return false;
     this.#observe(
-      skippedStepObservation,
+      skippedStepObservationName,
       this.#sentence,
       `“${this.#sentence}” could not be carried out: ${errorText(thrown)}`,
     );

@@ -42,7 +42,7 @@ export class HeldPopRequests {
   readonly #store: Pick<MessageStore, 'recordAt'>;
   readonly #limits: () => HeldRequestLimits;
   readonly #topics = new Map<string, Map<string, GroupRequests>>();
-  /** The requests in `#topics`, indexed by the retry topics of their group and topic. */
+  /** A second index of the requests in `#topics`. Its key is the name of a retry topic, in either naming version. */
   readonly #retryTopics = new Map<string, GroupRequests>();
   isClosed = false;
   readonly #entries = new Set<Entry>();

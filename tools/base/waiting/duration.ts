@@ -7,8 +7,8 @@ export interface MeasuredDuration {
   readonly text: string;
   readonly ms: number;
   /**
-   * When the measurement began. If the duration is out of bounds by no more than a delay that machine load has caused
-   * since then, the result is inconclusive.
+   * When the measurement began. An overloaded machine may have delayed the lab since then. If that delay could
+   * explain why the duration is out of bounds, the result is inconclusive.
    */
   readonly sinceMs: number;
 }

@@ -339,7 +339,10 @@ const ownHost = ({ facts }: ConfFile) => `host of ${facts.path}:${facts.begins ?
 /** The most widely used releases before the default one, oldest first. */
 const olderReleases = ['4.9.7', '5.1.4'];
 
-/** Assumes the default release. The alternative is the oldest release that supports all keys in the files. */
+/**
+ * Returns the assumption that the servers run the default release, or null if their release is known. As its
+ * alternative, the assumption names the oldest release that supports all keys in the files.
+ */
 function defaultRelease(deployment: Deployment): Assumption | null {
   const isAssumed = (file: ConfFile) => originsOf(deployment, file).version === 'assumed';
   const assumed = deployment.files.find(isAssumed);

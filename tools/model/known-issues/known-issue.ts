@@ -10,7 +10,7 @@ import { mustBeMessage } from '../../base/input/schema-errors.ts';
 import { optionalWithDefault, requirementIdSchema, textSchema, versionSchema } from '../../base/input/settings-file.ts';
 import { readYaml } from '../../base/input/yaml-file.ts';
 import { unknownRepairScope } from '../procedures/instructions.ts';
-import { procedureReferencesSchema } from '../procedures/procedure.ts';
+import { suggestedProceduresSchema } from '../procedures/procedure.ts';
 import { withProcedures } from '../procedures/references.ts';
 import { type AdviceBasis, adviceBasisSentence } from './advice-basis.ts';
 import {
@@ -167,7 +167,7 @@ const issueFile = z.strictObject({
        * `proof`.
        */
       fromSource: z.literal(true).optional(),
-      procedures: procedureReferencesSchema.optional(),
+      procedures: suggestedProceduresSchema.optional(),
     })
     .nullable(),
   /** The technical cause, for readers of logs or source code. */

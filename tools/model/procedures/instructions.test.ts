@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { instructionsFor, proceduresText, unknownRepairScope } from './instructions.ts';
-import { brokerModes, procedureIds, procedureNamed, procedureReferencesSchema, testedModes } from './procedure.ts';
+import { brokerModes, procedureIds, procedureNamed, suggestedProceduresSchema, testedModes } from './procedure.ts';
 import { withProcedures } from './references.ts';
 
 test('a procedure exists only for its tested modes, and its printed commands begin with a copy of the data', () => {
@@ -36,7 +36,7 @@ test('a setting is given only for the releases that need it', () => {
 });
 
 test('a reference to an unknown procedure is rejected', () => {
-  assert.equal(procedureReferencesSchema.safeParse({ 'rebuild-queue': 'If so' }).success, false);
+  assert.equal(suggestedProceduresSchema.safeParse({ 'rebuild-queue': 'If so' }).success, false);
 });
 
 test('every procedure says in each of its modes whether writes stop', () => {

@@ -27,8 +27,8 @@ export type StoppedServer = (typeof stoppedServers)[number];
  * The schema for the procedures that a remedy refers to. Each id maps to the condition for using that procedure, such
  * as `If a replica has more data`.
  */
-export const procedureReferencesSchema = z.partialRecord(z.enum(procedureIds), textSchema);
-export type ProcedureReferences = Readonly<z.output<typeof procedureReferencesSchema>>;
+export const suggestedProceduresSchema = z.partialRecord(z.enum(procedureIds), textSchema);
+export type ProcedureReferences = Readonly<z.output<typeof suggestedProceduresSchema>>;
 
 /** Restricts a part of a procedure to certain modes or releases. Default: all of them. */
 const limits = z.strictObject({

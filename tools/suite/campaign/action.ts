@@ -1,7 +1,7 @@
 import {
   type EventDuringHold,
   eventsDuringHold,
-  type FailpointSituation,
+  type FailpointTrigger,
   failpointSituations,
 } from '../../lab/actions/faults/hold-points.ts';
 import { recoveryCheckStep } from '../../lab/actions/faults/recovery-check.ts';
@@ -29,7 +29,7 @@ export type Operation =
   | { readonly kind: 'damage'; readonly who: string; readonly damages: readonly StoreDamage[] }
   | {
       readonly kind: 'hold';
-      readonly situation: FailpointSituation;
+      readonly situation: FailpointTrigger;
       readonly point: string;
       readonly crossing: EventDuringHold;
     }
@@ -48,7 +48,7 @@ export type Action = Operation & {
 };
 
 /** Values of `who` for a recovery that applies to several servers. */
-export const faultedServersPronoun = 'they';
+export const allFaultedServersSubject = 'they';
 export const killedControllers = 'the killed controllers';
 
 export function faultOperation(
@@ -113,6 +113,6 @@ export function stepText(operation: Operation): string {
     return `${who.join(' and ')} ${who.length > 1 ? `${pluralVerb(what)} together` : what}${period}`;
   }
   const { kind, who } = operation;
-  const recovery = [faultedServersPronoun, killedControllers].includes(who) ? 'come back' : 'comes back';
+  const recovery = [allFaultedServersSubject, killedControllers].includes(who) ? 'come back' : 'comes back';
   return `${who} ${{ restart: 'restarts', upgrade: 'is upgraded', recovery }[kind]}`;
 }

@@ -1,6 +1,6 @@
 import type { Random } from '../../../reference-impl/base/random.ts';
 import type { FaultName } from '../../lab/faults/faults.ts';
-import { type Action, faultedServersPronoun, faultOperation } from './action.ts';
+import { type Action, allFaultedServersSubject, faultOperation } from './action.ts';
 
 /** A placeholder in a template for any fault after which other servers take over. */
 interface Loss {
@@ -32,7 +32,7 @@ export const faultTemplates: readonly FaultTemplate[] = [
       loss(['a slave']),
       loss(['the master'], afterTraffic),
       recovery('the slave', electing),
-      recovery(faultedServersPronoun, elected),
+      recovery(allFaultedServersSubject, elected),
     ],
   },
   {
@@ -41,7 +41,7 @@ export const faultTemplates: readonly FaultTemplate[] = [
       loss(['the master']),
       loss(['the new master'], afterTraffic),
       recovery('the master before it', electing),
-      recovery(faultedServersPronoun, elected),
+      recovery(allFaultedServersSubject, elected),
     ],
   },
   // The second election depends on what the controllers have persisted.
@@ -51,12 +51,12 @@ export const faultTemplates: readonly FaultTemplate[] = [
       loss(['the master']),
       { kind: 'restart', who: 'every controller', at: elected },
       loss(['the new master'], afterTraffic),
-      recovery(faultedServersPronoun, electing),
+      recovery(allFaultedServersSubject, electing),
     ],
   },
   // Simulates the failure of one machine that hosts both the master and the leading controller. The master may return
   // before it can be replaced.
-  { replicas: 2, actions: [loss(['the master', 'the leading controller']), recovery(faultedServersPronoun)] },
+  { replicas: 2, actions: [loss(['the master', 'the leading controller']), recovery(allFaultedServersSubject)] },
   // Two replicas are cut off from the controllers and continue without the third replica, which the controllers still
   // reach.
   {
@@ -64,7 +64,7 @@ export const faultTemplates: readonly FaultTemplate[] = [
     actions: [
       { ...faultOperation(['a slave'], 'no-controllers'), at: null },
       { ...faultOperation(['the master'], 'no-controllers'), at: null },
-      recovery(faultedServersPronoun, elected),
+      recovery(allFaultedServersSubject, elected),
     ],
   },
 ];

@@ -4,7 +4,7 @@ import { failpoints } from '../../lab/faults/failpoint.ts';
 import { connectionFaultNames, type FaultName, parseFaultName, faultNames, faults } from '../../lab/faults/faults.ts';
 import {
   type Action,
-  faultedServersPronoun,
+  allFaultedServersSubject,
   faultOperation,
   killedControllers,
   type Operation,
@@ -136,7 +136,7 @@ const openOnes = (hits: readonly Hit[]) => hits.filter(({ isOpen }) => isOpen);
 
 /** For each phrase that a recovery step can use as its subject, selects the faults that the recovery ends. */
 const returns: Readonly<Record<string, (hits: readonly Hit[]) => readonly Hit[]>> = {
-  [faultedServersPronoun]: openOnes,
+  [allFaultedServersSubject]: openOnes,
   it: (hits) => hits.slice(-1),
   'the old master': (hits) => ofMasters(hits).slice(-1),
   'the master before it': (hits) => ofMasters(hits).slice(-2, -1),

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { cutOffObservation } from '../../lab/actions/faults/recovery-check.ts';
+import { cutOffObservationName } from '../../lab/actions/faults/recovery-check.ts';
 import { parseOneTarget } from '../../lab/targets/targets.ts';
-import { type ScenarioResult, skippedStepObservation, type StepResult } from '../report/types.ts';
+import { type ScenarioResult, skippedStepObservationName, type StepResult } from '../report/types.ts';
 import { stepText } from './action.ts';
 import { enumerateCases } from './enumerations.ts';
 import { progressLines, scheduleProgressOf } from './progress.ts';
@@ -28,13 +28,13 @@ function progress(
     endedMs: i * 1000,
   })) as StepResult[];
   const observations = skips.map((i) => ({
-    what: skippedStepObservation,
+    what: skippedStepObservationName,
     value: steps[i]!.text,
     text: '',
     atMs: i * 1000,
   }));
   if (checksRun !== undefined)
-    observations.push({ what: cutOffObservation, value: String(checksRun), text: '', atMs: 0 });
+    observations.push({ what: cutOffObservationName, value: String(checksRun), text: '', atMs: 0 });
   const { cases: results, faults, actions } = scheduleProgressOf(schedule, { steps, observations, verdict });
   return [results.map(({ result }) => result).join(), faults, actions.length];
 }
@@ -88,7 +88,7 @@ test('the kinds of the injected faults are listed by check, without skipped ones
     status: 'PASSED',
     endedMs: i,
   })) as StepResult[];
-  const observations = [{ what: skippedStepObservation, value: steps[2]!.text, text: '', atMs: 2 }];
+  const observations = [{ what: skippedStepObservationName, value: steps[2]!.text, text: '', atMs: 2 }];
   assert.deepEqual(scheduleProgressOf(schedule, { steps, observations, verdict: 'pass' }).injected, [
     ['killed'],
     ['damaged-store'],

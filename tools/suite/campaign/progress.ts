@@ -1,8 +1,8 @@
 // Tracks the progress of a single schedule and of a whole campaign.
-import { cutOffObservation, recoveryCheckStep } from '../../lab/actions/faults/recovery-check.ts';
+import { cutOffObservationName, recoveryCheckStep } from '../../lab/actions/faults/recovery-check.ts';
 import { countWithNoun } from '../../base/text/units.ts';
 
-import { type ScenarioResult, skippedStepObservation } from '../report/types.ts';
+import { type ScenarioResult, skippedStepObservationName } from '../report/types.ts';
 import { type Action, splitActionsByCase, caseIdsOf, faultKind, isFault } from './action.ts';
 import { enumerationNames, type FaultCase } from './enumerations.ts';
 import type { Schedule } from './schedule.ts';
@@ -32,11 +32,11 @@ export function scheduleProgressOf(
   schedule: Schedule,
   { steps, observations, verdict }: Pick<ScenarioResult, 'steps' | 'observations' | 'verdict'>,
 ): ScheduleProgress & { readonly actions: readonly Action[] } {
-  const checksRun = Number(observations.find(({ what }) => what === cutOffObservation)?.value ?? Infinity);
+  const checksRun = Number(observations.find(({ what }) => what === cutOffObservationName)?.value ?? Infinity);
   const checkEnds = schedule.actions.flatMap(({ kind }, i) => (kind === 'check' ? i + 1 : []));
   const actions = schedule.actions.slice(0, checkEnds[checksRun - 1]);
   const actionSteps = steps.filter(({ kind, text }) => kind === 'Action' || text === recoveryCheckStep);
-  const skips = observations.filter(({ what }) => what === skippedStepObservation);
+  const skips = observations.filter(({ what }) => what === skippedStepObservationName);
   const isDecided = verdict !== 'inconclusive' && verdict !== 'unsupported';
   const cases: CaseResult[] = [];
   let faults = 0;

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { speedObservation } from '../../lab/actions/clients/sending-speed.ts';
+import { speedObservationName } from '../../lab/actions/clients/sending-speed.ts';
 import { SetupError } from '../../base/errors.ts';
 import { failoverCostSummary } from './cost.ts';
 import type { JournalEntry } from './journal.ts';
@@ -45,7 +45,7 @@ export async function measureVariants(
   const speeds = variants.map((variant, i) => {
     const variantRuns = runs.filter(({ schedule }) => schedules.indexOf(schedule) % variants.length === i);
     const seen = variantRuns.flatMap(({ scenario }) =>
-      scenario.observations.filter(({ what }) => what === speedObservation),
+      scenario.observations.filter(({ what }) => what === speedObservationName),
     );
     return [variant, Math.max(0, ...seen.map(({ value }) => Number(value)))] as const;
   });

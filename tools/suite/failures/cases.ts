@@ -37,7 +37,7 @@ export interface FailureCase {
   readonly rest: ServersOnSide;
   /** The settings of the replica that is master before the failure. */
   readonly settings: Settings;
-  /** The settings of the first replica and the first NameServer that do not fail. */
+  /** The settings of the first surviving replica, and those of the first surviving NameServer. */
   readonly survivors?: { readonly broker?: Settings; readonly namesrv?: Settings };
   /** The steps that arrange the roles, and the one that causes the failure. */
   readonly given: readonly string[];

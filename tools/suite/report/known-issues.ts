@@ -14,8 +14,8 @@ export interface TargetRelease {
   readonly version: string;
   readonly original: boolean;
   /**
-   * True if this release runs only DLedger groups alongside the group under test, so that only its DLedger issues
-   * apply.
+   * True if the group under test runs another release, and this one runs only the DLedger groups beside it. Then only
+   * this release's DLedger issues apply.
    */
   readonly isBeside?: boolean;
 }

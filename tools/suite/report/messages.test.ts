@@ -4,7 +4,7 @@ import path from 'node:path';
 import { test } from 'node:test';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
 import { CucumberMessageCollector, readScenarioResults } from './messages.ts';
-import { observationMediaType, overloadedObservation } from './types.ts';
+import { observationMediaType, overloadedObservationName } from './types.ts';
 
 test('a title may contain a Unicode line separator, and a partial last line is ignored', async () => {
   await using folder = await temporaryFolder();
@@ -42,5 +42,5 @@ test('a liveness failure on an overloaded machine is inconclusive', () => {
     return stream.resultOf('r').verdict;
   };
   assert.equal(verdictBeside('starved'), 'fail');
-  assert.equal(verdictBeside(overloadedObservation), 'inconclusive');
+  assert.equal(verdictBeside(overloadedObservationName), 'inconclusive');
 });

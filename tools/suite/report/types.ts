@@ -29,7 +29,7 @@ export type PublishedChange = NonNullable<ScenarioResult['published']>['change']
 /** Something a step saw, attached to the message stream as JSON under `observationMediaType`. */
 export type Observation = Of<typeof schema.observationSchema>;
 /** The name of the observation which records that servers and clients missed their timeouts for lack of CPU time. */
-export const overloadedObservation = 'overloaded';
+export const overloadedObservationName = 'overloaded';
 export const observationMediaType = 'application/x.switchlab.observation+json';
 /** A step that fails attaches its `FailureDetails` as JSON under this type. */
 export const failureMediaType = 'application/x.switchlab.failure+json';
@@ -48,4 +48,4 @@ export interface ThrownError {
  * The name of the observation which records that a step of a generated scenario could not be carried out. The
  * observation's value is the step's text.
  */
-export const skippedStepObservation = 'passed over';
+export const skippedStepObservationName = 'passed over';

@@ -1,6 +1,6 @@
 import type { FailureDetails } from '../../base/failure.ts';
 import { isSafetyFailure, isWrongValue } from '../../lab/judge/checks.ts';
-import { overloadedObservation, type ScenarioResult, type ThrownError, type Verdict } from './types.ts';
+import { overloadedObservationName, type ScenarioResult, type ThrownError, type Verdict } from './types.ts';
 
 /**
  * The error classes that give a verdict about the target. Any other error, such as a `TypeError`, a full disk, a
@@ -64,5 +64,5 @@ export function serverExitCause({ kind, fields }: FailureDetails): 'by itself' |
 
 /** Whether the machine was overloaded, which can cause client retries and leader changes without any fault. */
 export function wasOverloaded({ observations }: Pick<ScenarioResult, 'observations'>): boolean {
-  return observations.some(({ what }) => what === overloadedObservation);
+  return observations.some(({ what }) => what === overloadedObservationName);
 }

@@ -8,7 +8,7 @@ import type { Trial } from '../../trial/trial.ts';
 /** A separate topic, so that these sends do not affect the checks of the traffic. */
 const topicName = 'SwitchlabSpeed';
 const load = { bodyBytes: 1024, inFlight: 32, warmUpMs: 2_000, measureMs: 5_000 };
-export const speedObservation = 'sends a second';
+export const speedObservationName = 'sends a second';
 
 export async function measureSpeed(trial: Trial): Promise<void> {
   const { cluster, operator, observe } = trial;
@@ -24,5 +24,5 @@ export async function measureSpeed(trial: Trial): Promise<void> {
   const client = labClientOptions(cluster, cluster.addresses('namesrv'), 'new');
   const measured = await measureSends({ ...load, client, topic: topicName, serializeType: SerializeType.ROCKETMQ });
   const speed = Math.round(measured.acknowledgedPerSecond);
-  observe(speedObservation, speed, `${speed} sends per second were acknowledged, with ${load.inFlight} in flight`);
+  observe(speedObservationName, speed, `${speed} sends per second were acknowledged, with ${load.inFlight} in flight`);
 }

@@ -6,13 +6,13 @@ import path from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { ConditionFailure, failureDetails, ScenarioError } from '../../../base/errors.ts';
 import { until } from '../../../base/waiting/until.ts';
-import { OutageMeter, outageObservation } from '../../assertions/messages/outage-meter.ts';
+import { OutageMeter, outageObservationName } from '../../assertions/messages/outage-meter.ts';
 import { WorkloadCheck } from '../../assertions/messages/workload-check.ts';
 import { assertReplicasAgree } from '../../assertions/replication/replica-comparison.ts';
 import { awaitGroupOnline } from '../../assertions/roles/group.ts';
 import { startPair } from '../../trial/pair.fixture.ts';
 import { topic } from '../../trial/trial.ts';
-import { lostTopicsObservation, measureOutageOnTimeout } from './failover-check.ts';
+import { lostTopicsObservationName, measureOutageOnTimeout } from './failover-check.ts';
 import { injectFault } from './faults.ts';
 import { recoverGroup } from './heal-everything.ts';
 import { assertLogsConverge } from '../../assertions/replication/replica-logs.ts';
@@ -73,8 +73,8 @@ test('after a timeout, the outage is measured and a lost topic is reported inste
   const timeout = new ConditionFailure('The group did not recover.', { kind: 'timeout' });
   await injectFault(trial, slave, 'terminated');
   await assert.rejects(measureOutageOnTimeout(trial, Promise.reject(timeout)), (thrown) => thrown === timeout);
-  assert.ok(observed.has(outageObservation));
-  assert.equal(observed.get(lostTopicsObservation), 0);
+  assert.ok(observed.has(outageObservationName));
+  assert.equal(observed.get(lostTopicsObservationName), 0);
 
   const { workload } = trial.with(WorkloadCheck);
   // A send would create the topic again.
@@ -84,7 +84,7 @@ test('after a timeout, the outage is measured and a lost topic is reported inste
     measureOutageOnTimeout(trial, Promise.reject(timeout)),
     (thrown) => failureDetails(thrown).violations?.[0]?.check === 'replica-topics',
   );
-  assert.equal(observed.get(lostTopicsObservation), 1);
+  assert.equal(observed.get(lostTopicsObservationName), 1);
 });
 
 test('a wait for writes after a comparison has stopped the producers is a mistake of the scenario', async (t) => {

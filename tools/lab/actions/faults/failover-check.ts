@@ -12,7 +12,7 @@ import { recoverGroup } from './heal-everything.ts';
 export const failoverCheckStep = 'the group recovers, and its lost topics and messages are counted';
 
 /** The name of the observation that records how many of the workload's topics the master lacks. */
-export const lostTopicsObservation = 'lost topics';
+export const lostTopicsObservationName = 'lost topics';
 
 const isTimeout = (thrown: unknown) => failureDetails(thrown).kind === 'timeout';
 
@@ -65,7 +65,7 @@ async function assertTopicsKept(trial: Trial): Promise<void> {
   if (master === null || present === null) return;
   const lost = trial.with(WorkloadCheck).workload.topics.filter((topic) => !(topic in present));
   const text = `${master.name} lacks ${countWithNoun(lost.length, 'topic')} of the workload`;
-  trial.observe(lostTopicsObservation, lost.length, text);
+  trial.observe(lostTopicsObservationName, lost.length, text);
   if (lost.length > 0)
     assertNoViolations(
       [{ check: 'replica-topics', text, rows: lost.map((topic) => ({ topic })) }],

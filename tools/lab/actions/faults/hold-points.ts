@@ -13,7 +13,7 @@ import { leadingController, resolveServers } from '../../trial/who.ts';
 import { awaitEvent } from '../awaited-events.ts';
 import { injectFault } from './faults.ts';
 
-export type FailpointSituation = Failpoint['reachedBy'][number];
+export type FailpointTrigger = Failpoint['reachedBy'][number];
 
 interface Roles {
   readonly master: PlannedServer;
@@ -33,7 +33,7 @@ interface WayToFailpoint {
 
 const electSlave = (trial: Trial, { slave }: Roles) => electMaster(trial, slave);
 
-export const failpointSituations: Readonly<Record<FailpointSituation, WayToFailpoint>> = {
+export const failpointSituations: Readonly<Record<FailpointTrigger, WayToFailpoint>> = {
   master: { text: 'a busy master', held: 'master' },
   slave: { text: 'a busy slave', held: 'slave' },
   promotion: { text: 'a slave that is being promoted', held: 'slave', provoke: electSlave },
@@ -63,7 +63,7 @@ export const holdOverlapMs = 1_500;
  */
 export async function holdAtFailpoint(
   trial: Trial,
-  situation: FailpointSituation,
+  situation: FailpointTrigger,
   point: Failpoint,
   crossing: EventDuringHold,
 ): Promise<void> {

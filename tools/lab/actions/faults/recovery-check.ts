@@ -17,7 +17,7 @@ export const lastingFaultsStep = 'the faults last until the group must have made
  * The name of the observation which records that a scenario skipped everything after a check. Its value is the number
  * of checks that ran.
  */
-export const cutOffObservation = 'cut off';
+export const cutOffObservationName = 'cut off';
 
 /** The check between two faults of a long-lived cluster. The workload continues during and after it. */
 export class RecoveryCheck {

@@ -41,7 +41,7 @@ const observedLeastMs = 5 * steadyWritesMs;
  * The name of the observation that records, for each site, how many ms its clients could not write, or false if they
  * still cannot.
  */
-export const outageObservation = 'outage';
+export const outageObservationName = 'outage';
 
 /** Measures what a failure does to writes and to acknowledged messages, and expects no particular result. */
 export class OutageMeter {
@@ -107,7 +107,11 @@ export class OutageMeter {
     for (const { site, isWriting, stoppedMs } of clients) {
       const stop = stoppedMs > maxWriteGapMs ? `could not write for ${secondsText(stoppedMs)}` : 'kept writing';
       const text = isWriting ? stop : `could not write at the end of ${secondsText(watchedMs)}`;
-      trial.observe(outageObservation, isWriting && stoppedMs, `clients${site === null ? '' : ` in ${site}`} ${text}`);
+      trial.observe(
+        outageObservationName,
+        isWriting && stoppedMs,
+        `clients${site === null ? '' : ` in ${site}`} ${text}`,
+      );
     }
     await trial.with(GroupTimelineCheck).outlastFaults();
   }

@@ -182,8 +182,8 @@ export class PlannedState {
   }
 
   /**
-   * True if the next controller leader will have the records of the broker groups. A majority without those records can
-   * elect a leader that lacks them too.
+   * True if the next controller leader will have the records of the broker groups. It is false if a majority of the
+   * controllers has no records, because that majority can elect one of its own members.
    */
   get hasRecords(): boolean {
     const running = this.runningControllers;

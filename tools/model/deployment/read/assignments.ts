@@ -59,7 +59,8 @@ function select(option: string, text: string, files: readonly Named[], takes: { 
   const chosen =
     byPath.length > 0 ? byPath : files.filter(({ within, workload }) => within === name || workload?.name === name);
   const isOneFile = new Set(chosen.map((file) => file.path)).size === 1;
-  // A manifest's name selects all of its configurations. The name of one configuration is more specific.
+  // A manifest's path selects all configurations in it. A value for one of them, selected by its name, overrides the
+  // value for the manifest, and so gets a lower width.
   if (chosen.length === 1 || (isOneFile && takes.all)) return { value, chosen, width: byPath.length > 0 ? 0 : -1 };
   const names = new Set(chosen.map((file) => (isOneFile ? (file.within ?? file.path) : file.path)));
   const why = chosen.length === 0 ? 'is not one of the given files' : `could be ${[...names].join(' or ')}`;

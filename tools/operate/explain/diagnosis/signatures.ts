@@ -11,7 +11,7 @@ import { textSchema } from '../../../base/input/settings-file.ts';
 import { readYaml } from '../../../base/input/yaml-file.ts';
 import { projectRoot } from '../../../base/paths/project-root.ts';
 import { roles } from '../../../model/deployment/role.ts';
-import { brokerModes, procedureReferencesSchema } from '../../../model/procedures/procedure.ts';
+import { brokerModes, suggestedProceduresSchema } from '../../../model/procedures/procedure.ts';
 import { type KnownIssue, knownIssues } from '../../../model/known-issues/known-issue.ts';
 
 /** The impact of a fault, worst first. A `notice` needs no action. */
@@ -92,7 +92,7 @@ const candidate = z.strictObject({
   /** How to tell this cause from the others. */
   check: textSchema,
   remedy: textSchema,
-  procedures: procedureReferencesSchema.optional(),
+  procedures: suggestedProceduresSchema.optional(),
   harmless: z.literal(true).optional(),
   /**
    * True if the cause is that the remote server is not running, is not reachable or does not respond. A logged response
@@ -135,7 +135,7 @@ const signature = z.strictObject({
   /** What the user should do. If omitted, the remedy of `issue` is used, or else that of the first of `rules`. */
   remedy: textSchema.optional(),
   /** Repairs from matrix/procedures.yaml. Changes to a store's files must be given here, not in `remedy`. */
-  procedures: procedureReferencesSchema.optional(),
+  procedures: suggestedProceduresSchema.optional(),
   /** The only broker mode in which the line is logged. */
   mode: z.enum(brokerModes).optional(),
   confirm: textSchema.optional(),

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { lostTopicsObservation } from '../../../lab/actions/faults/failover-check.ts';
-import { outageObservation } from '../../../lab/assertions/messages/outage-meter.ts';
+import { lostTopicsObservationName } from '../../../lab/actions/faults/failover-check.ts';
+import { outageObservationName } from '../../../lab/assertions/messages/outage-meter.ts';
 import { overloadedMeasurementNote } from '../../../lab/run/outage.ts';
 import { type FailoverEventName, missingEventCounts } from '../../../model/known-issues/failovers.ts';
 import { scenarioWith } from '../../conformance/scenario.fixture.ts';
@@ -77,10 +77,10 @@ const messages = { lost: 12 } as ScenarioResult['messages'];
 
 test('the event that ends a cluster counts with its loss and its cause, and later ones do not', () => {
   const observations = [
-    ...[false, 900, 1100].map((value) => note(2.5, outageObservation, value)),
-    note(3.6, lostTopicsObservation, 0),
-    note(6.5, outageObservation, false),
-    note(7.5, lostTopicsObservation, 8),
+    ...[false, 900, 1100].map((value) => note(2.5, outageObservationName, value)),
+    note(3.6, lostTopicsObservationName, 0),
+    note(6.5, outageObservationName, false),
+    note(7.5, lostTopicsObservationName, 8),
   ];
   const events = measure(7, { verdict: 'deviates', knownIssues: ['one'], messages, observations });
   assert.deepEqual(
@@ -93,7 +93,7 @@ test('the event that ends a cluster counts with its loss and its cause, and late
 });
 
 test('what was not measured is unknown, and an event without a fault is none', () => {
-  const observations = [note(2.5, outageObservation, 900), note(2.5, overloadedMeasurementNote, true)];
+  const observations = [note(2.5, outageObservationName, 900), note(2.5, overloadedMeasurementNote, true)];
   const [first, last] = measure(7, { verdict: 'inconclusive', observations });
   assert.deepEqual(
     [first!.stopped, last!.lost, last!.stopped, last!.longLived!.lostTopics, last!.longLived!.oneCopy],

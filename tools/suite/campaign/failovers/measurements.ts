@@ -1,6 +1,6 @@
 // Derives the effects of each failure event from the scenario result and the timeline of the cluster on which it ran.
-import { lostTopicsObservation } from '../../../lab/actions/faults/failover-check.ts';
-import { outageObservation } from '../../../lab/assertions/messages/outage-meter.ts';
+import { lostTopicsObservationName } from '../../../lab/actions/faults/failover-check.ts';
+import { outageObservationName } from '../../../lab/assertions/messages/outage-meter.ts';
 import { overloadedMeasurementNote } from '../../../lab/run/outage.ts';
 import type { FailoverRecord } from '../../../model/known-issues/failovers.ts';
 import { failedChecksOf, hasUnexplainedMissing, haveReplicasDiverged } from '../../published/failed-checks.ts';
@@ -36,7 +36,7 @@ export function deriveFailoverMeasurements(
   return happened.map((period, i) => {
     const isLast = i === happened.length - 1;
     const notes = within(period, scenario.observations);
-    const topics = notes.find(({ what }) => what === lostTopicsObservation)?.value;
+    const topics = notes.find(({ what }) => what === lostTopicsObservationName)?.value;
     return {
       layout,
       failure: period.name,
@@ -80,7 +80,7 @@ function lostIn(scenario: ScenarioResult): FailoverMeasurement['lost'] {
 
 /** Returns the longest write outage among the sites whose clients could eventually write again. */
 function stoppedIn(notes: readonly Observation[]): FailoverMeasurement['stopped'] {
-  const bySite = notes.filter(({ what }) => what === outageObservation).map(({ value }) => value);
+  const bySite = notes.filter(({ what }) => what === outageObservationName).map(({ value }) => value);
   if (bySite.length === 0 || notes.some(({ what }) => what === overloadedMeasurementNote)) return 'unknown';
   const stops = bySite.filter((value) => typeof value === 'number');
   return stops.length === 0 ? 'unending' : Math.max(...stops);

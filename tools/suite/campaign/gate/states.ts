@@ -5,7 +5,7 @@
 import type { ControllerRecordEvent, TimedEvent } from '../../../lab/judge/history/events.ts';
 import {
   type Action,
-  faultedServersPronoun,
+  allFaultedServersSubject,
   workloadBurstStep,
   faultOperation,
   idleWorkloadStep,
@@ -41,7 +41,7 @@ export const housekeepingMs = 15_000;
 
 export const waitOperation = (seconds: number): Operation => ({ kind: 'wait', ms: seconds * 1000 });
 export const commandOperation = (text: string): Operation => ({ kind: 'command', command: text });
-export const recoverFaultedServers: Operation = { kind: 'recovery', who: faultedServersPronoun };
+export const recoverFaultedServers: Operation = { kind: 'recovery', who: allFaultedServersSubject };
 const once = (at: string, seconds = 0.5): Action => ({ ...waitOperation(seconds), at });
 const elected = 'another replica is elected';
 const left = 'a replica leaves the SyncStateSet';

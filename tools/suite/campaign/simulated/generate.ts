@@ -9,7 +9,7 @@ import { chooseWorkloadParts } from '../../../lab/traffic/workload/choose-parts.
 import { clockDependentParts, type WorkloadPart } from '../../../lab/traffic/workload/kinds.ts';
 import {
   type Action,
-  faultedServersPronoun,
+  allFaultedServersSubject,
   workloadBurstStep,
   faultOperation,
   idleWorkloadStep,
@@ -219,7 +219,7 @@ function drawSequence(
   ];
   const steps = Array.from({ length: 1 + random.int(5) }, (_, i) => [
     ...(i > 0
-      ? sometimes(2, { kind: 'recovery', who: pickRandomChoice(random, [faultedServersPronoun, 'it']) }, wait())
+      ? sometimes(2, { kind: 'recovery', who: pickRandomChoice(random, [allFaultedServersSubject, 'it']) }, wait())
       : []),
     ...(i > 0 && isIdle ? sometimes(4, command(workloadBurstStep)) : []),
     // Send no large message to DLedger, because a message that does not fit into one file damages its log. That can

@@ -5,7 +5,7 @@ import { textSchema } from '../../../base/input/settings-file.ts';
 import {
   type EventDuringHold,
   eventsDuringHold,
-  type FailpointSituation,
+  type FailpointTrigger,
   failpointSituations,
 } from '../../../lab/actions/faults/hold-points.ts';
 import { storeParts } from '../../../lab/actions/faults/store-damage.ts';
@@ -17,7 +17,7 @@ import { isSimulatedSetting } from './settings.ts';
 import { holdFaultName } from '../../../lab/faults/failpoint-faults.ts';
 import { workloadParts } from '../../../lab/traffic/workload/kinds.ts';
 import {
-  faultedServersPronoun,
+  allFaultedServersSubject,
   workloadBurstStep,
   forcedElectionStep,
   idleWorkloadStep,
@@ -69,13 +69,13 @@ const action = z.discriminatedUnion('kind', [
     fault: z.enum([...faultNames, ...points.map(holdFaultName)]),
     durationMs: ms.nullable().default(null),
   }),
-  actionOf('recovery', { who: z.enum([...who.options, faultedServersPronoun]) }),
+  actionOf('recovery', { who: z.enum([...who.options, allFaultedServersSubject]) }),
   actionOf('damage', {
     who,
     damages: z.array(z.strictObject({ part: z.enum(storeParts), how: z.enum(['missing', 'older']) })),
   }),
   actionOf('hold', {
-    situation: z.enum(Object.keys(failpointSituations) as FailpointSituation[]),
+    situation: z.enum(Object.keys(failpointSituations) as FailpointTrigger[]),
     point: z.enum(points),
     crossing: z.enum(Object.keys(eventsDuringHold) as EventDuringHold[]),
   }),

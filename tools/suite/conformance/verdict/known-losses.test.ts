@@ -16,7 +16,7 @@ import { failedStepWith } from '../../report/fixture/failed.ts';
 import { fixtureReport } from '../../report/fixture/run.ts';
 import { applicableIssues, applyKnownIssues } from '../../report/known-issues.ts';
 import { lossOf } from '../../report/loss.ts';
-import { overloadedObservation, type ScenarioResult } from '../../report/types.ts';
+import { overloadedObservationName, type ScenarioResult } from '../../report/types.ts';
 import { verdictReasonText, runSummary } from '../../report/verdict.ts';
 import { mergeWithRerun } from './confirm.ts';
 import { conformanceExitCode } from './exit-code.ts';
@@ -171,7 +171,7 @@ test('every symptom that is a loss has a mechanism, and the final audit lets no 
 test('overload excuses a liveness violation beside a known loss, and nothing else', () => {
   const causeOf = (check: string, isOverloaded: boolean) => {
     const step = failedStepWith([{ check }, loneLoss], 'ConditionFailure', isOverloaded);
-    const observations = isOverloaded ? [{ what: overloadedObservation, value: 9, text: '', atMs: 0 }] : [];
+    const observations = isOverloaded ? [{ what: overloadedObservationName, value: 9, text: '', atMs: 0 }] : [];
     return causesOf(lone.assessed({ ...scenarioWith('x', step), observations }));
   };
   assert.deepEqual(causeOf('routes', true), ['lone-master-acknowledges']);

@@ -6,7 +6,7 @@ import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import { fixtureReport } from '../fixture/run.ts';
 import { renderCause } from '../html/failure.ts';
 import { scenarioAnchor } from '../html/text.ts';
-import { overloadedObservation, type ScenarioResult } from '../types.ts';
+import { overloadedObservationName, type ScenarioResult } from '../types.ts';
 import { failurePointOf } from '../failure.ts';
 import { replayCommand } from '../replay.ts';
 import { projectRoot } from '../../../base/paths/project-root.ts';
@@ -72,7 +72,7 @@ test('the cause of an inconclusive result mentions an overloaded machine', () =>
     const scenario = { ...failed, verdict: 'inconclusive', observations } as const;
     return renderCause(scenario, failurePointOf(scenario, null)!).toString();
   };
-  assert.match(causeOf([{ what: overloadedObservation, value: 3, text: '', atMs: 0 }]), /machine was overloaded/);
+  assert.match(causeOf([{ what: overloadedObservationName, value: 3, text: '', atMs: 0 }]), /machine was overloaded/);
   assert.doesNotMatch(causeOf([]), /overloaded/);
 });
 

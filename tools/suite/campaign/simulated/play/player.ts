@@ -21,7 +21,7 @@ import { failpoints } from '../../../../lab/faults/failpoint.ts';
 import type { Trial } from '../../../../lab/trial/trial.ts';
 import {
   type Action,
-  faultedServersPronoun,
+  allFaultedServersSubject,
   workloadBurstStep,
   type FaultOperation,
   forcedElectionStep,
@@ -99,7 +99,7 @@ export class ActionExecutor {
         .restartWith(firstOf(await this.#serversOf(action.who)), action.damages);
     assert(action.kind === 'recovery', `the action ${action.kind} is not simulated`);
     await awaitIgnoringFailures(
-      (action.who === faultedServersPronoun ? trial.faults.open : await this.#serversOf(action.who)).map((server) =>
+      (action.who === allFaultedServersSubject ? trial.faults.open : await this.#serversOf(action.who)).map((server) =>
         within(trial.cluster.mend(server), servingMs),
       ),
     );
