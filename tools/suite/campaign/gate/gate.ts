@@ -95,7 +95,13 @@ export async function runGate(options: GateOptions): Promise<GateResult> {
   const grid = ofShard([...cells.keys()]);
   const scenarios = ofShard(build.ids.filter((id) => baseline.ids.includes(id)));
   const mixed = [...grid, ...scenarios].sort((a, b) => seedOfAttempt(a, 0) - seedOfAttempt(b, 0));
-  const rounds = new ComparisonRounds(mixed, runs, { changes, level: falseAlarmLevelPerShard(shard), workers, stop });
+  const rounds = new ComparisonRounds(mixed, runs, {
+    changes,
+    isCell: (name) => cells.has(name),
+    level: falseAlarmLevelPerShard(shard),
+    workers,
+    stop,
+  });
   const isSkipped = changes.isEmpty && !options.fillsCache;
   const verdict = isSkipped ? { finding: [], undecided: [] } : await verdictOf(rounds, runs, changes, options);
   const leftOut = isSkipped ? mixed : rounds.leftOut;

@@ -13,7 +13,7 @@ type Behavior = (cell: number, attempt: number) => Partial<RunObservation>;
 
 const names = Array.from({ length: 100 }, (_, i) => String(i));
 const changes = new BuildChanges(inventoryOf({ 'p.A.run()V': 2 }), inventoryOf({ 'p.A.run()V': 1 }));
-const roundOptions = { changes, level: 0.01, workers: 2, stop: new AbortController().signal };
+const roundOptions = { changes, isCell: () => true, level: 0.01, workers: 2, stop: new AbortController().signal };
 const loss = { symptoms: { 'no-acknowledged-loss': 2 }, lost: { 'no-acknowledged-loss': 2 } };
 
 function buildOf(behavior: Behavior) {
@@ -55,6 +55,16 @@ test('the case that executes the change most often runs first, and its regressio
   assert.deepEqual(rounds.last.worse[0]?.cases, ['77']);
   assert.equal(log[0], '77/0');
   assert.ok(log.length <= 16, String(log));
+});
+
+test('scenarios alternate with cells, although every cell executes the change more often', async () => {
+  const isCell = (name: string) => Number(name) < 50;
+  const stock: Behavior = (number) => ({ trace: traceOf([(number < 50 ? 10 : 1) + Number(number % 50 === 7)]) });
+  const build = buildOf(stock);
+  const baseline = buildOf(stock);
+  await baseline.runs.observe(names, [0]);
+  await new ComparisonRounds(names, { build: build.runs, baseline: baseline.runs }, { ...roundOptions, isCell }).run();
+  assert.deepEqual(build.log.slice(0, 4), ['7/0', '57/0', '0/0', '50/0']);
 });
 
 test('a filled cache clears a suspect without a further run of the baseline', async () => {

@@ -17,6 +17,8 @@ const roundEnds = [6, 16, 40, 80, 130, Infinity];
 
 interface RoundOptions {
   readonly changes: BuildChanges;
+  /** Returns true for a cell of the grid, and false for a scenario. */
+  readonly isCell: (name: string) => boolean;
   /** The maximum probability of a false alarm. */
   readonly level: number;
   readonly workers: number;
@@ -86,13 +88,20 @@ export class ComparisonRounds {
     await this.#builds.baseline.observe(supported, screeningAttempts, this.#options.stop);
   }
 
+  /**
+   * Returns the cases that have yet to run on the build, in their order. Cells and scenarios are ranked separately and
+   * then alternate: cells have more traffic, so in one ranking they would nearly all precede the scenarios.
+   */
   #waiting(): string[] {
-    const { changes } = this.#options;
-    const ranked = changes.ranked(this.#baselineRuns());
-    const open = ranked.filter((run) => !this.done.includes(run.name) && changes.canAffect(run));
-    return open
-      .sort((a, b) => Number(a.isUnsupported ?? false) - Number(b.isUnsupported ?? false))
-      .map(({ name }) => name);
+    const { changes, isCell } = this.#options;
+    const byKind = Map.groupBy(this.#baselineRuns(), ({ name }) => isCell(name));
+    const waiting = [...byKind.values()].flatMap((runs) =>
+      changes
+        .ranked(runs)
+        .filter((run) => !this.done.includes(run.name) && changes.canAffect(run))
+        .map(({ name, isUnsupported }, rank) => ({ name, rank: isUnsupported ? this.#cases.length : rank })),
+    );
+    return waiting.sort((a, b) => a.rank - b.rank).map(({ name }) => name);
   }
 
   #baselineRuns() {
