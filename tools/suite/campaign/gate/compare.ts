@@ -31,6 +31,15 @@ export interface SymptomDifference extends Suspect {
   readonly chance: number;
 }
 
+/** A suspect that is neither confirmed nor dropped. */
+export interface OpenSuspect {
+  readonly difference: SymptomDifference;
+  /** The index of its next stage in `testStages`. */
+  readonly stage: number;
+  /** The p-value that confirms it. The round that found the suspect fixes this share of the level. */
+  readonly threshold: number;
+}
+
 export interface BuildComparison {
   /** The differences in which the build is confirmed to be worse, with the strongest evidence first. */
   readonly worse: readonly SymptomDifference[];
@@ -62,6 +71,9 @@ const absentSeeds = 5;
  */
 export const screeningAttempts = [0, -1, -2];
 
+/** A suspect with less `evidencePerRun` is weak. A symptom in every third run of the build alone has about this much. */
+const strongEvidenceMin = 3;
+
 interface CompareOptions {
   /** How many suspects are examined at a time. */
   readonly width?: number;
@@ -77,6 +89,10 @@ interface CompareOptions {
    * examined first.
    */
   readonly usual?: readonly RunObservation[];
+  /** The open suspects of earlier rounds. The comparison adds its suspects, and removes those that it decides. */
+  readonly open?: OpenSuspect[];
+  /** If true, weak suspects stay in `open`, because a further case may show a regression with fewer runs. */
+  readonly postponesWeak?: boolean;
 }
 
 /**
@@ -88,7 +104,7 @@ export async function compareBuilds(
   allCases: readonly string[],
   builds: BuildAndBaseline,
   level: number,
-  { width = 1, rounds = 1, isWhole = true, usual = [] }: CompareOptions = {},
+  { width = 1, rounds = 1, isWhole = true, usual = [], open = [], postponesWeak = false }: CompareOptions = {},
 ): Promise<BuildComparison> {
   const cases = allCases.filter(
     (name) => !isEqualRun(builds.build.observed(name, 0)!, builds.baseline.observed(name, 0)!),
@@ -108,31 +124,34 @@ export async function compareBuilds(
     countIn(a) - countIn(b) ||
     a.cases.length - b.cases.length ||
     byChance(a, b);
-  const open = suspects.map((difference) => ({ difference, look: 0 }));
+  const share = level / 2 / rounds / suspects.length / testStages.length;
+  open.push(...suspects.map((difference) => ({ difference, stage: 0, threshold: share })));
+  const isDue = ({ difference }: OpenSuspect) => !postponesWeak || evidencePerRun(difference) >= strongEvidenceMin;
   const undecided: SymptomDifference[] = [];
   const confirmed = new AbortController();
-  const advance = async (difference: SymptomDifference, look: number) => {
-    const next = await testSuspectAtStage(difference, testStages[look]!, builds, confirmed.signal);
+  const advance = async ({ difference, stage, threshold }: OpenSuspect) => {
+    const next = await testSuspectAtStage(difference, testStages[stage]!, builds, confirmed.signal);
     if (next === undefined) return;
-    if (matters(next) && next.chance <= level / 2 / rounds / suspects.length / testStages.length) {
+    if (matters(next) && next.chance <= threshold) {
       worse.push(next);
       confirmed.abort();
-    } else if (look === testStages.length - 1) undecided.push(next);
-    else open.push({ difference: next, look: look + 1 });
+    } else if (stage === testStages.length - 1) undecided.push(next);
+    else open.push({ difference: next, stage: stage + 1, threshold });
   };
   // A suspect that has appeared with every new seed gets all the workers, because it will probably be confirmed and end
   // the comparison.
   let favorite: Promise<void> | undefined;
   const examine = async () => {
-    while (open.length > 0 && !confirmed.signal.aborted) {
+    while (open.some(isDue) && !confirmed.signal.aborted) {
       if (favorite !== undefined) {
         await favorite;
         continue;
       }
-      const { difference, look } = open.sort((a, b) => byPromise(a.difference, b.difference)).shift()!;
-      const looking = advance(difference, look);
-      if (look > 0 && isUnanimous(difference)) favorite = looking.finally(() => (favorite = undefined));
-      await (favorite ?? looking);
+      const strongest = open.sort((a, b) => byPromise(a.difference, b.difference)).shift()!;
+      const testing = advance(strongest);
+      if (strongest.stage > 0 && isUnanimous(strongest.difference))
+        favorite = testing.finally(() => (favorite = undefined));
+      await (favorite ?? testing);
     }
   };
   await Promise.all(Array.from({ length: width }, examine));

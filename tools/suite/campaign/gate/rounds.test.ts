@@ -67,6 +67,33 @@ test('scenarios alternate with cells, although every cell executes the change mo
   assert.deepEqual(build.log.slice(0, 4), ['7/0', '57/0', '0/0', '50/0']);
 });
 
+/** Case 0 runs first, and loses messages with every sixth seed. */
+const rareLoss: Behavior = (number, attempt) => (number === 0 && attempt % 6 === 1 ? loss : {});
+const rareSuspect: Behavior = (number, attempt) => rareLoss(number, attempt === 0 ? 1 : attempt);
+
+test('a weak suspect does not delay a plain regression in a later round', async () => {
+  const { rounds, log } = await compare(
+    (number, attempt) => (number === 30 ? { symptoms: { diverged: 1 } } : rareSuspect(number, attempt)),
+    () => ({}),
+  );
+  assert.equal(rounds.last.worse[0]?.symptom, 'diverged');
+  assert.ok(!log.includes('0/8'), String(log));
+});
+
+test('a weak suspect is still tested to the end, even if the time runs out after it was postponed', async () => {
+  for (const lastCase of [0, 5, 20, 99]) {
+    const timeLimit = new AbortController();
+    const build = buildOf((number, attempt) => {
+      if (number === lastCase && attempt === Number(number === 0)) timeLimit.abort();
+      return rareSuspect(number, attempt);
+    });
+    const builds = { build: build.runs, baseline: buildOf(() => ({})).runs };
+    const rounds = new ComparisonRounds(names, builds, { ...roundOptions, stop: timeLimit.signal });
+    await rounds.run();
+    assert.ok(build.log.includes('0/12'), `stopped in case ${lastCase}`);
+  }
+});
+
 test('a filled cache clears a suspect without a further run of the baseline', async () => {
   const often: Behavior = (cell, attempt) => (cell === 3 && attempt !== 0 ? { symptoms: { repeats: 9 } } : {});
   const filled = await compare(often, often);

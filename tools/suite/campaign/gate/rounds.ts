@@ -4,6 +4,7 @@ import type { BuildChanges } from './changes.ts';
 import {
   type BuildAndBaseline,
   compareBuilds,
+  type OpenSuspect,
   screeningAttempts,
   type BuildComparison,
   type SymptomDifference,
@@ -31,7 +32,7 @@ interface RoundOptions {
 
 /** Compares the builds round by round. The public fields hold the result so far, even after `run` has thrown. */
 export class ComparisonRounds {
-  /** The cases that ran on both builds, and whose suspects were decided. */
+  /** The cases that have run on both builds, in the rounds that have ended. */
   done: readonly string[] = [];
   last: BuildComparison = { worse: [], undecided: [], suspects: 0 };
   /**
@@ -59,6 +60,7 @@ export class ComparisonRounds {
   async run(): Promise<void> {
     const { build, baseline } = this.#builds;
     const { level, workers, stop } = this.#options;
+    const open: OpenSuspect[] = [];
     for (const end of roundEnds) {
       // Run only this round's share of the cases on the baseline, so that filling an empty cache does not delay the
       // first comparison.
@@ -70,15 +72,18 @@ export class ComparisonRounds {
       const soFar = [...this.done, ...ran];
       const usual = this.#baselineRuns();
       const isWhole = ran.length === waiting.length && usual.length === this.#cases.length;
+      const isLast = isWhole || stop.aborted;
       this.last = await compareBuilds(soFar, this.#builds, level, {
         width: workers,
         rounds: roundEnds.length,
         isWhole,
         usual,
+        open,
+        postponesWeak: !isLast,
       });
       for (const difference of this.last.undecided) this.undecided.set(difference.symptom, difference);
       this.done = soFar;
-      if (isWhole || this.last.worse.length > 0 || stop.aborted) return;
+      if (isLast || this.last.worse.length > 0) return;
     }
   }
 
