@@ -7,7 +7,7 @@ import { replaceFileDurably } from './durable-file.ts';
 import { StallableDisk } from './stallable-disk.fixture.ts';
 import { throughPowerFailures } from '../simulation/power-failure.fixture.ts';
 
-test('replaceDurably syncs the new file, renames it, and then syncs the directory', (t) => {
+test('replaceFileDurably syncs the new file, renames it, and then syncs the directory', (t) => {
   const folder = mkdtempSync(join(tmpdir(), 'durable-'));
   t.after(() => rmSync(folder, { recursive: true }));
   const path = join(folder, 'file');

@@ -28,7 +28,7 @@ export async function failpointAsync(name: string): Promise<void> {
 }
 
 /** A non-blocking form of `failpoint`, for work that the caller retries. Returns true while the work has to wait. */
-export function isDeferredByFailpoint(name: string): boolean {
+export function failpointDefersWork(name: string): boolean {
   if (ordersFolder === null) return false;
   const [delayMs = 0, holdMs] = waits(path.join(ordersFolder, name));
   const sinceMs = deferredSinceMs.get(name) ?? performance.now();

@@ -104,7 +104,7 @@ test('a count that hit the scan limit is marked as inexact', async (t) => {
   assert.equal(countPendingInStore(store, offsets, root, 3).timerMessages.isExact, false);
 });
 
-test('pendingText is null if nothing is pending, and otherwise lists the counts', () => {
+test('formatPendingCounts is null if nothing is pending, and otherwise lists the counts', () => {
   const none = exactly(0);
   assert.equal(formatPendingCounts({ timerMessages: none, popCheckPoints: none }), null);
   assert.equal(

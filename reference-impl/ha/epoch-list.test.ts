@@ -160,7 +160,7 @@ test('a corrupt epoch file is detected and its backup is used', (t) => {
   assert.throws(() => readEpochFile(systemDisk, path), { code: 'STORE_CORRUPT' });
 });
 
-test('withEnds ends each entry where the next one starts', () => {
+test('withEndOffsets ends each entry where the next one starts', () => {
   assert.deepEqual(withEndOffsets(list('1-0 2-5'), 9), [
     { epoch: 1, startOffset: 0, endOffset: 5 },
     { epoch: 2, startOffset: 5, endOffset: 9 },

@@ -20,7 +20,7 @@ test('property encoding and decoding match Java for trailing separators, duplica
   assert.equal(joinProperties('', 'b\u00012'), 'b\u00012');
 });
 
-test('propertyOf returns the same value as decoding all properties', () => {
+test('findProperty returns the same value as decoding all properties', () => {
   const word = fc.stringMatching(/^[AB]{1,2}$/);
   const value = fc.stringMatching(/^[AB]?$/);
   fc.assert(

@@ -20,7 +20,7 @@ test('writeText writes UTF-8 at the given offset', () => {
   );
 });
 
-test('FixedText writes its text for any length and offset', () => {
+test('PreencodedText writes its text for any length and offset', () => {
   const out = Buffer.alloc(40);
   for (let length = 0; length <= 20; length++) {
     const text = 'abcdefghijklmnopqrstuvwxyz'.slice(0, length);
@@ -39,7 +39,7 @@ test('writeInteger writes the decimal form of an integer', () => {
   );
 });
 
-test('writePlainQuoted writes valid JSON, or returns -1 for long text or text that needs escapes', () => {
+test('writeQuotedWithoutEscapes writes valid JSON, or returns -1 for long text or text that needs escapes', () => {
   fc.assert(
     fc.property(texts, (text) => {
       const out = Buffer.alloc(300);

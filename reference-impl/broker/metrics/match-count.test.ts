@@ -14,11 +14,11 @@ const queue = {
 const even: MessageFilter = { matchesTagsCode: (code) => code % 2 === 0, matchesRecord: null };
 const thirds: MessageFilter = { matchesTagsCode: () => true, matchesRecord: (record) => Number(record) % 3 === 0 };
 
-test('matchCount counts the matching messages in the given range', () => {
+test('estimateMatchingMessages counts the matching messages in the given range', () => {
   assert.equal(estimateMatchingMessages(queue, 'T', 0, 10, 20, even), 5);
   assert.equal(estimateMatchingMessages(queue, 'T', 0, 0, 900, thirds), 300);
 });
 
-test('matchCount extrapolates a long range from its beginning', () => {
+test('estimateMatchingMessages extrapolates a long range from its beginning', () => {
   assert.equal(estimateMatchingMessages(queue, 'T', 0, 0, 10_000_000, even), 5_000_000);
 });

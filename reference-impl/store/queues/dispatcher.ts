@@ -1,5 +1,5 @@
 import { AssertionFailure } from '../../base/assert.ts';
-import { isDeferredByFailpoint } from '../../base/failpoints.ts';
+import { failpointDefersWork } from '../../base/failpoints.ts';
 import { isDiskError } from '../disk-guard.ts';
 import { javaHashCode, readInt64 } from '../../base/bytes.ts';
 import type { Log } from '../../base/log.ts';
@@ -72,7 +72,7 @@ export class Dispatcher {
   run(limit: number): void {
     if (this.offset >= limit) return;
     try {
-      if (!isDeferredByFailpoint('dispatch')) this.#scan(limit);
+      if (!failpointDefersWork('dispatch')) this.#scan(limit);
     } catch (thrown) {
       if (thrown instanceof AssertionFailure || isDiskError(thrown)) throw thrown;
       if (this.#reportedOffset !== this.offset)

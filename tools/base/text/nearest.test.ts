@@ -17,7 +17,7 @@ test('a mistyped or partial name resolves to the intended one', () => {
   assert.equal(didYouMean('x', []), '');
 });
 
-test('nearestFirst puts the closest name first and keeps all names', () => {
+test('sortBySimilarity puts the closest name first and keeps all names', () => {
   assert.deepEqual(sortBySimilarity('slave-first', plans), [
     'master-slave-slave-first',
     ...sortBySimilarity('slave-first', plans).slice(1),

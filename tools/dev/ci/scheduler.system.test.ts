@@ -17,9 +17,9 @@ test('SIGTERM to a test run also kills the processes that its tools started', as
     setInterval(() => undefined, 1000);`;
   const program = `
     import { commandPart } from ${JSON.stringify(new URL('part.ts', import.meta.url))};
-    import { testCommand } from ${JSON.stringify(new URL('test-command.ts', import.meta.url))};
+    import { runTestCommand } from ${JSON.stringify(new URL('test-command.ts', import.meta.url))};
     const job = { command: process.execPath, args: () => ['-e', ${JSON.stringify(tool)}], weight: 1 };
-    process.exitCode = await testCommand('interrupted', [commandPart('tool', 'a tool', job)], []);`;
+    process.exitCode = await runTestCommand('interrupted', [commandPart('tool', 'a tool', job)], []);`;
   const args = ['--disable-warning=ExperimentalWarning', '--input-type=module', '--eval', program];
   const run = execa(process.execPath, args, { reject: false });
   t.after(() => run.kill('SIGKILL'));

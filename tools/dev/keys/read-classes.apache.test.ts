@@ -34,7 +34,7 @@ async function makeCommon(folder: string, jar: string): Promise<void> {
   await execa('jar', ['--create', '--file', jar, '-C', classes, '.']);
 }
 
-test('readClasses skips classes that need a module missing from the release', {
+test('readConfigClasses skips classes that need a module missing from the release', {
   skip,
 }, async () => {
   await using folder = await temporaryFolder();

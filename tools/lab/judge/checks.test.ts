@@ -9,7 +9,8 @@ import { createProbeResult } from './probes.ts';
 
 test('only the judge builds violations of safety checks', () => {
   const exclude = ['tools/lab/judge/**', '**/*.{test,fixture}.ts', '**/fixture/**'];
-  const builds = /(?:\b(?:violation|violationsOf|countedViolation|occurrencesOf)\(\s*|\bcheck: )'([\w-]+)'/g;
+  const builds =
+    /(?:\b(?:violation|violationsFromRows|countedViolation|occurrenceViolations)\(\s*|\bcheck: )'([\w-]+)'/g;
   const named = globSync('{tools,steps}/**/*.ts', { cwd: projectRoot, exclude }).flatMap((file) =>
     Array.from(readFileSync(path.join(projectRoot, file), 'utf8').matchAll(builds), ([, check]) => ({
       file,
@@ -45,7 +46,9 @@ test('each invariant of messages is raised in one file', () => {
     readFileSync(path.join(projectRoot, file), 'utf8'),
   );
   for (const name of names) {
-    const raises = new RegExp(`\\b(violation|violationsOf|countedViolation|occurrencesOf|of)\\(\\s*'${name}'`);
+    const raises = new RegExp(
+      `\\b(violation|violationsFromRows|countedViolation|occurrenceViolations|of)\\(\\s*'${name}'`,
+    );
     assert.equal(sources.filter((source) => raises.test(source)).length, 1, name);
   }
 });

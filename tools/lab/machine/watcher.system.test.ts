@@ -15,8 +15,8 @@ async function runner(folder: string, end: string): Promise<number> {
   const program = `
     import { spawn } from 'node:child_process';
     import { startCleanupProcess } from ${moduleUrl};
-    import { registerScratch } from ${JSON.stringify(new URL('ownership.ts', import.meta.url))};
-    registerScratch(${JSON.stringify(folder)});
+    import { registerScratchFolder } from ${JSON.stringify(new URL('ownership.ts', import.meta.url))};
+    registerScratchFolder(${JSON.stringify(folder)});
     const watcher = startCleanupProcess([${JSON.stringify(folder)}]);
     // The shell's own child is one that the program never hears of.
     const child = spawn('sh', ['-c', 'sleep 1000; true'], { detached: true, stdio: 'ignore' });

@@ -64,7 +64,10 @@ test('every id, check and field that an issue refers to is in the source of the 
     ...signatures.flatMap(({ id = [] }) => id).map((id) => String.raw`\b(id: |id = .*|return )'${id}'`),
     ...signatures
       .flatMap(({ check = [] }) => check)
-      .map((check) => String.raw`(violation\(|violationsOf\(|occurrencesOf\(|countedViolation\(|check:)\s*'${check}'`),
+      .map(
+        (check) =>
+          String.raw`(violation\(|violationsFromRows\(|occurrenceViolations\(|countedViolation\(|check:)\s*'${check}'`,
+      ),
     ...signatures
       .flatMap(({ fields = {} }) => Object.keys(fields))
       .map((name) => String.raw`\bfields: .*[{,] ${name}\b`),

@@ -4,7 +4,7 @@ import { correctRun } from '../../judge/invariants/correct-run.fixture.ts';
 import type { ReplicaLog } from '../../judge/history/ledger.ts';
 import { firstPhysicalOffset, awaitCaughtUpLogs } from './member-logs.ts';
 
-test('caughtUpLogs waits until each replica has the acknowledged messages or has left the set', async () => {
+test('awaitCaughtUpLogs waits until each replica has the acknowledged messages or has left the set', async () => {
   const { log } = correctRun(1, 30);
   const keys = new Set(log.map(({ key }) => key));
   const replica = (brokerId: number, held: ReadonlySet<string>): ReplicaLog => {

@@ -35,7 +35,7 @@ export function epochDifferences(lists: EpochLists, expiredBelow: number): Repli
  * @param master the address of the master, if it is known
  */
 export function checkEpochsEqual(replicas: readonly ReplicaEpochs[], master?: string): Violation[] {
-  assert(replicas.length > 1, 'epochsEqual compares at least two replicas');
+  assert(replicas.length > 1, 'checkEpochsEqual compares at least two replicas');
   const longest = replicas.reduce((a, b) => (b.epochs.length > a.epochs.length ? b : a));
   const other = replicas.find((replica) => {
     const wanted = longest.address === master ? epochsKnownTo(replica, longest) : longest.epochs;

@@ -33,7 +33,7 @@ test('an expected group that is still down at the end has downtime until the end
   ]);
 });
 
-test('`nextMaster` waits while a group has no master', async () => {
+test('`awaitGroupMaster` waits while a group has no master', async () => {
   const master = { name: 'broker-a-1' } as SiteMember;
   const looks = [null, null, master];
   const servingMaster = async () => (await Promise.resolve(looks.shift())) ?? Promise.reject(new NotYet('none'));

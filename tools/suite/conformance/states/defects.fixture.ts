@@ -14,8 +14,8 @@ export const heartbeatsSkipAController: SourceChange = {
 
 export const largeMessagesAreCutShort: SourceChange = {
   file: 'reference-impl/broker/send/send-path.ts',
-  from: ': appendSingle(this.#broker, send, message, sent);',
-  to: ': appendSingle(this.#broker, send, { ...message, body: message.body.subarray(0, 65536) }, sent);',
+  from: ': appendSingleMessage(this.#broker, send, message, sent);',
+  to: ': appendSingleMessage(this.#broker, send, { ...message, body: message.body.subarray(0, 65536) }, sent);',
 };
 
 export const sendsWaitForNoReplica: SourceChange = {
@@ -26,8 +26,8 @@ export const sendsWaitForNoReplica: SourceChange = {
 
 export const clockIsIgnored: SourceChange = {
   file: 'reference-impl/base/lab-faults.ts',
-  from: "moveBy(() => numberIn('clock'), clock);",
-  to: 'moveBy(() => 0, clock);',
+  from: "shiftClock(() => numberIn('clock'), clock);",
+  to: 'shiftClock(() => 0, clock);',
 };
 
 /** The leak ends at 100 threads, because each is a whole JavaScript engine. */
