@@ -148,6 +148,7 @@
 42-forget-pending-pops:
   limits: >-
     The affected messages are popped twice. A request that is still reading its messages when the checkpoints are cleared is not covered.
+    A new master still clears its checkpoints once, up to 5 s after its election, so messages that it has just given out are popped again.
   otherModes: A DLedger follower also clears its checkpoints.
 44-clear-dangling-slots:
   limits: Each start scans the timer wheel once more.
