@@ -120,6 +120,16 @@ test("a template resolves host and group variables with Ansible's precedence", a
   assert.match(read.leftOut[0]!.why, /files: namesrvAddr$/);
 });
 
+test("a child group's variables override its parent's, and those of sibling groups apply by name", async () => {
+  const members = '[brokers]\nh\n[site_b]\nh\n[site_a]\nh\n[brokers:children]\nsite_a\nsite_b\n';
+  const { read } = await check({
+    hosts: `${members}[brokers:vars]\nrole=parent\n[site_a:vars]\nrole=child\nzone=a\n[site_b:vars]\nzone=b\n`,
+    'templates/broker.conf.j2': 'brokerName={{ role }}-{{ zone }}\nbrokerId=0\n',
+  });
+  // `ansible-inventory` 2.19 gives these values for this inventory.
+  assert.equal(read.deployment.files[0]!.text('brokerName'), 'child-b');
+});
+
 test('a long list of unchecked items is grouped by reason and truncated', () => {
   const items = (why: (i: number) => string) =>
     Array.from({ length: 123 }, (_, i) => ({ path: `${i}.conf`, line: 1, why: why(i) }));

@@ -59,14 +59,24 @@ function hostsOf(sections: ReadonlyMap<string, readonly string[]>, folder: strin
 }
 
 /**
- * Returns the groups together with all of their parent groups. Parents come first, because a child's variables override
- * its parents'.
+ * Returns the groups together with all of their ancestors, in the order in which Ansible applies their variables: by
+ * depth below `all`, and then by name.
  */
 function withParents(groups: Set<string>, sections: ReadonlyMap<string, readonly string[]>): string[] {
-  for (const group of groups)
-    for (const [name, children] of sections)
-      if (name.endsWith(':children') && children.includes(group)) groups.add(name.split(':')[0]!);
-  return ['all', ...[...groups].toReversed()];
+  const links: { parent: string; child: string }[] = [];
+  for (const child of groups)
+    for (const [name, children] of sections) {
+      if (!name.endsWith(':children') || !children.includes(child)) continue;
+      const parent = name.split(':')[0]!;
+      links.push({ parent, child });
+      groups.add(parent);
+    }
+  const depths = new Map(Array.from(groups, (group) => [group, group === 'all' ? 0 : 1]));
+  const depthOf = (group: string) => depths.get(group)!;
+  // No chain of parents is longer than the number of groups. That bound also ends the loop if the groups form a cycle.
+  for (let pass = 0; pass < groups.size; pass++)
+    for (const { parent, child } of links) depths.set(child, Math.max(depthOf(child), depthOf(parent) + 1));
+  return ['all', ...[...groups].sort((a, b) => depthOf(a) - depthOf(b) || (a < b ? -1 : 1))];
 }
 
 const unquoted = (value: string) => value.replace(/^(["'])(.*)\1$/, '$2');
