@@ -1,7 +1,7 @@
 import { RefusedError } from '../../client/refused.ts';
 import type { Release } from '../../base/release.ts';
 import type { ConsumerConnection, QueueProgress } from '../../client/group-calls.ts';
-import { versionText } from '../version-text.ts';
+import { versionText } from '../../remoting/version-text.ts';
 import { padCell, formatLocalTime } from '../columns.ts';
 import { type AdminCommand, type AdminContext, optionValueOrNull } from '../command.ts';
 import { topicMasters } from '../masters.ts';

@@ -3,7 +3,7 @@ import { counterSeries, counterTable } from '../../metrics/series-table.ts';
 import { languageName } from '../../remoting/language.ts';
 import type { ClientChannel } from '../clients/channel.ts';
 import type { Clients } from '../clients/clients.ts';
-import { clientVersionLabel } from './client-version.ts';
+import { versionText } from '../../remoting/version-text.ts';
 import type { SystemNameClassifier } from './system-names.ts';
 
 const consumeModes: Readonly<Record<string, string>> = {
@@ -33,5 +33,5 @@ export function clientConnectionMetrics(
 }
 
 function kindOf({ language, version }: ClientChannel): string[] {
-  return [(languageName(language) ?? 'other').toLowerCase(), clientVersionLabel(version), 'remoting'];
+  return [(languageName(language) ?? 'other').toLowerCase(), versionText(version).toLowerCase(), 'remoting'];
 }

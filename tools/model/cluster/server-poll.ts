@@ -1,4 +1,4 @@
-import { versionText } from '../../../reference-impl/admin/version-text.ts';
+import { versionText } from '../../../reference-impl/remoting/version-text.ts';
 import type { ReadOnlyClient } from './read-only-client.ts';
 import type { ServerRole } from './server.ts';
 import type { ServerSnapshot } from './snapshot.ts';
