@@ -1789,8 +1789,8 @@
   "按启动其他服务的方式运行新版本的 bin/mq{0}，并用 -c 指定 {1} 在本机上的拷贝。"
 "How are the servers started? Your files include no start script or systemd unit for some servers, so their steps say \"By hand\". To get exact commands, put those files next to the configuration files and rehearse again.":
   "服务是如何启动的？部分服务没有提供启动脚本或 systemd unit，因此其步骤标为“手动操作”。如需准确的命令，请把这些文件放在配置文件旁并重新演练。"
-"In which folders is RocketMQ installed? Run each \"sh bin/mqadmin\" command in the folder of the new release, and each \"sh bin/mqshutdown\" command in the folder of the running release. If systemd manages a server, stop it with systemctl instead, because systemd may restart it after mqshutdown. The same holds for Docker and Kubernetes.":
-  "RocketMQ 安装在哪些目录？\"sh bin/mqadmin\" 命令要在新版本的目录中执行，\"sh bin/mqshutdown\" 命令要在运行中版本的目录中执行。如果服务由 systemd 管理，请改用 systemctl 停止，因为 systemd 可能在 mqshutdown 之后重启它。Docker 和 Kubernetes 同理。"
+"In which folders is RocketMQ installed? To get exact paths, add your start scripts or systemd units. Otherwise run each \"sh bin/mqadmin\" command in the folder of the new release, and each \"sh bin/mqshutdown\" command in the folder of the running release. If systemd manages a server, stop it with systemctl instead, because systemd may restart it after mqshutdown. The same holds for Docker and Kubernetes.":
+  "RocketMQ 安装在哪些目录？要得到准确的路径，请加入启动脚本或 systemd 单元文件。否则，\"sh bin/mqadmin\" 命令要在新版本的目录中执行，\"sh bin/mqshutdown\" 命令要在运行中版本的目录中执行。如果服务由 systemd 管理，请改用 systemctl 停止，因为 systemd 可能在 mqshutdown 之后重启它。Docker 和 Kubernetes 同理。"
 "Each unit now names its own release. Once all of them run the new one, update the file that they share:":
   "现在每个 unit 都指定了自己的版本。等它们都运行新版本后，再更新共用的文件："
 "Point {0}:{1}, and ROCKETMQ_HOME if it is set, to {2}.":
@@ -3673,8 +3673,14 @@
   "新增，尚未接受"
 "as before the upgrade":
   "与升级前相同"
-"Known issues that lose messages under rare conditions: {0}, of which this upgrade adds {1}.":
-  "在罕见条件下会丢失消息的已知问题有 {0} 个，其中 {1} 个由本次升级引入。"
+"Known issues that lose messages under rare conditions: {0}, of which this upgrade adds {1}. The runbook lists them under \"Verification\".":
+  "在罕见条件下会丢失消息的已知问题有 {0} 个，其中 {1} 个由本次升级引入。详见操作手册的“验证”一节。"
+"Rare losses that remain after the upgrade":
+  "升级后仍然存在的罕见丢消息问题"
+"The last messages before a power loss, because the sends to {0} do not wait for the disk (ASYNC_FLUSH).":
+  "断电前最后写入的消息，因为发往 {0} 的消息不等待刷盘（ASYNC_FLUSH）。"
+"A rollback can lose data once step {0} has started. The runbook lists the risks under \"Rollback\".":
+  "第 {0} 步开始之后，回滚可能丢失数据。各项风险见操作手册的“回滚”一节。"
 "No loss is known, which does not prove that there is none.":
   "没有已知的丢失，但这不能证明不会丢失。"
 "With the final settings of {0}, a disconnected master lost no acknowledged message.":

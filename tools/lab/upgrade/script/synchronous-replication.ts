@@ -16,10 +16,14 @@ interface GroupSettings {
 
 /** Whether every possible master of a group waits for another replica before it acknowledges a message. */
 export function isSynchronous({ replicas, target }: GroupSettings): boolean {
-  const masters = electable(replicas).filter(
+  const masters = possibleMasters(replicas);
+  return replicas.length > 1 && masters.length > 0 && masters.every((config) => waitsForSlave(config, target));
+}
+
+export function possibleMasters(replicas: readonly Settings[]): Settings[] {
+  return electable(replicas).filter(
     (config) => roleModeOf(config) !== 'fixed' || configuredBrokerRole(config) !== 'SLAVE',
   );
-  return replicas.length > 1 && masters.length > 0 && masters.every((config) => waitsForSlave(config, target));
 }
 
 export function waitsForSlave(config: Settings, target: Pick<Target, 'release'>): boolean {

@@ -1,13 +1,13 @@
 // What the cluster can lose after the upgrade, according to its settings and the known issues of its release.
-import { occursWithoutCoincidence } from '../../../model/known-issues/known-issue.ts';
 import { translated, translatedCount, t } from '../../../base/text/language.ts';
-import { isSynchronous } from '../../../lab/upgrade/script/synchronous-replication.ts';
+import { isSynchronous, possibleMasters } from '../../../lab/upgrade/script/synchronous-replication.ts';
 import { listedReleases } from '../../../model/known-issues/apache-releases.ts';
-import type { KnownIssue } from '../../../model/known-issues/known-issue.ts';
+import { type KnownIssue, occursWithoutCoincidence } from '../../../model/known-issues/known-issue.ts';
 import { upgradeFindingPrefix } from '../../doctor/accepted.ts';
 import { runsAtEnd } from '../plan/steps-on.ts';
 import type { UserFiles } from '../runbook/planned-deployments.ts';
 import type { AcceptanceResult } from './acceptance.ts';
+import { flushModeOf } from './guarantees.ts';
 
 export interface KnownLossIssue {
   readonly id: string;
@@ -28,6 +28,8 @@ export interface DataLossExposure {
   readonly knownLosses: readonly KnownLossIssue[] | null;
   /** The groups whose master acknowledges a message before a slave has it. */
   readonly asynchronousGroups: readonly string[];
+  /** The groups whose master acknowledges a message before it is on disk. */
+  readonly unflushedGroups: readonly string[];
 }
 
 export function assessDataLossExposure(
@@ -48,42 +50,73 @@ export function assessDataLossExposure(
   const running = members.filter(
     (member) => member.role === 'broker' && states !== undefined && runsAtEnd(script, member),
   );
-  const asynchronousGroups = [...Map.groupBy(running, ({ group }) => group!)].flatMap(([group, replicas]) => {
-    const finals = replicas.map((replica) => states!.after(replica));
-    return isSynchronous({ replicas: finals.map(({ settings }) => settings), target: finals[0]!.target }) ? [] : group;
-  });
+  const groups = Array.from(
+    Map.groupBy(running, ({ group }) => group!),
+    ([name, replicas]) => {
+      const finals = replicas.map((replica) => states!.after(replica));
+      return { name, replicas: finals.map(({ settings }) => settings), target: finals[0]!.target };
+    },
+  );
+  const asynchronous = groups.filter((group) => !isSynchronous(group));
+  const unflushed = groups.filter(({ replicas }) =>
+    possibleMasters(replicas).some((config) => flushModeOf(config) !== 'SYNC_FLUSH'),
+  );
   const isListed = to.rocketmq !== null && (knownLosses.length > 0 || listedReleases().includes(to.rocketmq));
-  return { knownLosses: isListed ? knownLosses : null, asynchronousGroups };
+  return {
+    knownLosses: isListed ? knownLosses : null,
+    asynchronousGroups: asynchronous.map(({ name }) => name),
+    unflushedGroups: unflushed.map(({ name }) => name),
+  };
 }
-
-const groupsNamedMax = 8;
 
 /**
  * Summarizes in a few sentences how the upgraded cluster can lose messages. Grave issues, which need no coincidence,
  * are named individually.
  */
-export function exposureSentences({ knownLosses, asynchronousGroups }: DataLossExposure): string[] {
-  const groups =
-    asynchronousGroups.length > groupsNamedMax
-      ? translatedCount(asynchronousGroups.length, 'group')
-      : asynchronousGroups.join(', ');
-  const bySettings =
-    groups === '' ? [] : [t`The last messages of a lost master, because no slave confirms the sends to ${groups}.`];
+export function exposureSentences(exposure: DataLossExposure): string[] {
+  const { knownLosses } = exposure;
+  const bySettings = lossesBySettings(exposure);
   if (knownLosses === null) return [...bySettings, t`The known issues of this release are not recorded.`];
   const grave = knownLosses
-    .filter(({ isGrave: occursWithoutCoincidence }) => occursWithoutCoincidence)
+    .filter(({ isGrave }) => isGrave)
     .map(({ id, title, isAdded, isAccepted }) => {
       const status = isAccepted ? t`accepted` : isAdded ? t`new, and not accepted` : t`as before the upgrade`;
       return `${title} (${upgradeFindingPrefix}${id}: ${status})`;
     });
-  const rare = knownLosses.filter(({ isGrave: occursWithoutCoincidence }) => !occursWithoutCoincidence);
+  const rare = knownLosses.filter(({ isGrave }) => !isGrave);
   const added = rare.filter(({ isAdded }) => isAdded).length;
   const ofRare =
     rare.length === 0
       ? []
       : [
-          t`Known issues that lose messages under rare conditions: ${rare.length}, of which this upgrade adds ${added}.`,
+          t`Known issues that lose messages under rare conditions: ${rare.length}, of which this upgrade adds ${added}. The runbook lists them under "Verification".`,
         ];
   const all = [...bySettings, ...grave, ...ofRare];
   return all.length > 0 ? all : [t`No loss is known, which does not prove that there is none.`];
+}
+
+/** Lists the known issues that lose messages under rare conditions, and that the cluster has before the upgrade too. */
+export function remainingRareLossTexts({ knownLosses }: DataLossExposure): string[] {
+  return (knownLosses ?? [])
+    .filter(({ isGrave, isAdded }) => !isGrave && !isAdded)
+    .map(({ id, title }) => `${title} (${id})`);
+}
+
+function lossesBySettings({ asynchronousGroups, unflushedGroups }: DataLossExposure): string[] {
+  const sentences: string[] = [];
+  if (asynchronousGroups.length > 0)
+    sentences.push(
+      t`The last messages of a lost master, because no slave confirms the sends to ${groupsText(asynchronousGroups)}.`,
+    );
+  if (unflushedGroups.length > 0)
+    sentences.push(
+      t`The last messages before a power loss, because the sends to ${groupsText(unflushedGroups)} do not wait for the disk (ASYNC_FLUSH).`,
+    );
+  return sentences;
+}
+
+const groupsNamedMax = 8;
+
+function groupsText(groups: readonly string[]): string {
+  return groups.length > groupsNamedMax ? translatedCount(groups.length, 'group') : groups.join(', ');
 }

@@ -1,5 +1,6 @@
 import path from 'node:path';
 import { z } from 'zod';
+import type { Settings } from '../../../base/input/settings-file.ts';
 import { accessControlOf } from '../../../model/deployment/access-control.ts';
 import type { ConfFile } from '../../../model/deployment/conf-file.ts';
 import { listeningPortsOf } from '../../../model/deployment/ports.ts';
@@ -71,8 +72,7 @@ export function guaranteesOf({ file, replicas, javaOptions }: BrokerSetup): Brok
       replication: replicas > 1 && waitsForSlave(config, file) ? 'synchronous' : 'asynchronous',
       copies: String(Math.min(replicas, copiesGuaranteed(config, file, replicas))),
     }),
-    // DLedgerCommitLog flushes in the background, whatever flushDiskType says.
-    flush: roleModeOf(config) === 'dledger' ? 'ASYNC_FLUSH' : file.text('flushDiskType'),
+    flush: flushModeOf(config),
     access: accessOf(file),
     data: dataOf(file),
     ports: listeningPortsOf(file)
@@ -86,6 +86,12 @@ export function guaranteesOf({ file, replicas, javaOptions }: BrokerSetup): Brok
       heap: lastOption(/-Xmx(\w+)/g)?.toLowerCase() ?? 'that of runbroker.sh',
     }),
   };
+}
+
+export function flushModeOf(config: Settings): string {
+  // DLedgerCommitLog flushes in the background, whatever flushDiskType says.
+  if (roleModeOf(config) === 'dledger') return 'ASYNC_FLUSH';
+  return String(config.flushDiskType ?? 'ASYNC_FLUSH').trim();
 }
 
 function accessOf(file: ConfFile): string {

@@ -84,7 +84,7 @@ export function unknownPlatform(server: DeployedServer, context: PlatformContext
       },
       {
         name: 'install-folders',
-        text: t`In which folders is RocketMQ installed? Run each "sh bin/mqadmin" command in the folder of the new release, and each "sh bin/mqshutdown" command in the folder of the running release. If systemd manages a server, stop it with systemctl instead, because systemd may restart it after mqshutdown. The same holds for Docker and Kubernetes.`,
+        text: t`In which folders is RocketMQ installed? To get exact paths, add your start scripts or systemd units. Otherwise run each "sh bin/mqadmin" command in the folder of the new release, and each "sh bin/mqshutdown" command in the folder of the running release. If systemd manages a server, stop it with systemctl instead, because systemd may restart it after mqshutdown. The same holds for Docker and Kubernetes.`,
       },
     ],
     keepsWorkingFolder: false,

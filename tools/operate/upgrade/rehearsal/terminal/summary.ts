@@ -11,6 +11,7 @@ import { suggestAcceptEntries } from '../../guarantees/acceptance.ts';
 import { displayText } from '../../runbook/pages/display-text.ts';
 import { outageSummary, pauseSummary } from '../../runbook/outages.ts';
 import type { Runbook } from '../../runbook/runbook.ts';
+import { rollbackRiskSummary } from '../../runbook/warnings/rollback-warnings.ts';
 import type { UpgradeAssessment } from '../assessment.ts';
 import { rehearsalCommand } from '../command-line.ts';
 import { dryRunScope, type summarizeRehearsedParts } from '../result/scope.ts';
@@ -83,6 +84,7 @@ export function rehearsalCommandResult(closing: RehearsalResultInput): CommandRe
       ...mistakeLines(script),
       ...findings,
       ...window,
+      ...rollbackRiskSummary(runbook.backWarnings),
       ...exposureLines(runbook.exposure, runbook.trials),
     ],
     notTested: parts?.missing,

@@ -37,7 +37,7 @@ const runbook = (...steps: readonly RunbookStep[]): Runbook => ({
   mistakes: [],
   procedure: 'works',
   trials: [],
-  exposure: { knownLosses: [], asynchronousGroups: [] },
+  exposure: { knownLosses: [], asynchronousGroups: [], unflushedGroups: [] },
   stopsAllGroups: false,
   overview: [['Steps']],
   conclusion: { kind: 'go ahead', text: '', changes: [] },

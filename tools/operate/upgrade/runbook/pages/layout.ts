@@ -11,7 +11,7 @@ import { outageSummary, outageText, pauseSummary } from '../outages.ts';
 import { type TaskSection, taskTitles } from '../../platforms/platform.ts';
 import { upgradeStepBlocks, rollbackBlocks } from './step-blocks.ts';
 import { taskBlocks } from './task-blocks.ts';
-import { exposureSentences } from '../../guarantees/exposure.ts';
+import { exposureSentences, remainingRareLossTexts } from '../../guarantees/exposure.ts';
 import { procedureLine } from '../../rehearsal/result/answers.ts';
 
 /** Lays out the whole runbook as a single page. The per-host runbooks use this layout. */
@@ -102,9 +102,10 @@ function verdict(runbook: Runbook): RunbookBlock[] {
   ];
 }
 
-function findings({ addedIssues, result, summary = result, trials }: Runbook): RunbookBlock[] {
+function findings({ addedIssues, exposure, result, summary = result, trials }: Runbook): RunbookBlock[] {
   const blocks = [
     ...withHeading(t`Known issues that this upgrade adds`, list(addedIssues)),
+    ...withHeading(t`Rare losses that remain after the upgrade`, list(remainingRareLossTexts(exposure))),
     ...withHeading(
       t`Figures of the rehearsal`,
       list(result.slice(1).filter((line) => ![...summary, ...trials].includes(line))),

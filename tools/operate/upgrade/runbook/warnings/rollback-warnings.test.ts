@@ -40,3 +40,10 @@ test('the rollback from controller mode says what to do about a replica that can
     /If one cannot get in sync, stay in controller mode.*resync-replica/,
   );
 });
+
+test('a dry run prints the step from which the runbook warns of a rollback', async () => {
+  const { printed, written } = await dryRunOf(nightSite(), { to: '5.5.1', verbose: false });
+  const { steps } = JSON.parse(String(written.get('steps.json'))) as { steps: { backWarnings?: string[] }[] };
+  const first = steps.findIndex(({ backWarnings }) => backWarnings !== undefined) + 1;
+  assert.match(printed, new RegExp(`^A rollback can lose data once step ${first} has started`, 'm'));
+});

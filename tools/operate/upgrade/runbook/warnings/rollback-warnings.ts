@@ -23,6 +23,14 @@ export function rollbackWarningsOf(files: PlannedFiles & Pick<UpgradeInput, 'fro
   return [...oldMasters(files), ...ofFailovers, ...oldReleaseStoreWarnings(files)];
 }
 
+/** Says in one sentence from which step on a rollback can lose data. Returns no sentence if there is no warning. */
+export function rollbackRiskSummary(warnings: readonly RollbackWarning[]): string[] {
+  const firstSteps = warnings.flatMap(({ steps }) => steps[0] ?? []);
+  if (firstSteps.length === 0) return [];
+  const first = firstSteps.reduce((earliest, step) => Math.min(earliest, step));
+  return [t`A rollback can lose data once step ${first} has started. The runbook lists the risks under "Rollback".`];
+}
+
 /**
  * Warns that a rollback restores the old master, although a group that entered controller mode may have failed over
  * since.

@@ -1,0 +1,35 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { dryRunOf } from '../testing/dry-run.fixture.ts';
+import { nightSite } from '../testing/night-site.fixture.ts';
+import type { DataLossExposure } from './exposure.ts';
+
+/** The sample site without its controllers, so that the upgrade keeps fixed roles and the flush mode. */
+function fixedRolesSite(): Record<string, string> {
+  const files = Object.entries(nightSite()).filter(([name]) => !name.startsWith('controllers/'));
+  return Object.fromEntries(files.map(([name, text]) => [name, String(text)]));
+}
+
+function exposureIn(printed: string): DataLossExposure {
+  return (JSON.parse(printed.slice(printed.indexOf('\n{'))) as { exposure: DataLossExposure }).exposure;
+}
+
+test('a group whose master does not wait for the disk can lose messages, however its slave flushes', async () => {
+  const files = fixedRolesSite();
+  files['a0/broker.conf'] += 'flushDiskType=SYNC_FLUSH\n';
+  files['b1/broker.conf'] += 'flushDiskType=SYNC_FLUSH\n';
+  const { printed } = await dryRunOf(files, { to: '5.5.1', verbose: false });
+  assert.deepEqual(exposureIn(printed).unflushedGroups, ['broker-b']);
+  assert.match(printed, /before a power loss, because the sends to broker-b do not wait for the disk/);
+});
+
+test('the runbook names every rare loss that the result counts', async () => {
+  for (const files of [fixedRolesSite(), nightSite()]) {
+    const { printed, written } = await dryRunOf(files, { to: '5.5.1', verbose: false });
+    const rare = exposureIn(printed).knownLosses!.filter(({ isGrave }) => !isGrave);
+    assert.match(printed, new RegExp(`under rare conditions: ${rare.length},`));
+    const findings = String(written.get('findings.md')).replaceAll('\\', '');
+    const unnamed = rare.filter(({ title }) => !findings.includes(title.slice(0, -1)));
+    assert.deepEqual(unnamed, []);
+  }
+});
