@@ -191,7 +191,7 @@ async function verdictOf(
     if (!interrupted.aborted) throw thrown;
     return {
       finding,
-      undecided: finding.length > 0 ? [] : ['The run was interrupted before its suspects were decided.'],
+      undecided: finding.length > 0 ? [] : ['The run was interrupted before it had repeated the tests that looked worse.'],
     };
   }
 }

@@ -47,7 +47,7 @@ for (const [what, part, exitCode] of [
 test('a run whose time ended says what it covered', () => {
   assert.match(
     textOf(resultOf({ compared: ['a'], untested: [missed('b')] })),
-    /- b: The group did not[^]*time of --for ended.*\n- c\n- d\n[^]*inconclusive[^]*1 of 4 cells of the grid, and 0 of 0/,
+    /- b: The group did not[^]*time of --for ended.*\n- c\n- d\n[^]*inconclusive[^]*1 of 4 tests of the grid, and 0 of 0/,
   );
 });
 

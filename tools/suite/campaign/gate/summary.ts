@@ -90,8 +90,8 @@ export function gateVerdict(result: GateResult, ofSearch?: number): string {
 function passText({ baseline, grid, scenarios, isUnchanged }: GateResult): string {
   if (isUnchanged) return `This build has the same code as ${baseline}, so there is nothing to compare.`;
   return grid.compared.length + scenarios.compared.length === 0
-    ? `No cell or scenario executes what has changed since ${baseline}, so the change is not tested.`
-    : `No compared cell or scenario is worse than on ${baseline}, in simulation.`;
+    ? `No test executes what has changed since ${baseline}, so the change is not tested.`
+    : `No compared test is worse than on ${baseline}, in simulation.`;
 }
 
 /**
@@ -154,8 +154,8 @@ export function gateSummary(
       untested.map(({ name, reason }) => `${name}: ${reason}`),
     ),
     list(`Not compared, because ${whyLeft}. The same command continues with them:`, left),
-    list('No case was left out, because these changes can affect any:', everywhere),
-    list('Not tested, because no cell or scenario executes these changed methods:', unusedMethods),
+    list('No test was left out, because these changes can affect any:', everywhere),
+    list('Not tested, because no test executes these changed methods:', unusedMethods),
   ];
   return {
     details: [
@@ -167,7 +167,7 @@ export function gateSummary(
     ],
     verdict: gateVerdict(result, search?.exitCode),
     evidence: [
-      `Compared: ${grid.compared.length} of ${countWithNoun(grid.cases.length, 'cell')} of the grid, and ${scenarios.compared.length} of ${countWithNoun(scenarios.cases.length, 'scenario')}, in ${durationText(durationMs)}. Rerun with new seeds: ${countWithNoun(suspects, 'suspect')}.`,
+      `Compared: ${grid.compared.length} of ${countWithNoun(grid.cases.length, 'test')} of the grid, and ${scenarios.compared.length} of ${countWithNoun(scenarios.cases.length, 'scenario')}, in ${durationText(durationMs)}. Repeated with new seeds: ${countWithNoun(suspects, 'symptom')} that looked worse.`,
       `With the baseline's history: ${total('equal')} of these. Left out, because they execute no change: ${total('leftOut')}.`,
       ...(cached === undefined ? [] : [`The cache has ${countWithNoun(cached, 'run')} of the baseline.`]),
       ...(losses.length === 0
@@ -177,7 +177,7 @@ export function gateSummary(
     ],
     notTested: [
       ...(unusedMethods.length === 0 ? [] : [countWithNoun(unusedMethods.length, 'changed method')]),
-      ...(untested.length + left.length === 0 ? [] : [`${untested.length + left.length} of the cells and scenarios`]),
+      ...(untested.length + left.length === 0 ? [] : [`${untested.length + left.length} of the gate's tests`]),
       ...(search?.notTested ?? ['real processes']),
     ],
   };

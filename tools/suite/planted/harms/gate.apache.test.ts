@@ -48,7 +48,7 @@ test('the gate compares a snapshot with the nearest release, and names the chang
   );
   assert.match(
     (await run).all,
-    /No compared cell or scenario is worse than on apache:5\.5\.1[^]*changed methods:\n- \S+JRaftControllerStateMachine\.onShutdown\n\n[^]*3 of 3 cells.* [1-3] of 3 scenarios/,
+    /No compared test is worse than on apache:5\.5\.1[^]*changed methods:\n- \S+JRaftControllerStateMachine\.onShutdown\n\n[^]*3 of 3 tests.* [1-3] of 3 scenarios/,
   );
 });
 
@@ -69,7 +69,7 @@ test('the cases that the gate leaves out have the history of the baseline, and w
   await execa('jar', ['--update', '--file', jar, '-C', folder.path, 'resource.txt']);
   assert.match(
     (await run()).stdout,
-    new RegExp(`resources of rocketmq-controller[^]*0 suspects[^]*history: ${leftOut} of these`),
+    new RegExp(`resources of rocketmq-controller[^]*0 symptoms that looked worse[^]*history: ${leftOut} of these`),
   );
 });
 
@@ -79,7 +79,7 @@ test('equal builds end the gate at once, unless --baseline names the build itsel
   await using folder = await temporaryFolder();
   const { exitCode, stdout } = await gate('5.5.1', `${folder.path}/out`);
   assert.equal(exitCode, 0);
-  assert.match(stdout, /has the same code as apache:5\.5\.1[^]*0 of 98 cells/);
+  assert.match(stdout, /has the same code as apache:5\.5\.1[^]*0 of 98 tests/);
   const filled = await gate('5.5.1', `${folder.path}/out`, '--baseline', '5.5.1', '--shard', '25/98');
   assert.match(filled.stdout, /has the same code[^]*cache has 6 runs of the baseline/);
 });
