@@ -12,6 +12,7 @@ import { until } from '../../base/waiting/until.ts';
 import { assertNoViolations, failureWithConsequence } from '../run/violations.ts';
 import { type AssignedEnding, type AuditEnding, auditEndings } from '../settings/endings.ts';
 import type { Trial } from '../trial/trial.ts';
+import { awaitApplicationTopicsCopied } from './application/copied-topics.ts';
 import { inAuditPhase } from './audit-phase.ts';
 import { FinalRestartMessages } from './ending-messages.ts';
 import { KnownIssueFilter, knownIssueReporter } from './known-findings.ts';
@@ -48,6 +49,7 @@ export class Audit {
   readonly #known: KnownIssueFilter;
   /** The texts of violations that have already been thrown. */
   readonly #reported = new Set<string>();
+  readonly #hasSynchronousMetadata: boolean;
   #hasBegun = false;
 
   constructor(trial: Trial) {
@@ -59,9 +61,9 @@ export class Audit {
       evidenceFolder: trial.options.evidenceFolder,
       onIssue: knownIssueReporter(trial.observe),
     });
-    const waitsForSlaves = trial.isElected && canRunCapabilityCheck(group, replicas, 'synchronous-metadata');
+    this.#hasSynchronousMetadata = trial.isElected && canRunCapabilityCheck(group, replicas, 'synchronous-metadata');
     this.#checks = new GroupAudit(() => watchedGroup(trial), this.#known, {
-      waitsForSlavesMs: waitsForSlaves ? slaveAnswerMs : null,
+      waitsForSlavesMs: this.#hasSynchronousMetadata ? slaveAnswerMs : null,
       offsetFlushMs: brokerIntervalMs(trial, 'flushConsumerOffsetInterval'),
     });
   }
@@ -221,6 +223,7 @@ export class Audit {
       await this.#checks.changes.restore();
       this.#assertNone(await this.#checks.lostChanges());
       this.#assertNone(await this.#checks.uncopiedChanges());
+      if (!this.#hasSynchronousMetadata) await awaitApplicationTopicsCopied(watchedGroup(this.#trial));
       if (this.#trial.isElected) await awaitCaughtUp(this.#trial);
       this.#trial.with(ScenarioMessageCheck).noteReplicated();
     });

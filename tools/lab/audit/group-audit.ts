@@ -14,6 +14,7 @@ import { compareReplicas } from '../assertions/replication/replica-comparison.ts
 import type { Violation } from '../judge/history/ledger.ts';
 import type { SafetyProbeResult } from '../judge/probes.ts';
 import { checkApplication } from './application/check-application.ts';
+import { applicationName } from './application/copied-topics.ts';
 import { checkChangedFilter } from './changes/changed-filter.ts';
 import { awaitChangesCopiedToSlaves } from './changes/copied-changes.ts';
 import { lostChanges } from './changes/lost-changes.ts';
@@ -132,7 +133,7 @@ export class GroupAudit {
     this.#clientsObstacle = await whyClientsAreNotServed(group, master);
     if (this.#clientsObstacle !== null) return [];
     await ensureReaderGroupsExist(group, master);
-    const probes = await checkApplication(group, master, () => `SwitchlabApplication${++this.#applications}`);
+    const probes = await checkApplication(group, master, () => `${applicationName}${++this.#applications}`);
     // These checks rely on ordinary sends and pulls, and would only time out where the application has failed.
     const hasFailed = probes.some(({ unexpected }) => unexpected.length > 0);
     if (hasFailed) this.leavesOut('slow readers and replies, because the requests of an application failed');

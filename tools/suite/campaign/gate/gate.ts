@@ -191,7 +191,8 @@ async function verdictOf(
     if (!interrupted.aborted) throw thrown;
     return {
       finding,
-      undecided: finding.length > 0 ? [] : ['The run was interrupted before it had repeated the tests that looked worse.'],
+      undecided:
+        finding.length > 0 ? [] : ['The run was interrupted before it had repeated the tests that looked worse.'],
     };
   }
 }
