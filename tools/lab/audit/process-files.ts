@@ -10,7 +10,10 @@ import { liveConfigChangesFileName } from '../run/evidence-folder.ts';
  * needed.
  */
 export function readProcessEvidence(folder: string): ProcessEvidence[] {
-  const names = globSync('*.conf', { cwd: folder }).flatMap((file) => /^([^.]+)\.conf$/.exec(file)?.[1] ?? []);
+  // A name can contain dots, because a rehearsal names its processes after the user's files and addresses.
+  const stems = globSync('*.conf', { cwd: folder }).map((file) => path.basename(file, '.conf'));
+  const liveFiles = new Set(stems.map(liveConfigChangesFileName));
+  const names = stems.filter((stem) => !liveFiles.has(`${stem}.conf`));
   const read = (file: string) => readFileSync(path.join(folder, file), 'utf8');
   const settingsIn = (file: string): Settings =>
     Object.fromEntries(parseAllProperties(read(file)).map(({ key, value }) => [key, value.trim()]));
