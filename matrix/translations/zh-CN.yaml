@@ -1715,12 +1715,12 @@
   "新版本自带 Apache 公开的示例账号"
 "If you changed conf/logback_*.xml, repeat the changes in conf/rmq.*.logback.xml, which later 5.x releases read instead. Copy any jars that you added to lib. Keep the old folder: the rollback needs it, and it may hold stores or configurations that are still in use.":
   "如果改过 conf/logback_*.xml，请在 conf/rmq.*.logback.xml 中做同样的修改，较新的 5.x 版本读取的是后者。复制你添加到 lib 的 jar。保留旧目录：回滚需要它，其中也可能有仍在使用的存储目录或配置。"
-"If you changed {0}, for example its heap size, make the same changes in the new release":
-  "如果改过 {0}（例如堆大小），请在新版本中做同样的修改"
+"If you changed {0}, for example its heap size, make the same changes in the new release.":
+  "如果改过 {0}（例如堆大小），请在新版本中做同样的修改。"
 "{0}. Replace plain_acl.yml, acl/ and tools.yml in its conf folder with yours.":
   "{0}。请用你的文件替换其 conf 目录中的 plain_acl.yml、acl/ 和 tools.yml。"
-"Copy every file that you added to conf or changed there, such as rmq-proxy.json and TLS files, over those of the new release":
-  "用你在 conf 中添加或修改过的每个文件（如 rmq-proxy.json 和 TLS 文件）覆盖新版本的文件"
+"Copy every file that you added to conf or changed there, such as rmq-proxy.json and TLS files, over those of the new release.":
+  "用你在 conf 中添加或修改过的每个文件（如 rmq-proxy.json 和 TLS 文件）覆盖新版本的文件。"
 "{0} and settings. Remove its sample accounts, and copy the old release's files, with your own accounts, over the samples, including rmq-proxy.json and TLS files. If your files change before the first step, repeat both commands. If a server already runs from {1}, copy by hand instead, and keep its files:":
   "{0}和配置。请删除示例账号，再用旧版本的文件（含你自己的账号、rmq-proxy.json 和 TLS 文件）覆盖示例。如果你的文件在第一步之前有变化，请重新执行这两条命令。如果已有服务从 {1} 运行，请改为手动复制，并保留它的文件："
 "{0} already uses {1}, so copy only the files that are missing there:":
@@ -1731,8 +1731,8 @@
   "列出两个 conf 目录中有差异的文件："
 "Give the new release the owner of the old one:":
   "把新版本的属主设为与旧版本相同："
-"{0}. To find them, compare both scripts; the other differences come from the release:":
-  "{0}。比较两个脚本即可找到这些修改，其余差异来自版本本身："
+"{0} To find them, compare both scripts; the other differences come from the release:":
+  "{0}比较两个脚本即可找到这些修改，其余差异来自版本本身："
 "Pull the image now, so that no step waits for it:":
   "现在就拉取镜像，以免后面的步骤等待："
 "Copy the folder {0} to this host, unless it is already there.":
@@ -2684,7 +2684,7 @@
 "The advice on {0} comes from the source code.":
   "关于 {0} 的建议来自源码。"
 "No release is known to be safe.":
-  "目前没有已知安全的版本。"
+  "目前没有哪个版本被证实不会丢消息。"
 "{0} still loses data when {1}.":
   "{1}时，{0} 仍会丢数据。"
 "rehearse needs the files of controllers on NameServers' hosts.":
@@ -3248,7 +3248,7 @@
 "Your hosts are not contacted.":
   "不会连接你的主机。"
 "Known before any server starts, and in the way of \"go ahead\":":
-  "在任何服务启动之前已知、且妨碍“可以执行”的事项："
+  "无需演练即可看出，以下事项处理之后，结论才能是“可以执行”："
 "Checked in all, after the rollback: {0}.":
   "回滚之后共核对：{0}。"
 "Checked: {0}.":
@@ -3600,7 +3600,7 @@
 "Set it, and restart the slave.":
   "请加上该配置，并重启 Slave。"
 "Each running slave of {0} has what the master had a moment earlier.":
-  "{0} 中每个运行中的 Slave 都已有 Master 稍早拥有的消息。"
+  "{0} 中每个运行中的 Slave 都已追上 Master 片刻之前的进度。"
 "The commitLogMaxOffset of {0} does not change for a minute.":
   "{0} 的 commitLogMaxOffset 一分钟内没有变化。"
 "Each running slave of {0} has the consumer offsets that the master had a minute earlier.":
@@ -3653,8 +3653,8 @@
   "请改用其他版本或配置，或者用上面的条目接受已知问题，然后重新演练。"
 "Choose another release or other settings, and rehearse again.":
   "请改用其他版本或配置，然后重新演练。"
-"After the upgrade, a failover of {0} loses acknowledged messages, which the old settings did not allow.":
-  "升级后，{0} 的主备切换会丢失已确认的消息，而原来的配置不允许丢失。"
+"After the upgrade, a failover of {0} loses acknowledged messages, although its replication was synchronous before.":
+  "升级之后，{0} 的主备切换会丢失已确认的消息，尽管它原本使用同步复制。"
 "the {0}":
   "{0}"
 "This plan leaves {0} on {1}.":
@@ -3664,7 +3664,7 @@
 " {0} has a known issue: {1}":
   "{0} 有一个已知问题：{1}"
 "The last messages of a lost master, because no slave confirms the sends to {0}.":
-  "Master 丢失时其最后写入的消息，因为发往 {0} 的消息不等待 Slave 确认。"
+  "发往 {0} 的消息不等待 Slave 确认，Master 故障时最后写入的消息可能丢失。"
 "The known issues of this release are not recorded.":
   "没有该版本已知问题的记录。"
 "accepted":
@@ -3675,10 +3675,12 @@
   "与升级前相同"
 "Known issues that lose messages under rare conditions: {0}, of which this upgrade adds {1}. The runbook lists them under \"Verification\".":
   "在罕见条件下会丢失消息的已知问题有 {0} 个，其中 {1} 个由本次升级引入。详见操作手册的“验证”一节。"
+"Plan {0}, from {1} to {2}: {3}":
+  "方案 {0}，从 {1} 到 {2}：{3}"
 "Rare losses that remain after the upgrade":
   "升级后仍然存在的罕见丢消息问题"
 "The last messages before a power loss, because the sends to {0} do not wait for the disk (ASYNC_FLUSH).":
-  "断电前最后写入的消息，因为发往 {0} 的消息不等待刷盘（ASYNC_FLUSH）。"
+  "发往 {0} 的消息不等待刷盘（ASYNC_FLUSH），断电时最后写入的消息可能丢失。"
 "A rollback can lose data once step {0} has started. The runbook lists the risks under \"Rollback\".":
   "第 {0} 步开始之后，回滚可能丢失数据。各项风险见操作手册的“回滚”一节。"
 "No loss is known, which does not prove that there is none.":

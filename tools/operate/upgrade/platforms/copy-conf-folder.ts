@@ -27,7 +27,7 @@ export function copyConfFolderTasks(
   const startScript = `bin/run${server.role === 'broker' ? 'broker' : 'server'}.sh`;
   const samples = t`The new release comes with Apache's published sample accounts`;
   const rest = t`If you changed conf/logback_*.xml, repeat the changes in conf/rmq.*.logback.xml, which later 5.x releases read instead. Copy any jars that you added to lib. Keep the old folder: the rollback needs it, and it may hold stores or configurations that are still in use.`;
-  const heap = t`If you changed ${startScript}, for example its heap size, make the same changes in the new release`;
+  const heap = t`If you changed ${startScript}, for example its heap size, make the same changes in the new release.`;
   if (homes === null) {
     const accounts = hasAccessControl(server)
       ? [
@@ -37,8 +37,8 @@ export function copyConfFolderTasks(
           ),
         ]
       : [];
-    const files = t`Copy every file that you added to conf or changed there, such as rmq-proxy.json and TLS files, over those of the new release`;
-    return [{ kind: 'carry over', parts: [...accounts, manualWorkPart('copy', `${files}. ${heap}. ${rest}`)] }];
+    const files = t`Copy every file that you added to conf or changed there, such as rmq-proxy.json and TLS files, over those of the new release.`;
+    return [{ kind: 'carry over', parts: [...accounts, manualWorkPart('copy', `${files} ${heap} ${rest}`)] }];
   }
   const old = `${homes.old}/conf`;
   const next = `${homes.new}/conf`;
@@ -71,10 +71,7 @@ export function copyConfFolderTasks(
   // The start script differs by role, so editing it is a separate task. The runbook can then show the task that copies
   // `conf` once for all hosts.
   const script = [
-    manualWorkPart(
-      'edit',
-      t`${heap}. To find them, compare both scripts; the other differences come from the release:`,
-    ),
+    manualWorkPart('edit', t`${heap} To find them, compare both scripts; the other differences come from the release:`),
     { ...run('diff', `${homes.old}/${startScript}`, `${homes.new}/${startScript}`), readOnly: true },
   ];
   return [

@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { writeFileSync } from 'node:fs';
-import { inLanguage, t } from '../../../base/text/language.ts';
+import { inLanguage, t, translated } from '../../../base/text/language.ts';
 import type { PlanEvent } from '../../../lab/upgrade/run/plan-result.ts';
 import { warningsOf } from '../../../lab/upgrade/rules/order-rule.ts';
 import type { RehearsalPosition } from './interrupted.ts';
@@ -93,7 +93,7 @@ async function runRehearsal(
   const detail = (...lines: readonly string[]) => {
     if (verbose && lines.length > 0) say(`${lines.join('\n')}\n`);
   };
-  say(`Plan ${plan.name}, from ${from.name} to ${to.name}: ${plan.title}`);
+  say(t`Plan ${plan.name}, from ${from.name} to ${to.name}: ${translated(plan.title)}`);
   say(
     `${options.dryRun ? t`This dry run starts nothing.` : t`The rehearsal runs on a local copy.`} ${t`Your hosts are not contacted.`}\n`,
   );

@@ -239,7 +239,7 @@ test('the first line says what a disconnected master lost, and claims no safety 
     trial({ lost: 4 }),
     1,
     'The steps lost no',
-    /^.*old settings did not allow.*disconnected master lost messages/,
+    /^.*replication was synchronous before.*disconnected master lost messages/,
   );
   expect(
     trial({ lost: 4, wasSynchronous: false }),

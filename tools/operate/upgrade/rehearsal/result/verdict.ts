@@ -42,7 +42,7 @@ export function rehearsalVerdictOf(result: RehearsalResult, accepted: readonly s
     weakened.length === 0
       ? []
       : [
-          t`After the upgrade, a failover of ${weakened.join(', ')} loses acknowledged messages, which the old settings did not allow.`,
+          t`After the upgrade, a failover of ${weakened.join(', ')} loses acknowledged messages, although its replication was synchronous before.`,
         ];
   const failures = unacceptedViolations(result, accepted).map(
     ({ check, text }) => t`Failed check ${t`${check}, after a master was disconnected`}: ${text}`,
