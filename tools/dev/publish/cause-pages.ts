@@ -104,7 +104,7 @@ function fixSection(issue: KnownIssue, withRules: FixTrial): string[] {
     `${outcomeCountText(outcomes, 'passed')} (\`--fixes ${fixes.join()}\`)`;
   const byBuild = Array.from(
     patchOutcomes(issue),
-    ([series, outcomes]) => `${outcomeCountText(outcomes, 'passed')} in build ${series}`,
+    ([series, outcomes]) => `${outcomeCountText(outcomes, 'passed')} on real processes of build ${series}`,
   );
   if (patches.length > 0)
     return [

@@ -6,8 +6,7 @@ import type { DataLossExposure } from './exposure.ts';
 
 /** The sample site without its controllers, so that the upgrade keeps fixed roles and the flush mode. */
 function fixedRolesSite(): Record<string, string> {
-  const files = Object.entries(nightSite()).filter(([name]) => !name.startsWith('controllers/'));
-  return Object.fromEntries(files.map(([name, text]) => [name, String(text)]));
+  return Object.fromEntries(Object.entries(nightSite()).filter(([name]) => !name.startsWith('controllers/')));
 }
 
 function exposureIn(printed: string): DataLossExposure {
