@@ -16,9 +16,9 @@ source:
 avoid:
   text: >-
     No setting is known to prevent the loss, so keep a way to resend recent messages.
-    Setting minInSyncReplicas=2 on every broker reduces the loss, but costs availability:
-    a group of two brokers then refuses writes after a failover until its second replica is back, and a group of three can refuse them for over a minute.
-    Even then, sends that were already waiting for a slave can be lost, and in simulated failovers, consumers skipped messages and lost POP retries.
+    minInSyncReplicas=2 on every broker reduces it, but
+    a pair then refuses writes after a failover until its second replica is back, and a group of three can refuse them for over a minute.
+    Even then, sends that were waiting for a slave can be lost, and in simulations, consumers skipped messages and lost POP retries.
     docs/patches.md has an experimental patch for 5.5.1.
   settings: { minInSyncReplicas: 2 }
   fromSource: true

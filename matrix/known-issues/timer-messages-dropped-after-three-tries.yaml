@@ -17,7 +17,7 @@ avoid:
   text: Set timerEnableRetryUntilSuccess=true on every broker.
   settings:
     timerEnableRetryUntilSuccess: true
-  proof: timers-retried-until-store-opens
+  triedIn: timers-retried-until-store-opens
 ownServer: >-
   Keeps retrying (reference-impl/broker/timer/delivery.ts).
 cause: >-
@@ -58,6 +58,8 @@ shows:
 audit:
   avoids: [timers-during-restart]
 note: >-
+  With the setting, timers-retried-until-store-opens lost nothing, but one of its runs on 5.5.1 delivered a message twice: see
+  timer-messages-delivered-again.
   With fixed roles and in DLedger mode, the steps of timers-due-on-full-disk lost 25 messages on 5.5.1, and none with the setting (one run each).
   With timerRocksDBEnable, see rocksdb-timers-dropped. By the source, releases before 5.3.2 drop due
   messages in fewer cases: see timer-messages-dropped-while-store-busy.

@@ -223,6 +223,8 @@
   "请在每个 Broker 上设置 recheckReputOffsetFromCq=true，使其启动时根据 CommitLog 补齐消费队列。这不能找回以前的崩溃已经隐藏的消息。"
 "A real run fails without this setting, and passes with it.":
   "真实运行已验证：不加此配置会失败，加上后通过。"
+"Real runs with this setting did not show the issue, but not all of them passed.":
+  "加上此配置的真实运行没有出现该问题，但并非全部通过。"
 "This advice comes from the source code.":
   "此建议来自源码分析。"
 "A killed DLedger leader can restart with wrong consume queues. If it leads again, some acknowledged messages cannot be read.":
@@ -253,7 +255,7 @@
   "失去最后一个 Slave 的 Master 仍继续确认消息；如果该 Slave 成为 Master，这些消息会丢失。"
 "a master is cut off from the network":
   "Master 断网"
-"No setting is known to prevent the loss, so keep a way to resend recent messages. Setting minInSyncReplicas=2 on every broker reduces the loss, but costs availability: a group of two brokers then refuses writes after a failover until its second replica is back, and a group of three can refuse them for over a minute. Even then, sends that were already waiting for a slave can be lost, and in simulated failovers, consumers skipped messages and lost POP retries. docs/patches.md has an experimental patch for 5.5.1.":
+"No setting is known to prevent the loss, so keep a way to resend recent messages. minInSyncReplicas=2 on every broker reduces it, but a pair then refuses writes after a failover until its second replica is back, and a group of three can refuse them for over a minute. Even then, sends that were waiting for a slave can be lost, and in simulations, consumers skipped messages and lost POP retries. docs/patches.md has an experimental patch for 5.5.1.":
   "目前没有已知的配置能避免这种丢失，请保留重发近期消息的手段。在每个 Broker 上设置 minInSyncReplicas=2，可以减少丢失，代价是可用性：主备切换后，两个 Broker 的副本组会拒绝写入，直到第二个副本恢复；三个 Broker 的副本组也可能拒绝写入一分钟以上。即使如此，已在等待 Slave 的消息仍可能丢失；在模拟的主备切换中，消费者还跳过了消息，并丢失了 POP 重试消息。5.5.1 的实验性补丁见 docs/patches.md。"
 "When the master and the controller leader fail together, a new message can take the queue offset of an older one, which is never delivered.":
   "Master 和 Controller Leader 同时故障时，新消息可能占用旧消息的队列位点，旧消息永远不会被投递。"
@@ -2681,8 +2683,8 @@
   "之后请重新禁止其他 Topic。"
 "Write rules that do not overlap. Before an upgrade, review users whose overlapping rules have different decisions, because their permissions will change.":
   "请编写互不重叠的规则。升级之前，请检查规则重叠且决策不同的用户，因为他们的权限会改变。"
-"The advice on {0} comes from the source code.":
-  "关于 {0} 的建议来自源码。"
+"No run proves the advice on {0}.":
+  "关于 {0} 的建议尚未得到运行结果的证实。"
 "No release is known to be safe.":
   "目前没有哪个版本被证实不会丢消息。"
 "{0} still loses data when {1}.":

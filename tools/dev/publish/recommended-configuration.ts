@@ -4,7 +4,7 @@ import path from 'node:path';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { markdownTable } from '../../base/text/table.ts';
 import { type SettingTrial, settingTrials } from '../../model/known-issues/advice-basis.ts';
-import { knownIssues } from '../../model/known-issues/known-issue.ts';
+import { knownIssues, workaroundScenarioOf } from '../../model/known-issues/known-issue.ts';
 import type { PageLanguage } from './loss-tables.ts';
 
 /** The sample configuration files that the page shows, in the order in which their servers start. */
@@ -43,8 +43,8 @@ export function recommendedSettings(): [trial: SettingTrial, harm: Record<PageLa
 }
 
 function trialOfIssue(id: string): SettingTrial {
-  const { avoid, proof } = knownIssues().find((issue) => issue.id === id)!;
-  return { settings: avoid!.settings!, without: proof!.scenario, with: avoid!.proof! };
+  const issue = knownIssues().find((candidate) => candidate.id === id)!;
+  return { settings: issue.avoid!.settings!, without: issue.proof!.scenario, with: workaroundScenarioOf(issue)! };
 }
 
 const headings = {

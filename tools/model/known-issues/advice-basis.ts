@@ -9,7 +9,7 @@ import { readYaml } from '../../base/input/yaml-file.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { t } from '../../base/text/language.ts';
 
-export type AdviceBasis = 'proved' | 'source';
+export type AdviceBasis = 'proved' | 'tried' | 'source';
 
 const trial = z.strictObject({
   settings: z.record(z.string(), z.union([z.string(), z.number(), z.boolean()])),
@@ -35,9 +35,12 @@ export function settingTrials(): Readonly<Record<string, SettingTrial>> {
 }
 
 export function adviceBasisSentence(basis: AdviceBasis): string {
-  return basis === 'proved'
-    ? t`A real run fails without this setting, and passes with it.`
-    : t`This advice comes from the source code.`;
+  const sentences: Record<AdviceBasis, string> = {
+    proved: t`A real run fails without this setting, and passes with it.`,
+    tried: t`Real runs with this setting did not show the issue, but not all of them passed.`,
+    source: t`This advice comes from the source code.`,
+  };
+  return sentences[basis];
 }
 
 /**

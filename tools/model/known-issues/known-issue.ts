@@ -163,8 +163,13 @@ const issueFile = z.strictObject({
        */
       proof: textSchema.optional(),
       /**
-       * Marks the workaround as based only on the source code. Required if its text names a setting and it has no
-       * `proof`.
+       * Takes the place of `proof` if the scenario has never shown this issue, but has failed for another reason. The
+       * issue then does not count as prevented.
+       */
+      triedIn: textSchema.optional(),
+      /**
+       * Marks the workaround as based only on the source code. Required if its text names a setting and it has neither
+       * `proof` nor `triedIn`.
        */
       fromSource: z.literal(true).optional(),
       procedures: suggestedProceduresSchema.optional(),
@@ -301,10 +306,14 @@ type Workaround = NonNullable<KnownIssue['avoid']>;
  * Returns the evidence for a workaround's setting: real runs, or only the source code. Returns null if the workaround
  * names no setting.
  */
-export function workaroundBasis({ proof, fromSource }: Workaround): AdviceBasis | null {
+export function workaroundBasis({ proof, triedIn, fromSource }: Workaround): AdviceBasis | null {
   if (proof !== undefined) return 'proved';
+  if (triedIn !== undefined) return 'tried';
   return fromSource ? 'source' : null;
 }
+
+/** The scenario that provokes an issue with the settings of its workaround, whether or not all its runs passed. */
+export const workaroundScenarioOf = ({ avoid }: KnownIssue): string | undefined => avoid?.proof ?? avoid?.triedIn;
 
 /** Returns the text of a workaround, followed by a sentence that states the evidence for its setting. */
 export function workaroundTextWithBasis(avoid: Workaround): string {

@@ -2,7 +2,7 @@
 import type { Random } from '../../../reference-impl/base/random.ts';
 import { deleteWhenEveryHour } from '../../lab/assertions/replication/log-expiry.ts';
 import type { WorkloadPart } from '../../lab/traffic/workload/kinds.ts';
-import { knownIssues } from '../../model/known-issues/known-issue.ts';
+import { knownIssues, workaroundScenarioOf } from '../../model/known-issues/known-issue.ts';
 import type { FaultCase } from './enumerations.ts';
 import type { JournalEntry } from './journal.ts';
 import type { Schedule } from './schedule.ts';
@@ -97,7 +97,8 @@ export function workloadPartsToAvoid(random: Random, history: History): Workload
 export function workaroundSettings(history: History, isPatched: boolean): Schedule['settings'] {
   const seen = new Set(history.flatMap((entry) => entry.knownIssues ?? []));
   const prevented = knownIssues().filter(
-    ({ id, role, avoid }) => role === 'broker' && avoid?.proof !== undefined && (isPatched || seen.has(id)),
+    (issue) =>
+      issue.role === 'broker' && workaroundScenarioOf(issue) !== undefined && (isPatched || seen.has(issue.id)),
   );
   const settings = prevented.flatMap(({ avoid }) => Object.entries(avoid?.settings ?? {}));
   return {

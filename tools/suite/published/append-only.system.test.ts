@@ -9,10 +9,18 @@ import { recordFilePatterns } from '../../model/known-issues/record-lines.ts';
 const git = (...args: string[]) => execaSync('git', args, { cwd: projectRoot, lines: true }).stdout;
 const skip = !existsSync(path.join(projectRoot, '.git')) && 'needs a git checkout';
 
+/** The lines of a file of records. If the file is gone, its records may be in a file of that name in another folder. */
+function presentLinesOf(file: string): string[] {
+  const namesakes = git('ls-files', '--', ...recordFilePatterns).filter(
+    (other) => path.basename(other) === path.basename(file),
+  );
+  const place = [file, ...namesakes].map((name) => path.join(projectRoot, name)).find((name) => existsSync(name));
+  return place === undefined ? [] : readFileSync(place, 'utf8').split('\n');
+}
+
 /** The lines that a file had in a commit, and has less often now. */
 function removedSince(commit: string, file: string): string[] {
-  const place = path.join(projectRoot, file);
-  const present = Map.groupBy(existsSync(place) ? readFileSync(place, 'utf8').split('\n') : [], (line) => line);
+  const present = Map.groupBy(presentLinesOf(file), (line) => line);
   return git('show', `${commit}:${file}`).filter((line) => present.get(line)?.pop() === undefined);
 }
 

@@ -93,6 +93,16 @@ test('the proof of a workaround provokes the issue with its settings, and passed
   for (const issue of proven) assert.deepEqual(objectionsTo(issue), [], issue.id);
 });
 
+test('a workaround that was only tried lacks nothing for a proof but clean runs', () => {
+  const tried = knownIssues().filter(({ avoid }) => avoid?.triedIn !== undefined);
+  assert.ok(tried.length > 0);
+  for (const issue of tried) {
+    const asProof = { ...issue, avoid: { ...issue.avoid!, proof: issue.avoid!.triedIn! } };
+    assert.equal(isWorkaroundProven(issue), false, issue.id);
+    assert.deepEqual(objectionsTo(asProof), ['no clean run'], issue.id);
+  }
+});
+
 test('naming a scenario does not prove a workaround', () => {
   const issue = knownIssues().find(({ id }) => id === 'lone-master-acknowledges')!;
   const objections = (proof: string) => objectionsTo({ ...issue, avoid: { ...issue.avoid!, proof } });
@@ -112,12 +122,12 @@ test('naming two scenarios does not prove a setting', () => {
   assert.deepEqual(objectionsToTrial({ ...trial, with: 'all-ack-ignores-in-sync-replicas' }), ['no provocation']);
 });
 
-test('a workaround that names a setting has either a proof or the mark that it comes from the source', () => {
+test('a workaround that names a setting has one mark of its evidence', () => {
   const isKey = (word: string) => roles.some((role) => findKeySpec(role, word) !== undefined);
   for (const { id, avoid } of knownIssues()) {
     if (avoid === null) continue;
     const namesSetting = avoid.settings !== undefined || (avoid.text.match(/\b[a-z]+[A-Z]\w+/g) ?? []).some(isKey);
-    const marks = [avoid.proof, avoid.fromSource].filter((mark) => mark !== undefined);
+    const marks = [avoid.proof, avoid.triedIn, avoid.fromSource].filter((mark) => mark !== undefined);
     if (namesSetting) assert.equal(marks.length, 1, id);
   }
 });

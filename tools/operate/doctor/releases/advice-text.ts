@@ -110,14 +110,12 @@ function countText(issues: readonly KnownIssue[]): string {
   return `${translatedCount(issues.length, 'confirmed issue')}${losing === 0 ? '' : t` (${losing} with data loss)`}`;
 }
 
-/**
- * Describes the most severe issue that both releases have, and their common security holes that a later release fixes.
- */
+/** Describes the grave issues that both releases have, and their common security holes that a later release fixes. */
 function keptTexts(release: ReleaseIssues, kept: readonly KnownIssue[], described: readonly KnownIssue[]): string[] {
   const grave = graveIssues(release).filter((issue) => kept.includes(issue));
-  const holes = kept.filter((issue) => isFixedSecurityHole(issue) && issue !== grave[0]);
+  const holes = kept.filter((issue) => isFixedSecurityHole(issue) && !grave.includes(issue));
   return [
-    ...severeIssueSentences(release.version, grave.slice(0, 1), described),
+    ...severeIssueSentences(release.version, grave, described),
     ...holes.map((issue) => t`${release.version} has a security issue: ${issueClause(issue)}`),
   ];
 }
@@ -181,7 +179,7 @@ function settingTexts(release: ReleaseIssues): string[] {
   return [
     t`Set ${advised.join(t` and `)}.`,
     ...(assumed.length === 0 ? [] : [assumption]),
-    ...(unproved.length === 0 ? [] : [t`The advice on ${unproved.join(t` and `)} comes from the source code.`]),
+    ...(unproved.length === 0 ? [] : [t`No run proves the advice on ${unproved.join(t` and `)}.`]),
   ];
 }
 

@@ -99,8 +99,9 @@ test('the setting that keeps timer messages on a full disk is advised in every m
     assert.match(releaseAdvice(new Deployment(files), '5.3.1'), /Set [^.]*timerEnableRetryUntilSuccess = true/);
 });
 
-test('a setting that no run has proved is said to come from the source, and a proved one is not', () => {
-  const advice = releaseAdvice(new Deployment(pair('4.9.7', { compressedRegister: true })), '4.9.7');
-  assert.match(advice, /Set [^.]*timerEnableRetryUntilSuccess = true/);
-  assert.match(advice, /The advice on compressedRegister comes from the source code\./);
+test('the advice says which of its settings no run has proved', () => {
+  const brokers = [0, 1].map((i) => broker(i, { allAckInSyncStateSet: false, compressedRegister: true }));
+  const advice = releaseAdvice(new Deployment(brokers), '5.3.3');
+  assert.match(advice, /Set [^.]*allAckInSyncStateSet = true/);
+  assert.match(advice, /No run proves the advice on timerEnableRetryUntilSuccess and compressedRegister\./);
 });
