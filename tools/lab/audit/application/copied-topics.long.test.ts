@@ -1,20 +1,39 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test, type TestContext } from 'node:test';
 import { watchedGroup } from '../../assertions/group/group-check.ts';
 import { replicasOf } from '../../assertions/group/watched-group.ts';
 import { awaitGroupOnline } from '../../assertions/roles/group.ts';
 import { startPair } from '../../trial/pair.fixture.ts';
 import { applicationName, awaitApplicationTopicsCopied } from './copied-topics.ts';
 
-test("the audit waits for a slave that lacks an application's topic", async (t) => {
+const applicationTopic = `%RETRY%GID_${applicationName}1`;
+const topicOf = (topicName: string) => ({ topicName, readQueueNums: 1, writeQueueNums: 1, perm: 6 });
+
+async function startOnlinePair(t: TestContext) {
   const { trial } = await startPair(t);
   await awaitGroupOnline(trial);
-  const { operator } = trial;
+  const group = watchedGroup(trial);
   const master = await trial.listedMaster();
-  const slave = replicasOf(watchedGroup(trial)).find(({ name }) => name !== master.name)!;
-  const topicName = `%RETRY%GID_${applicationName}1`;
-  await operator.createTopic(master.address, { topicName, readQueueNums: 1, writeQueueNums: 1, perm: 6 });
-  await operator.deleteTopic(slave.address, topicName);
-  await awaitApplicationTopicsCopied(watchedGroup(trial));
-  assert.ok(topicName in (await operator.topicConfigs(slave.address)));
+  const slave = replicasOf(group).find(({ name }) => name !== master.name)!;
+  return { group, operator: trial.operator, master: master.address, slave: slave.address };
+}
+
+test("the audit waits for a slave that lacks an application's topic", async (t) => {
+  const { group, operator, master, slave } = await startOnlinePair(t);
+  await operator.createTopic(master, topicOf(applicationTopic));
+  await operator.deleteTopic(slave, applicationTopic);
+  await awaitApplicationTopicsCopied(group);
+  assert.ok(applicationTopic in (await operator.topicConfigs(slave)));
+});
+
+test("the audit does not wait for a slave that lacks a scenario's topic", async (t) => {
+  const { group, operator, master, slave } = await startOnlinePair(t);
+  await operator.createTopic(master, topicOf(applicationTopic));
+  await awaitApplicationTopicsCopied(group);
+  await operator.createTopic(master, topicOf('Orders'));
+  await operator.deleteTopic(slave, 'Orders');
+  const requests = t.mock.method(group.observer.operator, 'topicConfigs');
+  await awaitApplicationTopicsCopied(group);
+  const pollsOfSlave = requests.mock.calls.filter((call) => call.arguments[0] === slave);
+  assert.equal(pollsOfSlave.length, 1);
 });

@@ -1,12 +1,9 @@
 import type { Violation } from '../../judge/history/ledger.ts';
 import { whyCopyIsRefused } from '../../assertions/metadata/copy-permission.ts';
-import { ConditionFailure } from '../../../base/errors.ts';
-import { until } from '../../../base/waiting/until.ts';
 import type { WatchedGroup } from '../../assertions/group/watched-group.ts';
 import type { KnownIssueFilter } from '../known-findings.ts';
+import { awaitSlaveCopy } from '../slave-copy.ts';
 import type { OperatorChanges } from './operator-changes.ts';
-
-const pollMs = 250;
 
 /**
  * Waits until the slaves have copied the operator's changes, so that any of them can become master. Returns what they
@@ -21,12 +18,9 @@ export async function awaitChangesCopiedToSlaves(
   if (group.roles === 'fixed') return [];
   let missing = await changes.compareSlaves();
   if (missing.length === 0 || (await whyCopyIsRefused(group)) !== null) return [];
-  const poll = async () => known.unexplained((missing = await changes.compareSlaves()));
-  const deadline = { deadlineMs: group.deadlines.switch, pollMs };
-  try {
-    await until("slaves copy the operator's changes", poll, (found) => found.length === 0, deadline);
-  } catch (thrown) {
-    if (!(thrown instanceof ConditionFailure)) throw thrown;
-  }
+  await awaitSlaveCopy(group, "slaves copy the operator's changes", async () => {
+    missing = await changes.compareSlaves();
+    return known.unexplained(missing);
+  });
   return missing;
 }
