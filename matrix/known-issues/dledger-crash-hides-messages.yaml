@@ -13,7 +13,7 @@ source:
 avoid:
   text: >-
     Set recheckReputOffsetFromCq=true on every broker, so that it refills its queues from the log when it starts. That does not bring back
-    the messages of an earlier crash.
+    the messages of an earlier crash, and runs with it lost others in a restart.
   settings: { recheckReputOffsetFromCq: true }
   fromSource: true
 cause: >-
@@ -48,5 +48,5 @@ shows:
 note: >-
   The first affected release was derived from the source. So was the size of the loss: it is the headers' share of the last log file, and
   therefore grows with that file, and is larger for small messages. With recheckReputOffsetFromCq=true, 5.5.1 returned every message after the
-  crash (scenario dledger-crash-with-recheck). The setting does not count as proved, because one run lost 4 other messages when all brokers restarted
-  afterwards. That loss resembles dledger-leader-reuses-queue-offsets, but is unexplained.
+  crash (scenario dledger-crash-with-recheck). The setting does not count as proved, because both published runs lost other messages, 4 and 18, when all
+  brokers restarted afterwards. Those losses resemble dledger-leader-reuses-queue-offsets, but count as unexplained.

@@ -219,8 +219,8 @@
   "重启后立即成为 Leader 的 DLedger Broker 可能把旧消息的队列位点分配给新消息，这些新消息永远不会被投递。"
 "After one crash, a DLedger broker hides acknowledged messages, even with SYNC_FLUSH. While it leads, consumers do not get them.":
   "DLedger Broker 只要崩溃一次，就会读不出部分已确认的消息，即使配置了 SYNC_FLUSH。它担任 Leader 期间，消费者收不到这些消息。"
-"Set recheckReputOffsetFromCq=true on every broker, so that it refills its queues from the log when it starts. That does not bring back the messages of an earlier crash.":
-  "请在每个 Broker 上设置 recheckReputOffsetFromCq=true，使其启动时根据 CommitLog 补齐消费队列。这不能找回以前的崩溃已经隐藏的消息。"
+"Set recheckReputOffsetFromCq=true on every broker, so that it refills its queues from the log when it starts. That does not bring back the messages of an earlier crash, and runs with it lost others in a restart.":
+  "请在每个 Broker 上设置 recheckReputOffsetFromCq=true，使其启动时根据 CommitLog 补齐消费队列。这不能找回以前的崩溃已经隐藏的消息；加上此配置的运行也曾在重启时丢失其他消息。"
 "A real run fails without this setting, and passes with it.":
   "真实运行已验证：不加此配置会失败，加上后通过。"
 "Real runs with this setting did not show the issue, but not all of them passed.":
