@@ -1,4 +1,5 @@
 import { withoutSecrets } from '../access/secrets.ts';
+import type { Clock } from '../base/clock.ts';
 import type { Log } from '../base/log.ts';
 import type { Release } from '../base/release.ts';
 import { type BrokerConfig, brokerFileKeys } from '../config/broker.ts';
@@ -10,14 +11,15 @@ import { createBloomFilter } from './filters/bloom.ts';
 
 /** A running broker's configuration, which GET_BROKER_CONFIG reads and UPDATE_BROKER_CONFIG changes. */
 export class LiveBrokerSettings {
-  readonly version = new TableVersion();
+  readonly version: TableVersion;
   readonly #live: LiveConfig<BrokerConfig>;
 
   /**
    * Creates the live settings. Updates are saved to the file that the broker was started with (`brokerConfigPath`), if
    * there is one.
    */
-  constructor(release: Release, config: Readonly<BrokerConfig>, log: Log) {
+  constructor(release: Release, config: Readonly<BrokerConfig>, log: Log, clock: Clock) {
+    this.version = new TableVersion(clock);
     const { brokerConfigPath: file, maxErrorRateOfBloomFilter, expectConsumerNumUseFilter } = config;
     const shownAs = brokerFieldMapping(
       release,

@@ -1,3 +1,4 @@
+import { type Clock, systemClock } from '../base/clock.ts';
 import { findProperty, propertyPattern } from '../message/properties.ts';
 import { decodeRecords } from '../message/record.ts';
 import type { StoredMessage } from '../message/types.ts';
@@ -51,7 +52,7 @@ export interface PopCalls {
   ): Promise<PoppedMessage>;
 }
 
-export function createPopCalls(remoting: RemotingClient): PopCalls {
+export function createPopCalls(remoting: RemotingClient, clock: Pick<Clock, 'nowMs'> = systemClock): PopCalls {
   return {
     async pop(address, request) {
       const { consumerGroup, topic, maxMsgNums, invisibleTime, pollTime, brokerName } = request;
@@ -62,7 +63,7 @@ export function createPopCalls(remoting: RemotingClient): PopCalls {
         maxMsgNums,
         invisibleTime,
         pollTime,
-        bornTime: Date.now(),
+        bornTime: clock.nowMs(),
         initMode: 0,
         expType: 'TAG',
         exp: '*',

@@ -1,4 +1,4 @@
-import { type Clock, systemClock } from '../../base/clock.ts';
+import type { Clock } from '../../base/clock.ts';
 import type { Release } from '../../base/release.ts';
 import { type DataVersion, dataVersionFields, sameDataVersion } from '../../remoting/bodies/data-version.ts';
 
@@ -10,7 +10,7 @@ export class TableVersion implements DataVersion {
   timestamp: number;
   readonly #clock: Clock;
 
-  constructor(clock = systemClock) {
+  constructor(clock: Clock) {
     this.#clock = clock;
     this.timestamp = clock.nowMs();
   }

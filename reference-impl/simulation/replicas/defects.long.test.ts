@@ -10,12 +10,12 @@ const defectSchedulesMax = 1000;
  * the following seeds, and prints the one to store here.
  */
 const firstSeeds: Partial<Record<ReplicaDefectName, number>> = {
-  ACKNOWLEDGES_FOR_FORMER_ROLE: 14,
+  ACKNOWLEDGES_FOR_FORMER_ROLE: 108,
   KEEPS_TAIL: 14,
-  SHRINKS_ALONE: 76,
+  SHRINKS_ALONE: 147,
   DELIVERS_AGAIN: 11,
-  SKIPS_SLOTS: 250,
-  ACKNOWLEDGES_EARLY: 4,
+  SKIPS_SLOTS: 421,
+  ACKNOWLEDGES_EARLY: 6,
   DELIVERS_EARLY: 2,
   SHOWS_HALF_MESSAGES: 2,
   NEVER_ASKS_PRODUCERS: 2,

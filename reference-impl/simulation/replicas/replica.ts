@@ -183,7 +183,7 @@ export class SimulatedReplica {
       disk,
       folder,
       topics: new TopicTable(folder, 'new'),
-      settings: new LiveBrokerSettings('new', config, log),
+      settings: new LiveBrokerSettings('new', config, log, clock),
       storeHost: { ip: Uint8Array.of(10, 0, 0, this.number), port: config.listenPort },
       store: defect.served?.(store) ?? store,
       role,

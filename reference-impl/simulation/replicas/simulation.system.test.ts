@@ -38,3 +38,10 @@ test(`${schedules} schedules of failovers, crashes and partitions lose no messag
 test('an epoch keeps its start when a master is elected again with unflushed messages, and then loses power', async () => {
   assert.equal((await runSchedule(1_003_088)).violation, null);
 });
+
+test('a schedule does not depend on the time of day', async (t) => {
+  const now = t.mock.method(Date, 'now', () => 0);
+  const withStoppedClock = await runSchedule(firstSeed);
+  now.mock.mockImplementation(() => now.mock.callCount());
+  assert.deepEqual(await runSchedule(firstSeed), withStoppedClock);
+});

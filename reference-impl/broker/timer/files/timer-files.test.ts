@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { readdirSync, statSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
+import { systemClock } from '../../../base/clock.ts';
 import { systemDisk } from '../../../base/disk.ts';
 import { silentLog } from '../../../base/log.ts';
 import { throughPowerFailures } from '../../../simulation/power-failure.fixture.ts';
@@ -21,7 +22,7 @@ function open(storePathRootDir: string, disk = systemDisk, logEnd = Infinity): T
     precisionMs: 1000,
     isInLog: (unit: TimerUnit) => unit.physicalOffset < logEnd,
   };
-  return new TimerFiles({ ...options, storePathRootDir, mappedFileSizeTimerLog: segmentSize });
+  return new TimerFiles({ ...options, clock: systemClock, storePathRootDir, mappedFileSizeTimerLog: segmentSize });
 }
 
 /** Adds messages at commit log offsets 0, 100, 200, … to two slots alternately. */

@@ -1,4 +1,5 @@
 import { dirname, join } from 'node:path';
+import type { Clock } from '../../../base/clock.ts';
 import type { Disk, DiskFile } from '../../../base/disk.ts';
 import { makeFolderDurably } from '../../../base/durable-file.ts';
 import { errorText } from '../../../base/errors.ts';
@@ -22,6 +23,7 @@ import { TimerWheel } from './timer-wheel.ts';
 export const lookBackMs = 10_000;
 
 export interface TimerFilesOptions {
+  readonly clock: Clock;
   readonly disk: Disk;
   readonly log: Log;
   readonly storePathRootDir: string;
@@ -55,7 +57,7 @@ export class TimerFiles {
     this.#metricsPath = join(root, 'config', 'timermetrics');
     const wheelPath = join(root, 'timerwheel');
     this.check = readTimerCheckpoint(disk, this.#checkPath);
-    this.metrics = readTimerMetrics(disk, this.#metricsPath);
+    this.metrics = readTimerMetrics(disk, this.#metricsPath, options.clock);
     const flushedPos = this.check?.lastTimerLogFlushPos ?? 0;
     this.units = new TimerLog(disk, join(root, 'timerlog'), mappedFileSizeTimerLog);
     this.units.recover(flushedPos, options.isInLog);

@@ -1,5 +1,6 @@
 // config/timermetrics, and the response to GET_TIMER_METRICS, in one line:
 //   {"dataVersion":{"counter":…,"stateVersion":…,"timestamp":…},"timingCount":{"TopicA":{"count":2,"timeStamp":…}}}
+import type { Clock } from '../../../base/clock.ts';
 import type { Disk } from '../../../base/disk.ts';
 import { readDataVersion } from '../../../remoting/bodies/data-version.ts';
 import { fieldsOf, numberField, parseFields } from '../../../remoting/bodies/fields.ts';
@@ -17,8 +18,12 @@ interface Count {
  * not exist makes them wrong.
  */
 export class TimerMetrics {
-  readonly version = new TableVersion();
+  readonly version: TableVersion;
   readonly #counts = new Map<string, Count>();
+
+  constructor(clock: Clock) {
+    this.version = new TableVersion(clock);
+  }
 
   add(topic: string, change: number, nowMs: number): void {
     const count = this.#counts.get(topic);
@@ -51,8 +56,8 @@ export class TimerMetrics {
 }
 
 /** Loads the counts, starting from zero if the file is unreadable. */
-export function readTimerMetrics(disk: Disk, path: string): TimerMetrics {
-  const metrics = new TimerMetrics();
+export function readTimerMetrics(disk: Disk, path: string, clock: Clock): TimerMetrics {
+  const metrics = new TimerMetrics(clock);
   if (!disk.exists(path)) return metrics;
   try {
     metrics.replace(Buffer.from(disk.readText(path)));

@@ -34,7 +34,7 @@ export class PopApplication implements SimulatedApplication {
 
   constructor(access: ApplicationClient, consumer: ApplicationClient) {
     this.#access = access;
-    this.#calls = createPopCalls(consumer.client as RemotingClient);
+    this.#calls = createPopCalls(consumer.client as RemotingClient, { nowMs: () => consumer.world.time.nowMs });
     access.often(sendMaxMs, () => this.#send());
     consumer.often(popMaxMs, () => this.#pop());
   }
