@@ -10,7 +10,8 @@ sync-flush:
   settings: { flushDiskType: SYNC_FLUSH }
   without: power-loss-async-flush
   harmStep: its commit log lacks messages that it acknowledged
-  with: power-loss-sync-flush
+  # This master has no slave. In `power-loss-sync-flush` a lagging slave can be elected, which SYNC_FLUSH does not prevent.
+  with: sync-flush-power-loss
 
 two-copies:
   settings: { inSyncReplicas: 2 }

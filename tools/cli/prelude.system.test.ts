@@ -33,6 +33,7 @@ async function project(t: TestContext): Promise<string> {
   const project = { name: 'small', version: '1.0.0' };
   const manifest = {
     ...project,
+    type: 'module',
     dependencies: { words: words.resolved },
     devDependencies: { node: node.resolved, linter: linter.resolved },
   };

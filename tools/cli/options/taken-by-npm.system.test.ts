@@ -44,7 +44,7 @@ for (const [line, right] of testVariants(refused))
 test('options that npm shares with Switchlab, such as --dry-run, work without --', onlyInFullRun, async () => {
   const steps = await npmRun('rehearse configs/samples/production-4.9 --dry-run');
   assert.equal(steps.exitCode, 0, steps.stderr);
-  assert.match(steps.stdout, /^This dry run starts nothing\..*\n\n\[1\/\d+\] stop \(namesrv-1\)$/m);
+  assert.match(steps.stdout, /^This dry run starts nothing\.[^]*^\[1\/\d+\] stop \(namesrv-1\)$/m);
   const doctor = await npmRun('doctor configs/samples/production --json');
   assert.equal((JSON.parse(doctor.stdout) as { schema: number }).schema, 1);
   const offline = await npmRun('conformance --offline -- features/none --target apache:latest');

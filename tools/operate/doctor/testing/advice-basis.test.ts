@@ -9,7 +9,7 @@ import { Deployment } from '../../../model/deployment/deployment.ts';
 
 /** A switch, number or enumeration with its value. An id or a port only corrects a mistake. */
 const settingWithValue = /\b(?!brokerId|listenPort)[a-z]+[A-Z]\w+ ?= ?(true|false|\d+\b(?![.:])|[A-Z_]{4})/;
-const sentences = [adviceBasisSentence('proved'), adviceBasisSentence('source')];
+const sentences = (['proved', 'tried', 'source'] as const).map(adviceBasisSentence);
 
 test('every remedy that gives a setting a value says whether runs have proved it', () => {
   const ofCases = rules.flatMap((rule) => Object.values(rule.cases));

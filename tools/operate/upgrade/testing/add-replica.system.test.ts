@@ -49,8 +49,8 @@ test('a new replica gets users before it can be elected, and rules only if the g
 });
 
 test('the last step waits for the queues of a new replica', () => {
-  assert.match(plain.split('#### Step').at(-1)!, /Expect:\*\* queues built/);
-  assert.match(plain, /queues built:\*\* .*dispatchBehindBytes/);
+  assert.match(plain.split('#### Step').at(-1)!, /Expect:\*\* .*its dispatchBehindBytes is 0/);
+  assert.match(plain, /"queues built":\*\* .*dispatchBehindBytes/);
 });
 
 test('the unit of a new replica is enabled, and disabled by the rollback', () => {
