@@ -19,10 +19,8 @@ export function standaloneControllerOf(namesrv: SiteMember, name: string): SiteM
 }
 
 /** Adds a standalone controller's keys to a NameServer. They take effect only with enableControllerInNamesrv. */
-export function namesrvWithControllerKeys(
-  { address, storeFolder, prepared }: SiteMember,
-  namesrv: SiteMember,
-): SiteMember {
+export function namesrvWithControllerKeys(controller: SiteMember, namesrv: SiteMember): SiteMember {
+  const { address, storeFolder, prepared, labels, settings = {} } = controller;
   namesrv.prepared.reconfigure({
     config: { ...prepared.config, ...namesrv.prepared.config },
     serves: [
@@ -30,7 +28,16 @@ export function namesrvWithControllerKeys(
       { role: 'controller', listens: listenAddress(address) },
     ],
   });
-  return { ...namesrv, controllerAddress: address, storeFolder };
+  const incoming = Object.entries(settings).filter(
+    ([key]) => !namesrvKeys.includes(key) && namesrv.settings?.[key] === undefined,
+  );
+  return {
+    ...namesrv,
+    controllerAddress: address,
+    storeFolder,
+    incomingControllerSettings: Object.fromEntries(incoming),
+    labels: { ...namesrv.labels, ...(labels.address !== undefined && { controllerAddress: labels.address }) },
+  };
 }
 
 /** Every server of the lab listens on loopback, regardless of its announced host name. */
