@@ -5,7 +5,7 @@ import { Inconclusive } from './errors.ts';
 import { projectRoot } from './paths/project-root.ts';
 import { isRetryForbidden, type RetryRelevantReport } from './retry-rule.ts';
 
-interface CommandOptions {
+export interface CommandOptions {
   readonly cwd?: string;
   /** Added to the environment. `undefined` removes a variable. */
   readonly env?: Readonly<Record<string, string | undefined>>;

@@ -2,19 +2,22 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
+import { bundleFolderEnvVariable } from '../../lab/targets/reference-programs.ts';
+import { plantedDefects } from '../../suite/planted/planted-defect.ts';
+import { buildChangedServer } from '../../suite/planted/source-changes.ts';
 import type { RunReport } from '../../suite/report/types.ts';
-import { conformanceIn, featureOf } from './own-features.fixture.ts';
+import { conformanceIn, conformanceWith, featureOf } from './own-features.fixture.ts';
 
 const pair = 'Given a group under one controller, with traffic';
 const failover = 'Then another replica becomes master and accepts writes';
 
-async function run(scenarios: Readonly<Record<string, readonly string[]>>, ...args: string[]) {
+async function run(scenarios: Readonly<Record<string, readonly string[]>>, conformance = conformanceIn) {
   await using folder = await temporaryFolder();
   const feature = featureOf(
     Object.fromEntries(Object.entries(scenarios).map(([title, steps]) => [title, steps.join('\n')])),
   );
-  const options = ['--json', '--no-endings', '--no-confirm', ...args];
-  const { stdout, stderr, exitCode } = await conformanceIn(
+  const options = ['--json', '--no-endings', '--no-confirm'];
+  const { stdout, stderr, exitCode } = await conformance(
     folder.path,
     { 'own.feature': feature },
     'own.feature',
@@ -112,43 +115,42 @@ test('traffic that cannot begin, and states that the scenario has made impossibl
 });
 
 test('controllers that elect nobody although they could fail the step, which names the SyncStateSet', async () => {
-  const { resultOf } = await run({
-    silent: [
-      'Given controllers with scanNotActiveBrokerInterval=600000',
-      pair,
-      'When the master is paused',
-      'And 1 second passes',
-      failover,
-    ],
-  });
+  const programs = await buildChangedServer(plantedDefects(['controller-ignores-dead-masters'], 'reference')[0]!);
+  const { resultOf } = await run(
+    { silent: [pair, 'When the master is paused', 'And 1 second passes', failover] },
+    conformanceWith({ env: { [bundleFolderEnvVariable]: programs } }),
+  );
   assert.doesNotMatch(resultOf('silent').failure!, /The feature is wrong/);
   assert.match(resultOf('silent').failure!, /the SyncStateSet was \{broker-a-0, broker-a-1\}/);
 });
 
 test('general steps mean what they say outside controller mode, and a slave that nothing is compared with is inconclusive', async () => {
   const fixed = 'Given an ASYNC_MASTER with a slave, new brokers, with traffic';
-  const { resultOf } = await run({
-    follower: [
-      'Given three new brokers in a DLedger group, with traffic',
-      'When a slave restarts',
-      'Then the slave has caught up',
-    ],
-    'fixed master': [fixed, 'When the master is killed', 'And the master comes back', 'Then sends are acknowledged'],
-    'same slave': [pair, 'When a slave is killed', 'And a slave comes back', 'Then the group is online'],
-    'taken address': [
-      fixed,
-      'When the master is killed, and the master of another group takes its address',
-      'And 2 seconds pass',
-      'And the master comes back',
-      'Then the slave has caught up',
-    ],
-    alone: [
-      'Given brokers with slaveReadEnable=true',
-      fixed,
-      'When the master is killed',
-      'Then the slave returns the same messages',
-    ],
-  });
+  const { resultOf } = await run(
+    {
+      follower: [
+        'Given three new brokers in a DLedger group, with traffic',
+        'When a slave restarts',
+        'Then the slave has caught up',
+      ],
+      'fixed master': [fixed, 'When the master is killed', 'And the master comes back', 'Then sends are acknowledged'],
+      'same slave': [pair, 'When a slave is killed', 'And a slave comes back', 'Then the group is online'],
+      'taken address': [
+        fixed,
+        'When the master is killed, and the master of another group takes its address',
+        'And 2 seconds pass',
+        'And the master comes back',
+        'Then the slave has caught up',
+      ],
+      alone: [
+        'Given brokers with slaveReadEnable=true',
+        fixed,
+        'When the master is killed',
+        'Then the slave returns the same messages',
+      ],
+    },
+    conformanceWith({ expectsInconclusive: true }),
+  );
   for (const title of ['follower', 'fixed master', 'same slave', 'taken address'])
     assert.equal(resultOf(title).verdict, 'pass', `${title}: ${resultOf(title).failure}`);
   assert.equal(resultOf('alone').verdict, 'inconclusive');

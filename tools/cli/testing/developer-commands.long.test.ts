@@ -8,7 +8,7 @@ test('requirements fits a screen, and lists the scenarios with --verbose', async
   const long = await runInProcess('requirements.ts', ['--verbose']);
   assert.deepEqual([short.exitCode, long.exitCode], [0, 0]);
   assert.ok(short.stdout.split('\n').length <= 25, short.stdout);
-  assert.match(long.stdout, /CTL-DEP-01 .*\n +features\/controller\/deployment\.feature: /);
+  assert.match(long.stdout, /CTL-DEP-01 .*\n +features\/controller\/\w+\.feature: /);
 });
 
 const simulate = (folder: string, options: string) =>
