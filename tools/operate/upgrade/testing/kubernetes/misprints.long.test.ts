@@ -34,13 +34,13 @@ const faults = [
     'lets the StatefulSet delete its claim',
     deletingClaims,
     withoutLines(/whenScaled/),
-    /Step 4: broker-a-slave-0 would come back after the recreation of its container without its store\./,
+    /Step 6: broker-a-slave-0 would come back after the recreation of its container without its store\./,
   ],
   [
     'does not wait until the old pod is gone',
     { ...withDledger, setUp: slowKubernetes(60_000, 'mq.yaml') },
     without('--for=delete'),
-    /Step \d+: kubectl wait has accepted the terminating pod\/broker-\d instead of its replacement\./,
+    /step \d+ passes .*switchlab-old-pod=broker-\d.* Last seen: FAIL: stopped/,
   ],
   [
     "leaves the operator's allowRestart on",
