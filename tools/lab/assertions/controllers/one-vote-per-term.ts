@@ -16,12 +16,12 @@ interface VoteRequest {
 }
 
 /**
- * Asserts that a candidate, which has voted for itself, grants no second vote in its term. The lab impersonates a
- * stopped controller, captures the candidate's vote request, and requests its vote in the same term.
+ * Asserts that a candidate votes for at most one controller in its term. The lab impersonates the stopped controllers,
+ * captures the candidate's vote request, and requests its vote for each of them in the same term.
  */
 export async function assertOneVotePerTerm(trial: Trial, server: PlannedServer): Promise<void> {
-  const absent = controllerToImpersonate(trial);
-  const { host, port } = parseAddress(absent.ports[0].listens);
+  const stopped = stoppedControllers(trial);
+  const { host, port } = parseAddress(stopped[0]!.ports[0].listens);
   const listener = createRemotingServer({ release: 'new', log: silentLog, bindAddress: host, port });
   let received: VoteRequest | null = null;
   // Send no response, like a controller that is down.
@@ -29,40 +29,52 @@ export async function assertOneVotePerTerm(trial: Trial, server: PlannedServer):
   await listener.start();
   try {
     const poll = async () => {
-      if (received === null) throw new NotYet(`${server.name} has not requested a vote.`);
-      const { localId: candidate, remoteId: voter } = received;
-      const request = { ...received, localId: voter, remoteId: candidate, leaderId: voter };
-      const { body } = await trial.ask(server, { code: DLedgerCode.VOTE, body: Buffer.from(JSON.stringify(request)) });
-      return { term: request.term, ...(JSON.parse(String(body)) as { readonly voteResult: string }) };
+      const captured = received;
+      if (captured === null) throw new NotYet(`${server.name} has not requested a vote.`);
+      const results: string[] = [];
+      for (const rival of stopped) results.push(await requestVote(trial, server, rival, captured));
+      return { term: captured.term, results };
     };
     // Keep polling on any other result, which means that the term has changed or that the controller still knows a
     // leader.
-    const isDecided = ({ voteResult }: { voteResult: string }) =>
-      ['ACCEPT', 'REJECT_ALREADY_VOTED'].includes(voteResult);
-    const { term, voteResult } = await until(
+    const isDecided = ({ results }: { results: readonly string[] }) =>
+      results.every((result) => ['ACCEPT', 'REJECT_ALREADY_VOTED'].includes(result));
+    const { term, results } = await until(
       `${server.name} is asked for its vote`,
       poll,
       isDecided,
       { ...trial.within('switch'), expected: `${server.name} grants or refuses a second vote in its own term` },
-      (seen) => `it answered ${seen.voteResult} in term ${seen.term}`,
+      (seen) => `it answered ${seen.results.join(' and ')} in term ${seen.term}`,
     );
-    const text = `${server.name} requested votes in term ${term}, and answered ${voteResult} to another candidate's vote request`;
-    trial.history.assertProbe('second-vote', voteResult === 'ACCEPT' ? [{ controller: server.name, term }] : []);
-    trial.observe('vote', voteResult, text);
+    // Only the last leader is known to have voted for itself. A follower may have voted for any other controller, even
+    // one that lost the election, and may repeat that vote as long as it stays in the term.
+    const lastLeader = trial.cluster.observer.history.findLast((event) => event.kind === 'record')?.controller;
+    const votes = results.filter((result) => result === 'ACCEPT').length + Number(lastLeader === server.name);
+    const text = `${server.name} requested votes in term ${term}, and answered ${results.join(' and ')} to the other candidates`;
+    trial.history.assertProbe('second-vote', votes > 1 ? [{ controller: server.name, term }] : []);
+    trial.observe('vote', results.join(' '), text);
   } finally {
     await listener.stop();
   }
 }
 
-/**
- * Picks a stopped controller to impersonate, if possible not the last leader. That leader's followers have voted for
- * it, and may repeat their vote as long as they stay in its term.
- */
-function controllerToImpersonate({ cluster, controllers }: Trial): PlannedServer {
+/** Requests the vote of `server` for `rival`, with the term and the log of the server's own request. */
+async function requestVote(
+  trial: Trial,
+  server: PlannedServer,
+  rival: PlannedServer,
+  captured: VoteRequest,
+): Promise<string> {
+  const rivalId = String(trial.cluster.configOf(rival).controllerDLegerSelfId);
+  const request = { ...captured, localId: rivalId, remoteId: captured.localId, leaderId: rivalId };
+  const { body } = await trial.ask(server, { code: DLedgerCode.VOTE, body: Buffer.from(JSON.stringify(request)) });
+  return (JSON.parse(String(body)) as { readonly voteResult: string }).voteResult;
+}
+
+function stoppedControllers({ cluster, controllers }: Trial): PlannedServer[] {
   // Exclude paused controllers, because they still hold their port.
   const stopped = controllers.filter(({ name }) => !['running', 'paused'].includes(cluster.process(name).state));
   if (stopped.length === 0)
     throw new ScenarioError('This step needs a controller that is down: add "And 2 controllers are killed".');
-  const leader = cluster.observer.history.findLast((event) => event.kind === 'record')?.controller;
-  return stopped.find(({ name }) => name !== leader) ?? stopped[0]!;
+  return stopped;
 }
