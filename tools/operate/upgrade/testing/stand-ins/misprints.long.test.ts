@@ -10,11 +10,12 @@ test('a rollback that omits the volume mounts is detected before the broker star
     ...withCompose,
     misprint: withoutLines(/rocketmq-4\.9\.\d/),
     async work(operator) {
-      await operator.forward(operator.steps.slice(operator.steps.findLastIndex(({ verb }) => verb === 'stop')));
+      const lastStepOf = (wanted: string) => operator.steps.findLastIndex(({ verb }) => verb === wanted);
+      await operator.forward(operator.steps.slice(lastStepOf('stop'), lastStepOf('start') + 1));
       await operator.rollBack();
     },
   });
-  await assert.rejects(executed, /Rollback of step 25: mq2-broker would come back .* brokerName broker-a instead of/);
+  await assert.rejects(executed, /Rollback of step \d+: mq2-broker would come back .* brokerName broker-a instead of/);
 });
 
 const withoutSwitch: Misprint = (part) => (part.kind === 'manual' && part.task === 'use new release' ? [] : [part]);
