@@ -13,6 +13,7 @@ import { type HarmName, harms, inapplicable } from './table.fixture.ts';
 const earlierChecks: Partial<Record<HarmName, readonly string[]>> = {
   'a stored message is never delivered': ['filter'],
   'messages are reordered': ['application'],
+  'a timer fires early': ['application'],
   'a POP message never arrives': ['no-skip'],
   'queues diverge': ['slave-ends'],
   'a topic vanishes': ['operator-changes'],
