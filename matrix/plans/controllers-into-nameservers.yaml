@@ -14,10 +14,10 @@ steps:
   - title: Move each controller into a NameServer
     for: each controller
     steps:
-      - stop
+      - stop: it
+        note: Also keep it from starting again, because its NameServer takes its port. Disable its unit, or remove its service.
+        rollback: { hand: ['Enable the controller again, and start it:', { use: start }] }
       - { stop: its NameServer, before: [], after: [stopped, acknowledged] }
       - set: { enableControllerInNamesrv: true }
         on: its NameServer
-        note: Also add the controller's settings unchanged, including controllerStorePath.
-        rollback: { hand: [{ use: undo }, Also remove the controller's settings from this file.] }
       - { start: its NameServer, after: [serves, led, online, master elected] }

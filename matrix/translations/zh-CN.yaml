@@ -2409,6 +2409,8 @@
   "{0} 和 {1}"
 "Do not begin yet: the new release starts in a different working folder, so it will not find the data at these relative paths: {0}. Replace them with absolute paths.":
   "暂勿开始：新版本从另一个工作目录启动，因此找不到这些相对路径下的数据：{0}。请改为绝对路径。"
+"Do not begin yet: these NameServers may not find the data of the controller that moves into them, and would start it empty: {0}. Set controllerStorePath in the controller's file to the absolute path of its present folder. If they run in containers, mount the same volume there in both.":
+  "暂勿开始：这些 NameServer 可能找不到迁入的 Controller 的数据，会以空数据启动它：{0}。请在 Controller 的配置文件中把 controllerStorePath 设为它当前目录的绝对路径。如果它们运行在容器中，请在两个容器的该路径上挂载同一个卷。"
 "Do not begin yet: this data is on a hostPath volume, and the manifest does not pin its pod to one node: {0}. On another node, the server starts with an empty store. Find the current node with kubectl get pods -o wide, and add a nodeSelector with its kubernetes.io/hostname. Applying that restarts the pod.":
   "暂勿开始：这些数据在 hostPath 卷上，而清单没有把 Pod 固定到一个节点：{0}。在其他节点上，服务会以空的存储目录启动。请用 kubectl get pods -o wide 查看当前节点，并用其 kubernetes.io/hostname 添加 nodeSelector。应用该修改会重启 Pod。"
 "Do not begin yet: the files do not show where these containers keep their data: {0}. It is in the home folder of the image's user, and a new container starts with an empty store if that is on no volume, or if its image has another user. Find the current folders (mqadmin getBrokerConfig shows those of a broker), write them into the configurations ({1}), and rehearse again.":
@@ -2847,10 +2849,10 @@
   "停止 NameServer："
 "Start the NameServer:":
   "启动 NameServer："
-"Also add the controller's settings unchanged, including controllerStorePath.":
-  "同时原样加入 Controller 的配置，包括 controllerStorePath。"
-"Also remove the controller's settings from this file.":
-  "同时从此文件中删除 Controller 的配置。"
+"Also keep it from starting again, because its NameServer takes its port. Disable its unit, or remove its service.":
+  "同时防止它再次启动，因为它的端口将由 NameServer 接管。请禁用它的 systemd 单元，或删除它的服务。"
+"Enable the controller again, and start it:":
+  "重新启用并启动 Controller："
 "Replace a single controller with three":
   "把单个 Controller 扩为三个"
 "Controllers read the members of their Raft group from their configuration files, and members cannot be added while the group is running. The controller that has the data starts first, because the two new ones would form a majority without data.":

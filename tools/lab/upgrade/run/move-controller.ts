@@ -20,23 +20,22 @@ export function standaloneControllerOf(namesrv: SiteMember, name: string): SiteM
 
 /** Adds a standalone controller's keys to a NameServer. They take effect only with enableControllerInNamesrv. */
 export function namesrvWithControllerKeys(controller: SiteMember, namesrv: SiteMember): SiteMember {
-  const { address, storeFolder, prepared, labels, settings = {} } = controller;
+  const { address, storeFolder, prepared, labels, settings } = controller;
+  const incoming = Object.entries(settings ?? {}).filter(([key]) => !namesrvKeys.includes(key));
+  const overriding = Object.entries(prepared.config).filter(([key]) => incoming.some(([name]) => name === key));
   namesrv.prepared.reconfigure({
-    config: { ...prepared.config, ...namesrv.prepared.config },
+    config: { ...prepared.config, ...namesrv.prepared.config, ...Object.fromEntries(overriding) },
     serves: [
       { role: 'namesrv', listens: listenAddress(namesrv.address) },
       { role: 'controller', listens: listenAddress(address) },
     ],
   });
-  const incoming = Object.entries(settings).filter(
-    ([key]) => !namesrvKeys.includes(key) && namesrv.settings?.[key] === undefined,
-  );
+  const host = { ...namesrv, controllerAddress: address, storeFolder };
+  if (settings === undefined) return host;
   return {
-    ...namesrv,
-    controllerAddress: address,
-    storeFolder,
+    ...host,
     incomingControllerSettings: Object.fromEntries(incoming),
-    labels: { ...namesrv.labels, ...(labels.address !== undefined && { controllerAddress: labels.address }) },
+    labels: { ...namesrv.labels, controllerAddress: labels.address ?? address },
   };
 }
 

@@ -318,7 +318,7 @@ function appliesTo(member: SiteMember, step: PlanStep, state: PlannedState): boo
 
 /**
  * Expands an action into steps: none if it has no members, and for `keep synchronous` and `configure` one per distinct
- * set of missing settings.
+ * set of missing settings. A NameServer that embeds a standalone controller also gets that controller's settings.
  */
 function expandAction(
   action: PlanAction,
@@ -330,6 +330,14 @@ function expandAction(
   if (verb.isForBrokers && members.some(({ group }) => group === null))
     throw new SetupError(`"${action.verb}" applies only to brokers.`);
   if (verb.effects.waits === 'for time') return [{ action, members: members.slice(0, 1) }];
+  const { setKeys } = effectsOf(action);
+  if (isSettingTrue(setKeys?.enableControllerInNamesrv)) {
+    const bySettings = Map.groupBy(members, (member) => member.incomingControllerSettings);
+    return Array.from(bySettings, ([incoming, same]) => ({
+      action: { verb: 'set', of: { ...incoming, ...setKeys } },
+      members: same,
+    }));
+  }
   if (verb.missingSettings === undefined) return [{ action, members }];
   const missing = members
     .map((member) => ({

@@ -86,7 +86,10 @@ function undoOf(
 
 function setKeys(member: SiteMember, { of, site, masters }: ActionContext<'set'>): string {
   const { name, prepared } = member;
-  const keys = localizeSettings(of, site, placeholderValuesOf(site, member, masters));
+  // The copy's file already has the settings of an incoming controller, with the folder of that controller's process.
+  const incoming = Object.entries(member.incomingControllerSettings ?? {});
+  const present = incoming.flatMap(([key, value]) => (of[key] === value ? [key] : []));
+  const keys = localizeSettings(without(of, present), site, placeholderValuesOf(site, member, masters));
   // Do not override the lab's settings that prevent the deletion of messages, because the audit needs every message.
   const applied = without(keys, Object.keys(keepAllMessagesSettings));
   prepared.reconfigure({ config: { ...prepared.config, ...applied } });

@@ -1,4 +1,3 @@
-import { isSettingTrue } from '../../../base/input/settings-file.ts';
 import type { ConfFile } from '../../../model/deployment/conf-file.ts';
 import type { ScriptStep } from '../../../lab/upgrade/script/script.ts';
 import type { SiteMember } from '../../../lab/upgrade/site.ts';
@@ -36,15 +35,10 @@ function linesBy(steps: readonly ScriptStep[], member: SiteMember, file: ConfFil
   return steps.reduce((lines, step) => changedBy(step, member, file, lines), file.facts.pairs);
 }
 
-function changedBy({ effects }: ScriptStep, member: SiteMember, file: ConfFile, lines: ConfLines): ConfLines {
+function changedBy({ effects }: ScriptStep, { labels }: SiteMember, file: ConfFile, lines: ConfLines): ConfLines {
   const changed = changedKeys(effects);
   if (changed.length === 0) return lines;
-  const planned = fillSettings(effects.setKeys ?? {}, member.labels);
-  const incoming = isSettingTrue(planned.enableControllerInNamesrv) ? member.incomingControllerSettings : {};
-  const added = Object.entries({ ...planned, ...incoming }).map(([key, value]) => ({
-    key,
-    value: String(value),
-    line: file.line(key),
-  }));
+  const set = fillSettings(effects.setKeys ?? {}, labels);
+  const added = Object.entries(set).map(([key, value]) => ({ key, value: String(value), line: file.line(key) }));
   return [...lines.filter(({ key }) => !changed.includes(key)), ...added];
 }

@@ -15,6 +15,7 @@ import { hostPathOf } from '../../platforms/host-paths.ts';
 import { dataFolders, storeOwnersIn, configuredCommitLogFolders } from './store-owners.ts';
 import { storeDeletionDangers } from './deleted-stores.ts';
 import { dataMounts, volumeLossDangers } from './lost-volumes.ts';
+import { movedControllerDangers } from './moved-controllers.ts';
 import { platformOfMember } from '../../platforms/platform.ts';
 import { storeFolderKey, splitPathList } from '../../../../model/deployment/data-paths.ts';
 
@@ -25,6 +26,7 @@ export function dataLossDangers(files: PlannedFiles): string[] {
     ...storeDeletionDangers(files),
     ...leftOnNode(files),
     ...inUnknownHome(files),
+    ...movedControllerDangers(files),
   ];
 }
 

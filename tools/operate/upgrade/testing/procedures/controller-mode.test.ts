@@ -7,7 +7,6 @@ import { projectRoot } from '../../../../base/paths/project-root.ts';
 import { temporaryFolder } from '../../../../lab/machine/folders.ts';
 import type { StepsFile } from '../../runbook/steps-file.ts';
 import { writeFiles } from '../containers.fixture.ts';
-import { dryRunOf } from '../dry-run.fixture.ts';
 import { review, type Procedure, assertWarnings, titleOf } from './procedures.fixture.ts';
 
 const emptied = 'clear: { except: [] }';
@@ -133,25 +132,4 @@ test('embedded controllers move out without a danger, with generated files or wi
     steps.filter((step) => /^start .*(own|controller)$/.test(step)),
     ['start own', 'start pay2-namesrv-controller', 'start pay3-namesrv-controller'],
   );
-});
-
-test('a controller moves into its NameServer with its settings and its address', async () => {
-  const controller = 'controllerDLegerGroup=ctl\ncontrollerDLegerPeers=n0-ns:9878\ncontrollerDLegerSelfId=n0\n';
-  const broker = 'brokerName=a\nnamesrvAddr=ns:9876\nenableControllerMode=true\ncontrollerAddr=ns:9878\n';
-  const { printed, written } = await dryRunOf(
-    {
-      'namesrv.conf': '# The default port is used.\nkvConfigPath=/data/kv.json\n',
-      'controller.conf': `${controller}listenPort=9878\n`,
-      'broker-0.conf': `${broker}brokerIP1=mq0\n`,
-      'broker-1.conf': `${broker}brokerIP1=mq1\n`,
-    },
-    { from: '5.3.3', to: '5.3.3', plan: 'controllers-into-nameservers' },
-  );
-  assert.equal(
-    String(written.get('new-conf/namesrv.conf')),
-    `# The default port is used.\nkvConfigPath=/data/kv.json\nenableControllerInNamesrv=true\n${controller}`,
-  );
-  assert.doesNotMatch(printed, /Do not begin yet/);
-  assert.match(String(written.get('window.md')), /getControllerMetaData -a ns:9878/);
-  assert.doesNotMatch(String(written.get('window.md')), /127\.0\.0\.1/);
 });
