@@ -45,6 +45,14 @@ export class Observer implements AsyncDisposable {
     return this.#poller.operator;
   }
 
+  /**
+   * The name of the controller that was last seen leading. The history does not show this, because it omits a record
+   * that the same controller has returned before.
+   */
+  get lastLeader(): string | null {
+    return this.#poller.lastLeader;
+  }
+
   /** All events that the lab has observed or caused so far, in order. */
   get history(): readonly TimedEvent[] {
     return this.#observed.timeline.events;

@@ -50,6 +50,8 @@ export class Poller implements AsyncDisposable {
   readonly #nextReadMs = new Map<string, number>();
   readonly #stop = new AbortController();
   #watching: Promise<void> | null = null;
+  /** The controller that last returned the records, which only a leader does. */
+  lastLeader: string | null = null;
 
   constructor(observed: ObservedCluster, client: PollerOptions) {
     this.#observed = observed;
@@ -107,6 +109,7 @@ export class Poller implements AsyncDisposable {
     const records = await this.#request(controller, 'record', () =>
       this.operator.ownSyncStateSet(controller.address, groups),
     );
+    this.lastLeader = controller.name;
     for (const [group, record] of records) {
       const { masterAddress, masterEpoch, syncStateSetEpoch, inSyncReplicas, notInSyncReplicas } = record;
       const inSync = inSyncReplicas.map(({ brokerAddress }) => this.#nameOf(group, brokerAddress)).sort();

@@ -48,7 +48,7 @@ export async function assertOneVotePerTerm(trial: Trial, server: PlannedServer):
     );
     // Only the last leader is known to have voted for itself. A follower may have voted for any other controller, even
     // one that lost the election, and may repeat that vote as long as it stays in the term.
-    const lastLeader = trial.cluster.observer.history.findLast((event) => event.kind === 'record')?.controller;
+    const { lastLeader } = trial.cluster.observer;
     const votes = results.filter((result) => result === 'ACCEPT').length + Number(lastLeader === server.name);
     const text = `${server.name} requested votes in term ${term}, and answered ${results.join(' and ')} to the other candidates`;
     trial.history.assertProbe('second-vote', votes > 1 ? [{ controller: server.name, term }] : []);
