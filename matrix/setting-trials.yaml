@@ -10,8 +10,7 @@ sync-flush:
   settings: { flushDiskType: SYNC_FLUSH }
   without: power-loss-async-flush
   harmStep: its commit log lacks messages that it acknowledged
-  # This master has no slave. In `power-loss-sync-flush` a lagging slave can be elected, which SYNC_FLUSH does not prevent.
-  with: sync-flush-power-loss
+  with: power-loss-postponed-sync-flush
 
 two-copies:
   settings: { inSyncReplicas: 2 }

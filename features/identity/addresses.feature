@@ -7,7 +7,7 @@ Feature: Another broker at a master's address
   @CTL-BRK-14
   Rule: A slave follows only the master of its own group
 
-    @id:stranger-at-master-address
+    @id:stranger-at-master-address @gate
     Scenario: a slave keeps its log when the master of another group takes its master's address
       Given a group under one controller, with traffic
       When a slave cannot reach the controllers

@@ -21,6 +21,17 @@ Feature: Flushing, stalled disks and power loss
       When the master loses power
       Then its commit log lacks messages that it acknowledged
 
+    @id:power-loss-postponed-sync-flush
+    Scenario: a master with SYNC_FLUSH keeps its last messages in a power loss, although its flushes are postponed
+      # This scenario differs from the previous one only in flushDiskType.
+      Given brokers with the settings
+        | flushDiskType                   | SYNC_FLUSH |
+        | flushCommitLogLeastPages        | 100000     |
+        | controllerHeartBeatTimeoutMills | 60000      |
+      And a group under one controller, with traffic
+      When the master loses power
+      Then its commit log has every message that it acknowledged
+
     @id:stalled-disk
     Scenario: a master with SYNC_FLUSH acknowledges nothing while its disk is stalled
       Given brokers with the settings

@@ -50,7 +50,7 @@ Feature: DLedger groups
   Rule: A DLedger broker that has crashed still delivers every acknowledged message
 
     # 5.5.1 shows the bug only for messages before its last checkpoint of the queues, which it writes once a minute by default.
-    @id:dledger-crash-hides-messages
+    @id:dledger-crash-hides-messages @gate
     Scenario: an idle DLedger master that is killed delivers every acknowledged message when it leads again
       Given brokers with the settings
         | flushDiskType                     | SYNC_FLUSH |

@@ -118,5 +118,7 @@ Feature: The periods of a broker
         | haMaxTimeSlaveNotCatchup | 2000 |
       And 2 replicas under an embedded controller, with traffic
       When replication to a slave is limited to 100 KB per second
-      And the master writes 1024 KiB
+      # Ordinary traffic is slower than this limit. These steps put the slave at least 1 MiB, or 10 s, behind.
+      And producers that send large messages as fast as they can
+      And the large messages stop
       Then only the master is in the SyncStateSet
