@@ -22,12 +22,12 @@ const conformance = (output: string, ...args: string[]) =>
     ...args,
   ]);
 
-const scenario = (title: string, fault: string) => `
+const scenario = (title: string, { fault, outcome }: { fault: string; outcome: string }) => `
   Scenario: ${title}
     Given brokers that wait for every in-sync replica
     And a group under one controller, with traffic
     When ${fault}
-    Then another replica becomes master and accepts writes
+    Then ${outcome}
     And no acknowledged message is lost`;
 
 describe('conformance --simulated', { skip: await skipWithoutSimulator() }, () => {
@@ -35,8 +35,10 @@ describe('conformance --simulated', { skip: await skipWithoutSimulator() }, () =
     await using folder = await temporaryFolder();
     const feature = `${folder.path}/own.feature`;
     const out = `${folder.path}/out`;
-    const faults = ['the master loses power', 'every replica is killed', 'the master loses power'];
-    writeFileSync(feature, `Feature: Own${faults.map((fault, i) => scenario(`number ${i}`, fault)).join('\n')}`);
+    const passing = { fault: 'the master loses power', outcome: 'another replica becomes master and accepts writes' };
+    const failing = { fault: 'the master is killed', outcome: 'no other replica becomes master' };
+    const texts = [passing, failing, passing].map((steps, i) => scenario(`number ${i}`, steps));
+    writeFileSync(feature, `Feature: Own${texts.join('\n')}`);
     const { exitCode, stdout, all } = await conformance(out, feature, '--simulated', '--no-endings', '--name', 'own');
     assert.equal(exitCode, 1, all);
     assert.match(stdout, /^Result: In simulation: [^]*To repeat it:\n.* --simulated /m);

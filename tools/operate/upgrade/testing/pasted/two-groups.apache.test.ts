@@ -21,6 +21,8 @@ const topic = 'Orders';
 
 test('no send fails and no message is lost while the runbook for two groups and its rollback are pasted', {
   skip,
+  // The runbook and its rollback take about nine minutes on two cores, which is longer than the default limit.
+  timeout: 20 * 60_000,
 }, async (context) => {
   await using root = await temporaryFolder();
   await using hosts = await apacheHosts(root.path);
