@@ -59,9 +59,16 @@ for (const isConfirmed of [true, false]) {
     if (isConfirmed) store.setConfirmOffset(store.maxPhyOffset);
     restoreTopicsFromLog({ store, topics, ...broker });
     const { readQueueNums, writeQueueNums, order } = topics.get('Orders')!;
-    assert.deepEqual({ readQueueNums, writeQueueNums, order }, { readQueueNums: 8, writeQueueNums: 8, order: true });
+    assert.deepEqual({ readQueueNums, writeQueueNums, order }, { readQueueNums: 8, writeQueueNums: 6, order: true });
   });
 }
+
+test('a restored topic offers producers no queue beyond those in the log', async (t) => {
+  const broker = await brokerWithMessages(t);
+  restoreTopicsFromLog(broker);
+  const { readQueueNums, writeQueueNums } = broker.topics.get('Orders')!;
+  assert.deepEqual({ readQueueNums, writeQueueNums }, { readQueueNums: 8, writeQueueNums: 6 });
+});
 
 test('a new master does not restore queues that an operator removed', async (t) => {
   const broker = await brokerWithMessages(t);

@@ -10,8 +10,11 @@ const clockSkewMs = 60_000;
  * Adds to a new master's topic table the topics and queues that appear only in its log, so that every acknowledged
  * message has a route. Apache RocketMQ leaves such messages unreachable until the topic is created again. A topic that
  * was deleted on the previous master comes back only if this broker did not copy the deletion, or has received messages
- * of the topic since. An ordinary topic gets at least the default number of queues, because its last queues may still
- * be empty.
+ * of the topic since.
+ *
+ * An ordinary topic gets at least the default number of read queues, because its last queues may still be empty. It gets
+ * no write queue beyond those in the log: the previous master's table may lack that queue, and would hide its messages
+ * if that broker were elected again before it had copied this table.
  */
 export function restoreTopicsFromLog(broker: Broker): void {
   const { store, topics, log, config } = broker;
@@ -26,16 +29,16 @@ export function restoreTopicsFromLog(broker: Broker): void {
     queueNums.set(topic, Math.max(queueNums.get(topic) ?? 0, queueId + 1));
   }
   if (queueNums.size === 0) return;
-  const queuesOf = (topic: string, seen: number) =>
+  const readQueuesOf = (topic: string, seen: number) =>
     topic.startsWith('%') ? seen : Math.max(seen, config.defaultTopicQueueNums);
   const batchQueues = new Map([['queue.type', 'BatchCQ']]);
   const made: TopicConfig[] = [];
   for (const [name, seen] of queueNums) {
-    const queues = queuesOf(name, seen);
+    const readQueueNums = readQueuesOf(name, seen);
     const known = topics.get(name);
-    const topic = newTopicConfig(name, queues);
+    const topic = { ...newTopicConfig(name, seen), readQueueNums };
     if (known !== undefined) {
-      made.push({ ...known, readQueueNums: queues, writeQueueNums: Math.max(queues, known.writeQueueNums) });
+      made.push({ ...known, readQueueNums, writeQueueNums: Math.max(seen, known.writeQueueNums) });
     } else made.push(batchTopics.has(name) ? { ...topic, attributes: batchQueues } : topic);
   }
   topics.put(...made);
