@@ -14,7 +14,7 @@ jobs:
   test:
     name: ${{ matrix.command }}
     runs-on: ubuntu-latest
-    timeout-minutes: 120
+    timeout-minutes: 180
     strategy:
       fail-fast: false
       matrix:

@@ -18,7 +18,7 @@ const defectFile = z.strictObject({
   changes: z.array(sourceChange).min(1),
   /** Scenario ids, feature files or folders, one of which must fail. */
   noticedBy: z.array(textSchema).min(1),
-  /** Text that the failure's reason must contain, so that it points to the cause. */
+  /** Text that the failure's reason must contain, in any letter case, so that it points to the cause. */
   says: textSchema.optional(),
   /** Why no scenario detects the defect yet. If this is absent, some scenario must detect it. */
   missed: textSchema.optional(),

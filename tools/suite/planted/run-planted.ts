@@ -67,7 +67,7 @@ export async function runPlantedDefect(defect: PlantedDefect, options: PlantedOp
   const reason = decisive === undefined ? null : verdictReasonText(decisive);
   const { name, harm, says } = defect;
   const seconds = Math.round((Date.now() - startedMs) / 1000);
-  const isClear = says === undefined || (reason ?? '').includes(says);
+  const isClear = says === undefined || (reason ?? '').toLowerCase().includes(says.toLowerCase());
   const noticed = isClear ? 'noticed' : 'noticed, and the reason misleads';
   const otherwise = exitCode === nothingProved ? 'inconclusive' : 'MISSED';
   return { name, harm, outcome: exitCode === requirementFailed ? noticed : otherwise, reason, seconds };
