@@ -9,4 +9,4 @@ changes:
 noticedBy:
   - pending-after-truncation/comes-back
 proves: [CTL-PND-02]
-says: timer messages were not delivered
+says: timer or delayed messages were not delivered

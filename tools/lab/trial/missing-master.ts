@@ -70,8 +70,8 @@ function withClause(thrown: unknown, clause: string): Error {
 }
 
 /**
- * Collects the facts that decide whether the group can have a master. Returns null if no fault can have cost the group
- * its master.
+ * Collects the facts that decide whether the group can have a master. Returns null if the faults cannot explain a
+ * missing master.
  */
 function electionFacts(trial: Trial): ElectionFacts | null {
   const { cluster, controllers, group, mode, replicas } = trial;
@@ -81,9 +81,13 @@ function electionFacts(trial: Trial): ElectionFacts | null {
   const settings = cluster.configOf(master);
   // Offer no explanation if slaves may act as master, because an acting master can forward sends to another group.
   if (isSettingTrue(settings.enableSlaveActingMaster)) return null;
-  const record = cluster.observer.history
+  const records = cluster.observer.history
     .filter((event) => event.kind === 'record')
-    .findLast((event) => event.group === group);
+    .filter((event) => event.group === group);
+  const record = records.at(-1);
+  // Offer no explanation if the controllers have returned to an older SyncStateSet, because no fault of a replica
+  // causes that.
+  if (records.some(({ syncStateSetEpoch }) => syncStateSetEpoch > record!.syncStateSetEpoch)) return null;
   const current = mode === 'elected' ? record?.master : cluster.observer.lastListed(group);
   const others = replicas.filter((replica) => replica !== master);
   const isAvailable = (server: PlannedServer) =>
