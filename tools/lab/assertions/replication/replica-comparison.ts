@@ -87,13 +87,14 @@ export async function compareReplicas(
   const running = observer.running('broker').filter((broker) => broker.group === name);
   const tables = await Promise.all(running.map(({ address }) => observer.operator.topicConfigs(address)));
   const used = new Set(activities.flatMap(({ sends }) => sends.map(({ topic }) => topic)));
-  const comparison = new ReplicaComparison(
-    group,
-    [...used].filter((topic) =>
-      tables.every((table) => topic in table && table[topic]!.writeQueueNums === tables[0]![topic]!.writeQueueNums),
-    ),
-    after,
-  );
+  const isCopied = (topic: string) => {
+    const [first, ...others] = tables.map((table) => table[topic]);
+    if (first === undefined) return false;
+    return others.every(
+      (other) => other?.readQueueNums === first.readQueueNums && other.writeQueueNums === first.writeQueueNums,
+    );
+  };
+  const comparison = new ReplicaComparison(group, [...used].filter(isCopied), after);
   comparison.readsEpochs = readsEpochs && group.roles === 'elected';
   comparison.includesOutsiders = group.roles !== 'elected';
   const overload = await awaitIgnoringTimeout(comparison.wait());
