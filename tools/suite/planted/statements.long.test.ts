@@ -8,29 +8,39 @@ import { statementsOfRun } from '../report/statements/of-run.ts';
 import { plantedDefects } from './planted-defect.ts';
 import { runPlantedDefect } from './run-planted.ts';
 
-// In the last two cases, the failing scenario is also tagged with a statement that the defect leaves true.
+// The passing scenario of each case tests a statement that the defect leaves true. Such a statement is "not proven" if
+// no planted violation of it is known to be detected.
+const ofRoutes = { passing: 'controller-as-namesrv', unrelated: 'CTL-DEP-09', expected: 'holds' };
 const cases = [
-  ['min-in-sync-counts-connections', 'min-in-sync-ignores-learner', 'CTL-BRK-19', 'sends-ignore-learner', 'CTL-PAR-13'],
-  ['epoch-file-path-ignored', 'epoch-file', 'CTL-BRK-12', 'id-and-role-from-controller', 'CTL-BRK-21'],
-  [
-    'lonely-controller-goes-on-leading',
-    'isolated-leader-steps-down',
-    'CTL-DEP-04',
-    'embedded-controller',
-    'CTL-DEP-01',
-  ],
-  [
-    'last-slave-of-an-unseen-loss-stays-slave',
-    'failover-after-controller-returns',
-    'CTL-DEP-06',
-    'traffic-without-controller',
-    'CTL-RIP-01',
-  ],
-  ['old-master-takes-route-back', 'master-cut-from-controllers', 'CTL-REG-08', 'controller-as-namesrv', 'CTL-DEP-09'],
-] as const;
+  {
+    name: 'min-in-sync-counts-connections',
+    failing: 'min-in-sync-ignores-learner',
+    broken: 'CTL-BRK-19',
+    passing: 'sends-ignore-learner',
+    unrelated: 'CTL-PAR-13',
+    expected: 'not proven',
+  },
+  { name: 'epoch-file-path-ignored', failing: 'epoch-file', broken: 'CTL-BRK-12', ...ofRoutes },
+  {
+    name: 'lonely-controller-goes-on-leading',
+    failing: 'isolated-leader-steps-down',
+    broken: 'CTL-DEP-04',
+    ...ofRoutes,
+  },
+  // In the last two cases, the failing scenario is also tagged with a statement that the defect leaves true.
+  {
+    name: 'last-slave-of-an-unseen-loss-stays-slave',
+    failing: 'failover-after-controller-returns',
+    broken: 'CTL-DEP-06',
+    passing: 'traffic-without-controller',
+    unrelated: 'CTL-RIP-01',
+    expected: 'not proven',
+  },
+  { name: 'old-master-takes-route-back', failing: 'master-cut-from-controllers', broken: 'CTL-REG-08', ...ofRoutes },
+];
 
-for (const [name, failing, broken, passing, unrelated] of cases)
-  test(`with the defect ${name}, only ${broken} does not hold, and ${unrelated} holds`, async (t) => {
+for (const { name, failing, broken, passing, unrelated, expected } of cases)
+  test(`with the defect ${name}, only ${broken} does not hold, and ${unrelated} is judged "${expected}"`, async (t) => {
     await runPlantedDefect(plantedDefects([name])[0]!, {
       target: 'reference',
       features: [failing, passing],
@@ -47,5 +57,5 @@ for (const [name, failing, broken, passing, unrelated] of cases)
     const idsThat = (wanted: string) =>
       judged.filter(({ verdict }) => verdict === wanted).map(({ statement }) => statement.id);
     assert.deepEqual(idsThat('does not hold'), [broken]);
-    assert.ok(idsThat('holds').includes(unrelated));
+    assert.ok(idsThat(expected).includes(unrelated));
   });
