@@ -88,11 +88,12 @@ export async function compareReplicas(
   const tables = await Promise.all(running.map(({ address }) => observer.operator.topicConfigs(address)));
   const used = new Set(activities.flatMap(({ sends }) => sends.map(({ topic }) => topic)));
   const isCopied = (topic: string) => {
-    const [first, ...others] = tables.map((table) => table[topic]);
-    if (first === undefined) return false;
-    return others.every(
-      (other) => other?.readQueueNums === first.readQueueNums && other.writeQueueNums === first.writeQueueNums,
-    );
+    const configs = tables.map((table) => table[topic]);
+    if (!configs.every((config) => config !== undefined)) return false;
+    // A broker lists as many queues as the larger of the two counts.
+    const listed = configs.map(({ readQueueNums, writeQueueNums }) => Math.max(readQueueNums, writeQueueNums));
+    const writable = configs.map(({ writeQueueNums }) => writeQueueNums);
+    return new Set(listed).size === 1 && new Set(writable).size === 1;
   };
   const comparison = new ReplicaComparison(group, [...used].filter(isCopied), after);
   comparison.readsEpochs = readsEpochs && group.roles === 'elected';
