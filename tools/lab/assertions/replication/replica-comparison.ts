@@ -87,15 +87,13 @@ export async function compareReplicas(
   const running = observer.running('broker').filter((broker) => broker.group === name);
   const tables = await Promise.all(running.map(({ address }) => observer.operator.topicConfigs(address)));
   const used = new Set(activities.flatMap(({ sends }) => sends.map(({ topic }) => topic)));
-  const isCopied = (topic: string) => {
-    const configs = tables.map((table) => table[topic]);
-    if (!configs.every((config) => config !== undefined)) return false;
-    // A broker lists as many queues as the larger of the two counts.
-    const listed = configs.map(({ readQueueNums, writeQueueNums }) => Math.max(readQueueNums, writeQueueNums));
-    const writable = configs.map(({ writeQueueNums }) => writeQueueNums);
-    return new Set(listed).size === 1 && new Set(writable).size === 1;
-  };
-  const comparison = new ReplicaComparison(group, [...used].filter(isCopied), after);
+  const comparison = new ReplicaComparison(
+    group,
+    [...used].filter((topic) =>
+      tables.every((table) => topic in table && table[topic]!.writeQueueNums === tables[0]![topic]!.writeQueueNums),
+    ),
+    after,
+  );
   comparison.readsEpochs = readsEpochs && group.roles === 'elected';
   comparison.includesOutsiders = group.roles !== 'elected';
   const overload = await awaitIgnoringTimeout(comparison.wait());
