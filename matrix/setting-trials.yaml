@@ -10,6 +10,7 @@ sync-flush:
   settings: { flushDiskType: SYNC_FLUSH }
   without: power-loss-async-flush
   harmStep: its commit log lacks messages that it acknowledged
+  # This scenario has no failover. In `power-loss-sync-flush` a lagging slave can be elected, which loses messages even with SYNC_FLUSH.
   with: power-loss-postponed-sync-flush
 
 two-copies:

@@ -22,6 +22,7 @@ export function standaloneControllerOf(namesrv: SiteMember, name: string): SiteM
 export function namesrvWithControllerKeys(controller: SiteMember, namesrv: SiteMember): SiteMember {
   const { address, storeFolder, prepared, labels, settings } = controller;
   const incoming = Object.entries(settings ?? {}).filter(([key]) => !namesrvKeys.includes(key));
+  // Where both files have a key, the controller's value applies.
   const overriding = Object.entries(prepared.config).filter(([key]) => incoming.some(([name]) => name === key));
   namesrv.prepared.reconfigure({
     config: { ...prepared.config, ...namesrv.prepared.config, ...Object.fromEntries(overriding) },
