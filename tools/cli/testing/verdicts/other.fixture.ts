@@ -1,0 +1,3 @@
+import type { VerdictCase } from './case.fixture.ts';
+
+export const otherCases: readonly VerdictCase[] = [];
