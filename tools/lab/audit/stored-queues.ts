@@ -1,3 +1,5 @@
+import { watchedGroup } from '../assertions/group/group-check.ts';
+import { whyCopyIsRefused } from '../assertions/metadata/copy-permission.ts';
 import { logStartsMayDiffer } from '../assertions/replication/log-files.ts';
 import { type Violation, violationsFromRows } from '../judge/history/ledger.ts';
 import type { Trial } from '../trial/trial.ts';
@@ -7,8 +9,8 @@ interface StoredQueue {
   readonly queueId: number;
   readonly begin: number;
   readonly end: number;
-  /** False if the master's topic table lacks the queue. Its store may still have the messages. */
-  readonly isListed: boolean;
+  /** True if the master's topic table should have the queue, but lacks it. Its store may still have the messages. */
+  readonly isMissing: boolean;
 }
 
 /** The offset range of each queue, keyed by `topic/queueId`. */
@@ -25,12 +27,14 @@ export async function queuesOfMaster(trial: Trial, earlier: QueueOffsetRanges = 
   if (logStartsMayDiffer(trial)) return queues;
   for (const topic of Object.keys(await operator.topicConfigs(address)))
     for (const { queue, minOffset: begin, maxOffset: end } of await operator.topicStats(address, topic))
-      queues.set(`${topic}/${queue.queueId}`, { topic, queueId: queue.queueId, begin, end, isListed: true });
-  for (const [name, { topic, queueId, end: earlierEnd }] of earlier) {
-    if (queues.has(name) || earlierEnd === 0) continue;
+      queues.set(`${topic}/${queue.queueId}`, { topic, queueId: queue.queueId, begin, end, isMissing: false });
+  const unlisted = [...earlier].filter(([name, { end }]) => !queues.has(name) && end > 0);
+  // A master cannot list the topics that it was not allowed to copy as a slave. It must still store their messages.
+  const isMissing = unlisted.length > 0 && (await whyCopyIsRefused(watchedGroup(trial))) === null;
+  for (const [name, { topic, queueId }] of unlisted) {
     const begin = await operator.minOffset(address, topic, queueId);
     const end = await operator.maxOffset(address, topic, queueId);
-    queues.set(name, { topic, queueId, begin, end, isListed: false });
+    queues.set(name, { topic, queueId, begin, end, isMissing });
   }
   return queues;
 }
@@ -45,7 +49,7 @@ export function damagedQueueViolations(before: QueueOffsetRanges, now: QueueOffs
     const row = { queue, before: { begin: had.begin, end: had.end }, now: { begin, end } };
     return end < had.end || begin > had.begin ? [row] : [];
   });
-  const unlisted = [...now].flatMap(([queue, { isListed }]) => (isListed ? [] : [{ queue }]));
+  const unlisted = [...now].flatMap(([queue, { isMissing }]) => (isMissing ? [{ queue }] : []));
   return [
     ...violationsFromRows('stored-queues', shorter, `queues lack messages ${since} that they had before`, {
       keys: shorter.map(({ queue }) => queue),

@@ -46,7 +46,13 @@ test('a queue may have what the master got meanwhile, and nothing else', () => {
     ['behind', 'gap', 'differs', 'extra'],
   );
   assert.equal(queueDifferences(queue(10, null), queue(10), queue(10, null), 0)[0]?.id, 'extra');
-  assert.equal(queueDifferences(queue(), [], queue(), 0)[0]?.check, 'replica-topics');
+});
+
+test('a replica may lack an empty queue, but none that has had a message', () => {
+  for (const differences of [queueDifferences, queueEntryDifferences]) {
+    const checkOf = (master: ReturnType<typeof queue>) => differences(master, [], master, 50)[0]?.check;
+    assert.deepEqual([queue(), queue(60), queue(null)].map(checkOf), [undefined, 'replica-topics', 'replica-topics']);
+  }
 });
 
 test('expired queues may end at different offsets, until the master reuses one', () => {

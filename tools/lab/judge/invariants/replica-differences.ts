@@ -106,7 +106,7 @@ export function queueDifferences(
   const differencesOf = (wanted: ServedQueue): ReplicaDifference[] => {
     const { name, messages, maxOffset } = wanted;
     const copy = replica.find((queue) => queue.name === name);
-    if (copy === undefined) return [{ check: 'replica-topics', id: 'behind', text: `has no queue ${name}` }];
+    if (copy === undefined) return absentQueue(wanted);
     const masterEnd = after.find((queue) => queue.name === name)?.maxOffset ?? maxOffset;
     const places = new Map(copy.messages.map(({ queueOffset, physicalOffset }) => [queueOffset, physicalOffset]));
     const kept = messages.filter(({ physicalOffset }) => physicalOffset >= expiredBelow);
@@ -152,11 +152,11 @@ export function queueEntryDifferences(
   after: readonly ServedQueue[],
   expiredBelow: number,
 ): ReplicaDifference[] {
-  const found = before.flatMap((wanted): ReplicaDifference | [] => {
+  const found = before.flatMap((wanted): ReplicaDifference | ReplicaDifference[] => {
     const { name, maxOffset } = wanted;
     const topics = name.split('/')[0];
     const copy = replica.find((queue) => queue.name === name);
-    if (copy === undefined) return { check: 'replica-topics', id: 'behind', text: `has no queue ${name}`, topics };
+    if (copy === undefined) return absentQueue(wanted);
     const masterEnd = after.find((queue) => queue.name === name)?.maxOffset ?? maxOffset;
     const ends = `its queue ${name} ends at ${copy.maxOffset}, and the master's at ${masterEnd}`;
     if (copy.maxOffset < maxOffset) return { check: 'replica-queues', id: 'behind', text: ends, topics };
@@ -167,6 +167,12 @@ export function queueEntryDifferences(
     return { check: 'replica-queues', id: 'differs', text, topics };
   });
   return found.slice(0, 1);
+}
+
+/** An absent queue equals an empty one. Whether the replicas list the same queues is a matter of their topic tables. */
+function absentQueue({ name, maxOffset }: ServedQueue): ReplicaDifference[] {
+  if (maxOffset === 0) return [];
+  return [{ check: 'replica-topics', id: 'behind', text: `has no queue ${name}`, topics: name.split('/')[0] }];
 }
 
 /**
