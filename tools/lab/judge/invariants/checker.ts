@@ -10,6 +10,7 @@ import {
   type Violation,
   keysOf,
 } from '../history/ledger.ts';
+import { masterTerms } from '../history/master-terms.ts';
 import { type MessageRows, isAnomalyTolerated } from '../history/messages-reading.ts';
 import {
   deliveryKindOf,
@@ -69,7 +70,8 @@ export function checkMessages(messages: MessageRows, mayLose: readonly LossWindo
   // A truncated message's offset is reused, and a consumer that had passed it misses the new message.
   const staysInPlace = givesOutSafely && mayLose.length === 0 && early.length === 0 && lost.size === 0;
   // The offset of a lost message is reused, and consumers may have received both messages.
-  const lasting = lost.size === 0 ? given.filter((row) => !mayGo(row)) : [];
+  const revoked = revokedByFailover(messages);
+  const lasting = lost.size === 0 ? given.filter((row) => !mayGo(row) && !revoked.has(row.key)) : [];
   return [
     ...early,
     ...checkStoredOnce(messages),
@@ -94,6 +96,18 @@ export function checkMessages(messages: MessageRows, mayLose: readonly LossWindo
       : checkAcknowledgedInSyncReplicas(acknowledgedAmongReadable(sends, readable), replicas)),
     ...checkConsumerOffsets(progress, calm),
   ];
+}
+
+/**
+ * Returns the keys of the unacknowledged messages that a failover has truncated, if consumers were allowed to get them
+ * first. Without `allAckInSyncStateSet`, the confirm offset is the end of the master's log
+ * (`CommitLog#getConfirmOffset`), so the master and its slaves serve messages that the successor may lack.
+ */
+function revokedByFailover({ sends, stored, group, givesOutSafely }: MessageRows): Set<string> {
+  if (givesOutSafely || group === undefined) return new Set();
+  const replacedMs = masterTerms(group.history, group.name).slice(1).at(-1)?.seenMs ?? -Infinity;
+  const earlier = keysOf(sends.filter(({ sentMs = Infinity }) => sentMs < replacedMs));
+  return earlier.difference(keysOf([...sends.filter(isAcknowledged), ...stored]));
 }
 
 /**
