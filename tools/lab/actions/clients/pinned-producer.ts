@@ -65,8 +65,10 @@ export class PinnedProducer implements AsyncDisposable {
     const answered = () => this.#since(sinceMs).filter(({ outcome }) => outcome !== 'SEND_OK');
     const enough = (rows: readonly SendAttempt[]) => rows.length >= conclusiveStreak;
     const deadline = { ...this.#trial.within('switch'), id: 'old-master-withholds-acknowledgement' };
-    const rows = await until('it responds without an acknowledgement', answered, enough, deadline);
-    this.nothingIsAcknowledged(sinceMs);
+    const rows = await this.#withoutAcknowledgement(
+      sinceMs,
+      until('it responds without an acknowledgement', answered, enough, deadline),
+    );
     const { operator, traffic, group } = this.#trial;
     const from = {
       topic: traffic.topic,
@@ -90,8 +92,10 @@ export class PinnedProducer implements AsyncDisposable {
   async assertRefused(sinceMs: number): Promise<void> {
     const look = () => this.#since(sinceMs).slice(-conclusiveStreak);
     const all = (rows: readonly SendAttempt[]) => isOutcomeStreak(rows, 'refused');
-    const [row] = await until('the old master refuses sends', look, all, this.#trial.within('switch'));
-    this.nothingIsAcknowledged(sinceMs);
+    const [row] = await this.#withoutAcknowledgement(
+      sinceMs,
+      until('the old master refuses sends', look, all, this.#trial.within('switch')),
+    );
     this.#trial.observe('refused', row!.code ?? 0, `the old master refuses sends with ${row!.code}: ${row!.remark}`);
   }
 
@@ -118,6 +122,11 @@ export class PinnedProducer implements AsyncDisposable {
   async stop(): Promise<void> {
     await this.#producer?.stop();
     this.#producer = null;
+  }
+
+  /** An acknowledgement outranks the wait's own failure, because load can excuse only a missed deadline. */
+  #withoutAcknowledgement<T>(sinceMs: number, wait: Promise<T>): Promise<T> {
+    return wait.finally(() => this.nothingIsAcknowledged(sinceMs));
   }
 
   #since(sinceMs: number): SendAttempt[] {
