@@ -153,7 +153,7 @@ export const conformanceProgram = createCommandParser('conformance')
   )
   .option(
     '--known-failing <file>',
-    'only the known issues in this file explain failures (default: those of the release)',
+    'excuse the failures that the known issues in this file explain. matrix/known-failing has a file for each published release',
   )
   .addOption(
     new Option('--simulated', "run Apache's servers in one JVM with simulated time; needs JDK 25").conflicts([
@@ -208,10 +208,9 @@ export const conformanceProgram = createCommandParser('conformance')
     'after',
     `
 Exit codes:
-  0  every scenario passed, is not supported, or failed only by a known issue of the release.
-     A known issue can lose messages: add --fail-on loss to exit with 1 then
-  1  a scenario failed for another reason
-  2  a scenario was inconclusive, or none could run
+  0  every scenario passed, is not supported, or failed as --known-failing or --fail-on new expects
+  1  a scenario failed, even with a known issue, or your cluster or program lost messages
+  2  a scenario was inconclusive, none could run, or --cluster had no --target
   3  a usage or setup error, or an invalid feature file`,
   );
 

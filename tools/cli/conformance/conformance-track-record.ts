@@ -2,6 +2,7 @@ import { execaNode } from 'execa';
 import pMap from 'p-map';
 import { SetupError } from '../../base/errors.ts';
 import { isInstalledPackage, projectRoot } from '../../base/paths/project-root.ts';
+import { exitCodeOf, type Outcome, worstOutcome } from '../../base/verdict.ts';
 import { recordRun } from '../../model/known-issues/recorded-results.ts';
 import { proofOutcomeOf } from '../../model/known-issues/track-record.ts';
 import type { Shard } from '../../suite/report/types.ts';
@@ -41,7 +42,7 @@ export async function recordKnownIssueResults(
   if (isInstalledPackage) throw new SetupError('--track-record writes to matrix/results: run it in a checkout.');
   const left = await (options.fixes === undefined ? runsOfReleases(ids, options) : runsOfFixes(ids, options.fixes));
   if (left.length === 0) console.log('Every run has a recorded result in matrix/results.');
-  let unexpected = 0;
+  const outcomes: Outcome[] = [];
   // Repetitions of one run share a result folder, so they run sequentially.
   const queue = [...Map.groupBy(left, proofRunName).values()];
   const runRepetitions = async (same: readonly PlannedProofRun[]) => {
@@ -50,7 +51,7 @@ export async function recordKnownIssueResults(
       recordRun(run);
       const outcome = proofOutcomeOf(planned.issue.id, run.results);
       const isExpected = isAsExpected(planned, outcome);
-      if (!isExpected) unexpected++;
+      if (!isExpected) outcomes.push(outcome === 'undecided' ? outcome : 'failed');
       const server = `${run.release}${appliesFixOfIssue(planned) ? ' with its fix' : ''}`;
       console.log(`${planned.issue.id} on ${server}: ${outcome}${isExpected ? '' : ' (UNEXPECTED)'}`);
       for (const { verdict, reason, issues } of isExpected ? [] : run.results)
@@ -62,7 +63,7 @@ export async function recordKnownIssueResults(
   } finally {
     await execaNode('tools/dev/publish/write-pages.ts', { cwd: projectRoot });
   }
-  return unexpected === 0 ? 0 : 1;
+  return exitCodeOf({ outcome: worstOutcome(outcomes) });
 }
 
 async function runsOfReleases(ids: string | true, { shard }: Options): Promise<PlannedProofRun[]> {

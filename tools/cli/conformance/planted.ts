@@ -2,10 +2,12 @@
 import pMap from 'p-map';
 import { SetupError } from '../../base/errors.ts';
 import { didYouMean } from '../../base/text/nearest.ts';
+import { exitCodeOf, type Outcome, worstOutcome } from '../../base/verdict.ts';
 import { type PlantedDefect, plantedDefects } from '../../suite/planted/planted-defect.ts';
 import {
   plantedDefectSetup,
   type PlantedOptions,
+  type PlantedResult,
   renderPlantedResults,
   runPlantedDefect,
 } from '../../suite/planted/run-planted.ts';
@@ -39,9 +41,14 @@ export async function runMutationTests(names: readonly string[], options: Plante
   // Check that every violation can still be applied to the source, so that an outdated violation fails the command now,
   // not after the others have run.
   for (const violation of violations) changedFiles(violation);
-  const detectsDefects = await detectsAllDefects(defects, atATime, options);
-  const detectsViolations = await detectsAllViolations(violations, options);
-  return detectsDefects && detectsViolations ? 0 : 1;
+  const ofDefects = await plantDefects(defects, atATime, options);
+  const ofViolations = await plantViolations(violations, options);
+  return exitCodeOf({ outcome: worstOutcome([...ofDefects, ...ofViolations].map(outcomeOf)) });
+}
+
+function outcomeOf({ outcome }: PlantedResult | ViolationResult): Outcome {
+  if (outcome === 'inconclusive') return 'undecided';
+  return ['noticed', 'detected', 'unobservable'].includes(outcome) ? 'passed' : 'failed';
 }
 
 function unknownViolation(name: string, known: readonly GuideViolation[]): SetupError {
@@ -49,12 +56,12 @@ function unknownViolation(name: string, known: readonly GuideViolation[]): Setup
   return new SetupError(`There is no violation "${name}".${didYouMean(name, names)} See docs/reference/violations.md.`);
 }
 
-async function detectsAllDefects(
+async function plantDefects(
   defects: readonly PlantedDefect[],
   atATime: number,
   options: PlantedOptions,
-): Promise<boolean> {
-  if (defects.length === 0) return true;
+): Promise<PlantedResult[]> {
+  if (defects.length === 0) return [];
   const runOne = async (defect: PlantedDefect) => {
     const result = await runPlantedDefect(defect, options);
     console.log(`${result.outcome}  ${result.name} (${result.seconds} s)`);
@@ -62,16 +69,19 @@ async function detectsAllDefects(
   };
   const results = await pMap(defects, runOne, { concurrency: atATime });
   console.log(`\n${renderPlantedResults(results)}`);
-  return results.every(({ outcome }) => outcome === 'noticed');
+  return results;
 }
 
-async function detectsAllViolations(violations: readonly GuideViolation[], options: PlantedOptions): Promise<boolean> {
-  if (violations.length === 0) return true;
+async function plantViolations(
+  violations: readonly GuideViolation[],
+  options: PlantedOptions,
+): Promise<ViolationResult[]> {
+  if (violations.length === 0) return [];
   const results: ViolationResult[] = [];
   for await (const batch of runViolations(violations, options)) {
     for (const result of batch) console.log(violationLine(result));
     results.push(...batch);
   }
   console.log(`\n${violationScore(results)}`);
-  return results.every(({ outcome }) => outcome === 'detected' || outcome === 'unobservable');
+  return results;
 }

@@ -61,7 +61,7 @@ function resultOf(exitCode: number, run: string, startedMs: number): JobResult {
   const having = (...wanted: string[]) => scenarios.filter((scenario) => wanted.includes(scenario.verdict));
   return {
     verdict: exitCode === 2 && isRetryForbidden(report) ? 'failed' : (verdicts[exitCode] ?? 'failed'),
-    unpassed: having('fail', 'inconclusive').map(({ id, uri, line }) => id ?? `${uri}:${line}`),
+    unpassed: having('fail', 'deviates', 'inconclusive').map(({ id, uri, line }) => id ?? `${uri}:${line}`),
     skipped: having('unsupported').map(
       () =>
         `not supported by this target or machine; the reasons are in ${path.relative(process.cwd(), reportFile(run))}`,
@@ -77,11 +77,7 @@ export function plantedDefectJob(defect: string): TestJob {
     weight: jobWeights.cluster,
     command: process.execPath,
     args: () => [...conformance, '--planted', defect, '--parallel', '1'],
-    evaluate: (exitCode, _, startedMs) => {
-      if (exitCode === 0) return { verdict: 'passed' };
-      const found = reportSince(`planted-${defect}`, startedMs)?.scenarios.map(({ verdict }) => verdict) ?? [];
-      return { verdict: found.includes('inconclusive') && !found.includes('fail') ? 'inconclusive' : 'failed' };
-    },
+    evaluate: (exitCode) => ({ verdict: verdicts[exitCode] ?? 'failed' }),
   };
 }
 

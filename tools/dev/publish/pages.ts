@@ -18,7 +18,9 @@ import { readmeBugsList, gravestBugsTable } from './gravest-bugs.ts';
 import type { PageLanguage } from './loss-tables.ts';
 import { measurementTables } from './measurements.ts';
 import { resultsPage, resultsPageFile } from './results-page.ts';
-import { publishedBuilds, type CurrentHashes } from '../../suite/published/standing.ts';
+import { releaseListFile } from '../../model/known-issues/known-failing.ts';
+import { releaseListText } from '../../suite/conformance/verdict/expected-failures.ts';
+import { publishedBuilds, publishedReleases, type CurrentHashes } from '../../suite/published/standing.ts';
 import { featuresPage, featuresPageFile } from './features-page.ts';
 import { recommendedConfigurationBlocks } from './recommended-configuration.ts';
 import { runsPage, runsPageFile } from './runs-page.ts';
@@ -52,6 +54,7 @@ export function generatedPages(hashes: CurrentHashes): Map<string, string> {
     [runsPageFile, runsPage(columns)],
     [violationsPageFile, violationsPage()],
     [featuresPageFile, featuresPage()],
+    ...publishedReleases().map(({ release }) => [releaseListFile(release), releaseListText(release, '4.9.7')] as const),
     ...writtenPages([...translatedPages.map((page) => `${page}.md`), 'docs/patches.md'], 'en', hashes),
     ...writtenPages(
       translatedPages.map((page) => `${page}.zh-CN.md`),

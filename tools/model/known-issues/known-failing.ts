@@ -1,5 +1,7 @@
 // A file of expected failures has the id of one known issue on each line. `#` starts a comment.
 // The comment `# catalogue: 2` names the edition of the catalogue from which the list was chosen.
+import path from 'node:path';
+import { projectRoot } from '../../base/paths/project-root.ts';
 import { SetupError } from '../../base/errors.ts';
 import { decodeText } from '../../base/input/decoded.ts';
 import { readInputFile } from '../../base/input/input-file.ts';
@@ -15,6 +17,20 @@ export interface KnownFailingList {
   /** The line number of each issue, by id. */
   readonly lines: Readonly<Record<string, number>>;
   readonly edition?: number;
+}
+
+/** The list that a run writes into its folder. */
+export const knownFailingFile = 'known-failing.txt';
+
+const releaseListFolder = path.join(projectRoot, 'matrix/known-failing');
+
+/** The list that Switchlab ships for a release. It exists if the release has published results. */
+export function releaseListFile(release: string): string {
+  return path.join(releaseListFolder, `${release}.txt`);
+}
+
+export function isReleaseList(file: string): boolean {
+  return path.dirname(file) === releaseListFolder;
 }
 
 export const catalogueEditionComment = (edition: number): string => `# catalogue: ${edition}`;

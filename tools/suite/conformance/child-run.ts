@@ -17,8 +17,8 @@ export async function runInChild(
   args: readonly string[],
   stop: AbortSignal,
   env: Readonly<Record<string, string>> = {},
-): Promise<{ readonly exitCode?: number; readonly report: RunReport }> {
-  const { exitCode, stdout, stderr } = await execa(
+): Promise<{ readonly report: RunReport }> {
+  const { stdout, stderr } = await execa(
     process.execPath,
     ['--disable-warning=ExperimentalWarning', program, ...args, '--name', name, '--no-confirm', '--json'],
     {
@@ -31,5 +31,5 @@ export async function runInChild(
   );
   stop.throwIfAborted();
   if (stdout === '') throw new SetupError(`${name}: ${stderr}`);
-  return { exitCode, report: JSON.parse(stdout) as RunReport };
+  return { report: JSON.parse(stdout) as RunReport };
 }

@@ -6,8 +6,9 @@ import { resolveUserPath, resultsFolder } from '../../base/paths/user-folder.ts'
 import type { ConsoleRunOptions } from '../report/outputs/console.ts';
 import type { RunReport } from '../report/types.ts';
 import { readOtherReports, reportToGitHub, writeReports } from '../report/outputs/write.ts';
-import { conformanceExitCode } from './verdict/exit-code.ts';
-import { knownFailingFile, knownFailingText } from './verdict/expected-failures.ts';
+import { runExitCode, runVerdict } from '../report/run-verdict.ts';
+import { knownFailingFile } from '../../model/known-issues/known-failing.ts';
+import { knownFailingText } from './verdict/expected-failures.ts';
 import { switchlabCommand } from '../../base/text/own-command.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { didYouMean } from '../../base/text/nearest.ts';
@@ -83,5 +84,5 @@ export function finishRun(
   if (report.buildIssues !== undefined) writeFileSync(path.join(runFolder, knownFailingFile), knownFailingText(report));
   reportToGitHub(report, process.env, print);
   print(`\n${resultText(conformanceResult(report, runFolder, { ...view, others }), output)}`);
-  return conformanceExitCode(report);
+  return runExitCode(runVerdict(report));
 }

@@ -247,6 +247,9 @@ export async function runConformance(
         return runBatch({ ...settings, computing: 1, isRerun: true }, expected);
       },
       say: (line) => screen.say(line),
+      unsettled: reportSoFar().scenarios.filter(
+        ({ published }) => request.failOn?.includes('new') && published?.change === 'larger-loss',
+      ),
     });
   }
 

@@ -10,7 +10,7 @@ import { consumingInterruptions } from '../../lab/judge/program/interruptions.ts
 import type { TappedDelivery } from '../../lab/judge/program/traffic.ts';
 import { judgeOutages } from '../../lab/judge/program/outages.ts';
 import { judgeProgram } from '../../lab/judge/program/program-verdict.ts';
-import { conformanceExitCode } from '../conformance/verdict/exit-code.ts';
+import { conformanceExitCode } from '../conformance/verdict/exit-code.fixture.ts';
 import { readRecording, replay, restore } from '../conformance/fixture/recording.ts';
 import { programRowOf, programTableView } from './program-table.ts';
 import { reportedViolation } from '../report/message-verdict.ts';

@@ -29,7 +29,9 @@ import { lockAndEmptyRunFolder } from '../conformance/finish.ts';
 import type { ConformanceRequest } from '../conformance/request.ts';
 import { inputPathsOfRun, runNameOf } from '../conformance/run.ts';
 import { reportTitle } from '../report/text/report-name.ts';
-import type { RunReport, FailureTableView } from '../report/types.ts';
+import { runVerdict } from '../report/run-verdict.ts';
+import type { RunReport, FailureTableView, ScenarioResult } from '../report/types.ts';
+import { withAllowedLossFailed } from './allowed-loss.ts';
 import { type FailureCase, failureCases, topologyForGroupTest } from './cases.ts';
 import { hasFinalClientResult } from './client-cells.ts';
 import { failureCasesFeature, topologyFile } from './feature.ts';
@@ -47,6 +49,8 @@ import { readHistory } from '../../lab/run/history-file.ts';
 type FailurePlan = {
   readonly notes: readonly string[];
   readonly caveat?: string;
+  /** Set if the user's cluster ran on the default target, which says nothing about their release. */
+  readonly lacksRelease?: true;
   /** The errors that `doctor` found in the cluster's files. Absent in old plans. */
   readonly fixFirst?: readonly string[];
 } & (
@@ -65,6 +69,7 @@ export interface FailureOptions extends ProgramLimits {
   readonly cluster: ClusterInput | null;
   /** The titles of the rows to run. Empty for all. */
   readonly rows: readonly string[];
+  readonly isTargetNamed: boolean;
   /** The values of `--without`. */
   readonly without: readonly ExcludedTrafficPart[];
 }
@@ -128,10 +133,9 @@ export async function prepareFailureRun(
   const caveat = isOwnServer
     ? "This server lacks the bugs of Apache's releases. Name your release with --target, such as --target 5.5.1."
     : undefined;
-  write(
-    planFile,
-    JSON.stringify({ ...plan, notes: [timeouts, ...plan.notes, ...notes], caveat, fixFirst } satisfies FailurePlan),
-  );
+  const lacksRelease = (program === null && !options.isTargetNamed) || undefined;
+  const allNotes = [timeouts, ...plan.notes, ...notes];
+  write(planFile, JSON.stringify({ ...plan, notes: allNotes, caveat, lacksRelease, fixFirst } satisfies FailurePlan));
   const features = [path.relative(projectRoot, path.join(folder.path, 'failures.feature'))];
   return { request: { ...request, features }, folder };
 }
@@ -220,34 +224,50 @@ function selected(titles: readonly string[], wanted: readonly string[]): string[
   return titles.filter((title) => wanted.length === 0 || wanted.includes(title));
 }
 
-/** Writes the table of a run into its folder. `isMeasured` says whether every cell is known. */
-export function writeFailureTable(
+/** Writes the table of a run into its folder, and returns the report with that table and the losses that it shows. */
+export function withFailureTable(
   report: RunReport,
   runFolder: string,
-): { readonly table: FailureTableView; readonly isMeasured: boolean } {
+  compareWithBaseline: (results: readonly ScenarioResult[]) => readonly ScenarioResult[],
+): RunReport {
   const {
     caveat,
+    lacksRelease,
     fixFirst = [],
     ...plan
   } = JSON.parse(readFileSync(path.join(runFolder, planFile), 'utf8')) as FailurePlan;
   const { values, view, isMeasured } = tableOf(plan, report, runFolder);
+  const strandedIn = ({ name }: ScenarioResult) => {
+    const row = 'cluster' in values ? values.rows.find(({ failure }) => failure === name) : undefined;
+    return row?.loss === 'stranded' ? row.lostMessages! : 0;
+  };
+  const scenarios = report.scenarios.map((result) => withAllowedLossFailed(result, strandedIn(result)));
   const lacksClients =
     'cluster' in plan && Object.values(plan.traffic ?? {}).some((groupTraffic) => groupTraffic.lacksClients);
   const lacking = lacksClients
     ? ['Some kinds of client were not measured, because this machine cannot run them: see the notes.']
     : [];
-  const table = {
+  const [answer, ...details] = view.summary;
+  const isOnlyOwnServer = lacksRelease && runVerdict({ scenarios }).outcome === 'passed';
+  const table: FailureTableView = {
     ...view,
     isHarmless: view.isHarmless && !lacksClients,
-    summary: view.summary.concat(lacking, fixFirst, caveat ?? []),
+    ...((!isMeasured || lacksRelease) && { isIncomplete: true }),
+    summary: [isOnlyOwnServer ? `Undecided, because you named no release. ${answer}` : answer!].concat(
+      details,
+      lacking,
+      fixFirst,
+      caveat ?? [],
+    ),
   };
+  const judged = { ...report, table, scenarios: compareWithBaseline(scenarios) };
   const notes = values.notes.concat(fixFirst, caveat ?? []);
   writeFileSync(path.join(runFolder, 'failures.md'), renderMarkdown(table));
   writeFileSync(
     path.join(runFolder, 'failures.json'),
-    `${JSON.stringify({ version: 1, ...values, notes }, null, 1)}\n`,
+    `${JSON.stringify({ version: 1, outcome: runVerdict(judged).outcome, ...values, notes }, null, 1)}\n`,
   );
-  return { table, isMeasured };
+  return judged;
 }
 
 function tableOf(plan: FailurePlan, report: RunReport, runFolder: string) {

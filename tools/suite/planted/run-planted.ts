@@ -36,8 +36,6 @@ export interface PlantedOptions {
  */
 const scenariosAtATime = 2;
 const referenceDefectsAtATime = 4;
-const requirementFailed = 1;
-const nothingProved = 2;
 
 /** Returns which server's planted defects apply to a target list, and how many defects to run at once. */
 export function plantedDefectSetup(target: string): { readonly server: PlantedServer; readonly atATime: number } {
@@ -57,11 +55,13 @@ export async function runPlantedDefect(defect: PlantedDefect, options: PlantedOp
   const selection = [...options.features, ...(options.tags === null ? [] : ['--tags', options.tags])];
   const asked = selection.length > 0 ? selection : defect.noticedBy;
   const places = ['--parallel', String(options.parallel ?? server.parallel)];
-  let { exitCode, scenarios } = await runFeatures(defect, server, [...asked, ...places], options);
+  let scenarios = await runFeatures(defect, server, [...asked, ...places], options);
   // Rerun inconclusive scenarios one at a time, since machine load may have been the cause.
   const open = scenarios.filter(({ verdict }) => verdict === 'inconclusive').map(({ uri, line }) => `${uri}:${line}`);
-  if (exitCode === nothingProved && open.length > 0)
-    ({ exitCode, scenarios } = await runFeatures(defect, server, [...open, '--parallel', '1'], options));
+  // A known issue of the release fails the run without the defect too, so only an unexplained failure counts.
+  const isNoticed = () => scenarios.some(({ verdict }) => verdict === 'fail');
+  if (!isNoticed() && open.length > 0)
+    scenarios = await runFeatures(defect, server, [...open, '--parallel', '1'], options);
   const decisive =
     scenarios.find(({ verdict }) => verdict === 'fail') ?? scenarios.find(({ failure }) => failure !== null);
   const reason = decisive === undefined ? null : verdictReasonText(decisive);
@@ -69,8 +69,11 @@ export async function runPlantedDefect(defect: PlantedDefect, options: PlantedOp
   const seconds = Math.round((Date.now() - startedMs) / 1000);
   const isClear = says === undefined || (reason ?? '').toLowerCase().includes(says.toLowerCase());
   const noticed = isClear ? 'noticed' : 'noticed, and the reason misleads';
-  const otherwise = exitCode === nothingProved ? 'inconclusive' : 'MISSED';
-  return { name, harm, outcome: exitCode === requirementFailed ? noticed : otherwise, reason, seconds };
+  const isOpen =
+    scenarios.some(({ verdict }) => verdict === 'inconclusive') ||
+    scenarios.every(({ verdict }) => verdict === 'unsupported');
+  const otherwise = isOpen ? 'inconclusive' : 'MISSED';
+  return { name, harm, outcome: isNoticed() ? noticed : otherwise, reason, seconds };
 }
 
 /** The arguments, environment and parallelism with which a child run starts a server that has the defect. */
@@ -94,8 +97,8 @@ async function runFeatures(
   { seed, skipsEndings, stop }: PlantedOptions,
 ) {
   const all = [...asked, ...args, '--seed', String(seed), ...(skipsEndings ? ['--no-endings'] : [])];
-  const { exitCode, report } = await runInChild(plantedRunPrefix + name, all, stop, env);
-  return { exitCode, scenarios: report.scenarios };
+  const { report } = await runInChild(plantedRunPrefix + name, all, stop, env);
+  return report.scenarios;
 }
 
 const outcomeLabels: Readonly<Record<PlantedResult['outcome'], string>> = {

@@ -5,7 +5,7 @@ import type { RecordedResult } from '../../model/known-issues/recorded-results.t
 import { findingWithoutLocation } from '../report/findings.ts';
 import { matchesEarlierLoss, type LossPart } from '../report/loss.ts';
 import { withStableKeys } from '../report/scenarios/scenario-names.ts';
-import type { PublishedChange, RunReport, ScenarioResult } from '../report/types.ts';
+import type { PublishedChange, RunReport, ScenarioResult, ScenarioRun } from '../report/types.ts';
 import { compactResult, compactRun } from './record.ts';
 import {
   hasFailed,
@@ -64,7 +64,12 @@ export function withBaselineComparison(
   return withStableKeys(results).map(([key, result]) => {
     if (run === undefined && (result.id === undefined || !result.uri.startsWith('features/'))) return result;
     const before = standings.get(key);
-    const change = changeFromBaseline(before, compactResult(result), buildIssues);
+    const now = compactResult(result);
+    const first = changeFromBaseline(before, now, buildIssues);
+    const isOrdinary = ({ loss }: ScenarioRun) =>
+      changeFromBaseline(before, { ...now, losses: [...(loss?.parts ?? [])] }, buildIssues) === 'unchanged';
+    // Timing explains a larger loss if the scenario ran again, and then lost no more than the baseline.
+    const change = first === 'larger-loss' && result.runs?.some(isOrdinary) ? 'unchanged' : first;
     // Prefer a baseline result that has a verdict, because the gate asks whether the baseline ever reached one, even if
     // its worst result is undecided.
     const decided = before && ([before, ...before.results].find(isDecided) ?? before);
@@ -114,7 +119,7 @@ export function changeFromBaseline(
   );
   if (isNew && !wasHidden) return 'new-failure';
   const changes = new Set(lossChanges(earlier, now));
-  return (['new-failure', 'not-compared'] as const).find((change) => changes.has(change)) ?? 'unchanged';
+  return (['new-failure', 'larger-loss', 'not-compared'] as const).find((change) => changes.has(change)) ?? 'unchanged';
 }
 
 function issuesInSteps({ issues = [], inAudit = [] }: RecordedResult): string[] {
@@ -132,15 +137,15 @@ function lossChanges(earlier: readonly RecordedResult[], now: RecordedResult): P
   const losing = earlier.filter(({ loss, losses }) => loss === 'yes' || (now.loss !== 'yes' && losses !== undefined));
   if (now.losses === undefined) return now.loss === 'yes' && losing.length === 0 ? ['new-failure'] : [];
   const parts = losing.flatMap(({ losses = [] }) => losses) as LossPart[];
-  // If known issues that the baseline also had explain every lost message, allow a much larger loss, because the size
-  // of such losses depends on timing.
+  // If known issues that the baseline also had explain every lost message, timing may explain a much larger loss.
   const isKnown =
     now.verdict === 'deviates' && now.issues?.every((id) => losing.some(({ issues }) => issues?.includes(id)));
   return (now.losses as LossPart[]).map((part) => {
-    const isAmong = (some: readonly LossPart[]) => matchesEarlierLoss(part, some, isKnown ? timingFactor : undefined);
+    const isAmong = (some: readonly LossPart[]) => matchesEarlierLoss(part, some);
     // A baseline loss without a count cannot show that an unexplained loss has not grown.
     const hasSize = isKnown || part.count === undefined || isAmong(parts.filter(({ count }) => count !== undefined));
     if (isAmong(parts)) return hasSize ? 'unchanged' : 'not-compared';
+    if (isKnown && matchesEarlierLoss(part, parts, timingFactor)) return 'larger-loss';
     // Old results do not say where a loss was, or how large.
     const isUndescribed = losing.every(({ losses }) => losses === undefined) && losing.length > 0;
     const isUntried = part.ending !== undefined && earlier.every(({ ending }) => ending !== part.ending);

@@ -15,11 +15,11 @@ const losing = (more: Partial<RecordedResult>, count?: number): RecordedResult =
   ...more,
 });
 
-test('a known loss may vary with timing, but is a new failure if it grows a thousand times', () => {
+test('a known loss may triple; above that it is in doubt, and a new failure if it grows a thousand times', () => {
   const known = (count: number) => losing({ verdict: 'deviates', issues: ['lone-master-acknowledges'] }, count);
   assert.deepEqual(
-    [3_427, 38_000].map((count) => change(known(38), known(count))),
-    ['unchanged', 'new-failure'],
+    [114, 3_427, 38_000].map((count) => change(known(38), known(count))),
+    ['unchanged', 'larger-loss', 'new-failure'],
   );
 });
 

@@ -62,7 +62,7 @@ test('a record tells the known issues of the steps from those of the audit, and 
     progress: { passed: 0, failed: [] },
     ending: 'killed',
     issues: ['a', 'b'],
-    inAudit: ['b'],
+    inAudit: ['b', 'c'],
     noted: ['c'],
   });
 });

@@ -24,7 +24,7 @@ export function compactResult(result: ScenarioResult, key = result.id ?? ''): Re
   const noted = [...new Set(notes.map(({ value }) => String(value)))];
   const issuesOf = (isAudit: boolean) =>
     new Set(steps.flatMap(({ kind, credit }) => ((kind === 'Hook') === isAudit ? (credit?.issues ?? []) : [])));
-  const inAudit = [...issuesOf(true).difference(issuesOf(false))];
+  const inAudit = [...issuesOf(true).union(new Set(noted)).difference(issuesOf(false))];
   const { answer, parts } = lossOf(result);
   const ending = lastEndingBegun(result);
   const isExplained = verdict === 'pass' || verdict === 'deviates';

@@ -10,10 +10,13 @@ import { verdictReasonText } from '../report/verdict.ts';
 import { countWithNoun, secondsText } from '../../base/text/units.ts';
 import { verdictWords } from '../report/verdicts.ts';
 import { baselineOfRun, withBaselineComparison } from './compare.ts';
-import { gateEffect } from './gate.ts';
+import { scenarioOutcome } from '../report/run-verdict.ts';
+import { type Outcome, worstOutcome } from '../../base/verdict.ts';
 import { resultText } from '../../base/text/result.ts';
 
 export interface RunComparison {
+  /** `undecided` if the second run is `worse` only because it lacks a result, or because of a loss that timing may explain. */
+  readonly outcome: Outcome;
   readonly verdicts: readonly RunDifference<Verdict | null>[];
   readonly observed: readonly RunDifference<string>[];
   readonly durations: readonly RunDifference<number>[];
@@ -69,14 +72,15 @@ export function compareRuns(a: RunReport, b: RunReport): RunComparison {
     .filter(({ from, to }) => from !== to);
   const losses = both.flatMap(({ name, from, to }) => lossChange(name, from, to));
   const changed = new Set([...verdicts, ...losses].map(({ scenario }) => scenario));
-  const judged = withStableKeys(withBaselineComparison(b.scenarios, baselineOfRun(a), b.buildIssues)).filter(
-    ([key, result]) => {
-      const effect = gateEffect(result, ['new']);
-      return effect === 'fails' || (effect === 'open' && before.has(key) && changed.has(nameOf(key)));
-    },
-  );
-  const worseIn = [...judged.map(([key]) => key), ...[...before.keys()].filter((key) => !after.has(key))].map(nameOf);
+  const compared = withStableKeys(withBaselineComparison(b.scenarios, baselineOfRun(a), b.buildIssues));
+  const outcomes = new Map(compared.map(([key, result]) => [key, scenarioOutcome(result, { failOn: ['new'] })]));
+  const isWorse = ([key, outcome]: [string, Outcome]) =>
+    outcome === 'failed' || (outcome === 'undecided' && before.has(key) && changed.has(nameOf(key)));
+  const missing = [...before.keys()].filter((key) => !after.has(key));
+  const worse = new Map([...outcomes].filter(isWorse).concat(missing.map((key) => [key, 'undecided'])));
+  const worseIn = [...worse.keys()].map(nameOf);
   return {
+    outcome: worstOutcome([...worse.values()]),
     verdicts,
     losses,
     observed: both.flatMap(({ name, from, to }) => [
@@ -104,7 +108,7 @@ function lossChange(scenario: string, a: ScenarioResult, b: ScenarioResult): Run
 }
 
 export function renderComparison(
-  { verdicts, losses, observed, durations, worseIn }: RunComparison,
+  { outcome, verdicts, losses, observed, durations, worseIn }: RunComparison,
   isSimulated = false,
 ): string {
   const worse = verdicts.filter(({ scenario }) => worseIn.includes(scenario));
@@ -135,7 +139,7 @@ export function renderComparison(
     details: details.reverse(),
     verdict:
       (isSimulated ? 'In simulation: ' : '') +
-      answerOf(worseIn.length, verdicts.length + observed.length + durations.length),
+      answerOf(outcome, worseIn.length, verdicts.length + observed.length + durations.length),
     notTested: ['other seeds, with which a race can end differently'],
     next: [
       worseIn.length > 0
@@ -145,9 +149,10 @@ export function renderComparison(
   });
 }
 
-function answerOf(worse: number, changes: number): string {
-  if (worse > 0)
-    return `The second run is worse: ${countWithNoun(worse, 'scenario')} got a worse result, or did not run.`;
+function answerOf(outcome: Outcome, worse: number, changes: number): string {
+  const some = countWithNoun(worse, 'scenario');
+  if (outcome === 'failed') return `The second run is worse: ${some} got a worse result, or did not run.`;
+  if (outcome === 'undecided') return `The second run may be worse: ${some} did not run, or could not be compared.`;
   return changes === 0 ? 'The runs do not differ.' : 'Nothing got worse in the second run.';
 }
 

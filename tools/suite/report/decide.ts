@@ -48,7 +48,7 @@ export function verdictOfSteps({ verdict, steps }: Pick<ScenarioResult, 'verdict
   // The steps count as passed only if all of them ran and the failure came from the audit. Otherwise the scenario's
   // verdict applies.
   const isOfAudit =
-    failedSteps(steps).length > 0 &&
+    (verdict === 'deviates' || failedSteps(steps).length > 0) &&
     scenarioSteps.length > 0 &&
     scenarioSteps.every(({ status }) => status === 'PASSED');
   return isOfAudit ? 'pass' : verdict;

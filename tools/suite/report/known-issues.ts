@@ -62,10 +62,11 @@ export function applyKnownIssues(
   issues: readonly ApplicableIssue[],
   processesOf: (result: ScenarioResult) => readonly ProcessEvidence[],
 ): ScenarioResult[] {
-  return results.map(withNotedLoss).map((result) => {
+  const judged = results.map((result) => {
     if (result.verdict === 'pass') return withAbsentIssues(result, issues);
     return result.verdict === 'fail' && issues.length > 0 ? credited(result, issues, processesOf(result)) : result;
   });
+  return judged.map(withNotedIssues);
 }
 
 function credited(
@@ -88,13 +89,17 @@ function deviationOf({ id, title, references }: KnownIssue) {
 }
 
 /**
- * Changes a pass to `deviates` if the final audit noted that a known issue lost messages. Earlier versions of Switchlab
- * stored such a scenario as passed.
+ * Adds the known issues that the final audit noted in order to continue. A check has failed for each, so the scenario
+ * has not passed.
  */
-export function withNotedLoss(result: ScenarioResult): ScenarioResult {
-  const noted = result.observations.find(({ what }) => what === auditNotes.knownLoss);
-  const issue = result.verdict === 'pass' && noted && knownIssues().find(({ id }) => id === noted.value);
-  return issue ? { ...result, ...deviationOf(issue), knownIssues: [issue.id] } : result;
+export function withNotedIssues(result: ScenarioResult): ScenarioResult {
+  const notes = result.observations.filter(
+    ({ what }) => what === auditNotes.knownIssue || what === auditNotes.knownLoss,
+  );
+  const noted = notes.flatMap(({ value }) => knownIssues().find(({ id }) => id === value) ?? []);
+  if (noted.length === 0) return result;
+  const all = new Set([...(result.knownIssues ?? []), ...noted.map(({ id }) => id)]);
+  return { ...result, ...(result.verdict === 'pass' && deviationOf(noted[0]!)), knownIssues: [...all] };
 }
 
 /**

@@ -13,6 +13,9 @@ import { wasOverloaded } from './verdict-of-error.ts';
 export type LossPart = Loss['parts'][number];
 type Result = Pick<ScenarioResult, 'verdict' | 'steps' | 'observations' | 'runs' | 'messages'>;
 
+/** The id of a loss that fails only because it is the user's own. The judge counts its messages as allowed. */
+export const allowedLossId = 'allowed';
+
 /**
  * The size of a loss varies with timing, so a loss counts as larger only if it exceeds the earlier one by this factor
  * and margin.

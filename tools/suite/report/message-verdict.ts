@@ -35,6 +35,7 @@ export function withMessageVerdict(result: ScenarioResult, history: History): Sc
   const gap = mismatchIn(messages, result.messages) ?? (wouldPass ? gapIn(verdict) : null);
   const judged = { ...result, checks, ...((fates.size > 0 || result.messages !== undefined) && { messages }) };
   if (gap === null && steps === result.steps) return { ...judged, steps: withAwaitedLosses(steps, fates) };
+  const gapVerdict = wouldPass && messages.lost > 0 ? 'fail' : 'inconclusive';
   const all =
     gap === null
       ? steps
@@ -43,7 +44,7 @@ export function withMessageVerdict(result: ScenarioResult, history: History): Sc
           markStepFailed(
             auditStep(Math.max(0, ...steps.map(({ endedMs }) => endedMs))),
             { kind: 'error', id: 'message-account', message: gap },
-            'inconclusive',
+            gapVerdict,
           ),
         ];
   const failed = failedSteps(all);

@@ -17,7 +17,8 @@ import { readRequirements } from './scenarios/requirements.ts';
 import { reportJsonSchema, schemaFile } from './json-schema.ts';
 import { renderSarif } from './outputs/sarif.ts';
 import type { RunReport, ScenarioResult } from './types.ts';
-import { overallVerdict, runSummary } from './verdict.ts';
+import { runVerdict } from './run-verdict.ts';
+import { runSummary } from './verdict.ts';
 import { reportToGitHub } from './outputs/write.ts';
 
 let folder: DisposableFolder;
@@ -179,7 +180,7 @@ test('the one-sentence summary does not count unsupported scenarios as passed', 
   assert.equal(runSummary(report([passed!])), 'The scenario passed.');
   assert.equal(runSummary(report([passed!, lacking!])), 'The scenario passed.');
   assert.equal(runSummary(report([lacking!])), 'Nothing was tested: 1 scenario not supported here.');
-  assert.equal(overallVerdict(report([lacking!])), 'inconclusive');
+  assert.equal(runVerdict(report([lacking!])).outcome, 'undecided');
 });
 
 test("a run's name includes any per-role targets, guest target or planted defect", () => {

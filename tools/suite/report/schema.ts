@@ -241,7 +241,7 @@ export const scenarioSchema = z
         change: z
           .enum(publishedChanges)
           .describe(
-            'new-failure: it passed there, or failed differently. passed-this-time: it failed there, but not on every run. not-compared: one of the two has no result, the scenario was edited, or the baseline lacks the ending or the size of a loss.',
+            'new-failure: it passed there, or failed differently. passed-this-time: it failed there, but not on every run. larger-loss: the same known issues lost over three times as many messages. not-compared: one of the two has no result, the scenario was edited, or the baseline lacks the ending or the size of a loss.',
           ),
       })
       .optional()
@@ -266,6 +266,10 @@ export const runReportSchema = z
   .strictObject({
     schema: z.literal(reportSchemaVersion).describe('Version of this format. It changes when the structure changes.'),
     run: z.string().describe('Name of the folder in test-results.'),
+    outcome: z
+      .enum(['passed', 'failed', 'undecided'])
+      .optional()
+      .describe('The verdict of the run, which the exit codes 0, 1 and 2 stand for.'),
     target: z.string().describe('As given: reference, apache:5.3.3,apache:4.9.7 …'),
     guest: z.string().nullable().describe('Second implementation in mixed groups.'),
     roles: z
@@ -344,6 +348,7 @@ export const runReportSchema = z
         title: z.string(),
         summary: z.array(z.string()),
         isHarmless: z.boolean(),
+        isIncomplete: z.literal(true).optional().describe('A cell is unknown, or no release was named.'),
         heading: z.array(z.string()),
         rows: z.array(z.array(z.string())).describe("The first cell is the scenario's name."),
         clients: z

@@ -1,5 +1,5 @@
 import { countWithNoun } from '../../base/text/units.ts';
-import { identitiesWithoutScenario } from './scenarios/scenario-names.ts';
+import { countUnfinished, type JudgedResults, runVerdict, type RunVerdict } from './run-verdict.ts';
 import { messageTotalsSentences } from './text/message-account.ts';
 import { truncateWithEllipsis } from './text/readable-json.ts';
 import { auditRemarks } from './text/audit-remarks.ts';
@@ -12,54 +12,52 @@ import { verdictWords } from './verdicts.ts';
 import { leftUncheckedText, earlierFailedStepText } from './text/left-unchecked.ts';
 import { scenariosNeedingRealProcesses, needsRealProcessesText } from './text/real-only.ts';
 
-type Results = Pick<RunReport, 'simulated' | 'scenarios' | 'left' | 'selected'>;
-type SelectedResults = Results & Partial<Pick<RunReport, 'skipsEndings' | 'ending' | 'table' | 'selection' | 'shard'>>;
-
-/** The number of selected scenarios that have no result. */
-export function countUnfinished({ scenarios, left = 0, selected = [] }: Results): number {
-  return Math.max(left, identitiesWithoutScenario(scenarios, selected).length);
-}
-
-/** The verdict of a whole run, consistent with its exit code. */
-export function overallVerdict(results: Results): Verdict {
-  const { scenarios } = results;
-  const left = countUnfinished(results);
-  const has = (verdict: Verdict) => scenarios.some((scenario) => scenario.verdict === verdict);
-  if (has('fail')) return 'fail';
-  const isTested = scenarios.some(({ verdict }) => verdict !== 'unsupported');
-  return has('inconclusive') || !isTested || left > 0 ? 'inconclusive' : 'pass';
-}
+type Results = JudgedResults & Pick<RunReport, 'simulated'>;
+type SelectedResults = Results & Partial<Pick<RunReport, 'skipsEndings' | 'ending' | 'selection' | 'shard'>>;
 
 /** The one-line result: `2 of 226 scenarios failed: acknowledged messages are lost when the master is killed.` */
 export function runSummary(results: Results): string {
   const { scenarios } = results;
   const left = countUnfinished(results);
-  const answer = [...(results.simulated ? ['In simulation:'] : []), answerOf(scenarios), ...lossesOf(scenarios)].join(
-    ' ',
-  );
+  const sentences = [answerOf(runVerdict(results), scenarios), ...lossesOf(scenarios)];
+  const answer = [...(results.simulated ? ['In simulation:'] : []), ...sentences].join(' ');
   if (left === 0) return answer;
   return `Incomplete: ${scenarios.length} of ${countWithNoun(scenarios.length + left, 'scenario')} finished. ${answer}`;
 }
 
-function answerOf(scenarios: readonly ScenarioResult[]): string {
-  const count = counter(scenarios);
-  const fail = count('fail');
-  const inconclusive = count('inconclusive');
-  const unsupported = count('unsupported');
+function answerOf(verdict: RunVerdict, scenarios: readonly ScenarioResult[]): string {
+  const { failed, undecided, excused } = verdict;
+  const unsupported = counter(scenarios)('unsupported');
   const ran = scenarios.length - unsupported;
   const of = countWithNoun(ran, 'scenario');
   if (scenarios.length === 0) return 'No scenario ran.';
   if (ran === 0) return `Nothing was tested: ${countWithNoun(unsupported, 'scenario')} not supported here.`;
-  if (fail > 0) return `${ran === 1 ? 'The scenario' : `${fail} of ${of}`} failed${worstSymptom(scenarios)}.`;
-  if (inconclusive > 0) return `No scenario failed, but ${inconclusive} of ${of} could not be completed.`;
-  const known = count('deviates');
-  if (known === ran) return ran === 1 ? 'The scenario fails with a known issue.' : `All ${of} fail with known issues.`;
-  if (known > 0)
-    return `${ran - known} of ${of} passed; the ${known === 1 ? 'other one fails' : `other ${known} fail`} with known issues.`;
+  if (failed.length > 0) return failuresText(failed, ran);
+  if (undecided.length > 0) {
+    const isQuiet = [...excused, ...undecided].every(({ verdict }) => verdict === 'inconclusive');
+    const share = `${undecided.length} of ${countWithNoun(Math.max(ran, undecided.length), 'scenario')}`;
+    return isQuiet
+      ? `No scenario failed, but ${share} could not be completed.`
+      : `No failure is unexpected, but ${share} could not be decided.`;
+  }
+  if (excused.length === ran) return `${ran === 1 ? 'The scenario fails' : `All ${of} fail`} as you expect.`;
+  if (excused.length > 0)
+    return `${ran - excused.length} of ${of} passed; the ${excused.length === 1 ? 'other one fails' : `other ${excused.length} fail`} as you expect.`;
   return ran === 1 ? 'The scenario passed.' : `All ${of} passed.`;
 }
 
-/** Sentences about lost messages that did not fail any scenario. */
+function failuresText(failed: readonly ScenarioResult[], ran: number): string {
+  const subject = ({ length }: readonly unknown[]) => (ran === 1 ? 'The scenario' : `${length} of ${ran} scenarios`);
+  const { known = [], others = [] } = Object.groupBy(failed, ({ verdict, knownIssues = [] }) =>
+    verdict === 'deviates' || (verdict !== 'fail' && knownIssues.length > 0) ? 'known' : 'others',
+  );
+  const withIssues = known.length === 1 ? 'fails with a known issue' : 'fail with known issues';
+  if (others.length === 0) return `${subject(known)} ${withIssues}.`;
+  const more = known.length === 0 ? '' : ` ${known.length} more ${withIssues}.`;
+  return `${subject(others)} failed${worstSymptom(others)}.${more}`;
+}
+
+/** Sentences about lost messages that the result of their scenario does not name. */
 function lossesOf(scenarios: readonly ScenarioResult[]): string[] {
   const known = scenarios.filter((scenario) => scenario.verdict === 'deviates' && mayHaveLost(scenario)).length;
   const open = scenarios.filter((scenario) => scenario.verdict === 'inconclusive' && mayHaveLost(scenario)).length;
@@ -70,11 +68,12 @@ function lossesOf(scenarios: readonly ScenarioResult[]): string[] {
 }
 
 /** The symptom of the most severe failure, or of the first among equals. */
-function worstSymptom(scenarios: readonly ScenarioResult[]): string {
-  const failed = scenarios
-    .filter(({ verdict }) => verdict === 'fail')
-    .sort((a, b) => severityRank(a) - severityRank(b));
-  const symptoms = new Set(failed.map((scenario) => failureReasonOf(scenario)?.symptom));
+function worstSymptom(failed: readonly ScenarioResult[]): string {
+  const worstFirst = failed.toSorted((a, b) => severityRank(a) - severityRank(b));
+  // Only a loss makes a run fail with a scenario that has neither failed nor shown a known issue.
+  const symptomOf = (scenario: ScenarioResult) =>
+    scenario.verdict === 'fail' ? failureReasonOf(scenario)?.symptom : 'acknowledged messages are lost';
+  const symptoms = new Set(worstFirst.map(symptomOf));
   const [first] = symptoms;
   if (!first) return '';
   return `${symptoms.size === 1 ? ': ' : ', the most serious one because '}${first}`;

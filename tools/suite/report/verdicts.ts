@@ -9,7 +9,14 @@ export function verdictRank(verdict: (typeof verdicts)[number]): number {
 }
 
 /** The ways in which a result can compare with the baseline's. `schema.ts` documents each. */
-export const publishedChanges = ['new-failure', 'fixed', 'passed-this-time', 'unchanged', 'not-compared'] as const;
+export const publishedChanges = [
+  'new-failure',
+  'fixed',
+  'passed-this-time',
+  'unchanged',
+  'larger-loss',
+  'not-compared',
+] as const;
 
 /** The values of `--fail-on`. */
 export const gateConditions = ['new', 'loss'] as const;

@@ -6,7 +6,8 @@ import { failureBlocks, knownIssueBlocks, unsupportedBlocks } from '../../report
 import { runResult, type ConsoleRunOptions } from '../../report/outputs/console.ts';
 import type { RunReport, FailureTableView } from '../../report/types.ts';
 import { busyMachineAdvice } from '../verdict/busy.ts';
-import { failOnSummaryText } from '../verdict/exit-code.ts';
+import { excuseAdvice } from '../../report/text/excuse-advice.ts';
+import { failOnSummaryText } from '../../report/text/fail-on.ts';
 import { knownFailingUpdateAdvice } from '../verdict/expected-failures.ts';
 import { resumeCommand } from '../resume/resume.ts';
 
@@ -14,9 +15,12 @@ import { resumeCommand } from '../resume/resume.ts';
 export function conformanceResult(report: RunReport, runFolder: string, view: ConsoleRunOptions = {}): CommandResult {
   const { table, left = 0, run } = report;
   const result = table === undefined ? runResult(report, { ...view, runFolder }) : ofTable(report, table, view);
-  const remarks = [...knownFailingUpdateAdvice(report), failOnSummaryText(report), busyMachineAdvice(report)].filter(
-    (line) => line !== null,
-  );
+  const remarks = [
+    ...knownFailingUpdateAdvice(report),
+    excuseAdvice(report)?.join('\n  ') ?? null,
+    failOnSummaryText(report),
+    busyMachineAdvice(report),
+  ].filter((line) => line !== null);
   const place = (file: string) => displayPath(path.join(runFolder, file));
   return {
     ...result,

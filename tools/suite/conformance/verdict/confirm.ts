@@ -21,6 +21,8 @@ interface Again {
   /** Reruns the scenarios one at a time, and returns their results. */
   readonly play: (scenarios: readonly ScenarioResult[]) => Promise<readonly ScenarioResult[]>;
   readonly say: (line: string) => void;
+  /** Further scenarios to rerun, because timing may explain how they differ from the baseline. */
+  readonly unsettled?: readonly ScenarioResult[];
 }
 
 /**
@@ -30,7 +32,7 @@ interface Again {
  */
 export async function confirmFailures(
   results: readonly ScenarioResult[],
-  { play, say }: Again,
+  { play, say, unsettled = [] }: Again,
 ): Promise<ScenarioResult[]> {
   const once = results.filter(({ runs }) => runs === undefined);
   const failed = spread(once.filter(({ verdict }) => verdict === 'fail'));
@@ -39,6 +41,7 @@ export async function confirmFailures(
     if (some.length > 0) for (const result of await play(some)) second.set(scenarioLocationKey(result), result);
   };
   await runAgain(once.filter(({ verdict }) => verdict === 'inconclusive').slice(0, maxInconclusiveReruns));
+  await runAgain(unsettled.filter(({ runs }) => runs === undefined).slice(0, maxFailureReruns));
   const first = failed.slice(0, initialRerunCount);
   const others = failed.slice(initialRerunCount, maxFailureReruns);
   await runAgain(first);

@@ -6,7 +6,7 @@ import { fc } from '../../../../reference-impl/base/fast-check.fixture.ts';
 import { testVariants } from '../../../../reference-impl/base/full-run.fixture.ts';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import { withBaselineComparison, baselineOfRun } from '../../published/compare.ts';
-import { conformanceExitCode } from './exit-code.ts';
+import { conformanceExitCode } from './exit-code.fixture.ts';
 import { restore, readRecording } from '../fixture/recording.ts';
 import { readProcessEvidence } from '../../../lab/audit/process-files.ts';
 import { LossAllowances } from '../../../lab/judge/allowance.ts';

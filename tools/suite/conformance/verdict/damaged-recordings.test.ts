@@ -9,7 +9,7 @@ import { lossOf } from '../../report/loss.ts';
 import { withMessageVerdict } from '../../report/message-verdict.ts';
 import { scenarioIdentity } from '../../report/scenarios/scenario-names.ts';
 import { mergeWithRerun } from './confirm.ts';
-import { conformanceExitCode } from './exit-code.ts';
+import { conformanceExitCode } from './exit-code.fixture.ts';
 import { readRecording, recordingFiles, restore } from '../fixture/recording.ts';
 import { readHistory } from '../../../lab/run/history-file.ts';
 import { type HistoryReading, Judge } from '../../../lab/judge/judge.ts';

@@ -5,7 +5,12 @@ import { ruledOutIssues } from '../../../lab/targets/build-issues.ts';
 import { inheritedRelease } from '../../../lab/targets/target.ts';
 import type { Targets } from '../../../lab/targets/targets.ts';
 import { currentCatalogueEdition } from '../../../model/known-issues/editions.ts';
-import { catalogueEditionComment, isIssueNewerThanList } from '../../../model/known-issues/known-failing.ts';
+import {
+  catalogueEditionComment,
+  isIssueNewerThanList,
+  isReleaseList,
+  knownFailingFile,
+} from '../../../model/known-issues/known-failing.ts';
 import {
   issuesRemainingAfterFixes,
   type KnownIssue,
@@ -15,8 +20,6 @@ import {
 import { simulatedIssues, simulatedIssuesOf } from '../../../model/known-issues/simulated-issues.ts';
 import type { RunReport } from '../../report/types.ts';
 import { isScenarioInSymptom } from '../../../lab/judge/credit/credit.ts';
-
-export const knownFailingFile = 'known-failing.txt';
 
 type Results = Pick<RunReport, 'scenarios' | 'buildIssues' | 'knownFailing'>;
 
@@ -28,7 +31,15 @@ export function buildIssuesOf({ all }: Targets, changes: TargetCodeChanges): str
   const releases = all.flatMap((target) => inheritedRelease(target) ?? []);
   if (releases.length === 0) return undefined;
   const ruledOut = ruledOutIssues(all, changes);
-  const known = issuesRemainingAfterFixes(changes.fixes ?? [], ruledOut).filter((issue) =>
+  return issuesOfReleases(releases, changes.fixes ?? [], ruledOut);
+}
+
+function issuesOfReleases(
+  releases: readonly string[],
+  fixes: readonly string[],
+  ruledOut: readonly string[],
+): string[] {
+  const known = issuesRemainingAfterFixes(fixes, ruledOut).filter((issue) =>
     releases.some((release) => releaseMayHaveIssue(release, issue)),
   );
   const simulated = releases
@@ -58,7 +69,6 @@ export function knownFailingText(report: Results): string {
   const simulated = simulatedIssues()
     .map(({ id }) => id)
     .filter((id) => buildIssues.includes(id) && !shown.has(id) && !gone.has(id) && !possible.includes(id));
-  const section = (title: string, ids: readonly string[]) => (ids.length === 0 ? [] : ['', title, ...ids.toSorted()]);
   return [
     '# The known issues that this build still has, for --known-failing. Remove a line when you fix its issue.',
     catalogueEditionComment(currentCatalogueEdition()),
@@ -69,13 +79,31 @@ export function knownFailingText(report: Results): string {
   ].join('\n');
 }
 
+/** Returns the list that is shipped for a release: its known issues, and those of the old release beside it. */
+export function releaseListText(release: string, old: string): string {
+  const ofRelease = issuesOfReleases([release], [], []);
+  const ofOld = issuesOfReleases([old], [], []).filter((id) => !ofRelease.includes(id));
+  return [
+    `# The known issues of Apache RocketMQ ${release}, for --known-failing. Some of them lose acknowledged messages.`,
+    catalogueEditionComment(currentCatalogueEdition()),
+    ...section(`# In ${release}`, ofRelease),
+    ...section(`# Only in ${old}, which scenarios with old servers start`, ofOld),
+    '',
+  ].join('\n');
+}
+
+function section(title: string, ids: readonly string[]): string[] {
+  return ids.length === 0 ? [] : ['', title, ...ids.toSorted()];
+}
+
 /** Returns one sentence for each line that the user should remove from their `--known-failing` file, or add to it. */
 export function knownFailingUpdateAdvice(report: Results): string[] {
   if (report.knownFailing === undefined) return [];
   const { file, lines } = report.knownFailing;
   const gone = goneIn(report);
   const newer = [...shownIn(report)].filter((id) => !(id in lines) && isIssueNewerThanList(report.knownFailing!, id));
-  const removable = Object.entries(lines).flatMap(([id, line]) => {
+  // A shipped list is not the user's to edit.
+  const removable = Object.entries(isReleaseList(file) ? {} : lines).flatMap(([id, line]) => {
     if (gone.has(id))
       return `${file}:${line}: ${id} no longer shows. Remove this line, so that its return fails the run.`;
     return report.buildIssues?.includes(id)

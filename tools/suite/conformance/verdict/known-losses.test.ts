@@ -19,7 +19,7 @@ import { lossOf } from '../../report/loss.ts';
 import { overloadedObservationName, type ScenarioResult } from '../../report/types.ts';
 import { verdictReasonText, runSummary } from '../../report/verdict.ts';
 import { mergeWithRerun } from './confirm.ts';
-import { conformanceExitCode } from './exit-code.ts';
+import { conformanceExitCode } from './exit-code.fixture.ts';
 import { readRecording, restore } from '../fixture/recording.ts';
 import { scenarioWith } from '../scenario.fixture.ts';
 import { readProcessEvidence } from '../../../lab/audit/process-files.ts';

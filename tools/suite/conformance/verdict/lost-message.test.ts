@@ -23,7 +23,7 @@ import {
 } from '../../report/types.ts';
 import { verdictReasonText, runSummary } from '../../report/verdict.ts';
 import { confirmFailures } from './confirm.ts';
-import { conformanceExitCode } from './exit-code.ts';
+import { conformanceExitCode } from './exit-code.fixture.ts';
 
 const recorded = readJsonLines<MessageEnvelope>(path.join(projectRoot, 'tools/suite/report/fixture/recorded.ndjson'));
 const runIds = recorded.flatMap(({ testCaseStarted }) => testCaseStarted?.id ?? []);
@@ -176,9 +176,9 @@ test("a loss is a known issue if it fits the issue's mechanism on the same broke
     const evidence = { broker: 'broker-a-0', afterSeconds: -3, allAck: true, isDistribution };
     const results = run(runIds[0]!, new Map([[0, losses[1]!]]), null, evidence);
     assert.deepEqual(results[0]!.knownIssues, ['lone-master-acknowledges', 'queued-set-changes']);
-    assert.equal(conformanceExitCode(fixtureReport(results)), 0);
+    assert.equal(conformanceExitCode(fixtureReport(results)), 1);
     assert.match(runSummary(fixtureReport(results)), / 1 scenario lost acknowledged messages through known issues\.$/);
-    assert.match(renderVerdict(fixtureReport(results)).toString(), /^<header class="top deviates">/);
+    assert.match(renderVerdict(fixtureReport(results)).toString(), /^<header class="top fail">/);
   }
 });
 

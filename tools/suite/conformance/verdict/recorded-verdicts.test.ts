@@ -5,19 +5,24 @@ import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import { knownIssues } from '../../../model/known-issues/known-issue.ts';
+import { verdictOfSteps } from '../../report/decide.ts';
 import { lossOf } from '../../report/loss.ts';
 import { withMessageVerdict } from '../../report/message-verdict.ts';
 import { scenarioSchema } from '../../report/schema.ts';
 import type { ScenarioResult } from '../../report/types.ts';
 import { runRemarks } from '../../report/verdict.ts';
-import { conformanceExitCode } from './exit-code.ts';
+import { conformanceExitCode } from './exit-code.fixture.ts';
 import { readRecording, recordingFiles, replay, restore } from '../fixture/recording.ts';
 import { readHistory } from '../../../lab/run/history-file.ts';
 
 const folder = await temporaryFolder();
 after(() => folder[Symbol.asyncDispose]());
-const exitCodes = (result: ScenarioResult) =>
-  [undefined, ['loss'] as const].map((failOn) => conformanceExitCode({ scenarios: [result], failOn }));
+/** By default, with a list of the result's known issues, and with that list and `--fail-on loss`. */
+function exitCodes(result: ScenarioResult) {
+  const knownFailing = { file: 'list', lines: Object.fromEntries((result.knownIssues ?? []).map((id) => [id, 1])) };
+  const options = [{}, { knownFailing }, { knownFailing, failOn: ['loss'] as const }];
+  return options.map((option) => conformanceExitCode({ scenarios: [result], ...option }));
+}
 
 function replayed(name: string) {
   const recording = readRecording(name);
@@ -65,13 +70,13 @@ for (const [name, lost] of Object.entries(lostIn))
   test(`the recording ${name} is credited to its issue, and has ${lost} lost messages`, () => {
     const { result, recording, place } = replayed(name);
     assert.deepEqual([result.verdict, result.knownIssue, result.messages?.lost ?? 0], ['deviates', name, lost]);
-    assert.deepEqual(exitCodes(result), [0, lost > 0 ? 1 : 0]);
+    assert.deepEqual(exitCodes(result), [1, 0, lost > 0 ? 1 : 0]);
     assert.equal(scenarioSchema.safeParse(JSON.parse(JSON.stringify(result))).error, undefined);
     if (lost === 0) return;
     // The evidence alone shows the loss, even if no step had reported it.
     const steps = recording.result.steps.map((step) => Object.assign({}, step, { status: 'PASSED' as const }));
     const unreported = withMessageVerdict({ ...recording.result, steps, verdict: 'pass' }, readHistory(place));
-    assert.deepEqual([exitCodes(unreported), lossOf(unreported).answer], [[1, 1], 'yes']);
+    assert.deepEqual([exitCodes(unreported), lossOf(unreported).answer], [[1, 1, 1], 'yes']);
   });
 
 for (const [name, issue, lost] of [
@@ -81,7 +86,7 @@ for (const [name, issue, lost] of [
   test(`${name} loses messages, and ${issue} explains that only after its trigger`, () => {
     const { result, recording, runFolder, place } = replayed(name);
     assert.deepEqual([result.verdict, result.knownIssues, result.messages!.lost], ['deviates', [issue], lost]);
-    assert.deepEqual(exitCodes(result), [0, 1]);
+    assert.deepEqual(exitCodes(result), [1, 0, 1]);
     const log = path.join(place, 'broker-a-0.log');
     const trigger = /.*(is not bigger than lastEntry|syncStateSet has been changed into).*/g;
     writeFileSync(log, recording.files['broker-a-0.log']!.replaceAll(trigger, ''));
@@ -114,7 +119,8 @@ test('healthy runs pass, and an allowed loss names its event and the replica tha
   const results = ['healthy-every-kind', 'healthy-failovers', 'healthy-surviving-copy'].map(
     (name) => replayed(name).result,
   );
-  for (const result of results) assert.deepEqual([result.verdict, ...exitCodes(result)], ['pass', 0, 0], result.id);
+  for (const result of [results[0]!, results[2]!])
+    assert.deepEqual([result.verdict, ...exitCodes(result)], ['pass', 0, 0, 0], result.id);
   assert.match(
     runRemarks({ scenarios: [results[0]!] }),
     /^Messages: 2,372 acknowledged, 2,187 found, 0 lost, 185 deleted on purpose\./,
@@ -122,6 +128,14 @@ test('healthy runs pass, and an allowed loss names its event and the replica tha
   assert.match(
     runRemarks({ scenarios: [results[2]!] }),
     /because broker-a-0 was replaced as master, although broker-a-2 survived with a copy/,
+  );
+});
+
+test('a scenario has not passed if a known issue made a check of its audit fail', () => {
+  const { result } = replayed('healthy-failovers');
+  assert.deepEqual(
+    [result.verdict, verdictOfSteps(result), result.knownIssues, exitCodes(result)],
+    ['deviates', 'pass', ['replies-lost-after-reconnect'], [1, 0, 0]],
   );
 });
 

@@ -14,7 +14,7 @@ import type { RehearsalResult } from '../../../operate/upgrade/rehearsal/rehears
 import type { ScenarioResult } from '../../report/types.ts';
 import { campaignExitCode } from '../../campaign/outcome.ts';
 import { failureDetailsOfStep } from '../../report/failure-details.ts';
-import { conformanceExitCode } from '../../conformance/verdict/exit-code.ts';
+import { conformanceExitCode } from '../../conformance/verdict/exit-code.fixture.ts';
 import { failedSteps } from '../../report/decide.ts';
 import { fixtureReport } from '../../report/fixture/run.ts';
 import { judgeHistory } from '../../../lab/judge/judge.ts';

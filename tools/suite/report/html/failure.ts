@@ -1,5 +1,6 @@
 import { type Html, html, noHtml } from '../../../base/text/html.ts';
 import type { SendAttempt } from '../../../lab/judge/history/ledger.ts';
+import { violationParts } from '../failure-details.ts';
 import type { FailurePoint } from '../failure.ts';
 import { failureReasonOf } from '../text/reason.ts';
 import { readRequirements } from '../scenarios/requirements.ts';
@@ -22,7 +23,16 @@ export function renderCause(scenario: ScenarioResult, { step }: FailurePoint): H
   const more =
     data !== null &&
     html`<details><summary>Raw data</summary><pre tabindex="0">${data.slice(0, dataMax)}</pre></details>`;
-  return html`<section class="why"><h4>The verdict</h4><p><b>${verdictReasonText(scenario)}</b> ${failureRemarks(scenario).join(' ')}</p>${load}${at}${more}</section>`;
+  return html`<section class="why"><h4>The verdict</h4><p><b>${verdictReasonText(scenario)}</b> ${failureRemarks(scenario).join(' ')}</p>${load}${at}${renderViolations(scenario)}${more}</section>`;
+}
+
+/** The verdict names one violation, so a scenario with several lists them all. */
+function renderViolations({ broken }: ScenarioResult): Html {
+  if (broken.length < 2) return noHtml;
+  const items = broken.map(
+    (violation) => html`<li><code>${violation.check}</code>: ${violationParts(violation).summary}</li>`,
+  );
+  return html`<p>Violated checks:</p><ul>${items}</ul>`;
 }
 
 /** The maximum number of characters of a failure's raw data on the page. `report.json` has all of it. */

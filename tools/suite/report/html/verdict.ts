@@ -1,7 +1,8 @@
 import { reportTitle, targetDisplayNames } from '../text/report-name.ts';
 import { replayRunCommand } from '../replay.ts';
 import { type RunReport, type Verdict, verdicts } from '../types.ts';
-import { overallVerdict, runRemarks } from '../verdict.ts';
+import { runVerdict } from '../run-verdict.ts';
+import { runRemarks } from '../verdict.ts';
 import { badge, copyableCommand, factsList } from './text.ts';
 import { durationText } from '../../../base/text/units.ts';
 import { type Html, html } from '../../../base/text/html.ts';
@@ -31,17 +32,14 @@ export function renderVerdict(report: RunReport): Html {
 }
 
 /**
- * Returns the verdict whose colour the header gets. Known issues and false statements do not fail a run, but such a run
- * must not look green.
+ * Returns the verdict whose colour the header gets. Expected failures and false statements do not fail a run, but such
+ * a run must not look green.
  */
 function colorOf(report: RunReport): Verdict {
-  const { scenarios } = report;
-  const overall = overallVerdict(report);
-  const isAffected =
-    scenarios.some(({ verdict }) => verdict === 'deviates') ||
-    report.table?.isHarmless === false ||
-    countFalseStatements(report) > 0;
-  return overall === 'pass' && isAffected ? 'deviates' : overall;
+  const { outcome, excused } = runVerdict(report);
+  if (outcome !== 'passed') return outcome === 'failed' ? 'fail' : 'inconclusive';
+  const isAffected = excused.length > 0 || report.table?.isHarmless === false || countFalseStatements(report) > 0;
+  return isAffected ? 'deviates' : 'pass';
 }
 
 function renderRun(report: RunReport): Html {

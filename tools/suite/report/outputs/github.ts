@@ -11,7 +11,9 @@ import {
   runSummary,
   verdictLabel,
 } from '../verdict.ts';
-import type { RunReport, ScenarioResult, Verdict } from '../types.ts';
+import type { Outcome } from '../../../base/verdict.ts';
+import { runVerdict, scenarioOutcome } from '../run-verdict.ts';
+import type { RunReport, ScenarioResult } from '../types.ts';
 import { markdownTable } from '../../../base/text/table.ts';
 
 /** The maximum number of table rows, because GitHub limits a step summary to 1 MiB. */
@@ -20,11 +22,12 @@ const rowsMax = 200;
 export function renderStepSummary(report: RunReport): string {
   const { scenarios, shard, profile, seed } = report;
   const part = shard === null ? '' : `Shard ${shard.index} of ${shard.of}. `;
-  const of = (verdict: Verdict) => scenarios.filter((scenario) => scenario.verdict === verdict);
-  const bad = [...of('fail'), ...of('inconclusive')];
-  const expected = [...of('deviates'), ...of('unsupported')];
+  const { failed, undecided, excused } = runVerdict(report);
+  const bad = [...failed, ...undecided];
+  const unsupported = scenarios.filter((scenario) => scenario.verdict === 'unsupported' && !bad.includes(scenario));
+  const expected = [...excused, ...unsupported];
   return [
-    `### ${markdownText(runSummary(report))}`,
+    `### ${markdownText(report.table?.summary[0] ?? runSummary(report))}`,
     '',
     ...changesOf(report),
     `${part}${markdownText(runRemarks(report))}`.trimEnd(),
@@ -73,14 +76,19 @@ function counts(scenarios: readonly ScenarioResult[]): string {
 }
 
 /** Workflow commands that mark the line of each scenario that did not pass. */
-export function renderAnnotations({ scenarios, simulated }: RunReport): string[] {
-  const mark = simulated ? ' (simulated)' : '';
-  return scenarios.filter(({ verdict }) => verdict !== 'pass').map((scenario) => annotation(scenario, mark));
+export function renderAnnotations(report: RunReport): string[] {
+  const mark = report.simulated ? ' (simulated)' : '';
+  return report.scenarios.flatMap((scenario) => {
+    const outcome = scenarioOutcome(scenario, report);
+    return scenario.verdict === 'pass' && outcome === 'passed' ? [] : annotation(scenario, outcome, mark);
+  });
 }
 
-function annotation(scenario: ScenarioResult, mark: string): string {
-  const { verdict, uri, line, requirements, name } = scenario;
-  const command = verdict === 'fail' ? 'error' : verdict === 'inconclusive' ? 'warning' : 'notice';
+const commands = { failed: 'error', undecided: 'warning', passed: 'notice' } as const;
+
+function annotation(scenario: ScenarioResult, outcome: Outcome, mark: string): string {
+  const { uri, line, requirements, name } = scenario;
+  const command = commands[outcome];
   const title = property(`${verdictLabel(scenario)}${mark}: ${requirements.join(' ')} ${name}`);
   return `::${command} file=${property(uri)},line=${line},title=${title}::${data(reasonWithSteps(scenario))}`;
 }

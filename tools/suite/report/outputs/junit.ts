@@ -1,7 +1,8 @@
 import { withStableKeys } from '../scenarios/scenario-names.ts';
 import { reportName } from '../text/report-name.ts';
 import type { RunReport, ScenarioResult, FailureTableView } from '../types.ts';
-import { reasonWithSteps, verdictLabel } from '../verdict.ts';
+import { runVerdict, type RunVerdict } from '../run-verdict.ts';
+import { reasonWithSteps, runSummary, verdictLabel } from '../verdict.ts';
 
 // Characters that XML 1.0 cannot hold at all are dropped, the rest is escaped.
 // oxlint-disable-next-line no-control-regex -- exactly these characters are what must go
@@ -14,25 +15,37 @@ const escape = (text: string) =>
     .replaceAll('>', '&gt;')
     .replaceAll('"', '&quot;');
 
-const tags = { fail: 'failure', inconclusive: 'error', deviates: 'skipped', unsupported: 'skipped' } as const;
+type Tag = 'failure' | 'error' | 'skipped';
+
+/** A failure that the user expects is skipped, so that a CI system concludes what the exit code says. */
+function tagOf(scenario: ScenarioResult, { failed, undecided }: RunVerdict): Tag | null {
+  if (failed.includes(scenario)) return 'failure';
+  if (undecided.includes(scenario)) return 'error';
+  return scenario.verdict === 'pass' ? null : 'skipped';
+}
 
 /**
  * Renders one `<testcase>` element.
  * @param key the name of the test case. It stays the same when the feature is edited, so that CI systems keep the
  * test's history.
  */
-function testCase(key: string, scenario: ScenarioResult, table: FailureTableView | undefined): string {
+function testCase(key: string, scenario: ScenarioResult, tag: Tag | null, table: FailureTableView | undefined): string {
   const name = escape(key);
   const open = `    <testcase classname="${escape(scenario.feature)}" name="${name}" time="${(scenario.durationMs / 1000).toFixed(3)}"`;
   const cells = table?.rows
     .find(([first]) => first === scenario.name)
     ?.map((cell, i) => `${table.heading[i]}: ${cell}`);
   const output = cells === undefined ? '' : `      <system-out>${escape(cells.slice(1, -1).join('\n'))}</system-out>\n`;
-  if (scenario.verdict === 'pass') return output === '' ? `${open}/>` : `${open}>\n${output}    </testcase>`;
+  if (tag === null) return output === '' ? `${open}/>` : `${open}>\n${output}    </testcase>`;
   const text = escape(scenario.deviation ?? scenario.failure ?? '');
-  const tag = tags[scenario.verdict];
   const message = `${verdictLabel(scenario)}: ${reasonWithSteps(scenario)}`;
   return `${open}>\n      <${tag} type="${scenario.verdict}" message="${escape(message)}">${text}</${tag}>\n${output}    </testcase>`;
+}
+
+/** An additional test case for what the run left undecided outside its scenarios. */
+function gapCase(report: RunReport, gap: string): string {
+  const error = `<error type="${gap}" message="${escape(report.table?.summary[0] ?? runSummary(report))}"/>`;
+  return `    <testcase classname="Switchlab" name="the run is complete" time="0.000">\n      ${error}\n    </testcase>`;
 }
 
 /**
@@ -40,12 +53,18 @@ function testCase(key: string, scenario: ScenarioResult, table: FailureTableView
  * JUnit output loses the rows.
  */
 export function renderJUnit(report: RunReport): string {
-  const count = (verdict: string) => report.scenarios.filter((scenario) => scenario.verdict === verdict).length;
+  const verdict = runVerdict(report);
+  const cases = withStableKeys(report.scenarios).map(([key, scenario]) => {
+    const tag = tagOf(scenario, verdict);
+    return { tag, xml: testCase(key, scenario, tag, report.table) };
+  });
+  if (verdict.gap !== null) cases.push({ tag: 'error', xml: gapCase(report, verdict.gap) });
+  const count = (wanted: Tag) => cases.filter(({ tag }) => tag === wanted).length;
   return [
     '<?xml version="1.0" encoding="UTF-8"?>',
     '<testsuites>',
-    `  <testsuite name="${escape(`conformance ${reportName(report)}`)}" tests="${report.scenarios.length}" failures="${count('fail')}" errors="${count('inconclusive')}" skipped="${count('deviates') + count('unsupported')}" time="${(report.durationMs / 1000).toFixed(3)}">`,
-    ...withStableKeys(report.scenarios).map(([key, scenario]) => testCase(key, scenario, report.table)),
+    `  <testsuite name="${escape(`conformance ${reportName(report)}`)}" tests="${cases.length}" failures="${count('failure')}" errors="${count('error')}" skipped="${count('skipped')}" time="${(report.durationMs / 1000).toFixed(3)}">`,
+    ...cases.map(({ xml }) => xml),
     '  </testsuite>',
     '</testsuites>',
     '',

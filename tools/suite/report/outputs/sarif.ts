@@ -1,4 +1,6 @@
 import type { Log, ReportingDescriptor, Result } from 'sarif';
+import type { Outcome } from '../../../base/verdict.ts';
+import { scenarioOutcome } from '../run-verdict.ts';
 import { verdictOfSteps } from '../decide.ts';
 import { reportName } from '../text/report-name.ts';
 import type { RequirementFamily } from '../scenarios/requirements.ts';
@@ -13,7 +15,7 @@ const finalAudit = { id: 'AUDIT', shortDescription: { text: 'The final audit of 
  * scenario did not meet is a result.
  */
 export function renderSarif(report: RunReport, families: readonly RequirementFamily[]): string {
-  const results = report.scenarios.filter(({ verdict }) => verdict !== 'pass').flatMap(resultsOf);
+  const results = report.scenarios.flatMap((scenario) => resultsOf(scenario, scenarioOutcome(scenario, report)));
   const used = new Set(results.map(({ ruleId }) => ruleId));
   const requirements = families.flatMap((family) => family.requirements).filter(({ id }) => used.has(id));
   const rules = requirements.map(
@@ -34,20 +36,22 @@ export function renderSarif(report: RunReport, families: readonly RequirementFam
   return `${JSON.stringify(log, null, 1)}\n`;
 }
 
-function resultsOf(scenario: ScenarioResult): Result[] {
+function resultsOf(scenario: ScenarioResult, outcome: Outcome): Result[] {
   const { requirements, name, uri, line, deviation, verdict } = scenario;
-  const broke = verdict === 'fail' || verdict === 'deviates';
+  if (verdict === 'pass' && outcome === 'passed') return [];
+  const broke = outcome === 'failed' || verdict === 'fail' || verdict === 'deviates';
+  const isExcused = broke && outcome === 'passed';
   const text = `${name}: ${reasonWithSteps(scenario)}`;
   const ids = requirements.length > 0 ? requirements : [withoutRequirement.id];
   const ruleIds = verdictOfSteps(scenario) === 'pass' ? [finalAudit.id] : ids;
   const file = uri.split('/').map(encodeURIComponent).join('/');
   return ruleIds.map((ruleId) => ({
     ruleId,
-    // An inconclusive result is `open`, not a failure. A known issue is a suppressed failure.
+    // An inconclusive result is `open`, not a failure. A failure that the user expects is suppressed.
     kind: broke ? 'fail' : 'open',
-    level: verdict === 'fail' ? 'error' : broke ? 'note' : 'none',
+    level: outcome === 'failed' ? 'error' : broke ? 'note' : 'none',
     message: { text },
     locations: [{ physicalLocation: { artifactLocation: { uri: file }, region: { startLine: Math.max(1, line) } } }],
-    suppressions: deviation === null ? [] : [{ kind: 'external', justification: deviation }],
+    suppressions: isExcused ? [{ kind: 'external', justification: deviation ?? 'The baseline fails too.' }] : [],
   }));
 }

@@ -5,11 +5,12 @@ import { decodeText } from '../../../base/input/decoded.ts';
 import { observeCell, readCompatibilityTable } from '../compatibility.ts';
 import { renderAnnotations, renderStepSummary } from './github.ts';
 import { renderHtml } from '../html/page.ts';
-import { withNotedLoss } from '../known-issues.ts';
+import { withNotedIssues } from '../known-issues.ts';
 import { renderJUnit } from './junit.ts';
 import { reportName } from '../text/report-name.ts';
 import { readRequirements } from '../scenarios/requirements.ts';
 import { withStatements } from '../statements/of-run.ts';
+import { runVerdict } from '../run-verdict.ts';
 import { renderSarif } from './sarif.ts';
 import { reportSchemaVersion, type RunReport } from '../types.ts';
 
@@ -22,10 +23,15 @@ export function writeReports(report: RunReport, others: readonly RunReport[], ru
     writeFileSync(path.join(runFolder, 'report.new'), text);
     renameSync(path.join(runFolder, 'report.new'), path.join(runFolder, file));
   };
-  write('report.json', `${JSON.stringify(withStatements(report), null, 1)}\n`);
+  write('report.json', `${JSON.stringify(withConclusions(report), null, 1)}\n`);
   write('report.html', renderHtml(report, others, runFolder));
   write('junit.xml', renderJUnit(report));
   write('report.sarif', renderSarif(report, readRequirements()));
+}
+
+/** The report as its JSON has it: with the outcome of the run, and the verdicts of the statements. */
+export function withConclusions(report: RunReport): RunReport {
+  return { ...withStatements(report), outcome: runVerdict(report).outcome };
 }
 
 export function reportToGitHub(
@@ -53,7 +59,7 @@ export function readReport(place: string): { readonly report: RunReport; readonl
         : `was written by another version of Switchlab (schema ${String(report.schema)})`;
     throw new SetupError(`${file} ${found}. Run the scenarios again to get a new one.`);
   }
-  return { report: { ...report, scenarios: report.scenarios.map(withNotedLoss) }, folder: path.dirname(file) };
+  return { report: { ...report, scenarios: report.scenarios.map(withNotedIssues) }, folder: path.dirname(file) };
 }
 
 function parseReport(file: string): RunReport | null {

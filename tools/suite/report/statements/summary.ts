@@ -5,7 +5,8 @@ import { countStatements, type JudgedStatement, statementVerdicts } from './judg
 import { contradictedStatementIds, coversGuide, statementsOfRun } from './of-run.ts';
 import type { DetectedViolationCounts } from './proof.ts';
 import { guideTag, isGuideSection } from './sections.ts';
-import { overallVerdict, runSummary } from '../verdict.ts';
+import { runVerdict } from '../run-verdict.ts';
+import { runSummary } from '../verdict.ts';
 
 export interface GuideSummary {
   readonly headline: string;
@@ -21,7 +22,7 @@ export interface GuideSummary {
  * although no scenario failed.
  */
 export function runHeadline(report: RunReport): string {
-  const hasFailed = overallVerdict(report) === 'fail';
+  const hasFailed = runVerdict(report).failed.some(({ verdict }) => verdict === 'fail');
   if (hasFailed && report.labDefect !== undefined)
     return `${runSummary(report)} A failure was intended: --lab-defect breaks the server.`;
   const count = hasFailed ? 0 : countFalseStatements(report);

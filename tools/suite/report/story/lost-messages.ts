@@ -10,6 +10,7 @@ import type { GroupEvidence } from '../../../lab/judge/history/reading.ts';
 import { type History, judgeHistory } from '../../../lab/judge/judge.ts';
 import { historyFileName, readHistory } from '../../../lab/run/history-file.ts';
 import type { ScenarioEvidence } from '../evidence.ts';
+import { allowedLossId } from '../loss.ts';
 import type { ScenarioResult } from '../types.ts';
 
 /** The keys of the lost messages. The value is `allowed` if the settings allow the loss. */
@@ -42,7 +43,8 @@ export interface LostMessage extends LostSend {
  */
 const byAccount = new WeakMap<object, LostMessages>();
 
-export function lostMessagesOf({ messages }: ScenarioResult, { folder, violations }: ScenarioEvidence): LostMessages {
+export function lostMessagesOf(result: ScenarioResult, { folder, violations }: ScenarioEvidence): LostMessages {
+  const { messages, failureDetails } = result;
   // Older runs have no message counts, so take the keys from the rows of their violations.
   if (messages === undefined) {
     const rows = violations.filter(isLoss).flatMap((violation) => violation.rows);
@@ -56,7 +58,9 @@ export function lostMessagesOf({ messages }: ScenarioResult, { folder, violation
     );
     byAccount.set(messages, new Map(gone));
   }
-  return byAccount.get(messages)!;
+  const losses = byAccount.get(messages)!;
+  const isOwnLoss = failureDetails?.violations?.some(({ id }) => id === allowedLossId);
+  return isOwnLoss ? new Map(Array.from(losses.keys(), (key) => [key, 'lost'])) : losses;
 }
 
 /**

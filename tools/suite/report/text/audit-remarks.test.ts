@@ -12,7 +12,7 @@ test('a report names each known issue of the audit and each skipped check once',
   const known = [auditNotes.knownIssue, 'keys-forgotten-after-kill'] as const;
   assert.equal(
     runRemarks({ scenarios: [passed(skipped, known), passed(skipped, known), passed(skipped)] }),
-    'The final audit found known issues, which do not fail any scenario: keys-forgotten-after-kill (2 scenarios).\n' +
+    'The final audit found known issues: keys-forgotten-after-kill (2 scenarios).\n' +
       'Not checked, because this server does not promise it:\n- ' +
       'that timer and delayed messages are delivered only once across a crash or a failover (no-redelivery)',
   );

@@ -24,7 +24,7 @@ export function auditRemarks(scenarios: readonly Audited[]): string[] {
     ...(issues.length === 0
       ? []
       : [
-          `\nThe final audit found known issues, which do not fail any scenario:${scenarios.length === 1 ? titlesOf(valuesOf(scenarios, auditNotes.knownIssue)) : ` ${issues.join(', ')}.`}`,
+          `\nThe final audit found known issues:${scenarios.length === 1 ? titlesOf(valuesOf(scenarios, auditNotes.knownIssue)) : ` ${issues.join(', ')}.`}`,
         ]),
     ...(skipped.length === 0 ? [] : [`\nNot checked, because this server does not promise it:${listOf(skipped)}`]),
   ];

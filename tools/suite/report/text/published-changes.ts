@@ -12,6 +12,7 @@ export interface PublishedComparison {
 
 const titles: Readonly<Partial<Record<PublishedChange, string>>> = {
   'new-failure': 'New failures',
+  'larger-loss': 'Lost over three times as many messages',
   fixed: 'Fixed',
   'passed-this-time': 'Passed this time, but the earlier failure depends on timing',
 };
@@ -36,6 +37,7 @@ export function publishedComparison(
     countWithNoun(withChange('new-failure').length, 'new failure'),
     `${withChange('fixed').length} fixed`,
     `${withChange('unchanged').length} unchanged`,
+    ...ifAny('larger-loss', 'with a larger loss'),
     ...ifAny('passed-this-time', 'passed this time'),
     ...ifAny('not-compared', 'not compared'),
   ];

@@ -236,9 +236,6 @@ test('a run with only known issues does not report a count of passed scenarios',
   const known = { ...failing('x', assertion('y')), verdict: 'deviates' as const };
   const passed = { ...known, verdict: 'pass' as const };
   assert.equal(runSummary({ scenarios: [known] }), 'The scenario fails with a known issue.');
-  assert.equal(runSummary({ scenarios: [known, known] }), 'All 2 scenarios fail with known issues.');
-  assert.equal(
-    runSummary({ scenarios: [passed, known] }),
-    '1 of 2 scenarios passed; the other one fails with known issues.',
-  );
+  assert.equal(runSummary({ scenarios: [known, known] }), '2 of 2 scenarios fail with known issues.');
+  assert.equal(runSummary({ scenarios: [passed, known] }), '1 of 2 scenarios fails with a known issue.');
 });

@@ -1,34 +1,18 @@
 // The short form of a run's remarks, for the terminal output and the top of the HTML report. `runRemarks` returns the
 // long form.
-import { listText } from '../../../base/text/list.ts';
 import { countWithNoun } from '../../../base/text/units.ts';
 import { isAvoidedLossNote, isSkippedTriggerNote } from '../../../lab/audit/loss-triggers.ts';
 import { auditNotes } from '../../../lab/audit/notes.ts';
-import { knownIssues } from '../../../model/known-issues/known-issue.ts';
 import type { RunReport, ScenarioResult } from '../types.ts';
-import { countUnfinished, faultsLeftOutOfGate, optionWithoutEndings } from '../verdict.ts';
+import { countUnfinished } from '../run-verdict.ts';
+import { faultsLeftOutOfGate, optionWithoutEndings } from '../verdict.ts';
 import { absentIssueRemarks } from './audit-remarks.ts';
 import { leftUncheckedText } from './left-unchecked.ts';
 import { messageTotalsSentences } from './message-account.ts';
 import { scenariosNeedingRealProcesses } from './real-only.ts';
 
 export function shortRunRemarks({ scenarios }: RunReport): string[] {
-  const notes = scenarios.flatMap(({ observations }) => observations);
-  const issues = [
-    ...new Set(notes.filter(({ what }) => what === auditNotes.knownIssue).map(({ value }) => String(value))),
-  ];
-  return [
-    ...messageTotalsSentences(scenarios),
-    ...(issues.length === 0 ? [] : [notedIssuesText(issues)]),
-    ...absentIssueRemarks(scenarios),
-  ];
-}
-
-function notedIssuesText(ids: readonly string[]): string {
-  const title = ids.length === 1 ? knownIssues().find(({ id }) => id === ids[0])?.title : undefined;
-  return title === undefined
-    ? `Known issues that failed no scenario, and that the report describes: ${listText(ids.toSorted())}.`
-    : `Known issue seen, which failed no scenario: ${title}`;
+  return [...messageTotalsSentences(scenarios), ...absentIssueRemarks(scenarios)];
 }
 
 export function untestedAreasOfRun(report: RunReport): string[] {

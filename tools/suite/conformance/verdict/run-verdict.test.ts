@@ -10,7 +10,8 @@ import { failedStepWith } from '../../report/fixture/failed.ts';
 import { fixtureReport } from '../../report/fixture/run.ts';
 import type { ScenarioResult, StepResult } from '../../report/types.ts';
 import { mergeWithRerun } from './confirm.ts';
-import { conformanceExitCode, failOnSummaryText } from './exit-code.ts';
+import { failOnSummaryText } from '../../report/text/fail-on.ts';
+import { conformanceExitCode } from './exit-code.fixture.ts';
 import { scenarioWith } from '../scenario.fixture.ts';
 
 const passed = scenarioWith('x');
@@ -33,16 +34,18 @@ test('exit codes without --fail-on, and with new, loss and both', () => {
     ['the same failure', failed, failed, [1, 0, 1, 0]],
     ['a failure without a baseline', other, failed, [1, 1, 1, 1]],
     ['a failure of an edited scenario', { ...failed, hash: 'a' }, { ...failed, hash: 'b' }, [1, 1, 1, 1]],
-    ['a new known loss', passed, knownLoss(5), [0, 1, 1, 1]],
-    ['the same known loss', knownLoss(5), knownLoss(9), [0, 0, 1, 1]],
-    ['a known loss that has grown', knownLoss(5), knownLoss(182), [0, 0, 1, 1]],
-    ['a known loss without a baseline', other, knownLoss(5), [0, 2, 1, 1]],
+    ['a new known loss', passed, knownLoss(5), [1, 1, 1, 1]],
+    ['the same known loss', knownLoss(5), knownLoss(9), [1, 0, 1, 1]],
+    ['a known loss that has grown', knownLoss(5), knownLoss(182), [1, 2, 1, 1]],
+    ['one that has grown in both runs', knownLoss(5), mergeWithRerun(knownLoss(182), knownLoss(90)), [1, 2, 1, 1]],
+    ['one that has grown in only one', knownLoss(5), mergeWithRerun(knownLoss(182), knownLoss(7)), [1, 0, 1, 1]],
+    ['a known loss without a baseline', other, knownLoss(5), [1, 2, 1, 1]],
     ['messages that were not checked', passed, { ...passed, observations: [unread] }, [0, 0, 2, 2]],
     [
       'a known issue after which messages were not checked',
       knownIssue,
       { ...knownIssue, observations: [unread] },
-      [0, 2, 2, 2],
+      [1, 2, 1, 2],
     ],
     ['no result', passed, { ...passed, verdict: 'inconclusive' }, [2, 2, 2, 2]],
   ];
@@ -51,6 +54,25 @@ test('exit codes without --fail-on, and with new, loss and both', () => {
     const scenarios = comparedWith(before, now);
     assert.deepEqual(
       options.map((failOn) => conformanceExitCode({ scenarios, failOn })),
+      codes,
+      name,
+    );
+  }
+});
+
+test('a list excuses a scenario only if it has all of its known issues, and nothing else has failed', () => {
+  const knownFailing = { file: 'list', lines: { 'lone-master-acknowledges': 1 } };
+  const cases: [string, ScenarioResult, codes: number[]][] = [
+    ['a listed issue', knownLoss(5), [1, 0]],
+    ['a further issue', { ...knownLoss(5), knownIssues: ['lone-master-acknowledges', 'queued-set-changes'] }, [1, 1]],
+    ['a further failure', { ...knownLoss(5), verdict: 'fail' }, [1, 1]],
+    ['a step that could not be completed', { ...knownLoss(5), verdict: 'inconclusive' }, [1, 2]],
+    ['a proven loss without a cause', { ...knownLoss(5), verdict: 'inconclusive', knownIssues: [] }, [1, 1]],
+  ];
+  for (const [name, result, codes] of cases) {
+    const scenarios = [result];
+    assert.deepEqual(
+      [conformanceExitCode({ scenarios }), conformanceExitCode({ scenarios, knownFailing })],
       codes,
       name,
     );
