@@ -1,4 +1,5 @@
 import { Given, Then, When } from '@cucumber/cucumber';
+import { assertReplyAfterReconnect } from '../tools/lab/assertions/messages/replies.ts';
 import { MqadminChecker } from '../tools/lab/stock-clients/mqadmin.ts';
 import { ProgramWorkload } from '../tools/lab/stock-clients/program/program-workload.ts';
 import { parseUserProgram } from '../tools/lab/stock-clients/program/user-program.ts';
@@ -89,3 +90,7 @@ Then(
     await this.trial.with(MqadminChecker).assertOutputMatchesCluster();
   },
 );
+
+Then('a producer that has reconnected gets the replies to its requests', async function (this: SwitchlabWorld) {
+  await assertReplyAfterReconnect(this.trial);
+});

@@ -139,6 +139,8 @@ public class LoneMaster {
     List<String> command = new ArrayList<>(List.of(ProcessHandle.current().info().command().orElse("java"), "-Xmx512m"));
     for (String part : List.of("java.nio", "sun.nio.ch", "java.lang", "jdk.internal.ref"))
       command.add("--add-opens=java.base/" + part + "=ALL-UNNAMED");
+    // No setting keeps a broker's replication port on loopback.
+    command.add("-javaagent:../../tools/lab/targets/listen-agent/listen-agent.jar=127.0.0.1");
     command.addAll(List.of("-XX:TieredStopAtLevel=1", "-Duser.home=" + home, "-Drocketmq.home.dir=" + home, "-cp",
         classes + System.getProperty("java.class.path"), "org.apache.rocketmq." + main, "-c", conf.toString()));
     var log = ProcessBuilder.Redirect.appendTo(home.resolve("out.log").toFile());

@@ -68,3 +68,12 @@ Feature: Client failover
       Then another replica becomes master and accepts writes
       And the old master comes back as a slave
       And mqadmin of Apache RocketMQ shows the present roles, epochs and SyncStateSet
+
+  Rule: Replies to requests reach a producer whose connection was replaced
+
+    @id:replies-after-reconnect @gate
+    Scenario: a new master sends replies to a producer whose old connection closes after its new one has registered
+      Given a group under one controller, with traffic
+      When the master is killed
+      Then another replica becomes master and accepts writes
+      And a producer that has reconnected gets the replies to its requests

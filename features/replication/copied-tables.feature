@@ -29,6 +29,28 @@ Feature: Replication of topic and consumer-group configuration
       And the new master has that consumer group in POP mode
       And no acknowledged message is lost
 
+  Rule: A consumer group that may not read a topic stays forbidden
+
+    @id:read-permission-survives-failover @gate
+    Scenario: a consumer group that an operator has forbidden to read on the master stays so after a failover
+      Given 2 replicas under an embedded controller, with traffic
+      When an operator forbids a consumer group to read
+      Then every replica forbids that consumer group to read
+      When the master is killed
+      Then another replica becomes master and accepts writes
+      And the new master forbids that consumer group to read
+      And no acknowledged message is lost
+
+    @id:read-permission-survives-restart @gate
+    Scenario: a consumer group that an operator has forbidden to read stays so when a lone master is killed
+      Given the second replica starts later
+      And a group under one controller, with traffic
+      When an operator forbids a consumer group to read
+      And the master is killed
+      Then the old master comes back as master
+      And the master forbids that consumer group to read
+      And no acknowledged message is lost
+
   @CTL-PAR-10
   Rule: Acknowledged messages of a new topic have a route after a failover
 

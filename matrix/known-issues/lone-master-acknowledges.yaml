@@ -50,7 +50,7 @@ analysis:
     the patch deletes lines 111 and 112 of `AutoSwitchHAService.java`, which shrink the local set. Sends then time out until the controllers
     agree, as on 5.3.3.
 
-    The program uses ports 9876, 9878, 10909 to 10912 and 11909 to 11912; RocketMQ opens 10912 and 11912 on all interfaces. Logs and
+    The program uses ports 9876, 9878, 10909 to 10912 and 11909 to 11912, all on loopback. Logs and
     stores stay in `run-*`.
 references: [https://github.com/apache/rocketmq/pull/9897, https://github.com/apache/rocketmq/issues/5663]
 searched: 2026-12-30

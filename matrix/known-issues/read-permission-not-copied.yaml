@@ -15,6 +15,14 @@ cause: >-
   A broker keeps the read prohibitions of consumer groups in a second table, separate from the groups. A slave copies only the first
   table, so a prohibition exists only on the broker that received the request.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/slave/SlaveSynchronize.java]
+proof:
+  scenario: read-permission-survives-failover
+shows:
+  - scenarios: [read-permission-survives-failover]
+    steps: [every replica forbids that consumer group to read]
+    failure:
+      - { kind: timeout, id: [read-permission-kept] }
+# Stored histories have this entry among the operator's changes.
 audit:
   findings:
     - check: [operator-changes]

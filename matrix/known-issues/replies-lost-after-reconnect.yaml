@@ -15,7 +15,10 @@ cause: >-
   The broker finds the connection for a reply by client id. When the old connection closes, the broker removes that id although it already
   maps to the new connection. Later heartbeats do not restore it, and each reply fails with "push reply message fail".
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/client/ProducerManager.java]
-audit:
-  findings:
-    - check: [replies]
-      fields: { responses: '.*push reply message fail, channel of <\S+> not found.*' }
+proof:
+  scenario: replies-after-reconnect
+shows:
+  - scenarios: [replies-after-reconnect]
+    steps: [a producer that has reconnected gets the replies to its requests]
+    failure:
+      - { kind: violation, check: [replies], fields: { responses: '.*push reply message fail, channel of <\S+> not found.*' } }

@@ -41,6 +41,7 @@ note: >-
   incomplete table: with default settings, a pair of 5.3.3 lost 654 of 2,000 plain topics that way. Up to 5.3.1 a slave empties its table of groups too, but
   only in memory and only after a change on the master. When it deletes a group, a slave also deletes the read prohibitions that it had
   received as master; that was observed.
+# Stored histories have this entry among the operator's changes.
 audit:
   findings:
     - check: [operator-changes]

@@ -7,5 +7,5 @@ changes:
     to: |-
       if (version
 noticedBy:
-  - typed-topics-after-failover
-says: readable=false
+  - read-permission-survives-restart
+says: the group may read

@@ -6,5 +6,5 @@ changes:
     to: |-
       if (!isElsewhere) this.#connections.delete(clientId);
 noticedBy:
-  - master-replaced/killed
+  - replies-after-reconnect
 says: replies did not reach

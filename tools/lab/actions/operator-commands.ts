@@ -1,4 +1,5 @@
 import { OffsetReset } from '../assertions/metadata/offset-reset.ts';
+import { forbidGroupToRead } from '../assertions/metadata/read-permission.ts';
 import { switchGroupToPop } from '../assertions/metadata/request-mode.ts';
 import { failoverModes, prerequisites, type StepTraits } from '../settings/step-traits.ts';
 import type { Trial } from '../trial/trial.ts';
@@ -18,6 +19,7 @@ export const operatorCommands: Readonly<Record<string, OperatorCommand>> = {
     traits: { ...afterTraffic, modes: failoverModes },
   },
   'switches a consumer group to POP': { carryOut: switchGroupToPop, traits: { ...afterTraffic, needsRelease5: true } },
+  'forbids a consumer group to read': { carryOut: forbidGroupToRead, traits: { ...afterTraffic, needsRelease5: true } },
   'wipes the write permission of the group': { carryOut: wipeWritePermission, traits: {} },
   'makes the topic read-only': { carryOut: (trial) => setTopicPermission(trial, 4), traits: {} },
   'makes the topic writable again': { carryOut: (trial) => setTopicPermission(trial, 6), traits: {} },

@@ -39,6 +39,7 @@ import { assertEpochFile } from './replication/epoch-file.ts';
 import { ForwardedTimers } from './messages/forwarded-timers.ts';
 import { assertLookupByKey } from './messages/found-by-key.ts';
 import { ReadOnlyUser } from './metadata/read-only-user.ts';
+import { awaitGroupForbiddenToRead } from './metadata/read-permission.ts';
 import { awaitGroupInPopMode } from './metadata/request-mode.ts';
 import { OffsetReset } from './metadata/offset-reset.ts';
 import {
@@ -187,6 +188,11 @@ const ofBrokers: Readonly<Record<string, ServerState>> = {
     awaitGroupInPopMode,
     copies,
     after('an operator switches a consumer group to POP'),
+  ),
+  'forbids that consumer group to read': ofEach(
+    awaitGroupForbiddenToRead,
+    copies,
+    after('an operator forbids a consumer group to read'),
   ),
   'appends to that queue': ofEach(
     assertAppendsToSingleQueue,

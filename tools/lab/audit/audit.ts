@@ -16,7 +16,7 @@ import { awaitApplicationTopicsCopied } from './application/copied-topics.ts';
 import { inAuditPhase } from './audit-phase.ts';
 import { FinalRestartMessages } from './ending-messages.ts';
 import { KnownIssueFilter, knownIssueReporter } from './known-findings.ts';
-import { type TriggerAvoidanceCheck, knownLossReason, noteSkippedTrigger } from './loss-triggers.ts';
+import { type TriggerAvoidanceCheck, knownLossReason, noteSkippedTrigger, triggerScenarios } from './loss-triggers.ts';
 import { auditNotes } from './notes.ts';
 import { ScenarioMessageCheck } from './scenario-messages.ts';
 import { SettingChangeCheck } from './changes/changed-settings.ts';
@@ -256,8 +256,13 @@ export class Audit {
 
   readonly #avoids: TriggerAvoidanceCheck = (trigger) => {
     const isAvoided = this.#known.avoids(trigger);
+    const issues = this.#known.triggeredBy(trigger).join(', ');
     if (isAvoided)
-      noteSkippedTrigger(this.#trial, trigger, `${knownLossReason} (${this.#known.triggeredBy(trigger).join(', ')})`);
+      noteSkippedTrigger(
+        this.#trial,
+        trigger,
+        `${knownLossReason} (${issues}); ${triggerScenarios[trigger]} tests that`,
+      );
     return isAvoided;
   };
 

@@ -29,7 +29,6 @@ import { checkLongPollWakeup } from './long-polling.ts';
 import { currentMasterTerm } from './master-term.ts';
 import { auditNotes } from './notes.ts';
 import { ensureReaderGroupsExist } from './reader-groups.ts';
-import { checkReplyAfterReconnect } from './replies.ts';
 import { routeGapViolations } from './route-gaps.ts';
 import { whyClientsAreNotServed } from './served-clients.ts';
 import { checkSlaveQueueEnds } from './slave-ends.ts';
@@ -134,21 +133,16 @@ export class GroupAudit {
     if (this.#clientsObstacle !== null) return [];
     await ensureReaderGroupsExist(group, master);
     const probes = await checkApplication(group, master, () => `${applicationName}${++this.#applications}`);
-    // These checks rely on ordinary sends and pulls, and would only time out where the application has failed.
+    // The slow reader relies on ordinary sends and pulls, and would only time out where the application has failed.
     const hasFailed = probes.some(({ unexpected }) => unexpected.length > 0);
-    if (hasFailed) this.leavesOut('slow readers and replies, because the requests of an application failed');
-    const others = hasFailed
-      ? []
-      : await awaitAllThenThrow([
-          checkSlowReader(group, master.address),
-          checkReplyAfterReconnect(group, master.address),
-        ]);
+    if (hasFailed) this.leavesOut('slow readers, because the requests of an application failed');
+    const others = hasFailed ? [] : await checkSlowReader(group, master.address);
     if (term.id !== (await currentMasterTerm(group)).id) {
       this.#clientsObstacle = 'the master changed meanwhile';
       return [];
     }
     this.#servedTerms.add(term.id);
-    return [...probes.flatMap(this.#judged), ...others.flat()];
+    return [...probes.flatMap(this.#judged), ...others];
   }
 
   /** Says in the report if the last call of `checkClients` could not use the master. */

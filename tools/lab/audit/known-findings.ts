@@ -109,8 +109,8 @@ export class KnownIssueFilter {
 }
 
 /**
- * Returns a callback that adds each recognized issue to the report. The report then does not count that issue's
- * violations as failures of the scenario.
+ * Returns a callback that adds each recognized issue to the report. The scenario then counts as a known
+ * issue.
  */
 export function knownIssueReporter(observe: RecordObservation): (issue: KnownIssue) => void {
   return ({ id, title }) => observe(auditNotes.knownIssue, id, `known issue of this release: ${title}`);

@@ -14,6 +14,13 @@ const triggerTexts: Readonly<Record<FinalRestartTrigger, string>> = {
   'timers-during-restart': 'timer messages that are due during a restart',
 };
 
+/** The scenario that has each trigger on every release. */
+export const triggerScenarios: Readonly<Record<FinalRestartTrigger, string>> = {
+  'disconnected-master': 'disconnected-master-elected-again',
+  'writes-during-shutdown': 'all-servers-restart',
+  'timers-during-restart': 'all-servers-restart',
+};
+
 export function noteSkippedTrigger(trial: Pick<Trial, 'observe'>, trigger: FinalRestartTrigger, reason: string): void {
   const what = `${triggerTexts[trigger]}, because ${reason}`;
   trial.observe(auditNotes.notChecked, what, `not checked in the final audit: ${what}`);

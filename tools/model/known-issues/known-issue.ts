@@ -230,7 +230,7 @@ const issueFile = z.strictObject({
   audit: z
     .strictObject({
       /**
-       * Violations that are reported as this issue without failing the scenario; the audit then continues. A message
+       * Violations that are reported as this issue, after which the audit continues. A message
        * loss is never listed here.
        */
       findings: z.array(auditFinding).optional(),

@@ -44,10 +44,6 @@ export const metadataEntries = {
       return `retryMaxTimes=${retryMaxTimes} retryQueueNums=${retryQueueNums} consumeBroadcastEnable=${consumeBroadcastEnable}`;
     },
   },
-  permission: {
-    what: `the permission of ${changedGroup} to read ${changedTopicName}`,
-    read: async (operator, address) => `readable=${await operator.mayRead(address, changedGroup, changedTopicName)}`,
-  },
   offset: { what: `the offset of the consumer group ${changedGroup}`, read: offsetOf(changedGroup) },
   deleted: {
     what: `the deleted consumer group ${deletedGroup}`,
@@ -107,12 +103,6 @@ export const messageTypeActions: readonly OperatorAction[] = [
 export const operatorChangeActions: readonly OperatorAction[] = [
   { entry: 'topic', make: topic(2) },
   { entry: 'group', make: group(3) },
-  {
-    entry: 'permission',
-    make: async (operator, address) => void (await operator.mayRead(address, changedGroup, changedTopicName, false)),
-    expected: () => 'readable=false',
-    needsRelease5: true,
-  },
   { entry: 'offset', make: offset(20) },
   { entry: 'offset', make: offset(9), expected: () => '9' },
   {

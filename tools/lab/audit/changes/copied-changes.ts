@@ -1,5 +1,5 @@
 import type { Violation } from '../../judge/history/ledger.ts';
-import { whyCopyIsRefused } from '../../assertions/metadata/copy-permission.ts';
+import { leavesOutCopiedTables } from './refused-copy.ts';
 import type { WatchedGroup } from '../../assertions/group/watched-group.ts';
 import type { KnownIssueFilter } from '../known-findings.ts';
 import { awaitSlaveCopy } from '../slave-copy.ts';
@@ -17,7 +17,7 @@ export async function awaitChangesCopiedToSlaves(
 ): Promise<Violation[]> {
   if (group.roles === 'fixed') return [];
   let missing = await changes.compareSlaves();
-  if (missing.length === 0 || (await whyCopyIsRefused(group)) !== null) return [];
+  if (missing.length === 0 || (await leavesOutCopiedTables(group))) return [];
   await awaitSlaveCopy(group, "slaves copy the operator's changes", async () => {
     missing = await changes.compareSlaves();
     return known.unexplained(missing);

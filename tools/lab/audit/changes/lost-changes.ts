@@ -5,7 +5,7 @@ import type { Violation } from '../../judge/history/ledger.ts';
 import { ignoreUnlessLabBug } from '../../../base/errors.ts';
 import { judgeMetadataTables } from '../../judge/tables.ts';
 import { until } from '../../../base/waiting/until.ts';
-import { whyCopyIsRefused } from '../../assertions/metadata/copy-permission.ts';
+import { leavesOutCopiedTables } from './refused-copy.ts';
 
 /** An Apache RocketMQ slave briefly lacks entries of a metadata table while it copies the table. */
 const copyingMs = 1_000;
@@ -21,7 +21,7 @@ export async function lostChanges(
 ): Promise<readonly Violation[]> {
   let reading = await changes.read();
   if (judgeMetadataTables(reading).violations.length > 0) {
-    if ((await whyCopyIsRefused(group)) !== null) return [];
+    if (await leavesOutCopiedTables(group)) return [];
     const look = async () => known.unexplained(judgeMetadataTables((reading = await changes.read())).violations);
     // A timeout is not an error here: the judge reports whatever is still missing.
     await until('metadata tables are complete', look, ({ length }) => length === 0, { deadlineMs: copyingMs }).catch(

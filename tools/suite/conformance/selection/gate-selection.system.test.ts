@@ -1,6 +1,7 @@
 // The rules by which scenarios get the tag @gate. docs/ci.md states them for users.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { triggerScenarios } from '../../../lab/audit/loss-triggers.ts';
 import { readProfile } from '../../../lab/settings/profile.ts';
 import { type HarmLevel, type KnownIssue, knownIssues } from '../../../model/known-issues/known-issue.ts';
 import { sourcePatches } from '../../../model/known-issues/patches.ts';
@@ -39,6 +40,14 @@ test('the gate has the proof of each known loss, and of each source patch', () =
   const patched = sourcePatches().flatMap(({ fixes }) => fixes);
   const issues = knownIssues().filter(({ id, harm }) => harm === 'lost' || patched.includes(id));
   assert.deepEqual(withoutProofInGate(issues), []);
+});
+
+test('the gate has a scenario for each fault that the final audit avoids on some release', () => {
+  const ids = gate.map(({ id }) => id!.split('/')[0]);
+  assert.deepEqual(
+    Object.values(triggerScenarios).filter((id) => !ids.includes(id)),
+    [],
+  );
 });
 
 test('each published baseline has a result for every scenario of the gate', () => {
