@@ -2,8 +2,8 @@ name: Switchlab conformance
 description: Tests whether RocketMQ's controller mode works as documented, in one job or in several. Needs a Linux runner with Node 18 or newer, and for Apache releases java and mvn.
 inputs:
   target:
-    description: reference, or apache:<new>[,apache:<old>], as in `npm run conformance -- --target`. Give a file by its absolute path.
-    default: reference
+    description: The build or release to test, as in `npm run conformance -- --target`. Give a folder or file by its absolute path.
+    required: true
   features:
     description: Folders or files of features, separated by spaces or newlines.
     default: features
@@ -17,13 +17,13 @@ inputs:
     description: Seed of traffic and faults.
     default: '1'
   fail-on:
-    description: "new: fail only for what the baseline does not have. loss: also fail for any lost message. Or new,loss. Empty to fail for every unexplained failure."
+    description: "new: fail only for what the baseline does not have. loss: also fail for any lost message. Or new,loss. Empty to fail for every failure that `known-failing` does not excuse."
     default: ''
   baseline:
     description: Absolute path of a run's folder or report.json to compare with, or a release. A simulation uses that run's build if this job has it, and otherwise the nearest release. Leave it empty for the nearest release with published results.
     default: ''
   known-failing:
-    description: File that lists the known issues that the build still has, absolute or relative to the workspace; empty for those of its release.
+    description: File that lists the known issues whose failures you accept, absolute or relative to the workspace. matrix/known-failing has one for each published release.
     default: ''
   simulate:
     description: Runs `campaign --simulated` on the target afterwards; empty for no simulation. With `fail-on` set to new, `true` compares the build with its baseline, and ends with the verdict. A time such as 60m also searches at random until it is up; a comparison that is unfinished then fails with exit code 2. Needs JDK 25. It varies the profile itself, and its result is not part of the merged report.
@@ -61,6 +61,8 @@ runs:
         NAME: ${{ inputs.name }}
         SIMULATE: ${{ inputs.simulate }}
       run: |
+        # GitHub does not enforce a required input.
+        if [ -z "$TARGET" ]; then echo 'Set the input "target" to the build or release to test.' >&2; exit 3; fi
         name="$(printf '%s' "${NAME:-$TARGET}" | tr -c 'A-Za-z0-9._-' '_')-shard-${SHARD/\//-of-}"
         echo "name=$name" >> "$GITHUB_OUTPUT"
         # The upload action rejects paths that contain `.` or `..`.

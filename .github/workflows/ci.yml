@@ -76,6 +76,7 @@ jobs:
         with:
           target: ${{ matrix.target }}
           shard: ${{ matrix.shard }}
+          known-failing: ${{ matrix.target != 'reference' && 'matrix/known-failing/5.3.3.txt' || '' }}
 
   report:
     name: report ${{ matrix.target }}
@@ -107,7 +108,7 @@ jobs:
         with: { distribution: temurin, java-version: 17 }
       - uses: actions/setup-go@v7
         with: { go-version: stable, cache: false }
-      - run: npm run matrix -- --old apache:4.9.7 --new apache:5.3.3,apache:5.5.0,reference:new --shard ${{ matrix.shard }} --name shard-${{ strategy.job-index }}
+      - run: npm run matrix -- --old apache:4.9.7 --new apache:5.3.3,apache:5.5.0,reference:new --known-failing matrix/known-failing/5.3.3.txt --shard ${{ matrix.shard }} --name shard-${{ strategy.job-index }}
       - if: ${{ !cancelled() }}
         uses: actions/upload-artifact@v7
         with:

@@ -26,13 +26,13 @@ jobs:
           - npm run drill -- --seed $SEED
           - npm run campaign -- --for 30m --seed $SEED
           - npm run campaign -- --for 30m --seed $SEED --from reference:new
-          - npm run campaign -- --for 1h --seed $SEED --target apache:5.5.1 --simulated
-          - npm run campaign -- --for 2h --seed $SEED --target apache:5.5.1 --fixes --shard 1/2
-          - npm run campaign -- --for 2h --seed $SEED --target apache:5.5.1 --fixes --shard 2/2
+          - npm run campaign -- --for 1h --seed $SEED --target apache:5.5.1 --simulated --known-failing matrix/known-failing/5.5.1.txt
+          - npm run campaign -- --for 2h --seed $SEED --target apache:5.5.1 --known-failing matrix/known-failing/5.5.1.txt --fixes --shard 1/2
+          - npm run campaign -- --for 2h --seed $SEED --target apache:5.5.1 --known-failing matrix/known-failing/5.5.1.txt --fixes --shard 2/2
           - npm run conformance -- --planted
           - npm run conformance -- --planted --target apache:5.5.1
           # These scenarios need particular releases, so no test command runs them.
-          - npm run conformance -- --tags @from-apache --target apache:5.5.1
+          - npm run conformance -- --tags @from-apache --target apache:5.5.1 --known-failing matrix/known-failing/5.5.1.txt
           - npm run conformance -- address-brokers-address-controllers --target apache:5.1.0
           - npm run conformance -- address-brokers-id-controllers --target apache:5.3.3 --broker-target apache:5.1.0
           - npm run conformance -- id-brokers-address-controllers --target apache:5.1.0 --broker-target apache:5.3.3

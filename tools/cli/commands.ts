@@ -48,6 +48,7 @@ const main: readonly SwitchlabCommand[] = [
     about: 'fills the compatibility table for every pair of an old and a new release',
     examples: [
       ['--old 4.9.7 --new 5.5.1 --no-reference', "the guide's table, on these releases only"],
+      ['--old 4.9.7 --new 5.5.1 --known-failing known-failing.txt', 'accept the known issues in your file'],
       ['--old 5.3.3 --new 5.5.1', 'the stages of a rolling upgrade, with a failover each way'],
       ['--old 4.9.7 --new 5.3.3,5.5.1 --budget 10m', 'the best coverage that fits in ten minutes'],
     ],
@@ -57,11 +58,14 @@ const main: readonly SwitchlabCommand[] = [
     script: './rehearse.ts',
     about: 'tries an upgrade on copies of your files and data, and writes a runbook',
     examples: [
-      [`${samplePath('production-4.9')} --dry-run`, 'a sample: every step of its upgrade, without starting anything'],
-      ['conf/ --goal nameservers --dry-run', 'the same for your files and another goal'],
+      [
+        `${samplePath('production-4.9')} --from 4.9.7 --to 5.5.1 --dry-run`,
+        'a sample: every step of its upgrade, without starting anything',
+      ],
+      ['conf/ --goal nameservers --from 4.9.7 --to 5.5.1 --dry-run', 'the same for your files and another goal'],
       ['conf/ --from 4.9.7 --to 5.5.1', 'your cluster, on real Apache releases'],
       ['conf/ --controller new/*.conf --from 4.9.7 --to 5.5.1', 'migrate to controller mode, on real Apache releases'],
-      ['conf/ --store broker-a-0.conf=/backup/a-0/store', 'with a copy of a store'],
+      ['conf/ --from 4.9.7 --to 5.5.1 --store broker-a-0.conf=/backup/a-0/store', 'with a copy of a store'],
     ],
   },
 ];
@@ -72,13 +76,13 @@ const operating: readonly SwitchlabCommand[] = [
     script: './doctor.ts',
     about: 'finds errors in configuration files, or in a running cluster',
     examples: [
-      [samplePath('production'), 'a sample: the files of all machines in one folder'],
-      ['collected/ --hosts-by-folder', 'a folder for each machine: collected/mq-1/broker.conf'],
-      ['--namesrv n.conf --controller c.conf --broker a-0.conf', 'single files'],
+      [`${samplePath('production')} --version 5.5.1`, 'a sample: the files of all machines in one folder'],
+      ['collected/ --version 5.5.1 --hosts-by-folder', 'a folder for each machine: collected/mq-1/broker.conf'],
+      ['--namesrv n.conf --controller c.conf --broker a-0.conf --version 5.5.1', 'single files'],
       ['conf/ --version 5.5.1 broker=5.1.0', 'a different release for each role'],
-      ['conf/ --store a-0.conf=/data/rocketmq/store', 'also check the identity and epochs in a store'],
-      ['--live 127.0.0.1:9876', 'a running cluster, read-only'],
-      ['conf/ --format sarif > doctor.sarif', 'for code scanning', 'for programs'],
+      ['conf/ --version 5.5.1 --store a-0.conf=/data/rocketmq/store', 'also check the identity and epochs in a store'],
+      ['--live 127.0.0.1:9876 --version 5.5.1', 'a running cluster, read-only'],
+      ['conf/ --version 5.5.1 --format sarif > doctor.sarif', 'for code scanning', 'for programs'],
     ],
   },
   {

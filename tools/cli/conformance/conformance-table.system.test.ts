@@ -18,6 +18,8 @@ test('--cluster leads its report with the table, and writes no secret of the top
   const { exitCode, all, files } = await runTable([
     '--cluster',
     topology,
+    '--target',
+    'reference',
     '--profile',
     'compressed',
     '--without',

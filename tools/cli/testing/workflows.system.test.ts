@@ -139,6 +139,13 @@ test('the merge action works with one downloaded shard and with several', async 
   }
 });
 
+test('the action refuses to run without a target', async () => {
+  const script = `npm() { echo ran; }\n${actions.get('action.yml')!.runs.steps.find(({ run }) => run)!.run}`;
+  const { stdout, stderr, exitCode } = await execa('bash', ['-ec', script], { env: { TARGET: '' }, reject: false });
+  assert.deepEqual([exitCode, stdout], [3, '']);
+  assert.match(stderr, /Set the input "target"/);
+});
+
 test('the action simulates with the same expected failures, even after a failed gate, and fails if either does', async () => {
   await using folder = await temporaryFolder();
   const runWith = async (SIMULATE: string, conformance: number, campaign: number) => {

@@ -25,7 +25,7 @@ function commandsIn(text: string): string[] {
 const pagesIn = (text: string) => Array.from(text.matchAll(/\]\((?!README|#)([^)]+)\)/g), ([, target]) => target!);
 
 test('the Chinese README has the commands of the English one, in the same order', () => {
-  assert.ok(commandsIn(english).includes('npm run doctor -- configs/samples/production'));
+  assert.ok(commandsIn(english).includes('npm run doctor -- configs/samples/production --version 5.5.1'));
   const withoutOutputs = english.replaceAll(/^```text\n[^]*?^```$/gm, '');
   assert.deepEqual(commandsIn(withoutOutputs).slice(0, 2), ['npm start', 'npm test']);
   assert.deepEqual(commandsIn(chinese), commandsIn(english));
