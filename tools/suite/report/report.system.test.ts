@@ -133,14 +133,18 @@ test('the JSON schema in docs matches the one generated from the code', () => {
   assert.deepEqual(readSchema(), reportJsonSchema(), 'node tools/dev/publish/write-schema.ts writes it anew');
 });
 
-test("SARIF results carry the requirement, the feature file's line, and suppressions for known issues", () => {
+test("SARIF results carry the requirement, the feature file's line, and suppressions for accepted known issues", () => {
   const deviating = results.map((result) =>
     result.verdict === 'fail' ? Object.assign({}, result, { deviation: 'known (#1)' }) : result,
   );
   const known = deviating.map((scenario, i) =>
-    i === 3 ? Object.assign({}, scenario, { verdict: 'deviates' }) : scenario,
+    i === 3 ? Object.assign({}, scenario, { verdict: 'deviates', knownIssues: ['x'] }) : scenario,
   );
-  const sarif = JSON.parse(renderSarif(report(known), readRequirements())) as Sarif;
+  const [unaccepted] = (JSON.parse(renderSarif(report(known), readRequirements())) as Sarif).runs;
+  assert.partialDeepStrictEqual(unaccepted!.results[2], { level: 'error' });
+  assert.deepEqual(unaccepted!.results[2]!.suppressions, []);
+  const knownFailing = { file: 'list', lines: { x: 1 } };
+  const sarif = JSON.parse(renderSarif({ ...report(known), knownFailing }, readRequirements())) as Sarif;
   const [run] = sarif.runs;
   assert.deepEqual(run!.results.map(({ ruleId, level, kind }) => [ruleId, level, kind]).slice(0, 3), [
     ['CTL-CMP-02', 'error', 'fail'],

@@ -163,9 +163,12 @@ test("report compare accepts a run's name instead of its path", async () => {
   assert.match(stderr, /schema 1/);
 });
 
-test('a written report reads back unchanged, with the verdicts of its statements', () => {
+test('a written report reads back unchanged, with its outcome and the verdicts of its statements', () => {
   const report = fixtureReport(results);
   writeReports(report, [], folder.path);
-  assert.deepEqual(readReport(folder.path).report, JSON.parse(JSON.stringify(withStatements(report))));
+  assert.deepEqual(
+    readReport(folder.path).report,
+    JSON.parse(JSON.stringify({ ...withStatements(report), outcome: 'failed' })),
+  );
   for (const file of ['report.html', 'junit.xml', 'report.sarif']) assert.ok(existsSync(path.join(folder.path, file)));
 });
