@@ -26,6 +26,7 @@ environment:
   HOME: '{folder}'
 # These optional keys are not needed here:
 #   account           a file with the clients' accessKey and secretKey
+#   network           loopback (default) stops a server that listens on another address; open allows it
 #   config.rename     keys to rename; config.drop omits keys, and config.set adds some
 #   config.templates  for each role, a template with {{key}} placeholders, which replaces the properties file
 

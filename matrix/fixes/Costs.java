@@ -1,4 +1,4 @@
-// Measures what the patches cost on real servers with default file sizes and timeouts. It uses fixed loopback ports.
+// Measures what the patches cost on real servers with default file sizes and timeouts. It uses fixed loopback ports. Run it in the checkout's root.
 //   java -cp "<lib>/*" Costs.java <lib of the build to test> <RocketMQ home with conf/logback.xml> <new folder> fixed|controller|sync
 import java.nio.file.*;
 import java.util.*;
@@ -221,6 +221,7 @@ public class Costs {
     List<String> command = new ArrayList<>(List.of("java", "-Xms512m", "-Xmx1g", "-XX:+UseSerialGC", "-Xverify:none", "-Dtls.server.mode=disabled",
         "-XX:TieredStopAtLevel=" + (port == NS ? 1 : 4), "-Duser.home=" + own, "-Drocketmq.home.dir=" + home,
         "-Drmq.logback.configurationFile=" + home + "/conf/logback.xml"));
+    command.add("-javaagent:tools/lab/targets/listen-agent/listen-agent.jar=127.0.0.1");
     for (String part : List.of("java.nio", "sun.nio.ch", "jdk.internal.ref", "jdk.internal.misc", "java.lang")) command.add("--add-opens=java.base/" + part + "=ALL-UNNAMED");
     command.addAll(List.of("-cp", lib + "/*", "org.apache.rocketmq." + main, "-c", conf.toString()));
     running.put(port, new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.appendTo(own.resolve("out").toFile())).start());

@@ -21,6 +21,12 @@ export function withoutBrackets(host: string): string {
   return host.replace(/^\[(.+)\]$/, '$1');
 }
 
+/** The host to listen on for a socket that has no `bindAddress`, and that others reach at `announcedHost`. */
+export function listenHostFor(announcedHost: string): string {
+  // macOS has no other loopback address.
+  return announcedHost.startsWith('127.') ? '127.0.0.1' : withoutBrackets(announcedHost);
+}
+
 /** Splits a `host:port;host:port` list from a tool's option, trimming spaces and dropping empty items. */
 export function splitAddresses(list: string): string[] {
   return list

@@ -140,8 +140,8 @@ async function startLocked(options: LockedOptions): Promise<RunningServer> {
   };
   try {
     const page = prometheus as PrometheusMetrics | null;
-    if (page !== null)
-      exporter = await startExporter(() => page.text(), config.metricsPromExporterHost, config.metricsPromExporterPort);
+    const metricsHost = config.metricsPromExporterHost.trim() || config.bindAddress;
+    if (page !== null) exporter = await startExporter(() => page.text(), metricsHost, config.metricsPromExporterPort);
     await server.start();
     driver.start();
     elections.start();

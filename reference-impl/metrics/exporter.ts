@@ -11,7 +11,6 @@ export interface Exporter {
  * Serves metrics over HTTP on every path, like Apache RocketMQ's exporter. Rejects with PORT_IN_USE, or with
  * ADDRESS_ILLEGAL if `host` is not a local address.
  * @param text renders the metrics for each scrape
- * @param host the address to bind, or blank for all addresses
  */
 export async function startExporter(text: () => string, host: string, port: number): Promise<Exporter> {
   // `node:http` is loaded lazily so that servers without an exporter start faster.
@@ -22,14 +21,13 @@ export async function startExporter(text: () => string, host: string, port: numb
       response.writeHead(500).end(errorText(thrown));
     }
   });
-  const bound = host.trim() === '' ? '0.0.0.0' : host;
   await new Promise<void>((resolve, reject) => {
-    server.once('error', (cause: NodeJS.ErrnoException) => reject(listenError(cause, bound, port)));
-    server.listen(port, bound, resolve);
+    server.once('error', (cause: NodeJS.ErrnoException) => reject(listenError(cause, host, port)));
+    server.listen(port, host, resolve);
   });
   const listening = server.address() as { readonly port: number };
   return {
-    address: `${bound}:${listening.port}`,
+    address: `${host}:${listening.port}`,
     stop: () =>
       new Promise((resolve) => {
         server.close(() => resolve());

@@ -3,6 +3,7 @@ import { plannedAddress, type PlannedServer } from '../lab/cluster/plan-servers.
 import { prepareTargets } from '../lab/cluster/prepare-targets.ts';
 import { parseFaultName } from '../lab/faults/faults.ts';
 import { temporaryFolder } from '../lab/machine/folders.ts';
+import { assertListenHost, loopbackHost } from '../lab/machine/listening.ts';
 import type { LabProcess } from '../lab/machine/processes.ts';
 import type { Link } from '../lab/network/link.ts';
 import { startLinkServer } from '../lab/network/link-server.ts';
@@ -44,6 +45,8 @@ export class HostedCluster implements Omit<ClusterOperations, 'start'> {
 
   /** Resolves when every server is ready and every broker has joined its group. */
   static async start(request: StartRequest, say: (line: string) => void): Promise<HostedCluster> {
+    const listen = request.listen ?? loopbackHost;
+    assertListenHost('listen', listen);
     const topology = readTopology(...request.topology);
     const guest = request.guest === null ? null : await resolveTargets(request.guest);
     const targets = parseTargets(await resolveTargets(request.target), guest);
@@ -70,6 +73,7 @@ export class HostedCluster implements Omit<ClusterOperations, 'start'> {
         config,
         configOf,
         failpoints: request.failpoints,
+        listen,
       }),
     );
     assertSettingsApplied(cluster.plan, request);

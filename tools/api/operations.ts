@@ -14,6 +14,7 @@ export interface StartRequest {
   readonly config: NonNullable<StartClusterOptions['config']>;
   readonly configOf: Readonly<Record<string, Settings>>;
   readonly links: boolean | null;
+  readonly listen: string | null;
   /** The absolute path of the folder for logs, or null for a temporary folder. */
   readonly logFolder: string | null;
 }

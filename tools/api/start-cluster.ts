@@ -33,6 +33,7 @@ const startOptions = optionsSchema<StartClusterOptions>({
   }),
   configOf: recordSchema(settingsSchema),
   links: booleanSchema,
+  listen: stringSchema,
   logFolder: stringSchema,
   log: callbackSchema('console.log'),
   signal: abortSignalSchema,
@@ -74,6 +75,7 @@ function requestOf(options: StartClusterOptions): StartRequest {
     config: config ?? {},
     configOf: configOf ?? {},
     links: links ?? null,
+    listen: options.listen ?? null,
     logFolder: typeof logFolder === 'string' ? path.resolve(logFolder) : null,
   };
 }

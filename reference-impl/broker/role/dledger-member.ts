@@ -1,4 +1,4 @@
-import { parseAddress, splitAddressesUntrimmed } from '../../base/address.ts';
+import { listenHostFor, parseAddress, splitAddressesUntrimmed } from '../../base/address.ts';
 import { steadyClock } from '../../base/clock.ts';
 import { seededRandom } from '../../base/random.ts';
 import { brokerDLedgerMembers } from '../../config/broker.ts';
@@ -66,7 +66,7 @@ export class DLedgerMember {
       log: partLog,
       idleSeconds,
       tls: tls?.server,
-      ...listening(members),
+      ...listening(members, config().bindAddress),
     });
     handlePeerRequests(this.#server, this.#driver);
     handleDLedgerAdminRequests(this.#server, {
@@ -101,10 +101,10 @@ export class DLedgerMember {
 }
 
 /**
- * Returns the address and port to listen on. Apache's DLedger binds to all interfaces; this server binds only to
- * loopback if the member's address is a loopback address.
+ * Returns the address and port to listen on. Apache's DLedger binds to all interfaces; this server binds to the
+ * member's own address, unless `bindAddress` asks for all.
  */
-function listening({ selfAddress }: DLedgerMembers): { bindAddress: string; port: number } {
+function listening({ selfAddress }: DLedgerMembers, configured: string): { bindAddress: string; port: number } {
   const { host, port } = parseAddress(selfAddress);
-  return { bindAddress: host.startsWith('127.') ? '127.0.0.1' : '0.0.0.0', port };
+  return { bindAddress: configured === '0.0.0.0' ? configured : listenHostFor(host), port };
 }

@@ -1,3 +1,5 @@
+import { listenHostFor } from '../../base/address.ts';
+import type { Release } from '../../base/release.ts';
 import type { BrokerConfig } from '../../config/broker.ts';
 import type { HaOptions } from '../../ha/types.ts';
 import type { RoleDependencies } from './types.ts';
@@ -26,6 +28,11 @@ export function roleIntervals(config: BrokerConfig): RoleIntervals {
   };
 }
 
+/** Release 4.9 has no `bindAddress` setting, and its slaves connect to brokerIP2. */
+export function haBindAddress(release: Release, { bindAddress, brokerIP2 }: BrokerConfig): string {
+  return release === 'new' ? bindAddress : listenHostFor(brokerIP2);
+}
+
 /** Builds the options of the HA service. Settings that can change at runtime are passed as getters. */
 export function haOptions(dependencies: RoleDependencies, identifyMaster: HaOptions['identifyMaster']): HaOptions {
   const { config, addressBook, log, clock, disk, haNetwork: network } = dependencies;
@@ -37,7 +44,7 @@ export function haOptions(dependencies: RoleDependencies, identifyMaster: HaOpti
     network,
     addressBook,
     identifyMaster,
-    bindAddress: current.bindAddress,
+    bindAddress: haBindAddress(dependencies.release, current),
     haListenPort: current.haListenPort,
     get haSendHeartbeatInterval() {
       return config().haSendHeartbeatInterval;

@@ -55,6 +55,12 @@ test('samples, labels and counts match those of a 5.3.3 controller', async (t) =
   assert.equal([...ours].find(([sample]) => sample.startsWith('role '))![1], '3');
 });
 
+test('metrics listen on bindAddress unless they have a host of their own', async (t) => {
+  const settings = { metricsExporterType: 'PROM', metricsPromExporterPort: 0, metricsPromExporterHost: '' } as const;
+  const { addresses } = await start(t, settings);
+  assert.match(addresses.metrics!, /^127\.0\.0\.1:/);
+});
+
 test('histogram buckets match those of a 5.3.3 controller', async (t) => {
   const { addresses } = await start(t, { metricsExporterType: 'PROM', metricsPromExporterPort: 0 });
   const scrape = async () => (await fetch(`http://${addresses.metrics}/`)).text();

@@ -7,7 +7,7 @@ import { installProxy } from '../../lab/cluster/apache-proxy.ts';
 import { type ClientFeature, clientFeatures, prepareClientFeatures } from '../../lab/stock-clients/feature-run.ts';
 import { skipWithout } from '../../lab/machine/needs.fixture.ts';
 
-/** The Proxy listens on all interfaces, so the test runs in a network namespace that has only loopback. */
+/** The clients need the default ports, which are free in a network namespace of the test's own. */
 const ownNetwork = ['--net', '--map-root-user'];
 const node = `'${process.execPath}' --disable-warning=ExperimentalWarning`;
 

@@ -19,6 +19,7 @@ const data = [
   'docs/report.schema.json',
   'docs/schemas/*.json',
   'tools/lab/stock-clients/{java,features,go,proxy/java,probes/java,probes/grpc}/**',
+  'tools/lab/targets/listen-agent/**',
   'tools/suite/bench/java/**',
   'tools/lab/host/simulated/java/**',
 ];

@@ -4,9 +4,11 @@ import type { Account } from '../../../reference-impl/remoting/types.ts';
 import { SetupError } from '../../base/errors.ts';
 import type { Settings } from '../../base/input/settings-file.ts';
 import { secretFileOptions } from '../access/home-files.ts';
+import { loopbackHost } from '../machine/listening.ts';
 import { consoleLogbackXml } from '../targets/apache-installation.ts';
 import { fetchArtifactJars } from '../targets/apache-library.ts';
 import { requireJava } from '../targets/java.ts';
+import { listenAgentOption } from '../targets/listen-agent.ts';
 import { plannedAddress } from './plan-servers.ts';
 import type { ClusterPlan, PlannedProcess } from './plan.ts';
 
@@ -28,6 +30,8 @@ export interface ProxySetup {
   /** The content of the hosts file, which is the JVM's only resolver. */
   readonly hosts: string;
   readonly settings?: Settings;
+  /** The address on which the Proxy listens. Default: loopback. */
+  readonly listen?: string;
 }
 
 /** Refreshes routes every second instead of every 20 s, so that clients find a new master quickly. */
@@ -65,15 +69,18 @@ export function prepareProxy({
   home,
   hosts,
   settings = quickSettings,
+  listen = loopbackHost,
 }: ProxySetup) {
   const [configFile, hostsFile, logback] = [`${proxyName}.json`, 'hosts', 'logback.xml'].map((file) =>
     path.join(home, file),
   );
   mkdirSync(home, { recursive: true });
-  writeFileSync(configFile!, proxyConfig(plan.processes, plan.account, { ...settings, ...ports }), secretFileOptions);
+  const config = proxyConfig(plan.processes, plan.account, { localServeAddr: listen, ...settings, ...ports });
+  writeFileSync(configFile!, config, secretFileOptions);
   writeFileSync(hostsFile!, hosts);
   writeFileSync(logback!, consoleLogbackXml(version));
   const args = [
+    listenAgentOption(listen),
     ...javaOptions,
     `-Duser.home=${home}`,
     `-Djdk.net.hosts.file=${hostsFile}`,
@@ -104,7 +111,6 @@ function proxyConfig(processes: readonly PlannedProcess[], account: Account | nu
     proxyName,
     proxyMode: 'CLUSTER',
     namesrvAddr: namesrvs.map(plannedAddress).join(';'),
-    localServeAddr: '127.0.0.1',
     rocketmqMQClientNum: 1,
     ...settings,
     ...(account === null ? {} : { innerClientAuthenticationCredentials: JSON.stringify(account) }),

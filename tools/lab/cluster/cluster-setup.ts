@@ -38,6 +38,8 @@ export interface ClusterOptions {
   readonly beginsOn?: Target | null;
   /** If true, servers start with their failpoints enabled. A JVM then loads Byteman, which slows its start. */
   readonly failpoints?: boolean;
+  /** The address on which the servers listen. Default: loopback. */
+  readonly listen?: string;
   /** If true, the requests between brokers and controllers pass through a relay that records them. */
   readonly recordsRequests?: boolean;
 }

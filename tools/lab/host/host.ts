@@ -1,4 +1,5 @@
 import type { ProcessInternals } from '../faults/internals.ts';
+import type { Confinement, ServingProcess } from '../machine/confinement.ts';
 import type { DisposableFolder } from '../machine/folders.ts';
 import type { PortSource } from '../machine/ports.ts';
 import type { LabProcess, ProcessSpec } from '../machine/processes.ts';
@@ -44,7 +45,9 @@ export interface ProxyEnds {
 
 export interface ProcessLauncher {
   /** Returns the environment variables that enable a process's failpoints, which may keep files in `folder`. */
-  instrument(target: Target, roles: readonly Role[], folder: string): Record<string, string>;
+  instrument(target: Target, roles: readonly Role[], folder: string, toolOptions?: string): Record<string, string>;
+  /** Checks the sockets of a process that has become ready. See `machine/confinement.ts`. */
+  verifyConfinement(server: ServingProcess, confinement: Confinement): Promise<boolean>;
   createProcess(spec: ProcessSpec): LabProcess;
   internalsOf(spec: ProcessSpec): ProcessInternals;
 }

@@ -2,11 +2,10 @@ import { findClosestWord } from '../../../reference-impl/config/nearest.ts';
 import { type FaultName, faults, clearAllFaults } from '../faults/faults.ts';
 import type { FaultyServer } from '../faults/faulty-server.ts';
 import { withLock } from '../machine/lock.ts';
-import { awaitGroupExit, signalProcessGroup } from '../machine/process-group.ts';
-import { lastLinesOfFile } from '../machine/processes.ts';
-import { ProcessExit, SetupError } from '../../base/errors.ts';
+import { signalProcessGroup } from '../machine/process-group.ts';
+import { SetupError } from '../../base/errors.ts';
 import { switchlabCommand } from '../../base/text/own-command.ts';
-import { until } from '../../base/waiting/until.ts';
+import { awaitReady, killLocalProcess } from './await-ready.ts';
 import { launchDetached } from './launch.ts';
 import { stopProcesses, isStillAlive } from './stop-processes.ts';
 import {
@@ -18,7 +17,7 @@ import {
   type LocalProcess,
   writeLocalCluster,
 } from './state.ts';
-import { fetchGroupStates, fetchServerStatuses } from './status.ts';
+import { fetchGroupStates } from './status.ts';
 import { realInternals } from '../host/real/internals.ts';
 
 /**
@@ -43,10 +42,7 @@ export async function clearServerFaults(name: ClusterName, server: string, deadl
  */
 function faultyServer(name: ClusterName, process: LocalProcess, readyMs = 0): FaultyServer {
   const { stopMs } = readLocalCluster(name)!;
-  const kill = async () => {
-    signalProcessGroup(process.pid, 'SIGKILL');
-    await awaitGroupExit(process.pid);
-  };
+  const kill = () => killLocalProcess(process);
   return {
     name: process.name,
     internals: realInternals({ name: process.name, env: process.launch?.env ?? {} }),
@@ -89,13 +85,7 @@ async function startServer(name: ClusterName, server: string, deadlineMs: number
     });
     return again;
   });
-  const poll = async () => {
-    if (!isStillAlive(started))
-      throw new ProcessExit(`${started.name} exited unexpectedly.\n${lastLinesOfFile(started.logFile)}`);
-    return await fetchServerStatuses({ processes: [started] });
-  };
-  const serve = (servers: Awaited<ReturnType<typeof poll>>) => servers.every(({ ready }) => ready);
-  await until(`${started.name} is not serving requests`, poll, serve, { deadlineMs });
+  await awaitReady(started, deadlineMs);
 }
 
 /**

@@ -6,9 +6,6 @@ import { jvmHostsFileText } from '../settings/hosts-text.ts';
 import { launchDetached } from './launch.ts';
 import type { ClusterName, StoredLaunchCommand, LocalProcess } from './state.ts';
 
-export const proxyWarning =
-  "The Proxy's two ports are open to your network: it listens on all addresses, and no setting changes that.";
-
 /**
  * Starts the Proxy in front of running brokers.
  * @param folder the cluster's folder
@@ -19,12 +16,14 @@ export async function launchProxy(
   folder: string,
   plan: Pick<ClusterPlan, 'processes' | 'account'>,
   source: PortSource,
+  listen: string,
 ): Promise<LocalProcess> {
   const home = path.join(folder, proxyName);
   // The unnamed cluster uses the default ports: 8080 for remoting and 8081 for gRPC.
   const portSource = name === null ? wellKnownPorts(8_080) : source;
   const ports = { remotingListenPort: await portSource.reserve(), grpcServerPort: await portSource.reserve() };
-  const { configFile, ...commandLine } = prepareProxy({ installed, plan, ports, home, hosts: jvmHostsFileText({}) });
+  const hosts = jvmHostsFileText({});
+  const { configFile, ...commandLine } = prepareProxy({ installed, plan, ports, home, hosts, listen });
   const launch: StoredLaunchCommand = { ...commandLine, workingFolder: home };
   const logFile = path.join(folder, 'logs', `${proxyName}.log`);
   return {
@@ -35,7 +34,8 @@ export async function launchProxy(
     logFile,
     configFile,
     probe: 'answer',
-    servers: [{ name: proxyName, role: 'proxy', address: `127.0.0.1:${ports.grpcServerPort}`, group: null }],
+    servers: [{ name: proxyName, role: 'proxy', address: `${listen}:${ports.grpcServerPort}`, group: null }],
     launch,
+    confinement: { host: listen, isFromTargetFile: false },
   };
 }

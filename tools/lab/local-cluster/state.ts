@@ -4,6 +4,7 @@ import { errorText } from '../../../reference-impl/base/errors.ts';
 import { SetupError } from '../../base/errors.ts';
 import { switchlabCommand } from '../../base/text/own-command.ts';
 import type { Role } from '../settings/role.ts';
+import type { Confinement } from '../machine/confinement.ts';
 import type { StopSignals } from '../machine/processes.ts';
 import { removeOwned } from '../machine/ownership.ts';
 import { stateRoot } from '../../base/paths/own-folders.ts';
@@ -12,7 +13,7 @@ import type { ServerIdentity } from '../../model/cluster/server.ts';
 export interface LocalServer extends ServerIdentity<Role | 'proxy'> {
   readonly name: string;
   readonly role: Role | 'proxy';
-  /** `host:port`, on loopback. */
+  /** `host:port`. */
   readonly address: string;
   readonly group: { readonly name: string; readonly elected: boolean } | null;
 }
@@ -32,6 +33,8 @@ export interface LocalProcess {
   readonly servers: readonly LocalServer[];
   /** The command for a restart. Absent in state files of early versions. */
   readonly launch?: StoredLaunchCommand;
+  /** Null if the target file lets the server listen anywhere. Absent in state files of 0.10.0 and earlier. */
+  readonly confinement?: Confinement | null;
 }
 
 export interface StoredLaunchCommand {

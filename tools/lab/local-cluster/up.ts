@@ -15,7 +15,8 @@ import type { Profile } from '../settings/profile.ts';
 import type { Targets } from '../targets/targets.ts';
 import { readTopology } from '../settings/topology.ts';
 import { until } from '../../base/waiting/until.ts';
-import { stopProcesses, isStillAlive } from './stop-processes.ts';
+import { awaitReady } from './await-ready.ts';
+import { stopProcesses } from './stop-processes.ts';
 import { launchDetached } from './launch.ts';
 import {
   clusterFolder,
@@ -28,7 +29,7 @@ import {
 } from './state.ts';
 import { type InstalledProxy, proxyName } from '../cluster/apache-proxy.ts';
 import { launchProxy } from './proxy.ts';
-import { fetchGroupStates, fetchServerStatuses } from './status.ts';
+import { fetchGroupStates } from './status.ts';
 import { isGroupHealthy } from '../cluster/group-state.ts';
 import type { FailpointSupport } from '../host/real/install-failpoints.ts';
 import { claimClusterFolder } from './claim.ts';
@@ -49,6 +50,8 @@ export interface ClusterUpOptions {
   readonly failpoints?: FailpointSupport;
   /** The installed Proxy to start, or null to start none. */
   readonly proxy: InstalledProxy | null;
+  /** The address on which the servers listen. */
+  readonly listen: string;
   readonly interrupted: AbortSignal;
   readonly say: (line: string) => void;
 }
@@ -66,7 +69,7 @@ const noLinks = 'a cluster started with `cluster up` has no proxies on its links
  * `SetupError` if the cluster already exists, or `ProcessExit` or `ConditionFailure`.
  */
 export async function startLocalCluster(options: ClusterUpOptions): Promise<LocalCluster> {
-  const { name, topology, target, targets, profile, proxy, interrupted } = options;
+  const { name, topology, target, targets, profile, proxy, listen, interrupted } = options;
   const parts = readTopology(...topology);
   const folder = clusterFolder(name);
   await using _claim = await claimClusterFolder(name, options.say);
@@ -96,6 +99,7 @@ export async function startLocalCluster(options: ClusterUpOptions): Promise<Loca
       ports,
       noToxiproxy: noLinks,
       mayEnter: false,
+      listen,
     });
     const planned = plan.processes.map((process) => process.name);
     cluster = { ...cluster, starting: proxy === null ? planned : [...planned, proxyName] };
@@ -109,9 +113,10 @@ export async function startLocalCluster(options: ClusterUpOptions): Promise<Loca
     });
     await within(whole, Number.POSITIVE_INFINITY, interrupted);
     if (proxy !== null) {
-      const started = await launchProxy(name, proxy, folder, plan, ports);
+      const started = await launchProxy(name, proxy, folder, plan, ports, listen);
       record(started);
-      await proxyServes(started, options);
+      await within(awaitReady(started, proxyReadyMs), Number.POSITIVE_INFINITY, interrupted);
+      options.say(`${started.name} is ready`);
     }
     const { starting: _, ...finished } = cluster;
     writeLocalCluster(name, finished);
@@ -154,25 +159,10 @@ async function startWave(
     return { prepared, process };
   });
   const serving = started.map(async ({ prepared, process }) => {
-    const poll = async () => {
-      if (isStillAlive(process)) return await prepared.isReady();
-      throw new ProcessExit(`${process.name} exited unexpectedly.\n${lastLinesOfFile(process.logFile)}`);
-    };
-    await until(`${process.name} is ready`, poll, (ready) => ready, { deadlineMs: profile.deadlines.ready });
+    await awaitReady(process, profile.deadlines.ready, () => prepared.isReady());
     say(`${process.name} is ready`);
   });
   await within(Promise.all(serving), Number.POSITIVE_INFINITY, interrupted);
-}
-
-async function proxyServes(process: LocalProcess, { interrupted, say }: ClusterUpOptions): Promise<void> {
-  const poll = async () => {
-    if (!isStillAlive(process))
-      throw new ProcessExit(`${process.name} exited unexpectedly.\n${lastLinesOfFile(process.logFile)}`);
-    return (await fetchServerStatuses({ processes: [process] })).every(({ ready }) => ready);
-  };
-  const serving = until(`${process.name} is ready`, poll, (ready) => ready, { deadlineMs: proxyReadyMs });
-  await within(serving, Number.POSITIVE_INFINITY, interrupted);
-  say(`${process.name} is ready`);
 }
 
 function prepare(planned: PlannedProcess, folder: string, { profile, failpoints }: ClusterUpOptions): PreparedProcess {
@@ -195,7 +185,7 @@ function launchPlanned(name: ClusterName, prepared: PreparedProcess, planned: Pl
     };
     return { name: server.name, role: server.role, address: plannedAddress(server), group };
   });
-  const { configFile, readiness } = prepared;
+  const { configFile, readiness, confinement } = prepared;
   const launch = { command, args, env, workingFolder };
   return {
     name: process,
@@ -206,5 +196,6 @@ function launchPlanned(name: ClusterName, prepared: PreparedProcess, planned: Pl
     probe: readiness.probe,
     servers,
     launch,
+    confinement,
   };
 }

@@ -5,7 +5,7 @@ import { everyPsStat, psPidsWithVariable, type ProcessStat, psStat } from './ps.
 const ticksPerSecond = 100;
 
 /** macOS has no /proc, so `ps` is used there. SWITCHLAB_PROC=ps selects `ps` on Linux too. */
-const hasProc = process.env.SWITCHLAB_PROC !== 'ps' && existsSync('/proc/self/stat');
+export const hasProc: boolean = process.env.SWITCHLAB_PROC !== 'ps' && existsSync('/proc/self/stat');
 
 export function processStat(pid: number | string): ProcessStat | null {
   if (!hasProc) return psStat(Number(pid));
@@ -47,6 +47,11 @@ export function serverCpuSeconds(pid: number): number {
   const rootStat = processStat(pid)!;
   const processes = rootStat.group === pid ? everyProcessStat().filter(({ group }) => group === pid) : [rootStat];
   return processes.reduce((sum, { cpuSeconds }) => sum + cpuSeconds, 0);
+}
+
+/** Needs /proc. */
+export function pidsOfGroup(group: number): number[] {
+  return pids().filter((pid) => processStat(pid)?.group === group);
 }
 
 export function pidsWithVariable(name: string, value: string): number[] {

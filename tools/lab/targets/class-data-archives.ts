@@ -14,6 +14,14 @@ export const skipVerificationOption = '-XX:-BytecodeVerificationRemote';
 /** The JVM option that loads a class-data archive. The archive's path must be appended. */
 export const archiveOption = '-XX:SharedArchiveFile=';
 
+/** The JVM options without which a JVM that has an agent neither writes an archive, nor loads one written that way. */
+export const archiveWithAgentOptions: readonly string[] = [
+  '-XX:+UnlockDiagnosticVMOptions',
+  '-XX:+AllowArchivingWithJavaAgent',
+];
+
+const recordingOptions = [...archiveWithAgentOptions, '-XX:+RecordDynamicDumpInfo'];
+
 const dumpDeadlineMs = 60_000;
 
 /**
@@ -42,7 +50,7 @@ function recordingLaunch(target: Target): Target['launch'] {
     const launch = target.launch(spec);
     // A JVM that has loaded an archive refuses to record another.
     const args = launch.args.filter((arg) => arg !== skipVerificationOption && !arg.startsWith(archiveOption));
-    return { ...launch, args: ['-XX:+RecordDynamicDumpInfo', ...args] };
+    return { ...launch, args: [...recordingOptions, ...args] };
   };
 }
 
@@ -50,7 +58,7 @@ function recordingLaunch(target: Target): Target['launch'] {
 const probeMs = 60_000;
 
 async function canDump(): Promise<boolean> {
-  const java = await execa('java', ['-XX:+RecordDynamicDumpInfo', '-version'], { reject: false, timeout: probeMs });
+  const java = await execa('java', [...recordingOptions, '-version'], { reject: false, timeout: probeMs });
   const jcmd = await execa('jcmd', ['-h'], { reject: false, timeout: probeMs });
   return !java.failed && !jcmd.failed;
 }

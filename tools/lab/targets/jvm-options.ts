@@ -3,6 +3,7 @@ import type { Release } from '../../../reference-impl/base/release.ts';
 import { jvmHostsFileText } from '../settings/hosts-text.ts';
 import { skipVerificationOption } from './class-data-archives.ts';
 import { javaMajorVersion, moduleAccessOptions } from './java.ts';
+import { listenAgentOption } from './listen-agent.ts';
 import type { LaunchSpec } from './target.ts';
 
 /**
@@ -73,17 +74,19 @@ interface JvmLaunch {
 }
 
 /**
- * The JVM options of an Apache server in the lab, apart from the garbage collector. They reduce its processor time, and
- * change none of RocketMQ's settings or timers.
+ * The JVM options of an Apache server in the lab, apart from the garbage collector. They confine it to one address and
+ * reduce its processor time, and change none of RocketMQ's settings or timers.
  * @param java the Java version, such as `17.0.15`. If it is unknown, only options that Java 8 accepts are used
  */
-export function labJvmOptions({ role, folder, hosts, tls }: LaunchSpec, release: Release, java = '1.8'): JvmLaunch {
+export function labJvmOptions(spec: LaunchSpec, release: Release, java = '1.8'): JvmLaunch {
+  const { role, folder, hosts, tls, listen } = spec;
   const hostsFile = path.join(folder, 'hosts');
   const directivesFile = path.join(folder, 'compiler-directives.json');
   // Java 8 has no compiler directives.
   const compilesHotLoops = role === 'broker' && release === 'new' && javaMajorVersion(java) > 8;
   return {
     options: [
+      listenAgentOption(listen),
       ...memory,
       heapLimitOf(role),
       ...hugePages,

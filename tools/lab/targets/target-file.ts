@@ -143,6 +143,8 @@ export function targetFileSchema(targetFolder: string) {
           broker: template.nullish(),
         }),
       }),
+      /** With `open`, the servers may listen on any address. */
+      network: optionalWithDefault(z.enum(['loopback', 'open']), 'loopback'),
       ready: strictMappingSchema({
         output: optionalWithDefault(pattern.nullable(), null),
         probe: optionalWithDefault(z.enum(['answer', 'connect']), 'answer'),

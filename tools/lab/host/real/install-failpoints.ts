@@ -43,12 +43,14 @@ export async function prepareFailpointSupport(targets: readonly Target[]): Promi
  * of the run. Every JVM reads `JAVA_TOOL_OPTIONS`, whatever script starts it, and can load Byteman only once.
  * @param support undefined if the process runs without failpoints
  * @param roles the roles of the servers in the process
+ * @param toolOptions the value that `JAVA_TOOL_OPTIONS` would have without Byteman
  */
 export function instrumentProcess(
   support: FailpointSupport | undefined,
   target: Target,
   roles: readonly Role[],
   folder: string,
+  toolOptions: string = process.env.JAVA_TOOL_OPTIONS ?? '',
 ): Record<string, string> {
   const rules = activeBytemanRules();
   const scripts = new Set([
@@ -59,7 +61,7 @@ export function instrumentProcess(
   if (scripts.size === 0) return env;
   const options = [...Array.from(scripts, (script) => `script:${script}`), 'listener:false', exactClassesOnly];
   const agent = `"-javaagent:${rules?.agent ?? support?.agent}=${options.join(',')}"`;
-  return { ...env, JAVA_TOOL_OPTIONS: `${process.env.JAVA_TOOL_OPTIONS ?? ''} ${agent}`.trim() };
+  return { ...env, JAVA_TOOL_OPTIONS: `${toolOptions} ${agent}`.trim() };
 }
 
 /**

@@ -1,3 +1,4 @@
+import { verifyConfinement } from '../../machine/confinement.ts';
 import { temporaryFolder } from '../../machine/folders.ts';
 import { clusterPorts } from '../../machine/ports.ts';
 import { createProcess } from '../../machine/processes.ts';
@@ -34,7 +35,8 @@ export function realHost(toxiproxyUrl: string | null = null): Host {
  */
 export function realLauncher(support?: FailpointSupport): ProcessLauncher {
   return {
-    instrument: (target, roles, folder) => instrumentProcess(support, target, roles, folder),
+    instrument: (...process) => instrumentProcess(support, ...process),
+    verifyConfinement,
     createProcess,
     internalsOf: realInternals,
   };

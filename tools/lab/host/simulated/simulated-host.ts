@@ -112,6 +112,8 @@ export class SimulatedHost implements Host, AsyncDisposable {
   async launcher(_targets: Targets, hasFailpoints: boolean): Promise<ProcessLauncher> {
     return {
       instrument: () => ({}),
+      // Simulated servers have no real sockets.
+      verifyConfinement: () => Promise.resolve(true),
       createProcess: (spec) => {
         const machine = this.machine(spec.name);
         if (hasFailpoints) machine.tell({ do: 'track-disk' });

@@ -1,4 +1,4 @@
-// Runs a server that listens on all interfaces in a network namespace that has only loopback. Unix sockets are not
+// Runs a server in a network namespace that has only loopback. Unix sockets are not
 // confined to a namespace, so they carry its connections in and out, with the same port numbers on both sides.
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -42,7 +42,7 @@ export async function assertNamespacesAvailable(what: string): Promise<void> {
   const { failed } = await execa('unshare', [...unshare, 'ip', 'link', 'set', 'lo', 'up'], { reject: false });
   if (!failed) return;
   throw new Unsupported(
-    `${what} listens on all interfaces, so it runs only in a network namespace. That needs Linux with unshare and ip, and permission to create user namespaces.`,
+    `${what} runs in a network namespace, in which the lab controls its connections. That needs Linux with unshare and ip, and permission to create user namespaces.`,
   );
 }
 

@@ -9,6 +9,7 @@ import { clusterHostsFileText } from '../../../../lab/stock-clients/hosts.ts';
 import { javaArguments } from '../../../../lab/stock-clients/java-client.ts';
 import { skipVerificationOption } from '../../../../lab/targets/class-data-archives.ts';
 import { installApache } from '../../../../lab/targets/apache-installation.ts';
+import { archiveWithAgentOptions } from '../../../../lab/targets/class-data-archives.ts';
 
 export interface MqadminOutput {
   readonly stdout: string;
@@ -41,7 +42,7 @@ export async function stockMqadmin(version: string, cluster: Cluster, scratch: s
   const options = [
     '-XX:+UnlockDiagnosticVMOptions',
     skipVerificationOption,
-    ...(existsSync(archive) ? [`-XX:SharedArchiveFile=${archive}`] : []),
+    ...(existsSync(archive) ? [...archiveWithAgentOptions, `-XX:SharedArchiveFile=${archive}`] : []),
     // Without -n, mqadmin asks a web server for the NameServers. This keeps that request on an unused local port.
     `-Drocketmq.namesrv.domain=127.0.0.1:${await clusterPorts().reserve()}`,
   ];

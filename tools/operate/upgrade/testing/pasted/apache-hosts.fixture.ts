@@ -13,6 +13,8 @@ import { clusterPorts } from '../../../../lab/machine/ports.ts';
 import { javaArguments } from '../../../../lab/stock-clients/java-client.ts';
 import { installApache } from '../../../../lab/targets/apache-installation.ts';
 import { moduleAccessOptions } from '../../../../lab/targets/java.ts';
+import { archiveWithAgentOptions } from '../../../../lab/targets/class-data-archives.ts';
+import { listenAgentOption } from '../../../../lab/targets/listen-agent.ts';
 import { writeFiles } from '../containers.fixture.ts';
 
 export const releases = { from: '4.9.7', to: '5.5.1' } as const;
@@ -54,7 +56,8 @@ nohup sh $ROCKETMQ_HOME/bin/${program} -c ${folder}/${name}.properties >> ${home
   const startScripts: string[] = [];
   const namesrvs: string[] = [];
   for (const [i, host] of hosts.entries()) {
-    for (const version of Object.values(releases)) await install(version, homeOf(i), pidFile, await ports.reserve());
+    for (const version of Object.values(releases))
+      await install(version, host, homeOf(i), pidFile, await ports.reserve());
     const listenPort = await ports.reserve();
     namesrvs.push(`${host}:${listenPort}`);
     startScripts.push(writeServer(i, 'namesrv', 'mqnamesrv', { listenPort }));
@@ -95,7 +98,13 @@ nohup sh $ROCKETMQ_HOME/bin/${program} -c ${folder}/${name}.properties >> ${home
 }
 
 /** @param unusedPort receives the request with which a program without -n asks a web server for the NameServers */
-async function install(version: string, home: string, pidFile: string, unusedPort: number): Promise<void> {
+async function install(
+  version: string,
+  host: string,
+  home: string,
+  pidFile: string,
+  unusedPort: number,
+): Promise<void> {
   const release = version === releases.from ? 'old' : 'new';
   const installation = await installApache(version, release);
   const folder = path.join(home, `rocketmq-${version}`);
@@ -105,8 +114,9 @@ async function install(version: string, home: string, pidFile: string, unusedPor
   for (const [program, mainClass] of Object.entries(mainClasses)) {
     const run = { mainClass, args: [], folder: path.join(home, `${program}-${version}`) };
     const args = [
+      listenAgentOption(host),
       ...moduleAccessOptions(release, installation.java),
-      ...(existsSync(archive) ? [`-XX:SharedArchiveFile=${archive}`] : []),
+      ...(existsSync(archive) ? [...archiveWithAgentOptions, `-XX:SharedArchiveFile=${archive}`] : []),
       `-Djava.library.path=${installation.native}`,
       `-Drocketmq.namesrv.domain=127.0.0.1:${unusedPort}`,
       ...(await javaArguments(release === 'old' ? '4.9.7' : '5.3.3', [path.join(installation.lib, '*')], run)),
