@@ -3,7 +3,7 @@
 // Node 18 and later.
 import { spawn } from 'node:child_process';
 import { copyFileSync, existsSync, lstatSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
-import { renameSync, rmSync, writeFileSync } from 'node:fs';
+import { linkSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { constants } from 'node:os';
 import path from 'node:path';
 import { startToxiproxyEarly } from './early-toxiproxy.mjs';
@@ -70,7 +70,7 @@ export async function installMissingPackages(root, [script, ...args]) {
   if (!isReady()) {
     const endEarlyWork = wanted === labPackages ? startToxiproxyEarly(root, command, args) : undefined;
     if (!isLight || !isInstalled(root, wanted)) await installPackages(root, wanted);
-    if (node() === undefined) await installNode(root);
+    if (node() === undefined) await installNode(root, path.join(root, '.cache/node'));
     await endEarlyWork?.();
   }
   free();
@@ -109,9 +109,13 @@ async function installPackages(root, wanted) {
     manifest.devDependencies = Object.fromEntries(kept);
   }
   writeFileSync(path.join(stagingFolder, 'package.json'), JSON.stringify(manifest));
-  await npm(wanted.what, ['ci', '--prefix', stagingFolder, ...wanted.options], () =>
-    isInstalled(stagingFolder, wanted),
-  );
+  await npm(wanted.what, ['ci', '--prefix', stagingFolder, ...wanted.options]);
+  const isStaged = (file) => existsSync(path.join(stagingFolder, file));
+  if (isStaged('node_modules/node') && !isStaged(nodeProgram)) await installNode(root, stagingFolder);
+  if (!isInstalled(stagingFolder, wanted))
+    throw new Error(
+      'npm ci succeeded, but omitted packages that the lock file lists. Look for "omit" in `npm config list`.',
+    );
   moveIn(root, stagingFolder, wanted);
   for (const name of readdirSync(modules)) if (name.startsWith('.apart-')) remove(path.join(modules, name));
 }
@@ -167,14 +171,26 @@ function move(from, to) {
   renameSync(from, to);
 }
 
-async function installNode(root) {
-  const folder = path.join(root, '.cache/node');
-  remove(folder);
+/**
+ * Puts Node at `nodeProgram` below `folder`. The package `node` leaves that to an install script, which npm 12 and
+ * `ignore-scripts` block, so the package of this platform is installed directly.
+ */
+async function installNode(root, folder) {
   const { version } = packagesOf(root, 'package-lock.json')['node_modules/node'];
-  const args = ['install', '--prefix', folder, '--no-save', `node@${version}`];
-  await npm(`Installing Node ${version} in the project, 190 MB`, args, () =>
-    existsSync(path.join(folder, nodeProgram)),
-  );
+  const platform = `${process.platform}-${process.arch}`;
+  const name = platform === 'darwin-arm64' ? `node-bin-${platform}` : `node-${platform}`;
+  const prefix = path.join(folder, 'node_modules/node');
+  const installed = path.join(prefix, 'node_modules', name, 'bin/node');
+  remove(path.join(prefix, 'node_modules'));
+  mkdirSync(path.join(prefix, 'bin'), { recursive: true });
+  const args = ['install', '--prefix', prefix, '--no-save', `${name}@${version}`];
+  await npm(`Installing Node ${version} in the project, 190 MB`, args);
+  linkSync(installed, path.join(folder, nodeProgram));
+  // npm links only the programs that exist when it installs their package.
+  const link = path.join(folder, 'node_modules/.bin/node');
+  mkdirSync(path.dirname(link), { recursive: true });
+  remove(link);
+  symlinkSync('../node/bin/node', link);
 }
 
 function packagesOf(root, file) {
@@ -210,7 +226,7 @@ function isWhole(root, name, installed, wanted) {
   );
 }
 
-async function npm(what, args, isDone) {
+async function npm(what, args) {
   console.error(`${what} (npm ${args[0]}) …`);
   const stop = (signal) => {
     child.kill(signal);
@@ -218,18 +234,16 @@ async function npm(what, args, isDone) {
   };
   // Install the handlers before spawning npm, so that an early signal stops it too.
   for (const signal of terminationSignals) process.on(signal, stop);
-  const child = spawn('npm', [...args, '--no-dry-run'], { stdio: ['ignore', 2, 2] });
+  const child = spawn('npm', [...args, '--no-dry-run', '--ignore-scripts'], { stdio: ['ignore', 2, 2] });
   const { status, error } = await new Promise((resolve) => {
     child.on('error', (error) => resolve({ error }));
     child.on('exit', (status) => resolve({ status }));
   });
   for (const signal of terminationSignals) process.off(signal, stop);
-  if (status !== 0 || !isDone()) throw new Error(whyFailed(args[0], status, error));
+  if (status !== 0) throw new Error(whyFailed(args[0], status, error));
 }
 
 function whyFailed(command, status, error) {
   if (error) return `npm could not be started (${error.message}). Install npm, which comes with Node.`;
-  if (status !== 0)
-    return `npm ${command} exited with ${status}; see its output above. Fix that and run the command again.`;
-  return `npm ${command} succeeded, but omitted packages that the lock file lists. Look for "omit" in \`npm config list\`.`;
+  return `npm ${command} exited with ${status}; see its output above. Fix that and run the command again.`;
 }

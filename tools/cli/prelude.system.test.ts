@@ -14,12 +14,13 @@ import { until } from '../base/waiting/until.ts';
 import { onlyInFullRun } from '../../reference-impl/base/full-run.fixture.ts';
 
 const deadline = { deadlineMs: 30_000 };
+const nodeScript = `#!/bin/sh\nexec '${process.execPath}' "$@"`;
 
 /**
  * Creates a project with `prelude.mjs` and three dependencies: `words`, which every command needs, the pinned Node.js,
  * and a `linter`.
  */
-async function project(t: TestContext): Promise<string> {
+async function project(t: TestContext, nodeProgram = 'bin/node'): Promise<string> {
   const folder = await temporaryFolder();
   t.after(() => folder[Symbol.asyncDispose]());
   const root = folder.path;
@@ -28,7 +29,7 @@ async function project(t: TestContext): Promise<string> {
   const program = 'import words from "words"; console.log(words)';
   for (const file of ['hello.mjs', 'tools/cli/switchlab.ts']) writeFileSync(path.join(root, file), program);
   const words = await packed(root, 'words', 'index.js', 'module.exports = "hello"');
-  const node = await packed(root, 'node', 'bin/node', `#!/bin/sh\nexec '${process.execPath}' "$@"`);
+  const node = { ...(await packed(root, 'node', nodeProgram, nodeScript)), bin: { node: 'bin/node' } };
   const linter = await packed(root, 'linter', 'index.js', '');
   const project = { name: 'small', version: '1.0.0' };
   const manifest = {
@@ -96,6 +97,38 @@ function isAlive(pid: number): boolean {
 test('the prelude installs development dependencies even with NODE_ENV=production', async (t) => {
   const { exitCode, stdout, stderr } = await start(await project(t), { NODE_ENV: 'production' });
   assert.deepEqual([exitCode, stdout], [0, 'hello'], stderr);
+});
+
+/** Starts a registry that answers every name with a package that contains Node, and returns npm's settings for it. */
+async function nodeRegistry(t: TestContext, root: string): Promise<Record<string, string>> {
+  const { resolved, integrity } = await packed(root, 'platform', 'bin/node', nodeScript);
+  const server = createServer(({ url, headers }, response) => {
+    if (url === '/node.tgz') return void response.end(readFileSync(resolved.slice('file:'.length)));
+    const name = url!.slice(1);
+    const dist = { tarball: `http://${headers.host}/node.tgz`, integrity };
+    // Like the real package, `node` itself has no program until its install script has run.
+    if (name === 'node') return void response.writeHead(404).end();
+    response.end(JSON.stringify({ name, versions: { '1.0.0': { name, version: '1.0.0', dist } } }));
+  });
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  t.after(() => server.close());
+  const { port } = server.address() as AddressInfo;
+  return { npm_config_registry: `http://127.0.0.1:${port}`, npm_config_cache: path.join(root, 'npm-cache') };
+}
+
+test('Node is installed without install scripts', async (t) => {
+  const root = await project(t, 'install.js');
+  const onOldNode = "--import=data:text/javascript,Object.defineProperty(process.versions,'node',{value:'22.24.0'})";
+  const env = { ...(await nodeRegistry(t, root)), npm_config_ignore_scripts: 'true', NODE_OPTIONS: onOldNode };
+  for (const [command, folder] of [
+    ['doctor', '.cache/node'],
+    ['conformance', '.'],
+  ] as const) {
+    const { stdout, stderr } = await start(root, env, '--offline', command);
+    assert.equal(stdout, 'hello', stderr);
+    assert.ok(existsSync(path.join(root, folder, 'node_modules/node/bin/node')), command);
+  }
+  assert.equal((await start(root, env, 'conformance')).stderr, '');
 });
 
 test('a failed installation reports its cause', async (t) => {
