@@ -4,7 +4,7 @@
 import { existsSync } from 'node:fs';
 
 const [major, minor] = process.versions.node.split('.').map(Number);
-process.env.SWITCHLAB_BIN = '1';
+process.env.SWITCHLAB_BIN = process.argv[1];
 if (existsSync(new URL('switchlab.ts', import.meta.url))) {
   process.argv.splice(2, 0, 'tools/cli/switchlab.ts');
   await import('./prelude.mjs');

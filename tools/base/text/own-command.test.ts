@@ -34,11 +34,16 @@ test('a checkout path that contains a quote is escaped as one shell word', async
   });
 });
 
-test('a command uses the name switchlab if the user called it that way', async () => {
-  await withEnv({ ...none, SWITCHLAB_BIN: '1' }, async () => {
-    assert.equal(switchlabCommand('cluster', 'down'), 'switchlab cluster down');
-  });
-  await withEnv({ ...none, SWITCHLAB_BIN: '1', npm_command: 'exec' }, async () => {
-    assert.equal(switchlabCommand('cluster', 'down'), 'npx --no-install switchlab cluster down');
-  });
+test('a command names the program that the user called, and never lets npx look for it', async () => {
+  const called = { ...none, INIT_CWD: '/shop', SWITCHLAB_BIN: '/shop/node_modules/.bin/switchlab' };
+  const onPath = { ...called, PATH: '/shop/node_modules/.bin' };
+  for (const [env, program] of [
+    [onPath, 'switchlab'],
+    [called, 'node_modules/.bin/switchlab'],
+    [{ ...onPath, npm_command: 'exec' }, 'node_modules/.bin/switchlab'],
+    [{ ...onPath, npm_command: 'exec', INIT_CWD: '/shop/orders' }, '/shop/node_modules/.bin/switchlab'],
+  ] as const)
+    await withEnv(env, async () => {
+      assert.equal(switchlabCommand('cluster', 'down'), `${program} cluster down`);
+    });
 });

@@ -1,10 +1,11 @@
 import path from 'node:path';
 import { unprintablePattern } from './printable.ts';
 import { isInstalledPackage, projectRoot } from '../paths/project-root.ts';
+import { displayPath } from '../paths/user-folder.ts';
 
 /**
  * A Switchlab command line that works in the user's working folder, such as `npm run cluster -- down` in the checkout
- * or `npx --no-install switchlab cluster down` with the installed package.
+ * or `node_modules/.bin/switchlab cluster down` with the installed package.
  * @param args the arguments, already quoted for a shell
  */
 export function switchlabCommand(command: string, args = ''): string {
@@ -15,12 +16,25 @@ export function switchlabCommand(command: string, args = ''): string {
 
 /** The start of a Switchlab command as an argument list, to which the command's arguments can be appended. */
 export function switchlabCommandPrefix(command: string): string[] {
-  const { INIT_CWD: calledFrom, SWITCHLAB_BIN: byBin, SWITCHLAB_LAUNCHER: launcher, npm_command: npm } = process.env;
+  const { INIT_CWD: calledFrom, SWITCHLAB_BIN: bin, SWITCHLAB_LAUNCHER: launcher } = process.env;
   // The standalone archive is in use. `launcher` is the path of its script, as the user typed it.
   if (launcher) return [launcher, command];
-  if (isInstalledPackage || byBin) return [...(npm === undefined ? [] : ['npx', '--no-install']), 'switchlab', command];
+  if (bin) return [typedName(bin), command];
+  if (isInstalledPackage) return ['node_modules/.bin/switchlab', command];
   const inside = calledFrom === undefined || path.resolve(calledFrom) === projectRoot;
   return ['npm', ...(inside ? [] : ['--prefix', projectRoot]), 'run', command, '--'];
+}
+
+/**
+ * Returns what the user's shell needs to find the program `bin`. That is never npx, which downloads an unrelated package
+ * of the same name if ours is missing.
+ */
+function typedName(bin: string): string {
+  const { PATH = '', npm_command: npm } = process.env;
+  // npm extends the PATH only while its command runs.
+  if (npm === undefined && PATH.split(path.delimiter).includes(path.dirname(bin))) return path.basename(bin);
+  const shown = displayPath(bin);
+  return shown.includes(path.sep) ? shown : `./${shown}`;
 }
 
 /** Quotes a value as one word for a POSIX shell, if it needs quoting. The result contains only printable characters. */
