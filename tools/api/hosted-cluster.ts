@@ -1,6 +1,6 @@
 import { Cluster } from '../lab/cluster/cluster.ts';
 import { plannedAddress, type PlannedServer } from '../lab/cluster/plan-servers.ts';
-import { prepareTargets } from '../lab/cluster/prepare-targets.ts';
+import { prepareTargets, targetsOfTopology } from '../lab/cluster/prepare-targets.ts';
 import { parseFaultName } from '../lab/faults/faults.ts';
 import { temporaryFolder } from '../lab/machine/folders.ts';
 import { assertListenHost, loopbackHost } from '../lab/machine/listening.ts';
@@ -58,7 +58,7 @@ export class HostedCluster implements Omit<ClusterOperations, 'start'> {
     const hasLinks = request.links ?? targets.all.every(({ dialling }) => dialling === 'address-book');
     const [linkServer] = await Promise.all([
       hasLinks ? startLinkServer({ runFolder: logFolder }) : null,
-      prepareTargets(targets.all),
+      prepareTargets(targetsOfTopology(targets, topology)),
     ]);
     resources.use(linkServer);
     const { config, configOf } = request;

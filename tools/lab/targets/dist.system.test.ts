@@ -3,6 +3,8 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { after, before, test } from 'node:test';
 import type { Cluster } from '../cluster/cluster.ts';
+import { assertTargetAbility } from '../cluster/plan-servers.ts';
+import { prepareTargets } from '../cluster/prepare-targets.ts';
 import { type DisposableFolder, temporaryFolder } from '../machine/folders.ts';
 import { SetupError, Unsupported } from '../../base/errors.ts';
 import { parseTargets } from './targets.ts';
@@ -100,3 +102,12 @@ for (const [kind, programs] of [
     await using cluster = await startDistribution(home, singleNamesrvTopology, true);
     assert.match(namesrvLogOf(cluster), new RegExp(`chosen ${kind}`));
   });
+
+test("a distribution's other release is Apache's, and is not tested if it cannot be installed", async (t) => {
+  const home = distribution({ version: '5.5.1', roles: everyRole, runserver: nodeRunserverScript });
+  const { old } = parseTargets(home);
+  assert.equal(old.name, 'apache:4.9.7');
+  t.mock.property(process, 'env', { ...process.env, XDG_CACHE_HOME: folder.path, SWITCHLAB_OFFLINE: '1' });
+  await prepareTargets([old]);
+  assert.throws(() => assertTargetAbility(old, 'broker'), Unsupported);
+});
