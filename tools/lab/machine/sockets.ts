@@ -23,12 +23,19 @@ export function tcpSockets(owner: SocketOwner): TcpSocket[] {
   return hasProc ? procSockets(owner) : lsofSockets(owner);
 }
 
+/** Returns an id for each socket of a process, which is far cheaper than `tcpSockets`. Empty without /proc. */
+export function socketFiles({ pid, isGroup }: SocketOwner): Set<string> {
+  if (!hasProc) return new Set();
+  const files = (isGroup ? pidsOfGroup(pid) : [pid]).flatMap(openFiles);
+  return new Set(files.filter((file) => file.startsWith('socket:')));
+}
+
 /** The second table is missing on a machine without IPv6. */
 const tables = ['/proc/self/net/tcp', '/proc/self/net/tcp6'];
 const listenState = '0A';
 
-function procSockets({ pid, isGroup }: SocketOwner): TcpSocket[] {
-  const files = new Set((isGroup ? pidsOfGroup(pid) : [pid]).flatMap(openFiles));
+function procSockets(owner: SocketOwner): TcpSocket[] {
+  const files = socketFiles(owner);
   const rows = tables.filter(existsSync).flatMap((table) => readFileSync(table, 'latin1').split('\n'));
   return rows.flatMap((row) => {
     const [, local, remote, state, , , , , , inode] = row.trim().split(/ +/);

@@ -45,6 +45,8 @@ export interface ProgramRun extends ClientCommandLine {
    * Masks the secrets in a line of the log. The default masks the secrets found in the arguments and the environment.
    */
   readonly masked?: (line: string) => string;
+  /** Watches the program's process group until it exits. `stop` kills it, and sets its `failure`. */
+  readonly watch?: (group: number, stop: (thrown: unknown) => void) => Disposable;
 }
 
 /** A running client program. Disposal kills it and its child processes. */
@@ -98,6 +100,7 @@ export async function startProgram(run: ProgramRun, onLine: (line: string) => un
     readLog(child.stderr, 'standard error', log),
   ].map((read) => read.catch(stop));
   const watch = async () => {
+    using _watching = child.pid === undefined ? undefined : run.watch?.(child.pid, stop);
     const [{ exitCode, signal }] = await Promise.all([child, Promise.all(reads)]);
     if (exitCode === 0) return;
     const how = signal ?? `exit code ${exitCode}`;

@@ -202,6 +202,7 @@ export class ProgramWorkload implements AsyncDisposable {
     if (!(await pollUntilDeadline(hasTried, connectMs)) && !topics.hasClient) throw this.#startFailure(connectMs);
     if (await pollUntilDeadline(() => history.acknowledged.size + this.#completedSince(0).length > 0, settleMs))
       throw new ConditionFailure('The program reported an acknowledgement although the topic has no route.');
+    this.#program.assertInsideLab();
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

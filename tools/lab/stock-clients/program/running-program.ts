@@ -1,4 +1,5 @@
 import path from 'node:path';
+import { errorText } from '../../../../reference-impl/base/errors.ts';
 import { brokerConfig } from '../../../../reference-impl/config/broker.ts';
 import { parseDelayLevels } from '../../../../reference-impl/store/queues/delay-levels.ts';
 import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
@@ -15,6 +16,7 @@ import { assertNamespacesAvailable } from '../proxy/namespace.ts';
 import { prepareTrialProxy, startProxy } from '../proxy/trial-proxy.ts';
 import { stockGroup, stockTopic } from '../stock-topic.ts';
 import { parseFeed, startFeeds } from './feed.ts';
+import { watchOutsideConnections } from './outside-connections.ts';
 import { ProgramHistory } from '../../judge/program/program-history.ts';
 import { ProgramTopics } from './program-topics.ts';
 import { ProgramTap } from './tap/program-tap.ts';
@@ -39,6 +41,9 @@ done`;
  * it is saved.
  */
 const sendsMax = 300_000;
+
+/** Why the program was stopped in an earlier scenario of this thread. It must not reach another cluster again. */
+let refusal: ProgramError | null = null;
 
 /**
  * Runs a user's program and its load against a trial's cluster, and records its events and its traffic with the
@@ -65,6 +70,7 @@ export class RunningProgram implements AsyncDisposable {
   }
 
   async start(program: UserProgram): Promise<void> {
+    this.assertInsideLab();
     const { command, usesGrpc, load, feeds } = program;
     const trial = this.#trial;
     const { cluster } = this.#trial;
@@ -97,6 +103,11 @@ export class RunningProgram implements AsyncDisposable {
           logFile: this.#logFile(name),
           masked,
           logsToOutput: true,
+          watch: (group, stop) =>
+            watchOutsideConnections(group, usesGrpc, (thrown) => {
+              refusal ??= new ProgramError(`The ${name} was stopped: ${errorText(thrown)}`);
+              stop(thrown);
+            }),
         },
         mixedOutputReader((event) => this.history.add(event, Date.now()), onAnnounced, masked),
       );
@@ -117,11 +128,17 @@ export class RunningProgram implements AsyncDisposable {
     );
   }
 
+  /** Throws if the program or its load was stopped because it connected to another cluster. */
+  assertInsideLab(): void {
+    if (refusal !== null) throw refusal;
+  }
+
   /**
    * Throws if the program or its load has ended. If the program exits by itself after the fault, the scenario fails.
    * Any other exit is a usage error.
    */
   assertRunning(isAfterFault: boolean): void {
+    this.assertInsideLab();
     const { exit } = this;
     if (exit !== null)
       throw isAfterFault && exit.cause === undefined ? exit : new ProgramError(withoutStackFrames(exit.message));
