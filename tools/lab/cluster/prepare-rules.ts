@@ -19,7 +19,7 @@ export interface TargetCodeChanges extends BuildIssueOptions {
  * servers that this process or its children start later. Throws `SetupError`.
  */
 export async function preparePatchesAndRules(targets: readonly Target[], changes: TargetCodeChanges): Promise<void> {
-  // A JVM with an agent cannot write class-data archives, so the targets are prepared without rules.
+  // Classes that Byteman has changed must not get into class-data archives, so the targets are prepared without rules.
   setActiveBytemanRules(null);
   await preparePatches(targets, changes);
   const changed = targets.filter((target) => ruleFilesOf(target, changes).length > 0);
@@ -28,7 +28,8 @@ export async function preparePatchesAndRules(targets: readonly Target[], changes
   await prepareTargets(changed);
   const agent = await bytemanJar();
   const entries = [];
-  for (const target of changed) {
+  // A distribution's second release may be missing, and then runs no server.
+  for (const target of changed.filter(({ support }) => support.abilities.size > 0)) {
     const { name, jars, version: title } = target;
     if (jars === undefined)
       throw new SetupError(`Byteman rules cannot be checked against ${name}: use a release, or dist:<folder>.`);
