@@ -57,12 +57,10 @@
     An unpatched slave refuses the epoch after an empty one. Patch it before the next election, or a replica erases that epoch and copies it
     again, outside the SyncStateSet. If its start has expired, that replica must be emptied. Both are worse than unpatched.
 15-new-epoch-after-restart:
-  caution: >-
-    Each restart of a master causes an election. With `enableElectUncleanMaster=true` or without `allAckInSyncStateSet`, that **can lose
-    messages that an unpatched master keeps.**
   limits: >-
-    The election can wait for `controllerHeartBeatTimeoutMills`. A broker that asks a deposed leader of the controllers can still resume its
-    epoch.
+    It acts only with `allAckInSyncStateSet=true` and `enableElectUncleanMaster=false`. With other settings, the bug remains. Each restart of a
+    master causes an election, which can wait for `controllerHeartBeatTimeoutMills`. A broker that asks a deposed leader of the controllers can
+    still resume its epoch.
 16-drop-cut-message:
   limits: It misses a cut message that old bytes follow, and drops a complete last message whose raw properties end in a zero byte.
   otherModes: A slave with a fixed role also copies parts of messages.

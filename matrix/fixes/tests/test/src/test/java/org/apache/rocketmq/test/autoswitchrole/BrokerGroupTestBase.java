@@ -42,6 +42,7 @@ public abstract class BrokerGroupTestBase {
     public final TemporaryFolder folder = new TemporaryFolder();
     Consumer<MessageStoreConfig> settings = config -> { };
     Consumer<BrokerConfig> brokerSettings = config -> { };
+    boolean electsUncleanMaster;
     ControllerManager controller;
     private final List<BrokerController> brokers = new ArrayList<>();
     private final Map<String, Integer> ports = new HashMap<>();
@@ -60,7 +61,7 @@ public abstract class BrokerGroupTestBase {
         config.setControllerDLegerSelfId("n0");
         config.setControllerStorePath(folder.getRoot() + "/controller");
         config.setMappedFileSize(1 << 20);
-        config.setEnableElectUncleanMaster(true);
+        config.setEnableElectUncleanMaster(electsUncleanMaster);
         // A restarted controller then keeps its master.
         config.setScanInactiveMasterInterval(600_000);
         controller = new ControllerManager(config, new NettyServerConfig(), new NettyClientConfig());

@@ -23,6 +23,7 @@ public class NeverElectLearnerTest extends BrokerGroupTestBase {
 
     @Test
     public void uncleanElectionSkipsALearner() throws Exception {
+        electsUncleanMaster = true;
         BrokerController master = startMaster();
         settings = config -> config.setAsyncLearner(true);
         String cluster = start("learner").getBrokerConfig().getBrokerClusterName();

@@ -26,7 +26,6 @@ public class RestoreLogEndTest extends BrokerGroupTestBase {
             assertTrue(master.getMessageStore().putMessage(message(master)).isOk());
         }
         await("the copy", () -> learner.getMessageStore().getMaxOffsetInQueue(TOPIC, 0) == 100);
-        controller.getControllerConfig().setEnableElectUncleanMaster(false);
         stop(master);
         Path store = folder.getRoot().toPath().resolve("first");
         Path firstFile = store.resolve("commitlog/" + UtilAll.offset2FileName(0));
