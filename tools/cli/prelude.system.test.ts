@@ -103,12 +103,12 @@ test('the prelude installs development dependencies even with NODE_ENV=productio
 async function nodeRegistry(t: TestContext, root: string): Promise<Record<string, string>> {
   const { resolved, integrity } = await packed(root, 'platform', 'bin/node', nodeScript);
   const server = createServer(({ url, headers }, response) => {
-    if (url === '/node.tgz') return void response.end(readFileSync(resolved.slice('file:'.length)));
+    if (url === '/node.tgz') return response.end(readFileSync(resolved.slice('file:'.length)));
     const name = url!.slice(1);
     const dist = { tarball: `http://${headers.host}/node.tgz`, integrity };
     // Like the real package, `node` itself has no program until its install script has run.
-    if (name === 'node') return void response.writeHead(404).end();
-    response.end(JSON.stringify({ name, versions: { '1.0.0': { name, version: '1.0.0', dist } } }));
+    if (name === 'node') return response.writeHead(404).end();
+    return response.end(JSON.stringify({ name, versions: { '1.0.0': { name, version: '1.0.0', dist } } }));
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
   t.after(() => server.close());

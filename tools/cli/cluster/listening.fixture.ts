@@ -4,7 +4,7 @@ import { temporaryFolder } from '../../lab/machine/folders.ts';
 
 interface ClusterUser {
   readonly folder: string;
-  cluster(...args: string[]): ReturnType<typeof startCommand>;
+  readonly cluster: (...args: string[]) => ReturnType<typeof startCommand>;
 }
 
 /** Returns the command `cluster` with a state folder of its own. Its clusters stop when the test ends. */
