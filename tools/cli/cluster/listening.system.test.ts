@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
+import { onlyInFullRun } from '../../../reference-impl/base/full-run.fixture.ts';
 import { startTestBroker } from '../../../reference-impl/broker/test-broker.fixture.ts';
 import { startCluster } from '../../api/index.ts';
 import { listeningHosts, outsideHost, testInOwnNetwork } from '../../lab/machine/own-network.fixture.ts';
@@ -27,8 +28,11 @@ function targetFile(folder: string, host: string, { more = '', script = '"$@"; t
   return file;
 }
 
-for (const source of ['proc', 'ps'])
-  testInOwnNetwork(`cluster up stops a server whose child has an open socket (${source})`, {}, async (t) => {
+for (const [source, options] of [
+  ['proc', {}],
+  ['ps', onlyInFullRun],
+] as const)
+  testInOwnNetwork(`cluster up stops a server whose child has an open socket (${source})`, options, async (t) => {
     const { cluster, folder } = await clusterUser(t, { SWITCHLAB_PROC: source });
     for (const [host, shown] of [
       ['0.0.0.0', '0.0.0.0'],
@@ -44,7 +48,7 @@ for (const source of ['proc', 'ps'])
     assert.equal(exitCode, 0, stderr);
   });
 
-testInOwnNetwork('a restart is checked like the first start', {}, async (t) => {
+testInOwnNetwork('a restart is checked like the first start', onlyInFullRun, async (t) => {
   const { cluster, folder } = await clusterUser(t);
   assert.equal((await cluster('up', lonelyNamesrv, '--target', targetFile(folder, '127.0.0.1'))).exitCode, 0);
   await cluster('kill', 'namesrv-0');
@@ -64,14 +68,18 @@ testInOwnNetwork('the API stops an open server, unless its target file says netw
   assert.deepEqual(await listeningHosts(), ['0.0.0.0', '127.0.0.1']);
 });
 
-testInOwnNetwork('a server whose sockets belong to no process of its command is not taken for safe', {}, async (t) => {
-  const { cluster, folder } = await clusterUser(t);
-  const script = 'setsid setpriv --pdeathsig KILL "$@"; true';
-  const target = targetFile(folder, '0.0.0.0', { script });
-  const { exitCode, stderr } = await cluster('up', lonelyNamesrv, '--target', target);
-  assert.equal(exitCode, 3, stderr);
-  assert.match(stderr, /its sockets cannot be checked/);
-});
+testInOwnNetwork(
+  'a server whose sockets belong to no process of its command is not taken for safe',
+  onlyInFullRun,
+  async (t) => {
+    const { cluster, folder } = await clusterUser(t);
+    const script = 'setsid setpriv --pdeathsig KILL "$@"; true';
+    const target = targetFile(folder, '0.0.0.0', { script });
+    const { exitCode, stderr } = await cluster('up', lonelyNamesrv, '--target', target);
+    assert.equal(exitCode, 3, stderr);
+    assert.match(stderr, /its sockets cannot be checked/);
+  },
+);
 
 testInOwnNetwork('--listen opens a cluster on one address of this machine', {}, async (t) => {
   const { cluster } = await clusterUser(t);
@@ -85,7 +93,7 @@ testInOwnNetwork('--listen opens a cluster on one address of this machine', {}, 
   assert.deepEqual(await listeningHosts(), [outsideHost]);
 });
 
-testInOwnNetwork('a cluster of the API that listens on another address fails over', {}, async () => {
+testInOwnNetwork('a cluster of the API that listens on another address fails over', onlyInFullRun, async () => {
   await using cluster = await startCluster({ listen: outsideHost });
   assert.ok(cluster.servers.every(({ address }) => address.startsWith(`${outsideHost}:`)));
   await cluster.kill('master');

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { createServer } from 'node:net';
 import type { TestContext } from 'node:test';
+import { onlyInFullRun } from '../../../reference-impl/base/full-run.fixture.ts';
 import { shellQuoted } from '../../base/text/own-command.ts';
 import { outsideHost, testInOwnNetwork } from '../../lab/machine/own-network.fixture.ts';
 import { runTable } from './conformance-table.fixture.ts';
@@ -31,7 +32,7 @@ testInOwnNetwork('a program that connects to a NameServer outside the lab ends t
   assert.equal(connections(), 1);
 });
 
-testInOwnNetwork('a program keeps its database on another host', {}, async (t) => {
+testInOwnNetwork('a program keeps its database on another host', onlyInFullRun, async (t) => {
   const { program, connections } = await programConnectedTo(t, 5_432);
   const { exitCode, all } = await runTable(['--program', program, '--row', 'master killed'], offline);
   assert.equal(exitCode, 0, all);

@@ -42,7 +42,9 @@ export async function stockMqadmin(version: string, cluster: Cluster, scratch: s
   const options = [
     '-XX:+UnlockDiagnosticVMOptions',
     skipVerificationOption,
-    ...(existsSync(archive) ? [...archiveWithAgentOptions, `-XX:SharedArchiveFile=${archive}`] : []),
+    ...(existsSync(archive)
+      ? [...archiveWithAgentOptions, '-XX:-PrintWarnings', `-XX:SharedArchiveFile=${archive}`]
+      : []),
     // Without -n, mqadmin asks a web server for the NameServers. This keeps that request on an unused local port.
     `-Drocketmq.namesrv.domain=127.0.0.1:${await clusterPorts().reserve()}`,
   ];

@@ -116,7 +116,9 @@ async function install(
     const args = [
       listenAgentOption(host),
       ...moduleAccessOptions(release, installation.java),
-      ...(existsSync(archive) ? [...archiveWithAgentOptions, `-XX:SharedArchiveFile=${archive}`] : []),
+      ...(existsSync(archive)
+        ? [...archiveWithAgentOptions, '-XX:-PrintWarnings', `-XX:SharedArchiveFile=${archive}`]
+        : []),
       `-Djava.library.path=${installation.native}`,
       `-Drocketmq.namesrv.domain=127.0.0.1:${unusedPort}`,
       ...(await javaArguments(release === 'old' ? '4.9.7' : '5.3.3', [path.join(installation.lib, '*')], run)),
