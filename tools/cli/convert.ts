@@ -5,7 +5,14 @@ import { readMember } from '../operate/convert/group.ts';
 import { formatMemberLog, readMemberLogSummaries } from '../operate/convert/member-log.ts';
 import { VerificationFailure } from '../operate/convert/proof-failure.ts';
 import { asUserError, assertStoreConvertible } from '../operate/convert/refusals.ts';
-import { logChoiceLines, conversionResult, progressPrinter, verifiedRecordsText } from '../operate/convert/report.ts';
+import {
+  type ConversionVerdict,
+  failedConversionResult,
+  logChoiceLines,
+  conversionResult,
+  progressPrinter,
+  verifiedRecordsText,
+} from '../operate/convert/report.ts';
 import { SetupError } from '../base/errors.ts';
 import { adviceAfterDledger } from '../model/comparison/outcome-text.ts';
 import { resolveUserPath } from '../base/paths/user-folder.ts';
@@ -14,6 +21,7 @@ import type { ConversionSummary } from '../lab/upgrade/stores/store-conversion.t
 import { parsePositiveInteger } from './options/arguments.ts';
 import { runWithExitCode, createCommandParser } from './program.ts';
 import { resultText } from '../base/text/result.ts';
+import { exitCodeOf } from '../base/verdict.ts';
 
 // Each record creates short-lived strings. Without this flag, V8's young generation grows with the log, by 100 MB.
 setFlagsFromString('--semi-space-growth-factor=1');
@@ -41,7 +49,12 @@ const program = createCommandParser('convert')
   .option('--version <release>', "the broker's release after the conversion; it must have controller mode")
   .option('--line', 'only print a one-line summary of the log, for use with --lines on the other members')
   .option('--lines <lines...>', "the other members' summary lines, or files that contain them")
-  .option('--members <number>', 'number of members in the group', parsePositiveInteger, 3)
+  .option(
+    '--members <number>',
+    "number of members in the group, of which a majority's logs are required",
+    parsePositiveInteger,
+    3,
+  )
   .option('--in-place', 'replace the old store with the new one, deleting it segment by segment')
   .addHelpText(
     'after',
@@ -64,8 +77,7 @@ program.action((stores: string[], options: Options) =>
       return await run(roots, { ...options, lines: others });
     } catch (thrown) {
       if (!(thrown instanceof VerificationFailure)) throw asUserError(thrown, options.to ?? 'the new store');
-      console.error(`${thrown.message} Do not use the new store.`);
-      return 1;
+      return conclude(failedConversionResult(thrown), console.error);
     }
   }),
 );
@@ -98,11 +110,13 @@ async function run(roots: readonly string[], options: Options): Promise<number> 
       progress: progressPrinter((line) => console.error(line), Date.now),
     },
   );
-  console.log(
-    `\n${resultText(conversionResult(converted, conf, adviceAfterDledger(options.version)), process.stdout)}`,
-  );
   process.send?.({ choice, verified: verifiedRecordsText(converted) } satisfies ConversionSummary);
-  return 0;
+  return conclude(conversionResult(converted, conf, adviceAfterDledger(options.version)), console.log);
+}
+
+function conclude(result: ConversionVerdict, print: (text: string) => void): number {
+  print(`\n${resultText(result, process.stdout)}`);
+  return exitCodeOf(result);
 }
 
 function assertControllerMode(version: string): void {

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
-import { existsSync, writeFileSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { chmodSync, existsSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
 import { contents, newConf, temporaryFolder, unpack } from '../../operate/convert/convert.fixture.ts';
@@ -13,7 +14,7 @@ test('members on separate machines exchange summary lines and convert to identic
   const conf = newConf(folder);
   const { exitCode, stderr } = await convert(folder, 'n0', '--conf', conf);
   assert.equal(exitCode, 3);
-  assert.match(stderr, /^n0 did not stop cleanly, .*run --line on their machines/);
+  assert.match(stderr, /^This is only the log of n0, .*run --line on their machines/);
   assert.ok(!existsSync(`${stores[0]}-converted`));
 
   const { stdout: lines } = await convert(folder, ...stores, '--line');
@@ -33,6 +34,37 @@ test('members on separate machines exchange summary lines and convert to identic
     (JSON.parse(String(first!.get(progress))) as { offsetTable: unknown }).offsetTable,
   );
 });
+
+for (const mode of [[], ['--in-place']]) {
+  const command = ['convert', ...mode].join(' ');
+
+  test(`${command} refuses one cleanly stopped member of three, and changes nothing`, async (t) => {
+    const folder = temporaryFolder(t);
+    unpack('4.9.7-clean', folder);
+    const before = contents(folder);
+    const { exitCode, stderr } = await convert(folder, 'n0', ...mode);
+    assert.equal(exitCode, 3);
+    assert.match(stderr, /only the log of n0/);
+    assert.deepEqual(contents(folder), before);
+  });
+
+  test(`${command} keeps the file modes of the old store`, async (t) => {
+    const folder = temporaryFolder(t);
+    const [old = assert.fail()] = unpack('4.9.7-clean', folder);
+    execFileSync('chmod', ['-R', 'u=rwX,g=rX,o=', old]);
+    chmodSync(old, 0o710);
+    chmodSync(path.join(old, 'config/consumerOffset.json'), 0o600);
+    const { exitCode, stderr } = await convert(folder, 'n0', '--conf', newConf(folder), '--members', '1', ...mode);
+    assert.equal(exitCode, 0, stderr);
+    const store = mode.length === 0 ? `${old}-converted` : old;
+    const unusual = ['.', ...readdirSync(store, { recursive: true, encoding: 'utf8' })].flatMap((name) => {
+      const stats = statSync(path.join(store, name));
+      const bits = (stats.mode & 0o777).toString(8);
+      return bits === (stats.isDirectory() ? '750' : '640') ? [] : [`${name} ${bits}`];
+    });
+    assert.deepEqual(unusual, ['. 710', 'config/consumerOffset.json 600']);
+  });
+}
 
 test('invalid arguments exit with 3 and a one-line error', async (t) => {
   const folder = temporaryFolder(t);

@@ -42,7 +42,8 @@ for (const [title, texts, winner, common] of logs) {
 }
 
 const refused: [title: string, members: MemberLogSummary[], groupSize: number, why: RegExp][] = [
-  ['one killed member of three', [member('n0 1:0-9')], 3, /n0 did not stop cleanly/],
+  ['one killed member of three', [member('n0 1:0-9')], 3, /only the log of n0/],
+  ['one cleanly stopped member of three', [member('n1 1:0-9', { stoppedCleanly: true })], 3, /only the log of n1/],
   ['two killed members of five', [member('n0 1:0-9'), member('n1 1:0-9')], 5, /group of 5/],
   ['a store that is named twice', [member('n0 1:0-9'), member('n0 1:0-9')], 3, /Two of the stores/],
   [
@@ -56,10 +57,6 @@ const refused: [title: string, members: MemberLogSummary[], groupSize: number, w
 for (const [title, members, groupSize, why] of refused) {
   test(`chooseLog rejects ${title}`, () => assert.throws(() => chooseLog(members, groupSize), why));
 }
-
-test('one cleanly stopped member is enough to choose the log', () => {
-  assert.equal(chooseLog([member('n1 1:0-9', { stoppedCleanly: true })], 3).winner.id, 'n1');
-});
 
 for (const group of goldenGroups) {
   test(`${group}: the winner and the common prefixes are right, and summary lines round-trip`, (t) => {

@@ -26,9 +26,8 @@ export function chooseLog(members: readonly MemberLogSummary[], groupSize: numbe
     throw new SetupError(`Two of the stores belong to ${twice.id}. Specify the members of one group, each only once.`);
   }
   const majority = Math.floor(groupSize / 2) + 1;
-  // Require a majority of the members, unless the winner stopped cleanly: after a clean stop, all members have the same
-  // log.
-  if (members.length < majority && !winner.stoppedCleanly) throw new SetupError(tooFewMembersText(members, groupSize));
+  // A clean stop proves nothing: the others may have gone on without that member.
+  if (members.length < majority) throw new SetupError(tooFewMembersText(members, groupSize, majority));
   return { winner, common: new Map(members.map((member) => [member.id, lastCommonIndex(member.runs, winner.runs)])) };
 }
 
@@ -65,10 +64,11 @@ function assertSameGroup(winner: MemberLogSummary, member: MemberLogSummary): vo
   }
 }
 
-function tooFewMembersText(members: readonly MemberLogSummary[], groupSize: number): string {
+function tooFewMembersText(members: readonly MemberLogSummary[], groupSize: number, majority: number): string {
   const names = members.map(({ id }) => id).join(' and ');
   return (
-    `${names} did not stop cleanly, and a group of ${groupSize} may have acknowledged messages that only the others have. ` +
-    'Specify their stores too, or run --line on their machines and pass the output with --lines. If there are no other members, use --members 1.'
+    `This is only the log of ${names}, and a group of ${groupSize} may have acknowledged messages that only the others have. ` +
+    `The logs of ${majority} members are required. Specify their stores too, or run --line on their machines and pass the output with --lines. ` +
+    'If the group has another size, give it with --members.'
   );
 }

@@ -4,6 +4,7 @@ import { chooseLog, type LogChoice, lastLogIndex } from './choose-log.ts';
 import type { DLedgerLogFile } from './log-cursor.ts';
 import type { MemberPlan } from './member-conversion.ts';
 import type { MemberLogSummary } from './member-log.ts';
+import { readStoreModes } from './modes.ts';
 import type { NewStoreSettings } from './new-settings.ts';
 import { readSourceStore, type SourceStore } from './source-store.ts';
 import { type LogSurvey, surveyLog } from './survey.ts';
@@ -75,6 +76,7 @@ export function planGroup(members: readonly LocalMember[], options: GroupOptions
         from: roots[0]!,
         tables,
         carried,
+        modes: readStoreModes(member.store),
         inPlace,
       },
     ];

@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, readFileSync, renameSync, statSync } from 'node:fs';
+import { chmodSync, chownSync, existsSync, readdirSync, readFileSync, renameSync, statSync } from 'node:fs';
 import { uptime } from 'node:os';
 import path from 'node:path';
 import { systemDisk } from '../../../reference-impl/base/disk.ts';
@@ -6,10 +6,11 @@ import { makeFolderDurably, replaceFileDurably } from '../../../reference-impl/b
 import { writeEpochFile } from '../../../reference-impl/ha/epoch-file.ts';
 import type { CarriedOverState } from './carried.ts';
 import { LogConversion, type LogConversionCheckpoint, type LogConversionTask } from './log-conversion.ts';
+import { modeForEntry, type StoreModes } from './modes.ts';
 import type { QueueSummary } from './new-store.ts';
 import { OffsetMap } from './place-map.ts';
 import { unfinishedMarkerFileName } from './source-store.ts';
-import { syncAndChownTree } from './synced.ts';
+import { finishTree, isRoot } from './synced.ts';
 import { type ConfigFileCopies, writeConfigFiles } from './tables.ts';
 import { copyTimerFiles } from './timer-log.ts';
 import { removeOwned } from '../../lab/machine/ownership.ts';
@@ -25,6 +26,8 @@ export interface MemberPlan extends Pick<LogConversionTask, 'files' | 'segmentBy
   /** The source paths of the files for the new store's `config` folder, by file name. */
   readonly tables: ConfigFileCopies;
   readonly carried: CarriedOverState;
+  /** Absent from the plans that 0.10.0 saved. */
+  readonly modes?: StoreModes;
   /** True if the new store replaces the old one, whose files are deleted during the conversion. */
   readonly inPlace: boolean;
 }
@@ -115,6 +118,9 @@ export class MemberConversion {
     if (this.#saved !== null) this.#save({ ...this.#saved, log: null, phase: 'converting' });
     this.removeWorkFolder();
     makeFolderDurably(systemDisk, path.join(this.workFolder, 'store'));
+    // The files get their modes only at the end.
+    chmodSync(this.workFolder, 0o700);
+    if (!plan.inPlace) this.#protectFolder(plan);
     this.#save({ plan, log: null, phase: 'converting', queues: [] });
     for (const folder of guardedFolders(this.folder, plan)) {
       const text = `A conversion is unfinished: see ${this.workFolder}. Run the same command again to finish it.\n`;
@@ -154,6 +160,13 @@ export class MemberConversion {
     );
   }
 
+  #protectFolder({ from, modes }: MemberPlan): void {
+    const { uid, gid } = statSync(from);
+    if (isRoot()) chownSync(this.folder, uid, gid);
+    // Only its owner can change the mode of a folder, even to the same mode.
+    if ((statSync(this.folder).mode & 0o7777) !== modes!.root) chmodSync(this.folder, modes!.root);
+  }
+
   #remove(target: string): void {
     removeOwned(target, { conversion: this.folder });
   }
@@ -186,7 +199,8 @@ export class MemberConversion {
     // first master appends its own epoch.
     writeEpochFile(systemDisk, path.join(folder, 'epochFileCheckpoint'), [{ epoch: 0, startOffset: 0 }]);
     // Give the new store the old store's owner, regardless of who runs the conversion.
-    await syncAndChownTree(folder, statSync(plan.from));
+    const { from, modes } = plan;
+    await finishTree(folder, statSync(from), (name, isFolder) => modes && modeForEntry(name, isFolder, from, modes));
     this.#save({ ...this.#saved!, phase: 'moving', queues });
   }
 

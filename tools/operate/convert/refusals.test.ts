@@ -100,7 +100,13 @@ for (const [title, why, spoil] of refused) {
   test(`the conversion is rejected with a specific message, and writes nothing: ${title}`, async (t) => {
     const folder = temporaryFolder(t);
     const stores = unpack('4.9.7-clean', folder).slice(0, 1);
-    const options = { stores, to: path.join(folder, 'new'), conf: newConf(folder), ...spoil(stores, folder) };
+    const options = {
+      stores,
+      to: path.join(folder, 'new'),
+      conf: newConf(folder),
+      groupSize: 1,
+      ...spoil(stores, folder),
+    };
     const before = readdirSync(folder, { recursive: true });
     await assert.rejects(convertQuietly(options), (thrown: Error) => {
       assert.equal(thrown.name, 'SetupError');

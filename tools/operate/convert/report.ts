@@ -8,6 +8,8 @@ import { requiredMoves } from './new-settings.ts';
 import type { QueueSummary } from './new-store.ts';
 import { tableLines } from '../../base/text/table.ts';
 import type { CommandResult } from '../../base/text/result.ts';
+import type { Verdict } from '../../base/verdict.ts';
+import type { VerificationFailure } from './proof-failure.ts';
 
 /**
  * Lines that say which log was chosen, and which entries each other member lacks or drops.
@@ -24,11 +26,7 @@ export function logChoiceLines({ choice, plans }: GroupPlan, groupSize: number):
       : `${winner.id}: its log is used, up to entry ${end}.`;
   const lines = [...plans.keys()].map(({ log }) => log).filter((log) => log !== winner);
   const unseen =
-    common.size < Math.floor(groupSize / 2) + 1
-      ? [
-          `Only ${[...common.keys()].join(', ')} reported its log. It stopped cleanly, so this is enough if no other member ran longer.`,
-        ]
-      : [];
+    common.size < groupSize ? [`${common.size} logs were compared, a majority of ${groupSize} (--members).`] : [];
   return [first, ...unseen, ...lines.flatMap((log) => differenceText(log, choice, isHere))];
 }
 
@@ -52,11 +50,22 @@ function differenceText(log: MemberLogSummary, { winner, common }: LogChoice, is
   return lines;
 }
 
+export interface ConversionVerdict extends Verdict, CommandResult {}
+
+export function failedConversionResult({ message }: VerificationFailure): ConversionVerdict {
+  return {
+    outcome: 'failed',
+    verdict: 'Verification failed. Do not use the new store.',
+    evidence: [message],
+    next: ['Report this error.'],
+  };
+}
+
 export function conversionResult(
   converted: readonly ConvertedMember[],
   conf: string | null,
   advice: string,
-): CommandResult {
+): ConversionVerdict {
   const whole = converted.filter(({ member }) => member.plan !== null);
   const [{ member: first }] = whole as [ConvertedMember];
   const { hidden, shifted } = first.log!;
@@ -78,6 +87,7 @@ export function conversionResult(
       : 'The old store is unchanged. To roll back, start the group on it with the old configuration; messages written after the conversion are not in it.',
   ];
   return {
+    outcome: 'passed',
     details: [queueTableLines(first.queues).join('\n'), advice],
     verdict: `${countWithNoun(whole.length, 'store was', 'stores were')} converted.`,
     evidence,

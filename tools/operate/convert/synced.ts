@@ -1,4 +1,4 @@
-import { copyFileSync } from 'node:fs';
+import { copyFileSync, type Dirent } from 'node:fs';
 import { open, readdir } from 'node:fs/promises';
 import path from 'node:path';
 import pMap from 'p-map';
@@ -18,22 +18,26 @@ export function copyDurably(from: string, to: string): void {
   fsyncPath(to);
 }
 
-/** Syncs all files and folders below `folder`. When running as root, also sets their owner. */
-export async function syncAndChownTree(
+/**
+ * Sets the mode of all files and folders below `folder`, and syncs them. When running as root, also sets their owner.
+ * @param modeOf receives a path within `folder`, and returns undefined to keep its mode
+ */
+export async function finishTree(
   folder: string,
   owner: { readonly uid: number; readonly gid: number },
+  modeOf: (name: string, isFolder: boolean) => number | undefined,
 ): Promise<void> {
   const entries = await readdir(folder, { recursive: true, withFileTypes: true });
-  const paths = [folder, ...entries.map((entry) => path.join(entry.parentPath, entry.name))];
-  const isRoot = process.getuid?.() === 0;
-  const finish = async (name: string) => {
-    const file = await open(name, 'r');
-    try {
-      if (isRoot) await file.chown(owner.uid, owner.gid);
-      await file.sync();
-    } finally {
-      await file.close();
-    }
+  const finish = async (entry: Dirent) => {
+    const name = path.join(entry.parentPath, entry.name);
+    const mode = modeOf(path.relative(folder, name), entry.isDirectory());
+    await using file = await open(name, 'r');
+    if (isRoot()) await file.chown(owner.uid, owner.gid);
+    if (mode !== undefined) await file.chmod(mode);
+    await file.sync();
   };
-  await pMap(paths, finish, { concurrency: syncConcurrency });
+  await pMap(entries, finish, { concurrency: syncConcurrency });
+  fsyncPath(folder);
 }
+
+export const isRoot = (): boolean => process.getuid?.() === 0;
