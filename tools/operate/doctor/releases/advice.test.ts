@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import type { ConfFile } from '../../../model/deployment/conf-file.ts';
 import { Deployment } from '../../../model/deployment/deployment.ts';
 import {
   addresses,
@@ -12,7 +13,7 @@ import {
 } from '../testing/cluster.fixture.ts';
 import { adviceText, canRehearse } from './advice-text.ts';
 import { comparisonOf, releaseAdvice, screenOf } from './advice.fixture.ts';
-import { adviceForNamedReleases } from './advice.ts';
+import { adviceFor, adviceForNamedReleases } from './advice.ts';
 
 const pair = (version: string, keys: Keys = {}) => [
   fixedBroker(0, { brokerRole: 'SYNC_MASTER', ...keys }, { version }),
@@ -104,4 +105,11 @@ test('the advice says which of its settings no run has proved', () => {
   const advice = releaseAdvice(new Deployment(brokers), '5.3.3');
   assert.match(advice, /Set [^.]*allAckInSyncStateSet = true/);
   assert.match(advice, /No run proves the advice on timerEnableRetryUntilSuccess and compressedRegister\./);
+});
+
+test('the advice for a move to controller mode has every setting that the comparison assumes', () => {
+  const adviceOn = (files: ConfFile[]) => adviceText(adviceFor(new Deployment(files), '4.9.7', 'controller-mode')!);
+  assert.match(adviceOn(pair('4.9.7')), /Set [^.]*allAckInSyncStateSet = true[^.]*\. The comparison assumes that\./);
+  assert.match(adviceOn(dledgerGroup()), /Set allAckInSyncStateSet = true and minInSyncReplicas = 2/);
+  assert.doesNotMatch(adviceOn(pair('4.9.7', { allAckInSyncStateSet: true })), /allAckInSyncStateSet = /);
 });

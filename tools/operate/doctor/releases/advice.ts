@@ -9,8 +9,13 @@ import { dataKeysToSetBeforeUpgrade } from '../analysis/moved-data.ts';
 import { issuesOfComparedReleases, measuredLayoutOf } from './compared-releases.ts';
 import { deploymentOnRelease, applicableIssuesOf, loneMastersOf } from './known-issues.ts';
 import { type PlanGap, planGapsOf } from './plan-gaps.ts';
-import type { ReleaseIssues } from './release-hits.ts';
-import { asControllerModeDeployment, entersControllerMode, withPreconfiguredControllerMode } from './upgraded-files.ts';
+import type { AdvisedSettings, ReleaseIssues } from './release-hits.ts';
+import {
+  asControllerModeDeployment,
+  entersControllerMode,
+  settingsAddedForControllerMode,
+  withPreconfiguredControllerMode,
+} from './upgraded-files.ts';
 
 export const upgradeGoals = ['controller-mode', 'new-release'] as const;
 export type UpgradeGoal = (typeof upgradeGoals)[number];
@@ -65,7 +70,8 @@ export function adviceFor(
       : migrates
         ? asControllerModeDeployment(deploymentOnRelease(present, from))
         : withPreconfiguredControllerMode(present);
-  const releases = issuesOfComparedReleases(planned, from, present);
+  const ofMode = migrates ? settingsAddedForControllerMode(deploymentOnRelease(present, from)) : {};
+  const releases = issuesOfComparedReleases(planned, from, present).map((release) => assuming(ofMode, release));
   const [newest] = releases;
   if (newest === undefined || newest.isOlder === true) return null;
   const before = present.controllerModeBrokers.some(({ facts }) => major(facts.from ?? facts.version) >= 5);
@@ -86,6 +92,11 @@ export function adviceFor(
     dataKeys: dataKeysFor(present, from, target.version),
     planGaps: planGapsOf(present, target, migrates && controllerMode === 'entered'),
   };
+}
+
+/** Advises settings that the compared files already have, but the user's files lack. */
+function assuming(settings: AdvisedSettings, release: ReleaseIssues): ReleaseIssues {
+  return { ...release, settings: { ...settings, ...release.settings }, assumed: { ...settings, ...release.assumed } };
 }
 
 /**

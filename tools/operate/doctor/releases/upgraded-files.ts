@@ -137,6 +137,18 @@ export function asControllerModeDeployment(deployment: Deployment): Deployment {
   return deployment.with(deployment.files.map((file) => migrated.get(file) ?? file));
 }
 
+/** Returns the settings that `asControllerModeDeployment` adds to some file. */
+export function settingsAddedForControllerMode({ groups }: Deployment): AdvisedSettings {
+  const added = groups
+    .filter(({ replicas }) => !replicas.every(inControllerMode))
+    .flatMap(({ replicas }) =>
+      Object.entries(waitingSettings(replicas)).filter(([key]) => replicas.some((file) => !hasLine(file, key))),
+    );
+  return Object.fromEntries(added);
+}
+
+const hasLine = ({ facts }: ConfFile, key: string): boolean => facts.pairs.some((pair) => pair.key === key);
+
 function waitingSettings(replicas: readonly ConfFile[]): AdvisedSettings {
   // Add nothing to files that already enable controller mode. No plan edits them, even though 4.x ignores that line.
   if (replicas.every(({ facts }) => inControllerMode(new ConfFile({ ...facts, version: defaultVersion })))) return {};
