@@ -29,6 +29,7 @@ import { SetupError } from '../base/errors.ts';
 import type { Deployment } from '../model/deployment/deployment.ts';
 import { shellQuoted, switchlabCommand } from '../base/text/own-command.ts';
 import { type NextStep, resultText } from '../base/text/result.ts';
+import { exitCodeOf, type Verdict } from '../base/verdict.ts';
 import { wrapWithIndent } from '../base/text/wrap.ts';
 import { samplePath, userWorkingFolder } from '../base/paths/user-folder.ts';
 import { runWithExitCode, createCommandParser } from './program.ts';
@@ -53,7 +54,7 @@ type Answer = Advice & { readonly isFromUnknown: boolean };
 function releases(
   given: readonly string[],
   { from: typed, goal, host = [], hostsByFolder, all, json }: Options,
-): string {
+): Verdict {
   const named = typed === undefined ? undefined : valid(typed);
   if (named === null) throw new SetupError(`--from takes a release such as 5.3.3, not "${typed}".`);
   if (goal !== undefined && !upgradeGoals.includes(goal))
@@ -61,7 +62,7 @@ function releases(
   const defaultSample =
     given.length > 0 ? undefined : defaultSamples[major(named ?? defaultVersion) < 5 ? 'old' : 'new'];
   const paths = defaultSample === undefined ? given : [samplePath(defaultSample.sample) || '.'];
-  const sample = switchlabCommand('releases', samplePath('production'));
+  const sample = switchlabCommand('releases', `${samplePath('production')} --from 5.5.1`);
   const request = {
     base: userWorkingFolder(),
     paths,
@@ -86,16 +87,21 @@ function releases(
   const agree =
     new Set([whole, ...separate].map(({ advice, assumed }) => [adviceText(advice), assumed].join())).size === 1;
   const answers = agree ? [whole] : separate;
+  const isGeneral = defaultSample !== undefined && named === undefined;
+  const lacksRelease = !isGeneral && answers.some(({ advice }) => advice.isFromUnknown);
+  const verdict: Verdict = { outcome: lacksRelease || leftOut.length > 0 ? 'undecided' : 'passed' };
   if (json) {
     const each = separate.map(({ files, advice, assumed }) => Object.assign({ files, assumed }, jsonOf(advice)));
     const result = {
+      outcome: verdict.outcome,
       ...jsonOf(whole.advice),
       assumed: whole.assumed,
       leftOut,
       clusters: agree ? undefined : each,
       choices: choicesJson(),
     };
-    return JSON.stringify(result, null, 1);
+    console.log(JSON.stringify(result, null, 1));
+    return verdict;
   }
   const columns = Math.max(60, process.stdout.isTTY ? process.stdout.columns : 120);
   const screenOf = ({ cluster, advice, assumed, files }: typeof whole) =>
@@ -109,21 +115,21 @@ function releases(
     ]
       .join('\n')
       .trimStart();
-  const isGeneral = defaultSample !== undefined && named === undefined;
   const input = [
     ...given,
     ...host.flatMap((hostName) => ['--host', hostName]),
     ...(hostsByFolder ? ['--hosts-by-folder'] : []),
   ];
   const answer = agree ? verdictOf(whole.advice) : 'These clusters have different hazards, which are above.';
+  const headline = isGeneral ? 'No release is known to be safe. docs/analysis.md lists the gravest bugs.' : answer;
   const result = {
     details: [...answers.map(screenOf), notCheckedLines(leftOut).join('\n')],
-    verdict: isGeneral ? 'No release is known to be safe. docs/analysis.md lists the gravest bugs.' : answer,
-    evidence: leftOut.length === 0 ? [] : [incompleteCheckText(leftOut.length)],
+    verdict: leftOut.length === 0 ? headline : `${headline} ${incompleteCheckText(leftOut.length)}`,
     notTested: ['your cluster', 'real power cuts', 'several faults at once'],
     next: nextStep(whole.advice, defaultSample === undefined && agree ? input.map(shellQuoted).join(' ') : null),
   };
-  return resultText(result, process.stdout);
+  console.log(resultText(result, process.stdout));
+  return verdict;
 }
 
 const verdictOf = (advice: Answer) => (advice.isFromUnknown ? unknownReleaseText() : hazardCountsText(advice));
@@ -232,11 +238,9 @@ await createCommandParser('releases')
   .option(...hostsByFolderOption)
   .option('--all', 'list every release and issue, also those that were only read in the source')
   .option('--json', 'print the result as JSON; clusters that have different hazards are also listed under "clusters"')
-  .addHelpText('after', '\nExit codes: 0 success, 3 usage error.')
-  .action((paths: string[], options: Options) =>
-    runWithExitCode(() => {
-      console.log(releases(paths, options));
-      return 0;
-    }),
+  .addHelpText(
+    'after',
+    '\nExit codes: 0 the releases were compared, 2 your release is unknown or an input was not read, 3 usage error.',
   )
+  .action((paths: string[], options: Options) => runWithExitCode(() => exitCodeOf(releases(paths, options))))
   .parseAsync();

@@ -7,12 +7,11 @@ const samples = 'tools/operate/doctor/rules';
 
 const doctor = (...args: string[]) => runInProcess('doctor.ts', args);
 
-test('doctor exits with 0 on a sound configuration, and lists its assumptions and what it did not check', async () => {
-  const { exitCode, stdout } = await doctor('configs/samples/production', '--strict');
-  assert.match(stdout, /^Result: 11 files: no problems found\.\nChecked: .*3 controllers.* as release 5\.3\.3/);
-  assert.match(stdout, /^Not tested: stores \(--store\); known issues of the release\. .*--version/m);
-  assert.match(stdout, /^Next: .*\n.* --cluster configs\/samples\/production /m);
-  assert.equal(exitCode, 0);
+test('without a release, doctor lists its assumptions and what it did not check, and asks for the release', async () => {
+  const { stdout } = await doctor('configs/samples/production');
+  assert.match(stdout, /^Result: 11 files: no findings\..*\nChecked: .*3 controllers.* as release 5\.3\.3/);
+  assert.match(stdout, /^Not tested: stores \(--store\); known issues of the release/m);
+  assert.match(stdout, /^Next: .* --version/m);
 });
 
 test('doctor exits with 1 on an error, and with --verbose prints its location, effect, remedy, source and scenario', async () => {
@@ -30,12 +29,6 @@ test('doctor exits with 1 on an error, and with --verbose prints its location, e
   assert.ok(!stdout.includes('\u001B'));
 });
 
-test('warnings fail the check only with --strict', async () => {
-  const sample = `${samples}/D22-learners/bad`;
-  assert.equal((await doctor(sample)).exitCode, 0);
-  assert.equal((await doctor(sample, '--strict')).exitCode, 1);
-});
-
 test('the json, sarif and github formats produce complete output', async () => {
   const sample = `${samples}/D04-controller-addr/bad`;
   const json = await doctor(sample, '--format', 'json');
@@ -51,8 +44,8 @@ test('the json, sarif and github formats produce complete output', async () => {
 
 test('the error for a missing folder suggests a sample command that works', async () => {
   const { stderr } = await doctor('conf/');
-  const [, sample] = /^To try it on sample files: .* -- (\S+)$/m.exec(stderr)!;
-  assert.equal((await doctor(sample!)).exitCode, 0);
+  const [, sample] = /^To try it on sample files: .* -- (.+)$/m.exec(stderr)!;
+  assert.equal((await doctor(...sample!.split(' '))).exitCode, 0);
 });
 
 test('a usage error exits with 3, and prints the reason to stderr', async () => {

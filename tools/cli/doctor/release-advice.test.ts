@@ -139,7 +139,7 @@ test('every format of the doctor has the order and the remedies of the text', as
 });
 
 test('without files, releases answers for pairs in controller mode, and says so', async () => {
-  const { take } = await comparison(sample('production'));
+  const { take } = await comparison(sample('production'), '--from', '5.3.3');
   for (const from of [['--all'], ['--from', '4.9.7'], ['--from', '5.5.1']]) {
     assert.equal((await comparison(...from)).take, take);
     assert.match(await printed('releases', ...from), /Assumed:? Pairs /);
@@ -177,7 +177,7 @@ test('releases takes the current release from an image, as the doctor does', asy
 test('files that are already edited for controller mode get its release, although 4.x ignores the edit', async () => {
   const args = [sample('broker-0.conf'), sample('broker-1.conf'), '--from', '4.9.7'];
   const { take, advice } = await comparison(...args);
-  assert.equal(take, (await comparison(sample('production'))).take);
+  assert.equal(take, (await comparison(sample('production'), '--from', '5.3.3')).take);
   assert.equal(advice, (await report(...args, '--version', take)).releaseAdvice[0]!.text);
   assert.doesNotMatch(await printed('releases', ...args), /rehearse -- /);
 });

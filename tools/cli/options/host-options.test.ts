@@ -9,7 +9,8 @@ const folder = path.join(import.meta.dirname, '../../operate/doctor/testing/case
 
 for (const command of ['doctor', 'releases'])
   test(`${command} prints the hosts that it takes from folders, and --host overrides them`, async () => {
-    const run = (...more: string[]) => runInProcess(`${command}.ts`, ['.', '--hosts-by-folder', ...more], folder);
+    const run = (...more: string[]) =>
+      runInProcess(`${command}.ts`, ['.', '--hosts-by-folder', '--from', '5.5.1', ...more], folder);
     const { exitCode, stdout } = await run();
     assert.equal(exitCode, 0, stdout);
     assert.match(stdout, /^Hosts by folder: mq-0, mq-1\.$/m);

@@ -1,6 +1,7 @@
 // A fact of a deployment is read from a file or an option, is a default of RocketMQ, or is assumed. This module lists
 // the assumed ones.
 import path from 'node:path';
+import { tabledReleases } from '../../../reference-impl/config/keys/tabled-releases.ts';
 import { type ConfFileFacts, ConfFile, type FactOrigin } from './conf-file.ts';
 import { type Deployment, isHostInferred } from './deployment.ts';
 import { isApacheImage, releaseOfImage } from './platforms/image.ts';
@@ -17,6 +18,8 @@ export interface Assumption {
   readonly check: string;
   /** Variants of the deployment with other plausible values in place of the assumed one. */
   readonly alternatives: readonly Deployment[];
+  /** True if the assumed fact is the servers' release. */
+  readonly isOfRelease?: true;
 }
 
 export function originsOf(deployment: Deployment, file: ConfFile): { version: FactOrigin; host: FactOrigin | null } {
@@ -340,8 +343,8 @@ const ownHost = ({ facts }: ConfFile) => `host of ${facts.path}:${facts.begins ?
 const olderReleases = ['4.9.7', '5.1.4'];
 
 /**
- * Returns the assumption that the servers run the default release, or null if their release is known. As its
- * alternative, the assumption names the oldest release that supports all keys in the files.
+ * Returns the assumption that the servers run the default release, or null if their release is known. Its
+ * alternatives are the oldest release that supports all keys in the files, and the newest release.
  */
 function defaultRelease(deployment: Deployment): Assumption | null {
   const isAssumed = (file: ConfFile) => originsOf(deployment, file).version === 'assumed';
@@ -351,14 +354,16 @@ function defaultRelease(deployment: Deployment): Assumption | null {
     deployment.files.every((file, i) =>
       file.facts.pairs.every(({ key }) => !file.keys.has(key) || other.files[i]!.keys.has(key)),
     );
-  const older = olderReleases.map((version) =>
-    withChangedFacts(deployment, (file) => (isAssumed(file) ? { version } : null)),
-  );
-  const alternatives = older.filter(hasAllKeys).slice(0, 1);
+  const onRelease = (version: string) => withChangedFacts(deployment, (file) => (isAssumed(file) ? { version } : null));
+  const alternatives = [
+    ...olderReleases.map(onRelease).filter(hasAllKeys).slice(0, 1),
+    onRelease(tabledReleases.at(-1)!),
+  ];
   return {
     text: `the release is ${assumed.version}`,
     check: 'run the doctor again with your release as --version',
     alternatives,
+    isOfRelease: true,
   };
 }
 

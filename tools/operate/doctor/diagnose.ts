@@ -38,6 +38,8 @@ export interface Finding {
   readonly procedures: readonly ProcedureInstructions[];
   /** The assumption that the finding depends on, as a clause; null if it is certain. */
   readonly assumption: string | null;
+  /** True if the finding depends on a release that neither the user nor the files named. */
+  readonly assumesRelease?: boolean;
   /** The setting that the file is missing; null for other kinds of findings. */
   readonly lacks: SuggestedSetting | null;
   /** The finding that causes this one; null for a root cause. */
@@ -130,6 +132,7 @@ function findingOf(
     about,
     procedures,
     assumption: assumption === undefined ? null : toDisplayText(assumption.text),
+    assumesRelease: assumption?.isOfRelease,
     lacks,
     follows: null,
   };
@@ -272,8 +275,4 @@ function weight({ severity, about }: Finding): number {
   if (about.harm === 'release') return severities.length * harmKinds.length;
   if (about.harm === 'now') return severities.indexOf(severity) - severities.length;
   return severities.indexOf(severity) * harmKinds.length + harmKinds.indexOf(about.harm ?? 'service');
-}
-
-export function exitCodeForFindings(findings: readonly Finding[], strict: boolean): 0 | 1 {
-  return findings.some(({ severity }) => severity === 'error' || (strict && severity === 'warning')) ? 1 : 0;
 }

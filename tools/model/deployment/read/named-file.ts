@@ -82,7 +82,7 @@ export function applyFileOptions(request: FileOptions, named: readonly Discovere
     const bare = new ConfFile({
       ...facts,
       ...target,
-      ...(request.from && (fromFacts(before.of(file)) ?? impliedFrom(release, target.version))),
+      ...(request.from && (fromFacts(before.of(file), target.versionGiven) ?? impliedFrom(release, target.version))),
       host,
       ...(hosts.of(file) === null && byFolder.get(path.resolve(request.base, file.path))),
       isContained: contained.has(file),
@@ -100,15 +100,12 @@ function versionFacts(given: PerFileArgument | null, release: string | null) {
   return { version, versionGiven: given !== null || release !== null };
 }
 
-/**
- * Parses `--from`. It also sets `versionGiven`, because a user who plans an upgrade needs the findings about the target
- * release.
- */
-function fromFacts(given: PerFileArgument | null): Pick<ConfFileFacts, 'from' | 'versionGiven'> | null {
+/** Parses `--from`. Unless the target of an upgrade is named, the file is checked on the release that it runs on now. */
+function fromFacts(given: PerFileArgument | null, hasTarget: boolean): Partial<ConfFileFacts> | null {
   if (given === null) return null;
   const from = valid(given.value);
   if (from === null) throw new SetupError(`--from ${given.text}: expected your current release, such as 4.9.7.`);
-  return { from, versionGiven: true };
+  return hasTarget ? { from } : { from, version: from, versionGiven: true };
 }
 
 /**

@@ -74,7 +74,7 @@ export async function examineLiveCluster(options: ExamineOptions): Promise<LiveC
   }
   const deployment = deploymentOf(seen, options);
   return {
-    read: { deployment, clusters: [deployment], leftOut: uncheckedServerItems(seen) },
+    read: { deployment, clusters: [deployment], leftOut: uncheckedServerItems(seen, options.to) },
     findings: diagnose(deployment),
   };
 }

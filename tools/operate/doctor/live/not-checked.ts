@@ -5,7 +5,8 @@ import { reconstructConfs } from './running-files.ts';
 import { uncheckedTextsForServer } from '../../../model/cluster/unchecked.ts';
 import { unreachableText } from '../../../model/cluster/unreachable.ts';
 
-export function uncheckedServerItems(running: Snapshot): UncheckedInput[] {
+/** @param named the release that the user named, or null */
+export function uncheckedServerItems(running: Snapshot, named: string | null = null): UncheckedInput[] {
   const { namesrvs, controllers, brokers } = running;
   const assumed = new Map(reconstructConfs(running).map(({ server, release }) => [server, release]));
   const withoutDisk = new Set<ServerSnapshot>(
@@ -15,7 +16,7 @@ export function uncheckedServerItems(running: Snapshot): UncheckedInput[] {
     const { address, unreachable, release } = server;
     const reasons = uncheckedTextsForServer(running.unchecked, address);
     if (unreachable !== null) reasons.push(`it ${unreachableText(unreachable)}`);
-    if (release === null && assumed.has(server))
+    if (release === null && assumed.has(server) && assumed.get(server) !== named)
       reasons.push(`its release, which it does not report: ${assumed.get(server)} is assumed from its settings`);
     if (withoutDisk.has(server)) reasons.push('its disk usage: it reports no commitLogDiskRatio');
     return reasons.length === 0 ? [] : [{ path: address, line: 1, why: toPrintableLine(reasons.join('; ')) }];

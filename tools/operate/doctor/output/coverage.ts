@@ -34,19 +34,11 @@ export function describeCoverage(clusters: readonly Deployment[]): { checked: st
   };
 }
 
-/**
- * Returns a line saying that known issues were not checked, if some file's release is unknown. Known issues are
- * reported only for a known release, so the same files may have more findings with `--version`.
- */
-export function uncheckedIssuesLines(files: readonly ConfFile[]): string[] {
-  return unknownIssues(files).map((clause) => `Not checked: ${clause}.`);
-}
-
 function unknownIssues(files: readonly ConfFile[]): string[] {
   const { length } = files.filter(({ facts }) => !facts.versionGiven);
   if (length === 0) return [];
   const scope = length === files.length ? '' : ` for ${length} of ${files.length} configurations`;
-  return [`known issues of the release${scope}. Some lose messages; name your release with --version`];
+  return [`known issues of the release${scope}, some of which lose messages`];
 }
 
 function clusterListLines(clusters: readonly Deployment[]): string[] {

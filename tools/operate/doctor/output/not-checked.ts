@@ -75,5 +75,9 @@ export function liveSuggestionIfNeeded({
 }
 
 export function incompleteCheckText(count: number): string {
-  return `The check is incomplete: ${count} ${count === 1 ? 'item was' : 'items were'} not checked.`;
+  return `The check is incomplete: ${uncheckedCountText(count)}.`;
+}
+
+export function uncheckedCountText(count: number): string {
+  return `${count} ${count === 1 ? 'item was' : 'items were'} not checked`;
 }

@@ -11,16 +11,20 @@ import { adviceForNamedReleases } from '../releases/advice.ts';
 import { adviceText } from '../releases/advice-text.ts';
 import { severities } from '../rule.ts';
 import type { AcceptedFinding } from '../accepted.ts';
+import { type DoctorVerdict, doctorVerdict } from '../verdict.ts';
+import { missingReleaseText } from './verdict-text.ts';
 
 export function renderJson(
   { clusters, leftOut, sources = [], ignored = [] }: Omit<DeploymentReading, 'deployment'>,
   found: readonly Finding[],
   references: ReferenceResolver,
   accepted: readonly AcceptedFinding[] = [],
+  verdict = doctorVerdict({ clusters, leftOut }, found),
 ): string {
   const findings = inReportOrder(found);
   const report = {
     schema: 1,
+    outcome: verdict.outcome,
     files: clusters.flatMap((cluster, i) =>
       cluster.files.map((file) => ({
         path: file.path,
@@ -97,8 +101,13 @@ function settingOrigins(file: ConfFile) {
 const commands = { error: 'error', warning: 'warning', note: 'notice' } as const;
 
 /** Findings as workflow commands of GitHub Actions, which become annotations at their lines. */
-export function renderGithub(findings: readonly Finding[], leftOut: DeploymentReading['leftOut'] = []): string {
-  const skipped = leftOut.map((entry) => `::warning title=The check is incomplete::${data(notCheckedText(entry))}`);
+export function renderGithub(
+  findings: readonly Finding[],
+  leftOut: DeploymentReading['leftOut'] = [],
+  verdict?: DoctorVerdict,
+): string {
+  const gaps = [...leftOut.map(notCheckedText), ...(verdict?.lacksRelease ? [missingReleaseText] : [])];
+  const skipped = gaps.map((gap) => `::warning title=The check is incomplete::${data(gap)}`);
   return inReportOrder(findings)
     .flatMap((finding) => {
       const { rule, severity, text, about } = finding;

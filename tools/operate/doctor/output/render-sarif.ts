@@ -1,11 +1,13 @@
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { Location, Log, ReportingDescriptor, Result } from 'sarif';
+import type { Location, Log, Notification, ReportingDescriptor, Result } from 'sarif';
 import { type Finding, findingLocations, remedyOf } from '../diagnose.ts';
 import { notCheckedText } from './not-checked.ts';
 import { isServerAddress } from '../place-text.ts';
 import { justificationOf, proofScenarioText, type ReferenceResolver } from '../references.ts';
 import { inReportOrder } from './report-order.ts';
+import { doctorVerdict } from '../verdict.ts';
+import { missingReleaseText } from './verdict-text.ts';
 import { rules } from '../rules/index.ts';
 import type { UncheckedInput, FileLocation } from '../../../model/deployment/platforms/workload.ts';
 
@@ -16,6 +18,7 @@ export function renderSarif(
   findings: readonly Finding[],
   references: ReferenceResolver,
   leftOut: readonly UncheckedInput[] = [],
+  verdict = doctorVerdict({ clusters: [], leftOut }, findings),
 ): string {
   const descriptors = rules.flatMap((rule) =>
     Object.entries(rule.cases).map(([name, about]): ReportingDescriptor => {
@@ -34,22 +37,18 @@ export function renderSarif(
     }),
   );
   const places = new Map(descriptors.map(({ id }, i) => [id, i]));
+  const gaps = leftOut.map((entry): Notification => {
+    return { level: 'warning', message: { text: notCheckedText(entry) }, locations: [locationOf(entry)] };
+  });
+  if (verdict.lacksRelease) gaps.push({ level: 'warning', message: { text: missingReleaseText } });
   const log: Log = {
     $schema: schema,
     version: '2.1.0',
     runs: [
       {
         tool: { driver: { name: 'switchlab doctor', rules: descriptors } },
-        invocations: [
-          {
-            executionSuccessful: true,
-            toolExecutionNotifications: leftOut.map((entry) => ({
-              level: 'warning',
-              message: { text: notCheckedText(entry) },
-              locations: [locationOf(entry)],
-            })),
-          },
-        ],
+        properties: { outcome: verdict.outcome },
+        invocations: [{ executionSuccessful: verdict.outcome !== 'undecided', toolExecutionNotifications: gaps }],
         results: inReportOrder(findings).map((finding): Result => {
           const ruleId = `${finding.rule.id}/${finding.caseName}`;
           return {

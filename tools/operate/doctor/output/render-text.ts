@@ -7,13 +7,7 @@ import { describeCoverage } from './coverage.ts';
 import type { Deployment } from '../../../model/deployment/deployment.ts';
 import { type Finding, findingLocations } from '../diagnose.ts';
 import { knownIssueCountSummary } from '../releases/known-issues.ts';
-import {
-  abridgedList,
-  ignoredLines,
-  incompleteCheckText,
-  liveSuggestionIfNeeded,
-  notCheckedLines,
-} from './not-checked.ts';
+import { abridgedList, ignoredLines, liveSuggestionIfNeeded, notCheckedLines } from './not-checked.ts';
 import { settingsIgnoredByOwnServer } from '../releases/own-server.ts';
 import { isServerAddress, locationText } from '../place-text.ts';
 import type { DeploymentReading } from '../../../model/deployment/read/read-deployment.ts';
@@ -22,6 +16,8 @@ import { type Severity, severities } from '../rule.ts';
 import { toPrintableLine } from '../../../base/text/one-line.ts';
 import { proceduresText } from '../../../model/procedures/instructions.ts';
 import type { AcceptedFinding } from '../accepted.ts';
+import { type DoctorVerdict, doctorVerdict } from '../verdict.ts';
+import { verdictSentences } from './verdict-text.ts';
 import { inReportOrder } from './report-order.ts';
 import { adviceForNamedReleases } from '../releases/advice.ts';
 import { adviceText } from '../releases/advice-text.ts';
@@ -55,6 +51,7 @@ export function renderText(
   references: ReferenceResolver,
   style: TextStyle,
   accepted: readonly AcceptedFinding[] = [],
+  verdict = doctorVerdict({ clusters, leftOut }, findings),
 ): string {
   const explained = new Set<string>();
   const byCause = Map.groupBy(inReportOrder(findings), ({ follows }) => follows);
@@ -92,15 +89,22 @@ export function renderText(
       [...accepted.map(acceptedFindingText), ...notCheckedLines(leftOut), ...ignoredLines(ignored)].join('\n'),
       [...known, ...notRehearsed].join('\n'),
     ],
-    verdict: lossText(findings) + summary({ clusters, leftOut, templates }, findings, accepted.length),
+    verdict: lossText(findings) + summary({ clusters, templates }, findings, accepted.length, verdict),
     evidence: checked.concat(liveSuggestionIfNeeded({ clusters, leftOut }) ?? []),
     notTested: notChecked,
-    next: nextStep(roots, clusters, isVerbose),
+    next: nextStep(roots, clusters, isVerbose, verdict),
   };
   return resultText(result, { isTTY: style.colour, columns: style.columns });
 }
 
-function nextStep(roots: readonly Finding[], [cluster]: readonly Deployment[], isVerbose: boolean): NextStep {
+function nextStep(
+  roots: readonly Finding[],
+  [cluster]: readonly Deployment[],
+  isVerbose: boolean,
+  verdict: DoctorVerdict,
+): NextStep {
+  if (verdict.outcome === 'undecided' && verdict.lacksRelease)
+    return ['Run the doctor again with your release as --version.'];
   // Suggest fixing the first error or warning. Skip warnings about a bug of the release, which editing the files cannot
   // remove.
   const first = roots.find(
@@ -205,11 +209,11 @@ function lossText(findings: readonly Finding[]): string {
 }
 
 function summary(
-  { clusters, leftOut, templates = [] }: Omit<DeploymentReading, 'deployment'>,
+  { clusters, templates = [] }: Pick<DeploymentReading, 'clusters' | 'templates'>,
   findings: readonly Finding[],
   accepted: number,
+  verdict: DoctorVerdict,
 ): string {
-  const skipped = leftOut.length;
   const inClusters = clusters.flatMap((cluster) => [...cluster.files, ...cluster.workloads]);
   const files = new Set([...inClusters, ...templates].map(({ path }) => path));
   const apart = clusters.length > 1 ? ` in ${clusters.length} clusters, each checked separately` : '';
@@ -218,12 +222,10 @@ function summary(
   );
   const [count, noun] = servers.length > 0 ? [servers.length, 'server'] : [files.size, 'file'];
   const judged = `${count} ${noun}${count === 1 ? '' : 's'}${apart}`;
-  const incomplete = skipped === 0 ? '' : ` ${incompleteCheckText(skipped)}`;
-  if (findings.length + accepted === 0)
-    return `${judged}: ${skipped === 0 ? 'no problems found' : 'no findings'}.${incomplete}`;
   const counts = severities.map((severity) => countOf(findings, severity)).filter((text) => text !== null);
   if (accepted > 0) counts.push(`${accepted} accepted finding${accepted === 1 ? '' : 's'}`);
-  return `${judged}: ${counts.join(', ')}.${incomplete}`;
+  if (counts.length === 0) counts.push(verdict.outcome === 'passed' ? 'no problems found' : 'no findings');
+  return [`${judged}: ${counts.join(', ')}.`, ...verdictSentences(verdict)].join(' ');
 }
 
 function countOf(findings: readonly Finding[], severity: Severity): string | null {

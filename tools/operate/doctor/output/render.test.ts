@@ -44,7 +44,10 @@ test('the text output shows the cause, its locations and the remedy, and explain
   assert.equal(text.split('Separate the controllers with semicolons.').length, 2);
   assert.equal(text.split('D4: commas').length, 2);
   assert.match(text, /^Not checked: x\.properties \(cannot tell/m);
-  assert.match(text, /4 files: \d+ errors, \d+ warnings\. The check is incomplete: 1 item was not checked\.$/m);
+  assert.match(
+    text,
+    /4 files: \d+ errors, \d+ warnings\. The check failed\. .* incomplete: 1 item was not checked, and no release/m,
+  );
   assert.match(
     text,
     /^Checked: 1 controller, 3 brokers as release 5\.3\.3 \(the default; use --version to specify yours\)\.$/m,
@@ -144,7 +147,9 @@ test('SARIF 2.1.0 has what its schema requires', () => {
 });
 
 test('the offer of --cluster names the folder that contains the folders of all hosts', () => {
-  const files = ['mq-1', 'mq-2'].map((host) => file(`our site/${host}/broker.conf`, 'broker', {}));
+  const files = ['mq-1', 'mq-2'].map((host) =>
+    file(`our site/${host}/broker.conf`, 'broker', {}, { version: '5.5.1' }),
+  );
   const offered = renderText({ clusters: [new Deployment(files)], leftOut: [] }, [], references, plain);
   assert.match(offered, / --cluster 'our site' /);
 });
